@@ -356,6 +356,13 @@ func (b CheckIn) canon(c codec) {
 	}
 }
 
+func (b Resolve) canon(c codec) {
+	c.fields(&b.Seq, &b.Accept, &b.Note)
+	if b.At != 0 { // Keys of earlier levels keep their hash.
+		c.fields(&b.At)
+	}
+}
+
 func (b PutUser) canon(c codec) {
 	c.fields(&b.UserID, &b.Name, &b.Email, (*uint8)(&b.Role))
 	if b.Active == nil && b.UserID != 0 {
@@ -402,7 +409,6 @@ func (b SetLevel) canon(c codec)         { c.fields(&b.Level) }
 func (b RotateSecret) canon(c codec)     { c.fields(&b.Name, &b.DropPrevious) }
 func (b BumpSessionEpoch) canon(c codec) { c.fields(&b.UserID) }
 func (b ExportMark) canon(c codec)       { c.fields(&b.Target, &b.Seq, &b.Retired) }
-func (b Resolve) canon(c codec)          { c.fields(&b.Seq, &b.Accept, &b.Note) }
 func (b Prune) canon(c codec)            { c.fields(&b.Floor, &b.ThroughSeq) }
 func (b RevokeToken) canon(c codec)      { c.fields(&b.TokenID) }
 func (b Audit) canon(c codec)            { c.fields(&b.Action, &b.Subject, &b.Note) }

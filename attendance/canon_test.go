@@ -350,6 +350,7 @@ func exampleBodies() []Body {
 		PutShift{Shift{3, 40, Span{1_764_000_000_000, 1_764_000_300_000}, -25_200_000, ShiftRunning}},
 		PutRoll{Request: [32]byte{1, 2}, Call: RollCall{GroupID: 4, Day: 20647, Session: 1}, Reason: "roll call"},
 		ReplaceSecrets{GroupID: 4, Kind: GuardianLinks, Users: []uint64{7}, Seed: [32]byte{1}},
+		PutStretch{Stretch{First: 41, Began: 1_764_000_300_000, After: 1_764_000_000_000, IsStart: true}},
 	}
 }
 
@@ -405,8 +406,8 @@ func TestBodyHashCoversTheFieldsOfTheClient(t *testing.T) {
 		"check_in Age": true, "check_in WallClock": true, "check_in ReceivedAt": true, "check_in Recorded": true, "check_in ClaimTrusted": true,
 		"put_user PasswordHash": true, "set_password PasswordHash": true, "rotate_secret Value": true, "put_token Hash": true,
 		"check_in Place": true, "check_in GateCode": true, "check_in Phone": true, "check_in Session": true, "check_in OnlineAt": true,
-		"check_in FromOutside": true,
-		"put_fact Seq":         true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
+		"check_in FromOutside": true, "check_in InDoubt": true,
+		"put_fact Seq": true, "delete_fact Seq": true, "put_batch Seq": true, "put_batch Members": true,
 		"replace_secrets Users": true, "replace_secrets Seed": true,
 	}
 	for _, field := range []string{"Seq", "Call", "Letters", "Withdrawn", "Reason", "Observations"} { // derived

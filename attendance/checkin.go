@@ -6,6 +6,13 @@ import (
 	"strconv"
 )
 
+// DoubtLevel is the lowest command level with CheckIn.InDoubt and Resolve.At.
+const DoubtLevel = 16
+
+// LostReceipt stands for a time of receipt that was in doubt below DoubtLevel. It is in the future, so it leads to a
+// review.
+const LostReceipt = MaxMillis
+
 // CheckIn records an arrival or a departure.
 type CheckIn struct {
 	UserID       uint64
@@ -30,6 +37,7 @@ type CheckIn struct {
 	Age        Millis // monotonic time from receipt to proposal
 	WallClock  bool   // a restart of the node lost the age: ReceivedAt is used instead
 	ReceivedAt Millis // wall clock of the receiving node
+	InDoubt    bool   // that clock may have been wrong: a person decides, unless HasOwnTime
 	Recorded   bool   // waited in an outbox: the client has the response "recorded"
 }
 
@@ -71,7 +79,7 @@ func (b CheckIn) check() error {
 		return errors.New("a time is out of range")
 	case b.describesClaim() && !b.Offline:
 		return errors.New("only an offline check-in can have a session or a time online")
-	case b.WallClock && b.Age != 0, !b.WallClock && b.ReceivedAt != 0:
+	case b.WallClock && b.Age != 0, !b.WallClock && (b.ReceivedAt != 0 || b.InDoubt):
 		return errors.New("needs either an age or a time of receipt, not both")
 	case b.ClaimTrusted && !b.Offline && !b.ByBadge(), b.HasOwnTime() && b.ClientTime == 0:
 		return errors.New("an offline check-in needs a client time, and only its claim or that of a badge can be trusted")
@@ -105,11 +113,15 @@ type Resolve struct {
 	Seq    uint64
 	Accept bool
 	Note   string
+	At     Millis // at which an accepted check-in counts, if [Tap.TakesTime]; 0 keeps its time
 }
 
 func (b Resolve) check() error {
 	if b.Seq == 0 {
 		return errors.New("seq of the review is missing")
+	}
+	if !inRange(b.At) || b.At != 0 && !b.Accept {
+		return errors.New("time is out of range, or is that of a rejection")
 	}
 	return CheckText("note", b.Note, MaxNote)
 }

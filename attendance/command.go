@@ -148,11 +148,20 @@ func levelOf(body Body) uint32 {
 	switch b := body.(type) {
 	case PutShift:
 		return ClockLevel
+	case PutStretch:
+		return StretchLevel
 	case PutRoll:
 		return b.level()
 	case ReplaceSecrets:
 		return ReplaceLevel
+	case Resolve:
+		if b.At != 0 {
+			return DoubtLevel
+		}
 	case CheckIn:
+		if b.InDoubt {
+			return DoubtLevel
+		}
 		if b.FromOutside {
 			return OutsideLevel
 		}
@@ -261,7 +270,12 @@ func (c Command) AtLevel(level uint32) Command {
 	if !ok || c.Level() <= level {
 		return c
 	}
-	b.FromOutside = false
+	if b.InDoubt && level < DoubtLevel {
+		b.InDoubt, b.ReceivedAt = false, LostReceipt
+	}
+	if level < OutsideLevel {
+		b.FromOutside = false
+	}
 	if level < APILevel {
 		c.APIToken = 0
 	}

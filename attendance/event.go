@@ -126,6 +126,7 @@ type Tap struct {
 	Recorded     bool // waited in an outbox
 	WallClock    bool // Claim is from a wall clock
 	OwnTime      bool // At is from ClientTime; offline check-ins below SchoolDayLevel have their time of receipt
+	TimeGiven    bool // At is from the person who has accepted its review, whatever OwnTime is
 	BySchedule   bool // Kind is from the schedule of the holder; without one, from that of the site
 	Reason       Reason
 
@@ -145,6 +146,13 @@ func (t Tap) ByBadge() bool { return t.Badge.Kind != 0 }
 
 // IsClaim reports whether only a user's phone vouches for the decision time.
 func (t Tap) IsClaim() bool { return t.OwnTime && !t.ClaimTrusted }
+
+// TakesTime reports whether a check-in waits for a review because of its time, so that a person may give another.
+func (t Tap) TakesTime() bool { return t.Reason == ClockSuspect || t.Reason == TooOld }
+
+// LacksTime reports whether At is only the time at which a review has begun, after a restart: the time of receipt is
+// lost, or is in the future.
+func (t Tap) LacksTime() bool { return t.Reason == ClockSuspect && t.WallClock && t.Claim > t.At }
 
 // WasOffline reports whether the check-in is marked as offline, or a device delivered it over a minute late.
 func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At > 60_000 }
@@ -367,7 +375,7 @@ func (t Tap) canon(c codec) Detail {
 	placed, hasSender, hasProof := t.Place != 0, t.SentBy != Principal{}, t.Proof != Proof{}
 	wasOnline, scanned := t.OnlineAt != 0, t.Badge.Kind.IsScanned()
 	c.flags(&t.Offline, &t.ClaimTrusted, &t.Recorded, &t.WallClock, &t.OwnTime, &byCard, &byPIN, &placed, &hasSender, &hasProof,
-		&wasOnline, &t.BySchedule, &scanned, &t.FromOutside)
+		&wasOnline, &t.BySchedule, &scanned, &t.FromOutside, &t.TimeGiven)
 	if placed {
 		c.fields((*uint8)(&t.Place))
 		c.requireExtension(t.Place != 0)

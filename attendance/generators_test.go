@@ -156,7 +156,7 @@ func anyTap(t *rapid.T) Tap {
 		ClientTime: anyMillis(t), Offline: anyBool(t), ClaimTrusted: anyBool(t), Recorded: anyBool(t), WallClock: anyBool(t),
 		Reason: Reason(rapid.Uint8().Draw(t, "reason")), OwnTime: anyBool(t), Place: Placement(anyUint(t)),
 		Proof: Proof{anyBool(t), PhoneStatus(anyUint(t)), anyUint(t)}, OnlineAt: anyMillis(t),
-		BySchedule: anyBool(t), FromOutside: anyBool(t),
+		BySchedule: anyBool(t), FromOutside: anyBool(t), TimeGiven: anyBool(t),
 	}
 	if anyBool(t) {
 		tap.Winner, tap.Delta = max(1, anyUint(t)), anyMillis(t)
@@ -397,7 +397,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpReplaceSecrets
+const lastOp = OpPutStretch
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -493,6 +493,9 @@ func validBody(t *rapid.T, op Op) Body {
 			roll.Call.IsObserved, roll.Observations = true, validObservations(t)
 		}
 		return roll
+	case OpPutStretch:
+		began := Millis(rapid.Int64Range(1, 1e12).Draw(t, "began"))
+		return PutStretch{Stretch{validID(t), began, began + 1, anyBool(t), anyBool(t)}}
 	case OpReplaceSecrets:
 		return ReplaceSecrets{validID(t), PrintedSecret(rapid.IntRange(1, 2).Draw(t, "kind")), validIDs(t), [32]byte{1}}
 	case OpPutBatch:
@@ -535,7 +538,11 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpExportMark:
 		return ExportMark{Target: printableText(t, 1, MaxTarget), Seq: anyUint(t), Retired: anyBool(t)}
 	case OpResolve:
-		return Resolve{Seq: validID(t), Accept: anyBool(t), Note: validName(t)}
+		b := Resolve{Seq: validID(t), Accept: anyBool(t), Note: validName(t)}
+		if b.Accept {
+			b.At = Millis(rapid.Int64Range(0, int64(MaxMillis)).Draw(t, "at"))
+		}
+		return b
 	case OpPrune:
 		return Prune{Floor: validMillis(t), ThroughSeq: anyUint(t)}
 	case OpVerify:
@@ -582,8 +589,8 @@ func validCommand(t *rapid.T, op Op) Command {
 		}
 		c.Body = b
 	}
-	if b, ok := c.Body.(CheckIn); ok && b.ByBadge() {
-		b.BySchedule = anyBool(t)
+	if b, ok := c.Body.(CheckIn); ok {
+		b.BySchedule, b.InDoubt = b.ByBadge() && anyBool(t), b.WallClock && anyBool(t)
 		c.Body = b
 	}
 	return c

@@ -39,13 +39,15 @@ const (
 	OpPutShift         Op = 32
 	OpPutRoll          Op = 33
 	OpReplaceSecrets   Op = 34
+	OpPutStretch       Op = 35
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
 // background, or as steps of a bundle or a shift.
 func (op Op) Quiet() bool {
 	switch op {
-	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift:
+	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift,
+		OpPutStretch:
 		return true
 	}
 	return false
@@ -87,7 +89,7 @@ var opNames = map[Op]string{
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
-	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets",
+	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets", OpPutStretch: "put_stretch",
 }
 
 // Op implements Body.

@@ -29,7 +29,7 @@ type Reason uint8
 const (
 	NoReason        Reason = 0
 	TooOld          Reason = 1 // review: older than D, or near the floor
-	ClockSuspect    Reason = 2 // review: the claimed time is in the future
+	ClockSuspect    Reason = 2 // review: the time is in the future or in doubt; refusal: a given time does not fit
 	UnknownUser     Reason = 3 // rejected; review if it waited in an outbox
 	InactiveUser    Reason = 4 // rejected; review if it waited in an outbox
 	KeyReused       Reason = 5 // same key, different body

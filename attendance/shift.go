@@ -40,7 +40,8 @@ const ShiftedAction = "clock.shifted"
 // Covers reports whether the wrong clock has given the time of an event, or of its check-in.
 //
 // A check-in that was received at 06:35 and waited until 06:40 is dated by its age. So a leader that shows 13:40 dates
-// it 13:35, before the span. A card that a kiosk has kept with its own time of 06:35 is not covered.
+// it 13:35, before the span. A card that a kiosk has kept with its own time of 06:35 is not covered, nor is
+// a time that a person has given.
 func (s Shift) Covers(e Event) bool {
 	has := func(t Millis) bool { return s.From <= t && t < s.Until }
 	hasEvent := func(seq uint64) bool { return s.First <= seq && seq <= s.Last }
@@ -50,6 +51,8 @@ func (s Shift) Covers(e Event) bool {
 		return false
 	case !isTap:
 		return has(e.At)
+	case tap.TimeGiven:
+		return false
 	case !tap.OwnTime:
 		return has(tap.At) || !tap.WallClock && has(tap.ProposedAt)
 	case tap.Reason == TooOld:
@@ -137,4 +140,26 @@ func (e Event) DatedToday(today Day) (groups, users []uint64) {
 		}
 	}
 	return nil, nil
+}
+
+// EntersToday reports whether an event has changed a fact for its own day, which is today, so that a shift moves it.
+// Rolls, lessons and departures follow the time of day, too. The other facts move only with the day.
+func (e Event) EntersToday(today Day, changesDay bool) bool {
+	f, _ := e.Detail.(Fact)
+	isNew := changesDay && e.Type == FactCreated
+	switch c := f.Content.(type) {
+	case Observation:
+		return c.Day == today || !c.Afterwards
+	case RollCall:
+		return e.Type != FactDeleted && (c.Day == today || !c.Afterwards)
+	case Lesson:
+		return e.Type != FactDeleted && c.Day == today
+	case Correction: // A discard is about the check-ins of its day.
+		return isNew && c.Day == today && len(c.Discards) == 0
+	case Note: // A roll or a lesson withdraws a note without a key.
+		isWithdrawn := changesDay && e.Type == FactUpdated && c.State == Withdrawn && e.Key == ""
+		isDeparture := e.Type == FactCreated && c.Reason.IsDeparture()
+		return (isNew || isWithdrawn || isDeparture) && c.Days() == today.Only()
+	}
+	return false
 }

@@ -24,8 +24,12 @@ func (m Millis) Abs() Millis { return max(m, -m) }
 // MillisOf returns t, rounded down to a millisecond.
 func MillisOf(t time.Time) Millis { return Millis(t.UnixMilli()) }
 
-// DayMillis is the length of a UTC day.
-const DayMillis Millis = 86_400_000
+// The lengths of a minute, an hour and a UTC day.
+const (
+	MinuteMillis Millis = 60_000
+	HourMillis          = 60 * MinuteMillis
+	DayMillis           = 24 * HourMillis
+)
 
 // Kind is the type of a check-in: arrival or departure. The client always sends it; it is never
 // derived from earlier check-ins.

@@ -262,6 +262,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 			},
 			ClientTime: Millis(m.ClientTimeMs), Offline: m.Offline, ClaimTrusted: m.ClaimTrusted,
 			Age: Millis(m.AgeMs), WallClock: m.WallClock, ReceivedAt: Millis(m.ReceivedAtMs), Recorded: m.Recorded,
+			InDoubt: m.InDoubt,
 		}, nil
 	}),
 	OpPutUser: decoder(func(m *pb.PutUser) (Body, error) {
@@ -318,7 +319,9 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpExportMark: decoder(func(m *pb.ExportMark) (Body, error) {
 		return ExportMark{Target: m.Target, Seq: m.Seq, Retired: m.Retired}, nil
 	}),
-	OpResolve: decoder(func(m *pb.Resolve) (Body, error) { return Resolve{Seq: m.Seq, Accept: m.Accept, Note: m.Note}, nil }),
+	OpResolve: decoder(func(m *pb.Resolve) (Body, error) {
+		return Resolve{Seq: m.Seq, Accept: m.Accept, Note: m.Note, At: Millis(m.AtMs)}, nil
+	}),
 	OpPrune: decoder(func(m *pb.Prune) (Body, error) {
 		return Prune{Floor: Millis(m.FloorMs), ThroughSeq: m.ThroughSeq}, nil
 	}),
@@ -379,6 +382,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpPutShift:       decoder(decodeShift),
 	OpPutRoll:        decoder(decodeRoll),
 	OpReplaceSecrets: decoder(decodeReplaceSecrets),
+	OpPutStretch:     decoder(decodeStretch),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),
@@ -446,6 +450,7 @@ func (b CheckIn) wire() message {
 		WallClock: b.WallClock, ReceivedAtMs: int64(b.ReceivedAt), Recorded: b.Recorded, Place: uint32(b.Place),
 		GateCode: b.GateCode, Phone: uint64(b.Phone), BySchedule: b.BySchedule, FromOutside: b.FromOutside,
 		SessionFromMs: int64(b.Session.From), SessionUntilMs: int64(b.Session.Until), OnlineAtMs: int64(b.OnlineAt),
+		InDoubt: b.InDoubt,
 	}
 	if b.Badge.Kind == MachinePIN {
 		m.Pin = b.Badge.Value
@@ -514,7 +519,9 @@ func (b ExportMark) wire() message {
 	return &pb.ExportMark{Target: b.Target, Seq: b.Seq, Retired: b.Retired}
 }
 
-func (b Resolve) wire() message { return &pb.Resolve{Seq: b.Seq, Accept: b.Accept, Note: b.Note} }
+func (b Resolve) wire() message {
+	return &pb.Resolve{Seq: b.Seq, Accept: b.Accept, Note: b.Note, AtMs: int64(b.At)}
+}
 
 func (b Prune) wire() message {
 	return &pb.Prune{FloorMs: int64(b.Floor), ThroughSeq: b.ThroughSeq}

@@ -39,19 +39,18 @@ func TestLeaderBeginsTheNextDay(t *testing.T) {
 	g.await("the membership is in effect", belongs)
 }
 
-func TestCommandWaitsForItsLevel(t *testing.T) {
-	t.Parallel()
-	g := newGroup(t, 3)
-	g.startAll()
+// lowerLevel stops the last of three nodes and lowers the command level, which stays so until that node is back.
+func (g *group) lowerLevel(to uint32) {
+	g.t.Helper()
 	for _, n := range g.nodes {
 		g.await("the level is raised", func() bool { return n.level() == attendance.Level })
 	}
 	lower := func(n *Node) {
 		if err := n.state.Update(func(tx *store.Tx) error {
-			tx.SetMeta(func(m *store.Meta) { m.Level = attendance.PeopleLevel - 1 })
+			tx.SetMeta(func(m *store.Meta) { m.Level = to })
 			return nil
 		}); err != nil {
-			t.Fatal(err)
+			g.t.Fatal(err)
 		}
 	}
 	lower(g.nodes[2])
@@ -62,6 +61,13 @@ func TestCommandWaitsForItsLevel(t *testing.T) {
 		})
 		lower(n)
 	}
+}
+
+func TestCommandWaitsForItsLevel(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3)
+	g.startAll()
+	g.lowerLevel(attendance.PeopleLevel - 1)
 	request := Request{Command: g.nodes[0].system(attendance.PutUser{UserID: 1, Sex: attendance.Female})}
 	request.Command.Key = "k"
 	for _, n := range g.nodes[:2] {

@@ -124,7 +124,7 @@
 //   - Only after ErrUnknown may a command have been decided. It is retried under the same key, or not
 //     at all.
 //   - An entry is stamped with the time of the site (package siteclock), so no clock causes an election. While that
-//     time is in doubt nothing is proposed, and after a step only its correction (leaderclock.go).
+//     time is in doubt nothing is proposed, and after a start or a step only what stores it (offers.go).
 //   - Until a new cluster is set up, only the commands of its setup move the replicated clock (genesis.go).
 //   - A leader stops nodes with another history only with the consent of a majority.
 //   - A server that was a member and has no log does not start.

@@ -201,6 +201,15 @@ func (n *Node) TransferLeadership(ctx context.Context) error {
 	}
 }
 
+// forLeader returns a command in a form that the leader can read. The queue marks a doubt without knowing the command
+// level, and an older leader would refuse the mark as invalid, which would set the check-in aside.
+func forLeader(c attendance.Command, level func() uint32) attendance.Command {
+	if checkIn, _ := c.Body.(attendance.CheckIn); checkIn.InDoubt {
+		return c.AtLevel(level())
+	}
+	return c
+}
+
 // forward sends a command to the leader and returns its decision. Errors: ErrOverloaded, ErrInvalid, those of
 // askLeader and of the leader.
 func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
@@ -209,7 +218,7 @@ func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
 		return Result{}, ErrOverloaded
 	}
 	start := n.clock.Now()
-	body, err := attendance.EncodeCommand(p.aged(start))
+	body, err := attendance.EncodeCommand(forLeader(p.aged(start), n.level))
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}

@@ -3,15 +3,10 @@ package cluster
 import (
 	"context"
 	"errors"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/store"
 )
-
-// maxShifted bounds the stretch for which a shift is offered. A clock that has served for longer was most likely right.
-const maxShifted = 7 * attendance.DayMillis
 
 // askClocks probes the voters until a majority, this node included, has reported its time. A
 // leader that cannot reach a majority has nothing to propose to.
@@ -46,6 +41,15 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 	return false
 }
 
+var errEarlierDay = errors.New("the time is in an earlier day than the data: set the clock, or upgrade all nodes")
+
+// NeedsUpgrade reports whether the replicated clock must not be set to t before all nodes are upgraded. Below
+// attendance.ClockLevel an earlier day rewrites all memberships.
+func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
+	day, _ := tx.Params().Zone.Day(t)
+	return tx.Meta().Level < attendance.ClockLevel && day < tx.DayAt(tx.Meta().Clock)
+}
+
 // correctClock stores what the steps of the site's time mean: it sets the replicated clock back, and offers or starts a
 // shift of the times that were wrong.
 func (l *leaderLoop) correctClock(ctx context.Context) {
@@ -56,11 +60,14 @@ func (l *leaderLoop) correctClock(ctx context.Context) {
 		err := l.viewAll(ctx, func(tx *store.ReadTx) (err error) {
 			now := attendance.MillisOf(l.clock.Now())
 			if tx.Meta().Clock-now > tx.Params().Skew {
+				if NeedsUpgrade(tx, now) {
+					return errEarlierDay
+				}
 				behind = tx.Meta().Clock - now
 				bodies = append(bodies, attendance.SetClock{Clock: now})
 			}
-			if stepped && tx.Meta().Level >= attendance.ClockLevel {
-				bodies, err = appendShifts(bodies, tx, step)
+			if stepped {
+				bodies, err = appendStep(bodies, tx, step)
 			}
 			return err
 		})
@@ -103,39 +110,4 @@ func (l *leaderLoop) proposeTogether(bodies []attendance.Body) error {
 		commands[i].Command = l.system(b)
 	}
 	return l.proposeInOrder(0, commands...)
-}
-
-// appendShifts appends the commands for a step of the time.
-//
-// An offer that leads to the beginning of the step's stretch is corrected with it. A clock is set from Monday 15:30 to
-// Tuesday 15:30, and then to 06:50: Monday's check-ins are now off by 15:20 instead of a day.
-func appendShifts(bodies []attendance.Body, tx *store.ReadTx, step attendance.Shift) ([]attendance.Body, error) {
-	isSmall := func(d attendance.Millis) bool { return d.Abs() <= siteclock.Tolerance }
-	all, err := tx.Shifts()
-	if err != nil {
-		return nil, err
-	}
-	for _, offer := range slices.DeleteFunc(all, func(s attendance.Shift) bool {
-		return s.State != attendance.ShiftOffered || !isSmall(s.Until+s.By-step.From)
-	}) {
-		offer.By += step.By
-		if isSmall(offer.By) {
-			offer.State = attendance.ShiftDeclined
-		}
-		bodies = append(bodies, attendance.PutShift{Shift: offer})
-	}
-
-	step.Last = tx.Meta().Seq
-	if step.First == 0 {
-		if step.First, err = tx.FirstSince(step.From); err != nil {
-			return nil, err
-		}
-	}
-	for first, err := range tx.Shifted(step) {
-		if step.Until-first.At <= maxShifted {
-			bodies = append(bodies, attendance.PutShift{Shift: step})
-		}
-		return bodies, err // The first event decides.
-	}
-	return bodies, nil
 }

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"log/slog"
 	"slices"
 	"sync/atomic"
 	"testing"
@@ -66,6 +67,35 @@ func TestReplicatedClockDecidesBetweenTwoNodes(t *testing.T) {
 	g.wantRightTime(0, 2, "after")
 }
 
+func TestTwoClocksThatDifferByHoursWaitForAPersonOrAThird(t *testing.T) {
+	t.Parallel()
+	for name, settle := range map[string]func(*group){
+		"person": func(g *group) { g.nodes[0].SetTime(g.ctx(), attendance.MillisOf(time.Now())) },
+		"third":  func(g *group) { g.start(2) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, all := newFaultyGroup(t)
+			g.awaitAllVoters()
+			g.wantRightTime(g.leader(), 1, "before")
+			for i := range g.nodes {
+				g.stop(i)
+			}
+			all[0].Set(faults.State{ClockSeconds: 15 * 3600})
+			g.start(0)
+			g.start(1)
+			for _, n := range g.nodes[:2] {
+				g.await("the time is in doubt", func() bool { return n.Status().Time.Doubt == siteclock.Split })
+			}
+
+			settle(g)
+			g.wantRightTime(0, 2, "after")
+			g.await("only a person ends the warning", func() bool {
+				return g.nodes[1].Status().ClocksDiffer() == (name == "third")
+			})
+		})
+	}
+}
+
 // newAlone returns a single node with a check-in, and the faults of its clock.
 func newAlone(t *testing.T) (*group, *faults.Faults) {
 	f := faults.New()
@@ -124,9 +154,10 @@ func TestNothingIsDecidedInAnotherYearUntilAPersonGivesTheTime(t *testing.T) {
 	}
 }
 
-func TestCorrectedClockGivesTheCheckInsSinceTheStartTheirTime(t *testing.T) {
+func TestTimeSourceGivesTheCheckInsSinceTheStartTheirTime(t *testing.T) {
 	t.Parallel()
 	g, f := newAlone(t)
+	g.configs[0].Synchronized = func() bool { return time.Since(g.configs[0].Clock.Now().Round(0)).Abs() < time.Hour }
 	before := g.restartWith(f, 7*time.Hour).Clock().Now()
 	first := g.arrival(1)
 	g.checkIn(0, 2, "wrong")
@@ -139,6 +170,117 @@ func TestCorrectedClockGivesTheCheckInsSinceTheStartTheirTime(t *testing.T) {
 	g.wantRightTime(0, 3, "after")
 	if g.arrival(1) != first || len(g.shifts()) != 0 {
 		t.Errorf("the record from before the start has moved, or shifts are left: %+v", g.shifts())
+	}
+}
+
+// awaitOneOffer waits for an offer to shift by an amount, and fails if the record of user 2 has moved.
+func (g *group) awaitOneOffer(by time.Duration, arrival attendance.Millis) {
+	g.t.Helper()
+	g.await("a shift is offered or done", func() bool { return len(g.shifts()) > 0 || g.arrival(2) != arrival })
+	all := g.shifts()
+	if len(all) != 1 || all[0].State != attendance.ShiftOffered || (all[0].By.Duration()-by).Abs() > time.Second {
+		g.t.Errorf("shifts %+v, want an offer of %s", all, by)
+	}
+	if got := g.arrival(2); got != arrival {
+		g.t.Errorf("the record has moved by %s", (got - arrival).Duration())
+	}
+}
+
+func TestClockThatIsSetBackOnlyOffersAShift(t *testing.T) {
+	t.Parallel()
+	for _, trusted := range []bool{false, true} {
+		g, f := newAlone(t)
+		g.configs[0].TrustClock = trusted
+		g.restartWith(f, 7*time.Hour)
+		g.checkIn(0, 2, "since the start")
+		arrival := g.arrival(2)
+		f.Set(faults.State{ClockSeconds: 6 * 3600})
+		g.awaitOneOffer(-time.Hour, arrival)
+	}
+}
+
+func TestFastClockThatIsSetRightIsFollowedWithAnOffer(t *testing.T) {
+	t.Parallel()
+	const fast = 12 * time.Minute
+	for name, setRight := range map[string]func(*group, *faults.Faults){
+		"while the node runs": func(_ *group, f *faults.Faults) { f.Set(faults.State{}) },
+		"while it is off":     func(g *group, f *faults.Faults) { g.restartWith(f, 0) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := newAlone(t)
+			g.restartWith(f, fast)
+			g.checkIn(0, 2, "fast")
+			setRight(g, f)
+			g.await("a shift is offered", func() bool { return len(g.shifts()) == 1 })
+			g.wantRightTime(0, 3, "after")
+			if s := g.shifts()[0]; s.State != attendance.ShiftOffered || s.By >= 0 {
+				t.Errorf("shift %+v", s)
+			}
+		})
+	}
+}
+
+func TestStepBackAfterWeeksIsOfferedForTheLastWeek(t *testing.T) {
+	t.Parallel()
+	const month = 30 * 24 * 3600
+	slept := new(atomic.Int64)
+	f := faults.New()
+	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Clock = sleeper{faults.Clock{Faults: f}, slept} })
+	g.startAll()
+	g.await("the level is raised", func() bool { return g.nodes[0].level() == attendance.Level })
+	g.checkIn(0, 1, "a month ago")
+	slept.Store(int64(month * time.Second))
+	g.checkIn(0, 2, "today")
+	arrival := g.arrival(2)
+
+	f.Set(faults.State{ClockSeconds: -2 * 3600})
+	g.awaitOneOffer(-2*time.Hour, arrival)
+	if s := g.shifts()[0]; s.Until-s.From != maxShifted {
+		t.Errorf("the offer covers %s", (s.Until - s.From).Duration())
+	}
+}
+
+func TestTrustedClockIsBelievedForTwoYearsAfterTheStoredData(t *testing.T) {
+	t.Parallel()
+	doubts := map[time.Duration]siteclock.Doubt{-1: siteclock.Behind, 300: "", 365: "", 731: siteclock.Ahead}
+	for days, want := range doubts {
+		g, f := newAlone(t)
+		g.configs[0].TrustClock = true
+		n := g.restartWith(f, days*24*time.Hour)
+		n.keepTime()
+		if s := n.Status().Time; s.Doubt != want || s.Trust != siteclock.ByMachine || s.IsSettled() != (days == 300) {
+			t.Errorf("after %d days: %+v", days, s)
+		}
+	}
+}
+
+func TestSourceOfTheLastReleaseMayBeItsFlag(t *testing.T) {
+	t.Parallel()
+	g, _ := newAlone(t)
+	g.configs[0].Synchronized = func() bool { return true }
+	n := g.restartWith(faults.New(), 0)
+	section, details := n.encodeSiteProbe()
+	for want, details := range map[siteclock.Trust][]byte{siteclock.ByMachine: nil, siteclock.BySource: details} {
+		var p probe
+		if err := p.decodeSite(section, details); err != nil {
+			t.Fatal(err)
+		}
+		if s := p.site; s.own.Trust != want || s.Trust != want || s.Checked != (want == siteclock.BySource) {
+			t.Errorf("%+v, want trust %d", s, want)
+		}
+	}
+}
+
+func TestLeaderOfTheLastReleaseFindsEveryTimeChecked(t *testing.T) {
+	t.Parallel()
+	g, _ := newAlone(t)
+	section, _ := g.nodes[0].encodeSiteProbe()
+	var p siteProbe
+	if err := attendance.DecodeRow(section, p.fields()...); err != nil {
+		t.Fatal(err)
+	}
+	if !p.Checked || g.nodes[0].Status().Time.Checked {
+		t.Errorf("the probe has %+v, and the node %+v", p, g.nodes[0].Status().Time)
 	}
 }
 
@@ -228,11 +370,11 @@ func TestErasureIsPurgedInTheWeekAfterALongGap(t *testing.T) {
 
 // sleeper is the clock of a machine that a test lets sleep.
 type sleeper struct {
-	clock.System
+	faults.Clock
 	slept *atomic.Int64
 }
 
-func (s sleeper) Now() time.Time { return clock.Step(time.Now(), time.Duration(s.slept.Load())) }
+func (s sleeper) Now() time.Time { return clock.Step(s.Clock.Now(), time.Duration(s.slept.Load())) }
 
 func (s sleeper) Boot() (string, time.Duration) {
 	return "boot", time.Since(processStart) + time.Duration(s.slept.Load())
@@ -248,7 +390,10 @@ func TestNodesThatSleepTogetherKeepTheirTime(t *testing.T) {
 	g.awaitAllVoters()
 	g.checkIn(g.leader(), 1, "before the sleep")
 	g.await("all nodes know the time", func() bool {
-		return !slices.ContainsFunc(g.nodes, func(n *Node) bool { return !n.Status().Time.Agreed })
+		return !slices.ContainsFunc(g.nodes, func(n *Node) bool {
+			s := n.Status().Time
+			return !s.Agreed || s.Paused
+		})
 	})
 
 	c.slept.Store(int64(2 * time.Hour))
@@ -282,4 +427,49 @@ func TestNonVoterSharesTheDoubtOfItsLeader(t *testing.T) {
 	f.Set(faults.State{})
 	g.await("it knows the time again", func() bool { return !hasDoubt() })
 	g.checkIn(1, 2, "after")
+}
+
+func TestClockIsSetIntoAnEarlierDayOnlyFromClockLevel(t *testing.T) {
+	t.Parallel()
+	var refused atomic.Bool
+	g := newGroup(t, 3, func(_ int, c *Config) {
+		c.Log = slog.New(logHook{hook: func(m string) {
+			refused.CompareAndSwap(false, m == "cannot correct the replicated clock")
+		}})
+	})
+	g.startAll()
+	g.awaitAllVoters()
+	g.wantRightTime(0, 1, "before")
+	g.arrival(1)
+	g.lowerLevel(attendance.ClockLevel - 1)
+
+	lastYear := attendance.MillisOf(time.Now()) - 365*attendance.DayMillis
+	isSetBack := func() bool { return metaOf(t, g.nodes[0]).Clock < lastYear+attendance.DayMillis }
+	g.nodes[0].SetTime(g.ctx(), lastYear)
+	g.await("the leader has tried to correct the clock", func() bool { return refused.Load() || isSetBack() })
+	if isSetBack() {
+		t.Fatalf("the replicated clock is in last year: %+v", metaOf(t, g.nodes[0]))
+	}
+
+	if wall := g.nodes[0].reportedWall(); wall > lastYear+attendance.DayMillis {
+		t.Errorf("a leader of 0.3.0 would judge by %s, and not by the given time", wall.Time())
+	}
+
+	g.start(2)
+	g.await("the clock is set back at the new level", isSetBack)
+}
+
+func (g *group) countShifted(s attendance.Shift) (count int) {
+	if err := g.nodes[0].state.View(func(tx *store.ReadTx) error {
+		for _, err := range tx.Shifted(s) {
+			if err != nil {
+				return err
+			}
+			count++
+		}
+		return nil
+	}); err != nil {
+		g.t.Fatal(err)
+	}
+	return count
 }

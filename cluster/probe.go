@@ -112,7 +112,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 		p.paired = len(sections[sectionPaired]) > 0
 	}
 	if err == nil {
-		p.site, err = decodeSiteProbe(sections[sectionTime])
+		err = p.decodeSite(sections[sectionTime], sections[sectionTimeDetails])
 	}
 	if err == nil {
 		err = n.peers.states.merge(s.target.ID, sections[sectionStates], start)
@@ -138,8 +138,10 @@ func (n *Node) serveProbe(member bool, known []byte) []byte {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
 	}
 	own := n.ownProbe()
+	own.wall = n.reportedWall()
+	site, details := n.encodeSiteProbe()
 	return encodeSections(
-		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), n.encodeSiteProbe(),
+		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
 	)
 }
 

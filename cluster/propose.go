@@ -207,14 +207,15 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 	return nil
 }
 
-// errCorrecting means that the time has jumped, and the leader has yet to store that. Only repairs may be proposed.
+// errCorrecting means that the time has started or jumped, and the leader has yet to store that. Only repairs may be
+// proposed.
 var errCorrecting = fmt.Errorf("%w: the leader is correcting the replicated clock", ErrNoLeader)
 
 // repairs picks the commands that correct the replicated clock, and the one that a correction may need first.
 func repairs(batch []*pending) (repairs, others []*pending) {
 	for _, p := range batch {
 		switch p.command.Body.(type) {
-		case attendance.SetClock, attendance.PutShift, attendance.SetLevel:
+		case attendance.SetClock, attendance.PutStretch, attendance.PutShift, attendance.SetLevel:
 			repairs = append(repairs, p)
 		default:
 			others = append(others, p)

@@ -69,6 +69,7 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 			e.Stored = 0 // The times of an unfinished founding come from no clock.
 		}
 		e.Skew, e.Seq = tx.Params().Skew, tx.Meta().Seq
+		e.Trusted, e.Keeps = n.cfg.TrustClock, e.Stored != 0 && tx.Meta().Level >= attendance.ClockLevel
 
 		shifts, err := tx.Shifts()
 		n.shifting.Store(len(shifts) > 0)
@@ -130,31 +131,70 @@ func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis)
 	}
 }
 
-// siteProbe is what a probe says about the time.
+// ClocksDiffer reports whether the clocks of the servers differ by about an hour or more, and neither a person nor a
+// time source has settled which is right.
+func (s Status) ClocksDiffer() bool {
+	isFar := func(n NodeStatus) bool { return n.ClockAhead.Abs() > siteclock.MaxSplit.Duration() }
+	return !s.Time.Checked && slices.ContainsFunc(s.Nodes, isFar)
+}
+
+// siteProbe is what a probe reports about the time.
 type siteProbe struct {
 	siteclock.View
 	own siteclock.Reading
 }
 
+// fields returns those of 0.4.0.
 func (p *siteProbe) fields() []any {
 	return []any{
 		&p.Time, (*string)(&p.Doubt), (*uint8)(&p.Trust), &p.Agreed, &p.Settles,
-		&p.Began, &p.Floor, &p.First, &p.Restarted, &p.Checked, &p.own.Time, (*uint8)(&p.own.Trust),
+		&p.Began, &p.Floor, &p.First, &p.MayLag, &p.Checked, &p.own.Time, (*uint8)(&p.own.Trust),
 	}
 }
 
-func (n *Node) encodeSiteProbe() []byte {
-	p := siteProbe{n.site.Status().View, n.site.Reading()}
-	return attendance.EncodeRow(p.fields()...)
+// reportedWall returns the clock by which a leader of 0.3.0 judges this node. With the clocks of machines that show
+// 2010, it would undo the time that a person has given, and so rewrite all memberships.
+func (n *Node) reportedWall() attendance.Millis {
+	site := n.site.Status()
+	if n.level() < attendance.ClockLevel {
+		return site.Time
+	}
+	return site.Machine
 }
 
-// decodeSiteProbe returns nil for the section of a node of 0.3.0, which is empty.
-func decodeSiteProbe(section []byte) (p *siteProbe, err error) {
-	if len(section) > 0 {
-		p = new(siteProbe)
-		err = attendance.DecodeRow(section, p.fields()...)
+// encodeSiteProbe returns the two sections about the time. The first is all that 0.4.0 reads. There the time is always
+// checked, because such a leader shifts an unchecked stretch on the word of a machine.
+func (n *Node) encodeSiteProbe() (section, details []byte) {
+	site := n.site.Status()
+	p := siteProbe{site.View, n.site.Reading()}
+	if site.Paused && site.Doubt == "" { // A successor must find the step itself, if this node cannot store it.
+		p.Agreed = false
 	}
-	return p, err
+	p.Checked = true
+	return attendance.EncodeRow(p.fields()...), attendance.EncodeRow(&site.Checked, &site.Machine)
+}
+
+// decodeSite reads the sections of encodeSiteProbe. A node of 0.3.0 sends neither. One of 0.4.0 sends the first, and
+// reports --trust-clock as a time source, so only the word of a person counts there.
+func (p *probe) decodeSite(section, details []byte) error {
+	if len(section) == 0 {
+		return nil
+	}
+	p.site = new(siteProbe)
+	if err := attendance.DecodeRow(section, p.site.fields()...); err != nil {
+		return err
+	}
+	if len(details) > 0 {
+		return attendance.DecodeRow(details, &p.site.Checked, &p.wall)
+	}
+
+	for _, trust := range []*siteclock.Trust{&p.site.Trust, &p.site.own.Trust} {
+		if *trust == siteclock.BySource {
+			*trust = siteclock.ByMachine
+		}
+	}
+	p.site.Checked = p.site.Trust == siteclock.ByPerson
+	return nil
 }
 
 // timeAt returns what a clock that showed t in the probe shows now. As far as the round trip explains a difference from

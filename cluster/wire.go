@@ -154,6 +154,7 @@ const (
 	sectionDamage
 	sectionPaired
 	sectionTime
+	sectionTimeDetails
 	probeSections
 )
 

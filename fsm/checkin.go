@@ -26,7 +26,12 @@ func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
 		tap.Reason = attendance.ClaimExpired
 		return a.decide(attendance.TapRejected, tap)
 	}
-	return a.decideFor(u, known, tap, b)
+
+	out, err := a.decideFor(u, known, tap, b)
+	if err != nil || tap.Reason == attendance.TooOld {
+		return out, err
+	}
+	return out, a.offerIfByOldClock(tap, out.Seq)
 }
 
 // decideFor decides a check-in that is in time. known reports whether its user u exists.
@@ -87,9 +92,16 @@ func (a *applier) usePhone(id attendance.PhoneID, u attendance.User, p *attendan
 // newTap returns the detail of the event about a check-in. Its reason is that of its decision time, or UnknownCard.
 func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 	user, err := a.userOf(b)
+	if err != nil {
+		return attendance.Tap{}, err
+	}
+
 	m, params := a.Meta(), a.Params()
 	claim := b.Claim(a.proposedAt)
 	at, reason := params.DecisionTime(claim, m.Clock, a.floor())
+	if b.InDoubt { // Only the present bounds the time of a device.
+		at, reason = m.Clock, attendance.ClockSuspect
+	}
 	ownTime := b.HasOwnTime() && a.level >= attendance.SchoolDayLevel
 	if ownTime {
 		b.ClaimTrusted = a.Principal.Kind == attendance.DevicePrincipal
@@ -100,10 +112,13 @@ func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
 		}
 		at, reason = params.OwnTime(client, at, m.Clock, a.floor())
 	}
+	if b.InDoubt && reason == attendance.ClockSuspect {
+		at = min(claim, m.Clock)
+	}
 	if user == 0 {
 		reason = cmp.Or(reason, attendance.UnknownCard)
 	}
-	if b.BySchedule && err == nil {
+	if b.BySchedule {
 		b.Kind, err = a.Direction(user, at)
 	}
 	day, minute := params.Zone.Day(at)
@@ -221,6 +236,9 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	if !ok {
 		return a.refuse(attendance.UnknownReview, b.Seq)
 	}
+	if b.At != 0 && !a.fitsReview(b.At, e, tap) {
+		return a.refuse(attendance.ClockSuspect, b.Seq)
+	}
 	badge := tap.Badge
 	tap.Badge.Value = ""
 	tap.ReviewOf, tap.Note = b.Seq, b.Note
@@ -236,19 +254,13 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 	case tap.Winner != 0:
 		return a.resolveClaim(b, tap, tap.Winner)
 	}
-	if tap.UserID == 0 { // the badge may have a holder by now
-		tap.UserID, err = a.HolderIDFor(a.level, badge)
-		if tap.BySchedule && err == nil {
-			tap.Kind, err = a.Direction(tap.UserID, tap.At)
-		}
-		if err != nil {
-			return attendance.Outcome{}, err
-		}
+	if tap, err = a.completeReview(tap, badge, b.At); err != nil {
+		return attendance.Outcome{}, err
 	}
 	if !b.Accept {
 		return a.decide(attendance.ReviewRejected, tap)
 	}
-	if (tap.OwnTime || tap.ByBadge()) && a.sentBy(tap.UserID) {
+	if (tap.OwnTime || tap.ByBadge() || tap.TimeGiven) && a.sentBy(tap.UserID) {
 		return a.refuse(attendance.OwnCase, b.Seq)
 	}
 	// An unknown user cannot have a record. A user who is inactive now may have been active then.
@@ -262,6 +274,39 @@ func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
 		return a.refuse(attendance.TooOld, b.Seq)
 	}
 	return a.applyRule(tap, attendance.ReviewAccepted, attendance.ReviewDuplicate)
+}
+
+// maxGivenAge is how long before its review a check-in may have been by a person's word. That is longer than any
+// holiday, and shorter than a mistake in the year.
+const maxGivenAge = 100 * attendance.DayMillis
+
+// fitsReview reports whether a person may give a time to the check-in of a review.
+func (a *applier) fitsReview(at attendance.Millis, review attendance.Event, tap attendance.Tap) bool {
+	now := a.Meta().Clock
+	return tap.TakesTime() && min(review.At, now)-maxGivenAge <= at && at <= now
+}
+
+// completeReview returns the check-in of a review with the present holder of its badge, and with the time that a person
+// has given, unless that is 0. The direction of a badge may depend on both.
+func (a *applier) completeReview(
+	tap attendance.Tap, badge attendance.Identifier, given attendance.Millis,
+) (_ attendance.Tap, err error) {
+	if tap.UserID != 0 && given == 0 {
+		return tap, nil
+	}
+
+	if given != 0 {
+		day, minute := a.Params().Zone.Day(given)
+		tap.At, tap.TimeGiven = given, true
+		tap.Day, tap.Minute = day, uint16(minute)
+	}
+	if tap.UserID == 0 {
+		tap.UserID, err = a.HolderIDFor(a.level, badge)
+	}
+	if tap.BySchedule && err == nil {
+		tap.Kind, err = a.Direction(tap.UserID, tap.At)
+	}
+	return tap, err
 }
 
 // resolveClaim applies a person's decision whether the claimed time of an offline check-in counts

@@ -114,7 +114,9 @@
 //   - The new events have no idempotency key: a retry gets the first decision.
 //   - A record stays if its device has shown the right time, or if a correction discards it and its day is right.
 //   - A change of memberships as of the wrong day gets the right day. So does the deletion of a group, and a
-//     deactivation that was dated ahead. Planned changes and facts keep their days.
+//     deactivation that was dated ahead. Planned changes keep their days.
+//   - From attendance.StretchLevel on, the rolls, lessons, notes and corrections of that day move (shiftfacts.go). The
+//     state then has the last stretches of the clock, and adds the offers that follow from them (stretch.go).
 //
 // # Retention and erasure
 //

@@ -89,6 +89,15 @@ func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error
 	return a.decide(attendance.FactDeleted, f)
 }
 
+// dropFact deletes a stored fact as a further effect of the command.
+func (a *applier) dropFact(f attendance.Fact) error {
+	if err := a.DeleteFact(f); err != nil {
+		return err
+	}
+	_, err := a.withoutKey().decide(attendance.FactDeleted, f)
+	return err
+}
+
 // saveFact stores a fact with the seq of its event.
 func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attendance.Outcome, error) {
 	f.Seq = a.Meta().Seq + 1

@@ -46,14 +46,10 @@ func (a *applier) changeObservation(typ attendance.EventType, f attendance.Fact)
 		return err
 	}
 
-	if typ != attendance.FactDeleted {
-		_, err = a.withoutKey().saveFact(typ, f)
-		return err
+	if typ == attendance.FactDeleted {
+		return a.dropFact(f)
 	}
-	if err := a.DeleteFact(f); err != nil {
-		return err
-	}
-	_, err = a.withoutKey().decide(typ, f)
+	_, err = a.withoutKey().saveFact(typ, f)
 	return err
 }
 
@@ -74,12 +70,4 @@ func (a *applier) deleteObservations(
 		}
 	}
 	return a.changeObservations(x, 0)
-}
-
-// shiftObservation moves an observation that a wrong clock has timed.
-func (a *applier) shiftObservation(f attendance.Fact, by attendance.Millis) error {
-	o, _ := f.Content.(attendance.Observation)
-	o.At += by
-	f.Content = o
-	return a.changeObservation(attendance.FactUpdated, f)
 }

@@ -30,12 +30,14 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 	if b.State == attendance.ShiftOffered || b.State == attendance.ShiftRunning {
 		all = append(all, b.Shift)
 	}
-	if len(all) > attendance.MaxShifts {
-		oldest := indexOf(all, attendance.ShiftOffered)
-		if oldest < 0 {
-			return attendance.TooMany, nil
+	if b.State == attendance.ShiftDeclined && a.Principal.Kind != attendance.SystemPrincipal {
+		if all, err = a.afterDecline(all, b.Shift); err != nil {
+			return attendance.NoReason, err
 		}
-		all = slices.Delete(all, oldest, oldest+1)
+	}
+	all, ok := withinLimit(all)
+	if !ok {
+		return attendance.TooMany, nil
 	}
 	if err := a.noteShift(b.Shift); err != nil {
 		return attendance.NoReason, err
@@ -50,6 +52,18 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 		}
 	}
 	return attendance.NoReason, a.PutShifts(all)
+}
+
+// withinLimit drops the oldest offers until the state can keep the shifts. ok is false if too many are running.
+func withinLimit(all []attendance.Shift) (_ []attendance.Shift, ok bool) {
+	for len(all) > attendance.MaxShifts {
+		oldest := indexOf(all, attendance.ShiftOffered)
+		if oldest < 0 {
+			return all, false
+		}
+		all = slices.Delete(all, oldest, oldest+1)
+	}
+	return all, true
 }
 
 func indexOf(all []attendance.Shift, state attendance.ShiftState) int {
@@ -88,7 +102,7 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 		case attendance.Tap:
 			err = a.shiftCheckIn(*s, e, d)
 		case attendance.Fact:
-			err = a.shiftObservation(d, s.By)
+			err = a.shiftFact(*s, e, d)
 		case attendance.UserChange:
 			err = a.shiftInactiveDays(d.User.ID, a.dayShift(e, s.By))
 		default:
@@ -149,7 +163,9 @@ func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendan
 		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // Its age, too, was judged by the wrong clock.
 	}
 	tap.At = min(tap.At+by, now)
-	tap.Claim = min(tap.Claim+by, now)
+	if tap.Claim != attendance.LostReceipt || a.level < attendance.DoubtLevel {
+		tap.Claim = min(tap.Claim+by, now)
+	}
 	tap.ProposedAt = min(tap.ProposedAt+by, now)
 	isSuspect := tap.Reason == attendance.ClockSuspect
 	switch {

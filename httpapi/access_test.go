@@ -449,7 +449,7 @@ var probes = map[string]probe{
 	"POST /admin/duties/end":                           button("", "end=1"),
 	"POST /admin/duties/delete":                        button("", "delete=1"),
 
-	"POST /admin/clock": button("", "now=2026-11-23T07:00"),
+	"POST /admin/clock": button("", "now=2026-11-23T07:00&confirmed=yes"),
 	// No check-in has a time in the span, and no shift is on offer.
 	"POST /admin/clock/suggest": {
 		media: formMedia, body: "dated_from=2026-11-20T07:00&dated_until=2026-11-20T08:00", want: []int{400},

@@ -24,6 +24,9 @@ func (s serverPages) setStatus(change func(*cluster.Status)) {
 			s.Nodes[2].Reachable, s.MinFree = true, 256<<20
 			s.Time.Time = attendance.MillisOf(n.clock.Now())
 			s.Time.Machine = s.Time.Time
+			for i := range s.Nodes {
+				s.Nodes[i].Level = attendance.Level
+			}
 			change(s)
 		}
 	})
@@ -64,8 +67,25 @@ func TestDotStartPagesAndTextShowOneVerdict(t *testing.T) {
 			"warn", "server_clock", "ok\nwarning: The clock of server n1, n2, n3 is off.",
 		},
 		{
-			func(s *cluster.Status) { s.Time.Paused = true },
+			func(s *cluster.Status) { s.Time.Doubt = siteclock.Split },
+			"bad", "time_split", "error: The clocks of the servers differ widely",
+		},
+		{
+			func(s *cluster.Status) { s.Nodes[1].ClockAhead = 15 * time.Hour },
+			"warn", "clocks_differ", "ok\nwarning: The clocks of the servers differ widely",
+		},
+		{
+			func(s *cluster.Status) { s.Nodes[1].ClockAhead, s.Time.Checked = 15*time.Hour, true },
+			"warn", "server_clock", "ok\nwarning: The clock of server n2 is off.",
+		},
+		{
+			func(s *cluster.Status) { s.Time.Jumped = true },
 			"bad", "time_changes", "error: The server's clock is being corrected",
+		},
+		{
+			func(s *cluster.Status) { s.Time.Jumped, s.Nodes[2].Level = true, attendance.ClockLevel-1 },
+			"bad", "time_upgrade",
+			"error: The time cannot go back into an earlier day until these servers are upgraded: n3.",
 		},
 		{
 			func(s *cluster.Status) { s.Fresh.Stale = true },
@@ -163,6 +183,17 @@ func TestAdministratorGivesTheTime(t *testing.T) {
 	}
 }
 
+func TestPageShowsClocksThatDifferAndAsks(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	for _, doubt := range []siteclock.Doubt{"", siteclock.Split} {
+		s.setStatus(func(s *cluster.Status) { s.Time.Doubt, s.Nodes[1].ClockAhead = doubt, -15*time.Hour })
+		wantParts(t, s.open("/admin/clock"), "cannot know which one is right", `data-device-time="needed"`,
+			"server n1\n<p><strong>Monday, 23 November 2026, 06:58",
+			"server n2\n<p><strong>Sunday, 22 November 2026, 15:58")
+	}
+}
+
 var offerField = regexp.MustCompile(`name="offer" value="([^"]+)"`)
 
 func TestAdministratorMovesAWronglyDatedMorning(t *testing.T) {
@@ -207,4 +238,97 @@ func TestAdministratorMovesAWronglyDatedMorning(t *testing.T) {
 	if got := arrival(); got != wrong-20*60_000 {
 		t.Errorf("the record has moved by %s", (got - wrong).Duration())
 	}
+}
+
+func TestTypedTimeThatIsDaysOffGetsASecondQuestion(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(*cluster.Status) {})
+	for typed, days := range map[string]string{"2025-11-23T07:00": "365 days", "2026-11-24T06:50": "1 day"} {
+		r, page := s.send("/admin/clock", "now", typed)
+		wantParts(t, page, "Is it really", "That is "+days+" from", `type="hidden" name="now" value="`+typed+`"`)
+		if given := s.node.givenTime.Load(); r.StatusCode != http.StatusUnprocessableEntity || given != 0 {
+			t.Errorf("%s: status %d, and the time %d is set", typed, r.StatusCode, given)
+		}
+	}
+
+	_, page := s.send("/admin/clock", "now", "2026-11-24T07:00", "confirmed", "yes")
+	wantParts(t, page, "The time is set.")
+	if got := time.UnixMilli(s.node.givenTime.Load()); !got.Equal(time.Date(2026, 11, 24, 0, 0, 0, 0, time.UTC)) {
+		t.Errorf("the confirmed time is %s", got)
+	}
+}
+
+func TestTimeOfADeviceGetsASecondQuestionAgainstASourceOrInAnotherYear(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	for _, tt := range []struct {
+		trust siteclock.Trust
+		off   time.Duration
+		want  string
+	}{
+		{siteclock.BySource, 2 * time.Hour, "gets its time from the internet"},
+		{siteclock.ByMachine, 365 * 24 * time.Hour, "That is 365 days from"},
+		{siteclock.ByMachine, 3 * 24 * time.Hour, "The time is set."},
+	} {
+		s.setStatus(func(s *cluster.Status) { s.Time.Trust = tt.trust })
+		_, page := s.send("/admin/clock", "device", fmt.Sprint(s.clock.Now().Add(tt.off).UnixMilli()))
+		wantParts(t, page, tt.want)
+	}
+}
+
+func TestSearchFindsCheckInsAndRollsOfAnyYear(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.want(s.do(aniID, "POST", "/api/v1/checkins", checkInBody), http.StatusCreated, "")
+	call := attendance.RollCall{GroupID: 1, Day: attendance.UTCDay(attendance.MillisOf(s.clock.Now())) + 1, Session: 1}
+	propose := func(b attendance.Body) {
+		request := cluster.Request{Command: attendance.SystemCommand("n1", "", b), ReceivedAt: s.clock.Now()}
+		if _, err := s.node.Propose(t.Context(), request); err != nil {
+			t.Fatal(err)
+		}
+	}
+	propose(attendance.PutFact{Content: call})
+	s.clock.Advance(400 * 24 * time.Hour)
+	propose(attendance.BeginDay{})
+	postPage(s.world, s.admin, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
+
+	_, page := s.send("/admin/clock/suggest", "dated_from", "2026-11-23T06:58", "dated_until", "2026-11-23T07:30")
+	wantParts(t, page, "1 check-in may have a wrong time", "Roll calls: ", "right time is not known")
+
+	offer := offerField.FindStringSubmatch(page)[1]
+	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T06:58")
+	wantParts(t, page, "The check-ins keep their times.")
+}
+
+func TestWrongYearIsRefusedWhileAServerIsBelowClockLevel(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(s *cluster.Status) { s.Nodes[2].Level = attendance.ClockLevel - 1 })
+	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
+		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.ClockLevel - 1 })
+		return nil
+	}); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, typed := range []string{"2025-11-23T07:00", "2027-11-23T07:00"} {
+		_, page := s.send("/admin/clock", "now", typed, "confirmed", "yes")
+		wantParts(t, page, "All servers have to run the same version")
+	}
+	if given := s.node.givenTime.Load(); given != 0 {
+		t.Errorf("the time %d is set", given)
+	}
+}
+
+func TestErrorForAnUnknownTimeNamesTheClock(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.node.set(func(n *fakeNode) { n.proposeErr = fmt.Errorf("%w: %w", cluster.ErrNoLeader, cluster.ErrTimeUnknown) })
+	r, page := s.send("/admin/groups", "name", "X-9", "kind", "class")
+	if r.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("status %d", r.StatusCode)
+	}
+	wantParts(t, page, "clock may be wrong", "Ask an admin to set the time")
+	wantAbsent(t, page, "Too few servers")
 }

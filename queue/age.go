@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// behindMark ends the boot id of a receipt whose wall clock was behind the stored time. An older program takes that for
-// another boot.
+// behindMark ends the boot id of a receipt whose wall clock was behind the stored time, or may be behind that of
+// another node. An older program takes that for another boot.
 const behindMark = " behind"
 
 // sameClock is the difference up to which two times are from clocks that agree.
@@ -26,7 +26,7 @@ func (q *Queue) receipt(received time.Time) store.Receipt {
 	if site.Doubt != "" {
 		wall = site.Machine - attendance.Millis(age.Milliseconds())
 	}
-	if site.Doubt == siteclock.Behind {
+	if site.Doubt == siteclock.Behind || site.Doubt == siteclock.Split {
 		id += behindMark
 	}
 	return store.Receipt{
@@ -53,11 +53,9 @@ func (q *Queue) request(e store.OutboxEntry) cluster.Request {
 		if followsWrongClock(body, e.Receipt.Wall, attendance.MillisOf(received)) {
 			body.ClaimTrusted = false
 		}
-	case strings.HasSuffix(e.Receipt.BootID, behindMark):
-		// A time in the future goes to review, unless the device has a time of its own.
-		body.WallClock, body.ReceivedAt = true, attendance.MaxMillis
 	default:
 		body.WallClock, body.ReceivedAt = true, e.Receipt.Wall
+		body.InDoubt = strings.HasSuffix(e.Receipt.BootID, behindMark)
 	}
 	command := e.Command
 	command.Body = body

@@ -23,7 +23,11 @@ func TestCheckInsOfATimeInDoubtGetTheirRightTimeOrAReview(t *testing.T) {
 		"a device with the wrong time": {doubt: siteclock.Behind, machine: in2010, client: in2010 - 900},
 		"a restart loses the age": {
 			doubt: siteclock.Behind, machine: now - 3_600_000, reboot: true,
-			want: attendance.CheckIn{WallClock: true, ReceivedAt: attendance.MaxMillis},
+			want: attendance.CheckIn{WallClock: true, ReceivedAt: now - 3_600_000, InDoubt: true},
+		},
+		"one of two clocks that differ may be the wrong one": {
+			doubt: siteclock.Split, machine: now - 3_600_000, reboot: true,
+			want: attendance.CheckIn{WallClock: true, ReceivedAt: now - 3_600_000, InDoubt: true},
 		},
 		"a clock that was ahead may be right": {
 			doubt: siteclock.Ahead, machine: now, reboot: true,

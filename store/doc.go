@@ -37,6 +37,7 @@
 //	other_kinds  group → days on which it had the other kind
 //	items        name → version, value, checksum
 //	shifts       position → times of a wrong clock, which are offered for a shift or being shifted
+//	stretches    position → one of the last starts and steps of the clock
 //	withdrawn    seq → 1: records that a shift has withdrawn; they have no rows in days and times
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //

@@ -161,6 +161,9 @@ var rowChecks = []struct {
 	{bucketShifts, func(_ *ReadTx, _, v []byte) bool {
 		return attendance.DecodeRow(v, new(attendance.Shift).Fields()...) == nil
 	}},
+	{bucketStretches, func(_ *ReadTx, _, v []byte) bool {
+		return attendance.DecodeRow(v, new(attendance.Stretch).Fields()...) == nil
+	}},
 	{bucketWithdrawn, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k) != nil }},
 	{bucketItems, func(r *ReadTx, k, _ []byte) bool {
 		_, err := r.Item(string(k))

@@ -80,6 +80,7 @@ var (
 
 	bucketShifts    = []byte("shifts")
 	bucketWithdrawn = []byte("withdrawn")
+	bucketStretches = []byte("stretches")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -94,7 +95,7 @@ var (
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
-		bucketShifts, bucketWithdrawn,
+		bucketShifts, bucketWithdrawn, bucketStretches,
 	}
 )
 

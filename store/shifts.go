@@ -12,25 +12,45 @@ import (
 )
 
 // Shifts returns the shifts that are offered or running, the oldest first.
-func (r *ReadTx) Shifts() (all []attendance.Shift, err error) {
-	for _, v := range r.rows(bucketShifts, nil, 0) {
-		var s attendance.Shift
-		if err := attendance.DecodeRow(v, s.Fields()...); err != nil {
-			return nil, fmt.Errorf("%w: shift: %w", ErrCorrupt, err)
+func (r *ReadTx) Shifts() ([]attendance.Shift, error) {
+	return readList(r, bucketShifts, (*attendance.Shift).Fields)
+}
+
+// PutShifts replaces all shifts.
+func (t *Tx) PutShifts(all []attendance.Shift) error {
+	return putList(t, bucketShifts, all, attendance.MaxShifts, (*attendance.Shift).Fields)
+}
+
+// Stretches returns the last stretches of the clock.
+func (r *ReadTx) Stretches() (attendance.Stretches, error) {
+	return readList(r, bucketStretches, (*attendance.Stretch).Fields)
+}
+
+// PutStretches replaces all stretches.
+func (t *Tx) PutStretches(all attendance.Stretches) error {
+	return putList(t, bucketStretches, all, attendance.MaxStretches, (*attendance.Stretch).Fields)
+}
+
+// readList reads a bucket whose keys are the indexes of a short list.
+func readList[T any](r *ReadTx, bucket []byte, fields func(*T) []any) (all []T, _ error) {
+	for _, v := range r.rows(bucket, nil, 0) {
+		var row T
+		if err := attendance.DecodeRow(v, fields(&row)...); err != nil {
+			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucket, err)
 		}
-		all = append(all, s)
+		all = append(all, row)
 	}
 	return all, nil
 }
 
-// PutShifts replaces all shifts.
-func (t *Tx) PutShifts(all []attendance.Shift) (err error) {
-	for i := range attendance.MaxShifts {
+// putList replaces the rows that readList reads. There are at most limit.
+func putList[T any](t *Tx, bucket []byte, all []T, limit int, fields func(*T) []any) (err error) {
+	for i := range limit {
 		key := keySeq(uint64(i))
 		if i < len(all) {
-			err = errors.Join(err, t.put(bucketShifts, key, attendance.EncodeRow(all[i].Fields()...)))
+			err = errors.Join(err, t.put(bucket, key, attendance.EncodeRow(fields(&all[i])...)))
 		} else {
-			err = errors.Join(err, t.delete(bucketShifts, key))
+			err = errors.Join(err, t.delete(bucket, key))
 		}
 	}
 	return err
@@ -63,20 +83,11 @@ func (r *ReadTx) firstEvent(from uint64, matches func(attendance.Event) bool) (s
 	return from + uint64(skipped), err
 }
 
-// Shifted yields the events that a shift would change, in their order. A later acceptance stands for its review. It
-// ends after an error.
+// Shifted yields the events that a shift would change, in their order. It ends after an error.
 func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] {
 	return func(yield func(attendance.Event, error) bool) {
 		for seq := max(s.First, r.meta.FirstSeq); seq <= min(s.Last, r.meta.Seq) && s.From < s.Until; seq++ {
-			e, err := r.Event(seq)
-			by, _ := r.ResolvedBy(seq)
-			if err == nil && e.Type == attendance.TapReview && by > s.Last {
-				e, err = r.Event(by)
-			}
-			shifted := false
-			if err == nil {
-				shifted, err = r.isShifted(s, e)
-			}
+			e, shifted, err := r.shiftedFor(s, seq)
 			if err != nil {
 				yield(e, err)
 				return
@@ -88,8 +99,47 @@ func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] 
 	}
 }
 
-// isShifted reports whether a shift covers a check-in that counts or may count, an observation, or a change as of a
-// day. An observation keeps its day, like its roll or lesson, so only a shift within the day covers it.
+// shiftedFor returns the event that stands for one of a shift, and reports whether the shift would change it. A later
+// acceptance stands for its review. So does the new decision of a duplicate whose record another shift has withdrawn.
+func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event, isShifted bool, _ error) {
+	e, err := r.Event(seq)
+	if err != nil {
+		return e, false, err
+	}
+	by, _ := r.ResolvedBy(seq)
+	if by > s.Last && e.Type == attendance.TapReview {
+		if e, err = r.Event(by); err != nil {
+			return e, false, err
+		}
+	} else if by > s.Last && e.Type.IsDuplicate() && r.meta.Level >= attendance.StretchLevel {
+		later, err := r.Event(by)
+		if err != nil {
+			return e, false, err
+		}
+		if tapTime(later) == tapTime(e) && s.Covers(e) {
+			s.Last = by
+			return r.shiftedFor(s, by)
+		}
+	}
+
+	isShifted, err = r.isShifted(s, e)
+	return e, isShifted, err
+}
+
+func tapTime(e attendance.Event) attendance.Millis {
+	tap, _ := e.Detail.(attendance.Tap)
+	return tap.At
+}
+
+// FirstShifted returns the first event that a shift would change. ok is false if there is none.
+func (r *ReadTx) FirstShifted(s attendance.Shift) (_ attendance.Event, ok bool, _ error) {
+	for e, err := range r.Shifted(s) {
+		return e, err == nil, err
+	}
+	return attendance.Event{}, false, nil
+}
+
+// isShifted reports whether a shift covers a check-in that counts or may count, or a change as of a day.
 func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
 	_, replaced := r.ResolvedBy(e.Seq)
 	if replaced || !s.Covers(e) {
@@ -106,15 +156,9 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 		discarded, err := r.isDiscarded(e, d)
 		return !discarded, err
 	case attendance.Fact:
-		o, isObservation := d.Content.(attendance.Observation)
-		if !isObservation || o.Afterwards || r.dayOf(o.At+s.By) != r.dayOf(o.At) {
-			return false, nil
-		}
-		stored, err := r.Fact(attendance.ObservationFact, d.ID)
-		if errors.Is(err, ErrNotFound) {
-			return false, nil
-		}
-		return stored.Seq == e.Seq, err
+		// A shift by 0 waits for its amount.
+		changesDay := s.By == 0 || r.dayOf(e.At+s.By) != r.dayOf(e.At)
+		return r.meta.Level >= attendance.StretchLevel && e.EntersToday(r.dayOf(e.At), changesDay), nil
 	case attendance.UserChange:
 		inactive, err := r.InactiveDays(d.User)
 		return len(inactive) > 0 && r.dayOf(e.At+s.By) < r.dayOf(e.At), err

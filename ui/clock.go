@@ -10,17 +10,37 @@ type ClockPage struct {
 	Inputs
 	Doubt       string // selects the text clock.KEY; empty while the time is known
 	Now, Stored time.Time
-	Machine     time.Time // what the clock of the server shows; zero if that is about Now
+	Machine     time.Time     // what the clock of the server shows; zero if that is about Now
+	Servers     []ServerClock // in place of Machine, if their clocks differ so much that a person has to choose
+	Given       time.Time     // a time that is far off, and waits for a confirmation
 	Offers      []ShiftOffer
 	Running     bool // check-ins are being moved
 }
 
-// ShiftOffer is check-ins that may have a wrong time.
+// ServerClock is what the clock of a server shows.
+type ServerClock struct {
+	Name string
+	At   time.Time
+}
+
+// GivenValue returns Given as the value of a field.
+func (p ClockPage) GivenValue() string { return p.Given.Format(MomentLayout) }
+
+// DaysOff returns the number of days between Given and Now.
+func (p ClockPage) DaysOff() int {
+	const day = 24 * time.Hour
+	return int(p.Given.Sub(p.Now).Abs().Round(day) / day)
+}
+
+// ShiftOffer is what may have a wrong time.
 type ShiftOffer struct {
 	ID                string
 	CheckIns, Changes int
 	Earliest, Latest  time.Time
 	Really            time.Time // the suggestion for Earliest
+	Rolls, Lessons    []string
+	BeforeRestart     bool
+	IsUnknown         bool // there is no suggestion, so Really is Earliest
 }
 
 // Really returns the field of an offer.

@@ -29,9 +29,7 @@ type NavItem struct{ Key, Href string }
 func (f Frame) Admin() bool { return f.User != nil && f.User.Role == "admin" }
 
 // ComparesClock reports whether the page warns if the clock of the browser differs.
-func (f Frame) ComparesClock() bool {
-	return f.Admin() && !f.Now.IsZero() && !f.Pulse.TimeIsChecked && f.Here != "/admin/clock"
-}
+func (f Frame) ComparesClock() bool { return f.Staff() && f.Here != "/admin/clock" }
 
 // Staff reports whether the page is for a teacher or an administrator.
 func (f Frame) Staff() bool { return f.User != nil && f.User.Role != "student" }
@@ -50,7 +48,9 @@ type Pulse struct {
 	Node   string   // node that serves the page
 	Leader string   // "" if there is none
 	Worst  *Warning // of the verdict, for an administrator; nil if all is well
-	// TimeIsChecked reports whether a time source keeps the time right, or whether it is in doubt anyway.
+	// Time is the server's. A script compares it with the browser's, unless TimeIsChecked is set.
+	Time time.Time
+	// TimeIsChecked reports whether a time source vouches for the time, or whether it is in doubt anyway.
 	TimeIsChecked bool
 	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
 	Incomplete string

@@ -32,8 +32,8 @@ type Review struct {
 	Name     string
 	Kind     string
 	Node     string
-	Reason   string // code of the state machine; "" for none
-	Received time.Time
+	Reason   string    // code of the state machine; "" for none
+	Received time.Time // zero if it is lost
 	Claimed  time.Time // time that the phone claims; zero for none
 	Trusted  bool      // the claimed time is plausible
 	Record   time.Time // time of the record that the claim would change or precede; zero for none
@@ -42,4 +42,8 @@ type Review struct {
 	Others   int       // check-ins that reached a server at the claimed time
 	Evidence Evidence
 	Key      string
+
+	CountsAt  time.Time // if it is accepted as it is; zero unless its time is the reason
+	TakesTime bool      // the form may give it another time
+	NeedsTime bool      // CountsAt is only the time of a restart, so the form must give one
 }

@@ -31,15 +31,19 @@ type RollForm struct {
 	Seats     []Seat
 	IsStarted bool // all rows without a tick show their reasons
 	OffersAll bool // most rows are unknown, so there is the button "all are present"
+	IsToday   bool // the form was opened for the day or the night that was running
 
 	// The form has come back for one of these reasons, and the next save stores it.
+	DeviceDay    time.Time // the form is for today, and the browser has this other day
 	MissesMany   bool
 	HasMoved     bool     // the ticks of a lesson have changed with its periods
 	AgainstLeave []string // the names of the members with leave who have a tick
 }
 
 // Asks reports whether the form has come back with a question.
-func (r RollForm) Asks() bool { return r.MissesMany || r.HasMoved || len(r.AgainstLeave) > 0 }
+func (r RollForm) Asks() bool {
+	return !r.DeviceDay.IsZero() || r.MissesMany || r.HasMoved || len(r.AgainstLeave) > 0
+}
 
 // SessionLink leads to a session of the same day.
 type SessionLink struct {

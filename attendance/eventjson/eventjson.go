@@ -189,6 +189,7 @@ func (w *writer) checkIn(t attendance.Tap) {
 	w.flag("by_machine", t.Badge.Kind == attendance.MachinePIN)
 	w.flag("recorded", t.Recorded)
 	w.flag("wall_clock", t.WallClock)
+	w.flag("time_given", t.TimeGiven)
 	if t.Reason != attendance.NoReason {
 		w.string("reason", t.Reason.String())
 	}

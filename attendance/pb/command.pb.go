@@ -409,6 +409,7 @@ type CheckIn struct {
 	BySchedule     bool   `protobuf:"varint,23,opt,name=by_schedule,json=bySchedule,proto3" json:"by_schedule,omitempty"`    // type is only an estimate; since level 14
 	CardKind       uint32 `protobuf:"varint,24,opt,name=card_kind,json=cardKind,proto3" json:"card_kind,omitempty"`          // 9 printed, 10 barcode, 11 ambiguous; since level 14
 	FromOutside    bool   `protobuf:"varint,25,opt,name=from_outside,json=fromOutside,proto3" json:"from_outside,omitempty"` // through a tunnel; since level 15
+	InDoubt        bool   `protobuf:"varint,26,opt,name=in_doubt,json=inDoubt,proto3" json:"in_doubt,omitempty"`             // received_at_ms may be wrong; since level 16
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
 }
@@ -614,6 +615,13 @@ func (x *CheckIn) GetCardKind() uint32 {
 func (x *CheckIn) GetFromOutside() bool {
 	if x != nil {
 		return x.FromOutside
+	}
+	return false
+}
+
+func (x *CheckIn) GetInDoubt() bool {
+	if x != nil {
+		return x.InDoubt
 	}
 	return false
 }
@@ -1375,6 +1383,7 @@ type Resolve struct {
 	Seq           uint64                 `protobuf:"varint,1,opt,name=seq,proto3" json:"seq,omitempty"`
 	Accept        bool                   `protobuf:"varint,2,opt,name=accept,proto3" json:"accept,omitempty"`
 	Note          string                 `protobuf:"bytes,3,opt,name=note,proto3" json:"note,omitempty"`
+	AtMs          int64                  `protobuf:"varint,4,opt,name=at_ms,json=atMs,proto3" json:"at_ms,omitempty"` // replaces the time of the check-in; since level 16
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1428,6 +1437,13 @@ func (x *Resolve) GetNote() string {
 		return x.Note
 	}
 	return ""
+}
+
+func (x *Resolve) GetAtMs() int64 {
+	if x != nil {
+		return x.AtMs
+	}
+	return 0
 }
 
 type Prune struct {
@@ -2644,6 +2660,82 @@ func (x *PutShift) GetState() uint32 {
 	return 0
 }
 
+type PutStretch struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	FirstSeq      uint64                 `protobuf:"varint,1,opt,name=first_seq,json=firstSeq,proto3" json:"first_seq,omitempty"` // 0, like the times, to mark the current one as checked
+	BeganMs       int64                  `protobuf:"varint,2,opt,name=began_ms,json=beganMs,proto3" json:"began_ms,omitempty"`
+	AfterMs       int64                  `protobuf:"varint,3,opt,name=after_ms,json=afterMs,proto3" json:"after_ms,omitempty"`
+	IsStart       bool                   `protobuf:"varint,4,opt,name=is_start,json=isStart,proto3" json:"is_start,omitempty"`
+	Checked       bool                   `protobuf:"varint,5,opt,name=checked,proto3" json:"checked,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *PutStretch) Reset() {
+	*x = PutStretch{}
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *PutStretch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*PutStretch) ProtoMessage() {}
+
+func (x *PutStretch) ProtoReflect() protoreflect.Message {
+	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use PutStretch.ProtoReflect.Descriptor instead.
+func (*PutStretch) Descriptor() ([]byte, []int) {
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
+}
+
+func (x *PutStretch) GetFirstSeq() uint64 {
+	if x != nil {
+		return x.FirstSeq
+	}
+	return 0
+}
+
+func (x *PutStretch) GetBeganMs() int64 {
+	if x != nil {
+		return x.BeganMs
+	}
+	return 0
+}
+
+func (x *PutStretch) GetAfterMs() int64 {
+	if x != nil {
+		return x.AfterMs
+	}
+	return 0
+}
+
+func (x *PutStretch) GetIsStart() bool {
+	if x != nil {
+		return x.IsStart
+	}
+	return false
+}
+
+func (x *PutStretch) GetChecked() bool {
+	if x != nil {
+		return x.Checked
+	}
+	return false
+}
+
 type PutRoll struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Roll          []byte                 `protobuf:"bytes,1,opt,name=roll,proto3" json:"roll,omitempty"` // the fields of attendance.PutRoll, in the encoding of canon.go
@@ -2653,7 +2745,7 @@ type PutRoll struct {
 
 func (x *PutRoll) Reset() {
 	*x = PutRoll{}
-	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	mi := &file_attendance_pb_command_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2665,7 +2757,7 @@ func (x *PutRoll) String() string {
 func (*PutRoll) ProtoMessage() {}
 
 func (x *PutRoll) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[34]
+	mi := &file_attendance_pb_command_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2678,7 +2770,7 @@ func (x *PutRoll) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PutRoll.ProtoReflect.Descriptor instead.
 func (*PutRoll) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{34}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *PutRoll) GetRoll() []byte {
@@ -2700,7 +2792,7 @@ type ReplaceSecrets struct {
 
 func (x *ReplaceSecrets) Reset() {
 	*x = ReplaceSecrets{}
-	mi := &file_attendance_pb_command_proto_msgTypes[35]
+	mi := &file_attendance_pb_command_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2712,7 +2804,7 @@ func (x *ReplaceSecrets) String() string {
 func (*ReplaceSecrets) ProtoMessage() {}
 
 func (x *ReplaceSecrets) ProtoReflect() protoreflect.Message {
-	mi := &file_attendance_pb_command_proto_msgTypes[35]
+	mi := &file_attendance_pb_command_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2725,7 +2817,7 @@ func (x *ReplaceSecrets) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReplaceSecrets.ProtoReflect.Descriptor instead.
 func (*ReplaceSecrets) Descriptor() ([]byte, []int) {
-	return file_attendance_pb_command_proto_rawDescGZIP(), []int{35}
+	return file_attendance_pb_command_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *ReplaceSecrets) GetGroupId() uint64 {
@@ -2782,7 +2874,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\fsender_epoch\x18\n" +
 	" \x01(\x04R\vsenderEpoch\x12#\n" +
 	"\rsender_global\x18\v \x01(\x04R\fsenderGlobal\x12#\n" +
-	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\"\x86\x06\n" +
+	"\rsender_secret\x18\f \x01(\x04R\fsenderSecret\"\xa1\x06\n" +
 	"\aCheckIn\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04type\x18\x02 \x01(\rR\x04type\x12!\n" +
@@ -2814,7 +2906,8 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\vby_schedule\x18\x17 \x01(\bR\n" +
 	"bySchedule\x12\x1b\n" +
 	"\tcard_kind\x18\x18 \x01(\rR\bcardKind\x12!\n" +
-	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\"\xe1\x02\n" +
+	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\x12\x19\n" +
+	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\xe1\x02\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2880,11 +2973,12 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"ExportMark\x12\x16\n" +
 	"\x06target\x18\x01 \x01(\tR\x06target\x12\x10\n" +
 	"\x03seq\x18\x02 \x01(\x04R\x03seq\x12\x18\n" +
-	"\aretired\x18\x03 \x01(\bR\aretired\"G\n" +
+	"\aretired\x18\x03 \x01(\bR\aretired\"\\\n" +
 	"\aResolve\x12\x10\n" +
 	"\x03seq\x18\x01 \x01(\x04R\x03seq\x12\x16\n" +
 	"\x06accept\x18\x02 \x01(\bR\x06accept\x12\x12\n" +
-	"\x04note\x18\x03 \x01(\tR\x04note\"C\n" +
+	"\x04note\x18\x03 \x01(\tR\x04note\x12\x13\n" +
+	"\x05at_ms\x18\x04 \x01(\x03R\x04atMs\"C\n" +
 	"\x05Prune\x12\x19\n" +
 	"\bfloor_ms\x18\x01 \x01(\x03R\afloorMs\x12\x1f\n" +
 	"\vthrough_seq\x18\x02 \x01(\x04R\n" +
@@ -2975,7 +3069,14 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\afrom_ms\x18\x03 \x01(\x03R\x06fromMs\x12\x19\n" +
 	"\buntil_ms\x18\x04 \x01(\x03R\auntilMs\x12\x13\n" +
 	"\x05by_ms\x18\x05 \x01(\x03R\x04byMs\x12\x14\n" +
-	"\x05state\x18\x06 \x01(\rR\x05state\"\x1d\n" +
+	"\x05state\x18\x06 \x01(\rR\x05state\"\x94\x01\n" +
+	"\n" +
+	"PutStretch\x12\x1b\n" +
+	"\tfirst_seq\x18\x01 \x01(\x04R\bfirstSeq\x12\x19\n" +
+	"\bbegan_ms\x18\x02 \x01(\x03R\abeganMs\x12\x19\n" +
+	"\bafter_ms\x18\x03 \x01(\x03R\aafterMs\x12\x19\n" +
+	"\bis_start\x18\x04 \x01(\bR\aisStart\x12\x18\n" +
+	"\achecked\x18\x05 \x01(\bR\achecked\"\x1d\n" +
 	"\aPutRoll\x12\x12\n" +
 	"\x04roll\x18\x01 \x01(\fR\x04roll\"i\n" +
 	"\x0eReplaceSecrets\x12\x19\n" +
@@ -3035,7 +3136,7 @@ func file_attendance_pb_command_proto_rawDescGZIP() []byte {
 }
 
 var file_attendance_pb_command_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 36)
+var file_attendance_pb_command_proto_msgTypes = make([]protoimpl.MessageInfo, 37)
 var file_attendance_pb_command_proto_goTypes = []any{
 	(Op)(0),                  // 0: hadir.v1.Op
 	(*Entry)(nil),            // 1: hadir.v1.Entry
@@ -3072,8 +3173,9 @@ var file_attendance_pb_command_proto_goTypes = []any{
 	(*PutItem)(nil),          // 32: hadir.v1.PutItem
 	(*PutBatch)(nil),         // 33: hadir.v1.PutBatch
 	(*PutShift)(nil),         // 34: hadir.v1.PutShift
-	(*PutRoll)(nil),          // 35: hadir.v1.PutRoll
-	(*ReplaceSecrets)(nil),   // 36: hadir.v1.ReplaceSecrets
+	(*PutStretch)(nil),       // 35: hadir.v1.PutStretch
+	(*PutRoll)(nil),          // 36: hadir.v1.PutRoll
+	(*ReplaceSecrets)(nil),   // 37: hadir.v1.ReplaceSecrets
 }
 var file_attendance_pb_command_proto_depIdxs = []int32{
 	2,  // 0: hadir.v1.Entry.commands:type_name -> hadir.v1.Command
@@ -3099,7 +3201,7 @@ func file_attendance_pb_command_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_attendance_pb_command_proto_rawDesc), len(file_attendance_pb_command_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   36,
+			NumMessages:   37,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

@@ -1,6 +1,7 @@
 package siteclock
 
 import (
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -30,7 +31,7 @@ type state struct {
 	View
 	history uint64 // the epoch of the stored data
 	ahead   bool   // the replicated clock is ahead
-	steps   []attendance.Shift
+	steps   []Step
 	person  *anchor // the time that a person has set
 }
 
@@ -138,8 +139,8 @@ func (c *Clock) Reading() Reading {
 type Status struct {
 	View
 	Machine attendance.Millis // what the clock of this machine shows
-	// Paused reports whether a leader must wait: for the end of a doubt, or until it has corrected the stored times.
-	Paused bool
+	Paused  bool              // a leader must wait: for the end of a doubt, or until it has stored the steps
+	Jumped  bool              // it has yet to store a step of more than drift, or to set back the replicated clock
 }
 
 // Status returns the present state.
@@ -147,12 +148,18 @@ func (c *Clock) Status() Status {
 	s, reading := c.state.Load(), c.machine.Now()
 	v := s.View
 	v.Time = attendance.MillisOf(c.timeBy(s.anchor, reading))
-	return Status{View: v, Machine: attendance.MillisOf(reading), Paused: v.Doubt != "" || s.ahead || len(s.steps) > 0}
+	jumped := s.ahead || slices.ContainsFunc(s.steps, func(step Step) bool { return step.Shift.By != 0 })
+	return Status{v, attendance.MillisOf(reading), v.Doubt != "" || s.ahead || len(s.steps) > 0, jumped}
 }
 
-// NextStep returns the oldest step that the leader has yet to store, as a shift without its last event. First is 0 if
-// that is unknown.
-func (c *Clock) NextStep() (step attendance.Shift, ok bool) {
+// Step is a start, a step or the first check of the time.
+type Step struct {
+	Shift attendance.Shift   // of the stretch that a step ends, without its last event
+	Next  attendance.Stretch // a check has only Checked
+}
+
+// NextStep returns the oldest step that the leader has yet to store.
+func (c *Clock) NextStep() (step Step, ok bool) {
 	if steps := c.state.Load().steps; len(steps) > 0 {
 		return steps[0], true
 	}
@@ -160,7 +167,7 @@ func (c *Clock) NextStep() (step attendance.Shift, ok bool) {
 }
 
 // Stored forgets a step that NextStep has returned.
-func (c *Clock) Stored(step attendance.Shift) {
+func (c *Clock) Stored(step Step) {
 	c.change(func(s *state, _ time.Time, _ attendance.Millis) {
 		if len(s.steps) > 0 && s.steps[0] == step {
 			s.steps = s.steps[1:]

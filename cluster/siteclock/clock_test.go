@@ -1,6 +1,7 @@
 package siteclock
 
 import (
+	"cmp"
 	"testing"
 	"time"
 
@@ -10,7 +11,6 @@ import (
 
 const (
 	minute = attendance.Millis(60_000)
-	hour   = 60 * minute
 	day    = attendance.DayMillis
 
 	// evening is the last stored time: Monday, 4 January 2027, 15:20 in Jakarta.
@@ -55,14 +55,14 @@ func start(t *testing.T, shows attendance.Millis, others ...Reading) *node {
 
 func (n *node) judge(others ...Reading) {
 	missing := n.peers - len(others)
-	n.Judge(Evidence{Stored: n.stored, Skew: 2000, History: 1, Others: others, Missing: missing, Quorum: true})
+	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Missing: missing, Quorum: true, Keeps: true})
 }
 
 // work lets time pass, and stores an entry if the time is known.
 func (n *node) work(d attendance.Millis) {
 	n.pc.awake += d.Duration()
 	n.pc.shows += d
-	if s := n.Status(); !s.Paused {
+	if s := n.Status(); s.Doubt == "" && !s.Jumped {
 		n.stored = s.Time
 	}
 }
@@ -81,14 +81,17 @@ func (n *node) want(at attendance.Millis, doubt Doubt) {
 
 func (n *node) wantStep(from, by attendance.Millis, state attendance.ShiftState) {
 	n.t.Helper()
-	step, _ := n.NextStep()
+	var step attendance.Shift
+	for next, ok := n.NextStep(); ok; next, ok = n.NextStep() {
+		n.Stored(next)
+		step = cmp.Or(step, next.Shift)
+	}
 	if step.From == step.Until {
 		step.State = 0 // It covers nothing.
 	}
 	if step.From != from || step.By != by || step.State != state {
 		n.t.Errorf("step %+v, want one from %d by %d in state %d", step, from, by, state)
 	}
-	n.Stored(step)
 }
 
 func (n *node) wantNoStep() { n.t.Helper(); n.wantStep(0, 0, 0) }
@@ -102,14 +105,17 @@ func TestStartBelievesOnlyAPlausibleClock(t *testing.T) {
 		"the next morning":   {shows: morning, want: morning},
 		"after the holidays": {shows: morning + 60*day, want: morning + 60*day},
 		"a little behind":    {shows: evening - 9*minute, want: evening - 9*minute},
-		"an hour behind":     {shows: evening - hour, want: evening, doubt: Behind},
+		"one an hour behind": {shows: evening - hour, others: []Reading{{Time: evening}}, want: evening},
+		"three hours behind": {shows: evening - 3*hour, want: evening, doubt: Behind},
 		"a flat battery":     {shows: in2010, want: evening, doubt: Behind},
 		"a wrong year":       {shows: morning + 365*day, want: evening, doubt: Ahead},
 		"two flat of three":  {shows: in2010, others: []Reading{{Time: in2010}, {Time: morning}}, want: morning},
 		"three apart": {
-			shows: morning - hour, others: []Reading{{Time: morning + hour}, {Time: morning}}, want: morning,
+			shows: evening, others: []Reading{{Time: morning + hour}, {Time: morning}}, want: evening, doubt: Split,
 		},
-		"two apart": {shows: morning + hour, others: []Reading{{Time: morning}}, want: morning},
+		"two of three agree": {shows: evening, others: []Reading{{Time: morning}, {Time: morning}}, want: morning},
+		"two a little apart": {shows: morning + 20*minute, others: []Reading{{Time: morning}}, want: morning},
+		"one stood still":    {shows: morning, others: []Reading{{Time: evening}}, want: evening, doubt: Split},
 		"a source against two": {
 			shows: morning, others: []Reading{{Time: morning}, {in2037, BySource}}, want: in2037,
 		},
@@ -175,22 +181,26 @@ func TestStepsOfTheClock(t *testing.T) {
 	const offered, running = attendance.ShiftOffered, attendance.ShiftRunning
 	for name, c := range map[string]struct {
 		starts, works, by attendance.Millis
-		source            bool
+		checked, source   bool // a source has answered before the step, and at it
 		want              attendance.ShiftState
 		doubt             Doubt
 	}{
 		"drift":                       {starts: morning, works: hour, by: -3 * minute},
-		"back from the BIOS's time":   {starts: morning + 7*hour, works: 5 * minute, by: -7 * hour, want: running},
+		"back from the BIOS's time":   {starts: morning + 7*hour, works: 5 * minute, by: -7 * hour, want: offered},
 		"back before what was stored": {starts: morning + 7*hour, works: 5 * minute, by: -day, doubt: Behind},
 		"back after a day of work":    {starts: morning + 7*hour, works: day, by: -7 * hour, doubt: Behind},
+		"two hours back after a day":  {starts: morning, works: day, by: -2 * hour, want: offered},
 		"ahead":                       {starts: evening + minute, works: 5 * minute, by: 15 * hour, want: offered},
 		"ahead by a source": {
 			starts: evening + minute, works: 5 * minute, by: 15 * hour, source: true, want: running,
 		},
 		"by a source after a whole day": {starts: evening + minute, works: day, by: hour, source: true, want: offered},
+		"a paused virtual machine":      {starts: morning, by: hour, checked: true, source: true, want: offered},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := start(t, c.starts)
+			n.pc.synchronized = c.checked
+			n.judge()
 			n.work(c.works)
 			n.pc.synchronized = c.source
 			n.set(c.starts + c.works + c.by)
@@ -209,31 +219,19 @@ func TestStepsOfTheClock(t *testing.T) {
 	}
 }
 
-func TestOnlyTheStretchAfterAStartCanBeBehind(t *testing.T) {
+func TestClockMayBeBehindUntilItIsCheckedAndAfterAStepBack(t *testing.T) {
 	n := start(t, morning)
-	n.set(morning + day)
+	n.Set(morning + day)
+	n.judge()
 	n.wantStep(morning, day, attendance.ShiftOffered)
-	n.work(hour)
-	n.set(morning + 2*day + hour)
+	n.set(morning + 2*day)
 	n.wantStep(morning+day, day, 0)
-}
-
-// A virtual machine that was paused gets a step from its source, although its times were right.
-func TestTimesThatASourceVouchedForAreNotShiftedUnasked(t *testing.T) {
-	n := start(t, morning)
-	n.pc.synchronized = true
-	n.judge()
-	n.work(hour)
-	n.set(morning + 2*hour)
-	n.wantStep(morning, hour, attendance.ShiftOffered)
-}
-
-func TestPersonCorrectsAClockThatWasAheadBeforeTheStart(t *testing.T) {
-	n := start(t, evening-7*hour)
-	n.Set(evening - 7*hour)
-	n.judge()
-	n.want(evening-7*hour, "")
-	n.wantStep(evening-7*hour, -7*hour, attendance.ShiftOffered)
+	n.set(morning + day)
+	n.wantStep(morning+2*day, -day, attendance.ShiftOffered)
+	for _, from := range []attendance.Millis{morning + day, morning + 2*day} {
+		n.set(from + day)
+		n.wantStep(from, day, attendance.ShiftOffered)
+	}
 }
 
 func TestTimeOfAPersonLastsUntilTheMachineIsSet(t *testing.T) {
@@ -277,17 +275,17 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 }
 
 func TestClockThatIsBehindDoesNotEndTheDoubtByCatchingUp(t *testing.T) {
-	n := start(t, evening-40*minute)
-	n.work(hour)
+	n := start(t, evening-3*hour)
+	n.work(4 * hour)
 	n.judge()
-	n.want(evening+hour, Behind)
+	n.want(evening+4*hour, Behind)
 
 	n = start(t, morning)
 	n.work(day)
-	n.set(morning + day - hour)
-	n.work(2 * hour)
+	n.set(morning + day - 3*hour)
+	n.work(4 * hour)
 	n.judge()
-	n.want(morning+day+2*hour, Behind)
+	n.want(morning+day+4*hour, Behind)
 }
 
 func TestRestoreIsJudgedLikeAStart(t *testing.T) {

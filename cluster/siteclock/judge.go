@@ -10,18 +10,20 @@ import (
 
 const (
 	// Tolerance is the difference that drift explains. The time follows such a change without a question.
-	Tolerance attendance.Millis = 10 * 60_000
-	// MaxGap is the longest time for which a site may have been off without a question. It is longer than any holiday,
-	// and shorter than a mistake in the year.
+	Tolerance = attendance.MaxDrift
+	// MaxSplit is the difference of two clocks from which one has a wrong hour, so that neither may win unasked.
+	MaxSplit = 5 * Tolerance
+	// MaxGap is the longest time for which a site may have been off without a question: longer than any holiday.
 	MaxGap = 100 * attendance.DayMillis
 	// SettleFor is how long nothing expires after a gap of more than two weeks that only a machine vouches for.
 	SettleFor = 7 * attendance.DayMillis
 
-	// slack is the difference that is left as it is, so that a healthy node shows the clock of its machine.
-	slack attendance.Millis = 500
-	// youngFor is how long after its beginning a stretch may be corrected without a person.
-	youngFor = attendance.DayMillis / 2
-	longGap  = 14 * attendance.DayMillis
+	hour        = attendance.HourMillis
+	year        = 360 * attendance.DayMillis // a little less than a mistake in the year
+	maxStepBack = 2 * hour                   // a clock may have been so fast
+	youngFor    = 12 * hour                  // so long, a source alone may correct a stretch
+	longGap     = 14 * attendance.DayMillis
+	slack       = attendance.Millis(500) // is ignored, so a healthy node shows its machine's clock
 )
 
 // Trust is what vouches for a time. The numbers are sent to other nodes, and the greatest counts.
@@ -46,7 +48,8 @@ type Doubt string
 // The doubts.
 const (
 	Behind Doubt = "behind" // a clock shows a time before the last stored one
-	Ahead  Doubt = "ahead"  // all clocks show a time more than MaxGap after it
+	Ahead  Doubt = "ahead"  // all clocks show a time long after it
+	Split  Doubt = "split"  // at a start, the clocks that count are too far apart for a majority
 )
 
 // View is the time of the site, with what a follower needs to continue it as a leader.
@@ -59,13 +62,13 @@ type View struct {
 	Stretch
 }
 
-// Stretch is a time in which the clock has run without a step.
+// Stretch is what a node knows about the current [attendance.Stretch].
 type Stretch struct {
-	Began     attendance.Millis
-	Floor     attendance.Millis // the last stored time before it
-	First     uint64            // its first event
-	Restarted bool              // it began with a start on stored data
-	Checked   bool              // a source or a person has vouched for one of its times
+	Began   attendance.Millis
+	Floor   attendance.Millis // the last stored time before it
+	First   uint64            // its first event
+	MayLag  bool              // a start on stored data or a step back may have left the clock behind
+	Checked bool              // a source or a person has vouched for one of its times
 }
 
 // IsSettled reports whether data may be deleted because of its age.
@@ -81,7 +84,12 @@ type Evidence struct {
 	Others  []Reading         // of the other voters that answer
 	Missing int               // the number of the others
 	Quorum  bool              // with this node they are a majority
+	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
+	Keeps   bool              // the state can keep steps
 }
+
+// isLong reports whether nothing may expire in the week after a gap that only a machine vouches for.
+func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
 // Follow takes the time of the leader, or its doubt.
 func (c *Clock) Follow(leader View, e Evidence) {
@@ -106,10 +114,14 @@ func (c *Clock) Judge(e Evidence) {
 			return
 		}
 
-		earliest, latest := s.plausible(now, e.Stored)
+		earliest, latest := s.plausible(now, e, readings)
 		times, trust := s.counting(readings, now, e.Missing, earliest, latest)
-		if len(times) == 0 {
-			c.doubt(s, reading, now, e.Stored, earliest, readings)
+		if doubt := doubtOf(times, readings, earliest, !s.Agreed && e.Stored != 0); doubt != "" {
+			// A time that was not agreed on, or that a restore has overtaken, continues from the stored one.
+			if !s.Agreed && s.Doubt == "" || now < e.Stored-Tolerance {
+				s.anchor, s.Agreed = c.anchorFor(reading, e.Stored), false
+			}
+			s.Doubt, s.Trust = doubt, ByMachine
 			return
 		}
 		to := times[(len(times)-1)/2]
@@ -124,23 +136,33 @@ func (c *Clock) Judge(e Evidence) {
 }
 
 // plausible returns the times that a clock may show without a source or a person.
-func (s *state) plausible(now, stored attendance.Millis) (earliest, latest attendance.Millis) {
-	earliest = stored
+func (s *state) plausible(now attendance.Millis, e Evidence, all []Reading) (earliest, latest attendance.Millis) {
+	last, gap := e.Stored, MaxGap
+	if e.Trusted {
+		gap = 2 * year
+	}
 	if s.Doubt != "" { // Nothing is stored in a doubt, and a clock that is behind must not end it by catching up.
-		earliest = max(stored, now)
+		last = max(e.Stored, now)
 	}
+	fits := func(r Reading) bool { return last-Tolerance <= r.Time && r.Time <= e.Stored+gap }
 	switch {
-	case stored == 0:
+	case e.Stored == 0:
 		return 0, attendance.MaxMillis
-	case !s.Agreed:
-		return earliest - Tolerance, stored + MaxGap
-	case s.isYoung(now):
-		earliest = min(earliest, s.Floor+now-s.Began)
+	case s.Agreed:
+		return min(last-maxStepBack, s.lowest(now)) - Tolerance, max(e.Stored, now) + gap
+	case slices.ContainsFunc(all, fits): // At a start, a clock that needs no step back is the better one.
+		return last - Tolerance, e.Stored + gap
 	}
-	return earliest - Tolerance, max(stored, now) + MaxGap
+	return last - maxStepBack - Tolerance, e.Stored + gap
 }
 
-func (s Stretch) isYoung(now attendance.Millis) bool { return now-s.Began < youngFor }
+// lowest returns the time if the stretch has really begun at its floor. After youngFor that is no longer assumed.
+func (s Stretch) lowest(now attendance.Millis) attendance.Millis {
+	if now-s.Began >= youngFor {
+		return attendance.MaxMillis
+	}
+	return s.Floor + now - s.Began
+}
 
 // counting returns the times of the clocks that count, ascending, and what vouches for them.
 //
@@ -153,7 +175,7 @@ func (s *state) counting(
 	if isKnown {
 		readings = slices.Concat(readings, slices.Repeat([]Reading{{Time: now}}, missing))
 	}
-	showsNow := func(r Reading) bool { return distance(r.Time, now) <= Tolerance }
+	showsNow := func(r Reading) bool { return (r.Time - now).Abs() <= Tolerance }
 	if isKnown && s.Checked && slices.ContainsFunc(readings, showsNow) {
 		earliest, latest = now-Tolerance, now+Tolerance
 	}
@@ -170,77 +192,76 @@ func (s *state) counting(
 	return times, trust
 }
 
-// doubt puts the time in doubt. A time that was not agreed on, or that a restore has overtaken, continues from the
-// stored one: neither 2010 nor 2037 must reach sessions, certificates and the names of backups.
-func (c *Clock) doubt(s *state, reading time.Time, now, stored, earliest attendance.Millis, all []Reading) {
-	if !s.Agreed && s.Doubt == "" || now < stored-Tolerance {
-		s.anchor, s.Agreed = c.anchorFor(reading, stored), false
+// doubtOf returns why the sorted times that count are not enough. At a start, over half must be near their median.
+func doubtOf(times []attendance.Millis, all []Reading, earliest attendance.Millis, isStart bool) Doubt {
+	isFar := func(t attendance.Millis) bool { return (t - times[len(times)/2]).Abs() > MaxSplit }
+	switch {
+	case len(times) == 0 && slices.ContainsFunc(all, func(r Reading) bool { return r.Time < earliest }):
+		return Behind
+	case len(times) == 0:
+		return Ahead
+	case isStart && len(slices.DeleteFunc(slices.Clone(times), isFar)) <= len(times)/2:
+		return Split
 	}
-	s.Doubt, s.Trust = Ahead, ByMachine
-	if slices.ContainsFunc(all, func(r Reading) bool { return r.Time < earliest }) {
-		s.Doubt = Behind
-	}
+	return ""
 }
 
 // moveTo sets the time, which is now, to another one.
 func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
 	switch {
-	case distance(attendance.MillisOf(reading), to) <= slack:
+	case (attendance.MillisOf(reading) - to).Abs() <= slack:
 		s.off = 0
-	case distance(now, to) > slack:
+	case (to - now).Abs() > slack:
 		s.anchor = c.anchorFor(reading, to)
 	}
 }
 
-func distance(a, b attendance.Millis) attendance.Millis { return max(a-b, b-a) }
-
 // noteMove notes what a move of the time means for the stretch and for the stored times. The node has run for uptime.
 func (s *state) noteMove(now, to, uptime attendance.Millis, trust Trust, e Evidence) {
-	last := now
+	last, isChecked := now, trust != ByMachine
+	step := Step{Next: attendance.Stretch{Checked: isChecked && !s.Checked}}
 	switch by := to - now; {
 	case !s.Agreed:
 		last = cmp.Or(e.Stored, to)
-		s.Stretch = Stretch{Began: to - uptime, Floor: last, First: e.Seq + 1, Restarted: e.Stored != 0}
-		if e.Gap.Until-e.Gap.From > longGap {
+		began := max(to-uptime, min(to, last))
+		s.Stretch = Stretch{Began: began, Floor: min(last, began), First: e.Seq + 1, MayLag: e.Stored != 0}
+		step.Next = attendance.Stretch{Began: began, After: last, IsStart: true, Checked: isChecked}
+		if e.isLong(e.Gap.Until - e.Gap.From) {
 			s.Settles = e.Gap.Until + SettleFor
 		}
-		if to < last-Tolerance && e.Quorum { // Only the stored times after this one are wrong for certain.
-			future := attendance.Span{From: to, Until: last + 1}
-			s.steps = append(s.steps, attendance.Shift{Span: future, By: to - last, State: attendance.ShiftOffered})
-			s.Floor = s.Began
-		}
-	case distance(now, to) <= Tolerance:
+	case by.Abs() <= Tolerance:
 		s.Began += min(by, 0)
-	default:
-		step := s.step(now, by, trust)
+	default: // The floor carries over, because a clock is often set in two steps: its date, and then its time.
+		step = Step{s.shift(now, by, trust), attendance.Stretch{Began: to, After: now, Checked: isChecked}}
+		floor, mayLag := min(to, e.Stored, s.lowest(now)), by < 0 || s.MayLag && !isChecked
+		s.Stretch = Stretch{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
+	}
+	if step != (Step{}) && e.Quorum && e.Keeps {
 		s.steps = append(s.steps, step)
-		if step.State == attendance.ShiftRunning {
-			s.Began += by
-		} else {
-			s.Stretch = Stretch{Began: to, Floor: min(to, e.Stored), First: e.Seq + 1}
-		}
 	}
 
+	s.Checked = s.Checked || isChecked
 	switch {
-	case trust != ByMachine:
-		s.Checked, s.Settles = true, 0
-	case to-last > longGap:
+	case isChecked:
+		s.Settles = 0
+	case e.isLong(to - last):
 		s.Settles = to + SettleFor
 	default:
 		s.Settles = min(s.Settles, to+SettleFor)
 	}
 }
 
-// step returns the shift that a step of the time suggests for the stretch.
-func (s Stretch) step(now, by attendance.Millis, trust Trust) attendance.Shift {
-	step := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
-	step.From, step.Until = s.Began, now+1
-	fits := trust == ByMachine && by < 0 && s.Began+by >= s.Floor-Tolerance
+// shift returns the shift that a step of the time suggests for the stretch.
+func (s *state) shift(now, by attendance.Millis, trust Trust) attendance.Shift {
+	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
+	shift.From, shift.Until = s.Began, now+1
 	switch {
-	case !s.Checked && s.isYoung(now) && (trust == BySource || fits):
-		step.State = attendance.ShiftRunning
-	case trust == ByMachine && by > 0 && !s.Restarted: // Only a start leaves a clock behind.
-		step.Until = step.From
+	case !s.Checked && now-s.Began < youngFor && trust == BySource:
+		shift.State = attendance.ShiftRunning
+	case trust == ByMachine && by > 0 && !s.MayLag:
+		shift.Until = shift.From
+	case s.Trust == BySource: // It has answered within the last hour.
+		shift.From = max(s.Began, now-hour)
 	}
-	return step
+	return shift
 }

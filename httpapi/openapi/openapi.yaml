@@ -683,6 +683,12 @@ paths:
                   enum: [accept, reject]
                   description: Whether the check-in or the claimed time counts.
                 note: {type: string, description: 'Reason, in a sentence.', examples: [seen at the gate]}
+                timestamp:
+                  type: string
+                  format: date-time
+                  description: >-
+                    Time at which an accepted check-in counts, if the reason of its review is clock_suspect or too_old.
+                    It is at most 100 days before the review, and not in the future. Defaults to the timestamp of the event.
             example: {decision: accept, note: seen at the gate}
       responses:
         '200':
@@ -6863,7 +6869,9 @@ components:
           $ref: '#/components/schemas/Time'
           description: 'Of a claim: when its session reached a node between the claimed time and the receipt. Absent if not known.'
         sent_by: {type: string, description: 'In the decision of a review: sender of the check-in.', examples: ['user:7']}
-        received_at: {$ref: '#/components/schemas/Time', description: Time of receipt by the node's clock.}
+        received_at:
+          $ref: '#/components/schemas/Time'
+          description: Time of receipt by the node's clock. The end of the year 9999 stands for a time that version 0.4.0 has lost.
         proposed_at: {$ref: '#/components/schemas/Time', description: Time at which the leader proposed it.}
         client_time: {$ref: '#/components/schemas/Time', description: Time by the client's clock; evidence only.}
         offline:
@@ -6880,6 +6888,10 @@ components:
         wall_clock:
           type: boolean
           description: True if the time comes from the node's wall clock because the node restarted meanwhile.
+          examples: [true]
+        time_given:
+          type: boolean
+          description: True if the person who has accepted its review has given the timestamp.
           examples: [true]
         reason: {type: string, description: 'Reason, as a stable word.'}
         winner: {type: integer, description: Record that a duplicate conflicts with., examples: [10482]}

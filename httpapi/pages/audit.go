@@ -105,6 +105,9 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	})
 }
 
+// lostReceiptJSON is attendance.LostReceipt in an event. Programs get it as a time, because the field is required.
+const lostReceiptJSON = `"received_at": "9999-12-31T23:59:59.999Z"`
+
 func auditRow(tx *store.ReadTx, e attendance.Event, names func(uint64) (string, error)) (row ui.Event, err error) {
 	row = ui.Event{
 		Seq: e.Seq, Type: e.Type.String(), Tone: cmp.Or(tones[e.Type], "plain"), Node: e.Node,
@@ -130,7 +133,7 @@ func auditRow(tx *store.ReadTx, e attendance.Event, names func(uint64) (string, 
 	if err := json.Indent(&raw, eventjson.Append(nil, e), "", "  "); err != nil {
 		return row, fmt.Errorf("event %d: %w", e.Seq, err)
 	}
-	row.Raw = raw.String()
+	row.Raw = strings.Replace(raw.String(), lostReceiptJSON, `"received_at": null`, 1)
 	return row, nil
 }
 

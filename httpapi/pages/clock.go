@@ -2,11 +2,15 @@ package pages
 
 import (
 	"cmp"
+	"errors"
+	"net/http"
 	"strconv"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -29,20 +33,29 @@ func (s *Site) clockRoutes() []auth.Route {
 
 // readClock reads the time of the site, and the check-ins that may have a wrong one.
 func (s *Site) readClock(r *request, d *ui.ClockPage) error {
-	state := s.Node.Status().Time
+	status := s.Node.Status()
+	state := status.Time
 	d.Doubt = string(state.Doubt)
+	differ := state.Doubt == siteclock.Split || status.ClocksDiffer()
 	return r.readState(func(tx *access.Scope) error {
 		zone := site(tx.Params().Zone)
 		d.Now, d.Stored = zone.local(state.Time), zone.local(tx.Meta().Clock)
-		if (state.Machine - state.Time).Duration().Abs() > time.Minute {
+		if !differ && (state.Machine-state.Time).Duration().Abs() > time.Minute {
 			d.Machine = zone.local(state.Machine)
+		}
+		for _, n := range status.Nodes {
+			if differ && n.Reachable {
+				shows := state.Machine + attendance.Millis(n.ClockAhead.Milliseconds())
+				d.Servers = append(d.Servers, ui.ServerClock{Name: n.Name, At: zone.local(shows)})
+			}
 		}
 
 		offers, running, err := admin.ShiftOffers(tx.ReadTx)
 		d.Running = running
 		for _, o := range offers {
 			d.Offers = append(d.Offers, ui.ShiftOffer{
-				ID: o.ID(), CheckIns: o.CheckIns, Changes: o.Changes,
+				ID: o.ID(), CheckIns: o.CheckIns, Changes: o.Changes, Rolls: o.Rolls, Lessons: o.Lessons,
+				BeforeRestart: o.BeforeRestart, IsUnknown: o.By == 0,
 				Earliest: zone.local(o.Earliest), Latest: zone.local(o.Latest), Really: zone.local(o.Earliest + o.By),
 			})
 		}
@@ -50,20 +63,40 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 	})
 }
 
-// setClock takes the time of the browser, which a script sends, or a typed one.
-func (s *Site) setClock(r *request, in *form, _ *ui.ClockPage) (next, error) {
-	device, err := strconv.ParseInt(in.text("device"), 10, 64)
-	t := attendance.Millis(device)
+// setClock takes the time of the browser, which a script sends, or a typed one. It asks again if that is far off.
+func (s *Site) setClock(r *request, in *form, d *ui.ClockPage) (next, error) {
+	given, err := readGivenTime(r, in)
 	if err != nil {
-		if t, err = readMoment(r, in, "now"); err != nil {
+		return nil, err
+	}
+	unrecorded, err := admin.SetTime(r.Context(), r.Caller, s.Timekeeper, in.key, given)
+	if errors.Is(err, admin.ErrFarOff) {
+		zone, err := readZone(r.Request)
+		if err != nil {
 			return nil, err
 		}
+		d.Given = zone.local(given.Time)
+		return stay(http.StatusUnprocessableEntity), nil
 	}
-	unrecorded, err := admin.SetTime(r.Context(), r.Caller, s.Timekeeper, in.key, t)
 	if unrecorded != nil {
 		s.Log.Warn("cannot record that the time was set", "request", r.ID, "user", r.User.ID, "error", unrecorded)
 	}
 	return done(clockPath, "clock_set"), err
+}
+
+func readGivenTime(r *request, in *form) (admin.Given, error) {
+	given := admin.Given{IsConfirmed: in.text("confirmed") != ""}
+	if device, err := strconv.ParseInt(in.text("device"), 10, 64); err == nil {
+		given.Time = attendance.Millis(device)
+		return given, nil
+	}
+
+	typed, err := readMoment(r, in, "now")
+	if err != nil {
+		return admin.Given{}, err
+	}
+	given.Time, given.IsTyped = typed, true
+	return given, nil
 }
 
 func acceptShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
@@ -71,11 +104,20 @@ func acceptShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(clockPath, "shifted"), admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
+	return answerShift(r, in, first)
 }
 
-func declineShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
-	return done(clockPath, "shift_declined"), admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), 0)
+func declineShift(r *request, in *form, _ *ui.ClockPage) (next, error) { return answerShift(r, in, 0) }
+
+func answerShift(r *request, in *form, first attendance.Millis) (next, error) {
+	moves, err := admin.AnswerShift(r.Context(), r.Caller, in.key, in.text("offer"), first)
+	if err != nil {
+		return nil, err
+	}
+	if moves {
+		return done(clockPath, "shifted"), nil
+	}
+	return done(clockPath, "shift_declined"), nil
 }
 
 func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
@@ -86,6 +128,14 @@ func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	}
 	dated := attendance.Span{From: from, Until: until + 60_000}
 	return done(clockPath, "shift_suggested"), admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
+}
+
+// problemKey selects the text of a problem. An unknown time has the code of a missing leader, and another remedy.
+func problemKey(p *problem.Problem) string {
+	if errors.Is(p, cluster.ErrTimeUnknown) {
+		return "time_unknown"
+	}
+	return string(p.Code)
 }
 
 // readMoment reads a field of the type datetime-local, in the time zone of the site.

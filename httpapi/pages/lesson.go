@@ -112,6 +112,7 @@ func readLesson(r *request, d *ui.Lesson) error {
 			mergeLesson(d.Values, stored)
 		}
 		describeLesson(draft, d)
+		d.IsToday = isForToday(d.Values, draft.Day == tx.Today())
 		addLessonSeats(tx, draft, d)
 		return readLessonTeachers(tx, draft, d)
 	})

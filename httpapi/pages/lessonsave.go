@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -159,7 +160,8 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 }
 
 // saveLesson saves the form. As in a roll call, "all are present" only gets the form back with the ticks, and the first
-// save only asks if it would newly miss many pupils. The misses of an activity change no letter.
+// save only asks if it would newly miss many pupils, or if the browser has another day. The misses of an activity
+// change no letter.
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
 	if err != nil {
@@ -178,6 +180,11 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 			d.HasMoved, d.MissesMany = hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
 		}
 	}
+	if !in.values.Has("anyway") && !in.values.Has("all") {
+		if d.DeviceDay, err = otherDayOfLesson(r, in); err != nil {
+			return nil, err
+		}
+	}
 	if d.Asks() || in.values.Has("all") {
 		return stay(http.StatusOK), nil
 	}
@@ -187,6 +194,19 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 		return nil, explainLesson(err, d)
 	}
 	return afterLesson(saved.Day, "lesson_saved"), nil
+}
+
+// otherDayOfLesson is otherDeviceDay for the form of a lesson.
+func otherDayOfLesson(r *request, in *form) (time.Time, error) {
+	if !isForToday(in.values, false) {
+		return time.Time{}, nil
+	}
+	day, errDay := readDay(in.values, "date")
+	zone, err := readZone(r.Request)
+	if err := cmp.Or(errDay, err); err != nil {
+		return time.Time{}, err
+	}
+	return otherDeviceDay(in, attendance.Zone(zone), day, 0)
 }
 
 // shownRows counts the rows of a lesson as its form has shown them, which may be hours ago on a phone without a signal.

@@ -193,7 +193,7 @@ func (r *request) refuse(why error) error {
 
 	r.Fail(p, why)
 	r.status = p.Status()
-	r.inputs.Form.Problem = string(p.Code)
+	r.inputs.Form.Problem = problemKey(p)
 	for _, field := range p.Fields {
 		r.inputs.Form.Wrong = append(r.inputs.Form.Wrong, field.Name)
 	}

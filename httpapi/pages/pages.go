@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/netip"
 	"sync"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -116,7 +117,7 @@ func keepChoice(r *auth.Request, cookie, value string) {
 
 // frame returns what surrounds a page.
 func (s *Site) frame(r *auth.Request) ui.Frame {
-	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(), IsOutside: r.IsOutside}
+	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(r.Began), IsOutside: r.IsOutside}
 	f.OnlyGuardians = r.IsOutside && !r.Home.IsOpenToMembers()
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
@@ -129,12 +130,12 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 }
 
 // pulse summarises the state of the cluster.
-func (s *Site) pulse() ui.Pulse {
+func (s *Site) pulse(now time.Time) ui.Pulse {
 	status := s.Node.Status()
 	reasons := s.Incomplete()
 	p := ui.Pulse{
 		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
-		TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
+		Time: now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
 	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 { // it explains the other reasons
 		p.Incomplete = "starting"
@@ -215,7 +216,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	if path := r.HTTP.URL.Path; path == auth.DisplayPath || path == auth.KioskPath || path == auth.GatePath { // unattended
 		r.Header().Set("Refresh", "10")
 	}
-	page := ui.ErrorPage{Status: p.Status(), Code: string(p.Code), Request: r.ID}
+	page := ui.ErrorPage{Status: p.Status(), Code: problemKey(p), Request: r.ID}
 	page.NoDuty = errors.Is(p, access.ErrNoDuty)
 	if errors.Is(p, errDuplicate) {
 		page.Code = attendance.DuplicateStatus.String()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
@@ -42,6 +43,8 @@ type pairedJSON struct {
 	Name   string            `json:"name"`
 	Now    attendance.Millis `json:"now"`
 	Offset attendance.Millis `json:"offset"` // of the site's time zone
+	// TimeIsChecked reports whether a time source vouches for Now.
+	TimeIsChecked bool `json:"time_is_checked,omitempty"`
 }
 
 // stateReader returns the state of a device, which includes common.
@@ -50,13 +53,15 @@ type stateReader func(r *auth.Request, tx *access.Scope, common pairedJSON) (any
 // sendState returns the handler that responds with a state, and renews the pairing.
 func (s *Site) sendState(read stateReader) handler {
 	return func(r *auth.Request) error {
-		if s.Node.Status().Time.Doubt != "" {
+		clock := s.Node.Status().Time
+		if clock.Doubt != "" {
+			r.Header().Set("X-Hadir-Time", "unknown") // The code of the problem is also that of a node that starts.
 			return problem.ErrTimeUnknown
 		}
 		var state any
 		if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
-			now := tx.Now()
-			state, err = read(r, tx, pairedJSON{r.Device.Name, now, tx.Params().Zone.Offset(now)})
+			now, isChecked := tx.Now(), clock.Trust == siteclock.BySource
+			state, err = read(r, tx, pairedJSON{r.Device.Name, now, tx.Params().Zone.Offset(now), isChecked})
 			return err
 		}); err != nil {
 			return err

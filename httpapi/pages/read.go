@@ -96,9 +96,9 @@ var zoneNames = map[string]string{
 	"Asia/Jakarta": "WIB", "Asia/Pontianak": "WIB", "Asia/Makassar": "WITA", "Asia/Jayapura": "WIT",
 }
 
-// local returns a time as the clocks of the site show it; zero for 0.
+// local returns a time as the clocks of the site show it; zero for 0, and for a time that is lost.
 func (z site) local(m attendance.Millis) time.Time {
-	if m == 0 {
+	if m == 0 || m == attendance.LostReceipt {
 		return time.Time{}
 	}
 	offset := attendance.Zone(z).Offset(m).Duration()

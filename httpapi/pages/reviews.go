@@ -6,12 +6,14 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -59,6 +61,8 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
+		row.TakesTime = review.Tap.TakesTime() && tx.Meta().Level >= attendance.DoubtLevel
+		row.NeedsTime = row.TakesTime && review.Tap.LacksTime()
 		if row.Name, err = names(review.Tap.UserID); err != nil {
 			return nil, err
 		}
@@ -78,11 +82,15 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 func (z site) review(v checkin.Review) ui.Review {
 	row := ui.Review{
 		Seq: v.Event.Seq, For: v.Kind(), Kind: v.Tap.Kind.String(), Node: v.Event.ReceivedBy(),
-		Reason: v.Tap.Reason.String(), Received: z.local(v.Tap.Claim), Trusted: v.Tap.ClaimTrusted,
-		Phone: v.IsPhoneClaim(), Online: z.local(v.Tap.OnlineAt),
+		Reason: v.Tap.Reason.String(), Received: z.local(v.Tap.Claim),
+		Trusted: v.Tap.ClaimTrusted && v.Tap.Reason != attendance.ClockSuspect,
+		Phone:   v.IsPhoneClaim(), Online: z.local(v.Tap.OnlineAt),
 	}
-	if v.Tap.WasOffline() {
+	if v.Tap.WasOffline() || v.Tap.TakesTime() {
 		row.Claimed = z.local(v.Tap.ClientTime)
+	}
+	if v.Tap.TakesTime() {
+		row.CountsAt = z.local(v.Tap.At)
 	}
 	if v.Tap.UserID == 0 {
 		row.Badge = uiBadge(v.Tap.Badge)
@@ -123,16 +131,38 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 func decideReview(r *request, in *form, d *ui.Reviews) (next, error) {
 	seq, errSeq := r.PathNumber("seq")
 	d.At, d.Note = seq, in.text("note")
+	in.Drop(checkin.TimeField) // It is a local time, unlike that of the API.
 	body, err := checkin.ReadDecision(in.Body)
 	if err := cmp.Or(errSeq, err); err != nil {
 		return nil, err
 	}
+
 	body.Seq = seq
+	if body.Accept {
+		if body.At, err = readReviewTime(r, in, seq); err != nil {
+			return nil, err
+		}
+	}
 	outcome, err := checkin.Resolve(r.Context(), r.Caller, in.key, body)
 	if err != nil {
 		return nil, err
 	}
 	return done(reviewsPath, checkin.Became(body, outcome).String()), nil
+}
+
+// readReviewTime returns the time that a form has for the check-in of a review, or 0 if that keeps its own.
+func readReviewTime(r *request, in *form, seq uint64) (attendance.Millis, error) {
+	if in.text(checkin.TimeField) != "" {
+		return readMoment(r, in, checkin.TimeField)
+	}
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		isNeeded, err := checkin.NeedsTime(tx, seq)
+		if err != nil || !isNeeded {
+			return err
+		}
+		return problem.InvalidField(checkin.TimeField, invalid.Missing)
+	})
+	return 0, err
 }
 
 // decideOutage decides the claims that the page has shown. Those that have arrived since then stay open.

@@ -82,6 +82,7 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 	d.Day, d.Date = session.Day.Time(), session.Day.String()
 	d.Today, d.DaysBack = tx.Today().String(), attendance.NoteDaysBack
 	d.Session, d.IsTaken = session.Number, call.IsTaken
+	d.IsToday = isForToday(d.Values, session.Day == tx.Today() || !call.IsOver)
 	if !call.IsOver && session.Day < tx.Today() {
 		d.Nights = []ui.Night{{Day: d.Day, Start: wallTime(session.Start), End: wallTime(session.End)}}
 	}
@@ -203,7 +204,8 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 }
 
 // takeRollCall saves the form. The button "all are present" saves nothing, and gets the form back with the ticks.
-// Many rows without a tick are a slip more often than an empty room, so the first save of those only asks.
+// Many rows without a tick are a slip more often than an empty room, so the first save of those only asks. So does that
+// of a form for today on another day than the browser's.
 func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	group, errGroup := r.PathID()
 	t, err := sentAnswers(in.values)
@@ -216,7 +218,7 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 
 	t.GroupID = group
 	if !in.values.Has("anyway") {
-		if err := readQuestions(r, in.key, t, &d.RollForm); err != nil || d.Asks() {
+		if err := readQuestions(r, in, t, &d.RollForm); err != nil || d.Asks() {
 			return stay(http.StatusOK), err
 		}
 	}
@@ -234,19 +236,20 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 }
 
 // readQuestions sets the questions about some answers. A form that was stored already, or that cannot be, has none.
-func readQuestions(r *request, key string, t register.Answers, d *ui.RollForm) error {
+func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
 		if err != nil || call.Obstacle != "" {
 			return err
 		}
-		if _, isRetry, err := tx.Key(r.Principal(), key); err != nil || isRetry {
+		if _, isRetry, err := tx.Key(r.Principal(), in.key); err != nil || isRetry {
 			return err
 		}
 
 		q := t.Questions(call)
 		d.MissesMany, d.AgainstLeave = q.MissesMany, q.AgainstLeave
-		return nil
+		d.DeviceDay, err = otherDeviceDay(in, tx.Params().Zone, t.Day, call.Session.End)
+		return err
 	})
 	return err
 }

@@ -17,7 +17,9 @@ import (
 
 // remedies has the page for each finding that has another one than that of the servers.
 var remedies = map[string]string{
-	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath, "shift": clockPath,
+	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath,
+	"time_upgrade": clockPath, "shift": clockPath,
+	"time_split": clockPath, "clocks_differ": clockPath,
 	"disk_full": diskHelp, "disk_low": diskHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,

@@ -245,7 +245,7 @@ func (a *API) postReview(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	body, key, err := readBody(r, checkin.ReadDecision)
+	body, key, err := readBody(r, checkin.ReadTimedDecision)
 	if err != nil {
 		return err
 	}

@@ -214,7 +214,7 @@ func (n *running) start(ctx context.Context) error {
 		Stabilization: n.Stabilization, Snapshots: n.snapshotPolicy(),
 		Keys: n.keys, RaftMultiplier: n.RaftMultiplier, Version: n.proc.Version,
 		Genesis: g.commands, Founded: founded, Renew: g.renew, Mark: g.mark,
-		Clock: n.machine, Synchronized: n.isSynchronized,
+		Clock: n.machine, Synchronized: n.machine.Synchronized, TrustClock: n.TrustClock,
 		Rand: rand.Reader, Halt: newHalt(n.proc.Stderr, n.proc.Exit), Log: n.log, Observe: measure,
 		Faults: n.machine.Faults, OnRemoval: n.leave,
 	})
@@ -258,9 +258,6 @@ func (n *running) start(ctx context.Context) error {
 	}()
 	return nil
 }
-
-// isSynchronized implements cluster.Config.Synchronized.
-func (n *running) isSynchronized() bool { return n.TrustClock || n.machine.Synchronized() }
 
 // leave implements cluster.Config.OnRemoval.
 func (n *running) leave() store.OutboxDepth {

@@ -151,6 +151,35 @@ func review(s *access.Scope, seq uint64) (r Review, visible bool, err error) {
 	return r, true, nil
 }
 
+// NeedsTime reports whether a review is open, has no time at which its check-in could count, and can be given one.
+func NeedsTime(s *access.Scope, seq uint64) (bool, error) {
+	if !s.IsOpen(seq) || s.Meta().Level < attendance.DoubtLevel {
+		return false, nil
+	}
+	r, visible, err := review(s, seq)
+	if err != nil {
+		return false, err
+	}
+	return visible && r.Tap.LacksTime(), nil
+}
+
+// TimeField is the field of a decision that has another time for the check-in.
+const TimeField = "timestamp"
+
+// ReadTimedDecision is ReadDecision for a single review, whose check-in may get another time.
+func ReadTimedDecision(in *input.Body) (attendance.Resolve, error) {
+	at := in.Time(TimeField)
+	body, err := ReadDecision(in)
+	if err != nil {
+		return body, err
+	}
+	if at != 0 && !body.Accept {
+		return body, problem.InvalidField(TimeField, invalid.Requires, "the decision accept")
+	}
+	body.At = at
+	return body, nil
+}
+
 // ReadDecision reads the decision of a review, without its seq.
 func ReadDecision(in *input.Body) (body attendance.Resolve, err error) {
 	switch in.RequiredText("decision", 16) {
@@ -299,6 +328,9 @@ func unresolved(ctx context.Context, c *access.Caller, seq uint64, result cluste
 	case attendance.UnknownUser:
 		return problem.New(problem.CodeUnknownUser,
 			"The user of this check-in does not exist, or its card has no holder. It can be rejected.")
+	case attendance.ClockSuspect:
+		return problem.InvalidField(TimeField, invalid.Choice,
+			"a time from 100 days before the review until now, if its reason is clock_suspect or too_old")
 	case attendance.TooOld:
 		return problem.New(problem.CodeTooOld,
 			"Records of that time may have been deleted, so duplicates cannot be recognised. It can be rejected.")

@@ -243,6 +243,12 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.ObservationLevel {
 		w.observations()
 	}
+	if level >= attendance.StretchLevel {
+		w.stretches()
+	}
+	if level >= attendance.DoubtLevel {
+		w.doubtfulReceipts()
+	}
 	return w.log
 }
 

@@ -6,6 +6,34 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// stretches covers a clock that has stood still: a start, a roll and a note on the wrong day, a step, a card by the old
+// clock, and their shift.
+func (w *writer) stretches() {
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Fajar", Role: attendance.Student, Active: new(true)}).ID
+	group := attendance.PutGroup{Name: "Baterai", Kind: attendance.Class, AddMembers: []uint64{pupil}}
+	class := w.mustDo(admin, "", group).ID
+	gate := w.mustDo(admin, "", attendance.PutToken{Name: "Pintu", Hash: bytes.Repeat([]byte{61}, 32)}).ID
+	start := attendance.Stretch{First: w.meta().Seq + 1, Began: w.now, After: w.now, IsStart: true}
+	w.mustDo(system, "", attendance.PutStretch{Stretch: start})
+
+	today, _ := attendance.DefaultParams().Zone.Day(w.now)
+	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: []uint64{pupil}, IsObserved: true}
+	roll := attendance.PutRoll{Seq: w.meta().Seq, Call: call, Reason: "roll call"}
+	roll.Letters = []attendance.RollLetter{{UserID: pupil, Note: attendance.Sick}}
+	w.mustDo(admin, "stood-still", roll)
+
+	step := attendance.Stretch{First: w.meta().Seq + 1, Began: w.now + day, After: w.now}
+	w.now += day
+	w.mustDo(system, "", attendance.PutStretch{Stretch: step})
+	w.mustDo(system, "", attendance.PutStretch{Stretch: attendance.Stretch{Checked: true}})
+	card := attendance.CheckIn{UserID: pupil, Kind: attendance.In, ClientTime: step.After, Offline: true}
+	w.propose(device(gate), "old-clock", card, attendance.AcceptedStatus, attendance.NoReason)
+
+	shift := attendance.Stretches{start, step}.Offer(0, day)
+	shift.State = attendance.ShiftRunning
+	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
+}
+
 // shifts covers a clock that is a month ahead: a planned move that returns to its day, a change of that day, a record,
 // a duplicate and an unknown card, and a shift that is offered and carried out.
 func (w *writer) shifts() {

@@ -652,7 +652,7 @@ var mutants = append([]mutant{
 	{
 		name: "flat-battery-rewrites-days", breaks: "any clock is believed, and memberships are dated by it",
 		edits: []edit{
-			{"cluster/siteclock/judge.go", "case stored == 0:", "case stored >= 0:"},
+			{"cluster/siteclock/judge.go", "case e.Stored == 0:", "case e.Stored >= 0:"},
 			{"fsm/day.go", "today < last && a.level < attendance.ClockLevel", "today < last"},
 		},
 		pkgs: []string{"./cluster/siteclock"}, simulated: true,

@@ -15,6 +15,7 @@ type answer string
 const (
 	ticked  answer = "H"
 	late    answer = "T"
+	sick    answer = "S"
 	missing answer = "A"     // "Not in class" for a pupil who was seen
 	never   answer = "never" // "Did not come"
 	notPart answer = "not_part"
@@ -117,7 +118,8 @@ func setAnswer(f presstest.Form, pupil uint64, a answer) error {
 	case a == missing && f.Offers(why, "away"):
 		return f.Set(why, "away")
 	}
-	return f.Set(why, map[answer]string{missing: "absent", late: "late", never: "never", notPart: "not_part"}[a])
+	values := map[answer]string{missing: "absent", late: "late", sick: "sick", never: "never", notPart: "not_part"}
+	return f.Set(why, values[a])
 }
 
 // browser returns the browser of a user who has signed in, and reads English.

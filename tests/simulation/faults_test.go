@@ -42,7 +42,7 @@ var allFaults = []fault{
 		m.offset.Store(int64(between(w.rand, time.Second, maxClockStep)))
 	}),
 	machineFault("clock behind", func(w *world, m *machine) {
-		m.offset.Store(-int64(oneOf(w.rand, []time.Duration{time.Second, 5 * time.Second, time.Hour})))
+		m.offset.Store(-int64(oneOf(w.rand, []time.Duration{time.Second, 5 * time.Second, 3 * time.Hour})))
 	}),
 	machineFault("clock stands still", func(w *world, m *machine) { m.stopped.Store(new(w.now())) }),
 	machineFault("start in another year", func(w *world, m *machine) {

@@ -87,6 +87,7 @@ var All = []Slot{
 		"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
 		"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
 		"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
+		"TestTeachersAndKiosksSeeAWrongClock",
 		"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
 		"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",
 		"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",

@@ -2,6 +2,7 @@
 import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
 import { Clock } from "./lib/clock";
+import { differs, watchClock } from "./lib/compare";
 import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
 import { type Profile, recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
@@ -14,7 +15,6 @@ import { abortAfter } from "./lib/timeout";
 const responseTimeout = 8000;
 const recent = 10_000; // the server counts as reachable for so long after a response
 const maxAccuracy = 100; // metres; above it the location is shown as poor
-const maxSkew = 2 * 60_000;
 const scanKey = "hadir-scan";
 const drainInterval = 30_000;
 const decisionInterval = 500; // between requests for a decision that the node does not have yet
@@ -248,8 +248,12 @@ Alpine.data("checkin", () => ({
     addEventListener("hashchange", readScan);
     readScan();
 
-    const skew = Math.abs(Date.now() - clock.now(performance.now()));
-    if (skew > maxSkew) this.skew = text("checkin.skew", Math.round(skew / 60_000));
+    const server = clock.now(performance.now());
+    watchClock(clock);
+    // The staff get the warning of all their pages instead, while the server's clock may be the wrong one.
+    if (differs(server) && !document.querySelector("[data-server-time]")) {
+      this.skew = text("checkin.skew", Math.round(Math.abs(Date.now() - server) / 60_000));
+    }
     const day = clock.day(clock.now(performance.now()));
     this.first = document.querySelector<HTMLElement>(".taps")?.dataset["first"] ?? "";
     const tick = (): void => {

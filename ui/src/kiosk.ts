@@ -1,6 +1,7 @@
 // The kiosk. Each card is on the disk of the tablet before it is sent, and gets a result within a second.
 import { browser } from "./lib/browser";
 import { onCamera } from "./lib/camera";
+import { warn } from "./lib/compare";
 import { type Body, type CheckIn, type Deps, type Direction, Outbox } from "./lib/outbox";
 import { element, onResume, Paired, refreshInterval, responseTimeout, type State, write } from "./lib/paired";
 import { inDigits } from "./lib/printed";
@@ -165,7 +166,10 @@ async function scanned(text: string): Promise<void> {
 async function resume(): Promise<void> {
   void outbox.drain();
   const unsent = (await outbox.undecided().catch(() => [])).filter((c) => c.state === "waiting");
-  return kiosk.refresh(unsent.length > 0 ? `?unsent=${unsent.length}` : "").then(showWaiting);
+  const state = await kiosk.refresh(unsent.length > 0 ? `?unsent=${unsent.length}` : "");
+  if (state || kiosk.isTimeUnknown) warn(kiosk.clock(), state?.time_is_checked ? undefined : state?.now);
+  element("clock-unknown").hidden = !kiosk.isTimeUnknown;
+  showWaiting();
 }
 
 const first = onResume(resume);

@@ -68,8 +68,11 @@ function watch(form: HTMLFormElement, isAnswer: boolean): void {
   form.querySelector(".foot")?.prepend(status);
   history.replaceState(null, "", url); // A reload then opens the same periods.
 
+  // The server compares the day of the lesson with the time of the first input, so one that has waited a night agrees.
+  const device = form.querySelector("[name=device]") as HTMLInputElement;
   let isDue = false;
   const store = (): void => {
+    device.value ||= String(Date.now());
     const fields = read(form);
     const title = [fields["subject"], form.dataset["group"], form.dataset["day"]].filter(Boolean).join(" · ");
     keep(url, { user, title, fields, isDue });
@@ -124,7 +127,9 @@ function watch(form: HTMLFormElement, isAnswer: boolean): void {
   const kept = unsent(user).get(url);
   if (isAnswer) return store();
   if (!kept) return;
+  const isToday = Boolean(read(form)["is_today"]);
   restore(form, kept.fields);
+  if (isToday && !kept.isDue) device.value = ""; // A server whose clock stood still opens yesterday's draft as today's.
   status.textContent = texts.get("unsent.restored");
   if (kept.isDue) void submit();
 }

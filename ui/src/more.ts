@@ -1,5 +1,6 @@
 // What the check-in page does not need, because it has to load on a weak signal. It follows app.ts.
-import { compareClocks } from "./lib/compare";
+import { clockOf } from "./lib/clock";
+import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { keepCutOff } from "./lib/hours";
 import { sheet } from "./lib/sheet";
@@ -10,7 +11,15 @@ document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
 
 const now = document.querySelector<HTMLElement>(".printed time, [data-differs][data-now]");
-if (now) compareClocks(now);
+if (now) {
+  offerDeviceTime(now);
+  watchClock(clockOf(now));
+}
+
+// A form with the field "device" is sent with the time of the browser. The script of a lesson sets that earlier.
+document.querySelectorAll<HTMLInputElement>('form:not(.lesson) [name="device"]').forEach((field) => {
+  field.form?.addEventListener("submit", () => (field.value = String(Date.now())));
+});
 
 const refreshSoon = throttled("hadir:refresh", 500);
 

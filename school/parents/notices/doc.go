@@ -57,6 +57,7 @@
 //   - An unknown absence has no notice: a teacher is asked for the roll. If an A becomes unknown, its message is
 //     retracted only until the session closes.
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
+//     It waits longer only for the morning, and for a clock that may have stood still.
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.
 //   - A passage waits while another notice is ready, and its pause binds only passages.
 //   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and

@@ -2,6 +2,7 @@ package notices
 
 import (
 	"context"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -32,7 +33,37 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 	return v.now < l.at(h.Start+h.Opens) || v.now >= l.at(h.End), nil
 }
 
-// withoutNight returns the notices that need not wait for the morning.
+// waitsForClock reports whether a retraction may come from a clock that has stood still overnight. That is so if its
+// session had ended before the times of an open shift ahead, or before such a start in the last hour.
+//
+// On Tuesday the PC starts with Monday 15:20. Tuesday's roll then finds the pupil who was absent on Monday.
+func (v *view) waitsForClock(n store.Notice) (bool, error) {
+	if !n.Retracts || n.Session == 0 {
+		return false, nil
+	}
+	l, err := v.letters(n.UserID, n.Day)
+	if err != nil || !l.has(n.Session) {
+		return false, err
+	}
+	stretches, err := v.Stretches()
+	if err != nil {
+		return false, err
+	}
+	shifts, err := v.Shifts()
+	if err != nil {
+		return false, err
+	}
+
+	ended, start := l.at(l.hours[n.Session-1].End), stretches.Current()
+	if start.MayHaveStoodStill(v.Params().Zone) && ended < start.Began && v.now < start.Began+attendance.HourMillis {
+		return true, nil
+	}
+	return slices.ContainsFunc(shifts, func(s attendance.Shift) bool {
+		return s.By >= 0 && ended < s.From && s.From < ended+attendance.DayMillis
+	}), nil
+}
+
+// withoutNight returns the notices that need not wait for the morning or the clock.
 func (s *Sender) withoutNight(ctx context.Context, all []store.Notice) (ready []store.Notice, err error) {
 	if len(all) == 0 {
 		return nil, nil
@@ -42,6 +73,9 @@ func (s *Sender) withoutNight(ctx context.Context, all []store.Notice) (ready []
 		v := s.view(tx)
 		for _, n := range all {
 			waits, err := v.waitsForMorning(n)
+			if err == nil && !waits {
+				waits, err = v.waitsForClock(n)
+			}
 			if err != nil {
 				return err
 			}

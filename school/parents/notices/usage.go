@@ -72,8 +72,12 @@ func (u *usage) note(tx *store.ReadTx, e attendance.Event) (err error) {
 			return u.noteFile(tx, e, d.Subject)
 		}
 	case attendance.Tap:
+		if d.ReviewOf != 0 {
+			return nil
+		}
 		switch {
-		case d.ReviewOf != 0:
+		case e.Principal.Kind == attendance.DevicePrincipal && d.WallClock && d.Claim > e.At:
+			u.noteCheckIn(e.Principal.ID, d, 0)
 		case e.Principal.Kind == attendance.DevicePrincipal:
 			u.noteCheckIn(e.Principal.ID, d, d.Claim)
 		case d.Badge.Kind == attendance.MachinePIN:
@@ -115,7 +119,7 @@ func (u *usage) noteFile(tx *store.ReadTx, e attendance.Event, name string) erro
 	return nil
 }
 
-// noteCheckIn records a check-in at a gate. received is 0 for a line of a file.
+// noteCheckIn records a check-in at a gate. received is 0 for a line of a file, and if a wrong clock has dated it.
 func (u *usage) noteCheckIn(gate uint64, tap attendance.Tap, received attendance.Millis) {
 	t := u.gates[gate]
 	if t.users == nil {

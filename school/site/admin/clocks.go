@@ -1,22 +1,23 @@
 package admin
 
 import (
-	"cmp"
 	"context"
-	"fmt"
+	"errors"
+	"slices"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
 )
 
 // Timekeeper takes the time; *cluster.Node implements it.
 type Timekeeper interface {
 	SetTime(ctx context.Context, t attendance.Millis)
+	Status() cluster.Status
 }
 
 // A person cannot mean a time outside these years.
@@ -25,130 +26,65 @@ var (
 	latest   = attendance.MillisOf(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC))
 )
 
-// SetTime makes t the time of the site, also without a quorum. Then it adds that to the audit trail: unrecorded is the
+// The differences from which a person has to confirm a time.
+const (
+	typedFarOff  = 20 * 60 * minute // A clock that has stood still overnight is less behind.
+	deviceFarOff = 360 * attendance.DayMillis
+)
+
+// ErrFarOff means that the person has to confirm a time, because it is far from that of the site.
+var ErrFarOff = errors.New("time is far off")
+
+// Given is a time that a person gives.
+type Given struct {
+	Time        attendance.Millis
+	IsTyped     bool // otherwise it is that of the person's device
+	IsConfirmed bool // the person has answered the question of ErrFarOff
+}
+
+// isFarOff reports whether the time may have a wrong date, or contradicts a time source.
+func (g Given) isFarOff(site siteclock.Status) bool {
+	off := (g.Time - site.Time).Abs()
+	if site.Trust == siteclock.BySource {
+		return off > siteclock.MaxSplit
+	}
+	return off >= deviceFarOff || g.IsTyped && off >= typedFarOff
+}
+
+// SetTime makes a time that of the site, also without a quorum. Then it adds that to the audit trail: unrecorded is the
 // error of this step.
-func SetTime(
-	ctx context.Context, c *access.Caller, n Timekeeper, key string, t attendance.Millis,
-) (unrecorded, err error) {
+func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g Given) (unrecorded, err error) {
+	t := g.Time
 	if t < earliest || t >= latest {
 		return nil, problem.InvalidField("now", invalid.Malformed)
 	}
+	status := n.Status()
+	if err := checkUpgrade(ctx, c, status, t); err != nil {
+		return nil, err
+	}
+	if !g.IsConfirmed && g.isFarOff(status.Time) {
+		return nil, ErrFarOff
+	}
+
 	n.SetTime(ctx, t)
 	note := attendance.Audit{Action: "clock.confirmed", Subject: t.Time().UTC().Format(time.RFC3339)}
 	_, unrecorded = c.AuditChange(ctx, key, note)
 	return unrecorded, nil
 }
 
-// ShiftOffer is a shift that waits for a person, with what it would move.
-type ShiftOffer struct {
-	attendance.Shift
-	CheckIns, Changes int               // Changes are those of class lists
-	Earliest, Latest  attendance.Millis // of their wrong times; the span of the shift if there are none
-}
-
-// ID names the offer.
-func (o ShiftOffer) ID() string { return fmt.Sprint(o.Last, "-", int64(o.From)) }
-
-// ShiftOffers returns the shifts that wait for a person, and reports whether another one is running.
-func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error) {
-	all, err := tx.Shifts()
-	for _, s := range all {
-		if s.State == attendance.ShiftRunning {
-			running = true
-			continue
-		}
-		o, err := readOffer(tx, s)
-		if err != nil {
-			return nil, false, err
-		}
-		offers = append(offers, o)
+// checkUpgrade refuses a time that the replicated clock cannot take, or cannot come back from, before the last server
+// is upgraded. A week ahead is allowed, because a clock may have stood still.
+func checkUpgrade(ctx context.Context, c *access.Caller, s cluster.Status, t attendance.Millis) error {
+	if !slices.ContainsFunc(s.Nodes, func(n cluster.NodeStatus) bool { return n.Level < attendance.ClockLevel }) {
+		return nil
 	}
-	return offers, running, err
-}
-
-func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
-	o := ShiftOffer{Shift: s, Earliest: s.Until}
-	for e, err := range tx.Shifted(s) {
-		if err != nil {
-			return o, err
+	ahead := t - s.Time.Time
+	leaps := ahead > siteclock.MaxGap || s.Time.Doubt == "" && ahead > 7*attendance.DayMillis
+	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {
+		if cluster.NeedsUpgrade(tx.ReadTx, t) || leaps && tx.Meta().Level < attendance.ClockLevel {
+			return cluster.ErrUpgrading
 		}
-		at := e.At
-		if tap, ok := e.Detail.(attendance.Tap); ok {
-			at = tap.At
-			o.CheckIns++
-		} else {
-			o.Changes++
-		}
-		o.Earliest, o.Latest = min(o.Earliest, at), max(o.Latest, at)
-	}
-	if o.Latest == 0 {
-		o.Earliest, o.Latest = s.From, s.Until
-	}
-	return o, nil
-}
-
-// ErrAnswered means that another request has answered an offer.
-var ErrAnswered = problem.New(problem.CodeResolved, "Another request has answered this offer.")
-
-// AnswerShift declines an offer if first is 0. Otherwise it carries it out, so that its earliest time falls into the
-// minute that begins at first.
-func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) error {
-	var s attendance.Shift
-	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
-		offers, _, err := ShiftOffers(tx.ReadTx)
-		for _, o := range offers {
-			if o.ID() == id {
-				s, err = o.answered(first, tx.Now())
-				return err
-			}
-		}
-		return cmp.Or(err, error(ErrAnswered))
+		return nil
 	})
-	if err != nil {
-		return err
-	}
-	_, err = c.Change(ctx, key, attendance.PutShift{Shift: s})
-	return err
-}
-
-const minute attendance.Millis = 60_000
-
-func (o ShiftOffer) answered(first, now attendance.Millis) (attendance.Shift, error) {
-	s := o.Shift
-	if first == 0 {
-		s.State = attendance.ShiftDeclined
-		return s, nil
-	}
-	suggested := o.Earliest + o.By
-	s.By += first - (suggested - suggested%minute)
-	s.State = attendance.ShiftRunning
-	if first < earliest || o.Latest+s.By > now+minute {
-		return s, problem.InvalidField("really", invalid.Malformed)
-	}
-	return s, nil
-}
-
-// maxAge is how long ago the check-ins of Suggest may have been decided.
-const maxAge = 31 * attendance.DayMillis
-
-// SuggestShift offers to move the check-ins in a span of time, which AnswerShift then does. The span was decided in the
-// last month.
-func SuggestShift(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
-	s := attendance.Shift{Span: span, State: attendance.ShiftOffered}
-	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) (err error) {
-		s.Last = tx.Meta().Seq
-		if s.First, err = tx.FirstSince(tx.Meta().Clock - maxAge); err != nil {
-			return err
-		}
-		for e, err := range tx.Shifted(s) {
-			s.First = e.Seq
-			return err
-		}
-		return problem.InvalidField("dated_from", invalid.Malformed)
-	})
-	if err != nil {
-		return err
-	}
-	_, err = c.Change(ctx, key, attendance.PutShift{Shift: s})
 	return err
 }

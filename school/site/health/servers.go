@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/site/servers"
@@ -46,7 +47,9 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	if s.Time.Doubt != "" {
 		v.add("time_"+string(s.Time.Doubt), Stopping, s.Time.Machine)
 	}
-	if s.Time.Doubt == "" && s.Time.Paused {
+	if s.Time.Doubt == "" && s.Time.Jumped {
+		isOld := func(n cluster.NodeStatus) bool { return n.Reachable && n.Level < attendance.ClockLevel }
+		about("time_upgrade", Stopping, isOld)
 		v.add("time_changes", Stopping)
 	}
 	isStuck := func(n cluster.NodeStatus) bool { return n.Stall != "" && (n.Name == s.Node || n.Name == s.Leader) }
@@ -68,7 +71,9 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	about("disk_low", Warning, func(n cluster.NodeStatus) bool {
 		return n.Reachable && !n.DiskLow && n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
 	})
-	if s.Time.Doubt == "" {
+	if s.Time.Doubt == "" && s.ClocksDiffer() {
+		v.add("clocks_differ", Warning)
+	} else if s.Time.Doubt == "" {
 		// The time of the site is right, but the next start may take that of these clocks.
 		own := (s.Time.Machine - s.Time.Time).Duration()
 		about("server_clock", Warning, func(n cluster.NodeStatus) bool {

@@ -142,6 +142,11 @@ func (p *Page) SetLocation(latitude, longitude, accuracy float64) error {
 	})
 }
 
+// SetTimeZone sets the time zone of the device, such as Asia/Jakarta.
+func (p *Page) SetTimeZone(name string) error {
+	return call(p, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: name})
+}
+
 // ClearCache empties the HTTP cache of the browser. The caches of service workers stay.
 func (p *Page) ClearCache() error { return call(p, network.ClearBrowserCache, cdp.Empty{}) }
 

@@ -108,6 +108,9 @@ func (s *school) history() {
 		{august(2, 10), deletions{erasures: 1, announced: true, oldestYear: true}},
 		{-20 * day, deletions{erasures: 2, announced: true, oldestYear: true}},
 	} {
+		if i > 0 {
+			s.skipTowards(then.shift, i == 1)
+		}
 		s.start(s.program, then.shift)
 		if i == 0 {
 			s.found()
@@ -129,16 +132,31 @@ func (s *school) history() {
 	}
 }
 
+// skipTowards runs the school for a moment every 350 days, because --trust-clock lets nothing expire after a longer
+// gap. With located, its check-ins leave coordinates for the next start to erase.
+func (s *school) skipTowards(shift time.Duration, located bool) {
+	const maxSkip = 350 * day
+	for shift-s.shift > maxSkip {
+		s.start(s.program, s.shift+maxSkip)
+		body := object{"type": "in", "user_id": pupil(0)}
+		if located {
+			body = atSchool(body)
+		}
+		s.do(fmt.Sprint("check-in of a skip ", located, (shift-s.shift)/maxSkip), "POST /checkins", body)
+		s.stop()
+	}
+}
+
 // deletions is what a program has deleted by age.
 type deletions struct {
-	erasures              int // of coordinates
+	erasures              int // of coordinates, since the second start
 	announced, oldestYear bool
 }
 
 func deletionsIn(events []any, oldestYear int) (d deletions) {
 	d.oldestYear = !strings.HasPrefix(text(events[0], "at"), fmt.Sprint(oldestYear))
 	for _, e := range events {
-		if text(e, "type") == "locations.erased" {
+		if text(e, "type") == "locations.erased" && text(e, "at") >= fmt.Sprint(oldestYear+5, "-07-31") {
 			d.erasures++
 		}
 		d.announced = d.announced || text(e, "data", "action") == "retention.announced"

@@ -30,6 +30,7 @@ type Info struct {
 		URL     string `json:"url"`
 		PID     int    `json:"pid"`
 		DataDir string `json:"data_dir"`
+		Faults  string `json:"faults"`
 	} `json:"nodes"`
 	Accounts []struct {
 		Email    string `json:"email"`

@@ -1,34 +1,66 @@
-// Compares the server's clock with that of the browser, which a phone gets from its network.
-import { clockOf } from "./clock";
+// Compares the server's clock with that of the browser, which a phone gets from its network. Both are instants, so the
+// time zone of the browser has no effect. They are shown in the time zone of the site.
+import { type Clock, clockOf } from "./clock";
 
 const tolerance = 120_000;
+const warnTime = 60_000; // for which a warning outlasts the response that has caused it
 
-/** differs reports whether two clocks are further apart than a slow page explains. */
-export const differs = (server: number, device: number): boolean => Math.abs(server - device) > tolerance;
+let expiry = 0;
 
-/** compareClocks shows the warning of a page if the clocks differ, and prepares the form that corrects the server. */
-export function compareClocks(server: HTMLElement): void {
-  const clock = clockOf(server);
-  const isOff = differs(clock.now(performance.now()), Date.now());
-  const show = (selector: string, shown: boolean): void => {
-    document.querySelector(selector)?.toggleAttribute("hidden", !shown);
+/** differs reports whether the present time of the server is further from the browser's than a slow page explains. */
+export const differs = (server: number): boolean => Math.abs(server - Date.now()) > tolerance;
+
+function show(selector: string, shown: boolean): void {
+  document.querySelector(selector)?.toggleAttribute("hidden", !shown);
+}
+
+/** writeMoment writes the date and the time of an instant into an element. */
+function writeMoment(selector: string, clock: Clock, ms: number): void {
+  const language = document.documentElement.lang === "en" ? "en-GB" : "id";
+  const dates = new Intl.DateTimeFormat(language, { weekday: "long", day: "numeric", month: "long", year: "numeric", timeZone: "UTC" });
+  const text = `${dates.format(new Date(clock.day(ms)))}, ${clock.short(ms)}`;
+  const element = document.querySelector(selector);
+  if (element && element.textContent !== text) element.textContent = text;
+}
+
+/** warn shows or hides the warning. server is from a response of this moment, and undefined if that time is checked. */
+export function warn(clock: Clock, server: number | undefined): void {
+  const isOff = server !== undefined && differs(server);
+  if (isOff) {
+    writeMoment("#clock-server", clock, server);
+    writeMoment("#clock-device", clock, Date.now());
+  }
+  show("#clock-warning", isOff);
+  clearTimeout(expiry);
+  expiry = setTimeout(() => show("#clock-warning", false), warnTime);
+}
+
+/** watchClock compares with each pulse. The page itself may come from a cache, so its time only asks for a pulse at once. */
+export function watchClock(clock: Clock): void {
+  const pulse = document.querySelector(".pulse");
+  if (!pulse || !document.querySelector("#clock-warning")) return;
+  const unchecked = (): number | undefined => {
+    const time = pulse.querySelector<HTMLElement>("[data-server-time]")?.dataset["serverTime"];
+    return time === undefined ? undefined : Number(time);
   };
+  pulse.addEventListener("hadir:shown", () => warn(clock, unchecked()));
+  if (differs(unchecked() ?? Date.now())) document.dispatchEvent(new CustomEvent("hadir:refresh"));
+}
+
+/** offerDeviceTime serves the two pages on which the server's clock can be corrected: the setup and the clock's own. */
+export function offerDeviceTime(page: HTMLElement): void {
+  const clock = clockOf(page);
+  const isOff = differs(clock.now(performance.now()));
   show("[data-differs]", isOff);
 
   const form = document.querySelector<HTMLFormElement>("[data-device-time]");
-  const time = document.querySelector("[data-device-row] strong");
-  if (!form || !time) return;
+  if (!form) return;
   const isNeeded = isOff || form.dataset["deviceTime"] === "needed";
   show("[data-device-time]", isNeeded);
   show("[data-agrees]", !isNeeded);
   show("[data-device-row]", true);
 
-  const language = document.documentElement.lang === "en" ? "en-GB" : "id";
-  const dates = new Intl.DateTimeFormat(language, { weekday: "long", day: "numeric", month: "long", year: "numeric", timeZone: "UTC" });
-  const tick = (): void => {
-    time.textContent = `${dates.format(new Date(clock.day(Date.now())))}, ${clock.short(Date.now())}`;
-  };
+  const tick = (): void => writeMoment("[data-device-row] strong", clock, Date.now());
   tick();
   setInterval(tick, 1000);
-  form.addEventListener("submit", () => ((form.elements.namedItem("device") as HTMLInputElement).value = String(Date.now())));
 }

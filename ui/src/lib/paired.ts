@@ -12,11 +12,13 @@ export interface State {
   name: string;
   now: number;
   offset: number;
+  time_is_checked?: boolean; // by a time source
 }
 
 /** Paired has a state from the server, and a memory with more fields of the page. Both outlive the page. */
 export class Paired<S extends State, M = object> {
   readonly memory: M & { state?: S; ahead: number }; // ahead is the server's clock minus this browser's
+  isTimeUnknown = false; // to the server, by its last response
   private started: number; // server's time at the start of this page
 
   /** name is the path of the page, without its slash. */
@@ -40,15 +42,17 @@ export class Paired<S extends State, M = object> {
     remember(this.name, this.memory);
   }
 
-  /** refresh reads the state. Without a connection the last state stays. */
-  async refresh(query = ""): Promise<void> {
+  /** refresh reads the state, and returns it if it is new. Without a connection the last state stays. */
+  async refresh(query = ""): Promise<S | undefined> {
     const response = await fetch(`/${this.name}/state${query}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
-    if (response?.status === 401 || response?.status === 403) return location.replace(`/${this.name}`); // the pairing form
+    if (response?.status === 401 || response?.status === 403) return void location.replace(`/${this.name}`); // the pairing form
+    this.isTimeUnknown = response?.headers.get("X-Hadir-Time") === "unknown";
     const state = response?.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
-    if (!state) return;
+    if (!state) return undefined;
     Object.assign(this.memory, { state, ahead: state.now - Date.now() });
     this.started = state.now - performance.now();
     this.remember();
+    return state;
   }
 }
 

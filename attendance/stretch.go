@@ -1,0 +1,96 @@
+package attendance
+
+import (
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance/pb"
+)
+
+// StretchLevel is the lowest command level with PutStretch, and at which a shift moves rolls, lessons, notes and
+// corrections.
+const StretchLevel = 16
+
+// MaxStretches is the number of stretches that the state keeps. A further one replaces the oldest.
+const MaxStretches = 8
+
+// MaxDrift is the difference of two clocks that drift explains.
+const MaxDrift = 10 * MinuteMillis
+
+// Stretch is a time in which the clock of the site has run without a restart or a step of more than MaxDrift. All its
+// times are wrong by the same amount, so a [Shift] covers at most one stretch.
+type Stretch struct {
+	First   uint64 // its first event
+	Began   Millis
+	After   Millis // the end of the stretch before it, by the clock of that one; for a start, the last stored time
+	IsStart bool   // it has begun with a start of the servers, and not with a step of the clock
+	Checked bool   // a time source or a person has vouched for its time
+}
+
+// Step returns by how much the clock was set ahead at the beginning. It is 0 for a start.
+func (s Stretch) Step() Millis {
+	if s.IsStart {
+		return 0
+	}
+	return s.Began - s.After
+}
+
+// IsBehind reports whether the servers have started with a time before the last stored one.
+func (s Stretch) IsBehind() bool { return s.IsStart && s.Began < s.After-MaxDrift }
+
+// MayHaveStoodStill reports whether the clock has shown the day of the last stored time at a start, and is unchecked.
+//
+// A PC with a flat battery is switched off on Monday at 15:20, and shows that time on Tuesday morning. A restart on
+// Monday looks the same.
+func (s Stretch) MayHaveStoodStill(z Zone) bool {
+	before, _ := z.Day(s.After)
+	day, _ := z.Day(s.Began)
+	return s.IsStart && !s.Checked && !s.IsBehind() && day <= before
+}
+
+// Fields returns the fields of a stored row.
+func (s *Stretch) Fields() []any { return []any{&s.First, &s.Began, &s.After, &s.IsStart, &s.Checked} }
+
+// Stretches are consecutive, the oldest first. The one in which a cluster was founded is not stored.
+type Stretches []Stretch
+
+// Current returns the last stretch, or the zero value.
+func (all Stretches) Current() Stretch {
+	if len(all) == 0 {
+		return Stretch{}
+	}
+	return all[len(all)-1]
+}
+
+// Offer returns the offer to shift the stretch with an index. It must not be the current one.
+func (all Stretches) Offer(i int, by Millis) Shift {
+	s, next := all[i], all[i+1]
+	return Shift{First: s.First, Last: next.First - 1, Span: Span{s.Began, next.After + 1}, By: by, State: ShiftOffered}
+}
+
+// PutStretch begins a stretch. Without Began, it marks the current one as checked.
+type PutStretch struct{ Stretch }
+
+// Op implements Body.
+func (PutStretch) Op() Op { return OpPutStretch }
+
+func (b PutStretch) check() error {
+	if b.Stretch == (Stretch{Checked: true}) {
+		return nil
+	}
+	if b.First == 0 || min(b.Began, b.After) <= 0 || max(b.Began, b.After) > MaxMillis {
+		return errors.New("stretch is out of range")
+	}
+	return nil
+}
+
+func (b PutStretch) canon(c codec) { c.fields(b.Fields()...) }
+
+func (b PutStretch) wire() message {
+	return &pb.PutStretch{
+		FirstSeq: b.First, BeganMs: int64(b.Began), AfterMs: int64(b.After), IsStart: b.IsStart, Checked: b.Checked,
+	}
+}
+
+func decodeStretch(m *pb.PutStretch) (Body, error) {
+	return PutStretch{Stretch{m.FirstSeq, Millis(m.BeganMs), Millis(m.AfterMs), m.IsStart, m.Checked}}, nil
+}

@@ -1,0 +1,219 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/store"
+)
+
+// This file finds the shifts that a step of the time suggests. Each stretch has its own, so a person answers for each.
+
+const halfDay = attendance.DayMillis / 2
+
+// maxShifted bounds the times for which a shift is offered. A clock that stays on gets wrong by degrees.
+const maxShifted = 7 * attendance.DayMillis
+
+func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
+
+// appendStep appends the commands that store a step, with its shifts. The leader must be paused.
+func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Step) ([]attendance.Body, error) {
+	all, err := tx.Stretches()
+	if err != nil {
+		return nil, err
+	}
+	next, current := step.Next, all.Current()
+	if next.Began == 0 && (len(all) == 0 || current.Checked) {
+		return commands, nil
+	}
+	apart := max((next.Began - current.Began).Abs(), (next.After - current.After).Abs())
+	if next.Step() != 0 && apart < attendance.MinuteMillis {
+		return commands, nil // The last leader has stored it.
+	}
+
+	if next.IsStart && tx.Meta().Seq >= tx.Meta().FirstSeq { // The state may have lacked entries at the start.
+		last, err := tx.Event(tx.Meta().Seq)
+		if err != nil {
+			return nil, err
+		}
+		next.After = max(next.After, last.At)
+	}
+	if next.Began != 0 {
+		next.First = tx.Meta().Seq + 1
+	}
+	if tx.Meta().Level >= attendance.StretchLevel {
+		commands = append(commands, attendance.PutStretch{Stretch: next})
+	}
+
+	shift := step.Shift
+	if next.IsBehind() {
+		shift = shiftBeforeStart(current, next)
+	}
+	if shift.By == 0 {
+		return commands, nil
+	}
+	shifts, err := shiftsFor(tx, all, shift)
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range shifts {
+		commands = append(commands, attendance.PutShift{Shift: s})
+	}
+	return commands, nil
+}
+
+// shiftBeforeStart returns the offer for the stretch before a start that is behind the stored time. The difference
+// lacks the time for which the servers were off, so a step that it roughly takes back is the better suggestion.
+func shiftBeforeStart(last, next attendance.Stretch) attendance.Shift {
+	s := attendance.Shift{First: last.First, By: next.Began - next.After, State: attendance.ShiftOffered}
+	s.From, s.Until = last.Began, next.After+1
+	if last.Began == 0 { // Only the times after the start are wrong for certain.
+		s.From = next.Began
+	}
+	if off := last.Step() + s.By; -attendance.MaxDrift <= off && off < attendance.DayMillis {
+		s.By = -last.Step()
+	}
+	return s
+}
+
+// shiftsFor returns what the shift of the current stretch means for the open offers and for the earlier stretches, and
+// then that shift. It leaves out those that would move nothing.
+func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shift) ([]attendance.Shift, error) {
+	shift.Last = tx.Meta().Seq
+	if shift.First != 0 { // The state may have lacked entries at the start.
+		shift.First = max(shift.First, all.Current().First)
+	}
+	earlier, origin := shiftsBefore(all, shift, tx.Params().Zone)
+	shifts, err := amendOffers(tx, origin, shift)
+	if err != nil {
+		return nil, err
+	}
+
+	chain := append(slices.Clip(earlier), shift)
+	for i, s := range chain {
+		if i > 0 && s.By != 0 && s.By == chain[i-1].By { // A kiosk has kept the wrong time during the restart.
+			s.From = min(s.From, max(chain[i-1].Until, s.From-attendance.HourMillis))
+		}
+		s, ok, err := narrow(tx, s, origin)
+		if err != nil {
+			return nil, err
+		}
+		if ok {
+			shifts = append(shifts, s)
+		}
+	}
+	return shifts, nil
+}
+
+// narrow returns the part of a shift that is worth a question. ok is false if that would move nothing.
+func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.Stretch) (_ attendance.Shift, ok bool, err error) {
+	if s.Until-s.From > maxShifted {
+		s.From, s.First = s.Until-maxShifted, 0
+	}
+	if s.First == 0 {
+		if s.First, err = tx.FirstSince(s.From); err != nil {
+			return s, false, err
+		}
+	}
+	first, ok, err := tx.FirstShifted(s)
+	if err != nil || !ok || s.Last < tx.Meta().Seq || !wasPaused(origin, s, first.At, tx.Params().Zone) {
+		return s, ok, err
+	}
+
+	s.State, s.From = attendance.ShiftOffered, max(s.From, s.Until-attendance.HourMillis)
+	_, ok, err = tx.FirstShifted(s)
+	return s, ok, err
+}
+
+// wasPaused reports whether a step ahead is that of a virtual machine that has rested overnight. Its cards from 06:40
+// to 15:20 would become those of the night. Only the last ones can have come after the pause.
+func wasPaused(origin attendance.Stretch, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
+	return s.By > halfDay && origin.Step() >= 0 && !origin.MayHaveStoodStill(z) && movesIntoNight(first, s, z)
+}
+
+// movesIntoNight reports whether only the shifted times, from one time to the end of a shift, include 04:00.
+func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zone) bool {
+	const night = 4 * attendance.HourMillis
+	hasNight := func(by attendance.Millis) bool {
+		first, _ := z.Day(from + by - night)
+		last, _ := z.Day(s.Until + by - night)
+		return first != last
+	}
+	return hasNight(s.By) && !hasNight(0)
+}
+
+// shiftsBefore returns the offers for the stretches from which the current one may have its error, the oldest first.
+// They reach back over restarts, to the last step or check. origin is the stretch with whose step the error has begun,
+// or else the current one.
+//
+// On Tuesday the PC starts with Monday 15:20, and again with 15:23. The clock is then set ahead by 15 hours. The
+// stretch from 15:20 gets the same offer. That of Monday morning gets none, because its clock had run overnight.
+func shiftsBefore(
+	all attendance.Stretches, shift attendance.Shift, z attendance.Zone,
+) (offers []attendance.Shift, origin attendance.Stretch) {
+	if !isDrift(all.Current().Began - shift.From) { // The stretch is not stored, or a source has vouched for a part.
+		return nil, attendance.Stretch{Began: shift.From, After: shift.From}
+	}
+	first := len(all) - 1
+	for first > 0 && all[first].IsStart && !all[first].Checked {
+		first--
+	}
+
+	// A clock that was set back on Monday, and ahead by as much on Wednesday, was wrong in between.
+	if !all[first].Checked && isDrift(all[first].Step()+shift.By) {
+		for i := first; i < len(all)-1; i++ {
+			offers = append(offers, all.Offer(i, shift.By))
+		}
+		return offers, all[first]
+	}
+
+	// A clock that stands still gets neither ahead, nor behind by whole days.
+	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
+	isSameDay := true
+	for i := len(all) - 2; i >= first && !all[i].Checked && !all[i+1].IsBehind(); i-- {
+		offer, mayHaveStood := all.Offer(i, shift.By), all[i].MayHaveStoodStill(z)
+		isSameDay = isSameDay && all[i+1].MayHaveStoodStill(z)
+		hasPassedNight := all[i].IsStart && !mayHaveStood || all[i].Step() > halfDay
+		hasStoodLater := isSameDay && hasPassedNight && !isOfRunningClock && shift.By > halfDay
+		if hasStoodLater || shift.Until-offer.Until > maxShifted {
+			break
+		}
+
+		// The error may have begun at a start, or with a power cut. Only a person knows that.
+		if !isSameDay || !isOfRunningClock && (!mayHaveStood || movesIntoNight(offer.From, shift, z)) {
+			offer.By = 0
+		}
+		offers = slices.Insert(offers, 0, offer)
+	}
+	return offers, all.Current()
+}
+
+// amendOffers returns the open offers that lead into a stretch, corrected by its shift.
+//
+// A clock is set from Monday 15:30 to Tuesday 15:30, and then to 06:50: Monday's check-ins are now off by 15:20 instead
+// of a day. An offer ends if the steps cancel out, or if the start that has found the stored times ahead was behind.
+func amendOffers(tx *store.ReadTx, into attendance.Stretch, shift attendance.Shift) ([]attendance.Shift, error) {
+	all, err := tx.Shifts()
+	if err != nil {
+		return nil, err
+	}
+
+	var amended []attendance.Shift
+	for _, offer := range all {
+		lands := offer.Until + offer.By
+		if offer.State != attendance.ShiftOffered || offer.By == 0 || lands < into.Began-halfDay {
+			continue
+		}
+		if lands > shift.Until+attendance.MaxDrift || into.IsStart && !into.IsBehind() {
+			continue
+		}
+
+		offer.By += shift.By
+		if isDrift(offer.By) || into.IsBehind() && offer.By > 0 {
+			offer.State = attendance.ShiftDeclined
+		}
+		amended = append(amended, offer)
+	}
+	return amended, nil
+}

@@ -1,0 +1,168 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/faults"
+)
+
+func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
+	t.Parallel()
+	type amounts []attendance.Millis
+	const minute, hour = attendance.MinuteMillis, attendance.HourMillis
+	const day = attendance.DayMillis
+	zone := attendance.DefaultParams().Zone
+	monday := func(h, m attendance.Millis) attendance.Millis { return zone.Start(20822) + h*hour + m*minute }
+	start := func(after, began attendance.Millis) attendance.Stretch {
+		return attendance.Stretch{After: after, Began: began, IsStart: true}
+	}
+	checked := func(s attendance.Stretch) attendance.Stretch {
+		s.Checked = true
+		return s
+	}
+	var (
+		morning   = start(monday(15, 0)-3*day, monday(6, 40))
+		restart   = start(monday(7, 0), monday(7, 2))
+		noon      = start(monday(12, 0), monday(12, 2))
+		flat      = start(monday(15, 0), monday(15, 20)) // on Tuesday
+		again     = start(monday(15, 22), monday(15, 23))
+		tuesday   = start(monday(15, 0), monday(6, 40)+day)
+		setBack   = attendance.Stretch{After: monday(8, 35), Began: monday(7, 35)}
+		setByHand = attendance.Stretch{After: monday(15, 25) - 3*day, Began: monday(6, 50)}
+	)
+	const night = 15*hour + 25*minute
+
+	for name, c := range map[string]struct {
+		all  attendance.Stretches
+		by   attendance.Millis
+		want amounts // for the last stretches before the current one; 0 is no suggestion
+	}{
+		"stood still":                   {attendance.Stretches{morning, flat}, night, nil},
+		"stood still, and restarted":    {attendance.Stretches{morning, flat, again}, night, amounts{night}},
+		"checked before the restart":    {attendance.Stretches{morning, checked(flat), again}, night, nil},
+		"checked after the restart":     {attendance.Stretches{morning, flat, checked(again)}, night, nil},
+		"restarted on the day before":   {attendance.Stretches{morning, noon, flat}, night, amounts{0}},
+		"ahead, and restarted":          {attendance.Stretches{morning, restart}, -hour, amounts{-hour}},
+		"a day behind, and restarted":   {attendance.Stretches{morning, restart}, day, amounts{day}},
+		"slow, or still in a power cut": {attendance.Stretches{morning, restart}, hour, amounts{0}},
+		"set by hand, and a power cut":  {attendance.Stretches{setByHand, noon}, hour, amounts{0}},
+		"ahead since some morning":      {attendance.Stretches{morning, tuesday}, -7 * hour, amounts{0}},
+		"set by hand, and stood still":  {attendance.Stretches{setByHand, flat}, night, nil},
+		"set back on the day before":    {attendance.Stretches{morning, setBack, tuesday}, hour, amounts{hour}},
+	} {
+		for i := range c.all {
+			c.all[i].First = uint64(10 * (i + 1))
+		}
+		began := c.all.Current().Began
+		shift := attendance.Shift{Span: attendance.Span{From: began, Until: began + 2*minute}, By: c.by}
+		offers, _ := shiftsBefore(c.all, shift, zone)
+
+		var want []attendance.Shift
+		for i, by := range c.want {
+			want = append(want, c.all.Offer(len(c.all)-1-len(c.want)+i, by))
+		}
+		if !slices.Equal(offers, want) {
+			t.Errorf("%s: %+v, want %+v", name, offers, want)
+		}
+	}
+}
+
+// tomorrow is a single node whose clock a test sets to times of the next day.
+type tomorrow struct {
+	*group
+	faults *faults.Faults
+}
+
+func newTomorrow(t *testing.T) tomorrow {
+	g, f := newAlone(t)
+	return tomorrow{g, f}
+}
+
+// offset returns the error of a clock that shows a time of tomorrow. 30:00 is 06:00 on the day after.
+func (tomorrow) offset(hours, minutes attendance.Minute) time.Duration {
+	zone := attendance.DefaultParams().Zone
+	today, _ := zone.Day(attendance.MillisOf(processStart))
+	return time.Until(zone.At(today+1, hours*60+minutes).Time())
+}
+
+func (n tomorrow) startAt(hours, minutes attendance.Minute) {
+	n.restartWith(n.faults, n.offset(hours, minutes))
+}
+
+// setTo sets the clock, and waits until the node has stored that.
+func (n tomorrow) setTo(hours, minutes attendance.Minute) {
+	n.faults.Set(faults.State{ClockSeconds: int64(n.offset(hours, minutes) / time.Second)})
+	n.nodes[0].keepTime()
+	n.await("the step is stored", func() bool { return !n.nodes[0].Status().Time.Paused })
+	n.arrival(1)
+}
+
+// wantOffers checks how many check-ins each offer has, and by how many hours it would move them.
+func (n tomorrow) wantOffers(want ...string) {
+	n.t.Helper()
+	var got []string
+	for _, s := range n.shifts() {
+		got = append(got, fmt.Sprintf("%d by %.0f", n.countShifted(s), s.By.Duration().Hours()))
+	}
+	if !slices.Equal(got, want) {
+		n.t.Errorf("offers %q, want %q", got, want)
+	}
+}
+
+func TestCorrectionCoversTheCheckInsBeforeARestart(t *testing.T) {
+	t.Parallel()
+	n := newTomorrow(t)
+	n.startAt(6, 40)
+	n.checkIn(0, 1, "right")
+	n.startAt(15, 20)
+	n.checkIn(0, 1, "before the restart")
+	n.checkIn(0, 2, "before the restart")
+	n.startAt(15, 23)
+	n.checkIn(0, 3, "after it")
+	n.setTo(30, 25)
+	n.wantOffers("2 by 15", "1 by 15")
+}
+
+func TestStepThatTakesBackAMistakeCoversTheTimeInBetween(t *testing.T) {
+	t.Parallel()
+	n := newTomorrow(t)
+	n.startAt(8, 35)
+	n.checkIn(0, 1, "right")
+	n.setTo(7, 35)
+	n.wantOffers("1 by -1")
+	n.checkIn(0, 2, "wrong")
+	n.checkIn(0, 3, "wrong")
+	n.startAt(29, 40)
+	n.checkIn(0, 1, "wrong on the next day")
+	n.setTo(30, 40)
+	n.wantOffers("2 by 1", "1 by 1")
+}
+
+func TestStartBehindTheStoredTimeOffersTheWholeLastStretch(t *testing.T) {
+	t.Parallel()
+	n := newTomorrow(t)
+	n.startAt(6, 40)
+	n.checkIn(0, 1, "right")
+	n.setTo(8, 40)
+	n.checkIn(0, 2, "wrong")
+	n.checkIn(0, 3, "wrong")
+	n.startAt(7, 0)
+	n.checkIn(0, 1, "right again")
+	n.wantOffers("2 by -2")
+}
+
+func TestPauseOvernightOffersNoEarlierCheckIn(t *testing.T) {
+	t.Parallel()
+	n := newTomorrow(t)
+	n.startAt(6, 40)
+	n.checkIn(0, 1, "in the morning")
+	for at := attendance.Minute(6*60 + 45); at <= 15*60; at += 9 {
+		n.setTo(0, at)
+	}
+	n.setTo(30, 40)
+	n.wantOffers()
+}

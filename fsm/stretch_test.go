@@ -1,0 +1,175 @@
+package fsm
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// beginStretch moves the clock, and stores that as a start or as a step.
+func (c *client) beginStretch(by attendance.Millis, isStart bool) attendance.Stretch {
+	c.t.Helper()
+	s := attendance.Stretch{First: c.meta().Seq + 1, After: c.now, Began: c.now + by, IsStart: isStart}
+	c.now += by
+	if by < 0 {
+		c.done(attendance.SetClock{Clock: c.now})
+	}
+	c.done(attendance.PutStretch{Stretch: s})
+	return s
+}
+
+func (c *client) sendCardOf(key string, at attendance.Millis) attendance.Outcome {
+	badge := attendance.Identifier{Kind: attendance.Card, Value: aCard}
+	card := attendance.CheckIn{Badge: badge, Kind: attendance.In, ClientTime: at, ClaimTrusted: true}
+	return c.fromDevice(1, key, card)
+}
+
+func TestStateKeepsTheLastStretches(t *testing.T) {
+	c := newGate(t)
+	var want attendance.Stretches
+	for range attendance.MaxStretches + 2 {
+		want = append(want, c.beginStretch(anHour, true))
+	}
+	c.done(attendance.PutStretch{Stretch: attendance.Stretch{Checked: true}})
+	want[len(want)-1].Checked = true
+	future := attendance.Stretch{First: c.meta().Seq + 2, Began: c.now, After: c.now}
+	c.refused(attendance.PutStretch{Stretch: future}, attendance.UnknownSeq)
+
+	view(t, c.Machine, func(r *store.ReadTx) {
+		if got, err := r.Stretches(); err != nil || !slices.Equal(got, want[2:]) {
+			t.Errorf("stretches %+v, want %+v: %v", got, want[2:], err)
+		}
+	})
+}
+
+func TestCardsWithTheTimeBeforeAStepShareAnOffer(t *testing.T) {
+	const by = 15 * anHour
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, aCard))
+	before := c.now
+	c.beginStretch(anHour, true)
+	c.now += anHour
+	step := c.beginStretch(by, false)
+	c.now += anHour
+
+	c.sendCardOf("from before the start", before)
+	c.sendCardOf("by a right clock, before the step", step.Began-20*aMinute)
+	c.sendCardOf("by the new clock", step.Began+30*aMinute)
+	if all := c.shifts(); len(all) != 0 {
+		t.Fatalf("offers for right times: %+v", all)
+	}
+	c.sendCardOf("kept by the old clock", step.After-10*aMinute)
+	last := c.now
+	c.sendCardOf("just now by the old clock", last-by)
+
+	all := c.shifts()
+	if len(all) != 1 {
+		t.Fatalf("offers: %+v", all)
+	}
+	all[0].State = attendance.ShiftRunning
+	c.done(attendance.PutShift{Shift: all[0]})
+	c.wantArrivals(2, true, before, step.Began-20*aMinute, step.Began-10*aMinute, step.Began+30*aMinute, last)
+}
+
+func TestDecliningTheTimesBeforeAStepOffersThoseUntilTheNextStart(t *testing.T) {
+	for _, isRestarted := range []bool{false, true} {
+		c := newGate(t)
+		c.done(identify(2, attendance.Card, aCard))
+		first := c.beginStretch(anHour, true)
+		c.readCard(1, "right", aCard)
+		step := c.beginStretch(-anHour, false)
+		c.readCard(1, "wrong", aCard)
+
+		var want []attendance.Shift
+		if isRestarted {
+			want = append(want, attendance.Stretches{step, c.beginStretch(aDay, true)}.Offer(0, anHour))
+		}
+		c.decline(attendance.Stretches{first, step}.Offer(0, -anHour))
+		if got := c.shifts(); !slices.Equal(got, want) {
+			t.Errorf("restarted %t: offers %+v, want %+v", isRestarted, got, want)
+		}
+	}
+}
+
+func TestDecliningTheTimesBetweenTwoOppositeStepsOffersThoseBefore(t *testing.T) {
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, aCard))
+	all := attendance.Stretches{c.beginStretch(anHour, true)}
+	for _, by := range []attendance.Millis{-anHour, anHour} {
+		c.readCard(1, fmt.Sprint(by), aCard)
+		all = append(all, c.beginStretch(by, false))
+	}
+
+	c.decline(all.Offer(1, anHour))
+	if got := c.shifts(); !slices.Equal(got, []attendance.Shift{all.Offer(0, -anHour)}) {
+		t.Errorf("offers %+v, want that of the first stretch", got)
+	}
+}
+
+func TestDecliningAStretchEndsTheOpenQuestionsAboutEarlierOnes(t *testing.T) {
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, aCard))
+	var all attendance.Stretches
+	for day := range 4 {
+		all = append(all, c.beginStretch(aDay, true))
+		c.readCard(1, fmt.Sprint(day), aCard)
+	}
+	for i := range 3 {
+		c.done(attendance.PutShift{Shift: all.Offer(i, 0)})
+	}
+
+	c.decline(all.Offer(1, 0))
+	if got := c.shifts(); !slices.Equal(got, []attendance.Shift{all.Offer(2, 0)}) {
+		t.Errorf("offers %+v, want only the newest", got)
+	}
+}
+
+func (c *client) decline(s attendance.Shift) {
+	s.State = attendance.ShiftDeclined
+	answer := command(attendance.PutShift{Shift: s})
+	answer.Principal = attendance.Principal{Kind: attendance.UserPrincipal, ID: 1}
+	c.send(answer)
+}
+
+func TestShiftFindsADuplicateThatAnotherShiftHasDecidedAgain(t *testing.T) {
+	const by = 15 * anHour
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, aCard))
+	all := attendance.Stretches{c.beginStretch(anHour, true)}
+	first := c.readCard(1, "before the restart", aCard)
+	all = append(all, c.beginStretch(aMinute, true))
+	second := c.now
+	c.sendCardOf("after it", second)
+	all = append(all, c.beginStretch(by, false))
+
+	for i, by := range []attendance.Millis{by - anHour, by} {
+		s := all.Offer(i, by)
+		s.State = attendance.ShiftRunning
+		c.done(attendance.PutShift{Shift: s})
+	}
+	c.wantArrivals(2, true, first.At+by-anHour, second+by)
+}
+
+func TestOfferOfADeviceLeavesOutWhatAShiftHasMoved(t *testing.T) {
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, aCard))
+	start := c.beginStretch(anHour, true)
+	c.now += 2 * anHour
+	right := c.readCard(1, "received", aCard).At - anHour
+	c.now += anHour
+	step := c.beginStretch(-anHour, false)
+	c.sendCardOf("first kept", start.Began+10*aMinute)
+	accepted := attendance.Stretches{start, step}.Offer(0, -anHour)
+	accepted.State = attendance.ShiftRunning
+	c.done(attendance.PutShift{Shift: accepted})
+	c.sendCardOf("second kept", start.Began+90*aMinute)
+
+	for _, s := range c.shifts() {
+		s.State = attendance.ShiftRunning
+		c.done(attendance.PutShift{Shift: s})
+	}
+	c.wantArrivals(2, true, start.Began-50*aMinute, start.Began+30*aMinute, right)
+}

@@ -1,0 +1,57 @@
+package pages
+
+import (
+	"net/url"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// The hidden fields of a roll call and of a lesson.
+const (
+	// deviceField has the time of the browser in milliseconds. It is empty without a script. A lesson may wait on the
+	// phone for days, and has the time at which the teacher began to fill it in.
+	deviceField = "device"
+	// todayField is set if the form was opened for the day or the night that was running by the server's clock.
+	todayField = "is_today"
+
+	deviceTimeBits = 47 // hold the times up to the year 6429
+)
+
+// nightGrace is how long after the end of a night its roll call still belongs to the present.
+const nightGrace = attendance.Millis(time.Hour / time.Millisecond)
+
+// deviceTime returns the time of the browser that has sent a form, or 0 if the form lacks it.
+func (f *form) deviceTime() (attendance.Millis, error) {
+	ms, err := f.number(deviceField, deviceTimeBits)
+	if err != nil {
+		return 0, err
+	}
+	return attendance.Millis(ms), nil
+}
+
+// isForToday reports whether a form is for today. One that was sent stays as it was opened: the clock may have been
+// corrected since.
+func isForToday(sent url.Values, isRunning bool) bool {
+	if sent.Has(todayField) {
+		return sent.Get(todayField) != ""
+	}
+	return isRunning
+}
+
+// otherDeviceDay returns the day of the browser if a form for today is about another day. Otherwise it returns zero,
+// also for a form without the browser's time. end is that of the session, or 0 for a lesson.
+//
+// The roll of Monday's night, from 22:00 to 06:00, agrees with a phone from Monday 00:00 until Tuesday 07:00.
+func otherDeviceDay(in *form, zone attendance.Zone, day attendance.Day, end attendance.Minute) (time.Time, error) {
+	device, err := in.deviceTime()
+	if err != nil || device == 0 || !isForToday(in.values, false) {
+		return time.Time{}, err
+	}
+
+	until := max(zone.Start(day+1), zone.At(day, end)+nightGrace)
+	if zone.Start(day) <= device && device < until {
+		return time.Time{}, nil
+	}
+	return site(zone).local(device), nil
+}

@@ -1,0 +1,200 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// ShiftOffer is a shift that waits for a person, with what it would move.
+type ShiftOffer struct {
+	attendance.Shift
+	CheckIns         int
+	Rolls, Lessons   []string          // the names of their groups, and the subjects
+	Changes          int               // of class lists, notes and corrections
+	Earliest, Latest attendance.Millis // of their wrong times; the span of the shift if there are none
+	BeforeRestart    bool              // the servers have started again since
+}
+
+// ID names the offer. It stays while further check-ins join.
+func (o ShiftOffer) ID() string { return fmt.Sprint(o.First, "-", int64(o.From)) }
+
+// ShiftOffers returns the shifts that wait for a person, and reports whether another one is running. Those
+// without a suggestion come last, the newest first, because declining one ends the older ones.
+func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error) {
+	all, err := tx.Shifts()
+	if err != nil {
+		return nil, false, err
+	}
+
+	var unknown []ShiftOffer
+	for _, s := range all {
+		if s.State == attendance.ShiftRunning {
+			running = true
+			continue
+		}
+		o, err := readOffer(tx, s)
+		if err != nil {
+			return nil, false, err
+		}
+		if o.By == 0 {
+			unknown = append(unknown, o)
+		} else {
+			offers = append(offers, o)
+		}
+	}
+	slices.Reverse(unknown)
+	offers = append(offers, unknown...)
+	return offers, running, nil
+}
+
+func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
+	o := ShiftOffer{Shift: s, Earliest: s.Until}
+	for e, err := range tx.Shifted(s) {
+		if err != nil {
+			return o, err
+		}
+		if err := o.add(tx, e); err != nil {
+			return o, err
+		}
+	}
+	if o.Latest == 0 {
+		o.Earliest, o.Latest = s.From, s.Until
+	}
+	slices.Sort(o.Rolls)
+	o.Rolls = slices.Compact(o.Rolls)
+
+	stretches, err := tx.Stretches()
+	if err != nil {
+		return o, err
+	}
+	o.BeforeRestart = slices.ContainsFunc(stretches, func(x attendance.Stretch) bool {
+		return x.IsStart && x.First == s.Last+1
+	})
+	return o, nil
+}
+
+// add counts an event of the offer.
+func (o *ShiftOffer) add(tx *store.ReadTx, e attendance.Event) error {
+	tap, isTap := e.Detail.(attendance.Tap)
+	at := cmp.Or(tap.At, e.At)
+	if tap.Reason == attendance.TooOld && (at < o.From || at >= o.Until) { // Only its receipt was misdated.
+		at = tap.Claim
+	}
+	if hasLostTime := tap.WallClock && e.Type == attendance.TapReview; !hasLostTime {
+		o.Earliest, o.Latest = min(o.Earliest, at), max(o.Latest, at)
+	}
+	if isTap {
+		o.CheckIns++
+		return nil
+	}
+
+	f, _ := e.Detail.(attendance.Fact)
+	switch c := f.Content.(type) {
+	case attendance.Observation: // Its roll or lesson is listed.
+	case attendance.RollCall:
+		g, err := tx.AnyGroup(c.GroupID)
+		if err != nil {
+			return ignoreMissing(err)
+		}
+		o.Rolls = append(o.Rolls, g.Name)
+	case attendance.Lesson:
+		g, err := tx.AnyGroup(c.GroupID)
+		if err != nil {
+			return ignoreMissing(err)
+		}
+		o.Lessons = append(o.Lessons, g.Name+" "+c.Title)
+	default:
+		o.Changes++
+	}
+	return nil
+}
+
+func ignoreMissing(err error) error {
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	return err
+}
+
+// ErrAnswered means that another request has answered an offer.
+var ErrAnswered = problem.New(problem.CodeResolved, "Another request has answered this offer.")
+
+// AnswerShift carries out an offer, so that its earliest time falls into the minute that begins at first. It declines
+// the offer if first is 0, or is the minute which that time has.
+func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) (moves bool, _ error) {
+	var s attendance.Shift
+	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
+		offers, _, err := ShiftOffers(tx.ReadTx)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(offers, func(o ShiftOffer) bool { return o.ID() == id })
+		if i < 0 {
+			return ErrAnswered
+		}
+		s, err = offers[i].answered(first, tx.Now())
+		return err
+	})
+	if err != nil {
+		return false, err
+	}
+
+	if _, err := c.Change(ctx, key, attendance.PutShift{Shift: s}); err != nil {
+		return false, err
+	}
+	return s.State == attendance.ShiftRunning, nil
+}
+
+const minute = attendance.MinuteMillis
+
+func (o ShiftOffer) answered(first, now attendance.Millis) (attendance.Shift, error) {
+	s := o.Shift
+	if first == 0 || first == o.Earliest-o.Earliest%minute {
+		s.State = attendance.ShiftDeclined
+		return s, nil
+	}
+	suggested := o.Earliest + o.By
+	s.By += first - (suggested - suggested%minute)
+	s.State = attendance.ShiftRunning
+	if first < earliest || o.Latest+s.By > now+minute {
+		return s, problem.InvalidField("really", invalid.Malformed)
+	}
+	return s, nil
+}
+
+// maxSearched is the number of the last events that SuggestShift searches. That is two months of a large school.
+const maxSearched = 200_000
+
+// SuggestShift offers to move what is dated in a span of time, which AnswerShift then does. It searches the events by
+// their order, so the span may be in any year.
+func SuggestShift(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
+	s := attendance.Shift{Span: span, State: attendance.ShiftOffered}
+	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {
+		s.Last = tx.Meta().Seq
+		s.First = s.Last - min(s.Last, maxSearched)
+		first, ok, err := tx.FirstShifted(s)
+		if err != nil {
+			return err
+		}
+		if !ok {
+			return problem.InvalidField("dated_from", invalid.Malformed)
+		}
+		s.First = first.Seq
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	_, err = c.Change(ctx, key, attendance.PutShift{Shift: s})
+	return err
+}

@@ -1,0 +1,228 @@
+package presence_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
+)
+
+// stoodStill has Mondays after which the server's clock stands still at 16:20, and the steps of the next morning at
+// their true times. The server starts at 06:40. The letters are those of the seats from a on.
+var stoodStill = []struct {
+	name            string
+	group           setting
+	monday, tuesday string
+	afterwards      string // steps between the correction of the clock and the shift
+	want            [2]string
+}{
+	{
+		name: "a roll replaces that of the day before", group: of(8),
+		monday: "07:10 roll all a=A", tuesday: "07:05 roll a=H b=never c=S d=T",
+		want: [2]string{"A H H H H H H H", "H A S T H H H H"},
+	},
+	{
+		name: "the day before had no roll", group: of(8),
+		monday: "07:10", tuesday: "07:05 roll all b=A",
+		want: [2]string{"? ? ? ? ? ? ? ?", "H A H H H H H H"},
+	},
+	{
+		name: "the roll is saved twice", group: of(8),
+		monday: "07:10 roll all a=A", tuesday: "07:05 roll a=H b=never; 07:06 roll b=H c=never",
+		want: [2]string{"A H H H H H H H", "H H A H H H H H"},
+	},
+	{
+		name: "one is well again, and the form keeps the S of another", group: of(8),
+		monday: "07:10 roll all a=S b=S", tuesday: "07:05 roll sure a=H",
+		want: [2]string{"S S H H H H H H", "H ? H H H H H H"},
+	},
+	{
+		name: "cards and a roll", group: of(8),
+		monday: "06:50 in b-h", tuesday: "06:50 in a; 06:50 in c-g; 07:05 roll a=H b=never; 07:30 in b",
+		want: [2]string{"A H H H H H H H", "H T H H H H H H"},
+	},
+	{
+		name: "the desk enters a note and a correction", group: of(8),
+		monday: "06:50 in a-h", tuesday: "06:50 in c-h; 07:20 leave a S; 07:20 correct b T",
+		want: [2]string{"H H H H H H H H", "S T H H H H H H"},
+	},
+	{
+		name: "a lesson", group: of(8),
+		monday: "07:10 roll all a=A", tuesday: "07:20 L1 a=H b=A",
+		want: [2]string{"A H H H H H H H", "H A H H H H H H"},
+	},
+	{
+		name: "a lesson replaces that of the day before", group: of(8),
+		monday: "07:20 L1 all a=A", tuesday: "07:20 L1 a=H b=A",
+		want: [2]string{"A H H H H H H H", "H A H H H H H H"},
+	},
+	{
+		name: "the form opens the afternoon", group: setting{size: 8, sessions: twoSessions.sessions},
+		monday: "07:10 roll all; 13:05 roll pm all a=A", tuesday: "07:05 roll pm a=H b=never",
+		want: [2]string{"HA HH HH HH HH HH HH HH", "H? A? H? H? H? H? H? H?"},
+	},
+	{
+		name: "the teacher takes the roll again before the shift", group: of(8),
+		monday: "07:10 roll all a=A", tuesday: "07:05 roll a=H b=never", afterwards: "07:10 roll all c=A",
+		want: [2]string{"A H H H H H H H", "H H A H H H H H"},
+	},
+}
+
+func TestShiftGivesBothDaysTheirLetters(t *testing.T) {
+	t.Parallel()
+	const stopped, started = 16*60 + 20, 6*60 + 40
+	for _, c := range stoodStill {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			p := newPlay(t, c.group, c.monday+"; 16:20")
+			shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+			shift.From, shift.By = p.Now(), p.zone.At(p.day+1, started)-p.zone.At(p.day, stopped)
+			start := attendance.Stretch{First: shift.First, Began: p.Now(), After: p.Now(), IsStart: true}
+			p.Do(attendance.PutStretch{Stretch: start})
+			p.run(c.tuesday, stopped-started)
+			p.sendMessages()
+
+			shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+			p.day++
+			p.jumpTo(p.now() + minute(shift.By.Duration()/time.Minute))
+			offer := shift
+			offer.State = attendance.ShiftOffered
+			p.Do(attendance.PutShift{Shift: offer})
+			p.sendMessages()
+			p.run(c.afterwards, 0)
+			for range 2 { // A repetition changes nothing.
+				p.Do(attendance.PutShift{Shift: shift})
+			}
+
+			p.sendMessages()
+			for _, m := range p.messages(p.ids["a"]) {
+				if strings.HasPrefix(m, "retracted") {
+					t.Errorf("the parents of a have got %q", m)
+				}
+			}
+
+			p.jumpTo(18 * 60)
+			p.day--
+			for _, want := range c.want {
+				if got := p.allLetters(); got != want {
+					t.Errorf("%s has %s, want %s", p.day, got, want)
+				}
+				p.day++
+			}
+		})
+	}
+}
+
+func TestShiftTimesARollThatSeemedToBeFromPaper(t *testing.T) {
+	t.Parallel()
+	const ahead = 8 * time.Hour
+	p := newPlay(t, of(8), "06:40")
+	shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+	shift.From, shift.By = p.Now(), -attendance.Millis(ahead.Milliseconds())
+	p.run("07:05 roll all a=A", minute(ahead/time.Minute))
+	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+
+	p.Clock.Advance(-ahead)
+	p.Do(attendance.SetClock{Clock: p.Now()}, attendance.PutShift{Shift: shift})
+	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
+		return s.Observations(p.ids["a"], p.day.Only())
+	})
+	p.Must(err)
+	if len(all) != 1 || all[0].Afterwards || all[0].At != p.zone.At(p.day, 7*60+5) {
+		t.Errorf("the miss is %+v, want one at 07:05", all)
+	}
+}
+
+func TestShiftOfTwoDaysGivesEachDayItsRollAndLesson(t *testing.T) {
+	t.Parallel()
+	p := newPlay(t, of(8), "06:40")
+	shift := attendance.Shift{First: p.Meta().Seq + 1, By: attendance.DayMillis, State: attendance.ShiftRunning}
+	shift.From = p.Now()
+	for _, steps := range []string{"07:05 roll all a=A; 07:20 L1", "07:05 roll all b=A; 07:20 L1"} {
+		p.run(steps, 0)
+		p.day++
+	}
+	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	p.jumpTo(18 * 60)
+	p.Do(attendance.PutShift{Shift: shift})
+
+	p.day -= 2
+	for i, want := range []string{"? ? ? ? ? ? ? ?", "A H H H H H H H", "H A H H H H H H"} {
+		if got, lessons := p.allLetters(), len(p.lessons(p.class)); got != want || lessons != min(i, 1) {
+			t.Errorf("%s has %s and %d lessons, want %s", p.day, got, lessons, want)
+		}
+		p.day++
+	}
+}
+
+func TestShiftsOfARollThatWasSavedAcrossARestartWorkInAnyOrder(t *testing.T) {
+	t.Parallel()
+	for _, order := range [][2]int{{0, 1}, {1, 0}} {
+		p := newPlay(t, of(8), "07:10 roll all a=A; 16:20")
+		var shifts [2]attendance.Shift
+		for i, steps := range []string{"16:45 roll a=H b=never", "16:47 roll b=H c=never"} {
+			s := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+			s.From, s.By = p.Now(), p.zone.At(p.day+1, 6*60+40)-p.zone.At(p.day, 16*60+20)
+			p.run(steps, 0)
+			s.Last, s.Until = p.Meta().Seq, p.Now()+1
+			shifts[i] = s
+		}
+		p.jumpTo(42 * 60)
+		p.Do(attendance.PutShift{Shift: shifts[order[0]]}, attendance.PutShift{Shift: shifts[order[1]]})
+
+		for _, want := range []string{"A H H H H H H H", "H H A H H H H H"} {
+			if got := p.allLetters(); got != want {
+				t.Errorf("order %v: %s has %s, want %s", order, p.day, got, want)
+			}
+			p.day++
+		}
+	}
+}
+
+func TestShiftMovesADepartureAndLeavesAClosedMonth(t *testing.T) {
+	t.Parallel()
+	for isClosed, want := range map[bool]minute{false: 8 * 60, true: 11 * 60} {
+		p := newPlay(t, of(8), "06:50 in a-h; 10:30")
+		shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+		shift.From, shift.By = p.Now(), -3*attendance.HourMillis
+		p.run("11:00 sent_home a", 0)
+		shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+		if isClosed {
+			p.sign(p.ids["b"], "?")
+		}
+		p.Do(attendance.PutShift{Shift: shift})
+
+		f, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Fact, error) {
+			return s.Fact(attendance.NoteFact, 1)
+		})
+		p.Must(err)
+		if n, _ := f.Content.(attendance.Note); n.From.At != want {
+			t.Errorf("closed %t: the pupil has left at %s, want %s", isClosed, n.From, want)
+		}
+	}
+}
+
+// run lives through more steps, while the server's clock is ahead by some minutes.
+func (p *play) run(script string, ahead minute) {
+	for step := range strings.SplitSeq(script, ";") {
+		words := strings.Fields(step)
+		if len(words) > 0 {
+			p.jumpTo(p.minute(words[0]) + ahead)
+		}
+		if len(words) > 1 {
+			p.do(words[1], words[2:])
+		}
+	}
+}
+
+func (p *play) allLetters() string {
+	letters := p.letters(p.class)
+	var all []string
+	for _, id := range p.members {
+		all = append(all, letters[id])
+	}
+	return strings.Join(all, " ")
+}
