@@ -29,6 +29,10 @@ var (
 	errNotErased       = errors.New("not erased")
 	errBadBackup       = errors.New("bad backup")
 	errWrongTime       = errors.New("wrong time")
+	errMoved           = errors.New("moved without a person or a time source")
+	errMixedOffer      = errors.New("an offer mixes right and wrong times")
+	errWrongLetter     = errors.New("wrong letter")
+	errStopped         = errors.New("a right clock has stopped the school")
 	errDayChanged      = errors.New("stored days have changed")
 	errElections       = errors.New("too many elections")
 )
@@ -66,8 +70,7 @@ func (w *world) checkEnd() error {
 	if err := w.checkProgress(all); err != nil {
 		return err
 	}
-	drained := func(p *process) bool { return p.queue.Depth().Waiting == 0 }
-	if err := w.awaitEach(all, "the outbox is empty", drained); err != nil {
+	if err := w.checkDrained(); err != nil {
 		return err
 	}
 	if err := w.awaitEach(all, "all deletions are purged", w.isAtRest); err != nil {
@@ -82,6 +85,10 @@ func (w *world) checkEnd() error {
 		_, err := p.node.Read(ctx, strong, w.history.loadEvents)
 		return err == nil
 	})
+}
+
+func (w *world) checkDrained() error {
+	return w.awaitEach(w.all(), "the outbox is empty", func(p *process) bool { return p.queue.Depth().Waiting == 0 })
 }
 
 // isAtRest reports whether a node has deleted the old school year and all else that is due, also from its files.

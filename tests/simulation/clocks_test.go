@@ -19,6 +19,9 @@ const (
 	in2037 = 11 * 365 * 24 * time.Hour
 )
 
+// allowed is how far from its true time a check-in may count. Nodes follow drift unasked, and people type minutes.
+const allowed = siteclock.Tolerance + 60_000
+
 // clockStories work with any number of machines.
 var clockStories = []story{
 	{"machines start in 2010", func(w *world, all []*machine) error { return startInAnotherYear(w, all, in2010) }},
@@ -33,7 +36,8 @@ var drift = story{"the clocks drift apart, and the middle one has the slowest di
 
 // TestDriftCausesNoElection is here because only virtual time rules out an election on a slow machine.
 func TestDriftCausesNoElection(t *testing.T) {
-	runPlan(t, "three nodes", plan{seed: 1, nodes: 3, untilMidnight: time.Minute, steps: []step{drift}}, newCoverage())
+	p := plan{seed: 1, nodes: 3, untilMidnight: 20 * time.Second, steps: []step{drift}}
+	runPlan(t, "three nodes", p, newCoverage())
 }
 
 // restartWith starts machines again after a power cut, with clocks that are ahead by offset.
@@ -234,12 +238,11 @@ func storedDays(tx *store.ReadTx) (text string, err error) {
 // checkTimes checks that no record and no duplicate is dated far from the true time. One that a shift has replaced
 // does not count, nor does one that a person has accepted with a time that was marked as doubtful.
 func (h *history) checkTimes() error {
-	const allowed = siteclock.Tolerance + 60_000
 	for _, e := range h.events {
 		tap, _ := e.Detail.(attendance.Tap)
 		r := h.requests[e.Key]
 		counts := e.Type == attendance.TapAccepted || e.Type == attendance.TapDuplicate
-		if r == nil || r.sent == 0 || !counts || tap.OwnTime || h.shifted[e.Seq] {
+		if r == nil || r.sent == 0 || r.beyondRepair || !counts || tap.OwnTime || h.shifted[e.Seq] {
 			continue
 		}
 		if tap.At < r.sent-allowed || tap.At > r.lastSent+allowed {

@@ -38,6 +38,13 @@ const (
 	queuedOverReboot          rareState = "queued check-in outlived a boot"
 	claimAccepted             rareState = "claim accepted"
 	coordinatesErased         rareState = "coordinates expired"
+	offerAccepted             rareState = "offer accepted"
+	offerDeclined             rareState = "offer declined"
+	movedBySource             rareState = "check-in moved by a time source"
+	movedByHand               rareState = "other check-ins moved"
+	rollMisdated              rareState = "roll saved for another day"
+	kioskLagged               rareState = "card with the time before a step"
+	nodeUpgraded              rareState = "old node upgraded"
 )
 
 var rareStates = []rareState{
@@ -45,6 +52,7 @@ var rareStates = []rareState{
 	removedNodeDrains, leaderGaveWay, timeInDoubt, replicatedClockAhead, leadershipTransferred, conflictTruncated,
 	haltedForDisk, serverPromoted, serverReplaced, backupVerified, decidedUnanswered, decisionReplayed,
 	stateRepaired, senderRefused, queuedOverReboot, claimAccepted, coordinatesErased, recordShifted,
+	offerAccepted, offerDeclined, movedBySource, movedByHand, rollMisdated, kioskLagged, nodeUpgraded,
 }
 
 // logged has the rare states that only the log of a node shows.

@@ -13,7 +13,8 @@ import (
 // history is what the clients have sent and received, and what the cluster has stored in the end. Its times are
 // ticks of a counter, because much happens at one instant of virtual time.
 type history struct {
-	ticks atomic.Int64
+	ticks  atomic.Int64
+	window attendance.Millis // of the school's rule
 
 	mu       sync.Mutex
 	requests map[string]*request // by key
@@ -33,6 +34,7 @@ type request struct {
 	uncertain bool                 // an attempt may have had an effect
 
 	sent, lastSent attendance.Millis // true times of the first and the last attempt
+	beyondRepair   bool              // no page can separate its wrong time from right ones
 }
 
 // read is a strong read.

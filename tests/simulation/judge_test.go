@@ -55,7 +55,7 @@ func (h *history) checkWindow() error {
 		user uint64
 		kind attendance.Kind
 	}
-	records, window := map[subject][]attendance.Record{}, params().Window
+	records, window := map[subject][]attendance.Record{}, h.window
 	for _, e := range h.events {
 		tap, _ := e.Detail.(attendance.Tap)
 		of := subject{tap.UserID, tap.Kind}
@@ -124,7 +124,7 @@ func TestWrongHistoriesAreFound(t *testing.T) {
 		"a stale read":         {func(h *history) { send(h, "b", answer(second)); show(h, 1, 1) }, errNotLinearizable},
 		"an early read":        {func(h *history) { show(h, 2, 2); send(h, "b", answer(second)) }, errNotLinearizable},
 	} {
-		h := &history{events: []attendance.Event{first, second}}
+		h := &history{window: params().Window, events: []attendance.Event{first, second}}
 		send(h, "a", answer(first))
 		c.then(h)
 		if err := h.check(); !errors.Is(err, c.want) {

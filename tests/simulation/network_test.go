@@ -19,6 +19,7 @@ const keepAlive = 11 * time.Second
 // link is the condition of a host's connection to the network. The zero value is healthy.
 type link struct {
 	deaf, mute        bool   // packets to it, or from it, are lost
+	gossipOnly        bool   // no connection to it or from it is made
 	cutFrom           string // packets between it and that host are lost
 	delayIn, delayOut time.Duration
 	resets            float64 // share of the writes that are lost with their connection
@@ -129,6 +130,7 @@ func (e *endpoint) Dial(ctx context.Context, addr string) (net.Conn, error) {
 		e.mu.Lock()
 		host, used := e.leases.hostAt(ip)
 		connects, wait := used && e.connects(e.host, host), e.latency(e.host, host)+e.latency(host, e.host)
+		connects = connects && !e.links[e.host].gossipOnly && !e.links[host].gossipOnly
 		e.mu.Unlock()
 		if !connects {
 			wait = repeatSYN

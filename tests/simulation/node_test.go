@@ -34,14 +34,15 @@ type machine struct {
 	disk    *disk
 	offset  atomic.Int64              // by which its clock is ahead
 	stopped atomic.Pointer[time.Time] // what its clock shows while it stands still
+	synced  atomic.Bool               // a time source has set its clock
 	leaving atomic.Bool               // its server is being removed
 	trap    atomic.Pointer[func()]    // is called once, in the middle of the next purge
 
 	mu      sync.Mutex
-	dir     string // "" for an empty disk
-	booted  time.Time
-	wanted  bool     // the supervisor starts processes
-	current *process // nil between two
+	dir     string        // "" for an empty disk
+	booted  time.Duration // since the world began
+	wanted  bool          // the supervisor starts processes
+	current *process      // nil between two
 }
 
 // Now returns the time with a monotonic reading, which time.Now lacks in a bubble.
@@ -58,7 +59,7 @@ func (m *machine) AfterFunc(d time.Duration, f func()) func() bool { return time
 func (m *machine) Boot() (id string, since time.Duration) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return m.name + m.booted.String(), time.Since(m.booted)
+	return m.name + m.booted.String(), m.world.elapsed() - m.booted
 }
 
 // running returns the process, or nil while there is none that serves requests.
@@ -120,9 +121,10 @@ func (m *machine) shutDown() {
 func (m *machine) cutPower() {
 	m.isolate()
 	m.stop()
+	m.synced.Store(false)
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.booted = time.Now()
+	m.booted = m.world.elapsed()
 }
 
 func (m *machine) isolate() {
@@ -235,8 +237,9 @@ func (p *process) config(log *slog.Logger) cluster.Config {
 	return cluster.Config{
 		Name: m.name, DataDir: p.dir, PeerAddr: addr, PeerAdvertise: addr, Keys: transport.DevelopmentKeys(),
 		Join: others, BootstrapExpect: w.plan.nodes, Snapshots: w.plan.snapshots,
-		Scrub: cluster.ScrubPolicy{Every: progressWithin / 2}, Genesis: genesis, Founded: founded, OnRemoval: p.leave,
-		Clock: m, Rand: rand.Reader, Halt: p.halt, Log: log, Observe: observer{p},
+		Scrub: cluster.ScrubPolicy{Every: progressWithin / 2}, OnRemoval: p.leave,
+		Genesis: w.plan.genesis, Founded: founded,
+		Clock: m, Synchronized: m.synced.Load, Rand: rand.Reader, Halt: p.halt, Log: log, Observe: observer{p},
 		Network: p.endpoint, StartGossip: p.endpoint.startGossip,
 		Free: m.disk.free, BeforeWrite: func(file string) error { return m.disk.write(p, file) },
 	}

@@ -1,6 +1,8 @@
 package simulation
 
 import (
+	"bytes"
+	"crypto/sha256"
 	"fmt"
 	"slices"
 	"time"
@@ -21,13 +23,18 @@ var (
 
 // The ids of the school's users and devices.
 const (
-	head        = 1 // an administrator who stays one
-	firstPupil  = head + 1
-	pupils      = 8
-	firstLeaver = firstPupil + pupils // are erased one after the other
-	leavers     = 24
-	firstDeputy = firstLeaver + leavers // administrators who are dismissed one after the other
-	deputies    = 24
+	head         = 1 // an administrator who stays one
+	firstPupil   = head + 1
+	pupils       = 8
+	firstLeaver  = firstPupil + pupils // are erased one after the other
+	leavers      = 24
+	firstDeputy  = firstLeaver + leavers // administrators who are dismissed one after the other
+	deputies     = 24
+	teacher      = firstDeputy + deputies // of the class, which has members only if people err
+	firstInClass = teacher + 1
+	classSize    = 30
+
+	class = 2
 
 	terminal = 1 // an attendance machine
 	kiosk    = 2
@@ -42,6 +49,17 @@ func params() attendance.Params {
 	p.Window, p.KeepYears, p.CoordinateDays, p.ExportMargin = 2000, 1, 2, 0
 	return p
 }
+
+// params returns the parameters of the plan's school. People who err have the defaults.
+func (p plan) params() attendance.Params {
+	if p.erring {
+		return attendance.DefaultParams()
+	}
+	return params()
+}
+
+// sessionSecret signs the sessions of the people who use package school.
+var sessionSecret = bytes.Repeat([]byte{1}, sha256.Size)
 
 func user(id uint64) attendance.Principal {
 	return attendance.Principal{Kind: attendance.UserPrincipal, ID: id}
@@ -64,59 +82,110 @@ func locatedKey(n int) string { return fmt.Sprintf("located-%04d", n) }
 
 var schoolYard = attendance.Location{Known: true, LatE7: -62_000_000, LonE7: 1_068_000_000, AccuracyCM: 900}
 
-// genesis returns the past of the school.
-func genesis(uint32) (past []cluster.Dated, _ error) {
-	at := attendance.MillisOf(midnight.AddDate(-3, 0, 0))
-	add := func(body attendance.Body) {
-		at += 500
-		system, key := attendance.Principal{Kind: attendance.SystemPrincipal}, fmt.Sprint("genesis-", len(past))
-		past = append(past, cluster.Dated{At: at, Command: attendance.Command{Principal: system, Key: key, Body: body}})
-	}
+// hours are those of every day.
+var hours = attendance.NewHours(7*60, 14*60)
 
-	add(attendance.SetParams{Params: params()})
+// past is the list of commands with which a school is founded.
+type past struct {
+	commands []cluster.Dated
+	at       time.Time // of the last one
+}
+
+func (p *past) add(body attendance.Body) {
+	p.at = p.at.Add(500 * time.Millisecond)
+	c := attendance.Command{Principal: attendance.Principal{Kind: attendance.SystemPrincipal}, Body: body}
+	if body.Op() != attendance.OpSetLevel {
+		c.Key = fmt.Sprint("genesis-", len(p.commands))
+	}
+	p.commands = append(p.commands, cluster.Dated{At: attendance.MillisOf(p.at), Command: c})
+}
+
+// genesis returns the past of the plan's school.
+func (p plan) genesis(uint32) ([]cluster.Dated, error) {
+	var past past
+	if p.oldLevel != 0 {
+		past.at = midnight.AddDate(-4, 0, 0) // The commands that need the level get a later entry.
+		past.add(attendance.SetLevel{Level: p.oldLevel})
+	}
+	past.at = midnight.AddDate(-3, 0, 0)
+	past.add(attendance.SetParams{Params: p.params()})
+	past.addPeople()
+
+	last := attendance.PutGroup{Name: "7B", Kind: attendance.Class}
+	if p.erring {
+		past.at = midnight.AddDate(0, 0, -3)
+		last.AddTeachers, last.AddMembers = past.addClass()
+	} else {
+		past.addCheckIns()
+	}
+	past.addLastWeek()
+	past.add(last)
+	return past.commands, nil
+}
+
+func (p *past) addUser(id uint64, role attendance.Role) {
+	p.add(attendance.PutUser{
+		Name: nameOf(id), Email: fmt.Sprintf("p%d@school.test", id), Role: role, Active: new(true),
+		Identifiers: []attendance.Identifier{card(id), {Kind: attendance.MachinePIN, Value: pin(id)}},
+	})
+}
+
+func (p *past) addPeople() {
 	for id := uint64(head); id < firstDeputy+deputies; id++ {
 		role := attendance.Student
 		if id == head || id >= firstDeputy {
 			role = attendance.Admin
 		}
-		add(attendance.PutUser{
-			Name: nameOf(id), Email: fmt.Sprintf("p%d@school.test", id), Role: role, Active: new(true),
-			Identifiers: []attendance.Identifier{card(id), {Kind: attendance.MachinePIN, Value: pin(id)}},
-		})
+		p.addUser(id, role)
 	}
 	hash := attendance.MachineHash("T1")
-	add(attendance.PutToken{Name: "Terminal", Hash: hash[:], Scope: attendance.MachineScope, Serial: "T1"})
-	add(attendance.PutToken{Name: "Kiosk", Hash: make([]byte, 32)})
+	p.add(attendance.PutToken{Name: "Terminal", Hash: hash[:], Scope: attendance.MachineScope, Serial: "T1"})
+	p.add(attendance.PutToken{Name: "Kiosk", Hash: make([]byte, 32)})
+}
+
+// addClass adds the people of the class, and returns their ids.
+func (p *past) addClass() (teachers, members []uint64) {
+	p.add(attendance.RotateSecret{Name: attendance.SessionSecret, Value: sessionSecret})
+	p.addUser(teacher, attendance.Teacher)
+	for id := range uint64(classSize) {
+		p.addUser(firstInClass+id, attendance.Student)
+		members = append(members, firstInClass+id)
+	}
+	return []uint64{teacher}, members
+}
+
+// addCheckIns adds what midnight deletes.
+func (p *past) addCheckIns() {
 	for i := range uint64(pupils) {
-		add(attendance.CheckIn{UserID: firstPupil + i, Kind: attendance.In})
+		p.add(attendance.CheckIn{UserID: firstPupil + i, Kind: attendance.In})
 	}
 
-	at = attendance.MillisOf(midnight.AddDate(0, 0, -7))
-	add(attendance.Prune{}) // announces the deletion of the old year
-	at = attendance.MillisOf(midnight.AddDate(0, 0, -2))
+	p.at = midnight.AddDate(0, 0, -7)
+	p.add(attendance.Prune{}) // announces the deletion of the old year
+	p.at = midnight.AddDate(0, 0, -2)
 	for i := range located {
-		add(attendance.CheckIn{UserID: firstPupil + uint64(i%pupils), Kind: attendance.In, Location: schoolYard})
-		past[len(past)-1].Key = locatedKey(i)
+		p.add(attendance.CheckIn{UserID: firstPupil + uint64(i%pupils), Kind: attendance.In, Location: schoolYard})
+		p.commands[len(p.commands)-1].Key = locatedKey(i)
 	}
+}
 
-	// In the last week one pupil has left, one has come, and a promotion was planned.
+// addLastWeek adds the hours. In the last week one pupil has left, one has come, and a promotion was planned.
+func (p *past) addLastWeek() {
 	first := lastDay - 7
-	week := attendance.Week(slices.Repeat([][]attendance.Hours{{attendance.NewHours(7*60, 14*60)}}, 7))
-	add(attendance.PutFact{Content: attendance.Schedule{
+	week := attendance.Week(slices.Repeat([][]attendance.Hours{{hours}}, 7))
+	p.add(attendance.PutFact{Content: attendance.Schedule{
 		Name: "Daily", Versions: []attendance.Version{{Since: first, Week: week}},
 	}})
-	add(attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: first.Onwards()}})
-	add(attendance.PutGroup{Name: "7A", Kind: attendance.Class})
+	p.add(attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: first.Onwards()}})
+	p.add(attendance.PutGroup{Name: "7A", Kind: attendance.Class})
 	for i, days := range []attendance.Period{first.Onwards(), {Since: first, Until: first + 3}, (first + 3).Onwards()} {
-		add(attendance.Join{GroupID: 1, Users: []uint64{firstPupil + uint64(i)}, Period: days})
+		p.add(attendance.Join{GroupID: 1, Users: []uint64{firstPupil + uint64(i)}, Period: days})
 	}
-	add(attendance.Promote{From: 1, On: promotionDay})
-	add(attendance.PutGroup{Name: "7B", Kind: attendance.Class})
-	return past, nil
+	p.add(attendance.Promote{From: 1, On: promotionDay})
 }
 
 func founded(tx *store.ReadTx) bool {
-	_, err := tx.Group(2)
+	_, err := tx.Group(class)
 	return err == nil
 }
 

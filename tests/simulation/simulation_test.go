@@ -60,12 +60,15 @@ func TestSimulation(t *testing.T) {
 func runSeed(t *testing.T, seed uint64, c *coverage) {
 	runPlan(t, fmt.Sprint(seed), newPlan(seed), c)
 	runPlan(t, fmt.Sprint(seed, " alone"), newPlanAlone(seed), c)
+	for i, p := range newErringPlans(seed) {
+		runPlan(t, fmt.Sprint(seed, " erring ", i+1), p, c)
+	}
 }
 
 func runPlan(t *testing.T, name string, p plan, c *coverage) {
 	t.Run(name, func(t *testing.T) {
 		w := &world{plan: p, root: scratch.Dir(t), origin: time.Now(), coverage: c}
-		w.journal = &journal{coverage: c}
+		w.journal, w.history.window = &journal{coverage: c}, p.params().Window
 		took, err := runInBubble(t, w)
 		if err == nil {
 			err = w.history.check()

@@ -33,11 +33,13 @@ type world struct {
 	network *network
 	school  *school
 	history history
+	truth   *truth          // nil unless people err
 	ctx     context.Context // ends with the first failure, which is its cause
 	fail    context.CancelCauseFunc
 
 	processes sync.WaitGroup
 	dirs      atomic.Int64
+	skipped   atomic.Int64              // see skip
 	elections atomic.Int64              // new leaders that all nodes have seen
 	idleUntil atomic.Pointer[time.Time] // the workload pauses until then
 	still     chan struct{}             // has a value during whileStill
@@ -56,10 +58,20 @@ func (w *world) run() error {
 	w.rand = rand.New(rand.NewPCG(w.plan.seed, 1))
 	w.network, w.school = newNetwork(w.newRand()), &school{}
 	for range w.plan.nodes {
-		w.addMachine().start()
+		w.addMachine()
+	}
+	if w.plan.oldLevel != 0 {
+		w.network.change(w.machines[0].name, func(l *link) { l.gossipOnly = true })
+	}
+	for _, m := range w.all() {
+		m.start()
 	}
 
-	w.report(w.follow())
+	if w.plan.erring {
+		w.report(w.followErring())
+	} else {
+		w.report(w.follow())
+	}
 	for _, m := range w.all() {
 		m.stop()
 	}
@@ -100,7 +112,7 @@ func (w *world) report(err error) {
 	}
 }
 
-func (w *world) elapsed() time.Duration { return time.Since(w.began) }
+func (w *world) elapsed() time.Duration { return time.Since(w.began) + time.Duration(w.skipped.Load()) }
 
 // now returns the true time of day.
 func (w *world) now() time.Time { return midnight.Add(w.elapsed() - w.plan.untilMidnight) }
@@ -123,7 +135,7 @@ func (w *world) addMachine() *machine {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.added++
-	m := &machine{world: w, name: fmt.Sprint("n", w.added), disk: newDisk(w.newRand()), booted: time.Now()}
+	m := &machine{world: w, name: fmt.Sprint("n", w.added), disk: newDisk(w.newRand()), booted: w.elapsed()}
 	w.machines = append(w.machines, m)
 	return m
 }
