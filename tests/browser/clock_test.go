@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -55,6 +56,7 @@ func (p *tab) wantNoWarning() {
 }
 
 func TestTeachersAndKiosksSeeAWrongClock(t *testing.T) {
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	b, axe := requireBrowser(t), requireAxe(t)
 	s := startDemo(t, harness.DemoOptions{})
@@ -99,6 +101,7 @@ func TestTeachersAndKiosksSeeAWrongClock(t *testing.T) {
 }
 
 func TestRollAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	b := requireBrowser(t)
 	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.
@@ -162,6 +165,7 @@ func TestRollAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
 }
 
 func TestReviewerGivesACheckInAnotherTime(t *testing.T) {
+	slots.SkipUnlessLong(t)
 	t.Parallel()
 	s, b := sharedDemo(t)
 	pupil := s.student(t)
@@ -174,7 +178,7 @@ func TestReviewerGivesACheckInAnotherTime(t *testing.T) {
 	p.awaitText("main", "If accepted, it counts at")
 	local := given.Format("2006-01-02T15:04")
 	value[string](p, fmt.Sprintf(`document.querySelector("[name=timestamp]").value = %q`, local))
-	p.clickBelowWarning("form:has([name=timestamp]) [value=accept]")
+	p.clickWhenLoaded("form:has([name=timestamp]) [value=accept]")
 	p.await(`document.querySelector(".done")`)
 	if r := s.awaitRecord(t, pupil); !r.Timestamp.Equal(given) {
 		t.Errorf("the record has the time %v, want %v", r.Timestamp, given)

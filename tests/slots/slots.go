@@ -79,8 +79,10 @@ var All = []Slot{
 		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
 		"TestTripOfAClassTakesTwoTapsAndIsOneRow").
 		checks("ui/src school/checkin"),
-	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone").
-		checks("school/lessons ui/lesson.go ui/src/lesson.ts httpapi/pages/lesson*.go"),
+	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
+		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
+		checks("school/lessons ui/lesson.go ui/src/lesson.ts httpapi/pages/lesson*.go " +
+			"ui/src/lib/compare.ts httpapi/pages/deviceday.go"),
 	long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian").
 		checks("ui/css ui/templates ui/texts tests/browser/tour"),
 	long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",
