@@ -108,6 +108,9 @@ func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shif
 
 // narrow returns the part of a shift that is worth a question. ok is false if that would move nothing.
 func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.Stretch) (_ attendance.Shift, ok bool, err error) {
+	if s.From < s.Until { // A device with whole seconds dates a card of the first second before the beginning.
+		s.From -= s.From % 1000
+	}
 	if s.Until-s.From > maxShifted {
 		s.From, s.First = s.Until-maxShifted, 0
 	}

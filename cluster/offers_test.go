@@ -125,6 +125,11 @@ func TestCorrectionCoversTheCheckInsBeforeARestart(t *testing.T) {
 	n.checkIn(0, 3, "after it")
 	n.setTo(30, 25)
 	n.wantOffers("2 by 15", "1 by 15")
+	for _, s := range n.shifts() {
+		if s.From%1000 != 0 {
+			t.Errorf("%+v misses a card that is dated with the whole second of the start", s)
+		}
+	}
 }
 
 func TestStepThatTakesBackAMistakeCoversTheTimeInBetween(t *testing.T) {
