@@ -19,7 +19,7 @@ const (
 )
 
 // nightGrace is how long after the end of a night its roll call still belongs to the present.
-const nightGrace = attendance.Millis(time.Hour / time.Millisecond)
+const nightGrace = attendance.HourMillis
 
 // deviceTime returns the time of the browser that has sent a form, or 0 if the form lacks it.
 func (f *form) deviceTime() (attendance.Millis, error) {

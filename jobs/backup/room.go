@@ -36,7 +36,7 @@ func (c Config) makeRoom(ctx context.Context, f folder, now time.Time, s *store.
 }
 
 // planRoom returns the oldest backups whose deletion makes room for a file of a size, and reports whether that is
-// enough on both disks. If it is not, it returns no backups: they would be lost in vain.
+// enough on both disks. If it is not, it returns no backups: deleting them would not help.
 func (c Config) planRoom(f folder, now time.Time, size, reserved uint64) (old []Found, fits bool) {
 	needs := map[string]uint64{c.DataDir: reserved + size}
 	if !c.onOneVolume(f.dir, c.DataDir) {

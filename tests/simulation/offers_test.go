@@ -18,7 +18,7 @@ import (
 
 const minute attendance.Millis = 60_000
 
-// typeTime gives the nodes a time that is ahead of the true one, and confirms it if the page asks again.
+// typeTime sets the nodes to a time that is ahead of the true one, and confirms it if the page asks again.
 func (w *world) typeTime(ahead time.Duration) error {
 	c, p, err := w.signIn(head, access.Admins)
 	if err != nil {
