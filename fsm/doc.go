@@ -117,6 +117,8 @@
 //     deactivation that was dated ahead. Planned changes keep their days.
 //   - From attendance.StretchLevel on, the rolls, lessons, notes and corrections of that day move (shiftfacts.go). The
 //     state then has the last stretches of the clock, and adds the offers that follow from them (stretch.go).
+//   - A roll call, a lesson or a note is derived again from all its saves, each with the dating that it has by then. So
+//     the order of several shifts does not matter (shiftsaves.go).
 //
 // # Retention and erasure
 //

@@ -83,23 +83,19 @@ func (a *applier) deleteFact(b attendance.DeleteFact) (attendance.Outcome, error
 			return a.refuseOrFail(attendance.ScheduleInUse, b.ID, err)
 		}
 	}
-	if err := a.DeleteFact(f); err != nil {
-		return attendance.Outcome{}, err
-	}
-	return a.decide(attendance.FactDeleted, f)
+	return a.saveFact(attendance.FactDeleted, f)
 }
 
-// dropFact deletes a stored fact as a further effect of the command.
-func (a *applier) dropFact(f attendance.Fact) error {
-	if err := a.DeleteFact(f); err != nil {
-		return err
-	}
-	_, err := a.withoutKey().decide(attendance.FactDeleted, f)
-	return err
-}
-
-// saveFact stores a fact with the seq of its event.
+// saveFact stores a fact with the seq of its event. For FactDeleted it deletes the fact, and the event has its last
+// version.
 func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attendance.Outcome, error) {
+	if typ == attendance.FactDeleted {
+		if err := a.DeleteFact(f); err != nil {
+			return attendance.Outcome{}, err
+		}
+		return a.decide(typ, f)
+	}
+
 	f.Seq = a.Meta().Seq + 1
 	var err error
 	if f.ID == 0 {

@@ -1,7 +1,6 @@
 package fsm
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -70,10 +69,10 @@ func (a *applier) deleteLesson(f attendance.Fact, l attendance.Lesson) (attendan
 	if err := a.deleteObservations(l.Pupils(), l.Days().Widen(1), isOwn); err != nil {
 		return attendance.Outcome{}, err
 	}
-	if err := errors.Join(a.withdrawRequests(outdated), a.DeleteFact(f)); err != nil {
+	if err := a.withdrawRequests(outdated); err != nil {
 		return attendance.Outcome{}, err
 	}
-	return a.decide(attendance.FactDeleted, f)
+	return a.saveFact(attendance.FactDeleted, f)
 }
 
 // checkLesson returns the reason why the group or a person cannot be in a lesson, or NoReason. before is zero for a

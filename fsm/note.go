@@ -41,21 +41,11 @@ func (a *applier) putBatch(b attendance.PutBatch) (attendance.Outcome, error) {
 		if i == len(notes)-1 {
 			each = a
 		}
-		if out, err = each.saveOfBatch(typ, f); err != nil {
+		if out, err = each.saveFact(typ, f); err != nil {
 			return out, err
 		}
 	}
 	return out, nil
-}
-
-func (a *applier) saveOfBatch(typ attendance.EventType, f attendance.Fact) (attendance.Outcome, error) {
-	if typ != attendance.FactDeleted {
-		return a.saveFact(typ, f)
-	}
-	if err := a.DeleteFact(f); err != nil {
-		return attendance.Outcome{}, err
-	}
-	return a.decide(typ, f)
 }
 
 // notesOf returns the notes that a command stores or deletes, or the reason to refuse it.

@@ -45,10 +45,6 @@ func (a *applier) changeObservation(typ attendance.EventType, f attendance.Fact)
 	if err != nil || isClosed {
 		return err
 	}
-
-	if typ == attendance.FactDeleted {
-		return a.dropFact(f)
-	}
 	_, err = a.withoutKey().saveFact(typ, f)
 	return err
 }

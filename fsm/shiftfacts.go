@@ -2,14 +2,13 @@ package fsm
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // This file moves what people have entered for "today" under a wrong clock. The wrong day gets back what it had.
-//
-// On Tuesday the clock shows Monday, so Tuesday's roll replaces that of Monday. The shift restores Monday's roll and
-// its observations, and stores the answers for Tuesday. What a person has entered since the correction stays.
 
 // misdated is the change of a fact under a wrong clock.
 type misdated struct {
@@ -19,10 +18,6 @@ type misdated struct {
 	shift attendance.Shift
 	at    attendance.Millis // the right time of the event
 }
-
-// isPending reports whether the shift has yet to reach the event with a seq. If the clock was a day behind for two
-// days, the right day of Tuesday's roll still has that of Wednesday.
-func (x misdated) isPending(seq uint64) bool { return x.event.Seq < seq && seq <= x.shift.Last }
 
 // shiftFact moves the change of a fact, and marks its event as replaced. It leaves a closed month as it is.
 func (a *applier) shiftFact(s attendance.Shift, e attendance.Event, f attendance.Fact) error {
@@ -34,11 +29,11 @@ func (a *applier) shiftFact(s attendance.Shift, e attendance.Event, f attendance
 
 	switch c := f.Content.(type) {
 	case attendance.Observation:
-		err = a.shiftObservation(x, c)
+		err = a.shiftAtWork(x, c)
 	case attendance.RollCall:
 		err = a.shiftRoll(x, c)
 	case attendance.Lesson:
-		err = a.shiftLesson(x)
+		err = a.shiftLesson(x, c)
 	case attendance.Note:
 		err = a.shiftNote(x)
 	case attendance.Correction:
@@ -81,12 +76,18 @@ func (a *applier) rightLook(
 
 	s := f.Running(x.at)
 	if !shown.Is(day, number) || x.shift.By.Abs() < attendance.HourMillis {
-		s = attendance.DatedSession{Day: x.move(day)}
-		if all := f.Sessions(s.Day); int(number) <= len(all) {
-			s.Number, s.Hours = number, all[number-1]
-		}
+		s = numberedSession(&f, x.move(day), number)
 	}
 	return f.LookAtRoll(s, x.at), s.Number != 0, nil
+}
+
+// numberedSession returns a session of a day. Its number is 0 if the day has fewer.
+func numberedSession(f *attendance.Facts, day attendance.Day, number uint8) attendance.DatedSession {
+	s := attendance.DatedSession{Day: day}
+	if all := f.Sessions(day); int(number) <= len(all) {
+		s.Number, s.Hours = number, all[number-1]
+	}
+	return s
 }
 
 func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.Facts, error) {
@@ -97,52 +98,41 @@ func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.Facts,
 	return register.Schedule(user)
 }
 
-// maxEventsBack bounds the search for the earlier version of a fact. That was stored on the same day.
-const maxEventsBack = 50_000
-
-// versionBefore returns the last version of a fact before a change that no shift has moved. ok is false for none.
-func (a *applier) versionBefore(x misdated) (_ attendance.Fact, ok bool, _ error) {
-	oldest := max(a.Meta().FirstSeq, x.event.Seq-min(x.event.Seq, maxEventsBack))
-	isCreation := x.event.Type == attendance.FactCreated
-	for seq := x.event.Seq - 1; seq >= oldest && !isCreation; seq-- {
-		e, err := a.Event(seq)
-		if err != nil {
-			return attendance.Fact{}, false, err
-		}
-		f, isFact := e.Detail.(attendance.Fact)
-		if !isFact || f.ID != x.ID || f.Kind() != x.Kind() {
-			continue
-		}
-		if _, isMoved := a.ResolvedBy(seq); !isMoved {
-			return f, true, nil
-		}
-		isCreation = e.Type == attendance.FactCreated
-	}
-	return attendance.Fact{}, false, nil
-}
-
-// shiftNote moves a note that was created for the wrong day, or restores one that a misdated roll has withdrawn.
+// shiftNote moves the creation of a note for the wrong day, or its withdrawal by a misdated roll or lesson.
 func (a *applier) shiftNote(x misdated) error {
-	f, ok, err := found(a.Fact(attendance.NoteFact, x.ID))
-	if err != nil || !ok || f.Days() != x.wrong.Only() {
+	h, err := a.historyOf(x, x.ID)
+	if err != nil {
 		return err
 	}
-	n, _ := f.Content.(attendance.Note)
-	n.Rank = cmp.Or(n.Rank, f.Seq)
+	i := slices.IndexFunc(h.saves, func(s save) bool { return s.Seq == x.event.Seq })
+	if i < 0 {
+		return nil
+	}
+	s := h.saves[i]
+	s.right = store.Dating{At: x.at, Day: x.right}
 
-	if x.event.Type == attendance.FactCreated {
+	n, _ := h.stored.Content.(attendance.Note)
+	n.Rank = cmp.Or(n.Rank, h.stored.Seq)
+	if x.event.Type == attendance.FactCreated && n.Days() == x.wrong.Only() {
 		n.First, n.Last = x.right, x.right
 		n.From = a.rightDeparture(x, n)
-	} else {
-		before, ok, err := a.versionBefore(x)
-		if err != nil || !ok || f.Seq != x.event.Seq {
-			return err
-		}
-		was, _ := before.Content.(attendance.Note)
-		n.State, n.Rank = was.State, cmp.Or(was.Rank, before.Seq)
 	}
-	_, err = a.saveFact(attendance.FactUpdated, attendance.Fact{ID: f.ID, Content: n})
-	return err
+	return a.redate(h, h, []save{s}, func(h history) error { return a.deriveNote(h, n) })
+}
+
+// deriveNote stores a note in the state of its last save. A roll or a lesson withdraws only a note of its own day.
+func (a *applier) deriveNote(h history, n attendance.Note) error {
+	last := h.saves[len(h.saves)-1]
+	was, _ := last.Content.(attendance.Note)
+	isByForm := was.State == attendance.Withdrawn && last.event.Key == "" && was.Batch == 0
+	if isByForm && len(h.saves) > 1 {
+		if !n.Days().Has(last.right.Day) {
+			last = h.saves[len(h.saves)-2]
+			was, _ = last.Content.(attendance.Note)
+		}
+		n.State, n.Rank = was.State, cmp.Or(was.Rank, last.Seq)
+	}
+	return a.saveDerived(h, attendance.Fact{ID: h.stored.ID, Content: n})
 }
 
 // rightDeparture returns the beginning of a note at the right time. The clock has given it only for a pupil who was
@@ -159,26 +149,21 @@ func (a *applier) rightDeparture(x misdated, n attendance.Note) attendance.Bound
 	return moved
 }
 
-// shiftCorrection moves a correction that was created for the wrong day. It drops what is about that day alone: the
-// parts that it takes back, and the A by which a roll has overruled that day's evidence.
+// shiftCorrection moves a correction that was created for the wrong day, as it is now. The A by which a roll has
+// overruled the evidence of that day only takes a corrected letter back.
 func (a *applier) shiftCorrection(x misdated) error {
-	f, ok, err := found(a.Fact(attendance.CorrectionFact, x.ID))
-	if err != nil || !ok || f.Seq != x.event.Seq || x.wrong == x.right {
+	f, _, err := found(a.Fact(attendance.CorrectionFact, x.ID))
+	if err != nil {
 		return err
 	}
-	if err := a.dropFact(f); err != nil {
+	c, ok := f.Content.(attendance.Correction)
+	if !ok || c.Day != x.wrong || x.wrong == x.right || len(c.Discards) > 0 {
+		return nil
+	}
+	if _, err := a.saveFact(attendance.FactDeleted, f); err != nil {
 		return err
 	}
 
-	c, _ := f.Content.(attendance.Correction)
-	c.Clears = 0
-	if isOfRoll := x.event.Key == ""; isOfRoll && c.Code == attendance.Absent {
-		c.Code = 0
-	}
-	var none attendance.Override
-	if c.Code == 0 && c.In == none && c.Out == none {
-		return nil
-	}
 	look, ok, err := a.rightLook(x, c.UserID, c.Day, c.Session)
 	if err != nil {
 		return err
@@ -187,6 +172,33 @@ func (a *applier) shiftCorrection(x misdated) error {
 	if ok {
 		c.Day, c.Session = look.Session.Day, look.Session.Number
 	}
+	if isOfRoll := x.event.Key == ""; isOfRoll && c.Code == attendance.Absent {
+		c.Code, c.Clears = 0, attendance.CodePart
+	}
+
+	var none attendance.Override
+	if c.Code == 0 && c.In == none && c.Out == none {
+		if mayClear, err := a.hasEarlier(c, x.wrong); err != nil || !mayClear {
+			return err
+		}
+	}
 	_, err = a.saveFact(attendance.FactCreated, attendance.Fact{Content: c})
 	return err
+}
+
+// hasEarlier reports whether an earlier correction has the day of a moved one, or may yet follow it from the wrong day.
+func (a *applier) hasEarlier(c attendance.Correction, wrong attendance.Day) (bool, error) {
+	for _, day := range []attendance.Day{c.Day, wrong} {
+		entered, err := a.FactsAbout(c.UserID, day.Only())
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(entered, func(f attendance.Fact) bool {
+			earlier, ok := f.Content.(attendance.Correction)
+			return ok && earlier.After < c.After
+		}) {
+			return true, nil
+		}
+	}
+	return false, nil
 }

@@ -1,106 +1,132 @@
 package fsm
 
-import "github.com/hadir-school/hadir/attendance"
+import (
+	"cmp"
 
-// shiftLesson moves a lesson that was saved on the wrong day, as it is now and with its hours. If it has replaced one
-// of that day, that one is restored.
-func (a *applier) shiftLesson(x misdated) error {
-	f, ok, err := found(a.Fact(attendance.LessonFact, x.ID))
-	if err != nil || !ok {
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// shiftLesson moves a save of a lesson to its right time and day. The lesson keeps its hours.
+func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
+	from, err := a.historyOf(x, x.ID)
+	if err != nil {
 		return err
 	}
-	wrong, _ := f.Content.(attendance.Lesson)
-	l := wrong
-	l.Day, l.At = x.move(l.Day), x.at
-	if l.Day == wrong.Day || x.event.Type == attendance.FactUpdated && f.Seq > x.shift.Last {
+	i := from.find(x)
+	if i < 0 {
 		return nil
 	}
-	reason, otherID, err := a.findRoom(f.ID, l.Slot)
-	if err != nil || reason == attendance.TooMany {
-		return err
-	}
-	other, err := a.Fact(attendance.LessonFact, otherID)
-	if err != nil {
-		return err
-	}
-	before, hasReplaced, err := a.versionBefore(x)
-	if err != nil {
-		return err
-	}
+	from.saves[i].right = store.Dating{At: x.at, Day: x.right}
+	moved := append([]save{from.saves[i]}, a.leftOver(from, from.saves[i])...)
 
-	isOwn := func(o attendance.Observed) bool { return o.LessonID == f.ID }
-	if err := a.deleteObservations(l.Pupils(), wrong.Days().Widen(1), isOwn); err != nil {
+	l.Day = x.right
+	id, hasRoom, err := a.rightLesson(from, l.Slot)
+	if err != nil || !hasRoom {
 		return err
 	}
-	isEnteredAgain := reason == attendance.LessonExists && !x.isPending(other.Seq)
-	if old, _ := before.Content.(attendance.Lesson); hasReplaced {
-		if err := a.saveLesson(attendance.FactUpdated, f.ID, old); err != nil || isEnteredAgain {
-			return err
-		}
-		id, err := a.NewFactID(attendance.LessonFact)
-		if err != nil {
-			return err
-		}
-		return a.saveLesson(attendance.FactCreated, id, l)
+	to, err := a.historyOf(x, id)
+	if err != nil {
+		return err
 	}
-	if isEnteredAgain {
-		return a.dropFact(f)
-	}
-	return a.saveLesson(attendance.FactUpdated, f.ID, l)
+	to.session = store.Dating{Day: x.right}
+	return a.redate(from, to, moved, a.deriveLesson)
 }
 
-// saveLesson stores a lesson with an observation for each of its rows.
-func (a *applier) saveLesson(typ attendance.EventType, id uint64, l attendance.Lesson) error {
-	for _, user := range l.Pupils() {
-		o, ok, err := a.observeLesson(id, l, user, l.At)
-		if err != nil {
-			return err
-		}
-		if !ok {
+// leftOver returns the later changes of a lesson that move with a save, because they would change nothing without it.
+// A teacher who mends the topic of "Monday's" lesson on Wednesday means the lesson of Tuesday.
+func (a *applier) leftOver(h history, moved save) (all []save) {
+	for _, s := range h.saves {
+		if !h.holds(s) {
 			continue
 		}
-		if err := a.addObservation(0, o); err != nil {
+		if day, _ := a.Params().Zone.Day(s.right.At); day == s.right.Day || s.Seq <= moved.Seq {
+			break
+		}
+		s.right.Day = moved.right.Day
+		all = append(all, s)
+	}
+	return all
+}
+
+// rightLesson returns the id of the lesson that takes a save for a slot, or 0 for a new one. That is the lesson which
+// has another save of the same history for that day, or else the one with the slot.
+func (a *applier) rightLesson(from history, slot attendance.Slot) (id uint64, hasRoom bool, _ error) {
+	if slot.Day == from.session.Day {
+		return from.stored.ID, true, nil
+	}
+	for _, s := range from.saves {
+		if s.replacedBy == 0 || s.right.Day != slot.Day {
+			continue
+		}
+		e, err := a.Event(s.replacedBy)
+		if err != nil {
+			return 0, false, err
+		}
+		derived, _ := e.Detail.(attendance.Fact)
+		f, ok, err := found(a.Fact(attendance.LessonFact, derived.ID))
+		if err != nil || ok && f.Days() == slot.Day.Only() {
+			return f.ID, true, err
+		}
+	}
+
+	reason, id, err := a.findRoom(0, slot)
+	return id, reason != attendance.TooMany, err
+}
+
+// deriveLesson stores the last save of a lesson, with the observations of all its saves.
+func (a *applier) deriveLesson(h history) (err error) {
+	f := attendance.Fact{ID: h.stored.ID}
+	var first attendance.Millis
+	for _, s := range h.saves {
+		if !h.counts(s) {
+			continue
+		}
+		l, _ := s.Content.(attendance.Lesson)
+		first = cmp.Or(first, s.right.At)
+		l.Day, l.At = s.right.Day, first
+		f.Content = l
+	}
+	if f.ID == 0 {
+		if f.ID, err = a.NewFactID(attendance.LessonFact); err != nil {
 			return err
 		}
 	}
-	_, err := a.saveFact(typ, attendance.Fact{ID: id, Content: l})
-	return err
+
+	if err := a.deriveObservations(h, f, lessons{a}); err != nil {
+		return err
+	}
+	return a.saveDerived(h, f)
 }
 
-// observeLesson returns the row of a user in a lesson that is saved at a time. ok is false if that shows nothing about
-// the user's session.
-func (a *applier) observeLesson(
-	id uint64, l attendance.Lesson, user uint64, at attendance.Millis,
-) (o attendance.Observation, ok bool, _ error) {
-	f, err := a.scheduleOn(user, l.Day)
+// lessons is the observer for lessons. A pupil has at most one observation in each.
+type lessons struct{ *applier }
+
+func (lessons) owns(f attendance.Fact, o attendance.Observation) bool { return o.LessonID == f.ID }
+
+func (lessons) listed(s save) (map[uint64]attendance.Code, error) {
+	l, _ := s.Content.(attendance.Lesson)
+	all := make(map[uint64]attendance.Code)
+	for _, user := range l.Pupils() {
+		all[user] = l.Listed(user)
+	}
+	return all, nil
+}
+
+func (x lessons) observe(
+	s save, user uint64, saw attendance.Code, at attendance.Millis,
+) (_ attendance.Observation, ok bool, _ error) {
+	l, _ := s.Content.(attendance.Lesson)
+	l.Day = s.right.Day
+	f, err := x.scheduleOn(user, l.Day)
 	if err != nil {
-		return o, false, err
+		return attendance.Observation{}, false, err
 	}
 	look, isDuring := f.LookAtLesson(l.Slot, at)
-	o = look.Observation(user, l.GroupID, l.Listed(user))
-	o.LessonID = id
-	return o, isDuring && (o.IsTick() || o.Saw == attendance.Absent && l.HasPeriods), nil
+	o := look.Observation(user, l.GroupID, saw)
+	return o, isDuring && (o.IsTick() || l.HasPeriods), nil
 }
 
-// shiftLessonObservation moves the observation of a lesson within its day. Otherwise shiftLesson replaces it.
-func (a *applier) shiftLessonObservation(x misdated, o attendance.Observation) error {
-	_, isStored, err := found(a.Fact(attendance.ObservationFact, x.ID))
-	if err != nil || !isStored || x.wrong != x.right {
-		return err
-	}
-	f, ok, err := found(a.Fact(attendance.LessonFact, o.LessonID))
-	if err != nil || !ok {
-		return err
-	}
+func (lessons) isAlike(a, b attendance.Code) bool { return a == b }
 
-	l, _ := f.Content.(attendance.Lesson)
-	right, isDuring, err := a.observeLesson(f.ID, l, o.UserID, x.at)
-	if err != nil {
-		return err
-	}
-	o.At = x.at
-	if isDuring {
-		o.At, o.Afterwards = right.At, right.Afterwards
-	}
-	return a.changeObservation(attendance.FactUpdated, attendance.Fact{ID: x.ID, Content: o})
-}
+func (lessons) keepsEarlier() bool { return false }

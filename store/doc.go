@@ -39,6 +39,8 @@
 //	shifts       position → times of a wrong clock, which are offered for a shift or being shifted
 //	stretches    position → one of the last starts and steps of the clock
 //	withdrawn    seq → 1: records that a shift has withdrawn; they have no rows in days and times
+//	datings      seq → time, day and session that a shift has given the event of a fact
+//	saves        seq → the events from which a shift has derived that version of a fact
 //	users passwords temporary_passwords groups tokens token_hashes secrets marks
 //
 // The history is partitioned by day through the leading bytes of the keys. Compared with nested

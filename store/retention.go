@@ -185,6 +185,8 @@ func (t *Tx) dropEvent(e attendance.Event, checkIn attendance.Tap) error {
 		t.tx.Bucket(bucketResolved).Delete(k),
 		t.unlistRecord(e, checkIn),
 		t.delete(bucketWithdrawn, k),
+		t.delete(bucketDatings, k),
+		t.delete(bucketSaves, k),
 	}
 	for _, about := range []uint64{checkIn.Winner, checkIn.ReviewOf} {
 		if about != 0 {

@@ -165,6 +165,8 @@ var rowChecks = []struct {
 		return attendance.DecodeRow(v, new(attendance.Stretch).Fields()...) == nil
 	}},
 	{bucketWithdrawn, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k) != nil }},
+	{bucketDatings, decodes(decodeDating)},
+	{bucketSaves, decodes(decodeSaves)},
 	{bucketItems, func(r *ReadTx, k, _ []byte) bool {
 		_, err := r.Item(string(k))
 		return err == nil

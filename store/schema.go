@@ -81,6 +81,8 @@ var (
 	bucketShifts    = []byte("shifts")
 	bucketWithdrawn = []byte("withdrawn")
 	bucketStretches = []byte("stretches")
+	bucketDatings   = []byte("datings")
+	bucketSaves     = []byte("saves")
 
 	firstBuckets = [][]byte{
 		bucketMeta, bucketEvents, bucketChain, bucketRecent, bucketDays, bucketTimes, bucketKeys, bucketOverlay,
@@ -95,7 +97,7 @@ var (
 		bucketSessions, bucketTemporary, bucketFacts, bucketFactIDs, bucketClaims, bucketInactive, bucketCards,
 		bucketMachines, bucketBundles, bucketLines, bucketPhones, bucketPhoneUsers,
 		bucketArchive, bucketListChanges, bucketFormerMembers, bucketOtherKinds, bucketItems,
-		bucketShifts, bucketWithdrawn, bucketStretches,
+		bucketShifts, bucketWithdrawn, bucketStretches, bucketDatings, bucketSaves,
 	}
 )
 

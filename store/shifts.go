@@ -167,6 +167,49 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 	return len(groups) > 0, nil
 }
 
+// Dating is when a person has stored a fact, and for which day and session.
+type Dating struct {
+	At  attendance.Millis
+	Day attendance.Day
+
+	// Only a roll call has these.
+	Session    uint8
+	Afterwards bool
+}
+
+func (d *Dating) fields() []any { return []any{&d.At, (*int32)(&d.Day), &d.Session, &d.Afterwards} }
+
+func decodeDating(b []byte) (d Dating, _ error) {
+	err := attendance.DecodeRow(b, d.fields()...)
+	return d, err
+}
+
+// Dating returns what a shift has given the event of a fact, or ErrNotFound.
+func (r *ReadTx) Dating(seq uint64) (Dating, error) {
+	return get(r.tx, bucketDatings, keySeq(seq), decodeDating)
+}
+
+// PutDating stores what a shift gives the event of a fact.
+func (t *Tx) PutDating(seq uint64, d Dating) error {
+	return t.put(bucketDatings, keySeq(seq), attendance.EncodeRow(d.fields()...))
+}
+
+func decodeSaves(b []byte) (seqs []uint64, _ error) {
+	err := attendance.DecodeRow(b, &seqs)
+	return seqs, err
+}
+
+// Saves returns the events from which a shift has derived the version of a fact, ascending. It returns ErrNotFound for
+// a version that a person has stored.
+func (r *ReadTx) Saves(version uint64) ([]uint64, error) {
+	return get(r.tx, bucketSaves, keySeq(version), decodeSaves)
+}
+
+// PutSaves stores what Saves returns.
+func (t *Tx) PutSaves(version uint64, seqs []uint64) error {
+	return t.put(bucketSaves, keySeq(version), attendance.EncodeRow(&seqs))
+}
+
 // IsWithdrawn reports whether a shift has withdrawn a record.
 func (r *ReadTx) IsWithdrawn(id uint64) bool { return r.value(bucketWithdrawn, keySeq(id)) != nil }
 

@@ -1,0 +1,280 @@
+package fsm
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// observer is a roll or a lesson, as the source of observations.
+type observer interface {
+	// owns reports whether an observation is of the fact with an id, in the session of a version of that fact.
+	owns(f attendance.Fact, o attendance.Observation) bool
+	// listed returns what the lists of a save have for each of its people.
+	listed(s save) (map[uint64]attendance.Code, error)
+	// observe returns the observation of a save at a time. ok is false if the person has no such session.
+	observe(s save, user uint64, saw attendance.Code, at attendance.Millis) (_ attendance.Observation, ok bool, _ error)
+	// isAlike reports whether two answers are the same but for details.
+	isAlike(a, b attendance.Code) bool
+	// keepsEarlier reports whether an observation stays when a later save has another answer.
+	keepsEarlier() bool
+}
+
+// form is a save with what it has stored about its people.
+type form struct {
+	save
+	listed  map[uint64]attendance.Code
+	changes map[uint64][]attendance.Event // of its observations and corrections, by user
+}
+
+// replay derives the observations of a roll call or a lesson from its saves.
+type replay struct {
+	*applier
+	observer
+	history
+	forms  []form
+	people []uint64
+	first  uint64 // the first event of the first save
+}
+
+// deriveObservations makes the observations of a fact those that its saves leave, in their order and at their right
+// times. f is what saveDerived will get.
+func (a *applier) deriveObservations(h history, f attendance.Fact, by observer) error {
+	if f.Content == nil {
+		f = h.stored
+	}
+	r := replay{applier: a, observer: by, history: h, first: h.saves[0].Seq}
+	for _, s := range h.saves {
+		if err := r.addForm(s); err != nil {
+			return err
+		}
+	}
+	for _, user := range r.people {
+		if err := r.store(f, user); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addForm reads the events that a command has stored before that of its save.
+func (r *replay) addForm(s save) error {
+	listed, err := r.listed(s)
+	if err != nil {
+		return err
+	}
+
+	x := form{s, listed, make(map[uint64][]attendance.Event)}
+	for seq := s.Seq - 1; seq >= r.Meta().FirstSeq; seq-- {
+		e, err := r.Event(seq)
+		if err != nil {
+			return err
+		}
+		f, isFact := e.Detail.(attendance.Fact)
+		if !isFact || f.Subject() == 0 || e.Key != "" || e.At != s.event.At {
+			break
+		}
+		x.changes[f.Subject()] = slices.Insert(x.changes[f.Subject()], 0, e)
+		r.first = min(r.first, seq)
+	}
+
+	r.people = slices.AppendSeq(slices.AppendSeq(r.people, maps.Keys(x.listed)), maps.Keys(x.changes))
+	slices.Sort(r.people)
+	r.people = slices.Compact(r.people)
+	r.forms = append(r.forms, x)
+	return nil
+}
+
+// store replaces those observations of a user that differ from the derived ones.
+func (r *replay) store(f attendance.Fact, user uint64) error {
+	u, err := r.User(user)
+	if err != nil || u.Erased {
+		return err
+	}
+	stored, err := r.Observations(user, f.Days().Widen(1))
+	if err != nil {
+		return err
+	}
+	stored = slices.DeleteFunc(stored, func(o attendance.Observed) bool { return !r.owns(f, o.Observation) })
+	want, err := r.derive(user, r.before(f, user, stored))
+	if err != nil {
+		return err
+	}
+
+	var changes attendance.ObservationChanges
+	lesson := uint64(0)
+	if f.Kind() == attendance.LessonFact {
+		lesson = f.ID
+	}
+	for _, o := range want {
+		o.LessonID = lesson
+		i := slices.IndexFunc(stored, func(old attendance.Observed) bool { return old.Observation == o.Observation })
+		if i < 0 {
+			changes.Added = append(changes.Added, o.Observation)
+		} else {
+			stored = slices.Delete(stored, i, i+1)
+		}
+	}
+	for _, o := range stored {
+		changes.Deleted = append(changes.Deleted, o.ID)
+	}
+	return r.changeObservations(changes, lesson)
+}
+
+// before returns the observations that a user had before the first save that was found.
+func (r *replay) before(f attendance.Fact, user uint64, stored attendance.Observations) attendance.Observations {
+	all := slices.Clone(stored)
+	for _, x := range r.forms {
+		for _, e := range x.changes[user] {
+			changed, _ := e.Detail.(attendance.Fact)
+			if o, ok := changed.Content.(attendance.Observation); ok && r.owns(f, o) {
+				all = append(all, attendance.Observed{ID: changed.ID, Seq: changed.Seq, Observation: o})
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(o attendance.Observed) bool { return o.Seq >= r.first })
+}
+
+// derive returns the observations of a user after all saves.
+//
+// A form stores only what is not known already. So the lists of a save complete its observations if it was made on the
+// wrong day, or on top of a save of another day.
+func (r *replay) derive(user uint64, rows attendance.Observations) (_ attendance.Observations, err error) {
+	days, followsOther := r.session.Day.Only(), false
+	for _, x := range r.forms {
+		days.Since = min(days.Since, x.dated.Day, x.right.Day)
+		days.Until = max(days.Until, x.dated.Day+1, x.right.Day+1)
+		followsOther = followsOther || !r.holds(x.save)
+		if !r.counts(x.save) {
+			continue
+		}
+
+		if rows, err = r.applyChanges(x, user, rows); err != nil {
+			return nil, err
+		}
+		if !followsOther && !x.hasMoved() {
+			continue
+		}
+		if rows, err = r.complete(x, user, rows, days); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// applyChanges repeats what a save has done to the observations of a user.
+func (r *replay) applyChanges(x form, user uint64, before attendance.Observations) (attendance.Observations, error) {
+	rows := slices.Clone(before)
+	for _, e := range x.changes[user] {
+		f, _ := e.Detail.(attendance.Fact)
+		if c, ok := f.Content.(attendance.Correction); ok && c.Code == attendance.Absent {
+			rows = slices.DeleteFunc(rows, attendance.Observed.IsTick)
+		}
+		o, ok := f.Content.(attendance.Observation)
+		if !ok || !r.owns(x.Fact, o) {
+			continue
+		}
+
+		isAlike := func(old attendance.Observed) bool { return r.isAlike(old.Saw, o.Saw) }
+		if e.Type == attendance.FactDeleted {
+			isSame := func(old attendance.Observed) bool { return old.ID == f.ID }
+			if !slices.ContainsFunc(rows, isSame) { // The form has shown another observation in its place.
+				isSame = isAlike
+			}
+			rows = slices.DeleteFunc(rows, isSame)
+			continue
+		}
+
+		at := x.rightTime(o)
+		if i := slices.IndexFunc(before, isAlike); i >= 0 && o.IsTick() { // It has the time of the first tick.
+			at, rows = before[i].At, slices.DeleteFunc(rows, isAlike)
+		}
+		o, ok, err := r.retime(x.save, o, at)
+		if err != nil {
+			return nil, err
+		}
+		if ok {
+			rows = append(rows, attendance.Observed{ID: f.ID, Observation: o})
+		}
+	}
+	return rows, nil
+}
+
+// rightTime returns when the teacher has really saved an observation. That is a moment before the decision, unless the
+// observation has got the time of an earlier one or of the hours.
+func (s save) rightTime(o attendance.Observation) attendance.Millis {
+	if lag := s.dated.At - o.At; !o.Afterwards && 0 < lag && lag < attendance.MinuteMillis {
+		return s.right.At - lag
+	}
+	return s.right.At
+}
+
+// retime returns an observation of a save at its right time. ok is false if the right day has no session for it.
+func (r *replay) retime(
+	s save, o attendance.Observation, at attendance.Millis,
+) (_ attendance.Observation, ok bool, _ error) {
+	if at == s.dated.At && !s.hasMoved() {
+		return o, true, nil
+	}
+	right, ok, err := r.observe(s, o.UserID, o.Saw, at)
+	if err != nil || ok || s.hasMoved() {
+		return right, ok, err
+	}
+	o.At = at
+	return o, true, nil
+}
+
+// complete adds the observation that follows from the lists of a save, unless the user has one like it. A user who was
+// missing with leave on one of the days stays unknown, because the teacher may have meant that leave again.
+func (r *replay) complete(
+	x form, user uint64, rows attendance.Observations, days attendance.Period,
+) (attendance.Observations, error) {
+	saw := x.listed[user]
+	isAlike := func(o attendance.Observed) bool { return r.isAlike(o.Saw, saw) }
+	if !r.keepsEarlier() {
+		rows = slices.DeleteFunc(rows, func(o attendance.Observed) bool { return !isAlike(o) })
+	}
+	if saw == 0 || slices.ContainsFunc(rows, isAlike) {
+		return rows, nil
+	}
+	if saw == attendance.Absent {
+		if hadLeave, err := r.hasLeave(user, days); err != nil || hadLeave {
+			return rows, err
+		}
+	}
+
+	o, ok, err := r.observe(x.save, user, saw, x.right.At)
+	if err != nil || !ok {
+		return rows, err
+	}
+	return append(rows, attendance.Observed{Observation: o}), nil
+}
+
+func (a *applier) hasLeave(user uint64, days attendance.Period) (bool, error) {
+	entered, err := a.FactsAbout(user, days)
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(entered, func(f attendance.Fact) bool {
+		n, isNote := f.Content.(attendance.Note)
+		return isNote && n.State == attendance.Approved
+	}), nil
+}
+
+// shiftAtWork moves the observation of a teacher who has saved a roll or a lesson. The others move with their source.
+func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
+	stored, ok, err := found(a.Fact(attendance.ObservationFact, x.ID))
+	if err != nil || !ok || o.GroupID != 0 {
+		return err
+	}
+	look, ok, err := a.rightLook(x, o.UserID, o.Day, o.Session)
+	if err != nil || !ok {
+		return err
+	}
+	if look.Session.Is(o.Day, o.Session) && o.At < x.shift.From { // An earlier shift has given it that time.
+		return nil
+	}
+	stored.Content = look.Observation(o.UserID, 0, o.Saw)
+	return a.changeObservation(attendance.FactUpdated, stored)
+}

@@ -1,0 +1,192 @@
+package fsm
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// This file makes the order of shifts irrelevant. A shift gives a save its right dating, and the facts that it leaves
+// and enters are then derived again from all their saves.
+//
+// On Tuesday the clock shows Monday, so Tuesday's roll replaces that of Monday. The roll call now has two saves. After
+// the shift, Monday is derived from the first and Tuesday from the second, even if another shift has dated the first.
+
+// save is a version of a roll call, a lesson or a note that a person has stored.
+type save struct {
+	attendance.Fact
+	event        attendance.Event
+	dated, right store.Dating // They are equal until a shift.
+	replacedBy   uint64       // the last event of that shift; 0 without one
+}
+
+func isSameSession(a, b store.Dating) bool { return a.Day == b.Day && a.Session == b.Session }
+
+func (s save) hasMoved() bool { return !isSameSession(s.dated, s.right) }
+
+// sessionOf returns the day and the session that a fact is stored for.
+func sessionOf(f attendance.Fact) store.Dating {
+	call, _ := f.Content.(attendance.RollCall)
+	return store.Dating{Day: f.Days().Since, Session: call.Session}
+}
+
+// history is a fact with all saves that it has ever had, in the order of their events.
+type history struct {
+	stored  attendance.Fact // zero for one that a shift is about to create
+	session store.Dating
+	saves   []save
+}
+
+// holds reports whether a save belongs to the session.
+func (h history) holds(s save) bool { return isSameSession(s.right, h.session) }
+
+// counts reports whether the fact follows from a save. One that has moved here yields to what a person has entered
+// again in the meantime.
+func (h history) counts(s save) bool {
+	isEnteredAgain := func(later save) bool {
+		return h.holds(later) && !later.hasMoved() && s.Seq < later.Seq && later.Seq < s.replacedBy
+	}
+	return h.holds(s) && !(s.hasMoved() && slices.ContainsFunc(h.saves, isEnteredAgain))
+}
+
+// add adds or replaces a save.
+func (h *history) add(s save) {
+	h.saves = append(slices.DeleteFunc(h.saves, func(old save) bool { return old.Seq == s.Seq }), s)
+	slices.SortFunc(h.saves, func(a, b save) int { return cmp.Compare(a.Seq, b.Seq) })
+}
+
+// find returns the index of the save that a misdated event stands for, or -1. The version that an earlier shift has
+// stored under a wrong date stands for the save that it has dated.
+func (h history) find(x misdated) int {
+	return slices.IndexFunc(h.saves, func(s save) bool {
+		return h.holds(s) && (s.Seq == x.event.Seq || s.replacedBy == x.event.Seq && x.wrong != x.right)
+	})
+}
+
+// maxEventsBack bounds the search for the earlier saves of a fact. They were stored on the same day.
+const maxEventsBack = 50_000
+
+// historyOf returns the history of the fact with an id, which has the kind of a misdated one. It is zero if there is no
+// such fact.
+func (a *applier) historyOf(x misdated, id uint64) (history, error) {
+	stored, ok, err := found(a.Fact(x.Kind(), id))
+	if err != nil || !ok {
+		return history{}, err
+	}
+	since := min(stored.Seq, x.event.Seq)
+	seqs, err := a.findSaves(stored, since-min(since, maxEventsBack))
+	if err != nil {
+		return history{}, err
+	}
+
+	h := history{stored: stored, session: sessionOf(stored)}
+	for _, seq := range seqs {
+		if seq < a.Meta().FirstSeq {
+			continue
+		}
+		s, err := a.readSave(seq)
+		if err != nil {
+			return history{}, err
+		}
+		h.add(s)
+	}
+	return h, nil
+}
+
+// findSaves searches the events back to the creation of a fact, or to a version that lists its saves.
+func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint64, _ error) {
+	for seq := stored.Seq; seq >= max(oldest, a.Meta().FirstSeq); seq-- {
+		e, err := a.Event(seq)
+		if err != nil {
+			return nil, err
+		}
+		if f, isFact := e.Detail.(attendance.Fact); !isFact || f.ID != stored.ID || f.Kind() != stored.Kind() {
+			continue
+		}
+
+		earlier, isDerived, err := found(a.Saves(seq))
+		if err != nil || isDerived {
+			return append(seqs, earlier...), err
+		}
+		seqs = append(seqs, seq)
+		if e.Type == attendance.FactCreated {
+			break
+		}
+	}
+	return seqs, nil
+}
+
+func (a *applier) readSave(seq uint64) (save, error) {
+	e, err := a.Event(seq)
+	if err != nil {
+		return save{}, err
+	}
+	right, isShifted, err := found(a.Dating(seq))
+	if err != nil {
+		return save{}, err
+	}
+
+	s := save{event: e}
+	s.Fact, _ = e.Detail.(attendance.Fact)
+	s.dated = sessionOf(s.Fact)
+	s.dated.At = e.At
+	s.right = s.dated
+	if isShifted {
+		s.right = right
+		s.replacedBy, _ = a.ResolvedBy(seq)
+	}
+	return s, nil
+}
+
+// redate gives some saves of one history their right dating, and derives the facts again. to is the history that
+// holds them now.
+func (a *applier) redate(from, to history, saves []save, derive func(history) error) error {
+	from.saves = slices.Clone(from.saves)
+	for _, s := range saves {
+		if err := a.PutDating(s.Seq, s.right); err != nil {
+			return err
+		}
+		s.replacedBy = a.Meta().Seq + 1
+		from.add(s)
+		to.add(s)
+	}
+
+	if from.stored.ID != to.stored.ID {
+		if err := derive(from); err != nil {
+			return err
+		}
+	}
+	if err := derive(to); err != nil {
+		return err
+	}
+	for _, s := range saves {
+		if err := a.CloseReview(s.Seq, a.Meta().Seq); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// saveDerived stores the version of a fact that follows from a history. Without content, it deletes the fact.
+func (a *applier) saveDerived(h history, f attendance.Fact) error {
+	if f.Content == nil {
+		_, err := a.saveFact(attendance.FactDeleted, h.stored)
+		return err
+	}
+
+	typ := attendance.FactUpdated
+	if h.stored.ID == 0 {
+		typ = attendance.FactCreated
+	}
+	out, err := a.saveFact(typ, f)
+	if err != nil {
+		return err
+	}
+	var seqs []uint64
+	for _, s := range h.saves {
+		seqs = append(seqs, s.Seq)
+	}
+	return a.PutSaves(out.Seq, seqs)
+}
