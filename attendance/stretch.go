@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance/pb"
 )
@@ -65,6 +66,16 @@ func (all Stretches) Current() Stretch {
 func (all Stretches) Offer(i int, by Millis) Shift {
 	s, next := all[i], all[i+1]
 	return Shift{First: s.First, Last: next.First - 1, Span: Span{s.Began, next.After + 1}, By: by, State: ShiftOffered}
+}
+
+// After returns the index of the stretch after the one that a shift is for, or -1. A shift for cards that a device has
+// kept from before a stretch is for none.
+func (all Stretches) After(s Shift) int {
+	i := slices.IndexFunc(all, func(next Stretch) bool { return next.First == s.Last+1 })
+	if i > 0 && s.Until <= all[i-1].Began {
+		return -1
+	}
+	return i
 }
 
 // PutStretch begins a stretch. Without Began, it marks the current one as checked.

@@ -90,11 +90,7 @@ func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shif
 		return nil, err
 	}
 
-	chain := append(slices.Clip(earlier), shift)
-	for i, s := range chain {
-		if i > 0 && s.By != 0 && s.By == chain[i-1].By { // A kiosk has kept the wrong time during the restart.
-			s.From = min(s.From, max(chain[i-1].Until, s.From-attendance.HourMillis))
-		}
+	for _, s := range withKeptCards(append(slices.Clip(earlier), shift)) {
 		s, ok, err := narrow(tx, s, origin)
 		if err != nil {
 			return nil, err
@@ -104,6 +100,20 @@ func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shif
 		}
 	}
 	return shifts, nil
+}
+
+// withKeptCards adds an offer for each restart between two stretches with the same suggestion. A kiosk has kept the
+// time of the first while the servers were off, and sends its cards in the second. Only one of the two may be wrong.
+func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
+	for i, s := range chain {
+		if i > 0 && s.By != 0 && s.By == chain[i-1].By {
+			kept := attendance.Shift{First: s.First, Last: s.Last, By: s.By, State: attendance.ShiftOffered}
+			kept.From, kept.Until = max(chain[i-1].Until, s.From-attendance.HourMillis), s.From-s.From%1000
+			all = append(all, kept)
+		}
+		all = append(all, s)
+	}
+	return all
 }
 
 // narrow returns the part of a shift that is worth a question. ok is false if that would move nothing.
@@ -170,26 +180,36 @@ func shiftsBefore(
 		}
 		return offers, all[first]
 	}
+	return offersOverRestarts(all[first:], shift, z), all.Current()
+}
 
+// offersOverRestarts returns the offers for stretches that only starts separate from the current one.
+func offersOverRestarts(all attendance.Stretches, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
 	// A clock that stands still gets neither ahead, nor behind by whole days.
 	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
+	hasStoodOvernight := !isOfRunningClock && shift.By > halfDay
+
+	var offers []attendance.Shift
 	isSameDay := true
-	for i := len(all) - 2; i >= first && !all[i].Checked && !all[i+1].IsBehind(); i-- {
+	for i := len(all) - 2; i >= 0 && !all[i].Checked && !all[i+1].IsBehind(); i-- {
 		offer, mayHaveStood := all.Offer(i, shift.By), all[i].MayHaveStoodStill(z)
+		if shift.Until-offer.Until > maxShifted {
+			break
+		}
 		isSameDay = isSameDay && all[i+1].MayHaveStoodStill(z)
 		hasPassedNight := all[i].IsStart && !mayHaveStood || all[i].Step() > halfDay
-		hasStoodLater := isSameDay && hasPassedNight && !isOfRunningClock && shift.By > halfDay
-		if hasStoodLater || shift.Until-offer.Until > maxShifted {
+		if hasStoodOvernight && isSameDay && hasPassedNight { // The clock has stood still only after this stretch.
 			break
 		}
 
 		// The error may have begun at a start, or with a power cut. Only a person knows that.
-		if !isSameDay || !isOfRunningClock && (!mayHaveStood || movesIntoNight(offer.From, shift, z)) {
+		hasSameError := isOfRunningClock || mayHaveStood && !movesIntoNight(offer.From, shift, z)
+		if !isSameDay || !hasSameError {
 			offer.By = 0
 		}
 		offers = slices.Insert(offers, 0, offer)
 	}
-	return offers, all.Current()
+	return offers
 }
 
 // amendOffers returns the open offers that lead into a stretch, corrected by its shift.

@@ -171,3 +171,25 @@ func TestPauseOvernightOffersNoEarlierCheckIn(t *testing.T) {
 	n.setTo(30, 40)
 	n.wantOffers()
 }
+
+func TestCardsFromARestartGetAnOfferOfTheirOwn(t *testing.T) {
+	t.Parallel()
+	const minute = attendance.MinuteMillis
+	offer := func(first uint64, from, until, by attendance.Millis) attendance.Shift {
+		s := attendance.Shift{First: first, Last: first + 9, By: by * minute, State: attendance.ShiftOffered}
+		s.From, s.Until = from*minute, until*minute
+		return s
+	}
+	before, after := offer(10, 400, 410, -12), offer(20, 440, 450, -12)
+	after.State = attendance.ShiftRunning
+	kept := offer(20, 410, 440, -12)
+	got, want := withKeptCards([]attendance.Shift{before, after}), []attendance.Shift{before, kept, after}
+	if !slices.Equal(got, want) {
+		t.Errorf("offers %+v, want %+v", got, want)
+	}
+
+	all := attendance.Stretches{{First: 10, Began: before.From}, {First: 20, Began: after.From}, {First: 30}}
+	if ofKept, ofAfter := all.After(kept), all.After(after); ofKept != -1 || ofAfter != 2 {
+		t.Errorf("the stretches after them are %d and %d, want -1 and 2", ofKept, ofAfter)
+	}
+}

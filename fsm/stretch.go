@@ -31,21 +31,19 @@ func (a *applier) afterDecline(shifts []attendance.Shift, declined attendance.Sh
 	if err != nil {
 		return nil, err
 	}
-	after := func(s attendance.Shift) int {
-		return slices.IndexFunc(all, func(next attendance.Stretch) bool { return next.First == s.Last+1 })
-	}
-	if after(declined) < 0 {
+	next := all.After(declined)
+	if next < 0 {
 		return shifts, nil
 	}
 	shifts = slices.DeleteFunc(shifts, func(s attendance.Shift) bool {
 		stepsBetween := slices.ContainsFunc(all, func(x attendance.Stretch) bool {
 			return x.Step() != 0 && s.Last < x.First && x.First <= declined.First
 		})
-		isEarlier := s.Last < declined.First && after(s) >= 0 && !stepsBetween
+		isEarlier := s.Last < declined.First && all.After(s) >= 0 && !stepsBetween
 		return s.State == attendance.ShiftOffered && s.By == 0 && isEarlier
 	})
 
-	offer := wrongNeighbour(all, after(declined))
+	offer := wrongNeighbour(all, next)
 	if _, ok, err := a.FirstShifted(offer); err != nil || !ok {
 		return shifts, err
 	}

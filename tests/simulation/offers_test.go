@@ -60,7 +60,11 @@ func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, erro
 	if err != nil {
 		return o, err
 	}
-	if i := slices.IndexFunc(listed, func(d dated) bool { return d.stored == o.Earliest || !d.waits }); i >= 0 {
+	i := slices.IndexFunc(listed, func(d dated) bool { return d.stored == o.Earliest })
+	if i < 0 {
+		i = slices.IndexFunc(listed, func(d dated) bool { return !d.waits })
+	}
+	if i >= 0 {
 		o.earliest = listed[i]
 	}
 

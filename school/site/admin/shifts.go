@@ -23,6 +23,10 @@ type ShiftOffer struct {
 	Changes          int               // of class lists, notes and corrections
 	Earliest, Latest attendance.Millis // of their wrong times; the span of the shift if there are none
 	BeforeRestart    bool              // the servers have started again since
+
+	// earliestOfServer is the earliest time that the server's clock has given, or has agreed with; 0 for none. A person
+	// answers for that one, because a machine with its own clock may be right.
+	earliestOfServer attendance.Millis
 }
 
 // ID names the offer. It stays while further check-ins join.
@@ -70,6 +74,7 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 	if o.Latest == 0 {
 		o.Earliest, o.Latest = s.From, s.Until
 	}
+	o.Earliest = cmp.Or(o.earliestOfServer, o.Earliest)
 	slices.Sort(o.Rolls)
 	o.Rolls = slices.Compact(o.Rolls)
 
@@ -77,9 +82,8 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 	if err != nil {
 		return o, err
 	}
-	o.BeforeRestart = slices.ContainsFunc(stretches, func(x attendance.Stretch) bool {
-		return x.IsStart && x.First == s.Last+1
-	})
+	next := stretches.After(s)
+	o.BeforeRestart = next >= 0 && stretches[next].IsStart
 	return o, nil
 }
 
@@ -92,6 +96,9 @@ func (o *ShiftOffer) add(tx *store.ReadTx, e attendance.Event) error {
 	}
 	if hasLostTime := tap.WallClock && e.Type == attendance.TapReview; !hasLostTime {
 		o.Earliest, o.Latest = min(o.Earliest, at), max(o.Latest, at)
+		if !tap.OwnTime || at > tap.Claim-minute {
+			o.earliestOfServer = min(cmp.Or(o.earliestOfServer, at), at)
+		}
 	}
 	if isTap {
 		o.CheckIns++
