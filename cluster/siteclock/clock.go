@@ -98,12 +98,21 @@ func (c *Clock) setSince(a anchor, reading time.Time) time.Duration {
 	return set
 }
 
+// unlessSet returns the time of a person, or nil if the machine's clock was set since.
+func (c *Clock) unlessSet(person *anchor, reading time.Time) *anchor {
+	if person == nil || c.setSince(*person, reading).Abs() > time.Second {
+		return nil
+	}
+	return person
+}
+
 // change stores the state that f makes of a copy. now is the time by the present state.
 func (c *Clock) change(f func(s *state, reading time.Time, now attendance.Millis)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s, reading := *c.state.Load(), c.machine.Now()
 	s.anchor = c.anchorAt(reading, s.off-c.setSince(s.anchor, reading))
+	s.person = c.unlessSet(s.person, reading)
 	f(&s, reading, attendance.MillisOf(reading.Add(s.off)))
 	c.state.Store(&s)
 }
@@ -118,13 +127,14 @@ const personTrust = 24 * time.Hour
 
 // Reading returns what this node takes the time to be, without the others.
 func (c *Clock) Reading() Reading {
-	reading, person := c.machine.Now(), c.state.Load().person
+	reading := c.machine.Now()
+	person := c.unlessSet(c.state.Load().person, reading)
 	own := Reading{Time: attendance.MillisOf(reading)}
 	if c.synchronized != nil && c.synchronized() {
 		own.Trust = BySource
 	}
 	switch {
-	case person == nil || c.setSince(*person, reading).Abs() > time.Second:
+	case person == nil:
 		return own
 	case reading.Sub(person.at) < personTrust:
 		own.Trust = ByPerson

@@ -246,6 +246,15 @@ func TestTimeOfAPersonLastsUntilTheMachineIsSet(t *testing.T) {
 	n.want(morning+3*day+minute, "")
 }
 
+func TestTimeOfAPersonStaysForgottenWhenTheMachineIsSetBack(t *testing.T) {
+	n := start(t, morning)
+	n.Set(morning + hour)
+	n.judge()
+	n.set(morning + 25*minute)
+	n.set(morning)
+	n.want(morning, "")
+}
+
 func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 	for name, c := range map[string]struct {
 		own, other attendance.Millis // by which the clocks that stay are ahead
