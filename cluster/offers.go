@@ -102,12 +102,12 @@ func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shif
 	return shifts, nil
 }
 
-// withKeptCards adds an offer for each restart between two stretches with the same suggestion. A kiosk has kept the
-// time of the first while the servers were off, and sends its cards in the second. Only one of the two may be wrong.
+// withKeptCards adds an offer for each restart between two stretches. A kiosk has kept the time of the first while the
+// servers were off, and sends its cards in the second. Only one of the two may be wrong.
 func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
 	for i, s := range chain {
-		if i > 0 && s.By != 0 && s.By == chain[i-1].By {
-			kept := attendance.Shift{First: s.First, Last: s.Last, By: s.By, State: attendance.ShiftOffered}
+		if i > 0 {
+			kept := attendance.Shift{First: s.First, Last: s.Last, By: chain[i-1].By, State: attendance.ShiftOffered}
 			kept.From, kept.Until = max(chain[i-1].Until, s.From-attendance.HourMillis), s.From-s.From%1000
 			all = append(all, kept)
 		}
@@ -198,12 +198,14 @@ func offersOverRestarts(all attendance.Stretches, shift attendance.Shift, z atte
 		}
 		isSameDay = isSameDay && all[i+1].MayHaveStoodStill(z)
 		hasPassedNight := all[i].IsStart && !mayHaveStood || all[i].Step() > halfDay
-		if hasStoodOvernight && isSameDay && hasPassedNight { // The clock has stood still only after this stretch.
+		wouldBeNight := movesIntoNight(offer.From, shift, z)
+		looksRight := hasPassedNight && wouldBeNight
+		if hasStoodOvernight && isSameDay && looksRight { // The clock has stood still only after this stretch.
 			break
 		}
 
 		// The error may have begun at a start, or with a power cut. Only a person knows that.
-		hasSameError := isOfRunningClock || mayHaveStood && !movesIntoNight(offer.From, shift, z)
+		hasSameError := isOfRunningClock || mayHaveStood && !wouldBeNight
 		if !isSameDay || !hasSameError {
 			offer.By = 0
 		}

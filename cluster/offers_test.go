@@ -31,6 +31,7 @@ func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 		flat      = start(monday(15, 0), monday(15, 20)) // on Tuesday
 		again     = start(monday(15, 22), monday(15, 23))
 		tuesday   = start(monday(15, 0), monday(6, 40)+day)
+		ranOn     = start(monday(23, 35)-day, monday(14, 50)) // really in the morning
 		setBack   = attendance.Stretch{After: monday(8, 35), Began: monday(7, 35)}
 		setByHand = attendance.Stretch{After: monday(15, 25) - 3*day, Began: monday(6, 50)}
 	)
@@ -43,6 +44,7 @@ func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 	}{
 		"stood still":                   {attendance.Stretches{morning, flat}, night, nil},
 		"stood still, and restarted":    {attendance.Stretches{morning, flat, again}, night, amounts{night}},
+		"ran on, and restarted":         {attendance.Stretches{ranOn, flat}, night, amounts{0}},
 		"checked before the restart":    {attendance.Stretches{morning, checked(flat), again}, night, nil},
 		"checked after the restart":     {attendance.Stretches{morning, flat, checked(again)}, night, nil},
 		"restarted on the day before":   {attendance.Stretches{morning, noon, flat}, night, amounts{0}},
@@ -180,9 +182,9 @@ func TestCardsFromARestartGetAnOfferOfTheirOwn(t *testing.T) {
 		s.From, s.Until = from*minute, until*minute
 		return s
 	}
-	before, after := offer(10, 400, 410, -12), offer(20, 440, 450, -12)
+	before, after := offer(10, 400, 410, 0), offer(20, 440, 450, -12)
 	after.State = attendance.ShiftRunning
-	kept := offer(20, 410, 440, -12)
+	kept := offer(20, 410, 440, 0)
 	got, want := withKeptCards([]attendance.Shift{before, after}), []attendance.Shift{before, kept, after}
 	if !slices.Equal(got, want) {
 		t.Errorf("offers %+v, want %+v", got, want)

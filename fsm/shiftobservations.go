@@ -264,8 +264,11 @@ func (a *applier) hasLeave(user uint64, days attendance.Period) (bool, error) {
 
 // shiftAtWork moves the observation of a teacher who has saved a roll or a lesson. The others move with their source.
 func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
+	if o.GroupID != 0 {
+		return nil
+	}
 	stored, ok, err := found(a.Fact(attendance.ObservationFact, x.ID))
-	if err != nil || !ok || o.GroupID != 0 {
+	if err != nil || !ok {
 		return err
 	}
 	look, ok, err := a.rightLook(x, o.UserID, o.Day, o.Session)

@@ -310,6 +310,25 @@ func TestLaterChangeOfAMisdatedLessonMovesWithIt(t *testing.T) {
 	}
 }
 
+func TestLessonThatAShiftHasMovedToAnotherWrongDayMovesAgain(t *testing.T) {
+	answers := []string{"H", "A"}
+	w := newWeek(t, len(answers))
+	w.setClock(w.zone.At(w.monday, 7*60))
+	first := w.setClockWrong(0)
+	first.shift.By = 2 * aDay
+	w.saveLesson(answers, 0, w.monday)
+	first.correct()
+
+	second := w.setClockWrong(0)
+	second.shift.By = -aDay
+	first.carryOut()
+	second.correct()
+	second.carryOut()
+
+	w.now += 2 * aDay
+	w.wantLetters(answers, func(a string) string { return "?" + a + "?" })
+}
+
 // The answer S enters a note, T a correction, and H takes back both.
 func TestShiftsOfNotesAndCorrectionsGiveTheTrueLettersInAnyOrder(t *testing.T) {
 	inAllOrders(t, func(t *testing.T, m misdating, order [3]int) {

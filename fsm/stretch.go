@@ -85,15 +85,32 @@ func (a *applier) offerIfByOldClock(tap attendance.Tap, seq uint64) error {
 		return err
 	}
 
-	old, now := stretches[len(stretches)-2], stretches.Current()
-	fitsOld := old.Began <= tap.At && tap.At+now.Step() <= tap.Claim+minDelay
-	if now.Step() == 0 || !fitsOld || tap.At >= now.Began || tap.Claim-now.Began > attendance.DayMillis {
+	old, by := beforeLastSteps(stretches)
+	now := stretches.Current()
+	fitsOld := old.Began <= tap.At && tap.At+by <= tap.Claim+minDelay
+	if by == 0 || !fitsOld || tap.At >= now.Began || tap.Claim-now.Began > attendance.DayMillis {
 		return nil
 	}
 
-	offer := attendance.Shift{First: seq, Last: seq, By: now.Step(), State: attendance.ShiftOffered}
+	offer := attendance.Shift{First: seq, Last: seq, By: by, State: attendance.ShiftOffered}
 	offer.From, offer.Until = old.Began, tap.At+1
 	return a.addToOffer(offer, now.First)
+}
+
+// beforeLastSteps returns the stretch before the last step, and by how much the clock was set ahead since. That is 0
+// after a start. Steps within a few seconds are one for a kiosk, which reads the time three times a minute.
+func beforeLastSteps(all attendance.Stretches) (old attendance.Stretch, by attendance.Millis) {
+	const unseen = 10_000
+	for i := len(all) - 1; i > 0 && !all[i].IsStart; i-- {
+		old, by = all[i-1], by+all[i].Step()
+		if all[i].After-old.Began > unseen {
+			break
+		}
+	}
+	if by.Abs() <= attendance.MaxDrift {
+		return old, 0
+	}
+	return old, by
 }
 
 // addToOffer stores the offer for one check-in. It extends the last one that is like it and begins at an event or

@@ -74,6 +74,20 @@ func TestCardsWithTheTimeBeforeAStepShareAnOffer(t *testing.T) {
 	c.wantArrivals(2, true, before, step.Began-20*aMinute, step.Began-10*aMinute, step.Began+30*aMinute, last)
 }
 
+func TestCardWithTheTimeBeforeTwoQuickStepsGetsAnOffer(t *testing.T) {
+	c := newGate(t)
+	c.done(identify(2, attendance.Card, aCard))
+	c.beginStretch(anHour, true)
+	c.now += anHour
+	c.beginStretch(14*anHour, false)
+	c.beginStretch(anHour, false)
+	c.sendCardOf("by the old clock", c.now-15*anHour)
+
+	if all := c.shifts(); len(all) != 1 || all[0].By != 15*anHour {
+		t.Errorf("offers %+v, want one by 15 hours", all)
+	}
+}
+
 func TestDecliningTheTimesBeforeAStepOffersThoseUntilTheNextStart(t *testing.T) {
 	for _, isRestarted := range []bool{false, true} {
 		c := newGate(t)
