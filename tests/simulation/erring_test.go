@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
 )
 
 // This file has the plans in which people err about clocks. A mistake stays until a later act mends it.
@@ -241,6 +242,13 @@ func (w *world) mend(remedy act) error {
 
 // upgrade brings back the machine that has kept the cluster at an old level.
 func (w *world) upgrade() error {
+	if err := w.inspect(func(tx *store.ReadTx) error {
+		w.truth.lastOld = tx.Meta().Seq
+		return nil
+	}); err != nil {
+		return err
+	}
+
 	m := w.truth.old
 	w.mu.Lock()
 	w.machines = append(w.machines, m)

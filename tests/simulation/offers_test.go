@@ -60,7 +60,9 @@ func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, erro
 	if err != nil {
 		return o, err
 	}
-	i := slices.IndexFunc(listed, func(d dated) bool { return d.stored == o.Earliest })
+	i := slices.IndexFunc(listed, func(d dated) bool { // The truth has the time of a roll only to the second.
+		return d.stored == o.Earliest || !d.waits && (d.stored-o.Earliest).Abs() < 1000
+	})
 	if i < 0 {
 		i = slices.IndexFunc(listed, func(d dated) bool { return !d.waits })
 	}
@@ -69,7 +71,7 @@ func (w *world) readOffer(tx *store.ReadTx, shown admin.ShiftOffer) (offer, erro
 	}
 
 	answered := o.Shift
-	answered.By = -o.earliest.ahead
+	answered.By = -attendance.Millis(o.earliest.ahead.Duration().Round(time.Minute).Milliseconds()) // as the page does
 	moved, err := w.covered(tx, answered)
 	if err != nil {
 		return o, err
@@ -90,7 +92,7 @@ func (o offer) checkUniform() error {
 
 // trueEarliest returns the minute in which the earliest time of the offer really was, or 0 if its times are right.
 func (o offer) trueEarliest() attendance.Millis {
-	isWrong := func(d dated) bool { return !isNear(d.ahead, 0) }
+	isWrong := func(d dated) bool { return !isRight(d.ahead) }
 	if !isWrong(o.earliest) && !slices.ContainsFunc(o.moved, isWrong) {
 		return 0
 	}
@@ -152,7 +154,8 @@ func (w *world) answerIfTimeIsRight() error {
 	return w.answerOffers()
 }
 
-// answerOffers answers all offers, in any order.
+// answerOffers answers all offers, in any order. An old level has stored no starts, so its offer may span several
+// errors. She declines such an offer, and moves its times by hand.
 func (w *world) answerOffers() error {
 	for range 4 * attendance.MaxShifts {
 		offers, err := w.readOffers()
@@ -160,10 +163,14 @@ func (w *world) answerOffers() error {
 			return err
 		}
 		o := oneOf(w.rand, offers)
+		earliest := o.trueEarliest()
 		if err := o.checkUniform(); err != nil {
-			return err
+			if w.truth.old == nil && o.Last > w.truth.lastOld {
+				return err
+			}
+			earliest = 0
 		}
-		if err := w.answer(o, o.trueEarliest()); err != nil {
+		if err := w.answer(o, earliest); err != nil {
 			return err
 		}
 	}

@@ -22,6 +22,8 @@ type truth struct {
 	old    *machine // keeps the cluster at an old level; nil after its upgrade
 	site   siteHistory
 
+	lastOld uint64 // the last event before that upgrade
+
 	stored    map[*request]attendance.Millis // the time of each check-in at the last look
 	hadSource bool                           // a time source has answered at the last look
 }
