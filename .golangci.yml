@@ -56,6 +56,7 @@ linters:
             - github.com/hadir-school/hadir/attendance
             - github.com/hadir-school/hadir/internal/advice
             - github.com/hadir-school/hadir/tests/scratch
+            - github.com/hadir-school/hadir/tests/slots
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "fsm sees store and attendance only"}
         pure:

@@ -491,6 +491,7 @@ func validBody(t *rapid.T, op Op) Body {
 		roll := PutRoll{[32]byte{1}, anyUint(t), call, letters, validIDs(t), "roll call", ObservationChanges{}}
 		if anyBool(t) {
 			roll.Call.IsObserved, roll.Observations = true, validObservations(t)
+			roll.Call.Present = validIDs(t)
 		}
 		return roll
 	case OpPutStretch:

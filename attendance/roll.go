@@ -124,6 +124,7 @@ func (b *PutRoll) fields(c codec) {
 	}
 	if b.Call.IsObserved {
 		b.Observations.fields(c)
+		c.fields(&b.Call.Present)
 	}
 }
 

@@ -29,6 +29,10 @@ type RollCall struct {
 
 	// IsObserved marks a roll call whose rows are stored as observations, so that letters skip it.
 	IsObserved bool
+
+	// Present lists the members whom the form of an observed roll call has found in the room, ascending. It stores no
+	// tick for one who is known to be inside, so a shift to another day needs the list.
+	Present []uint64
 }
 
 // Observation returns the one about a member that follows from a roll call without stored ones. It is a miss for
@@ -77,10 +81,15 @@ func (r RollCall) check() error {
 		return invalid.New("group_id", invalid.Missing)
 	case len(r.Missing) > MaxMissing:
 		return invalid.New("missing", invalid.TooMany, MaxMissing)
+	case len(r.Present) > MaxMissing || len(r.Present) > 0 && !r.IsObserved:
+		return errors.New("the list of those present is too long, or the roll call is not observed")
 	case r.At != 0:
 		return errors.New("the state machine sets the time of a roll call")
 	}
-	return cmp.Or(CheckDay("date", r.Day), checkRange("session", r.Session, 1, MaxSessions), checkIDs(r.Missing))
+	return cmp.Or(
+		CheckDay("date", r.Day), checkRange("session", r.Session, 1, MaxSessions), checkIDs(r.Missing),
+		checkIDs(r.Present),
+	)
 }
 
 func (r RollCall) canon(c codec) Content {
@@ -98,6 +107,6 @@ func (r RollCall) canonAppended(c codec) Content {
 func (r RollCall) hasLayout3() bool { return r.IsObserved }
 
 func (r RollCall) canonLayout3(c codec) Content {
-	c.fields(&r.IsObserved)
+	c.fields(&r.IsObserved, &r.Present)
 	return r
 }

@@ -25,7 +25,7 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	if err != nil || !hasRoom {
 		return err
 	}
-	to, err := a.historyOf(x, id)
+	to, err := a.otherHistory(x, from, id)
 	if err != nil {
 		return err
 	}
@@ -104,13 +104,13 @@ type lessons struct{ *applier }
 
 func (lessons) owns(f attendance.Fact, o attendance.Observation) bool { return o.LessonID == f.ID }
 
-func (lessons) listed(s save) (map[uint64]attendance.Code, error) {
+func (lessons) listed(s save) map[uint64]attendance.Code {
 	l, _ := s.Content.(attendance.Lesson)
 	all := make(map[uint64]attendance.Code)
 	for _, user := range l.Pupils() {
 		all[user] = l.Listed(user)
 	}
-	return all, nil
+	return all
 }
 
 func (x lessons) observe(

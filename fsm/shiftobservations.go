@@ -12,7 +12,7 @@ type observer interface {
 	// owns reports whether an observation is of the fact with an id, in the session of a version of that fact.
 	owns(f attendance.Fact, o attendance.Observation) bool
 	// listed returns what the lists of a save have for each of its people.
-	listed(s save) (map[uint64]attendance.Code, error)
+	listed(s save) map[uint64]attendance.Code
 	// observe returns the observation of a save at a time. ok is false if the person has no such session.
 	observe(s save, user uint64, saw attendance.Code, at attendance.Millis) (_ attendance.Observation, ok bool, _ error)
 	// isAlike reports whether two answers are the same but for details.
@@ -60,12 +60,7 @@ func (a *applier) deriveObservations(h history, f attendance.Fact, by observer) 
 
 // addForm reads the events that a command has stored before that of its save.
 func (r *replay) addForm(s save) error {
-	listed, err := r.listed(s)
-	if err != nil {
-		return err
-	}
-
-	x := form{s, listed, make(map[uint64][]attendance.Event)}
+	x := form{s, r.listed(s), make(map[uint64][]attendance.Event)}
 	for seq := s.Seq - 1; seq >= r.Meta().FirstSeq; seq-- {
 		e, err := r.Event(seq)
 		if err != nil {

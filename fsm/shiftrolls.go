@@ -1,8 +1,6 @@
 package fsm
 
 import (
-	"slices"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
 )
@@ -28,7 +26,7 @@ func (a *applier) shiftRoll(x misdated, call attendance.RollCall) error {
 	if err != nil {
 		return err
 	}
-	to, err := a.historyOf(x, other.ID)
+	to, err := a.otherHistory(x, from, other.ID)
 	if err != nil {
 		return err
 	}
@@ -38,7 +36,8 @@ func (a *applier) shiftRoll(x misdated, call attendance.RollCall) error {
 
 // rightLookOfRoll returns the right look of the first member who has one.
 func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok bool, _ error) {
-	members, err := a.askedIn(s)
+	call, _ := s.Content.(attendance.RollCall)
+	members, err := a.MembersDuring(call.GroupID, call.Days())
 	if err != nil {
 		return attendance.Look{}, false, err
 	}
@@ -48,18 +47,6 @@ func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok boo
 		}
 	}
 	return attendance.Look{}, false, nil
-}
-
-// askedIn returns the members whom the form of a roll has shown. It leaves out the teacher who has saved it.
-func (a *applier) askedIn(s save) ([]uint64, error) {
-	call, _ := s.Content.(attendance.RollCall)
-	members, err := a.MembersDuring(call.GroupID, call.Days())
-	if err != nil {
-		return nil, err
-	}
-	return slices.DeleteFunc(members, func(user uint64) bool {
-		return s.event.Principal == attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
-	}), nil
 }
 
 // deriveRoll stores the last save of a session as its roll call, with the observations of all its saves.
@@ -89,21 +76,20 @@ func (rolls) owns(f attendance.Fact, o attendance.Observation) bool {
 	return o.IsOfRoll() && o.GroupID == call.GroupID && o.Day == call.Day && o.Session == call.Session
 }
 
-func (r rolls) listed(s save) (map[uint64]attendance.Code, error) {
+func (rolls) listed(s save) map[uint64]attendance.Code {
 	call, _ := s.Content.(attendance.RollCall)
-	members, err := r.askedIn(s)
-	if err != nil || !call.IsObserved {
-		return nil, err
+	if !call.IsObserved {
+		return nil
 	}
 
-	all := make(map[uint64]attendance.Code, len(members))
-	for _, user := range members {
+	all := make(map[uint64]attendance.Code)
+	for _, user := range call.Present {
 		all[user] = attendance.Present
-		if slices.Contains(call.Missing, user) {
-			all[user] = attendance.Absent
-		}
 	}
-	return all, nil
+	for _, user := range call.Missing {
+		all[user] = attendance.Absent
+	}
+	return all
 }
 
 func (r rolls) observe(

@@ -37,6 +37,7 @@ type history struct {
 	stored  attendance.Fact // zero for one that a shift is about to create
 	session store.Dating
 	saves   []save
+	isCut   bool // it was changed so long after the misdated event that the search has not reached that
 }
 
 // holds reports whether a save belongs to the session.
@@ -65,7 +66,7 @@ func (h history) find(x misdated) int {
 	})
 }
 
-// maxEventsBack bounds the search for the earlier saves of a fact. They were stored on the same day.
+// maxEventsBack bounds the search for the earlier saves of a fact. A shift leaves one that was changed weeks later.
 const maxEventsBack = 50_000
 
 // historyOf returns the history of the fact with an id, which has the kind of a misdated one. It is zero if there is no
@@ -75,13 +76,13 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 	if err != nil || !ok {
 		return history{}, err
 	}
-	since := min(stored.Seq, x.event.Seq)
-	seqs, err := a.findSaves(stored, since-min(since, maxEventsBack))
+	oldest := stored.Seq - min(stored.Seq, maxEventsBack)
+	seqs, isWhole, err := a.findSaves(stored, oldest)
 	if err != nil {
 		return history{}, err
 	}
 
-	h := history{stored: stored, session: sessionOf(stored)}
+	h := history{stored: stored, session: sessionOf(stored), isCut: !isWhole && x.event.Seq < oldest}
 	for _, seq := range seqs {
 		if seq < a.Meta().FirstSeq {
 			continue
@@ -95,12 +96,21 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 	return h, nil
 }
 
-// findSaves searches the events back to the creation of a fact, or to a version that lists its saves.
-func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint64, _ error) {
+// otherHistory is historyOf, unless a history that was read has the id.
+func (a *applier) otherHistory(x misdated, read history, id uint64) (history, error) {
+	if id == read.stored.ID {
+		return read, nil
+	}
+	return a.historyOf(x, id)
+}
+
+// findSaves searches the events back to the creation of a fact, or to a version that lists its saves. isWhole is false
+// if both are before the oldest event.
+func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint64, isWhole bool, _ error) {
 	for seq := stored.Seq; seq >= max(oldest, a.Meta().FirstSeq); seq-- {
 		e, err := a.Event(seq)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		if f, isFact := e.Detail.(attendance.Fact); !isFact || f.ID != stored.ID || f.Kind() != stored.Kind() {
 			continue
@@ -108,14 +118,14 @@ func (a *applier) findSaves(stored attendance.Fact, oldest uint64) (seqs []uint6
 
 		earlier, isDerived, err := found(a.Saves(seq))
 		if err != nil || isDerived {
-			return append(seqs, earlier...), err
+			return append(seqs, earlier...), true, err
 		}
 		seqs = append(seqs, seq)
 		if e.Type == attendance.FactCreated {
-			break
+			return seqs, true, nil
 		}
 	}
-	return seqs, nil
+	return seqs, false, nil
 }
 
 func (a *applier) readSave(seq uint64) (save, error) {
@@ -143,6 +153,9 @@ func (a *applier) readSave(seq uint64) (save, error) {
 // redate gives some saves of one history their right dating, and derives the facts again. to is the history that
 // holds them now.
 func (a *applier) redate(from, to history, saves []save, derive func(history) error) error {
+	if to.isCut {
+		return nil
+	}
 	from.saves = slices.Clone(from.saves)
 	for _, s := range saves {
 		if err := a.PutDating(s.Seq, s.right); err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // misdating has the true days of three saves, and those that the clock has shown. Monday is 0.
@@ -229,6 +230,7 @@ func TestShiftsOfOneRollGiveTheTrueLettersInAnyOrder(t *testing.T) {
 		w.live(m, order, func(n int, day attendance.Day) {
 			roll := w.rollOf(day)
 			roll.Call.IsObserved, roll.Call.Missing = true, pupilsWith("A", answers, n)
+			roll.Call.Present = pupilsWith("HT", answers, n)
 			roll.Observations = w.observe(answers, n, day)
 			w.done(roll)
 		})
@@ -327,6 +329,41 @@ func TestLessonThatAShiftHasMovedToAnotherWrongDayMovesAgain(t *testing.T) {
 
 	w.now += 2 * aDay
 	w.wantLetters(answers, func(a string) string { return "?" + a + "?" })
+}
+
+func TestShiftTicksOnlyThoseWhomARollHasFound(t *testing.T) {
+	w := newWeek(t, 2)
+	w.setClock(w.zone.At(w.monday, 7*60))
+	wrong := w.setClockWrong(0)
+	wrong.shift.By = aDay
+	roll := w.rollOf(w.monday)
+	roll.Call.IsObserved, roll.Call.Present = true, []uint64{firstPupil} // That of a lesson lists none.
+	w.done(roll)
+	wrong.correct()
+	wrong.carryOut()
+
+	w.now += 2 * aDay
+	w.wantLetters([]string{"H", "?"}, func(a string) string { return "?" + a + "?" })
+}
+
+func TestShiftLeavesALessonThatWasChangedWeeksLater(t *testing.T) {
+	slots.SkipUnlessLong(t)
+	answers := []string{"HA"}
+	w := newWeek(t, len(answers))
+	w.setClock(w.zone.At(w.monday, 7*60))
+	wrong := w.setClockWrong(0)
+	wrong.shift.By = aDay
+	w.saveLesson(answers, 0, w.monday)
+	wrong.correct()
+	for w.meta().Seq <= wrong.shift.Last+maxEventsBack {
+		w.do(slices.Repeat([]attendance.Body{arrivalOf(1)}, 250)...)
+	}
+	w.saveLesson(answers, 1, w.monday)
+	wrong.carryOut()
+
+	if stayed, moved := len(w.lessonsOn(w.monday)), len(w.lessonsOn(w.monday+1)); stayed != 1 || moved != 0 {
+		t.Errorf("Monday has %d lessons and Tuesday %d, want 1 and 0", stayed, moved)
+	}
 }
 
 // The answer S enters a note, T a correction, and H takes back both.

@@ -157,6 +157,8 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		}
 		if isMissing {
 			roll.Call.Missing = append(roll.Call.Missing, seat.ID)
+		} else if roll.Call.IsObserved && len(roll.Call.Present) < attendance.MaxMissing {
+			roll.Call.Present = append(roll.Call.Present, seat.ID)
 		}
 		seated = append(seated, seat.ID)
 	}

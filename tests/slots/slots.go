@@ -73,7 +73,8 @@ var All = []Slot{
 	long("rolls", "./school/register", "TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
 		"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts").
 		checks("school/register store/follow.go store/turnouts.go attendance/judge.go attendance/steady.go"),
-	long("effects", "./school/register", "TestNoLetterChangesOutsideTheEffectOfAnEvent").
+	long("effects", "./school/register ./fsm", "TestNoLetterChangesOutsideTheEffectOfAnEvent",
+		"TestShiftLeavesALessonThatWasChangedWeeksLater").
 		checks("attendance/*.go store/register.go store/turnouts.go fsm"),
 	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
 		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
