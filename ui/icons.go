@@ -85,5 +85,11 @@ var icons = map[string]string{
 	"school":   "M3 21h18M5 21V10l7-6 7 6v11M10 21v-6h4v6",
 	"devices":  "M3 5h18v12H3zM9 21h6M12 17v4",
 	"server":   "M4 4h16v7H4zM4 13h16v7H4zM8 7.5h.01M8 16.5h.01",
+	"database": "M5 6c0-4 14-4 14 0s-14 4-14 0v12c0 4 14 4 14 0V6M5 12c0 4 14 4 14 0",
+	"crown":    "M4 18L3 8l5 4 4-7 4 7 5-4-1 10z",
+	"bolt":     "M13 3L5 13.5h6L10 21l9-11h-6z",
+	"snow":     "M12 3v18M4.2 7.5l15.6 9M19.8 7.5l-15.6 9M9.5 4.5L12 7l2.5-2.5M9.5 19.5L12 17l2.5 2.5",
+	"play":     "M8 5l11 7-11 7z",
+	"expand":   "M4 9V4h5M20 9V4h-5M4 15v5h5M20 15v5h-5",
 	"cluster":  "M12 3a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM5 17a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM19 17a2 2 0 1 1 0 4 2 2 0 0 1 0-4zM11 7l-5 10M13 7l5 10M7 19h10",
 }
