@@ -2,22 +2,61 @@ package demo
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
+	"sync"
 	"time"
 )
 
-// adminsOnly passes only the requests of administrators to next. It asks a node for the role,
-// through the load balancer. It refuses requests from pages of other origins.
-func adminsOnly(next http.Handler, front string, client *http.Client) http.Handler {
+const (
+	// trustFor is how long an administrator is admitted before a node is asked again.
+	trustFor = 5 * time.Second
+	// maxAdmins bounds the credentials that are remembered.
+	maxAdmins = 64
+	// roleTimeout bounds the question about unknown credentials, and recheckTimeout that about remembered ones.
+	roleTimeout    = 10 * time.Second
+	recheckTimeout = 500 * time.Millisecond
+
+	adminRole = "admin"
+)
+
+// credentialsHash is the hash of what identifies the sender of a request.
+type credentialsHash [sha256.Size]byte
+
+// sessionCookie is the cookie with which a node signs a browser in.
+const sessionCookie = "hadir_session"
+
+func hashCredentials(r *http.Request) credentialsHash {
+	return sha256.Sum256(fmt.Appendf(nil, "%q %q", r.Header["Authorization"], r.CookiesNamed(sessionCookie)))
+}
+
+// admins recognizes administrators. It asks a node through the load balancer, and remembers them: they need the
+// controls most when no node responds.
+type admins struct {
+	front  string
+	client *http.Client
+
+	mu    sync.Mutex
+	asked map[credentialsHash]time.Time // when a node was last asked about an administrator
+}
+
+func newAdmins(front string, client *http.Client) *admins {
+	return &admins{front: front, client: client, asked: map[credentialsHash]time.Time{}}
+}
+
+// only passes the requests of administrators to next. It refuses requests from pages of other origins.
+func (a *admins) only(next http.Handler) http.Handler {
 	return http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch role, err := roleOf(r, front, client); {
+		switch role, err := a.role(r); {
 		case err != nil:
 			writeProblem(w, http.StatusBadGateway, "no_node", "No node responds, so the account cannot be checked.")
 		case role == "":
 			writeProblem(w, http.StatusUnauthorized, "unauthenticated", "Sign in as an administrator.")
-		case role != "admin":
+		case role != adminRole:
 			writeProblem(w, http.StatusForbidden, "forbidden", "Only administrators may do this.")
 		default:
 			next.ServeHTTP(w, r)
@@ -25,19 +64,58 @@ func adminsOnly(next http.Handler, front string, client *http.Client) http.Handl
 	}))
 }
 
-const roleTimeout = 10 * time.Second
+// role returns the role of the account that sent the request, "" without a session. An administrator stays one
+// until a node denies it.
+func (a *admins) role(r *http.Request) (string, error) {
+	who := hashCredentials(r)
+	a.mu.Lock()
+	asked, known := a.asked[who]
+	a.mu.Unlock()
+	if known && time.Since(asked) < trustFor {
+		return adminRole, nil
+	}
 
-// roleOf returns the role of the account that sent the request, "" without a session.
-func roleOf(r *http.Request, front string, client *http.Client) (string, error) {
-	ctx, cancel := context.WithTimeout(r.Context(), roleTimeout)
+	timeout := roleTimeout
+	if known {
+		timeout = recheckTimeout
+	}
+	role, err := a.ask(r, timeout)
+	if err != nil {
+		if !known || r.Context().Err() != nil {
+			return "", err
+		}
+		role = adminRole
+	}
+	a.note(who, role)
+	return role, nil
+}
+
+// note remembers an administrator, and forgets any other role. The one that was asked about longest ago makes room.
+func (a *admins) note(who credentialsHash, role string) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if role != adminRole {
+		delete(a.asked, who)
+		return
+	}
+	a.asked[who] = time.Now()
+	if len(a.asked) > maxAdmins {
+		byAge := func(x, y credentialsHash) int { return a.asked[x].Compare(a.asked[y]) }
+		delete(a.asked, slices.MinFunc(slices.Collect(maps.Keys(a.asked)), byAge))
+	}
+}
+
+// ask asks a node for the role.
+func (a *admins) ask(r *http.Request, timeout time.Duration) (string, error) {
+	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, front+"/api/v1/session", http.NoBody)
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, a.front+"/api/v1/session", http.NoBody)
 	if err != nil {
 		return "", err
 	}
 	req.Header["Cookie"] = r.Header["Cookie"]
 	req.Header["Authorization"] = r.Header["Authorization"]
-	resp, err := client.Do(req)
+	resp, err := a.client.Do(req)
 	if err != nil {
 		return "", err
 	}

@@ -47,11 +47,11 @@ const actDelay = 150 * time.Millisecond
 
 // processes are what a control acts on; *proc.Set implements it.
 type processes interface {
-	Kill(name string) error
-	Stop(name string) error
-	Freeze(name string) error
-	Thaw(name string) error
-	Start(name string) error
+	Kill(names ...string) error
+	Stop(names ...string) error
+	Freeze(names ...string) error
+	Thaw(names ...string) error
+	Start(names ...string) error
 	List() []proc.Info
 }
 
@@ -72,7 +72,7 @@ type control struct {
 
 	life context.Context
 	end  context.CancelFunc
-	mu   sync.Mutex // no action is scheduled after life has ended
+	mu   sync.Mutex // no action begins after life has ended
 	wg   sync.WaitGroup
 }
 
@@ -105,11 +105,7 @@ func (c *control) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.Method != http.MethodGet:
 		http.Error(w, "method", http.StatusMethodNotAllowed)
 	case node == "":
-		states := map[string]proc.State{}
-		for _, p := range c.set.List() {
-			states[p.Name] = p.State
-		}
-		writeJSON(w, states)
+		writeJSON(w, c.states())
 	case node == "fell":
 		writeJSON(w, c.crashes())
 	default:
@@ -135,17 +131,35 @@ func (c *control) do(node, action string) error {
 	if node == School {
 		return c.controlMorning(action)
 	}
-	var state proc.State
-	for _, p := range c.set.List() {
-		if p.Name == node {
-			state = p.State
-		}
+	act, err := c.check(action, node)
+	if err != nil {
+		return err
 	}
-	if state == "" {
-		return admin.ErrUnknownNode
+	return c.schedule(node, action, act)
+}
+
+// doNow acts on nodes in the given order, if the action is possible for all of them.
+func (c *control) doNow(action string, nodes ...string) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.life.Err() != nil {
+		return admin.ErrNotNow
+	}
+	act, err := c.check(action, nodes...)
+	if err != nil {
+		return err
+	}
+	return act(nodes...)
+}
+
+// check returns the function of an action, if it is possible for all the nodes now.
+func (c *control) check(action string, nodes ...string) (func(names ...string) error, error) {
+	states := c.states()
+	if slices.ContainsFunc(nodes, func(node string) bool { return states[node] == "" }) {
+		return nil, admin.ErrUnknownNode
 	}
 	a, known := map[string]struct {
-		act  func(name string) error
+		act  func(names ...string) error
 		from []proc.State
 	}{
 		Kill:   {c.set.Kill, []proc.State{proc.Running, proc.Frozen}},
@@ -155,12 +169,23 @@ func (c *control) do(node, action string) error {
 		Start:  {c.set.Start, []proc.State{proc.Dead}},
 	}[action]
 	if !known {
-		return ErrBadRequest
+		return nil, ErrBadRequest
 	}
-	if !slices.Contains(a.from, state) {
-		return admin.ErrNotNow
+	for i, node := range nodes {
+		if !slices.Contains(a.from, states[node]) || slices.Contains(nodes[:i], node) {
+			return nil, admin.ErrNotNow
+		}
 	}
-	return c.schedule(node, action, a.act)
+	return a.act, nil
+}
+
+// states returns the state of each node.
+func (c *control) states() map[string]proc.State {
+	states := map[string]proc.State{}
+	for _, p := range c.set.List() {
+		states[p.Name] = p.State
+	}
+	return states
 }
 
 // controlMorning starts or stops the morning.
@@ -178,7 +203,7 @@ func (c *control) controlMorning(action string) error {
 	return ErrBadRequest
 }
 
-func (c *control) schedule(node, action string, act func(name string) error) error {
+func (c *control) schedule(node, action string, act func(names ...string) error) error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.life.Err() != nil {

@@ -3,6 +3,7 @@ package demo
 import (
 	"errors"
 	"net/http/httptest"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -18,19 +19,21 @@ type fakeProcesses struct {
 	done  chan string
 }
 
-func (a *fakeProcesses) act(node, action string, to proc.State) error {
+func (a *fakeProcesses) act(nodes []string, action string, to proc.State) error {
 	a.mu.Lock()
-	a.state[node] = to
+	for _, node := range nodes {
+		a.state[node] = to
+	}
 	a.mu.Unlock()
-	a.done <- action + " " + node
+	a.done <- action + " " + strings.Join(nodes, ",")
 	return nil
 }
 
-func (a *fakeProcesses) Kill(n string) error   { return a.act(n, Kill, proc.Dead) }
-func (a *fakeProcesses) Stop(n string) error   { return a.act(n, Stop, proc.Dead) }
-func (a *fakeProcesses) Freeze(n string) error { return a.act(n, Freeze, proc.Frozen) }
-func (a *fakeProcesses) Thaw(n string) error   { return a.act(n, Thaw, proc.Running) }
-func (a *fakeProcesses) Start(n string) error  { return a.act(n, Start, proc.Running) }
+func (a *fakeProcesses) Kill(n ...string) error   { return a.act(n, Kill, proc.Dead) }
+func (a *fakeProcesses) Stop(n ...string) error   { return a.act(n, Stop, proc.Dead) }
+func (a *fakeProcesses) Freeze(n ...string) error { return a.act(n, Freeze, proc.Frozen) }
+func (a *fakeProcesses) Thaw(n ...string) error   { return a.act(n, Thaw, proc.Running) }
+func (a *fakeProcesses) Start(n ...string) error  { return a.act(n, Start, proc.Running) }
 
 func (a *fakeProcesses) List() []proc.Info {
 	a.mu.Lock()

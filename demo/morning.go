@@ -3,40 +3,32 @@ package demo
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"log/slog"
 	"net/http"
-	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/demo/sample"
-	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (
 	morningLength = time.Hour // limited, because the load keeps every check-in in memory
 	maxOpen       = 500       // check-ins without a decision
 	// settleTime is how long check-ins may wait for a decision after the end.
-	settleTime  = 30 * time.Second
-	compareTime = time.Minute
-	// compareAfter is the time between the recovery from a fault and the comparison.
-	compareAfter = 3 * time.Second
-	tryTimeout   = 10 * time.Second
-	nodeTimeout  = 2 * time.Second
+	settleTime = 30 * time.Second
+	tryTimeout = 10 * time.Second
 )
 
 // MorningConfig is what NewMorning needs.
 type MorningConfig struct {
 	Front string     // URL that receives the check-ins
-	Nodes []InfoNode // to compare at the end; only ID and URL are used
+	Nodes []InfoNode // to compare; only ID and URL are used
 	Log   *slog.Logger
 	Done  func(Report) // gets the result
 }
@@ -51,19 +43,36 @@ type Morning struct {
 	http *http.Client
 
 	mu     sync.Mutex
-	report Report             // without the counts of the load
-	load   *load.Load         // of the latest morning; nil before its first check-in
+	report Report             // without the faults, the gap and the counts of the load
+	faults faultLog           // of the whole demo
+	sent   *checkIns          // of the latest morning; nil before its first check-in
+	outage *outage            // the latest of this morning, or nil
 	crowd  *crowd             // of all mornings; nil before the first check-in
-	ended  chan struct{}      // has a value after a node has ended
 	end    context.CancelFunc // ends the check-ins, not the comparison
-	life   context.Context
-	kill   context.CancelFunc
-	wg     sync.WaitGroup
+	// outdate ends the current comparison. It is called under the lock, so an outdated result is never published.
+	outdate context.CancelFunc
+	life    context.Context
+	kill    context.CancelFunc
+	wg      sync.WaitGroup
+}
+
+// checkIns are those of one morning.
+type checkIns struct {
+	load    *load.Load
+	admin   api.Client
+	after   uint64    // the last event before them
+	settled time.Time // when the last retry ended; zero until then. The lock of the morning guards it.
+}
+
+// outage is a series of faults without a recorded check-in between them.
+type outage struct {
+	node        string // of the first fault
+	first, last time.Time
 }
 
 // NewMorning returns a morning that has not started.
 func NewMorning(cfg MorningConfig) *Morning {
-	m := &Morning{cfg: cfg, http: api.NewHTTP(nil), report: Report{State: Idle}, ended: make(chan struct{}, 1)}
+	m := &Morning{cfg: cfg, http: api.NewHTTP(nil), report: Report{State: Idle}, outdate: func() {}}
 	m.life, m.kill = context.WithCancel(context.Background())
 	return m
 }
@@ -78,7 +87,8 @@ func (m *Morning) Start() error {
 	ctx, end := context.WithTimeout(m.life, morningLength)
 	now := time.Now().UTC()
 	m.report = Report{State: Running, StartedAt: &now}
-	m.load = nil
+	m.sent, m.outage = nil, nil
+	m.outdate()
 	m.end = end
 	m.wg.Go(func() {
 		defer end()
@@ -105,46 +115,61 @@ func (m *Morning) Report() Report {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	r := m.report
-	if m.load != nil {
-		n := m.load.Counts()
-		r.Sent, r.Waiting, r.Failed = n.Sent, n.Sent-n.Decided, n.Failed
-		r.Accepted, r.Duplicate, r.Review, r.Rejected = n.Accepted, n.Duplicate, n.Review, n.Rejected
-		r.LongestGapMS = m.load.Gap(*r.StartedAt).Milliseconds()
-		r.Gap = m.gap(r.Gap)
+	if m.sent != nil {
+		n := m.sent.load.Counts()
+		r.Sent, r.Waiting = n.Sent, n.Sent-n.Decided
+		r.Accepted, r.Duplicate = n.Accepted, n.Duplicate
+		r.Review, r.Rejected = n.Review, n.Rejected
+		r.Failed = n.Failed
+		r.LongestGapMS = m.sent.load.Gap(*r.StartedAt).Milliseconds()
+		r.Gap = m.gap()
 	}
+	r.Now, r.Faults = time.Now().UTC(), m.faults.list()
 	return r
 }
 
-// gap measures the time without a recorded check-in.
-func (m *Morning) gap(g *Gap) *Gap {
-	if g == nil {
+// gap measures the latest outage, or returns nil. The caller holds the lock.
+func (m *Morning) gap() *Gap {
+	o := m.outage
+	if o == nil {
 		return nil
 	}
-	r := m.load.Recovery(g.At)
-	out := &Gap{Node: g.Node, At: g.At, Over: !r.Next.IsZero() && r.Open == 0, Held: []int64{}}
-	if r.Next.IsZero() {
-		r.Next = time.Now()
-	}
-	out.MS = r.Next.Sub(g.At).Milliseconds()
+	r := m.sent.load.Recovery(o.first, o.last)
+	g := &Gap{Node: o.node, At: o.first.UTC(), Recorded: !r.Next.IsZero(), Held: []int64{}}
+	g.Over = g.Recorded && r.Open == 0
+	g.MS = cmp.Or(r.Next, m.sent.settled, time.Now()).Sub(o.first).Milliseconds()
 	for _, at := range r.Held {
-		out.Held = append(out.Held, at.Sub(g.At).Milliseconds())
+		g.Held = append(g.Held, at.Sub(o.first).Milliseconds())
 	}
-	return out
+	return g
 }
 
-// NodeEnded begins the measurement of a gap.
-func (m *Morning) NodeEnded(node string, at time.Time) {
+// NodeChanged notes a fault of a node, or its return. Both lead to a new comparison. Events must arrive in order.
+func (m *Morning) NodeChanged(e proc.Event) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if !m.faults.apply(e) || m.sent == nil {
+		return
+	}
+	if m.faults.down(e.Name) {
+		m.report.Lost, m.report.Doubled = nil, nil
+		m.report.Checked, m.report.Unchecked = nil, nil
+		m.measure(e.Name, e.At)
+	}
+	m.compareSoon()
+}
+
+// measure begins or continues an outage. The next person taps at once, so that the gap contains no pause of the crowd.
+// The caller holds the lock.
+func (m *Morning) measure(node string, at time.Time) {
 	if m.report.State != Running {
 		return
 	}
-	m.report.Gap = &Gap{Node: node, At: at}
-	m.report.Lost, m.report.Doubled, m.report.Checked = nil, nil, nil
-	select {
-	case m.ended <- struct{}{}:
-	default:
+	if g := m.gap(); g == nil || g.Recorded {
+		m.outage = &outage{node: node, first: at}
 	}
+	m.outage.last = at
+	m.sent.load.Hurry()
 }
 
 func (m *Morning) set(change func(*Report)) {
@@ -186,27 +211,20 @@ func (m *Morning) run(ctx context.Context) error {
 	running := load.Start(load.Config{
 		Rate: 1, Pause: m.crowd.Pause, URLs: []string{m.cfg.Front}, TryTimeout: tryTimeout, StopTimeout: settleTime, MaxOpen: maxOpen,
 	}, admin, m.crowd)
-	m.load = running
+	sent := &checkIns{load: running, admin: admin, after: before.Self().Seq}
+	m.sent = sent
 	m.mu.Unlock()
 	stop := context.AfterFunc(m.life, func() { running.Abort() })
 	defer stop()
 
-	for ctx.Err() == nil {
-		select {
-		case <-ctx.Done():
-		case <-m.ended:
-			if m.recovered(ctx) != nil {
-				continue
-			}
-			if err := m.compare(admin, running.Decisions(), before.Self().Seq); err != nil {
-				m.cfg.Log.Info("cannot compare the nodes", "error", err)
-			}
-		}
-	}
+	<-ctx.Done()
 	now := time.Now().UTC()
 	m.set(func(r *Report) { r.State, r.StoppedAt = Finishing, &now })
 	running.Stop()
-	return m.compare(admin, running.Decisions(), before.Self().Seq)
+	m.mu.Lock()
+	sent.settled = time.Now()
+	m.mu.Unlock()
+	return m.compareAtEnd(sent)
 }
 
 // signIn signs in as the administrator. It waits while the cluster cannot decide, because mornings
@@ -221,80 +239,6 @@ func (m *Morning) signIn(ctx context.Context) (admin api.Client, err error) {
 		return err
 	})
 	return admin, cmp.Or(timeout, err)
-}
-
-// recovered waits until check-ins are recorded again, and a moment longer.
-func (m *Morning) recovered(ctx context.Context) error {
-	err := api.Await(ctx, func() error {
-		if g := m.Report().Gap; g != nil && !g.Over {
-			return errors.New("no check-in is recorded")
-		}
-		return nil
-	})
-	return cmp.Or(err, clock.Sleep(ctx, clock.System{}, compareAfter, nil))
-}
-
-// compare counts the decided check-ins that are missing or decided twice on a node. after is the last event
-// before them.
-func (m *Morning) compare(admin api.Client, decided []*load.Op, after uint64) error {
-	ctx, cancel := context.WithTimeout(m.life, compareTime)
-	defer cancel()
-	index := uint64(0)
-	for _, op := range decided {
-		index = max(index, op.Answer.Sync.Index)
-	}
-	var checked, unchecked []string
-	var nodes []map[string]int // number of events by key
-	for _, n := range m.cfg.Nodes {
-		short, cancel := context.WithTimeout(ctx, nodeTimeout)
-		_, err := admin.At(n.URL).Cluster(short)
-		cancel()
-		if err != nil {
-			m.cfg.Log.Info("cannot compare node", "node", n.ID, "error", err)
-			unchecked = append(unchecked, n.ID)
-			continue
-		}
-		events, err := eventsByKey(ctx, admin.At(n.URL), after, index)
-		if err != nil {
-			return fmt.Errorf("cannot compare %s: %w", n.ID, err)
-		}
-		checked, nodes = append(checked, n.ID), append(nodes, events)
-	}
-	if len(nodes) == 0 {
-		return errors.New("no node answers")
-	}
-	var lost, doubled int
-	for _, op := range decided {
-		if slices.ContainsFunc(nodes, func(n map[string]int) bool { return n[op.Key] == 0 }) {
-			lost++
-		}
-		if slices.ContainsFunc(nodes, func(n map[string]int) bool { return n[op.Key] > 1 }) {
-			doubled++
-		}
-	}
-	m.set(func(r *Report) { r.Lost, r.Doubled, r.Checked, r.Unchecked = &lost, &doubled, checked, unchecked })
-	return nil
-}
-
-// eventsByKey returns the number of events under each key on a node that has applied a raft index.
-func eventsByKey(ctx context.Context, at api.Client, after, index uint64) (map[string]int, error) {
-	items, err := at.List(ctx, "/api/v1/logs", url.Values{
-		"after": {strconv.FormatUint(after, 10)}, "min_index": {strconv.FormatUint(index, 10)},
-	})
-	if err != nil {
-		return nil, err
-	}
-	out := make(map[string]int)
-	for _, item := range items {
-		var event struct {
-			Key string `json:"id"`
-		}
-		if err := json.Unmarshal(item, &event); err != nil {
-			return nil, err
-		}
-		out[event.Key]++
-	}
-	return out, nil
 }
 
 // ServeHTTP handles GET for the report and POST …/start and …/stop. It does not check

@@ -38,7 +38,7 @@ func TestOnlyAdminsControlTheMorning(t *testing.T) {
 	defer m.Close()
 	client := &http.Client{Transport: &http.Transport{}}
 	defer client.CloseIdleConnections()
-	h := adminsOnly(m, s.URL, client)
+	h := newAdmins(s.URL, client).only(m)
 	ask := func(method, path, who string, header ...string) (int, Report) {
 		r := httptest.NewRequest(method, path, nil)
 		if who != "" {

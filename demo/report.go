@@ -9,6 +9,10 @@ import (
 // Report is the state of a morning. At any moment
 // Sent = Accepted + Duplicate + Review + Rejected + Waiting.
 type Report struct {
+	Now time.Time `json:"now"` // by the demo's clock
+	// Faults has the latest faults of the nodes, oldest first, also those outside a morning. It is never null.
+	Faults []Fault `json:"faults"`
+
 	State     string     `json:"state"` // idle, running, finishing, checked
 	StartedAt *time.Time `json:"started_at"`
 	StoppedAt *time.Time `json:"stopped_at"`
@@ -21,10 +25,11 @@ type Report struct {
 	Failed    int        `json:"failed"`  // requests that were repeated
 	// LongestGapMS is the longest time between two decisions.
 	LongestGapMS int64 `json:"longest_gap_ms"`
-	// Gap is that after the latest end of a node; null if there was none.
+	// Gap is that after the latest fault of this morning; null if there was none.
 	Gap *Gap `json:"gap"`
-	// Lost counts decided check-ins that are missing on a node, Doubled those that are decided
-	// twice. Both are null until the nodes are compared: a moment after a node has ended, and at the end.
+	// Lost counts decided check-ins that a node lacks or has with another decision, Doubled those that are decided
+	// twice. A fault makes both null. The nodes are compared a moment after recording goes on, after a node has come
+	// back, and at the end.
 	Lost    *int `json:"lost"`
 	Doubled *int `json:"doubled"`
 	// Checked are the nodes that were compared, Unchecked those that did not respond.
@@ -33,12 +38,15 @@ type Report struct {
 	Error     string   `json:"error,omitempty"`
 }
 
-// Gap is the time without a recorded check-in after a node has ended.
+// Gap is the time without a recorded check-in after a fault. Further faults continue it until one is recorded.
 type Gap struct {
-	Node string    `json:"node"`
-	At   time.Time `json:"at"`   // when the node ended
-	MS   int64     `json:"ms"`   // until the next check-in was recorded, or until now
-	Over bool      `json:"over"` // and all that had to wait are recorded
+	Node string    `json:"node"` // of the first fault
+	At   time.Time `json:"at"`   // of the first fault
+	// MS lasts until a check-in was recorded. Without one it lasts until now, or until the morning gave up.
+	MS int64 `json:"ms"`
+	// Recorded is set when a check-in that began after the faults is recorded. Then MS is final.
+	Recorded bool `json:"recorded"`
+	Over     bool `json:"over"` // and all that had to wait are recorded
 	// Held has the check-ins that had to wait: when each was sent, in ms after At.
 	Held []int64 `json:"held"`
 }

@@ -2,29 +2,21 @@ package demo
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"net"
 	"net/http"
-	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/demo/front"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/demo/sample"
 	"github.com/hadir-school/hadir/internal/errno"
-	"github.com/hadir-school/hadir/node/serve"
 )
 
 // Config is what Run needs. Fields without "optional" are required.
@@ -160,155 +152,6 @@ func (s *supervisor) prepare() error {
 }
 
 func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, "people.json") }
-
-// serve starts the load balancer, with the demo's own routes before it.
-func (s *supervisor) serve(l net.Listener) error {
-	gateway, err := newGateway(s.cfg.Log)
-	if err != nil {
-		return err
-	}
-	var nodes []front.Node
-	for i, n := range s.layout.Nodes {
-		nodes = append(nodes, front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(i)}})
-	}
-	s.front = front.New(front.Config{Nodes: nodes, Log: s.cfg.Log})
-	s.morning = NewMorning(MorningConfig{
-		Front: s.url(), Nodes: s.info().Nodes, Log: s.cfg.Log,
-		Done: func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
-	})
-	morning := adminsOnly(s.morning, s.url(), s.client)
-	s.run(l, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		path := strings.TrimPrefix(r.URL.Path, "/api/v1")
-		if path == "/demo/morning" || strings.HasPrefix(path, "/demo/morning/") {
-			morning.ServeHTTP(w, r)
-			return
-		}
-		if strings.HasPrefix(r.URL.Path, gatewayPath) {
-			gateway.ServeHTTP(w, r)
-			return
-		}
-		s.front.ServeHTTP(w, r)
-	}))
-	return nil
-}
-
-func (s *supervisor) url() string { return "http://" + loopback(s.cfg.Port) }
-
-func (s *supervisor) run(l net.Listener, h http.Handler) {
-	server := &http.Server{Handler: h, ReadHeaderTimeout: headerLimit, ErrorLog: slog.NewLogLogger(s.cfg.Log.Handler(), slog.LevelDebug)}
-	s.servers = append(s.servers, server)
-	s.wg.Go(func() {
-		if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-			s.cfg.Log.Error("HTTP server of the demo failed", "error", err)
-		}
-	})
-}
-
-func (s *supervisor) startNodes() error {
-	l, err := net.Listen("tcp", loopback(0))
-	if err != nil {
-		return fmt.Errorf("cannot listen for the control of the demo: %w", err)
-	}
-	s.set = proc.NewSet(s.handleEvent)
-	s.access = &InfoControl{URL: "http://" + l.Addr().String(), Token: rand.Text()}
-	s.control = newControl(s.set, s.morning, s.crashes, s.access.Token, s.cfg.Log)
-	s.run(l, s.control)
-	env := append(slices.Clone(s.cfg.Env), ControlURLEnv+"="+s.access.URL, ControlTokenEnv+"="+s.access.Token)
-	for i, n := range s.layout.Nodes {
-		out, err := os.OpenFile(s.layout.log(n.ID), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-		if err != nil {
-			return err
-		}
-		s.logs = append(s.logs, out)
-		if err := faults.Save(s.layout.faults(n.ID), faults.State{}); err != nil { // of an earlier demo
-			return err
-		}
-		spec := proc.Spec{Name: n.ID, Path: s.cfg.Program, Args: s.args(i), Env: append(slices.Clone(env), FaultsEnv+"="+s.layout.faults(n.ID)), Out: out}
-		if err := s.set.Add(spec); err != nil {
-			return fmt.Errorf("cannot start a node: %w", err)
-		}
-	}
-	return nil
-}
-
-// args returns the command line of a node.
-func (s *supervisor) args(i int) []string {
-	n := s.layout.Nodes[i]
-	var seeds []string
-	for _, other := range s.layout.Nodes {
-		seeds = append(seeds, loopback(other.Gossip))
-	}
-	return append([]string{
-		"serve", "--node-id=" + n.ID, "--data-dir=" + s.layout.data(n.ID),
-		"--http-addr=" + s.layout.http(i), "--http-advertise=" + s.layout.url(i),
-		"--peer-addr=" + loopback(n.Peer), "--gossip-addr=" + loopback(n.Gossip),
-		"--join=" + strings.Join(seeds, ","), "--bootstrap-expect=" + strconv.Itoa(len(s.layout.Nodes)),
-		"--outside-addr=" + s.layout.outside(i),
-		"--trusted-proxies=127.0.0.1", "--demo", "--demo-people-file=" + s.peopleFile(),
-	}, s.cfg.Serve...)
-}
-
-// handleEvent is called for each start and end of a node.
-func (s *supervisor) handleEvent(e proc.Event) {
-	s.mu.Lock()
-	started, stopping := s.started, s.stopping
-	s.mu.Unlock()
-	if stopping {
-		return
-	}
-	if e.State == proc.Dead {
-		s.morning.NodeEnded(e.Name, e.Ended)
-		s.front.MarkDown(e.Name, errors.New("process has ended"))
-	}
-	switch {
-	case !started && e.State == proc.Dead:
-		select {
-		case s.startFailed <- fmt.Errorf("node %s did not start: %s", e.Name, lastLine(s.layout.log(e.Name))):
-		default: // only the first one is reported
-		}
-	case !started:
-		fmt.Fprintf(s.cfg.Out, "%s started, pid %d\n", e.Name, e.PID)
-	case e.State == proc.Running:
-		fmt.Fprintf(s.cfg.Out, "%s started again, pid %d\n", e.Name, e.PID)
-		if err := s.writeInfo(); err != nil {
-			s.cfg.Log.Warn("cannot write info file", "error", err)
-		}
-	case e.Expected && e.Err == nil:
-		fmt.Fprintf(s.cfg.Out, "%s stopped, pid %d\n", e.Name, e.PID)
-	case e.Expected:
-		fmt.Fprintf(s.cfg.Out, "%s killed, pid %d\n", e.Name, e.PID)
-	default:
-		crash := fmt.Sprintf("%s has ended by itself (%v): %s", e.Name, e.Err, lastLine(s.layout.log(e.Name)))
-		fmt.Fprintln(s.cfg.Out, crash)
-		s.mu.Lock()
-		s.crashed = append(s.crashed, crash)
-		s.mu.Unlock()
-		var exit *exec.ExitError
-		if errors.As(e.Err, &exit) && exit.Exited() && exit.ExitCode() != serve.ExitRetired {
-			s.restart(e.Name)
-		}
-	}
-}
-
-// restartDelay is how long a node that has ended by itself stays down.
-const restartDelay = time.Second
-
-// restart starts a node after restartDelay, unless it runs again by then.
-func (s *supervisor) restart(node string) {
-	time.AfterFunc(restartDelay, func() {
-		err := s.set.Start(node)
-		if err != nil && !errors.Is(err, proc.ErrRunning) && !errors.Is(err, proc.ErrClosed) {
-			s.cfg.Log.Warn("cannot restart node", "node", node, "error", err)
-		}
-	})
-}
-
-// crashes returns the nodes that have ended by themselves since the start, with the reason.
-func (s *supervisor) crashes() []string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return slices.Clone(s.crashed)
-}
 
 func (s *supervisor) info() Info {
 	info := Info{URL: s.url(), Control: s.access}

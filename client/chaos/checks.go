@@ -54,7 +54,7 @@ func (c *run) awaitDecision(ctx context.Context, since time.Time) error {
 	ctx, cancel := context.WithTimeout(ctx, maxStall)
 	defer cancel()
 	return api.Await(ctx, func() error {
-		if c.load.Recovery(since).Next.IsZero() {
+		if c.load.Recovery(since, since).Next.IsZero() {
 			return errors.New("no check-in is decided")
 		}
 		return nil

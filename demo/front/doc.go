@@ -11,7 +11,7 @@
 //   - There is no retry after the response has started.
 //   - A node that failed a request is down until its /healthz responds. If all nodes are down, all
 //     are tried: that state may be outdated.
-//   - A frozen node accepts connections and never responds. The first request that it receives waits
-//     for RetryTimeout before the retry. Requests without retry wait much longer, because giving up
-//     would not undo them.
+//   - A frozen node accepts connections and never responds. After SetFrozen it gets only requests
+//     by name. Otherwise the first request that it receives waits for RetryTimeout before the retry.
+//     Requests without retry wait much longer, because giving up would not undo them.
 package front

@@ -63,6 +63,7 @@ func New(cfg Config) *Front {
 	f.life, f.end = context.WithCancel(context.Background())
 	for _, n := range cfg.Nodes {
 		f.nodes = append(f.nodes, &node{Node: n})
+		f.SetFrozen(n.ID, false)
 	}
 	f.proxy = &httputil.ReverseProxy{
 		Rewrite:       rewrite,
@@ -135,6 +136,9 @@ func (f *Front) RoundTrip(req *http.Request) (*http.Response, error) {
 	}
 	if !retryable(req) {
 		order, _ := f.order()
+		if len(order) == 0 {
+			return nil, errNoNode
+		}
 		resp, err := f.slow.RoundTrip(withHost(req, order[0].URL))
 		if err != nil && req.Context().Err() == nil {
 			f.markDown(order[0], err)
@@ -152,11 +156,11 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 	}
 	last := errNoNode
 	order, up := f.order()
-	if !complete {
+	if !complete && len(order) > 0 {
 		order, up = order[:1], 1
 	}
 	for i, n := range order {
-		resp, err := f.quick.RoundTrip(withHost(rewind(), n.URL))
+		resp, err := f.try(rewind(), n)
 		switch {
 		case err != nil && req.Context().Err() != nil:
 			return nil, err
@@ -176,12 +180,16 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 
 // order returns the nodes to try: first those that are up, in turn, and how many these are. The
 // others follow, because their state may be outdated. They do not replace a 502 or 503 from the last
-// node that is up.
+// node that is up. Frozen nodes are left out.
 func (f *Front) order() (order []*node, up int) {
 	start := int(f.next.Add(1) % uint64(len(f.nodes)))
 	var down []*node
 	for i := range f.nodes {
-		if n := f.nodes[(start+i)%len(f.nodes)]; n.down.Load() {
+		n := f.nodes[(start+i)%len(f.nodes)]
+		if n.untilFrozen().Err() != nil {
+			continue
+		}
+		if n.down.Load() {
 			down = append(down, n)
 		} else {
 			order = append(order, n)

@@ -367,3 +367,43 @@ func eventually(t *testing.T, ok func() bool) {
 	}
 	t.Fatal("condition not met after ten seconds")
 }
+
+func TestFrozenNodeIsLeftOutAtOnce(t *testing.T) {
+	a, b := newBackend(t, "n1"), newBackend(t, "n2")
+	s := newFront(t, Config{RetryTimeout: time.Hour}, a, b)
+	f, ok := s.Config.Handler.(*Front)
+	if !ok {
+		t.Fatal("no front")
+	}
+	served := func(method, path string) string {
+		return send(t, method, s.URL+path, "", "").Header.Get("X-Hadir-Node")
+	}
+
+	// The node is frozen while a request waits for it.
+	b.set(func(_ http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != "/healthz" {
+			f.SetFrozen("n2", true)
+			<-r.Context().Done()
+		}
+	})
+	for _, method := range []string{http.MethodGet, http.MethodGet, http.MethodPost, http.MethodPost} {
+		if node := served(method, "/"); node != "n1" {
+			t.Fatalf("%s went to %q", method, node)
+		}
+	}
+	b.set(nil)
+	if len(b.got()) != 1 || served(http.MethodGet, "/n/n2/") != "n2" {
+		t.Errorf("n2 got %d requests: one must reach it before the freeze, and one by name", len(b.got()))
+	}
+
+	f.SetFrozen("n1", true)
+	for _, method := range []string{http.MethodGet, http.MethodPost} {
+		if r := send(t, method, s.URL, "", ""); r.StatusCode != http.StatusBadGateway {
+			t.Errorf("%s while all are frozen: %+v", method, r)
+		}
+	}
+	f.SetFrozen("n2", false)
+	if node := served(http.MethodPost, "/"); node != "n2" {
+		t.Errorf("after the thaw: %q", node)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"net/url"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -18,6 +19,45 @@ type Node struct {
 type node struct {
 	Node
 	down atomic.Bool // a goroutine probes it
+
+	mu     sync.Mutex
+	awake  context.Context // ends when the node is frozen
+	freeze context.CancelFunc
+}
+
+// setFrozen notes whether the node is frozen.
+func (n *node) setFrozen(frozen bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if frozen {
+		n.freeze()
+	} else if n.awake == nil || n.awake.Err() != nil {
+		n.awake, n.freeze = context.WithCancel(context.Background())
+	}
+}
+
+// untilFrozen returns a context that has ended while the node is frozen.
+func (n *node) untilFrozen() context.Context {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.awake
+}
+
+// SetFrozen excludes a node that is known to be frozen, or includes it again. Requests that wait for its response go
+// to the next node at once, if they may be retried.
+func (f *Front) SetFrozen(id string, frozen bool) {
+	for _, n := range f.nodes {
+		if n.ID == id {
+			n.setFrozen(frozen)
+		}
+	}
+}
+
+// try sends a request that may be retried. It gives up when the node is frozen before it has responded.
+func (f *Front) try(req *http.Request, n *node) (*http.Response, error) {
+	ctx, cancel := context.WithCancel(req.Context()) // ends with the request, after the body was read
+	defer context.AfterFunc(n.untilFrozen(), cancel)()
+	return f.quick.RoundTrip(withHost(req, n.URL).WithContext(ctx))
 }
 
 // markDown excludes a node and starts to probe it.

@@ -1,7 +1,6 @@
 package proc
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -17,6 +16,9 @@ type Set struct {
 	notify func(Event)
 	starts chan func() // runs on the thread that starts processes
 
+	// changing is held from a change until notify has returned, so events arrive in order. It is taken before mu.
+	changing sync.Mutex
+
 	mu       sync.Mutex
 	closed   bool
 	children []*child
@@ -27,12 +29,11 @@ type child struct {
 	cmd      *exec.Cmd
 	state    State
 	expected bool
-	killed   time.Time     // zero unless Kill has ended the process
 	exited   chan struct{} // closed when the process has been waited for
 }
 
-// NewSet returns an empty set. notify is called after each start and end of a child, possibly
-// concurrently and without a lock.
+// NewSet returns an empty set. notify is called after each change of a child, one at a time and in
+// order. It may call List, and no other method.
 func NewSet(notify func(Event)) *Set {
 	s := &Set{notify: notify, starts: make(chan func())}
 	go s.starter()
@@ -47,13 +48,18 @@ func (s *Set) Add(spec Spec) error {
 	return s.Start(spec.Name)
 }
 
-// Start starts a child that does not run.
-func (s *Set) Start(name string) error {
-	info, err := s.start(name)
-	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
+// Start starts children that do not run, one after another. It returns at the first error.
+func (s *Set) Start(names ...string) error {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	for _, name := range names {
+		at := time.Now()
+		info, err := s.start(name)
+		if err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+		s.notify(Event{Info: info, Change: Started, At: at})
 	}
-	s.notify(Event{Info: info})
 	return nil
 }
 
@@ -90,7 +96,7 @@ func (s *Set) start(name string) (Info, error) {
 	}
 	c.cmd = cmd
 	c.state = Running
-	c.expected, c.killed = false, time.Time{}
+	c.expected = false
 	c.exited = make(chan struct{})
 	info := c.info()
 	go s.wait(c, cmd)
@@ -99,9 +105,12 @@ func (s *Set) start(name string) (Info, error) {
 
 func (s *Set) wait(c *child, cmd *exec.Cmd) {
 	err := cmd.Wait()
+	at := time.Now()
+	s.changing.Lock()
+	defer s.changing.Unlock()
 	s.mu.Lock()
 	c.state = Dead
-	e := Event{Info: c.info(), Err: err, Expected: c.expected, Ended: cmp.Or(c.killed, time.Now())}
+	e := Event{Info: c.info(), Change: Exited, At: at, Err: err, Expected: c.expected}
 	exited := c.exited
 	s.mu.Unlock()
 	s.notify(e) // before Kill and Close return
@@ -116,52 +125,81 @@ func (c *child) info() Info {
 	return info
 }
 
-// Kill kills a child with SIGKILL, as a power failure would, and waits for its end.
-func (s *Set) Kill(name string) error {
-	now := time.Now()
-	exited, err := s.signal(name, syscall.SIGKILL, func(c *child) { c.expected, c.killed = true, now })
-	if err == nil {
+// Kill kills children with SIGKILL, as a power failure would, and then waits for their end.
+func (s *Set) Kill(names ...string) error {
+	exits, err := s.signal(names, syscall.SIGKILL, Killed)
+	for _, exited := range exits {
 		<-exited
 	}
 	return err
 }
 
-// Stop sends SIGTERM to a child and returns at once.
-func (s *Set) Stop(name string) error {
-	_, err := s.signal(name, syscall.SIGTERM, func(c *child) { c.expected = true })
+// Stop sends SIGTERM to children and returns at once.
+func (s *Set) Stop(names ...string) error {
+	_, err := s.signal(names, syscall.SIGTERM, Stopped)
 	return err
 }
 
-// Freeze suspends a child. It keeps its sockets and does not respond.
-func (s *Set) Freeze(name string) error {
-	_, err := s.signal(name, sigStop, func(c *child) { c.state = Frozen })
+// Freeze suspends children. They keep their sockets and do not respond.
+func (s *Set) Freeze(names ...string) error {
+	_, err := s.signal(names, sigStop, Froze)
 	return err
 }
 
-// Thaw resumes a frozen child.
-func (s *Set) Thaw(name string) error {
-	_, err := s.signal(name, sigContinue, func(c *child) { c.state = Running })
+// Thaw resumes frozen children.
+func (s *Set) Thaw(names ...string) error {
+	_, err := s.signal(names, sigContinue, Thawed)
 	return err
 }
 
-func (s *Set) signal(name string, sig syscall.Signal, then func(*child)) (exited <-chan struct{}, err error) {
+// signal sends a signal to children in the given order, up to the first error. The events follow the last signal, so
+// that notify causes no pause. exits belongs to the children that got the signal, also after an error.
+func (s *Set) signal(names []string, sig syscall.Signal, change Change) (exits []<-chan struct{}, err error) {
+	s.changing.Lock()
+	defer s.changing.Unlock()
+	var events []Event
 	s.mu.Lock()
-	defer s.mu.Unlock()
-	c := s.child(name)
+	for _, name := range names {
+		c, at := s.child(name), time.Now()
+		if err = c.signal(sig, change); err != nil {
+			err = fmt.Errorf("%s: %w", name, err)
+			break
+		}
+		events = append(events, Event{Info: c.info(), Change: change, At: at})
+		exits = append(exits, c.exited)
+	}
+	s.mu.Unlock()
+
+	for _, e := range events {
+		s.notify(e)
+	}
+	return exits, err
+}
+
+// signal sends a signal and notes its effect. c is nil for an unknown name. The caller holds the lock of the set.
+func (c *child) signal(sig syscall.Signal, change Change) error {
 	switch {
 	case c == nil:
-		return nil, fmt.Errorf("%s: %w", name, ErrUnknown)
+		return ErrUnknown
 	case c.state == Dead:
-		return nil, fmt.Errorf("%s: %w", name, ErrNotRunning)
+		return ErrNotRunning
 	}
 	// os.Process refuses signals after the process has been waited for.
 	if err := c.cmd.Process.Signal(sig); errors.Is(err, os.ErrProcessDone) {
-		return nil, fmt.Errorf("%s: %w", name, ErrNotRunning)
+		return ErrNotRunning
 	} else if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
+		return err
 	}
-	then(c)
-	return c.exited, nil
+
+	switch change {
+	case Froze:
+		c.state = Frozen
+	case Thawed:
+		c.state = Running
+	default:
+		c.expected = true
+	}
+	return nil
 }
 
 // List returns all children in the order of Add.

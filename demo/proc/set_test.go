@@ -76,13 +76,20 @@ func (l *lines) expect(t *testing.T, want string) {
 
 type fixture struct {
 	*Set
-	events chan Event
+	events  chan Event // starts and ends
+	signals chan Event
 }
 
 func newFixture(t *testing.T) *fixture {
 	t.Helper()
-	f := &fixture{events: make(chan Event, 64)}
-	f.Set = NewSet(func(e Event) { f.events <- e })
+	f := &fixture{events: make(chan Event, 64), signals: make(chan Event, 64)}
+	f.Set = NewSet(func(e Event) {
+		if e.Change == Started || e.Change == Exited {
+			f.events <- e
+			return
+		}
+		f.signals <- e
+	})
 	t.Cleanup(func() {
 		ctx, cancel := context.WithCancel(context.Background())
 		cancel()
@@ -128,7 +135,7 @@ func TestAKilledChildCanBeStartedAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	e := f.event(t, "n1", Dead)
-	if !e.Expected || e.Err == nil || e.PID != before.PID || e.Ended.Before(killed) {
+	if !e.Expected || e.Err == nil || e.PID != before.PID || e.At.Before(killed) {
 		t.Fatalf("event %+v", e)
 	}
 	if alive(before.PID) {
@@ -146,6 +153,27 @@ func TestAKilledChildCanBeStartedAgain(t *testing.T) {
 	out.expect(t, "up")
 	if now := f.List()[0]; now.PID == before.PID || now.State != Running {
 		t.Fatalf("after the start: %+v", now)
+	}
+}
+
+func TestSignalsAreReportedInOrderWithTheirTime(t *testing.T) {
+	f := newFixture(t)
+	f.add(t, "n1", "polite").expect(t, "up")
+	f.add(t, "n2", "polite").expect(t, "up")
+	last := time.Now()
+	if err := errors.Join(f.Freeze("n1", "n2"), f.Thaw("n2"), f.Kill("n2", "n1")); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, want := range []string{"n1 froze", "n2 froze", "n2 thawed", "n2 killed", "n1 killed"} {
+		e := <-f.signals
+		if got := e.Name + " " + string(e.Change); got != want || e.At.Before(last) {
+			t.Fatalf("%+v, want %s after %s", e, want, last)
+		}
+		last = e.At
+	}
+	if len(f.events) != 2 || (<-f.events).At.Before(last) {
+		t.Error("Kill must send both signals, and then wait for both ends")
 	}
 }
 

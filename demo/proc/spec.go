@@ -40,13 +40,27 @@ type Info struct {
 	State State
 }
 
-// Event reports the start or the end of a child.
+// Change is what has happened to a child.
+type Change string
+
+// Changes of a child. Exited follows Killed and Stopped, and also comes alone.
+const (
+	Started Change = "started"
+	Killed  Change = "killed"  // SIGKILL was sent
+	Stopped Change = "stopped" // SIGTERM was sent
+	Froze   Change = "froze"
+	Thawed  Change = "thawed"
+	Exited  Change = "exited"
+)
+
+// Event reports a change of a child.
 type Event struct {
 	Info
-	// Err is the error of the process; nil for a start and for exit code 0.
+	Change Change
+	// At is the time just before the start or the signal. For Exited it is when the end was noticed.
+	At time.Time
+	// Err is the error of a process that has exited; nil for exit code 0.
 	Err error
-	// Expected reports whether the Set stopped or killed the child.
+	// Expected reports whether the Set stopped or killed a process that has exited.
 	Expected bool
-	// Ended is when the child was killed, or else when its end was noticed. A busy system takes a second for that.
-	Ended time.Time
 }

@@ -55,6 +55,7 @@ type Load struct {
 	acked     []time.Time  // when each operation was first acknowledged: decided or recorded
 	decisions map[int]int  // by status
 	newest    api.Decision // see newestDecision
+	hurried   *Op          // see Hurry
 	recorded  int
 	failed    int // tries without an acknowledgement
 	began     time.Time
@@ -79,24 +80,56 @@ func Start(cfg Config, by api.Client, source Source) *Load {
 func (l *Load) run() {
 	ticker := time.NewTicker(time.Second / time.Duration(l.cfg.Rate))
 	defer ticker.Stop()
-	for n := 0; ; n++ {
-		if open := l.Counts(); l.cfg.MaxOpen == 0 || open.Sent-open.Decided < l.cfg.MaxOpen {
-			user, kind := l.source.Next()
-			op := &Op{N: n, Key: api.NewKey(), User: user, Type: kind, Start: time.Now()}
-			l.mu.Lock()
-			l.ops = append(l.ops, op)
-			l.mu.Unlock()
-			l.wg.Go(func() { l.do(op) })
+	for {
+		l.mu.Lock()
+		if l.cfg.MaxOpen == 0 || len(l.ops)-len(l.decided) < l.cfg.MaxOpen {
+			l.begin()
 		}
 		if l.cfg.Pause != nil {
 			ticker.Reset(max(time.Millisecond, l.cfg.Pause()))
 		}
+		l.mu.Unlock()
 		select {
 		case <-l.stop:
 			return
 		case <-ticker.C:
 		}
 	}
+}
+
+// begin starts the next operation. The caller holds the lock.
+func (l *Load) begin() *Op {
+	user, kind := l.source.Next()
+	op := &Op{N: len(l.ops), Key: api.NewKey(), User: user, Type: kind, Start: time.Now()}
+	l.ops = append(l.ops, op)
+	l.wg.Go(func() { l.do(op) })
+	return op
+}
+
+// Hurry starts the next operation at once, even beyond MaxOpen. Until the next call, the pauses between its tries do
+// not grow. So it is decided as soon as the cluster can decide. After Halt it does nothing.
+func (l *Load) Hurry() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.ended.IsZero() {
+		l.hurried = l.begin()
+	}
+}
+
+// The pause between two tries doubles from minPause to maxPause.
+const (
+	minPause = 20 * time.Millisecond
+	maxPause = 500 * time.Millisecond
+)
+
+// pause returns the time after a try of an operation. The first try is 0.
+func (l *Load) pause(op *Op, try int) time.Duration {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if op == l.hurried {
+		return minPause
+	}
+	return min(minPause<<min(try, 5), maxPause)
 }
 
 // do retries an operation until it is decided.
@@ -106,8 +139,7 @@ func (l *Load) do(op *Op) {
 		if l.try(op, l.cfg.URLs[(op.N+i)%len(l.cfg.URLs)], body) {
 			return
 		}
-		pause := min(20*time.Millisecond<<min(i, 5), 500*time.Millisecond)
-		_ = clock.Sleep(l.life, clock.System{}, pause, nil) // the loop checks life
+		_ = clock.Sleep(l.life, clock.System{}, l.pause(op, i), nil) // the loop checks life
 	}
 }
 
@@ -301,22 +333,21 @@ const heldFor = 50 * time.Millisecond
 
 // Recovery is what follows a fault.
 type Recovery struct {
-	Next time.Time   // when the first operation that began after the fault was decided; zero while there is none
+	Next time.Time   // when the first operation that began after the last fault was decided; zero while there is none
 	Held []time.Time // when the operations began that had to wait for that
 	Open int         // how many of them are not decided yet
 }
 
-// Recovery returns how the cluster has recovered from a fault.
-func (l *Load) Recovery(fault time.Time) (r Recovery) {
+// Recovery returns how the cluster has recovered from the faults between first and last, which may be equal.
+func (l *Load) Recovery(first, last time.Time) (r Recovery) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	first, _ := slices.BinarySearchFunc(l.ops, fault, func(op *Op, at time.Time) int { return op.Start.Compare(at) })
-	for _, op := range l.ops[first:] {
+	for _, op := range l.begunSince(last) {
 		if op.Final() && (r.Next.IsZero() || op.End.Before(r.Next)) {
 			r.Next = op.End
 		}
 	}
-	for _, op := range l.ops[first:] {
+	for _, op := range l.begunSince(first) {
 		end := op.End
 		if !op.Final() {
 			end = time.Now()
@@ -330,6 +361,12 @@ func (l *Load) Recovery(fault time.Time) (r Recovery) {
 		}
 	}
 	return r
+}
+
+// begunSince returns the operations that began at a time or later. The caller holds the lock.
+func (l *Load) begunSince(t time.Time) []*Op {
+	i, _ := slices.BinarySearchFunc(l.ops, t, func(op *Op, at time.Time) int { return op.Start.Compare(at) })
+	return l.ops[i:]
 }
 
 // Gap returns the longest time between two consecutive decisions, from the beginning of the load

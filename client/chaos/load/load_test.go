@@ -148,12 +148,15 @@ func TestRecoveryIsTheNextDecision(t *testing.T) {
 		{Start: at(230), End: at(260), Status: Accepted}, // had not to wait
 		{Start: at(400), End: at(900), Status: Accepted}, // after the recovery
 	}}
-	r := l.Recovery(fault)
+	r := l.Recovery(fault, fault)
 	if !r.Next.Equal(at(250)) || !slices.EqualFunc(r.Held, []time.Time{at(20), at(80)}, time.Time.Equal) || r.Open != 0 {
 		t.Errorf("next decision %s, held %s, open %d", r.Next.Sub(fault), r.Held, r.Open)
 	}
+	if r := l.Recovery(fault, at(100)); !r.Next.Equal(at(260)) || len(r.Held) != 2 {
+		t.Errorf("after a second fault: %+v", r)
+	}
 	l.ops = []*Op{{Start: at(20)}}
-	if r := l.Recovery(fault); !r.Next.IsZero() || len(r.Held) != 1 || r.Open != 1 {
+	if r := l.Recovery(fault, fault); !r.Next.IsZero() || len(r.Held) != 1 || r.Open != 1 {
 		t.Errorf("without a decision: %+v", r)
 	}
 }

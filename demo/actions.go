@@ -1,0 +1,44 @@
+package demo
+
+import (
+	"errors"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/school/site/admin"
+)
+
+const nodesPath = "/demo/nodes/"
+
+// nodeActions handles POST /demo/nodes/{names}/{action}, with names that are separated by commas. The request passes
+// through no node, so the action is done before the response, which is the report. It does not check permissions.
+type nodeActions struct {
+	control *control
+	report  func() Report
+}
+
+// ServeHTTP implements http.Handler.
+func (a nodeActions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	names, action, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, nodesPath), "/")
+	if !slices.Contains([]string{Kill, Freeze, Thaw, Start}, action) {
+		writeProblem(w, http.StatusNotFound, "not_found", "The actions are kill, freeze, thaw and start.")
+		return
+	}
+	if r.Method != http.MethodPost {
+		w.Header().Set("Allow", http.MethodPost)
+		writeProblem(w, http.StatusMethodNotAllowed, "method_not_allowed", "Use POST.")
+		return
+	}
+
+	switch err := a.control.doNow(action, strings.Split(names, ",")...); {
+	case errors.Is(err, admin.ErrUnknownNode):
+		writeProblem(w, http.StatusNotFound, "not_found", "There is no node with this name.")
+	case errors.Is(err, admin.ErrNotNow):
+		writeProblem(w, http.StatusConflict, "not_now", "The state of a node does not allow this. Nothing was done.")
+	case err != nil:
+		writeProblem(w, http.StatusInternalServerError, "internal", "The action failed: "+err.Error())
+	default:
+		writeJSON(w, a.report())
+	}
+}

@@ -1,0 +1,180 @@
+package demo
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"net/url"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/internal/clock"
+)
+
+const (
+	// compareAfter is the time between a recovery and the comparison, and between two attempts.
+	compareAfter = time.Second
+	// compareTries bounds the attempts to include a node that runs, and may still be starting.
+	compareTries = 60
+	compareTime  = time.Minute
+	nodeTimeout  = 2 * time.Second
+)
+
+var errNoAnswer = errors.New("no node answers")
+
+// nextComparison outdates the current comparison, and returns the context of a new one. The caller holds the lock.
+func (m *Morning) nextComparison() context.Context {
+	m.outdate()
+	ctx, cancel := context.WithCancel(m.life)
+	m.outdate = cancel
+	return ctx
+}
+
+// compareSoon compares the nodes a moment after recording goes on. It repeats that while a running node is left out.
+// The caller holds the lock.
+func (m *Morning) compareSoon() {
+	ctx, sent := m.nextComparison(), m.sent
+	if ctx.Err() != nil {
+		return // Close is waiting.
+	}
+	m.wg.Go(func() {
+		if api.Await(ctx, m.checkRecovered) != nil {
+			return
+		}
+		for range compareTries {
+			if clock.Sleep(ctx, clock.System{}, compareAfter, nil) != nil {
+				return
+			}
+			complete, err := m.compare(ctx, sent)
+			if err != nil {
+				m.cfg.Log.Info("cannot compare the nodes", "error", err)
+			} else if complete {
+				return
+			}
+		}
+	})
+}
+
+// checkRecovered returns an error while check-ins wait because of a fault.
+func (m *Morning) checkRecovered() error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if g := m.gap(); g != nil && !g.Over && m.sent.settled.IsZero() {
+		return errors.New("no check-in is recorded")
+	}
+	return nil
+}
+
+// compareAtEnd compares the nodes at once, and begins again if a node changes meanwhile.
+func (m *Morning) compareAtEnd(sent *checkIns) error {
+	for {
+		m.mu.Lock()
+		ctx := m.nextComparison()
+		m.mu.Unlock()
+		complete, err := m.compare(ctx, sent)
+		if errors.Is(err, context.Canceled) && m.life.Err() == nil {
+			continue
+		}
+		if err != nil || !complete {
+			m.mu.Lock()
+			m.compareSoon()
+			m.mu.Unlock()
+		}
+		return err
+	}
+}
+
+// compare compares the decisions so far with the events of each node, and publishes the result unless ctx has ended.
+// It skips the nodes that are known to be down. complete reports whether all others were compared.
+func (m *Morning) compare(ctx context.Context, sent *checkIns) (complete bool, err error) {
+	decided, index := sent.load.Decisions(), uint64(0)
+	for _, op := range decided {
+		index = max(index, op.Answer.Sync.Index)
+	}
+	m.mu.Lock()
+	faults := faultLog(m.faults.list())
+	m.mu.Unlock()
+
+	var checked, unchecked []string
+	var nodes []eventTypes
+	complete = true
+	for _, n := range m.cfg.Nodes {
+		if faults.down(n.ID) {
+			unchecked = append(unchecked, n.ID)
+			continue
+		}
+		events, err := readEventTypes(ctx, sent.admin.At(n.URL), sent.after, index)
+		if err != nil {
+			m.cfg.Log.Info("cannot compare node", "node", n.ID, "error", err)
+			unchecked, complete = append(unchecked, n.ID), false
+			continue
+		}
+		checked, nodes = append(checked, n.ID), append(nodes, events)
+	}
+	lost, doubled := countDifferences(decided, nodes)
+
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if err := ctx.Err(); err != nil {
+		return false, err
+	}
+	if len(nodes) == 0 {
+		return false, errNoAnswer
+	}
+	m.report.Lost, m.report.Doubled = &lost, &doubled
+	m.report.Checked, m.report.Unchecked = checked, unchecked
+	m.report.Error = ""
+	return complete, nil
+}
+
+// eventTypes has the types of a node's events by idempotency key.
+type eventTypes map[string][]string
+
+// countDifferences counts the check-ins whose decision is missing on a node, and those with several events on a node.
+// An event of another type does not count as the decision, so the tally is right if both numbers are zero.
+func countDifferences(decided []*load.Op, nodes []eventTypes) (lost, doubled int) {
+	for _, op := range decided {
+		want := "attendance." + load.StatusText(op.Status)
+		if slices.ContainsFunc(nodes, func(n eventTypes) bool { return !slices.Contains(n[op.Key], want) }) {
+			lost++
+		}
+		if slices.ContainsFunc(nodes, func(n eventTypes) bool { return len(n[op.Key]) > 1 }) {
+			doubled++
+		}
+	}
+	return lost, doubled
+}
+
+// readEventTypes reads the events after a sequence number, from a node that has applied a raft index.
+func readEventTypes(ctx context.Context, at api.Client, after, index uint64) (eventTypes, error) {
+	// A node that was frozen from outside must not use up compareTime.
+	short, cancel := context.WithTimeout(ctx, nodeTimeout)
+	defer cancel()
+	if _, err := at.Cluster(short); err != nil {
+		return nil, err
+	}
+
+	ctx, cancel = context.WithTimeout(ctx, compareTime)
+	defer cancel()
+	items, err := at.List(ctx, "/api/v1/logs", url.Values{
+		"after": {strconv.FormatUint(after, 10)}, "min_index": {strconv.FormatUint(index, 10)},
+	})
+	if err != nil {
+		return nil, err
+	}
+	types := eventTypes{}
+	for _, item := range items {
+		var event struct {
+			Key  string `json:"id"`
+			Type string `json:"type"`
+		}
+		if err := json.Unmarshal(item, &event); err != nil {
+			return nil, err
+		}
+		types[event.Key] = append(types[event.Key], event.Type)
+	}
+	return types, nil
+}
