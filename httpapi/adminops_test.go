@@ -33,7 +33,7 @@ func TestQueuePage(t *testing.T) {
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue/failed?where=n1"), http.StatusOK, `name="pick.n1/17"`), "<html", "pick.redis")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue/numbers"), http.StatusOK, "n2", "out of reach"), "<html")
 	w.wantPage(w.get(0, "/admin/queue/numbers"), http.StatusUnauthorized)
-	w.wantPage(w.get(adminID, "/admin/settings"), http.StatusOK, `href="/admin/queue"`, `href="/admin/export"`)
+	w.wantPage(w.get(adminID, "/admin/settings"), http.StatusOK, `href="/cluster"`, `href="/admin/export"`)
 	for _, path := range []string{"/admin/queue", "/admin/queue/failed", "/admin/export", "/admin/export/list"} {
 		w.wantPage(w.get(teacherID, path), http.StatusForbidden)
 	}

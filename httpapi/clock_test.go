@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"slices"
 	"regexp"
 	"testing"
 	"time"
@@ -109,9 +110,12 @@ func TestDotStartPagesAndTextShowOneVerdict(t *testing.T) {
 		if text := s.open("/health"); len(text) < len(tt.text) || text[:len(tt.text)] != tt.text {
 			t.Errorf("/health has %q, want %q first", text, tt.text)
 		}
+		isOnStage := slices.Contains([]string{"no_leader", "stalled", "server_out", "no_quorum"}, tt.key)
 		for _, path := range []string{"/admin", "/dashboard", "/cluster"} {
 			if page := s.open(path); tt.key == "" {
-				wantAbsent(t, page, "<p class=\"alert\" data-warning", "data-stop")
+				wantAbsent(t, page, "data-warning", "data-stop")
+			} else if path == "/cluster" && isOnStage {
+				wantAbsent(t, page, "data-warning")
 			} else {
 				wantParts(t, page, `data-warning="`+tt.key+`"`)
 			}
@@ -135,7 +139,7 @@ func TestStartingNodeSaysSo(t *testing.T) {
 		wantParts(t, page, "This server is starting.")
 		wantAbsent(t, page, "check the network", "check the addresses")
 	}
-	wantParts(t, string(s.do(teacherID, "GET", "/cluster?lang=en", "").body), "the server is starting.")
+	wantParts(t, string(s.do(teacherID, "GET", "/cluster?lang=en", "").body), "This server is starting.")
 	for path, want := range map[string]int{"/readyz": http.StatusOK, "/readyz?decide": http.StatusServiceUnavailable} {
 		r := s.get(0, path)
 		wantParts(t, string(r.body), "[-]node is starting\n")
@@ -151,8 +155,9 @@ func TestFullDiskIsNamedOnThePagesOfTeachers(t *testing.T) {
 	s.setStatus(func(s *cluster.Status) { s.Nodes[0].DiskLow = true })
 	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.DiskFull })
 	page := string(s.do(teacherID, "GET", "/cluster?lang=en", "").body)
-	wantParts(t, page, "Check-ins are refused: a disk is full.",
-		"Check-ins may be missing: a server&#39;s disk is full.")
+	wantParts(t, page, "Check-ins are refused: a disk is full.")
+	page = string(s.do(teacherID, "GET", "/online?lang=en", "").body)
+	wantParts(t, page, "Check-ins may be missing: a server&#39;s disk is full.")
 	wantParts(t, s.open("/cluster"), `<span class="chip bad">disk is full</span>`)
 }
 

@@ -62,6 +62,9 @@ func TestPageLeadsBackToItsTab(t *testing.T) {
 		{adminID, "/admin/people/3", "Home, School data*, Recap, Settings", "/admin/people"},
 		{adminID, "/admin/settings", "Home, School data, Recap, Settings*", ""},
 		{adminID, "/cluster", "Home, School data, Recap, Settings*", "/admin/settings"},
+		{adminID, "/admin/queue", "Home, School data, Recap, Settings*", "/admin/settings"},
+		{adminID, "/online", "Home, School data, Recap, Settings*", "/admin/settings"},
+		{adminID, "/admin/clock", "Home, School data, Recap, Settings*", "/admin/settings"},
 		{adminID, "/desk", "Home*, School data, Recap, Settings", "/admin"},
 		{adminID, "/account", "Home, School data, Recap, Settings", "/me"},
 	} {

@@ -138,7 +138,7 @@ func TestStaffPages(t *testing.T) {
 		t.Error("a teacher sees a foreign class")
 	}
 	_, page = getPage(w, b, "/cluster")
-	wantParts(t, page, "server utama (leader) n2", "mati", "Periode 3: n2")
+	wantParts(t, page, "pemimpin n2", "Mati", "Periode 3: n2")
 	if strings.Contains(page, "/cluster/demo") || strings.Contains(page, "/cluster/transfer") {
 		t.Error("a teacher sees the actions of administrators")
 	}
@@ -146,7 +146,7 @@ func TestStaffPages(t *testing.T) {
 	_, page = postPage(w, admin, "/sign-in", url.Values{"email": {emails[adminID]}, "password": {testPassword}})
 	wantParts(t, page, "Layar penuh") // in a demo, the servers are the first page
 	_, page = getPage(w, admin, "/cluster")
-	wantParts(t, page, `action="/cluster/demo"`, "Bekukan", "Ganti server utama")
+	wantParts(t, page, `action="/cluster/demo"`, "Bekukan", "Ganti pemimpin")
 	postPage(w, admin, "/cluster/demo", url.Values{"node": {"n3"}, "act": {"start"}})
 	postPage(w, admin, "/cluster/transfer", nil)
 	if strings.Join(w.demo.actions, ",") != "start n3" || w.node.transferred != 1 {

@@ -51,7 +51,7 @@ func adminPages() map[string]any {
 	}}
 	rows := []ui.Row{{Name: bad, Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7, User: 3, Offline: true}, {Name: "Budi", Kind: "out", At: at}}
 	hub := ui.MenuGroup{Key: "today"}
-	for _, key := range []string{"records", "reviews", "online", "people", "groups", "import", "audit", "journal", "params", "tokens", "queue", "export"} {
+	for _, key := range strings.Fields("records reviews cluster people groups import audit journal params tokens export") {
 		item := ui.HubItem{Key: key, Href: "/x", Count: 3, Icon: "list", Urgent: key == "reviews"}
 		hub.Items = append(hub.Items, item)
 	}

@@ -18,6 +18,7 @@ type Frame struct {
 	IsOutside     bool      // the page has come through a tunnel
 	OnlyGuardians bool      // likewise, and the first page and the guide are closed there
 	IsCopy        bool      // the school is a restored copy, which sends nothing
+	IsSinglePC    bool      // the school has one server, and is no demo
 	Warnings      []Warning // for an administrator
 	Snapshot      bool      // the page has letters or records, does not refresh them, and may be loaded again
 }
@@ -27,6 +28,14 @@ type NavItem struct{ Key, Href string }
 
 // Admin reports whether the page is for an administrator.
 func (f Frame) Admin() bool { return f.User != nil && f.User.Role == "admin" }
+
+// ServersKey returns the key of the name of the page of the servers.
+func (f Frame) ServersKey() string {
+	if f.IsSinglePC {
+		return "hub.pc"
+	}
+	return "hub.cluster"
+}
 
 // ComparesClock reports whether the page warns if the clock of the browser differs.
 func (f Frame) ComparesClock() bool { return f.Staff() && f.Here != "/admin/clock" }
@@ -54,6 +63,8 @@ type Pulse struct {
 	TimeIsChecked bool
 	// Incomplete is why check-ins may be missing, as the end of the key of a text; "" if none is.
 	Incomplete string
+	// OnlyTime leaves out all but the time, for the page that shows the state of the servers itself.
+	OnlyTime bool
 }
 
 // Live describes the data of a page that a stream updates.

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -16,8 +17,9 @@ func TestEveryPageLinksToASectionOfTheGuide(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	top := regexp.MustCompile(`{{template "(server)?top"`)
 	for _, page := range templates.Templates() {
-		hasFrame := page.Tree != nil && strings.Contains(page.Tree.Root.String(), `{{template "top"`)
+		hasFrame := page.Tree != nil && page.Name() != "servertop" && top.MatchString(page.Tree.Root.String())
 		if hasFrame && helpFor(page.Name()) == "" {
 			t.Errorf("the page %s has no section of the guide: add it to sections in guide.go", page.Name())
 		}

@@ -8,9 +8,10 @@ import (
 // Warning is a finding of the verdict on health. Its key selects two texts: warning.KEY states the fact, and remedy.KEY
 // is the link.
 type Warning struct {
-	Key, Href string
-	Values    []any // of warning.KEY
-	Grave     bool  // red instead of amber
+	Key    string
+	Href   string // "" on the page of the remedy itself
+	Values []any  // of warning.KEY
+	Grave  bool   // red instead of amber
 }
 
 // Text returns the fact.

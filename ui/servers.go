@@ -14,6 +14,8 @@ type Server struct {
 	ID, Name string
 	URL      string // empty if the answering node has never heard from it
 	Here     bool   // it has sent this page
+	Alone    bool   // the school has no other
+	Leads    bool
 	Voter    bool
 	Replica  bool // it never gets a vote
 	Out      bool // down or stuck
@@ -33,6 +35,10 @@ func (s Server) Role() string {
 		return "stuck"
 	case s.Full:
 		return "full"
+	case s.Alone:
+		return "alone"
+	case s.Leads:
+		return "leader"
 	case s.Voter:
 		return "voter"
 	case s.Replica:

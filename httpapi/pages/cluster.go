@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -13,16 +14,18 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+const clusterPath = "/cluster"
+
 func (s *Site) clusterRoutes() []auth.Route {
 	p := newPage(s, "cluster", s.readCluster)
 	table := []auth.Route{
-		get("/cluster", access.Staff, p.show),
-		part("/cluster/nodes", access.Staff, p.part("nodes")),
+		get(clusterPath, access.Staff, p.show),
+		part(clusterPath+"/nodes", access.Staff, p.part("nodes")),
 		part("/n/{node}/api/v1/cluster", access.Staff, withoutFront),
-		post("/cluster/transfer", access.Admins, s.transfer),
+		post(clusterPath+"/transfer", access.Admins, s.transfer),
 	}
 	if s.Operator.Demo != nil {
-		table = append(table, post("/cluster/demo", access.Admins, s.noPage().form(s.actOnDemo)))
+		table = append(table, post(clusterPath+"/demo", access.Admins, s.noPage().form(s.actOnDemo)))
 	}
 	return table
 }
@@ -30,6 +33,11 @@ func (s *Site) clusterRoutes() []auth.Route {
 // withoutFront answers a request that a front would have sent to the node in its path. A 404 would be an error in the
 // console of each browser that opens the page.
 func withoutFront(r *auth.Request) error { return r.SendNothing() }
+
+// isSinglePC reports whether the school has one server, and is no demo.
+func (s *Site) isSinglePC(status cluster.Status) bool {
+	return len(status.Nodes) == 1 && s.Operator.Demo == nil
+}
 
 // readCluster needs no leader. Without a readable state its times are in UTC.
 func (s *Site) readCluster(r *request, d *ui.Cluster) error {
@@ -77,14 +85,14 @@ func (s *Site) transfer(r *auth.Request) error {
 	if err := s.Operator.Transfer(r.Context(), r.Caller); err != nil {
 		return err
 	}
-	return r.Redirect("/cluster")
+	return r.Redirect(clusterPath)
 }
 
 func (s *Site) actOnDemo(r *request, in *form, _ *noData) (next, error) {
 	node, act := in.text("node"), in.text("act")
 	switch act {
 	case "kill", "freeze", "thaw", "start", "stop":
-		return goTo("/cluster"), s.Operator.ActOnDemo(r.Context(), r.Caller, node, act)
+		return goTo(clusterPath), s.Operator.ActOnDemo(r.Context(), r.Caller, node, act)
 	}
 	return nil, problem.InvalidField("act", invalid.Choice, "kill, freeze, thaw, start, stop")
 }

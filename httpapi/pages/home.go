@@ -118,7 +118,7 @@ func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
 	}
 
 	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
-		return goTo("/cluster"), nil
+		return goTo(clusterPath), nil
 	}
 	return goTo(firstPath), nil
 }
@@ -309,7 +309,10 @@ func classOf(tx *store.ReadTx, user uint64) (string, error) {
 
 func (s *Site) pulsePart(r *auth.Request) error {
 	f := s.frame(r)
-	s.addVerdict(r, &f)
+	f.Pulse.OnlyTime = r.HTTP.URL.Query().Get("only") == "time"
+	if !f.Pulse.OnlyTime {
+		s.addVerdict(r, &f)
+	}
 	return s.send(r, http.StatusOK, "pulse", f, nil)
 }
 

@@ -35,6 +35,12 @@ var (
 	journalItem   = ui.HubItem{Key: "lessons", Href: teachingJournalPath, Icon: "book"}
 )
 
+// The page of the servers has another name on a single PC.
+var (
+	clusterItem  = ui.HubItem{Key: "cluster", Href: clusterPath, Icon: "server"}
+	singlePCItem = ui.HubItem{Key: "pc", Href: clusterPath, Icon: "server"}
+)
+
 // adminMenu is a tab of administrators, with the pages to which it leads.
 type adminMenu struct {
 	tab    ui.NavItem
@@ -75,18 +81,15 @@ func adminMenus() []adminMenu {
 				{Key: "machines", Href: machinesPath, Icon: "waiting"},
 			}},
 			{Key: "server", Items: []ui.HubItem{
-				{Key: "cluster", Href: "/cluster", Icon: "server"},
+				clusterItem,
 				{Key: "addserver", Href: addServerPath, Icon: "plus"},
 				{Key: "backups", Href: backupsPath, Icon: "download"},
 				{Key: "address", Href: addressPath, Icon: "lock"},
-				{Key: "clock", Href: clockPath, Icon: "clock"},
 			}},
 			{Key: "diagnostics", Items: []ui.HubItem{
 				{Key: "audit", Href: auditPath, Icon: "list"},
 				{Key: "journal", Href: journalPath, Icon: "cross"},
-				{Key: "queue", Href: queuePath, Icon: "review"},
 				{Key: "export", Href: exportPath, Icon: "duplicate"},
-				{Key: "online", Href: onlinePath, Icon: "cluster"},
 				{Key: "api", Href: "/api/docs", Icon: "book"},
 			}},
 		}},
@@ -95,6 +98,9 @@ func adminMenus() []adminMenu {
 
 // adminTabOf returns the tab whose menu has a page, or a page above it. All others belong to the first tab.
 func adminTabOf(path string) ui.NavItem {
+	if ui.IsServerTab(path) {
+		path = clusterPath
+	}
 	leadsThere := func(item ui.HubItem) bool { return strings.HasPrefix(path+"/", item.Href+"/") }
 	for _, m := range adminMenus() {
 		for _, g := range m.groups {
@@ -109,6 +115,7 @@ func adminTabOf(path string) ui.NavItem {
 // readMenu links the pages of a tab.
 func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 	d.Key = m.tab.Key
+	isSinglePC := s.isSinglePC(s.Node.Status())
 	return r.readState(func(tx *access.Scope) error {
 		counts, err := menuCounts(tx)
 		if err != nil {
@@ -118,6 +125,9 @@ func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 		for _, g := range m.groups {
 			shown := ui.MenuGroup{Key: g.Key}
 			for _, item := range g.Items {
+				if item == clusterItem && isSinglePC {
+					item = singlePCItem
+				}
 				item.Count, item.Urgent = counts[item.Href].Count, counts[item.Href].Urgent
 				if item.Href != cardsPath || checklist.HasGate(tx.ReadTx) {
 					shown.Items = append(shown.Items, item)

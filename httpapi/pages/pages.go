@@ -117,7 +117,9 @@ func keepChoice(r *auth.Request, cookie, value string) {
 
 // frame returns what surrounds a page.
 func (s *Site) frame(r *auth.Request) ui.Frame {
-	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(r.Began), IsOutside: r.IsOutside}
+	status := s.Node.Status()
+	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(status, r.Began), IsOutside: r.IsOutside}
+	f.IsSinglePC = s.isSinglePC(status)
 	f.OnlyGuardians = r.IsOutside && !r.Home.IsOpenToMembers()
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
@@ -130,8 +132,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 }
 
 // pulse summarises the state of the cluster.
-func (s *Site) pulse(now time.Time) ui.Pulse {
-	status := s.Node.Status()
+func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 	reasons := s.Incomplete()
 	p := ui.Pulse{
 		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
@@ -186,6 +187,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	switch page.(type) {
 	case ui.Recap, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
 		f.Snapshot = f.Here != ""
+	case ui.Cluster:
+		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
 	}
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }

@@ -51,6 +51,7 @@ func (s *Site) servers(r *request) ui.Servers {
 		row := ui.Server{
 			ID: n.ID, Name: n.Name, URL: n.HTTP, Here: n.Name == status.Node, Voter: n.Voter, Replica: n.Replica,
 			Out: servers.IsOut(n), Down: !n.Reachable, Full: n.DiskLow,
+			Leads: n.Name == status.Leader, Alone: len(status.Nodes) == 1,
 		}
 		if servers.ClockDiffers(n, skew.Duration()) {
 			row.ClockAhead = n.ClockAhead.Round(time.Second)

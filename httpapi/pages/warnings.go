@@ -33,7 +33,23 @@ const diskHelp = "/guide/trouble#the-disk-is-full"
 
 // showsWarnings reports whether a page lists the whole verdict. Administrators begin their work at these.
 func showsWarnings(path string) bool {
-	return slices.Contains([]string{"/dashboard", adminPath, checklistPath, "/cluster"}, path)
+	return slices.Contains([]string{"/dashboard", adminPath, checklistPath, clusterPath}, path)
+}
+
+// onStage has the findings that the stage of the servers shows. Above it they would be stale a second later.
+var onStage = []string{"starting", "no_quorum", "no_leader", "stalled", "server_out", "queued"}
+
+// besideStage returns the warnings that stand above the stage, without links to its own page.
+func besideStage(all []ui.Warning) (shown []ui.Warning) {
+	for _, w := range all {
+		if w.Href == clusterPath {
+			w.Href = ""
+		}
+		if !slices.Contains(onStage, w.Key) {
+			shown = append(shown, w)
+		}
+	}
+	return shown
 }
 
 // addVerdict adds the verdict on health to the frame of an administrator.
@@ -70,7 +86,7 @@ func (s *Site) warnings(r *auth.Request, v health.Verdict) (all []ui.Warning) {
 	}
 
 	for _, f := range v {
-		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], "/cluster"), Grave: f.Level >= health.Grave}
+		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], clusterPath), Grave: f.Level >= health.Grave}
 		for _, value := range f.Values {
 			if t, isTime := value.(attendance.Millis); isTime {
 				value = zone.local(t)

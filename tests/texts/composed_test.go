@@ -251,6 +251,7 @@ func ofServers(s *source) map[string]values {
 		"joinstop.*":   s.from("cluster/join", "Error.Code"),
 		"meaning.*":    s.from("school/site/servers", "Outlook"),
 		"outlook.*":    s.from("school/site/servers", "Outlook"),
+		"servertab.*":  s.from("ui", "ServerTab.Key"),
 		"serverrole.*": s.from("ui", "Role"),
 
 		"copy.*":       copies,
