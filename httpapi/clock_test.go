@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
-	"slices"
 	"regexp"
+	"slices"
 	"testing"
 	"time"
 

@@ -66,7 +66,8 @@ func newYoungSchool(t *testing.T, hasGate bool) *livedSchool {
 	return s
 }
 
-// newRestoredSchool returns a young school that is a restored copy, has graduates, and has yet to choose its first day.
+// newRestoredSchool returns a young school on a single PC. It is a restored copy, has graduates, and has yet to choose
+// its first day.
 func newRestoredSchool(t *testing.T) *livedSchool {
 	t.Helper()
 	s := newYoungSchool(t, false)
@@ -75,6 +76,7 @@ func newRestoredSchool(t *testing.T) *livedSchool {
 	if err := s.node.machine.State().Update(backups.MarkCopy); err != nil {
 		t.Fatal(err)
 	}
+	s.node.set(func(n *fakeNode) { n.status = keepOneServer })
 	return s
 }
 

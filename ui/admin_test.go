@@ -51,7 +51,8 @@ func adminPages() map[string]any {
 	}}
 	rows := []ui.Row{{Name: bad, Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7, User: 3, Offline: true}, {Name: "Budi", Kind: "out", At: at}}
 	hub := ui.MenuGroup{Key: "today"}
-	for _, key := range strings.Fields("records reviews cluster people groups import audit journal params tokens export") {
+	const keys = "records reviews cluster people groups import audit journal params tokens export"
+	for key := range strings.FieldsSeq(keys) {
 		item := ui.HubItem{Key: key, Href: "/x", Count: 3, Icon: "list", Urgent: key == "reviews"}
 		hub.Items = append(hub.Items, item)
 	}

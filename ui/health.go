@@ -15,14 +15,17 @@ type Warning struct {
 }
 
 // Text returns the fact.
-func (w Warning) Text(lang Lang) string {
+func (w Warning) Text(lang Lang) string { return lang.Text("warning."+w.Key, w.written(lang)...) }
+
+// written returns the values, with times as dates.
+func (w Warning) written(lang Lang) []any {
 	values := slices.Clone(w.Values)
 	for i, value := range values {
 		if t, isTime := value.(time.Time); isTime {
 			values[i] = lang.Date(t)
 		}
 	}
-	return lang.Text("warning."+w.Key, values...)
+	return values
 }
 
 // Line returns the fact and its remedy, for a terminal.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -17,9 +16,16 @@ import (
 const clusterPath = "/cluster"
 
 func (s *Site) clusterRoutes() []auth.Route {
-	p := newPage(s, "cluster", s.readCluster)
+	p, pc := newPage(s, "cluster", s.readCluster), newPage(s, "cluster", s.readSinglePC)
+	show := func(r *auth.Request) error {
+		if s.isSinglePC(s.Node.Status()) {
+			return pc.show(r)
+		}
+		return p.show(r)
+	}
 	table := []auth.Route{
-		get(clusterPath, access.Staff, p.show),
+		get(clusterPath, access.Staff, show),
+		part(clusterPath+"/pc", access.Staff, pc.part("pc")),
 		part(clusterPath+"/nodes", access.Staff, p.part("nodes")),
 		part("/n/{node}/api/v1/cluster", access.Staff, withoutFront),
 		post(clusterPath+"/transfer", access.Admins, s.transfer),
@@ -34,16 +40,11 @@ func (s *Site) clusterRoutes() []auth.Route {
 // console of each browser that opens the page.
 func withoutFront(r *auth.Request) error { return r.SendNothing() }
 
-// isSinglePC reports whether the school has one server, and is no demo.
-func (s *Site) isSinglePC(status cluster.Status) bool {
-	return len(status.Nodes) == 1 && s.Operator.Demo == nil
-}
-
 // readCluster needs no leader. Without a readable state its times are in UTC.
 func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 	zone, err := readZone(r.Request)
 	if err != nil {
-		zone = site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
+		zone = utc
 	}
 	status := s.Node.Status()
 	isAdmin := r.Kind() == access.Admin

@@ -189,6 +189,9 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		f.Snapshot = f.Here != ""
 	case ui.Cluster:
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
+	case ui.SinglePC: // Its content has the whole verdict.
+		f.Pulse.OnlyTime, f.Warnings = true, nil
+		f.IsCopy = false
 	}
 	return s.send(r, status, ui.TemplateOf(page), f, page)
 }

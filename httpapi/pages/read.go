@@ -87,6 +87,9 @@ func address(path string, params ...string) string {
 	return path + "?" + values.Encode()
 }
 
+// utc stands in for the time zone of the site while the state cannot be read.
+var utc = site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
+
 // site is the time zone of the site.
 type site attendance.Zone
 

@@ -27,9 +27,14 @@ var remedies = map[string]string{
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,
 	"outside_port": fromHomePath, "old_authority": authorityPath, "restored": restoredPath,
 	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath,
+	"pc_stuck": pcHelp, "pc_damaged": pcHelp, "pc_unreadable": pcHelp, "pc_disk_full": diskHelp,
+	"pc_disk_low": diskHelp, "pc_backup": backupsPath, "pc_clock": clockPath,
 }
 
-const diskHelp = "/guide/trouble#the-disk-is-full"
+const (
+	diskHelp = "/guide/trouble#the-disk-is-full"
+	pcHelp   = "/guide/trouble#a-server-does-not-answer"
+)
 
 // showsWarnings reports whether a page lists the whole verdict. Administrators begin their work at these.
 func showsWarnings(path string) bool {
@@ -66,18 +71,21 @@ func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 	}
 }
 
-// verdict returns the verdict on health.
-func (s *Site) verdict(r *auth.Request) []ui.Warning {
+// verdict returns the verdict on health as pages show it.
+func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r, s.findings(r)) }
+
+// findings returns the verdict on health. A failure is one of its findings.
+func (s *Site) findings(r *auth.Request) health.Verdict {
 	v, err := s.Health.Verdict(r.Context())
 	if err != nil {
 		s.Log.Error("cannot read a part of the verdict on health", "request", r.ID, "error", err)
 	}
-	return s.warnings(r, v)
+	return v
 }
 
 // warnings returns findings as pages show them. Without a readable state their dates are in UTC.
 func (s *Site) warnings(r *auth.Request, v health.Verdict) (all []ui.Warning) {
-	zone := site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
+	zone := utc
 	if len(v) > 0 {
 		_, _ = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
 			zone = site(tx.Params().Zone)

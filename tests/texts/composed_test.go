@@ -226,7 +226,8 @@ func ofAdmins(s *source) map[string]values {
 
 func ofServers(s *source) map[string]values {
 	doubts := s.from("cluster/siteclock", "Doubt")
-	findings := s.from("school/site/health", "add()", "about()").and(doubts.after("time_"))
+	findings := s.from("school/site/health", "add()", "about()").and(doubts.after("time_"), s.from(pages, "pcFindings"))
+	clocks := s.among(pages, "right given unchecked changing doubtful")
 	systems := s.among(templates, "android iphone windows")
 	jobs := s.from("school/machines", "FileJobKind")
 	for _, folder := range []string{
@@ -253,6 +254,12 @@ func ofServers(s *source) map[string]values {
 		"outlook.*":    s.from("school/site/servers", "Outlook"),
 		"servertab.*":  s.from("ui", "ServerTab.Key"),
 		"serverrole.*": s.from("ui", "Role"),
+
+		"pc.backup.*":     s.among(pages, "made old undated none gone failing unknown"),
+		"pc.checkins.*":   s.among(pages, "saved stopped unknown"),
+		"pc.clock.*":      clocks,
+		"pc.clock.*.note": clocks,
+		"pc.disk.*":       s.among(pages, "enough low full unknown"),
 
 		"copy.*":       copies,
 		"copy.*.text":  copies,

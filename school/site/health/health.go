@@ -52,6 +52,19 @@ func (v Verdict) Level() Level {
 	return v[0].Level
 }
 
+// Has reports whether it has the finding with a key.
+func (v Verdict) Has(key string) bool {
+	return slices.ContainsFunc(v, func(f Finding) bool { return f.Key == key })
+}
+
+// WithUnreadable returns the verdict with the finding that a part of the state cannot be read.
+func (v Verdict) WithUnreadable() Verdict {
+	if !v.Has("unreadable") {
+		v.add("unreadable", Grave)
+	}
+	return v.sorted()
+}
+
 func (v *Verdict) add(key string, level Level, values ...any) {
 	*v = append(*v, Finding{key, level, values})
 }
@@ -91,7 +104,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 		)
 	})
 	if err != nil {
-		v.add("unreadable", Grave)
+		v = v.WithUnreadable()
 	}
 	if l := c.Outside.State(ctx); l.Err != nil {
 		v.add("outside_port", Warning, l.Addr)

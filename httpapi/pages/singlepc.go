@@ -1,0 +1,166 @@
+package pages
+
+import (
+	"cmp"
+	"math"
+	"strings"
+	"time"
+
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/health"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/ui/guide"
+)
+
+// pcFindings has the keys under which a single PC shows the findings that name a server, or lead to its own page.
+var pcFindings = map[string]string{
+	"stalled": "pc_stuck", "no_quorum": "pc_stuck", "no_leader": "pc_stuck", "server_out": "pc_stuck",
+	"damaged": "pc_damaged", "unreadable": "pc_unreadable", "disk_full": "pc_disk_full", "disk_low": "pc_disk_low",
+	"backup": "pc_backup", "server_clock": "pc_clock",
+}
+
+// isSinglePC reports whether the school has one server, and is no demo.
+func (s *Site) isSinglePC(status cluster.Status) bool {
+	return len(status.Nodes) == 1 && s.Operator.Demo == nil
+}
+
+// readSinglePC needs no readable state: what it cannot read is shown as unknown.
+func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
+	if err := s.readCluster(r, &d.Cluster); err != nil {
+		return err
+	}
+	status := s.Node.Status()
+	if !s.isSinglePC(status) { // Another server has joined while the page was open.
+		return nil
+	}
+
+	v := s.findings(r.Request)
+	zone, err := s.readPCState(r, d)
+	d.CheckIns = checkOfCheckIns(v)
+	if err != nil {
+		s.Log.Warn("cannot read the state for the page of the server", "request", r.ID, "error", err)
+		d.CheckIns = ui.Check{State: "unknown", Tone: "plain"}
+		v = v.WithUnreadable()
+	}
+	d.Findings = s.pcWarnings(r.Request, v)
+
+	d.Disk = checkOfDisk(v, status.Nodes[0])
+	d.Free = ui.Bytes(status.Nodes[0].DiskFree)
+	d.Clock = checkOfClock(status.Time)
+	d.IsTimeKnown = status.Time.Doubt == ""
+	d.Machine = zone.local(status.Time.Machine)
+
+	d.Backup = ui.Check{State: "unknown", Tone: "plain"}
+	if reports := s.Backups.Reports(r.Context()); len(reports) == 1 && err == nil {
+		fillBackup(d, uiBackupServer(reports[0], zone))
+	}
+	return nil
+}
+
+// readPCState reads the last check-in, and whether nightly backups are on. It returns the time zone of the site, or UTC
+// if that cannot be read.
+func (s *Site) readPCState(r *request, d *ui.SinglePC) (site, error) {
+	zone := utc
+	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		zone = site(tx.Params().Zone)
+		last, _, err := tx.Attendances(store.Query{To: math.MaxInt32, Limit: 1})
+		if err != nil {
+			return err
+		}
+		if len(last) > 0 {
+			d.LastCheckIn = zone.local(last[0].At)
+		}
+
+		d.IsNightly, err = s.Backups.Nightly(tx)
+		return err
+	})
+	return zone, err
+}
+
+// pcWarnings returns each finding once, with a link only if that leads to another page which the user may open.
+func (s *Site) pcWarnings(r *auth.Request, v health.Verdict) []ui.Warning {
+	var renamed health.Verdict
+	for _, f := range v {
+		f.Key = cmp.Or(pcFindings[f.Key], f.Key)
+		if !renamed.Has(f.Key) {
+			renamed = append(renamed, f)
+		}
+	}
+
+	all := s.warnings(r, renamed)
+	for i, w := range all {
+		if w.Href == clusterPath || r.Kind() != access.Admin && !strings.HasPrefix(w.Href, guide.Path) {
+			all[i].Href = ""
+		}
+	}
+	return all
+}
+
+func checkOfCheckIns(v health.Verdict) ui.Check {
+	if v.Level() == health.Stopping {
+		return ui.Check{State: "stopped", Tone: "bad"}
+	}
+	return ui.Check{State: "saved", Tone: "good"}
+}
+
+func checkOfDisk(v health.Verdict, n cluster.NodeStatus) ui.Check {
+	switch {
+	case n.DiskLow:
+		return ui.Check{State: "full", Tone: "bad"}
+	case n.DiskFree == 0 || !n.Reachable:
+		return ui.Check{State: "unknown", Tone: "plain"}
+	case v.Has("disk_low"):
+		return ui.Check{State: "low", Tone: "warn"}
+	}
+	return ui.Check{State: "enough", Tone: "good"}
+}
+
+// checkOfClock calls the time right only while a time source vouches for it.
+func checkOfClock(t siteclock.Status) ui.Check {
+	switch {
+	case t.Doubt != "":
+		return ui.Check{State: "doubtful", Tone: "bad"}
+	case t.Jumped:
+		return ui.Check{State: "changing", Tone: "warn"}
+	case t.Trust == siteclock.BySource:
+		return ui.Check{State: "right", Tone: "good"}
+	case t.Trust == siteclock.ByPerson:
+		return ui.Check{State: "given", Tone: "plain"}
+	}
+	return ui.Check{State: "unchecked", Tone: "plain"}
+}
+
+// fillBackup describes the backups. They are good if the last one is recent and on another disk, and more will follow.
+func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
+	if len(d.Findings) > 0 && d.Findings[0].Key == "pc_backup" {
+		d.Fault = b.Fault
+	}
+	if b.Silent {
+		return
+	}
+
+	d.LastBackup, d.IsBackupApart = b.Good, !b.SameDisk
+	age := d.Now.Sub(b.Good)
+	d.Backup.Tone = "warn"
+	switch {
+	case b.Fault != "":
+		d.Backup.State = "failing"
+	case b.Good.IsZero():
+		d.Backup.State = "none"
+	case len(b.Files) == 0:
+		d.Backup.State = "gone"
+	case !d.IsTimeKnown || age < -time.Minute: // One may have begun during this request.
+		d.Backup = ui.Check{State: "undated", Tone: "plain"}
+	case age >= backup.MaxAge:
+		d.Backup.State = "old"
+	case b.SameDisk || !d.IsNightly:
+		d.Backup.State = "made"
+	default:
+		d.Backup = ui.Check{State: "made", Tone: "good"}
+	}
+}

@@ -1,0 +1,43 @@
+package ui
+
+import (
+	"strings"
+	"time"
+)
+
+// SinglePC is the page of the servers in a school that has one.
+type SinglePC struct {
+	Cluster
+	Findings []Warning // of the verdict, the worst first
+	Fault    string    // why backups fail, if that is the worst finding; selects the text backupfault.KEY
+
+	CheckIns, Backup, Disk, Clock Check
+
+	LastCheckIn, LastBackup time.Time // zero for none
+	IsBackupApart           bool      // it is on another disk than the data
+	IsNightly               bool
+	Free                    Bytes     // on the disk; 0 if that is unknown
+	Machine                 time.Time // what the clock of the PC shows
+	IsTimeKnown             bool      // Now is not in doubt
+}
+
+// Check is the state of a row of SinglePC.
+type Check struct {
+	State string // selects the text pc.ROW.STATE
+	Tone  string // plain if the state is unknown
+}
+
+// IsToday reports whether a time is known to be of the present day.
+func (p SinglePC) IsToday(t time.Time) bool {
+	return p.IsTimeKnown && t.Format(time.DateOnly) == p.Now.Format(time.DateOnly)
+}
+
+// Sentences is a text whose first sentence serves as a heading.
+type Sentences struct{ First, Rest string }
+
+// Sentences returns the fact in two parts. A full stop within a value, as in "Gate no. 2", ends no sentence.
+func (w Warning) Sentences(lang Lang) Sentences {
+	first, rest, _ := strings.Cut(lang.Text("warning."+w.Key), ". ")
+	values := w.written(lang)
+	return Sentences{First: fill(strings.TrimSuffix(first, "."), values), Rest: fill(rest, values)}
+}
