@@ -130,6 +130,10 @@ func (r *runner) step(ctx context.Context) time.Duration {
 	r.register(ctx)
 	r.proposeEvent(ctx)
 	full, err := r.export(ctx, term)
+	if err == nil && r.published.State == report.Standby {
+		// The first step of the letters may take seconds, and this node exports already.
+		r.publish(markRunning)
+	}
 	if err == nil && !full {
 		err = r.exportDays(ctx, term)
 	}
@@ -263,7 +267,7 @@ func (r *runner) watch(ctx context.Context) time.Duration {
 	err := r.open()
 	var w watermark
 	if err == nil {
-		w, _, err = readWatermark(ctx, r.db)
+		w, err = r.watchWatermark(ctx)
 	}
 	if err == nil {
 		err = r.updateParked(ctx)
@@ -275,7 +279,8 @@ func (r *runner) watch(ctx context.Context) time.Duration {
 		r.close() // a session keeps the privileges that it began with
 	}
 	r.publish(func(s *report.Status) {
-		s.State, s.Connected = report.Standby, err == nil
+		_, isForeign := errors.AsType[*stopError](err)
+		s.State, s.Connected = report.Standby, err == nil || isForeign
 		if err == nil {
 			s.Watermark, s.Known, s.LastError = w.seq, true, nil
 			return
@@ -286,6 +291,24 @@ func (r *runner) watch(ctx context.Context) time.Duration {
 		}
 	})
 	return standbyPause
+}
+
+// watchWatermark reads the watermark. That of another history is a stopError: it is no measure of the lag.
+func (r *runner) watchWatermark(ctx context.Context) (watermark, error) {
+	w, found, err := readWatermark(ctx, r.db)
+	if err != nil || !found {
+		return w, err
+	}
+	h, err := readHead(ctx, r.cluster, cluster.Read{}, r.target.Name, 0)
+	if errors.Is(err, errNotJoined) {
+		return watermark{}, nil // This node has no history yet.
+	} else if err != nil {
+		return w, err
+	}
+	if w.history != h.history {
+		return w, compareWatermark(w, h, 0)
+	}
+	return w, nil
 }
 
 // handleError returns the pause before the next step. It logs and proposes a change of state once.
@@ -332,11 +355,16 @@ func (r *runner) handleError(ctx context.Context, err error) time.Duration {
 	return r.pause
 }
 
+func markRunning(s *report.Status) {
+	s.State, s.Connected = report.Running, true
+	s.LastError = nil
+}
+
 // handleSuccess resets the pauses and logs the end of an outage.
 func (r *runner) handleSuccess(ctx context.Context) {
 	r.conflicts, r.pause = 0, 0
 	old := r.published
-	r.publish(func(s *report.Status) { s.State, s.Connected, s.LastError = report.Running, true, nil })
+	r.publish(markRunning)
 	if old.State == report.Down || old.State == report.Stopped {
 		after := r.cfg.Clock.Now().Sub(old.LastError.At).Round(time.Millisecond)
 		r.log.Info("export target has recovered", "target", r.target.Name, "after", after.String())

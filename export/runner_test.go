@@ -127,6 +127,21 @@ func TestAStandbyWritesNothing(t *testing.T) {
 	}
 }
 
+func TestAStandbyReportsTheTargetOfAnotherHistory(t *testing.T) {
+	school := newSchool(t, 100)
+	writer := newTestRunner(t, school)
+	writer.stepUntil(report.Running, "")
+	writer.exec(`UPDATE hadir_watermark SET cluster = 'other'`)
+
+	standby := newTestRunnerAt(t, school, writer.path)
+	standby.term = func() (uint64, bool) { return 0, false }
+	standby.step(t.Context())
+	s := standby.status()
+	if !s.Connected || s.Known || s.LastError == nil || s.LastError.Reason != report.Ahead {
+		t.Fatalf("%+v", s)
+	}
+}
+
 func TestFormerLeaderCannotWrite(t *testing.T) {
 	school := newSchool(t, 100)
 	old := newTestRunner(t, school)
