@@ -107,8 +107,8 @@ install: scripts build ## the program into /usr/local/bin (PREFIX=~/.local, DEST
 	install -m 755 bin/hadir '$(DESTDIR)$(BINDIR)/hadir'
 
 .PHONY: demo
-demo: build ## three nodes, a front and sample people on this machine (DEMO: arguments)
-	@bin/hadir demo $(DEMO)
+demo: build ## three nodes, a front, sample people, SQLite and Redis on this machine (DEMO: arguments)
+	@bin/hadir demo --full $(DEMO)
 
 # Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
 # The slowest packages start first.

@@ -90,6 +90,14 @@ func (a *admins) role(r *http.Request) (string, error) {
 	return role, nil
 }
 
+// remembers reports whether the sender of a request was an administrator when a node last responded.
+func (a *admins) remembers(r *http.Request) bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	_, known := a.asked[hashCredentials(r)]
+	return known
+}
+
 // note remembers an administrator, and forgets any other role. The one that was asked about longest ago makes room.
 func (a *admins) note(who credentialsHash, role string) {
 	a.mu.Lock()

@@ -63,7 +63,8 @@ func (c *fakeCluster) RoundTrip(r *http.Request) (*http.Response, error) {
 		if time.Now().Before(c.majority) {
 			return respond(202, map[string]string{"status": "queued"})
 		}
-		c.events = append(c.events, map[string]string{"id": r.Header.Get("Idempotency-Key"), "type": "attendance.accepted"})
+		key := r.Header.Get("Idempotency-Key")
+		c.events = append(c.events, map[string]string{"id": key, "type": "attendance.accepted"})
 		return respond(201, map[string]string{"status": "accepted"})
 	}
 	return respond(200, map[string]string{"token": "t"})
@@ -179,7 +180,8 @@ func TestDecisionMustMatchItsEventOnEveryNode(t *testing.T) {
 		{load.Accepted, []string{accepted, duplicate}, 0, 1},
 	} {
 		right := eventTypes{"k": {"attendance." + load.StatusText(tc.status)}}
-		lost, doubled := countDifferences([]*load.Op{{Key: "k", Status: tc.status}}, []eventTypes{right, {"k": tc.stored}})
+		decided := []*load.Op{{Key: "k", Status: tc.status}}
+		lost, doubled := countDifferences(decided, []eventTypes{right, {"k": tc.stored}})
 		if lost != tc.lost || doubled != tc.doubled {
 			t.Errorf("%d stored as %v: lost %d, doubled %d", tc.status, tc.stored, lost, doubled)
 		}

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"strings"
 	"text/tabwriter"
@@ -11,7 +12,7 @@ import (
 )
 
 // describe prints the addresses and accounts.
-func (s *supervisor) describe(took time.Duration) {
+func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\nhadir demo is ready after %.1f s\n\n", took.Seconds())
 	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
@@ -21,6 +22,10 @@ func (s *supervisor) describe(took time.Duration) {
 		fmt.Fprintf(t, "  %s\t%s\tpid %d\n", n.ID, n.URL, n.PID)
 	}
 	t.Flush() //nolint:errcheck // a strings.Builder returns no errors
+	fmt.Fprintln(&b)
+	for _, row := range s.describeServices(ctx) {
+		fmt.Fprintf(&b, "  %-7s  %s\n", row[0], row[1])
+	}
 	fmt.Fprintln(&b)
 	t = tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(t, "  sign in as\t\tpassword\n")

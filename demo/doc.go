@@ -8,8 +8,12 @@
 //   - control receives requests from the nodes to kill, freeze, thaw and start nodes, on loopback
 //     and with a token that only the nodes have. A request may pass through the node that it
 //     kills, so control responds first and acts a moment later.
+//   - routes puts the demo's own routes before the load balancer. They work while no node runs, because
+//     admins remembers the administrators. outagePage is what a browser gets then.
+//   - services are the SQL exports and Redis. Passwords reach the nodes in files.
 //   - Morning sends check-ins through the load balancer, and repeats each under its key until it is
-//     decided. After a node has ended, and at the end, it compares the nodes with the decisions.
+//     decided. It measures the gap after a fault. After each fault and return of a node, and at the
+//     end, it compares the nodes with the decisions (compare.go).
 //   - gateway takes the messages to guardians, and shows them on a page.
 //   - crowd chooses who checks in when: everyone arrives within three minutes, then everyone leaves.
 package demo

@@ -1,17 +1,12 @@
 package demo
 
 import (
-	"crypto/rand"
-	"log/slog"
 	"net/http"
 	"slices"
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/demo/sample"
-	"github.com/hadir-school/hadir/httpapi/pages"
-	"github.com/hadir-school/hadir/httpapi/web"
-	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -31,9 +26,6 @@ var (
 
 // gateway stands in for a WhatsApp gateway. It sends nothing, and shows the messages on a page.
 type gateway struct {
-	web   web.Config
-	pages pages.Plain
-
 	mu       sync.Mutex
 	mode     string
 	taken    int
@@ -41,20 +33,18 @@ type gateway struct {
 }
 
 // newGateway returns the handler of gatewayPath and the paths below it.
-func newGateway(log *slog.Logger) (http.Handler, error) {
-	plain, err := pages.NewPlain()
-	g := &gateway{
-		web:   web.Config{Node: "demo", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: headerLimit},
-		pages: plain, mode: gatewayModes[0],
-	}
+func newGateway(site *site) http.Handler {
+	g := &gateway{mode: gatewayModes[0]}
 	routes := http.NewServeMux()
 	routes.HandleFunc("POST "+gatewayPath, g.take)
 	routes.HandleFunc("POST "+gatewayPath+"/mode", g.setMode)
-	routes.HandleFunc("GET "+gatewayPath, func(w http.ResponseWriter, r *http.Request) { g.show(w, r, g.page()) })
-	routes.HandleFunc("GET "+gatewayPath+"/messages", func(w http.ResponseWriter, r *http.Request) {
-		g.show(w, r, ui.DemoMessages(g.page()))
+	routes.HandleFunc("GET "+gatewayPath, func(w http.ResponseWriter, r *http.Request) {
+		site.show(w, r, http.StatusOK, g.page())
 	})
-	return http.NewCrossOriginProtection().Handler(http.MaxBytesHandler(routes, maxRequest)), err
+	routes.HandleFunc("GET "+gatewayPath+"/messages", func(w http.ResponseWriter, r *http.Request) {
+		site.show(w, r, http.StatusOK, ui.DemoMessages(g.page()))
+	})
+	return http.NewCrossOriginProtection().Handler(http.MaxBytesHandler(routes, maxRequest))
 }
 
 func (g *gateway) take(w http.ResponseWriter, r *http.Request) {
@@ -92,11 +82,4 @@ func (g *gateway) page() ui.DemoGateway {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return ui.DemoGateway{Mode: g.mode, Modes: gatewayModes, Messages: slices.Clone(g.messages)}
-}
-
-func (g *gateway) show(w http.ResponseWriter, req *http.Request, page any) {
-	r := g.web.NewRequest(w, req, func(int) error { return nil })
-	if err := g.pages.Send(r, http.StatusOK, page); err != nil {
-		g.web.Log.Error("cannot render the page of the gateway", "error", err)
-	}
 }

@@ -14,11 +14,11 @@ import (
 )
 
 func TestGatewayShowsOnlyWhatItHasTaken(t *testing.T) {
-	h, err := newGateway(slog.New(slog.DiscardHandler))
+	site, err := newSite(slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := httptest.NewServer(h)
+	server := httptest.NewServer(newGateway(site))
 	defer server.Close()
 	endpoint := (&sample.School{GatewayURL: server.URL + gatewayPath}).Messages().Gateway
 

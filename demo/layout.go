@@ -41,6 +41,23 @@ func (l *layout) log(id string) string  { return filepath.Join(l.dir, id+".log")
 // faults returns the file with the faults of a node.
 func (l *layout) faults(id string) string { return filepath.Join(l.dir, id+".faults.json") }
 
+// sqlite returns the SQL copy of a node.
+func (l *layout) sqlite(id string) string { return filepath.Join(l.dir, "sql", id+".db") }
+
+// lastPort returns the highest port of the nodes, without those for tunnels.
+func (l *layout) lastPort() int {
+	last := l.front + len(l.Nodes)
+	for _, n := range l.Nodes {
+		last = max(last, n.Peer, n.Gossip)
+	}
+	return last
+}
+
+// openLog opens a log file, to which a process appends.
+func openLog(path string) (*os.File, error) {
+	return os.OpenFile(path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+}
+
 // loadLayout reads the layout of a directory, or creates one for a new directory. It returns an
 // error if a port is taken.
 func loadLayout(dir string, nodes, port int) (*layout, error) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
 	"os/exec"
 	"slices"
 	"strconv"
@@ -33,7 +32,7 @@ func (s *supervisor) serveControl() error {
 func (s *supervisor) startNodes() error {
 	env := append(slices.Clone(s.cfg.Env), ControlURLEnv+"="+s.access.URL, ControlTokenEnv+"="+s.access.Token)
 	for i, n := range s.layout.Nodes {
-		out, err := os.OpenFile(s.layout.log(n.ID), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+		out, err := openLog(s.layout.log(n.ID))
 		if err != nil {
 			return err
 		}
@@ -56,14 +55,14 @@ func (s *supervisor) args(i int) []string {
 	for _, other := range s.layout.Nodes {
 		seeds = append(seeds, loopback(other.Gossip))
 	}
-	return append([]string{
+	return slices.Concat([]string{
 		"serve", "--node-id=" + n.ID, "--data-dir=" + s.layout.data(n.ID),
 		"--http-addr=" + s.layout.http(i), "--http-advertise=" + s.layout.url(i),
 		"--peer-addr=" + loopback(n.Peer), "--gossip-addr=" + loopback(n.Gossip),
 		"--join=" + strings.Join(seeds, ","), "--bootstrap-expect=" + strconv.Itoa(len(s.layout.Nodes)),
 		"--outside-addr=" + s.layout.outside(i),
 		"--trusted-proxies=127.0.0.1", "--demo", "--demo-people-file=" + s.peopleFile(),
-	}, s.cfg.Serve...)
+	}, s.cfg.Serve, s.services.flags)
 }
 
 // handleEvent is called for each change of a node.

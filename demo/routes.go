@@ -14,15 +14,10 @@ import (
 
 // serve starts the load balancer, with the demo's own routes before it.
 func (s *supervisor) serve(l net.Listener) error {
-	gateway, err := newGateway(s.cfg.Log)
+	site, err := newSite(s.cfg.Log)
 	if err != nil {
 		return err
 	}
-	var nodes []front.Node
-	for i, n := range s.layout.Nodes {
-		nodes = append(nodes, front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(i)}})
-	}
-	s.front = front.New(front.Config{Nodes: nodes, Log: s.cfg.Log})
 	s.morning = NewMorning(MorningConfig{
 		Front: s.url(), Nodes: s.info().Nodes, Log: s.cfg.Log,
 		Done: func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
@@ -31,26 +26,39 @@ func (s *supervisor) serve(l net.Listener) error {
 		return err
 	}
 
-	admins := newAdmins(s.url(), s.client)
-	morning := admins.only(s.morning)
-	actions := admins.only(nodeActions{control: s.control, report: s.morning.Report})
-	s.run(l, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		path := strings.TrimPrefix(r.URL.Path, "/api/v1")
-		if path == "/demo/morning" || strings.HasPrefix(path, "/demo/morning/") {
-			morning.ServeHTTP(w, r)
-			return
-		}
-		if strings.HasPrefix(r.URL.Path, nodesPath) {
-			actions.ServeHTTP(w, r)
-			return
-		}
-		if strings.HasPrefix(r.URL.Path, gatewayPath) {
-			gateway.ServeHTTP(w, r)
-			return
-		}
-		s.front.ServeHTTP(w, r)
-	}))
+	outage := &outagePage{site: site, control: s.control, admins: newAdmins(s.url(), s.client), log: s.cfg.Log}
+	var nodes []front.Node
+	for i, n := range s.layout.Nodes {
+		nodes = append(nodes, front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(i)}})
+	}
+	s.front = front.New(front.Config{Nodes: nodes, Log: s.cfg.Log, Fallback: outage.fallback})
+	s.run(l, routes(s.front, s.morning, outage))
 	return nil
+}
+
+// routes returns the handler of the demo's address. It is no ServeMux, which would redirect paths that are the nodes'
+// to judge.
+func routes(nodes http.Handler, m *Morning, outage *outagePage) http.Handler {
+	morning := outage.admins.only(m)
+	actions := outage.admins.only(nodeActions{control: outage.control, report: m.Report})
+	resume := http.NewCrossOriginProtection().Handler(http.HandlerFunc(outage.resume))
+	gateway := newGateway(outage.site)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch path := r.URL.Path; {
+		case strings.HasPrefix(strings.TrimPrefix(path, "/api/v1")+"/", "/demo/morning/"):
+			morning.ServeHTTP(w, r)
+		case strings.HasPrefix(path, nodesPath):
+			actions.ServeHTTP(w, r)
+		case strings.HasPrefix(path, gatewayPath):
+			gateway.ServeHTTP(w, r)
+		case strings.HasPrefix(path, unansweredPath+"/") && r.Method == http.MethodGet:
+			outage.unanswered(w, r)
+		case path == resumePath && r.Method == http.MethodPost:
+			resume.ServeHTTP(w, r)
+		default:
+			nodes.ServeHTTP(w, r)
+		}
+	})
 }
 
 func (s *supervisor) url() string { return "http://" + loopback(s.cfg.Port) }

@@ -32,6 +32,12 @@ type Config struct {
 	Env     []string  // environment of the nodes
 	Out     io.Writer // for several goroutines at once, like a file
 	Log     *slog.Logger
+	// Full adds an export to SQLite. It also starts Redis if that is installed, unless HasRedis is set. Optional.
+	Full     bool
+	HasRedis bool // optional: Serve or Env names a Redis
+	// Exports are URLs of databases, which may have passwords. With them or with Full, the demo's own
+	// --export-url-file replaces one in Serve or Env. Optional.
+	Exports []string
 	// Ready is called when all nodes are ready. Optional.
 	Ready func()
 	// Abort, when closed, kills the nodes that are still shutting down. Optional.
@@ -39,7 +45,7 @@ type Config struct {
 }
 
 const (
-	readyTimeout = 60 * time.Second
+	readyTimeout = 2 * time.Minute // a busy machine stores and exports the sample history slowly
 	readyEvery   = 50 * time.Millisecond
 	stopTimeout  = 5 * time.Second
 	headerLimit  = 10 * time.Second
@@ -60,6 +66,7 @@ type supervisor struct {
 	wg      sync.WaitGroup
 	client  *http.Client
 
+	services    services
 	startFailed chan error // receives an error when a node ends before started
 
 	mu       sync.Mutex
@@ -90,6 +97,9 @@ func Run(ctx context.Context, cfg Config) (err error) {
 		return errors.Join(err, l.Close())
 	}
 	started := time.Now()
+	if err := s.startServices(ctx); err != nil {
+		return err
+	}
 	if err := s.startNodes(); err != nil {
 		return err
 	}
@@ -105,7 +115,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	if err := s.writeInfo(); err != nil {
 		return fmt.Errorf("--info: %w", err)
 	}
-	s.describe(time.Since(started))
+	s.describe(ctx, time.Since(started))
 	if cfg.Ready != nil {
 		cfg.Ready()
 	}
@@ -190,20 +200,20 @@ func (s *supervisor) close() error {
 	if s.control != nil {
 		s.control.close()
 	}
+	ctx, cancel := context.WithTimeout(context.Background(), stopTimeout)
+	defer cancel()
+	go func() {
+		select {
+		case <-s.cfg.Abort:
+			cancel()
+		case <-ctx.Done():
+		}
+	}()
 	if s.set != nil {
 		fmt.Fprintln(s.cfg.Out, "stopping the nodes")
-		ctx, cancel := context.WithTimeout(context.Background(), stopTimeout)
-		go func() {
-			select {
-			case <-s.cfg.Abort:
-				cancel()
-			case <-ctx.Done():
-			}
-		}()
 		s.set.Close(ctx)
-		cancel()
 	}
-	var errs []error
+	errs := []error{s.services.close(ctx)}
 	for _, server := range s.servers {
 		errs = append(errs, server.Close())
 	}

@@ -91,6 +91,7 @@ var sections = map[string]string{
 	"Notices": "messages#were-the-parents-told",
 
 	"Setup":         "install#open-the-link",
+	"DemoOutage":    "trouble#a-server-does-not-answer",
 	"Starting":      "trouble#a-server-does-not-answer",
 	"SetupLocked":   "install#install-the-program",
 	"SetupNew":      "install#open-the-link",

@@ -12,6 +12,8 @@ func setupPages() map[string]any {
 	all := map[string]any{
 		"setup":         ui.Setup{Ways: []string{"new", "join", "restore"}, Lost: true},
 		"setup locked":  ui.SetupLocked{Wrong: true},
+		"outage":        ui.DemoOutage{Form: "/<Ani>", Dead: []string{"n1"}},
+		"outage frozen": ui.DemoOutage{Frozen: []string{"n1"}},
 		"starting":      ui.Starting{},
 		"setup wrong":   ui.SetupNew{Inputs: ui.Inputs{Form: wrong, Values: map[string][]string{"name": {"<Ani>"}}}},
 		"setup done":    ui.SetupDone{URL: "https://<Ani>", Late: true, Warning: true},

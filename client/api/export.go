@@ -11,6 +11,11 @@ type Export struct {
 	Target    string `json:"target"`
 	State     string `json:"state"`
 	Watermark uint64 `json:"watermark"`
+	// LastError is nil unless the export fails.
+	LastError *struct {
+		Reason string `json:"reason"`
+		Detail string `json:"detail"`
+	} `json:"last_error"`
 }
 
 // Exports returns the exports as the node sees them.

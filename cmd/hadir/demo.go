@@ -6,21 +6,36 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/export"
 	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/node/serve"
+	"github.com/hadir-school/hadir/node/textfile"
 )
 
 // demoCmd runs a cluster of real processes on this machine.
 type demoCmd struct {
-	Nodes    int      `help:"Number of nodes, 1 … 9." default:"3"`
-	Port     int      `help:"Port of the load balancer; node i listens on port+i." default:"8080"`
-	Dir      string   `help:"Directory for data and logs, which is kept. Default: a temporary directory." placeholder:"DIR"`
-	Info     string   `help:"Write URLs, process ids and accounts to this file as JSON when all nodes are ready." placeholder:"FILE"`
-	History  int      `help:"Days of check-ins and notes before today in a new school, 0 … 60. With 0, today has none either." default:"30" placeholder:"DAYS"`
-	Morning  bool     `help:"Start a school morning at once: a thousand people arrive within three minutes."`
+	Nodes   int    `help:"Number of nodes, 1 … 9." default:"3"`
+	Port    int    `help:"Port of the load balancer; node i listens on port+i." default:"8080"`
+	Dir     string `help:"Directory for data and logs, which is kept. Default: a temporary directory." placeholder:"DIR"`
+	Info    string `help:"Write URLs, process ids and accounts to this file as JSON when all nodes are ready." placeholder:"FILE"`
+	History int    `help:"Days of check-ins and notes before today in a new school, 0 … 60. With 0, today has none either." default:"30" placeholder:"DAYS"`
+	Morning bool   `help:"Start a school morning at once: a thousand people arrive within three minutes."`
+	demoServices
 	LogLevel string   `name:"demo-log-level" help:"Minimum log level of the demo itself: debug, info, warn or error." enum:"debug,info,warn,error" default:"warn"`
 	Serve    []string `arg:"" optional:"" name:"serve-flags" help:"Flags of hadir serve for all nodes, after --."`
 }
+
+// demoServices are the flags for the SQL exports and Redis.
+type demoServices struct {
+	Full bool `help:"Also export to SQLite, and start Redis if redis-server is installed."`
+
+	MySQLURL     string `name:"mysql-url" help:"${mysql_help}" placeholder:"URL" xor:"mysql"`
+	MySQLURLFile string `name:"mysql-url-file" help:"File with the MySQL URL." placeholder:"FILE" xor:"mysql"`
+}
+
+// mysqlHelp is the help text of --mysql-url.
+const mysqlHelp = "Also export to an existing, empty database: mysql://user:password@host:3306/database. " +
+	"Other users of this machine can see the password: prefer --mysql-url-file."
 
 const (
 	maxDemoNodes = 9
@@ -44,7 +59,12 @@ func (c *demoCmd) Validate() error {
 
 // Run implements the command.
 func (c *demoCmd) Run(proc *process) error {
-	if err := c.checkServeFlags(proc); err != nil {
+	options, err := c.serveOptions(proc)
+	if err != nil {
+		return err
+	}
+	exports, err := c.exports(options)
+	if err != nil {
 		return err
 	}
 	log, err := logs.New(proc.stderr, logs.Text, c.LogLevel)
@@ -54,8 +74,41 @@ func (c *demoCmd) Run(proc *process) error {
 	ctx, abort := proc.untilSignal()
 	return demo.Run(ctx, demo.Config{
 		Nodes: c.Nodes, Port: c.Port, Dir: c.Dir, Info: c.Info, History: c.History, Morning: c.Morning, Serve: c.Serve,
+		Full: c.Full, HasRedis: options.RedisURL != "" || options.RedisURLFile != "", Exports: exports,
 		Program: proc.program, Env: nodeEnv(proc.environ), Out: proc.stdout, Log: log, Abort: abort,
 	})
+}
+
+// exports returns the URLs for the demo's own --export-url-file: that of MySQL, and those in the file that it replaces.
+// Errors never contain a URL, because it may contain a password.
+func (c demoServices) exports(nodes serve.Options) (urls []string, err error) {
+	if c == (demoServices{}) {
+		return nil, nil
+	}
+	if nodes.ExportURLFile != "" {
+		text, err := textfile.ReadValues(nodes.ExportURLFile)
+		if err != nil {
+			return nil, fmt.Errorf("--export-url-file: %w", err)
+		}
+		urls = strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
+	}
+
+	mysql, flag := c.MySQLURL, "--mysql-url"
+	if c.MySQLURLFile != "" {
+		flag = "--mysql-url-file"
+		if mysql, err = textfile.ReadValue(c.MySQLURLFile); err != nil {
+			return nil, fmt.Errorf("%s: %w", flag, err)
+		}
+	} else if mysql == "" {
+		return urls, nil
+	}
+	if !strings.HasPrefix(mysql, "mysql://") {
+		return nil, &serve.UsageError{Text: flag + " is not a MySQL URL: use mysql://user:password@host:3306/database"}
+	}
+	if _, err := export.ParseTarget(mysql, ""); err != nil {
+		return nil, &serve.UsageError{Text: flag + ": " + err.Error()}
+	}
+	return append(urls, mysql), nil
 }
 
 // reservedFlags returns the flags that the demo sets for each node, or that would disconnect a node
@@ -67,39 +120,42 @@ func reservedFlags() []string {
 	}
 }
 
-// checkServeFlags validates the flags after -- before any node starts.
-func (c *demoCmd) checkServeFlags(proc *process) error {
-	if len(c.Serve) == 0 {
-		return nil
+// serveOptions validates the flags after -- before any node starts. It returns them with those of the environment,
+// unless the demo has no use for them.
+func (c *demoCmd) serveOptions(proc *process) (none serve.Options, err error) {
+	if len(c.Serve) == 0 && c.demoServices == (demoServices{}) {
+		return none, nil
 	}
 	for _, arg := range c.Serve {
 		name, _, _ := strings.Cut(strings.TrimPrefix(arg, "--"), "=")
 		if strings.HasPrefix(arg, "--") && slices.Contains(reservedFlags(), name) {
-			return &serve.UsageError{Text: fmt.Sprintf("--%s cannot be used after --: the demo sets it for each node", name)}
+			text := fmt.Sprintf("--%s cannot be used after --: the demo sets it for each node", name)
+			return none, &serve.UsageError{Text: text}
 		}
 	}
 	return parseServeFlags(c.Serve, proc)
 }
 
-// parseServeFlags returns the error that hadir serve would report for the syntax of some flags.
-func parseServeFlags(flags []string, proc *process) error {
+// parseServeFlags parses flags as hadir serve does. It checks only their syntax.
+func parseServeFlags(flags []string, proc *process) (serve.Options, error) {
+	var parsed cli
 	helpShown := false
-	parser, err := newParser(&cli{}, proc, func(int) { helpShown = true })
+	parser, err := newParser(&parsed, proc, func(int) { helpShown = true })
 	if err != nil {
-		return err
+		return serve.Options{}, err
 	}
 	_, err = parser.Parse(append([]string{"serve"}, flags...))
 	if helpShown {
-		return &serve.UsageError{Text: "--help must come before --: see hadir serve --help"}
+		return serve.Options{}, &serve.UsageError{Text: "--help must come before --: see hadir serve --help"}
 	}
-	return err
+	return parsed.Serve.Options, err
 }
 
 // nodeEnv returns the environment without the variables of the flags that the demo sets, and
 // without secrets: they are meant for one node, not for all.
 func nodeEnv(environ []string) []string {
 	drop := map[string]bool{"HADIR_CLUSTER_KEY": true, "HADIR_CLUSTER_KEY_FILE": true, "HADIR_DEBUG_ADDR": true,
-		"HADIR_ADMIN_EMAIL": true, "HADIR_ADMIN_PASSWORD_FILE": true}
+		"HADIR_ADMIN_EMAIL": true, "HADIR_ADMIN_PASSWORD_FILE": true, "HADIR_MYSQL_URL": true}
 	for _, f := range reservedFlags() {
 		drop["HADIR_"+strings.ToUpper(strings.ReplaceAll(f, "-", "_"))] = true
 	}

@@ -40,47 +40,54 @@ func (o *output) String() string {
 	return o.b.String()
 }
 
-// It runs real processes: start, sign in, check in, kill the leader through the API and start it
-// again during a school morning, compare the nodes, and stop.
-func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
-	dir := t.TempDir()
-	file, out, errs, signals := filepath.Join(dir, "info.json"), &output{}, &output{}, make(chan os.Signal, 2)
-	port, err := ports.Free(10)
+// runningDemo is a demo that runs in the test's process, with real processes as its nodes.
+type runningDemo struct {
+	info      demo.Info
+	infoFile  string
+	port      int
+	out, errs *output
+	end       func() (code int) // may be called repeatedly
+}
+
+// startDemo starts a demo in a directory, and waits until it is ready. It ends with the test.
+func startDemo(t *testing.T, dir string, flags ...string) *runningDemo {
+	t.Helper()
+	port, err := ports.Free(12)
 	if err != nil {
 		t.Fatal(err)
 	}
-	code := make(chan int, 1)
+	d := &runningDemo{infoFile: filepath.Join(t.TempDir(), "info.json"), port: port, out: &output{}, errs: &output{}}
+	args := append([]string{"demo", fmt.Sprint("--port=", port), "--dir=" + dir, "--info=" + d.infoFile}, flags...)
+	signals, code := make(chan os.Signal, 2), make(chan int, 1)
 	go func() {
-		code <- run([]string{"demo", fmt.Sprint("--port=", port), "--dir=" + filepath.Join(dir, "demo"), "--info=" + file, "--history=3", "--", "--raft-multiplier=2"}, &process{
-			stdout: out, stderr: errs, environ: append(os.Environ(), asNode+"=1"),
+		code <- run(append(args, "--", "--raft-multiplier=2"), &process{
+			stdout: d.out, stderr: d.errs, environ: append(os.Environ(), asNode+"=1"),
 			program: os.Args[0], signals: signals, exit: func(int) { panic("exit") },
 		})
 	}()
-	ended := false
-	end := func() int {
-		if ended {
-			return 0
-		}
-		ended = true
+	d.end = sync.OnceValue(func() int {
+		defer close(signals)
 		signals <- os.Interrupt
-		c := <-code
-		close(signals)
-		return c
-	}
-	defer end()
-	var info demo.Info
+		return <-code
+	})
+	t.Cleanup(func() { d.end() })
+
 	await(t, func() bool {
-		select {
-		case c := <-code:
-			ended = true
-			t.Fatalf("the demo ended with %d: %s%s", c, out, errs)
-		default:
+		if len(code) > 0 {
+			t.Fatalf("the demo ended with %d: %s%s", d.end(), d.out, d.errs)
 		}
-		var err error
-		info, err = demo.ReadInfo(file)
+		d.info, err = demo.ReadInfo(d.infoFile)
 		return err == nil
 	})
-	if len(info.Nodes) != 3 || len(info.Accounts) != 1055 || info.URL != fmt.Sprint("http://127.0.0.1:", port) {
+	return d
+}
+
+// It runs real processes: start, sign in, check in, kill the leader through the API and start it
+// again during a school morning, compare the nodes, and stop.
+func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
+	d := startDemo(t, filepath.Join(t.TempDir(), "demo"), "--history=3")
+	info, out := d.info, d.out
+	if len(info.Nodes) != 3 || len(info.Accounts) != 1055 || info.URL != fmt.Sprint("http://127.0.0.1:", d.port) {
 		t.Fatalf("%+v", info)
 	}
 
@@ -131,7 +138,7 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 	act(ctx, t, front, "/api/v1/demo/"+killed+"/start")
 	await(t, func() bool { return strings.Contains(out.String(), killed+" started again") })
 	await(t, func() bool {
-		now, err := demo.ReadInfo(file)
+		now, err := demo.ReadInfo(d.infoFile)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -156,12 +163,12 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 		return err == nil && verdict(v) == "equal"
 	})
 
-	now, err := demo.ReadInfo(file)
+	now, err := demo.ReadInfo(d.infoFile)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c := end(); c != 0 || errs.String() != "" {
-		t.Fatalf("code %d: %s%s", c, out, errs)
+	if c := d.end(); c != 0 || d.errs.String() != "" {
+		t.Fatalf("code %d: %s%s", c, out, d.errs)
 	}
 	for _, n := range now.Nodes {
 		if err := syscall.Kill(n.PID, 0); err == nil {

@@ -180,7 +180,8 @@ func checkServiceFlags(flags []string, proc *process) error {
 	if slices.ContainsFunc(flags, func(f string) bool { return strings.HasPrefix(f, "--data-dir") }) {
 		return &serve.UsageError{Text: "--data-dir cannot be used after --: set the variable " + dataDirVariable}
 	}
-	return parseServeFlags(flags, proc)
+	_, err := parseServeFlags(flags, proc)
+	return err
 }
 
 // Run implements the command.

@@ -105,7 +105,7 @@ func newParser(target any, proc *process, exit func(int)) (*kong.Kong, error) {
 		kong.Description("Attendance on a cluster of nodes: no check-in is lost or counted twice."),
 		kong.Writers(proc.stdout, proc.stderr),
 		kong.Exit(exit),
-		kong.Vars{"hostname": hostname, "redis_help": serve.RedisHelp},
+		kong.Vars{"hostname": hostname, "redis_help": serve.RedisHelp, "mysql_help": mysqlHelp},
 		kong.DefaultEnvars("HADIR"),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, WrapUpperBound: 120}),
 	)

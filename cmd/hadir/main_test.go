@@ -21,6 +21,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 func TestMain(m *testing.M) {
@@ -28,7 +29,9 @@ func TestMain(m *testing.M) {
 		main()
 	}
 	for _, e := range os.Environ() { // ignore the developer's settings
-		if name, _, _ := strings.Cut(e, "="); strings.HasPrefix(name, "HADIR_") && !strings.HasPrefix(name, "HADIR_CI") {
+		name, _, _ := strings.Cut(e, "=")
+		isForTests := strings.HasPrefix(name, "HADIR_CI") || slots.IsOwnVariable(name) || name == "HADIR_TEST_REQUIRE"
+		if strings.HasPrefix(name, "HADIR_") && !isForTests {
 			os.Unsetenv(name) //nolint:errcheck // test
 		}
 	}
@@ -227,6 +230,9 @@ func TestErrorsAreOneLineWithAnExitCode(t *testing.T) {
 		{"demo port taken", []string{"demo", "--nodes=1", "--port=" + port(taken)}, 1, []string{"port " + port(taken), "--port"}},
 		{"demo wrong serve flag", []string{"demo", "--", "--dance"}, 2, []string{"--dance"}},
 		{"demo own serve flag", []string{"demo", "--", "--data-dir=/x"}, 2, []string{"--data-dir", "the demo sets it"}},
+		{"demo mysql", []string{"demo", "--mysql-url=mysql://u:p@host"}, 2, []string{"--mysql-url", "one database"}},
+		{"demo no mysql", []string{"demo", "--mysql-url=sqlite:///x"}, 2, []string{"is not a MySQL URL"}},
+		{"demo mysql file", []string{"demo", "--mysql-url-file=/no/such/file"}, 1, []string{"--mysql-url-file"}},
 		{"demo word", []string{"demo", "now"}, 2, []string{"now"}},
 		{"status of nothing", []string{"cluster", "status", "--url=ftp://x"}, 2, []string{"--url", "http://"}},
 		{"token and address", []string{"cluster", "status", "--token=x", "--email=a@b"}, 2, []string{"token"}},

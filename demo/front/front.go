@@ -27,6 +27,9 @@ type Config struct {
 	RetryTimeout time.Duration
 	// ProbeEvery is the time between two probes of a node that is down. Optional: 250 ms.
 	ProbeEvery time.Duration
+	// Fallback may respond to a request that no node has responded to, and reports whether it has. Otherwise the
+	// response is a problem in JSON. Optional.
+	Fallback func(http.ResponseWriter, *http.Request) bool
 }
 
 const (
@@ -114,6 +117,9 @@ func (f *Front) handleError(w http.ResponseWriter, r *http.Request, err error) {
 		status, code, detail = http.StatusNotFound, "not_found", "There is no node with this name."
 	}
 	f.cfg.Log.Debug("request failed", "method", r.Method, "path", r.URL.Path, "error", err)
+	if status == http.StatusBadGateway && f.cfg.Fallback != nil && f.cfg.Fallback(w, r) {
+		return
+	}
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.Header().Set("Cache-Control", "no-store")
 	if status == http.StatusBadGateway {

@@ -128,10 +128,13 @@ func (c *child) info() Info {
 // Kill kills children with SIGKILL, as a power failure would, and then waits for their end.
 func (s *Set) Kill(names ...string) error {
 	exits, err := s.signal(names, syscall.SIGKILL, Killed)
+	if err != nil {
+		return err
+	}
 	for _, exited := range exits {
 		<-exited
 	}
-	return err
+	return nil
 }
 
 // Stop sends SIGTERM to children and returns at once.
@@ -153,7 +156,7 @@ func (s *Set) Thaw(names ...string) error {
 }
 
 // signal sends a signal to children in the given order, up to the first error. The events follow the last signal, so
-// that notify causes no pause. exits belongs to the children that got the signal, also after an error.
+// that notify causes no pause. Each of exits is closed when its child has ended.
 func (s *Set) signal(names []string, sig syscall.Signal, change Change) (exits []<-chan struct{}, err error) {
 	s.changing.Lock()
 	defer s.changing.Unlock()

@@ -10,6 +10,9 @@ import (
 // longVariable is 1 in the slots of long tests.
 const longVariable = "HADIR_LONG"
 
+// IsOwnVariable reports whether a slot sets an environment variable. A TestMain that clears the environment keeps it.
+func IsOwnVariable(name string) bool { return name == longVariable }
+
 // Long reports whether a test runs at its full size, as it does in its slot. It fails a test that is in no slot.
 func Long(t testing.TB) bool {
 	t.Helper()

@@ -1,0 +1,41 @@
+package demo
+
+import (
+	"crypto/rand"
+	"log/slog"
+	"net/http"
+
+	"github.com/hadir-school/hadir/httpapi/pages"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/internal/clock"
+)
+
+// site sends the demo's own pages. The demo and its nodes are one program, so they have the same assets.
+type site struct {
+	web   web.Config
+	pages pages.Plain
+}
+
+func newSite(log *slog.Logger) (*site, error) {
+	plain, err := pages.NewPlain()
+	config := web.Config{Node: "demo", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: headerLimit}
+	return &site{web: config, pages: plain}, err
+}
+
+// request starts a response. It has no X-Hadir-Node: by that, clients tell a node's response from the front's.
+func (s *site) request(w http.ResponseWriter, r *http.Request) *web.Request {
+	req := s.web.NewRequest(w, r, func(int) error { return nil })
+	w.Header().Del("X-Hadir-Node")
+	return req
+}
+
+func (s *site) show(w http.ResponseWriter, r *http.Request, status int, page any) {
+	if err := s.pages.Send(s.request(w, r), status, page); err != nil {
+		s.web.Log.Error("cannot render a page of the demo", "error", err)
+	}
+}
+
+// sendAsset sends a file of the pages, and reports whether it exists.
+func (s *site) sendAsset(w http.ResponseWriter, r *http.Request, name string) bool {
+	return s.pages.SendAsset(s.request(w, r), name) == nil
+}

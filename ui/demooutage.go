@@ -1,0 +1,9 @@
+package ui
+
+// DemoOutage is the page of a demo in which no server responds.
+type DemoOutage struct {
+	Address string // of this page
+	Form    string // the address of the page whose form got no response, or ""
+	// Dead and Frozen are the servers that the user may start or thaw.
+	Dead, Frozen []string
+}
