@@ -107,7 +107,8 @@ type Status struct {
 	Quorum    int // voters needed to decide; 0 when this node is not a member
 	CanLose   int // how many of the voters that answer and make progress may fail before nothing can be decided
 	Nodes     []NodeStatus
-	Elections []Election // newest first, as this node saw them
+	Elections []Election // that this node has seen, newest first
+	Candidate time.Time  // since when this node stands for election; zero if it does not
 	Fresh     Freshness
 	Starting  bool   // the node has not been up to date since its start, and nothing else explains that
 	Health    Health // by the leader's autopilot
@@ -173,10 +174,12 @@ type NodeStatus struct {
 	ClockAhead time.Duration // of the answering node's machine, at least; 0 while it does not answer
 }
 
-// Election is a change of leader.
+// Election is a change of leader. A node reports its own times until those of the winner arrive, within a second.
 type Election struct {
 	Term       uint64
-	Leader     string // name
+	Leader     string    // name
+	Former     string    // name of the leader before; "" if it is unknown
+	Called     time.Time // when the winner became a candidate; zero without the winner's times
 	At         time.Time
 	Leaderless time.Duration // how long there was no leader before
 }

@@ -1,36 +1,79 @@
 package cluster
 
 import (
-	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/hashicorp/raft"
-
-	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/attendance"
 )
 
-// elections is the changes of leader that this node has seen, newest last.
+const (
+	maxElections = 50
+	// electionTopic has the last election that a node has won.
+	electionTopic = "election"
+)
+
+// elections has the changes of leader that this node has seen.
 type elections struct {
-	mu   sync.Mutex
-	seen []Election
+	mu        sync.Mutex
+	seen      []Election // newest last
+	candidate time.Time  // since when this node stands; zero while it knows a leader
 
 	first sync.Once
 	ready chan struct{} // closed when a leader was known for the first time
 }
 
-const maxElections = 50
+// stand notes that this node has become a candidate. Further rounds without a winner keep the time of the first.
+func (e *elections) stand(at time.Time) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.candidate.IsZero() {
+		e.candidate = at
+	}
+}
 
+func (e *elections) candidateSince() time.Time {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	return e.candidate
+}
+
+// withdraw ends a candidacy that began before a time at which a leader was known.
+func (e *elections) withdraw(before time.Time) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if !e.candidate.After(before) {
+		e.candidate = time.Time{}
+	}
+}
+
+// add stores an election. A node that finds its leader again in the same term has seen none.
 func (e *elections) add(next Election) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.seen = append(e.seen, next)
-	if len(e.seen) > maxElections {
-		e.seen = e.seen[1:]
+	if !slices.ContainsFunc(e.seen, next.is) {
+		e.seen = append(e.seen[max(0, len(e.seen)+1-maxElections):], next)
 	}
+}
+
+func (e Election) is(other Election) bool { return e.Term == other.Term && e.Leader == other.Leader }
+
+// correct replaces this node's times of an election by those of its winner. A node that was frozen for 6 s would
+// otherwise report 6 s for an election of 0.5 s. A winner that has just started knows no former leader, so the time
+// without a leader then keeps its beginning.
+func (e *elections) correct(won Election) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	i := slices.IndexFunc(e.seen, won.is)
+	if i < 0 {
+		return
+	}
+	if own := e.seen[i]; won.Former == "" && own.Former != "" {
+		won.Former, won.Leaderless = own.Former, max(won.Leaderless, own.Leaderless+won.At.Sub(own.At))
+	}
+	e.seen[i] = won
 }
 
 // newestFirst returns a copy.
@@ -42,120 +85,61 @@ func (e *elections) newestFirst() []Election {
 	return out
 }
 
-// Ready returns a channel that is closed when this node is a member and has known a leader.
-func (n *Node) Ready() <-chan struct{} { return n.elections.ready }
-
-// Changed returns a channel that is closed at the next change of leader, role, term,
-// membership, reachability of a member or published state of another member, at most 250 ms after
-// this node has learned of it, and when the node stops. Call it before reading, or a change in
-// between is missed.
-func (n *Node) Changed() <-chan struct{} { return n.changes.changed() }
-
-// view is what Changed watches.
-type view struct {
-	leader    string
-	term      uint64
-	role      Role
-	leads     bool   // this node may act as the leader
-	members   string // with their addresses and votes
-	voters    int
-	reachable string
-	states    uint64
-}
-
-// view returns the present view of a member.
-func (n *Node) view() view {
-	v := view{states: n.peers.states.changeCount()}
-	v.role, v.term, v.leader = n.role()
-	_, v.leads = n.IsLeader()
-	if c, err := n.configuration(); err == nil {
-		v.members, v.voters, v.reachable = fmt.Sprint(c.servers), c.voters(), n.reachable(c)
+// recordElection stores a change of leader. The winner publishes it, because only the winner knows the true times.
+func (n *Node) recordElection(e Election, hasWon bool) {
+	if hasWon {
+		e.Called = n.elections.candidateSince()
 	}
-	return v
-}
-
-// reachable joins the ids of the servers that answered lately.
-func (n *Node) reachable(c configuration) string {
-	now := n.clock.Now()
-	var ids []string
-	for _, s := range c.servers {
-		if n.peers.get(string(s.ID)).reachable(now) {
-			ids = append(ids, string(s.ID))
-		}
+	n.elections.add(e)
+	n.cfg.Observe.Elected(e.Leaderless)
+	n.log.Info("new leader", "leader", e.Leader, "term", e.Term, "leaderless_ms", e.Leaderless.Milliseconds())
+	if !hasWon {
+		return
 	}
-	slices.Sort(ids)
-	return strings.Join(ids, " ")
-}
-
-// leaderPoll is how often the leader is read, in addition to raft's observations, which are
-// dropped when they are not taken in time.
-const leaderPoll = 250 * time.Millisecond
-
-// observe returns a channel that has a value after changes that raft observes.
-func (n *Node) observe() <-chan struct{} {
-	observations, changed := make(chan raft.Observation, 64), make(chan struct{}, 1)
-	n.raft.RegisterObserver(raft.NewObserver(observations, false, func(o *raft.Observation) bool {
-		switch o.Data.(type) {
-		case raft.LeaderObservation, raft.RaftState, raft.PeerObservation:
-			return true
-		}
-		return false
-	}))
-	n.run(func(ctx context.Context) {
-		for {
-			select {
-			case <-observations:
-			case <-ctx.Done():
-				return
-			}
-			select {
-			case changed <- struct{}{}:
-			default:
-			}
-		}
-	})
-	return changed
-}
-
-// watchLeader records each change of leader, and how long there was none, and wakes those
-// that wait for one.
-func (n *Node) watchLeader(ctx context.Context) {
-	defer n.changes.wake() // those that wait see that this node stops
-	changed := n.observe()
-	last, lastTerm := "", uint64(0)
-	contact := n.clock.Now() // last one between the leader and a follower
-	var seen view
-	for {
-		_, id := n.raft.LeaderWithID()
-		leader, term, now := string(id), n.raft.CurrentTerm(), n.clock.Now()
-		if at := n.transport.LastContact(lastTerm); last != "" && !at.IsZero() {
-			contact = at
-		}
-		n.follow(ctx) // before those that wait for a leader are woken
-		switch {
-		case leader == last && (leader == "" || term == lastTerm):
-		case leader == "":
-			n.log.Warn("no leader", "term", term, "was", transport.NodeName(last))
-			n.leaders.wake()
-		default:
-			leaderless := now.Sub(contact)
-			contact = now
-			n.elections.add(Election{Term: term, Leader: transport.NodeName(leader), At: now, Leaderless: leaderless})
-			n.cfg.Observe.Elected(leaderless)
-			n.log.Info("new leader", "leader", transport.NodeName(leader), "term", term, "leaderless_ms", leaderless.Milliseconds())
-			n.elections.first.Do(func() { close(n.elections.ready) })
-			n.leaders.wake()
-		}
-		last, lastTerm = leader, term
-		if v := n.view(); v != seen {
-			if v.voters == 2 && v.voters != seen.voters {
-				n.log.Warn("cluster has two voters and cannot lose either: add a third node")
-			}
-			seen = v
-			n.changes.wake()
-		}
-		if n.pause(ctx, leaderPoll, changed) != nil {
-			return
-		}
+	if err := n.Publish(electionTopic, e.encode()); err != nil {
+		n.log.Warn("cannot publish state to other nodes", "topic", electionTopic, "error", err)
 	}
+}
+
+// correctElections reads the elections that other nodes have won.
+func (n *Node) correctElections() {
+	for _, peer := range n.PeerStates(electionTopic) {
+		won, err := decodeElection(peer.Body)
+		if err != nil {
+			n.log.Debug("cannot read state of another node", "from", peer.Node, "error", err)
+			continue
+		}
+		n.elections.correct(won)
+	}
+}
+
+func (e Election) encode() []byte {
+	w := attendance.NewWriter(nil)
+	w.Uint(1)
+	w.Uint(e.Term)
+	w.String(e.Leader)
+	w.String(e.Former)
+	w.Millis(attendance.MillisOf(e.At))
+	w.Millis(attendance.Millis(e.Leaderless.Milliseconds()))
+	w.Bool(!e.Called.IsZero())
+	if !e.Called.IsZero() {
+		w.Millis(attendance.MillisOf(e.Called))
+	}
+	return w.Data()
+}
+
+func decodeElection(b []byte) (Election, error) {
+	r := attendance.NewReader(b)
+	r.Version(1)
+	e := Election{
+		Term: r.Uint(), Leader: r.String(), Former: r.String(), At: r.Millis().Time(),
+		Leaderless: r.Millis().Duration(),
+	}
+	if r.Bool() {
+		e.Called = r.Millis().Time()
+	}
+	if err := r.Err(); err != nil {
+		return Election{}, fmt.Errorf("%w: %w", errWire, err)
+	}
+	return e, nil
 }

@@ -30,6 +30,16 @@ func TestEndedLeaderIsReplacedAtOnce(t *testing.T) {
 	if took := next.Status().Elections[0].Leaderless; took >= patience {
 		t.Errorf("new leader after %v: the followers have waited for heartbeats, %v", took, patience)
 	}
+	won := next.Status().Elections[0]
+	if won.Former != g.nodes[ended].Name() || won.Called.After(won.At) || won.At.Sub(won.Called) > won.Leaderless {
+		t.Errorf("the winner reports %+v after the end of %s", won, g.nodes[ended].Name())
+	}
+	for i, n := range g.nodes {
+		g.await("all have the times of the winner, and stand no more", func() bool {
+			s := n.Status()
+			return i == ended || s.Candidate.IsZero() && slices.Equal(s.Elections[0].encode(), won.encode())
+		})
+	}
 	g.checkIn((ended+1)%3, 1, "after")
 }
 

@@ -15,6 +15,7 @@ func (n *Node) Status() Status {
 		Node: n.cfg.Name, Cluster: n.clusterID(), Former: *n.former.Load(), Epoch: n.historyEpoch.Load(),
 		Leader: transport.NodeName(own.leader), Term: own.term, Elections: n.elections.newestFirst(), Fresh: n.Freshness(),
 		Time: n.site.Status(), Shifting: n.shifting.Load(), MinFree: n.cfg.MinFree, Starting: n.isStarting(),
+		Candidate: n.elections.candidateSince(),
 	}
 	leader := own
 	if own.leader != "" && own.leader != n.self {

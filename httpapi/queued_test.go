@@ -68,6 +68,8 @@ func (q *fakeQueue) Usable() error {
 	return q.unable
 }
 
+func (q *fakeQueue) Received() uint64 { return q.Depth().Waiting }
+
 func (q *fakeQueue) Depth() store.OutboxDepth {
 	q.mu.Lock()
 	defer q.mu.Unlock()

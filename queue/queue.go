@@ -95,6 +95,7 @@ type Queue struct {
 	started time.Time
 	rewind  atomic.Bool // entries that the drain has passed wait again
 	meter   meter
+	arrived atomic.Uint64 // see Received
 	putting sync.RWMutex  // held while an entry is written
 	leaving atomic.Bool   // no more entries are written; set under putting
 	wake    chan struct{} // holds one signal that there may be work
@@ -153,6 +154,9 @@ func (q *Queue) CheckIn(ctx context.Context, req cluster.Request) (Answer, error
 		return q.record(ctx, req, body, to == recordBehind)
 	}
 	result, err := q.cfg.Node.Propose(ctx, req)
+	if err == nil && !result.Outcome.Replayed {
+		q.arrived.Add(1)
+	}
 	if err == nil || !isUndecided(err) {
 		return Answer{Result: result}, err
 	}
@@ -162,6 +166,10 @@ func (q *Queue) CheckIn(ctx context.Context, req cluster.Request) (Answer, error
 	}
 	return Answer{}, errors.Join(err, failed)
 }
+
+// Received returns how many check-ins this node has had decided or has recorded since its start. A request that is
+// repeated under its key counts once.
+func (q *Queue) Received() uint64 { return q.arrived.Load() }
 
 // isUndecided reports whether a check-in must be recorded after this error.
 func isUndecided(err error) bool {
@@ -219,7 +227,8 @@ func (q *Queue) record(ctx context.Context, req cluster.Request, body attendance
 	if out, known, err := q.cfg.Node.Answered(command); err != nil || known {
 		return Answer{Result: cluster.Result{Outcome: out}}, err
 	}
-	e, err := q.put(store.OutboxEntry{Command: command, Receipt: q.receipt(req.ReceivedAt)})
+	receipt := q.receipt(req.ReceivedAt)
+	e, err := q.put(store.OutboxEntry{Command: command, Receipt: receipt})
 	switch {
 	case errors.Is(err, store.ErrOutboxFull), errors.Is(err, store.ErrOutboxBroken):
 		return q.orphan(ctx, e, err)
@@ -228,6 +237,9 @@ func (q *Queue) record(ctx context.Context, req cluster.Request, body attendance
 	case e.State == store.OutboxDecided: // an earlier request under the same key
 		return replayed(e.Outcome), nil
 	case e.State == store.OutboxWaiting:
+		if e.Receipt == receipt { // A repeated request gets the entry with the first receipt.
+			q.arrived.Add(1)
+		}
 		q.cfg.Changed(e)
 		q.wakeUp()
 	}

@@ -29,6 +29,10 @@ func TestFreshNodeDecides(t *testing.T) {
 		if d := n.outbox.Depth(); d.Newest != 0 {
 			t.Errorf("the outbox was used: %+v", d)
 		}
+		n.wantDecided(1, in, "k", accepted)
+		if got := n.queue.Received(); got != 1 {
+			t.Errorf("%d check-ins are received under one key, want 1", got)
+		}
 	})
 }
 
@@ -276,6 +280,9 @@ func TestRetryReturnsTheFirstEntry(t *testing.T) {
 		n.setLink(false)
 		if again := n.wantDecided(1, in, "k", accepted); !again.Outcome.Replayed {
 			t.Errorf("cut off: %+v", again)
+		}
+		if got := n.queue.Received(); got != 1 {
+			t.Errorf("%d check-ins are received under one key, want 1", got)
 		}
 	})
 }

@@ -24,6 +24,7 @@ type nodeView struct {
 	Lag           uint64   `json:"lag"`
 	Connections   int      `json:"connections"`
 	Outbox        int      `json:"outbox"`
+	Received      *int     `json:"received,omitempty"`
 	Version       string   `json:"version"`
 	Level         uint32   `json:"level"`
 	StartedAt     web.Time `json:"started_at"`
@@ -38,6 +39,8 @@ type nodeView struct {
 type electionView struct {
 	Term         uint64   `json:"term"`
 	Leader       string   `json:"leader"`
+	Former       string   `json:"former,omitempty"`
+	CalledAt     web.Time `json:"called_at,omitzero"`
 	At           web.Time `json:"at"`
 	LeaderlessMS int64    `json:"leaderless_ms"`
 }
@@ -67,6 +70,7 @@ type ClusterView struct {
 	Refusals  []refusalView     `json:"refusals,omitempty"`
 	Nodes     []nodeView        `json:"nodes"`
 	Elections []electionView    `json:"elections"`
+	Candidate web.Time          `json:"candidate_since,omitzero"`
 	web.Freshness
 }
 
@@ -91,9 +95,10 @@ func (l *Live) ClusterView() ClusterView {
 	s := l.Node.Status()
 	connections := l.counts(connectionsTopic, l.hub.Connections())
 	queued := l.counts(incomplete.WaitingTopic, l.queued())
+	received := l.counts(receivedTopic, l.received())
 	out := ClusterView{
 		NodeID: s.Node, ClusterID: s.Cluster.String(), Epoch: s.History(), LeaderID: LeaderOf(s), Term: s.Term,
-		Quorum: s.Quorum, CanLose: s.CanLose,
+		Quorum: s.Quorum, CanLose: s.CanLose, Candidate: web.TimeOf(s.Candidate),
 		Warnings: append([]cluster.Warning{}, s.Warnings...), Nodes: []nodeView{}, Elections: []electionView{},
 		Freshness: web.FreshnessOf(s.Fresh),
 	}
@@ -101,19 +106,26 @@ func (l *Live) ClusterView() ClusterView {
 		out.Health = &healthView{s.Health.Healthy, s.Health.Tolerance}
 	}
 	for _, n := range s.Nodes {
-		out.Nodes = append(out.Nodes, nodeView{
+		node := nodeView{
 			ID: n.Name, ServerID: n.ID, Address: n.Address, HTTP: n.HTTP, State: string(n.State), Voter: n.Voter,
 			Reachable: n.Reachable, LastContactMS: contact(n.LastContact), Commit: n.Commit, Applied: n.Applied, Seq: n.Seq,
 			Lag: n.Lag, Connections: connections[n.Name], Outbox: queued[n.Name], Version: n.Version, Level: n.Level,
 			StartedAt: web.TimeOf(n.StartedAt), Replica: n.Replica, Healthy: n.Healthy, DiskLow: n.DiskLow, DiskFree: n.DiskFree,
 			Stall: string(n.Stall), Damaged: n.Damaged,
-		})
+		}
+		if count, isKnown := received[n.Name]; isKnown {
+			node.Received = &count
+		}
+		out.Nodes = append(out.Nodes, node)
 	}
 	for _, r := range s.Refusals {
 		out.Refusals = append(out.Refusals, refusalView{r.Node, r.Cause, r.Cause.Explain()})
 	}
 	for _, e := range s.Elections {
-		out.Elections = append(out.Elections, electionView{e.Term, e.Leader, web.TimeOf(e.At), e.Leaderless.Milliseconds()})
+		out.Elections = append(out.Elections, electionView{
+			Term: e.Term, Leader: e.Leader, Former: e.Former, CalledAt: web.TimeOf(e.Called), At: web.TimeOf(e.At),
+			LeaderlessMS: e.Leaderless.Milliseconds(),
+		})
 	}
 	return out
 }

@@ -100,6 +100,7 @@ const (
 // Topics that nodes publish to each other.
 const (
 	connectionsTopic = "connections" // number of stream clients
+	receivedTopic    = "received"    // number of check-ins since the start
 	peopleTopic      = "people"      // who is connected
 	jobsTopic        = "jobs"        // progress of jobs
 )
@@ -172,9 +173,8 @@ func (l *Live) feed() {
 
 func (l *Live) update() {
 	now := l.Clock.Now()
-	if err := l.Watcher.Publish(connectionsTopic, []byte(strconv.Itoa(l.hub.Connections()))); err != nil {
-		l.Log.Warn("cannot publish state to other nodes", "topic", connectionsTopic, "error", err)
-	}
+	l.publishCount(connectionsTopic, l.hub.Connections())
+	l.publishCount(receivedTopic, l.received())
 	l.Watcher.Watched(l.hub.Connections() > 0)
 	l.sendCluster(now)
 	l.sendPresence(now)
@@ -195,6 +195,14 @@ func (l *Live) encode(topic string, v any) []byte {
 
 // queued returns the number of queued check-ins of this node.
 func (l *Live) queued() int { return int(l.Queue.Depth().Waiting) } // a million at most
+
+func (l *Live) received() int { return int(l.Queue.Received()) }
+
+func (l *Live) publishCount(topic string, n int) {
+	if err := l.Watcher.Publish(topic, []byte(strconv.Itoa(n))); err != nil {
+		l.Log.Warn("cannot publish state to other nodes", "topic", topic, "error", err)
+	}
+}
 
 // counts returns a number of this node and those that others have published.
 func (l *Live) counts(topic string, own int) map[string]int {

@@ -4869,7 +4869,12 @@ components:
         elections:
           type: array
           items: {$ref: '#/components/schemas/Election'}
-          description: Recent elections, newest first.
+          description: >-
+            Recent elections, newest first. Each has the times of this node until those of its winner arrive, within a
+            second.
+        candidate_since:
+          $ref: '#/components/schemas/Time'
+          description: Since when this node stands for election. Absent if it does not.
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
@@ -4954,6 +4959,10 @@ components:
       properties:
         term: {type: integer, description: Raft term., examples: [7]}
         leader: {type: string, description: Name of the leader., examples: [n1]}
+        former: {type: string, description: Name of the leader before. Absent if it is unknown., examples: [n2]}
+        called_at:
+          $ref: '#/components/schemas/Time'
+          description: When the winner called the election. Absent until the times of the winner have arrived.
         at: {$ref: '#/components/schemas/Time', description: Time.}
         leaderless_ms:
           type: integer
@@ -6455,6 +6464,9 @@ components:
         lag: {type: integer, description: Number of events behind the newest known one., examples: [0]}
         connections: {type: integer, description: Number of stream clients.}
         outbox: {type: integer, description: Number of queued check-ins.}
+        received:
+          type: integer
+          description: Number of check-ins that the node has received since its start. Absent if it is unknown.
         version: {type: string, description: Version of hadir., examples: ['1.0.0']}
         level: {type: integer, description: Highest command level that the node understands., examples: [1]}
         started_at:

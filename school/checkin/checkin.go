@@ -24,6 +24,7 @@ type Queue interface {
 	FindAnywhere(ctx context.Context, p attendance.Principal, key string) (queue.Found, error)
 	Usable() error
 	Depth() store.OutboxDepth
+	Received() uint64
 	Waiting(after uint64, limit int) ([]store.OutboxEntry, error)
 }
 

@@ -100,6 +100,7 @@ func (q directQueue) CheckIn(ctx context.Context, req cluster.Request) (queue.An
 	return queue.Answer{Result: result}, err
 }
 
+func (directQueue) Received() uint64                                 { return 0 }
 func (directQueue) Depth() store.OutboxDepth                         { return store.OutboxDepth{} }
 func (directQueue) Waiting(uint64, int) ([]store.OutboxEntry, error) { return nil, nil }
 

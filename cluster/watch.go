@@ -1,0 +1,139 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/hadir-school/hadir/cluster/transport"
+)
+
+// Ready returns a channel that is closed when this node is a member and has known a leader.
+func (n *Node) Ready() <-chan struct{} { return n.elections.ready }
+
+// Changed returns a channel that is closed at the next change of leader, role, term,
+// membership, reachability of a member or published state of another member, at most 250 ms after
+// this node has learned of it, and when the node stops. Call it before reading, or a change in
+// between is missed.
+func (n *Node) Changed() <-chan struct{} { return n.changes.changed() }
+
+// view is what Changed watches.
+type view struct {
+	leader    string
+	term      uint64
+	role      Role
+	leads     bool   // this node may act as the leader
+	members   string // with their addresses and votes
+	voters    int
+	reachable string
+	states    uint64
+}
+
+// view returns the present view of a member.
+func (n *Node) view() view {
+	v := view{states: n.peers.states.changeCount()}
+	v.role, v.term, v.leader = n.role()
+	_, v.leads = n.IsLeader()
+	if c, err := n.configuration(); err == nil {
+		v.members, v.voters, v.reachable = fmt.Sprint(c.servers), c.voters(), n.reachable(c)
+	}
+	return v
+}
+
+// reachable joins the ids of the servers that answered lately.
+func (n *Node) reachable(c configuration) string {
+	now := n.clock.Now()
+	var ids []string
+	for _, s := range c.servers {
+		if n.peers.get(string(s.ID)).reachable(now) {
+			ids = append(ids, string(s.ID))
+		}
+	}
+	slices.Sort(ids)
+	return strings.Join(ids, " ")
+}
+
+// leaderPoll is how often the leader is read, in addition to raft's observations, which are
+// dropped when they are not taken in time.
+const leaderPoll = 250 * time.Millisecond
+
+// observe returns a channel that has a value after changes that raft observes.
+func (n *Node) observe() <-chan struct{} {
+	observations, changed := make(chan raft.Observation, 64), make(chan struct{}, 1)
+	n.raft.RegisterObserver(raft.NewObserver(observations, false, func(o *raft.Observation) bool {
+		if o.Data == raft.Candidate { // Raft calls the filter at once, and an election may take a millisecond.
+			n.elections.stand(n.clock.Now())
+		}
+		switch o.Data.(type) {
+		case raft.LeaderObservation, raft.RaftState, raft.PeerObservation:
+			return true
+		}
+		return false
+	}))
+	n.run(func(ctx context.Context) {
+		for {
+			select {
+			case <-observations:
+			case <-ctx.Done():
+				return
+			}
+			select {
+			case changed <- struct{}{}:
+			default:
+			}
+		}
+	})
+	return changed
+}
+
+// watchLeader records each change of leader, and how long there was none, and wakes those
+// that wait for one.
+func (n *Node) watchLeader(ctx context.Context) {
+	defer n.changes.wake() // those that wait see that this node stops
+	changed := n.observe()
+	last, lastTerm := "", uint64(0)
+	former := ""             // name of the last leader that was known
+	contact := n.clock.Now() // last one between the leader and a follower
+	var seen view
+	for {
+		began := n.clock.Now()
+		_, id := n.raft.LeaderWithID()
+		leader, term, now := string(id), n.raft.CurrentTerm(), n.clock.Now()
+		if at := n.transport.LastContact(lastTerm); last != "" && !at.IsZero() {
+			contact = at
+		}
+		n.follow(ctx) // before those that wait for a leader are woken
+		switch {
+		case leader == last && (leader == "" || term == lastTerm):
+		case leader == "":
+			n.log.Warn("no leader", "term", term, "was", transport.NodeName(last))
+			n.leaders.wake()
+		default:
+			e := Election{Term: term, Leader: transport.NodeName(leader), Former: former, At: now}
+			e.Leaderless = now.Sub(contact)
+			n.recordElection(e, leader == n.self)
+			contact, former = now, e.Leader
+			n.elections.first.Do(func() { close(n.elections.ready) })
+			n.leaders.wake()
+		}
+		last, lastTerm = leader, term
+		if leader != "" {
+			n.elections.withdraw(began)
+		}
+		n.correctElections()
+		if v := n.view(); v != seen {
+			if v.voters == 2 && v.voters != seen.voters {
+				n.log.Warn("cluster has two voters and cannot lose either: add a third node")
+			}
+			seen = v
+			n.changes.wake()
+		}
+		if n.pause(ctx, leaderPoll, changed) != nil {
+			return
+		}
+	}
+}
