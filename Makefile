@@ -372,8 +372,8 @@ chaos-full: build ## three seeds, three minutes each
 	@for seed in 1 2 3; do bin/hadir chaos --out chaos-report --duration 3m --seed $$seed; done
 
 .PHONY: screenshots
-screenshots: assets ## pictures of every page into screenshots/ (GUIDE=1: those of the guide, into docs/school; needs Chromium)
-	go run ./tests/browser/screenshots $(if $(GUIDE),-guide -dir docs/school)
+screenshots: assets ## pictures of every page into screenshots/ (GUIDE=1, FAILOVER=1: those of the guide, that of the README; needs Chromium)
+	go run ./tests/browser/screenshots $(if $(GUIDE),-guide -dir docs/school) $(if $(FAILOVER),-failover -dir docs)
 
 IMAGE   ?= hadir:dev
 COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docker-compose)

@@ -61,8 +61,8 @@ func (e *elections) add(next Election) {
 func (e Election) is(other Election) bool { return e.Term == other.Term && e.Leader == other.Leader }
 
 // correct replaces this node's times of an election by those of its winner. A node that was frozen for 6 s would
-// otherwise report 6 s for an election of 0.5 s. A winner that has just started knows no former leader, so the time
-// without a leader then keeps its beginning.
+// otherwise report 6 s for an election of 0.5 s. A winner that has just started knows neither the former leader nor
+// how long there was none, so these stay.
 func (e *elections) correct(won Election) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -71,7 +71,7 @@ func (e *elections) correct(won Election) {
 		return
 	}
 	if own := e.seen[i]; won.Former == "" && own.Former != "" {
-		won.Former, won.Leaderless = own.Former, max(won.Leaderless, own.Leaderless+won.At.Sub(own.At))
+		won.Former, won.Leaderless = own.Former, own.Leaderless
 	}
 	e.seen[i] = won
 }

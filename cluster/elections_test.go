@@ -18,7 +18,7 @@ func TestElectionHasTheTimesOfItsWinner(t *testing.T) {
 		"thawed node": {Election{Term: 4, Leader: "n2", Former: "n1", At: at(7257), Leaderless: 6257 * ms}, won, won},
 		"winner has just started": {
 			Election{Term: 4, Leader: "n2", Former: "n1", At: at(21_002), Leaderless: 20_002 * ms}, started,
-			Election{Term: 4, Leader: "n2", Former: "n1", Called: at(20_990), At: at(21_000), Leaderless: 20_000 * ms},
+			Election{Term: 4, Leader: "n2", Former: "n1", Called: at(20_990), At: at(21_000), Leaderless: 20_002 * ms},
 		},
 		"two leaders of a term stay visible": {other, won, other},
 	} {

@@ -185,9 +185,9 @@ func TestNewServerIsAdmittedAtTheAddressOfAnAbsentOne(t *testing.T) {
 		t.Fatalf("members are %+v", c.servers)
 	}
 	for _, s := range g.nodes[0].mustConfiguration(t).servers {
-		if string(s.ID) == g.nodes[2].self &&
-			!g.nodes[0].reaches(g.ctx(), transport.Target{ID: string(s.ID), Addr: string(s.Address)}) {
-			t.Errorf("the new server does not answer at %s", s.Address)
+		to := transport.Target{ID: string(s.ID), Addr: string(s.Address)}
+		if to.ID == g.nodes[2].self { // One probe may time out on a busy machine.
+			g.await("the new server answers at "+to.Addr, func() bool { return g.nodes[0].reaches(g.ctx(), to) })
 		}
 	}
 

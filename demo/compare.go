@@ -126,7 +126,7 @@ func (m *Morning) compare(ctx context.Context, sent *checkIns) (complete bool, e
 	}
 	m.report.Lost, m.report.Doubled = &lost, &doubled
 	m.report.Checked, m.report.Unchecked = checked, unchecked
-	m.report.Error = ""
+	m.report.Compared, m.report.Error = len(decided), ""
 	return complete, nil
 }
 

@@ -32,6 +32,8 @@ type Report struct {
 	// back, and at the end.
 	Lost    *int `json:"lost"`
 	Doubled *int `json:"doubled"`
+	// Compared is the number of check-ins that these two are about. Later ones wait for the next comparison.
+	Compared int `json:"compared"`
 	// Checked are the nodes that were compared, Unchecked those that did not respond.
 	Checked   []string `json:"checked"`
 	Unchecked []string `json:"unchecked"`

@@ -124,7 +124,7 @@ func TestSinglePCShowsThatAllIsWell(t *testing.T) {
 	wantCalm(t, pc.open(adminID, "/cluster/pc"), "verdict", saved+"on 23 Nov 2026 at 07:08.")
 }
 
-// pcStates are the states of a single PC, each with its verdict and one row. An empty verdict is that all is well.
+// pcStates are the states of a single PC, each with its verdict and one row. An empty verdict has no finding.
 var pcStates = []struct {
 	name      string
 	ofStatus  func(*cluster.Status)
@@ -247,10 +247,13 @@ func TestSinglePCShowsEachStateOnce(t *testing.T) {
 			page := pc.open(adminID, "/cluster")
 			wantCalm(t, page, tt.row, tt.want)
 			wantAbsent(t, page, `class="alert health`, `class="banner`)
-			if tt.verdict == "" {
-				wantParts(t, page, "<h1>All is well</h1>")
-			} else {
+			switch {
+			case tt.verdict != "":
 				wantCalm(t, page, "verdict", tt.verdict)
+			case tt.row == "backup":
+				wantParts(t, page, "<h1>All is well, but for the backup</h1>")
+			default:
+				wantParts(t, page, "<h1>All is well</h1>")
 			}
 		})
 	}

@@ -6,6 +6,11 @@ var looks = []string{
 	"unknown",
 }
 
+// stageIcons are those that the script of the servers chooses from.
+var stageIcons = []string{
+	"crown", "server", "question", "review", "duplicate", "warning", "play", "snow", "cross", "bolt", "database",
+}
+
 const (
 	dial   = "M12 7v5l3 2M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18z"
 	house  = "M4 11l8-7 8 7v9h-5v-6H9v6H4z"

@@ -159,6 +159,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			return []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"}
 		},
 		"groupkinds": func() []string { return []string{"class", "department"} },
+		"stageicons": func() []string { return stageIcons },
 		"acts":       func() []string { return []string{"kill", "freeze", "thaw", "start"} },
 		"leaves":     func() []Code { return []Code{Sick, Excused} },
 		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },

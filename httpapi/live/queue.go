@@ -106,6 +106,12 @@ func ExportNumbersOf(s report.Status) ExportNumbers {
 	}
 }
 
+// exportFrame adds why a target fails. A node that stands by knows that, too, although its state does not show it.
+type exportFrame struct {
+	ExportNumbers
+	Failure report.Reason `json:"failure,omitempty"`
+}
+
 type webhookNumbers struct {
 	Name      string `json:"name"`
 	State     string `json:"state"`
@@ -119,7 +125,7 @@ type queueFrame struct {
 	Failed   uint64                        `json:"failed"`
 	Jobs     map[string]map[jobs.State]int `json:"jobs"`
 	Webhooks []webhookNumbers              `json:"webhooks"`
-	Exports  []ExportNumbers               `json:"exports"`
+	Exports  []exportFrame                 `json:"exports"`
 }
 
 // feedQueue updates the topic queue. It queries other nodes, so it has its own goroutine: one
@@ -161,7 +167,7 @@ func (l *Live) queueFrame() (out queueFrame, err error) {
 	}
 	out = queueFrame{
 		Nodes: QueueNodes(view), Redis: (*QueueRedis)(view.Redis), Failed: view.FailedTotal, Jobs: CountJobs(view.Jobs),
-		Webhooks: []webhookNumbers{}, Exports: []ExportNumbers{},
+		Webhooks: []webhookNumbers{}, Exports: []exportFrame{},
 	}
 	hooks, err := l.Webhooks.Status(ctx)
 	if err != nil {
@@ -175,7 +181,11 @@ func (l *Live) queueFrame() (out queueFrame, err error) {
 		return out, err
 	}
 	for _, s := range targets {
-		out.Exports = append(out.Exports, ExportNumbersOf(s))
+		target := exportFrame{ExportNumbers: ExportNumbersOf(s)}
+		if s.LastError != nil {
+			target.Failure = s.LastError.Reason
+		}
+		out.Exports = append(out.Exports, target)
 	}
 	return out, nil
 }

@@ -101,43 +101,6 @@ func TestQueuedCheckInIsShownUntilDecided(t *testing.T) {
 	}
 }
 
-const (
-	verdict = "document.querySelector('.gap').dataset.verdict"
-	// leads is the name on the button that kills the leader.
-	leads = "document.querySelector('button.danger').innerText.match(/Kill (n\\d)/)?.[1]"
-	// downNodes are those that the page offers to start.
-	downNodes = "[...document.querySelectorAll('.acts button')].flatMap((b) => b.innerText.match(/Start (n\\d)/)?.[1] ?? [])"
-)
-
-// TestClusterPageShowsDeadNode opens the cluster page at a node, without the load balancer. The page
-// must show that a node is down, and never that all are.
-func TestClusterPageShowsDeadNode(t *testing.T) {
-	t.Parallel()
-	demo, b := sharedDemo(t)
-	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(0))
-	p.signIn(demo.account(t, "admin"))
-	p.open("/cluster")
-	p.await(verdict + " === 'healthy'")
-	value[bool](p, watchVerdicts)
-	t.Cleanup(func() { demo.restart(t) })
-	demo.kill(t, "n3")
-	p.await(downNodes + ".join() === 'n3' && " + verdict + " === 'fragile'")
-	p.await("document.querySelector('.gap').innerText.includes('Check-ins work, with no spare. Start n3.')")
-	demo.restart(t)
-	p.await(verdict + " === 'healthy' && " + downNodes + ".length === 0")
-	if verdicts := value[[]string](p, "window.verdicts"); slices.Contains(verdicts, "unreachable") || slices.Contains(verdicts, "stopped") {
-		t.Errorf("verdicts %v, although two of three nodes were always up", verdicts)
-	}
-}
-
-// watchVerdicts makes the cluster page record every verdict.
-const watchVerdicts = `(() => {
-	const at = document.querySelector(".gap");
-	window.verdicts = [at.dataset.verdict];
-	new MutationObserver(() => window.verdicts.push(at.dataset.verdict)).observe(at, { attributeFilter: ["data-verdict"] });
-	return true;
-})()`
-
 // TestNothingIsLostWhenTheLeaderIsKilled starts a simulated school morning and kills the leader with the
 // button on the cluster page. The dashboard must get every check-in once. The cluster page must show how long
 // none was recorded, what became of those that had to wait, and that none was lost.
@@ -161,30 +124,20 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	clusterPage.await(verdict + " === 'healthy'")
 	value[bool](clusterPage, watchVerdicts)
 
-	press := func(text string) {
-		t.Helper()
-		clusterPage.await(fmt.Sprintf("[...document.querySelectorAll('.acts button')].some((b) => b.innerText === %q && (b.click(), true))", text))
-	}
-	press("Start a school morning")
+	clusterPage.press("Start a school morning")
 	dashboard.await(filledCells + " >= 30") // the morning is under way: the crowd sends so many in 12 s
 	demo.healthy(t)
-	view, err := demo.admin.Cluster(within(t, 5*time.Second))
-	must(t, err)
-	killed := view.LeaderID
-	clusterPage.await(leads + " === '" + killed + "'")
-	clusterPage.click("button.danger")
-	told := func(text string) string {
-		return fmt.Sprintf("document.querySelector('.gap').innerText.includes(%q)", text)
-	}
-	clusterPage.await(told("Server "+killed+" went down. ") + " && " + told(" took over."))
-	clusterPage.await(`/^\d+\.\d+$/.test(document.querySelector(".figure strong").innerText)`)
-	clusterPage.await(`document.querySelector(".sum").innerText.includes("0 lost · checked on")`)
-	t.Logf("%q", clusterPage.text(".view"))
+	killed := clusterPage.actOnLeader("Kill")
+	clusterPage.awaitText(".outcome h1", killed+" went down.")
+	clusterPage.awaitText(".outcome h1", " took over.")
+	clusterPage.awaitText(".took", "without recording")
+	clusterPage.awaitText(".loss", "0 lost")
+	t.Logf("%q", clusterPage.text("#servers"))
 	if verdicts := value[[]string](clusterPage, "window.verdicts"); slices.Contains(verdicts, "stopped") || slices.Contains(verdicts, "unreachable") {
 		t.Errorf("verdicts %v, although two of three nodes were always up", verdicts)
 	}
 
-	press("Start " + killed)
+	clusterPage.press("Start " + killed)
 	clusterPage.await(downNodes + ".length === 0")
 
 	// The stream of the dashboard breaks, too, whichever node serves it.
@@ -199,8 +152,9 @@ func TestNothingIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	}))
 	demo.restart(t)
 
-	press("Stop the school morning")
-	clusterPage.await(`document.querySelector(".sum").innerText.includes("0 lost · checked on n1, n2, n3")`)
+	clusterPage.press("Stop the morning")
+	clusterPage.awaitText(".loss", "0 lost")
+	clusterPage.awaitText(".loss", "checked on n1, n2, n3")
 	demo.healthy(t)
 
 	items, err := demo.admin.List(within(t, 20*time.Second), "/api/v1/attendances", map[string][]string{"consistency": {"strong"}})

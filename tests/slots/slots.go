@@ -84,6 +84,10 @@ var All = []Slot{
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
 		checks("school/lessons ui/lesson.go ui/src/lesson.ts httpapi/pages/lesson*.go " +
 			"ui/src/lib/compare.ts httpapi/pages/deviceday.go"),
+	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
+		"TestPageAtANodeTellsARealFailover").
+		checks("ui/src/stage ui/src/cluster.ts ui/templates/stage.html ui/css/cluster.css demo/*.go demo/front " +
+			"cluster/elections.go cluster/watch.go httpapi/live/cluster.go"),
 	long("looks-of-pages", "./tests/browser", "TestPagesAreAccessible", "TestPagesAreAccessibleInIndonesian").
 		checks("ui/css ui/templates ui/texts tests/browser/tour"),
 	long("looks-of-states", "./tests/browser", "TestPageOpensOffline", "TestDashboardUpdatesInPlace",

@@ -168,7 +168,7 @@ func ofReports(s *source) map[string]values {
 		"sheet.staff.kind.*":     s.from(timesheet, "kindNames"),
 		"sheet.staff.short.*":    s.from(timesheet, "kindNames"),
 		// The page of the failover has its verdicts in the same group.
-		"view.*": s.from(recap, "View").and(s.from("ui/src/lib", "Verdict")),
+		"view.*": s.from(recap, "View"),
 
 		"riskorder.*":    orders,
 		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), orders.but("risk name class")),
@@ -236,6 +236,8 @@ func ofServers(s *source) map[string]values {
 		jobs = jobs.and(s.from(folder, "JobKind"))
 	}
 	copies := s.from("export/report", "State")
+	const stage = "ui/src/stage"
+	roles := s.from(stage, "Role")
 	return map[string]values{
 		"warning.*": findings,
 		"remedy.*":  findings,
@@ -244,6 +246,12 @@ func ofServers(s *source) map[string]values {
 		"stall.*":      s.from("cluster", "Stall"),
 		"state.*":      s.from("cluster", "Role"),
 		"view.stall.*": s.from("cluster", "Stall"),
+
+		"stage.about.*": roles.but("stuck"),
+		"stage.flag.*":  s.from(stage, "Kind"),
+		"stage.role.*":  roles,
+		"stage.stall.*": s.from("cluster", "Stall"),
+		"stage.step.*":  s.from(stage, "Kind"),
 
 		"addserver.*":  s.among(pages, "no_key upgrading"),
 		"clock.*":      doubts,

@@ -8,6 +8,8 @@ export const optional = new Map(Object.entries({
   "navigator.vibrate": "no vibration",
   "navigator.wakeLock": "the manual says how to keep the screen on",
   ".requestFullscreen": "the button does nothing",
+  ".fullscreenElement": "the button does nothing",
+  ".exitFullscreen": "the button does nothing",
   ".showModal": "the link opens its page",
   ".submitter": "the plain form is sent",
   ".toReversed": "Alpine only passes our calls on, and tsc forbids those",

@@ -1,187 +1,235 @@
-// The page about the servers: what a failure costs, as one figure, one sentence and one picture. It requests
-// the view of every node through the front that serves the page, so that a failed node is one that does not
-// respond. Without a front it shows the view of one node.
+// The live page of the servers. This file collects what the nodes, the stream and the demo report, and hands it to the
+// parts in stage/. Each of these turns a Scene into texts or a picture.
 import Alpine from "@alpinejs/csp";
 import { clockOf } from "./lib/clock";
-import { isCurrent, type Poll, summarize, type View, viewsFromOne } from "./lib/cluster";
-import { type Gap, Lanes } from "./lib/lanes";
-import { follow } from "./lib/stream";
+import { browser, follow, type Frame } from "./lib/stream";
 import { Texts } from "./lib/texts";
-import { abortAfter } from "./lib/timeout";
+import { type Card, cardsOf } from "./stage/cards";
+import { copiesOf, type Copy, type QueueFrame } from "./stage/copies";
+import { act, type Morning, readMorning } from "./stage/demo";
+import { Faults } from "./stage/faults";
+import { Flow } from "./stage/flow";
+import { Lanes } from "./stage/lanes";
+import { type Figure, figureOf, outcomeOf } from "./stage/outcome";
+import { Rates } from "./stage/rates";
+import { failoverOf, type Scene } from "./stage/scene";
+import { guideOf, stepsOf } from "./stage/story";
+import { summarize, type View } from "./stage/summary";
+import { type Tally, tallyOf } from "./stage/tally";
+import { Watch } from "./stage/watch";
+import { wiresOf } from "./stage/wires";
+import { Words } from "./stage/words";
 
-const interval = 1000;
-const fastInterval = 100; // while no check-in is recorded
-const timeout = 1500;
+const interval = 1000; // between two requests to a node
+const fastInterval = 100; // while a node returns
+const drawInterval = 300;
+const hurry = 2000; // After a button the page asks as often as it draws, for so long.
+const silence = 3500; // The topic cluster has a frame each second, so a stream that is silent for longer hangs.
+const setBack = 10 * 60_000; // The clocks of two nodes differ by less.
 const earlier = 200; // events before the page was opened that are shown, if they are new enough
 
-/** Morning is the report of the demo's school morning. */
-interface Morning extends Record<"sent" | "accepted" | "duplicate" | "waiting", number> {
-  state: string;
-  gap: (Omit<Gap, "at"> & { at: string }) | null;
-  lost: number | null; // unknown before the nodes are compared
-  checked: string[] | null;
+const root = document.querySelector("#servers") as HTMLElement;
+const stage = root.querySelector(".stage") as HTMLElement;
+const isDemo = "demo" in root.dataset;
+const words = new Words(new Texts(root.dataset["texts"] ?? "{}"), document.documentElement.lang);
+const clock = clockOf(root);
+const lanes = new Lanes(document.querySelector("#lanes") as unknown as SVGElement, words, clock);
+const flow = new Flow(document.querySelector("#wires") as unknown as SVGElement);
+const [faults, rates] = [new Faults(), new Rates()];
+const watch = new Watch(JSON.parse(root.dataset["nodes"] ?? "[]") as string[], now, update);
+
+/** page is what the templates show. */
+const page = Alpine.reactive({
+  verdict: "",
+  waiting: "waiting" in stage.dataset, // check-ins cannot be recorded
+  figure: undefined as Figure | undefined,
+  headline: [] as string[], // its sentences
+  detail: stage.querySelector("h1 + p")?.textContent ?? "",
+  terms: [] as Tally["terms"],
+  loss: { value: "", name: "", tone: "plain" } as Tally["loss"],
+  front: "",
+  rate: "",
+  cards: [] as Card[],
+  isCrowded: false, // the cards are narrow
+  copies: [] as Copy[],
+  title: "",
+  time: "",
+  steps: [] as Array<{ time: string; tone: string; parts: string[] }>, // Every other part is bold.
+  running: false, // the morning
+  canStart: false,
+  isBusy: false, // the stage has no room for the button that starts it
+  victims: [] as string[], // of the button in the header
+  victimsText: "",
+  problem: "",
+});
+
+let ahead = 0; // of the server's clock. The page's own starts late by the time of loading, and stops in sleep.
+let scene: Scene | undefined;
+let morning: Morning | undefined;
+let queues: QueueFrame | undefined;
+let online: Map<string, number> | undefined;
+let shownAt = 0;
+let hurryUntil = 0;
+const stream = { node: "", heard: 0, drop: (): void => undefined };
+
+/** now returns the server's time. It is never before that of a view, and follows a clock that is set back. */
+function now(view?: View): number {
+  const own = clock.now(performance.now());
+  const lead = Date.parse(view?.as_of ?? "") - own;
+  if (lead > ahead || (lead < ahead - setBack && !view?.stale)) ahead = lead;
+  return own + ahead;
 }
 
-Alpine.data("cluster", () => ({
-  verdict: "",
-  waiting: false, // check-ins wait
-  figure: "",
-  headline: "",
-  detail: "",
-  leader: "",
-  killText: "",
-  dead: [] as Array<{ id: string; text: string }>,
-  running: false,
-  sum: "",
-  lost: "",
-  checked: "" as "" | "good" | "bad",
-  problem: "",
+/** awayNodes returns the nodes that the demo has killed or frozen. */
+function awayNodes(): Set<string> {
+  return new Set(morning?.faults.filter(({ until }) => until === Infinity).map(({ node }) => node));
+}
 
-  init() {
-    const data = this.$el.dataset;
-    const texts = new Texts(data["texts"] ?? "{}");
-    const text = (key: string, ...values: Array<string | number>): string => texts.get(key, ...values);
-    const lang = document.documentElement.lang;
-    const number = new Intl.NumberFormat(lang);
-    const clock = clockOf(this.$el);
-    const lanes = new Lanes(document.querySelector("#lanes") as unknown as SVGElement, text("view.held"));
-    const polls = new Map<string, Poll>();
-    for (const id of JSON.parse(data["nodes"] ?? "[]") as string[]) polls.set(id, { view: undefined, answered: 0, asked: 0 });
-    let gap: Gap | undefined;
+/** update computes the scene after each response, so that a return is timed without the delay of drawing. */
+function update(): void {
+  const away = awayNodes();
+  if (!watch.isReady(away)) return;
+  const summary = summarize(watch.polls, away, scene?.summary, isDemo);
+  scene = { now: now(), summary, isDemo, morning, faults: faults.update(summary, morning?.faults ?? [], now()) };
+}
 
-    /** tell returns the sentences about the last gap. */
-    const tell = ({ node, at, over, held }: Gap, leader: string, since: number): [string, string] => {
-      const outdated = leader === node && since <= at; // the views are from before the failure
-      if (!over || !leader || outdated) return [text("view.died", node), held.length ? texts.count("view.waiting", held.length, held.length) : ""];
-      const headline = text(since > at ? "view.replaced" : "view.stayed", node, leader);
-      return [headline, held.length ? texts.count("view.recorded", held.length, held.length) : text("view.unharmed")];
-    };
+/** set changes the fields of the page that differ. Alpine would render an equal list again. */
+function set(fields: Partial<typeof page>): void {
+  const isNew = ([name, value]: [string, unknown]): boolean => JSON.stringify(value) !== JSON.stringify(page[name as keyof typeof page]);
+  Object.assign(page, Object.fromEntries(Object.entries(fields).filter(isNew)));
+}
 
-    const show = (): void => {
-      const s = summarize(polls);
-      // The parts that the server renders are older than this state.
-      if (this.verdict && this.verdict !== s.verdict) document.dispatchEvent(new CustomEvent("hadir:refresh"));
-      this.verdict = s.verdict;
-      const dead = s.lanes.filter((lane) => !lane.up).map((lane) => lane.id);
-      const stopped = s.verdict === "stopped" || s.verdict === "unreachable";
-      const current = gap !== undefined && isCurrent(gap, polls);
-      const healthy = s.canLose > 0 ? texts.count("view.healthy", s.canLose, s.canLose) : text("view.few");
-      const whole = s.verdict === "healthy" || (s.verdict === "fragile" && !dead.length);
-      [this.headline, this.detail] =
-        gap && current && !stopped
-          ? tell(gap, s.leader, s.leads[s.leads.length - 1]?.at ?? 0)
-          : [whole ? healthy : text(`view.${s.verdict}`, dead.join(", ")), ""];
-      // Only the server knows of a full disk or a wrong clock, and says so in the part that it renders.
-      const stop = document.querySelector("[data-poll] [data-stop]")?.textContent;
-      const isStopped = Boolean(stop) && (s.verdict === "healthy" || s.verdict === "fragile") && !(gap && current);
-      if (stop && isStopped) [this.headline, this.detail] = [stop, ""];
-      const stalled = stopped ? undefined : s.stalled;
-      if (stalled?.damaged) [this.headline, this.detail] = [text("view.damaged", stalled.id), text("view.damage")];
-      else if (stalled) [this.headline, this.detail] = [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
-      this.waiting = stopped || isStopped || !s.leader || (stalled?.id === s.leader && Boolean(stalled.stall)) || (gap !== undefined && !gap.over);
-      const exact = gap && gap.ms < 1000 ? 2 : 1;
-      // The figure of an earlier failure must not stand beside the sentence about another one.
-      this.figure = gap && (current || !dead.length) ? (gap.ms / 1000).toLocaleString(lang, { minimumFractionDigits: exact, maximumFractionDigits: exact }) : "";
-      this.leader = s.leader;
-      this.killText = text("view.kill", s.leader);
-      this.dead = dead.map((id) => ({ id, text: text("view.start", id) }));
-      lanes.draw(clock.now(performance.now()), s.lanes, s.leads, gap);
-    };
+function show(scene: Scene): void {
+  const { summary } = scene;
+  const failover = failoverOf(scene);
+  // The parts that the server renders are older than this state.
+  if (page.verdict && page.verdict !== summary.verdict) document.dispatchEvent(new CustomEvent("hadir:refresh"));
 
-    const update = (id: string, view: View | undefined): void => {
-      const now = performance.now();
-      const last = polls.get(id);
-      polls.set(id, view ? { view, answered: now, asked: now } : { view: last?.view, answered: last?.answered ?? 0, asked: now });
-      for (const node of view?.nodes ?? []) if (!polls.has(node.id)) polls.set(node.id, { view: undefined, answered: 0, asked: 0 });
-    };
+  const stop = readStop();
+  const isStalled = summary.stalled?.id === summary.leader && Boolean(summary.stalled?.stall);
+  const [headline, detail] = outcomeOf(scene, failover, stop, words);
+  set({
+    verdict: summary.verdict,
+    waiting: !summary.leader || isStalled || stop !== "" || failover?.gap?.recorded === false,
+    figure: figureOf(scene, failover, words),
+    headline: headline.replace(/\. /g, ". \n").split("\n"),
+    detail,
+    ...(morning?.sent ? tallyOf(morning, words) : { terms: [] }),
+  });
 
-    let front = true; // a front forwards requests to each node
-    const viewAt = async (prefix: string): Promise<View | undefined> => {
-      // The first request may fail because the phone has just changed its network.
-      for (let tries = 0; tries < 2; tries++) {
-        try {
-          const response = await fetch(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
-          if (response.status === 200) return (await response.json()) as View;
-          // A node itself answers 204, and one of an earlier release 404: there is no front.
-          if (prefix && [204, 404].includes(response.status) && response.headers.has("X-Hadir-Node")) front = false;
-          return undefined;
-        } catch {
-          // the node does not respond
-        }
-      }
-      return undefined;
-    };
-    const poll = async (id: string): Promise<void> => {
-      const began = performance.now();
-      const view = await viewAt(`/n/${encodeURIComponent(id)}`);
-      if (!front || (polls.get(id)?.answered ?? 0) > began) return; // the stream has brought a newer view
-      // Another node may respond under this name.
-      update(id, view?.node_id === id ? view : undefined);
-    };
-    const pollAll = async (): Promise<void> => {
-      if (front) await Promise.all([...polls.keys()].map(poll));
-      if (front) return;
-      const view = await viewAt("");
-      for (const [id, derived] of view ? viewsFromOne(view) : [...polls.keys()].map((id) => [id, undefined] as const)) update(id, derived);
-    };
-    const round = async (): Promise<void> => {
-      if (!document.hidden) {
-        await pollAll();
-        show();
-      }
-      setTimeout(() => void round(), interval);
-    };
-    void round();
+  const copies = queues ? copiesOf(scene, queues, words) : [];
+  const [wires, rate] = wiresOf(scene, copies, stream.node, rates, words);
+  set({
+    front: watch.hasFront ? words.text("stage.front") : words.text("stage.checkins"),
+    rate: rate > 0 ? words.text("stage.rate", words.number(rate, rate < 1 ? 1 : 0)) : words.text("stage.quiet"),
+    cards: cardsOf(scene, online, words),
+    isCrowded: summary.members.length > 3,
+    copies,
+  });
+  showButtons(scene);
 
-    let killed = 0; // time at which this page has killed a node
-    const count = async (): Promise<void> => {
-      try {
-        const response = await fetch("/demo/morning", { signal: abortAfter(timeout) });
-        if (response.ok) report((await response.json()) as Morning);
-      } catch {
-        // the next request tries again
-      }
-      const soon = (gap && !gap.over) || performance.now() - killed < interval;
-      setTimeout(() => void count(), soon ? fastInterval : interval);
-    };
-    const report = (morning: Morning): void => {
-      this.running = morning.state === "running";
-      gap = morning.gap ? { ...morning.gap, at: Date.parse(morning.gap.at) } : undefined;
-      const { sent, accepted, duplicate, waiting } = morning;
-      this.sum = sent ? text("view.sum", ...[sent, accepted, duplicate, waiting].map((n) => number.format(n))) : "";
-      this.checked = morning.lost === null ? "" : morning.lost === 0 ? "good" : "bad";
-      this.lost = morning.lost === null ? text("view.unchecked") : text("view.lost", number.format(morning.lost), (morning.checked ?? []).join(", "));
-      show();
-    };
-    if (data["demo"]) void count();
+  const steps = failover ? stepsOf(scene, failover, words) : isDemo ? guideOf(scene, words) : [];
+  set({
+    steps: steps.map(({ time, tone, text }) => ({ time, tone, parts: text.split("*") })),
+    title: failover || !isDemo ? words.text("stage.story") : words.text("stage.try"),
+    time: failover ? timeOf(failover.at) : "",
+  });
+  void Alpine.nextTick(() => { // The pictures take their sizes from the page.
+    lanes.draw(scene, failover);
+    flow.draw(wires);
+  });
+}
 
-    // The stream reports changes at once. Polling finds the nodes that do not respond.
-    follow(["attendance", "cluster"], { epoch: data["epoch"] ?? "", seq: Math.max(0, Number(data["seq"]) - earlier) }, {
-      event: (frame) => {
-        if (frame.seq && String(frame["type"]).startsWith("attendance.")) lanes.check({ seq: frame.seq, at: Date.parse(String(frame["at"])) });
-      },
-      other: (frame) => {
-        const view = frame["data"] as View | undefined;
-        if (frame.t !== "cluster" || !view?.node_id) return;
-        update(view.node_id, view);
-        show();
-      },
-    });
+/** readStop returns why check-ins stop, if only the server can know it: a full disk, or a time in doubt. */
+function readStop(): string {
+  const stop = document.querySelector<HTMLElement>("[data-poll] [data-stop]");
+  // Behind a front that part comes from any node, and one that starts stops no other.
+  const known = ["no_quorum", "no_leader", "stalled", ...(watch.hasFront ? ["starting"] : [])];
+  return stop && !known.includes(stop.dataset["stop"] ?? "") ? (stop.textContent ?? "") : "";
+}
 
-    this.act = async (node, act) => {
-      this.problem = "";
-      if (act === "kill") killed = performance.now();
-      try {
-        const response = await fetch(`/api/v1/demo/${encodeURIComponent(node)}/${act}`, { method: "POST", signal: abortAfter(10_000) });
-        if (!response.ok) this.problem = text("view.refused");
-      } catch {
-        this.problem = text("view.unanswered");
-      }
-    };
-    this.expand = () => document.documentElement.requestFullscreen?.();
+function timeOf(at: number): string {
+  return clock.day(at) === clock.day(now()) ? clock.exact(at) : `${clock.day(at)} ${clock.exact(at)}`;
+}
+
+/** showButtons chooses whom the button in the header kills: a follower and the leader, or after a fault the leader. */
+function showButtons({ summary: { members, leader } }: Scene): void {
+  const follower = members.find(({ id, up }) => up && id !== leader)?.id;
+  const isWhole = members.every(({ up }) => up);
+  set({ victims: !leader || !follower ? [] : isWhole ? [follower, leader] : [leader] });
+  page.victimsText = isWhole ? words.text("stage.kill_two") : words.text("stage.kill_another");
+  page.running = morning?.state === "running";
+  page.canStart = !page.running && morning?.state !== "finishing";
+  page.isBusy = page.terms.length > 0 || !isWhole;
+}
+
+/** intervalOf returns how often a node is asked: never while the demo keeps it away, and often while it returns. */
+function intervalOf(id: string): number {
+  if (awayNodes().has(id)) return Infinity;
+  const isReturning = scene?.faults.some((f) => f.node === id && f.caughtUp === Infinity && now() - f.until < 10 * hurry);
+  return isReturning ? fastInterval : performance.now() < hurryUntil ? drawInterval : interval;
+}
+
+let morningAt = -Infinity; // when the demo last had its turn; Infinity during a request
+async function askDemo(): Promise<void> {
+  const every = performance.now() < hurryUntil || (page.running && morning?.gap?.over === false) ? drawInterval : interval;
+  if (performance.now() - morningAt < every) return;
+  morningAt = Infinity;
+  morning = (await readMorning(now)) ?? morning;
+  morningAt = performance.now();
+  for (const id of awayNodes()) watch.forget(id);
+  update();
+}
+
+function tick(): void {
+  if (document.hidden) return;
+  watch.tick(intervalOf);
+  if (isDemo && watch.hasFront) void askDemo();
+  if (stream.node && (awayNodes().has(stream.node) || performance.now() - stream.heard > silence)) stream.drop();
+  if (!scene || performance.now() - shownAt < drawInterval) return;
+  shownAt = performance.now();
+  show({ ...scene, now: now() });
+}
+
+function receive(frame: Frame): void {
+  stream.heard = performance.now();
+  if (frame.t === "cluster") watch.receive(frame["data"] as View);
+  if (frame.t === "queue") queues = frame["data"] as QueueFrame;
+  if (frame.t !== "presence") return;
+  const { nodes } = frame["data"] as { nodes: Array<{ node_id: string; user_ids: number[] }> };
+  online = new Map(nodes.map((node) => [node.node_id, node.user_ids.length]));
+}
+
+/** open connects the stream. A frozen node keeps its connections open, so the page must be able to drop one. */
+function open(url: string): WebSocket {
+  const socket = browser.open(url) as WebSocket;
+  stream.drop = () => {
+    socket.dispatchEvent(new CloseEvent("close"));
+    socket.close();
+  };
+  return socket;
+}
+
+const topics = ["attendance", "cluster", "presence", ...("queue" in root.dataset ? ["queue"] : [])];
+follow(topics, { epoch: root.dataset["epoch"] ?? "", seq: Math.max(0, Number(root.dataset["seq"]) - earlier) }, {
+  event: (frame) => {
+    if (frame.seq && String(frame["type"]).startsWith("attendance.")) lanes.check({ seq: frame.seq, at: Date.parse(String(frame["at"])) });
   },
-  act: async (_node: string, _act: string): Promise<void> => undefined,
-  expand: async (): Promise<void> => undefined,
-}));
+  other: receive,
+  reset: (reason) => reason === "epoch" && location.reload(), // A restore begins with new terms.
+  connected: (node = "") => Object.assign(stream, { node, heard: performance.now() }),
+}, { ...browser, open: open as typeof browser.open });
 
+Alpine.data("servers", () => ({
+  page,
+  async act(nodes: string | string[], action: string): Promise<void> {
+    page.problem = "";
+    hurryUntil = performance.now() + hurry;
+    const result = await act([nodes].flat(), action, watch.hasFront);
+    if (result !== "done") page.problem = result === "refused" ? words.text("stage.refused") : words.text("stage.unanswered");
+  },
+  expand: (): unknown => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.()),
+}));
 Alpine.start();
+tick();
+setInterval(tick, fastInterval);

@@ -1,27 +1,23 @@
 // Command screenshots captures every page of hadir for review.
 //
-//	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-bin path] [-guide]
+//	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-bin path] [-guide | -failover]
 //
 // It runs a demo with a simulated school morning on this machine. It captures each page that a link
 // leads to, 390 px and 1440 px wide, in Indonesian and English, with light and dark colours, and at
 // full height unless the page is very long. Then it captures the receipts of check-ins, and the
 // cluster page while nodes are down. It fails when a page scrolls sideways or has an error.
 //
-// The subdirectory seen has the part of each page that is visible without scrolling, for the
-// README.
+// The subdirectory seen has the part of each page that is visible without scrolling.
 //
-// With -guide it captures only the pictures of the guide, into the folders that docs/school has for them.
+// With -guide it captures only the pictures of the guide, into the folders that docs/school has for them. With
+// -failover it captures only the picture with which the README opens.
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
-	"image"
-	"image/draw"
-	"image/png"
 	"os"
 	"os/signal"
 	"path/filepath"
@@ -32,7 +28,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/browser/tour"
 	"github.com/hadir-school/hadir/tests/system/harness"
@@ -43,9 +38,10 @@ func main() {
 	langs := flag.String("lang", "en,id", "languages of the pages")
 	bin := flag.String("bin", "", "binary to run (default: built from this source)")
 	guide := flag.Bool("guide", false, "capture only the pictures of the guide")
+	failover := flag.Bool("failover", false, "capture only the picture of a failover")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := run(ctx, *dir, *bin, strings.Split(*langs, ","), *guide)
+	err := run(ctx, *dir, *bin, strings.Split(*langs, ","), *guide, *failover)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "screenshots:", err)
@@ -53,7 +49,7 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, dir, bin string, langs []string, guide bool) (err error) {
+func run(ctx context.Context, dir, bin string, langs []string, guide, failover bool) (err error) {
 	tmp, err := os.MkdirTemp("", "hadir-screenshots-")
 	if err != nil {
 		return err
@@ -78,19 +74,25 @@ func run(ctx context.Context, dir, bin string, langs []string, guide bool) (err 
 			}
 		}
 	}
-	demo, err := harness.StartDemo(ctx, harness.DemoOptions{Bin: bin, Nodes: 3, History: 30, Info: filepath.Join(tmp, "info.json")})
-	if demo != nil {
-		defer demo.Close()
-	}
+	demo, err := harness.StartDemo(ctx, harness.DemoOptions{
+		Bin: bin, Nodes: 3, History: 30, Full: true, Info: filepath.Join(tmp, "info.json"),
+	})
 	if err != nil {
+		if demo != nil { // Its processes may run.
+			demo.Close()
+		}
 		return err
 	}
+	defer demo.Close()
 	s.demo = demo
 	if s.admin, err = demo.SignIn(ctx, "admin"); err != nil {
 		return err
 	}
 	if guide {
 		return s.guide(langs)
+	}
+	if failover {
+		return s.failover()
 	}
 	for _, lang := range langs {
 		if err := inOrder(
@@ -181,7 +183,7 @@ func (s *camera) awaitLoaded(p *chromium.Page) error {
 	ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
 	defer cancel()
 	return p.Await(ctx, `document.readyState === "complete" && !document.querySelector("[x-cloak]") &&
-		(!document.querySelector(".gap") || document.querySelector(".gap").dataset.verdict) &&
+		(!document.querySelector(".stage") || document.querySelector(".stage").dataset.verdict) &&
 		![...document.querySelectorAll("[data-poll]:not(.pulse, .sheet *)")].some((part) => part.children.length === 0)`)
 }
 
@@ -346,91 +348,4 @@ func (s *camera) awaitSpread(p *chromium.Page) func() error {
 		defer cancel()
 		return p.Await(ctx, "!document.querySelector('.ladder li:not([data-done=true])')")
 	}
-}
-
-const (
-	filmFrames, filmColumns = 10, 2
-	filmPause               = 50 * time.Millisecond
-)
-
-// film captures what follows an action in one image: frames from left to right.
-func (s *camera) film(p *chromium.Page, lang string, act func() error) error {
-	if err := errors.Join(p.SetDisplay(chromium.Spec{Width: chromium.Desktop.Width, Height: chromium.Desktop.Height, Scale: 0.5}), act()); err != nil {
-		return err
-	}
-	var sheet *image.RGBA
-	for i := range filmFrames {
-		shot, err := p.Screenshot()
-		if err != nil {
-			return err
-		}
-		frame, err := png.Decode(bytes.NewReader(shot))
-		if err != nil {
-			return err
-		}
-		size := frame.Bounds().Size()
-		if sheet == nil {
-			sheet = image.NewRGBA(image.Rect(0, 0, filmColumns*size.X, filmFrames/filmColumns*size.Y))
-		}
-		at := image.Pt(i%filmColumns*size.X, i/filmColumns*size.Y)
-		draw.Draw(sheet, image.Rectangle{Min: at, Max: at.Add(size)}, frame, image.Point{}, draw.Src)
-		if err := clock.Sleep(s.ctx, clock.System{}, filmPause, nil); err != nil {
-			return err
-		}
-	}
-	var out bytes.Buffer
-	if err := png.Encode(&out, sheet); err != nil {
-		return err
-	}
-	return s.save("failover-"+lang+".png", out.Bytes())
-}
-
-// failures captures the cluster page while the leader and then a second node are down, and restarts
-// both.
-func (s *camera) failures(phone *chromium.Page, lang string) error {
-	email, password, err := s.account("admin")
-	if err != nil {
-		return err
-	}
-	p, closeDevice, err := s.openPage(lang, email, password)
-	if err != nil {
-		return err
-	}
-	defer closeDevice()
-	view, err := s.admin.Cluster(s.ctx)
-	if err != nil {
-		return err
-	}
-	other := "n1"
-	if view.LeaderID == other {
-		other = "n2"
-	}
-	ctx, cancel := context.WithTimeout(s.ctx, 2*time.Minute)
-	defer cancel()
-	verdict := func(v string) func() error {
-		return func() error { return p.Await(ctx, "document.querySelector('.gap').dataset.verdict === '"+v+"'") }
-	}
-	control := func(node, act string) func() error {
-		return func() error {
-			return api.Await(ctx, func() error { return s.demo.Control(ctx, s.admin, node, act) })
-		}
-	}
-	capture := func(name string) func() error {
-		return func() error { return s.capture(p, lang, name, keepPage) }
-	}
-	return inOrder(
-		func() error { _, err := p.Open(s.demo.Client.Base + "/cluster"); return err },
-		verdict("healthy"),
-		func() error { return s.film(p, lang, control(view.LeaderID, "kill")) },
-		verdict("fragile"), capture("cluster-leader-killed"),
-		control(other, "kill"), verdict("stopped"), capture("cluster-no-quorum"),
-		func() error { return s.checkIn(phone, "recorded") },
-		func() error { return s.capture(phone, lang, "receipt-recorded", keepPage) },
-		control(view.LeaderID, "start"), control(other, "start"), verdict("healthy"),
-		control("school", "stop"),
-		func() error {
-			return p.Await(ctx, "document.querySelector('.sum [data-checked=good]')")
-		},
-		capture("cluster-proof"),
-	)
 }

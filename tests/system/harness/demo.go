@@ -49,6 +49,7 @@ type DemoOptions struct {
 	Env   []string
 	// History is in days. With 0 no person has a check-in.
 	History int
+	Full    bool // with SQLite, and with Redis if that is installed
 }
 
 // DemoPorts returns how many ports a demo uses: one for the load balancer, and three for each node.
@@ -68,6 +69,9 @@ func StartDemo(ctx context.Context, o DemoOptions) (*Demo, error) {
 	args := []string{"demo", "--nodes", fmt.Sprint(o.Nodes), "--port", fmt.Sprint(o.Port), "--info", o.Info, "--history", fmt.Sprint(o.History)}
 	if o.Dir != "" {
 		args = append(args, "--dir", o.Dir)
+	}
+	if o.Full {
+		args = append(args, "--full")
 	}
 	p, err := Start("demo", o.Bin, args, o.Env)
 	if err != nil {

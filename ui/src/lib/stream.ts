@@ -119,7 +119,7 @@ export class Stream {
 }
 
 /** browser has the dependencies of a Stream in a page. */
-const browser: Deps = {
+export const browser: Deps = {
   open: (url) => new WebSocket(new URL(url, location.href.replace(/^http/, "ws"))) as Socket,
   random: () => Math.random(),
   later: (ms, work) => {
@@ -130,8 +130,8 @@ const browser: Deps = {
 };
 
 /** follow starts a stream and wakes it when the page is visible again or back online. */
-export function follow(topics: string[], position: Position | undefined, watcher: Watcher): void {
-  const stream = new Stream(topics, position, watcher, browser);
+export function follow(topics: string[], position: Position | undefined, watcher: Watcher, deps = browser): void {
+  const stream = new Stream(topics, position, watcher, deps);
   stream.start();
   document.addEventListener("visibilitychange", () => {
     if (!document.hidden) stream.wake();

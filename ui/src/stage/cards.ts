@@ -1,0 +1,109 @@
+// The card of each node: its role in a word and a sentence, its figures, and the buttons of the demo.
+import { lastFault, leaderAt, type Scene } from "./scene";
+import type { Member } from "./summary";
+import type { Words } from "./words";
+
+export type Role = "leader" | "follower" | "replica" | "candidate" | "alone" | "behind" | "stuck" | "starting" | "frozen" | "down" | "unknown";
+
+/** looks has the icon and the tone of each role. */
+const looks: Record<Role, [icon: string, tone: string]> = {
+  leader: ["crown", "good"],
+  follower: ["server", "plain"],
+  replica: ["server", "plain"],
+  candidate: ["question", "warn"],
+  alone: ["review", "warn"],
+  behind: ["duplicate", "warn"],
+  stuck: ["warning", "bad"],
+  starting: ["play", "warn"],
+  frozen: ["snow", "info"],
+  down: ["cross", "bad"],
+  unknown: ["question", "plain"],
+};
+
+/** maxLag is how many events a follower may lack. Its figures are up to half a second older than those of others. */
+const maxLag = 50;
+
+export interface Button {
+  action: string;
+  text: string;
+  label: string;
+  icon: string;
+  tone: string;
+}
+
+export interface Card {
+  id: string;
+  role: Role;
+  icon: string;
+  tone: string;
+  name: string; // of the role
+  about: string;
+  term: string;
+  figures: Array<{ name: string; value: string; tone: string }>;
+  buttons: Button[];
+  href: string; // of the node's own page, if this page has lost all contact
+}
+
+export function roleOf(scene: Scene, member: Member): Role {
+  const { verdict, leader } = scene.summary;
+  const fault = lastFault(scene, member.id);
+  const isOpen = fault?.until === Infinity;
+  if (isOpen && fault.kind !== "silent") return fault.kind === "frozen" ? "frozen" : "down";
+  if (!member.up && fault?.caughtUp === Infinity) return "starting";
+  if (!member.up) return verdict === "unreachable" ? "unknown" : "down";
+  if (member.stall || member.damaged) return "stuck";
+  if (member.id === leader) return "leader";
+  if (verdict === "stopped" || member.isCutOff) return "alone";
+  if (!leader && member.state === "candidate") return "candidate";
+  if (member.lag > maxLag || (leader && fault?.caughtUp === Infinity)) return "behind";
+  return member.voter ? "follower" : "replica";
+}
+
+/** cardsOf returns the cards. online has the number of connected people by node. */
+export function cardsOf(scene: Scene, online: Map<string, number> | undefined, words: Words): Card[] {
+  const { summary } = scene;
+  const roles = summary.members.map((member) => roleOf(scene, member));
+  return summary.members.map((member, i): Card => {
+    const role = roles[i] ?? "unknown";
+    const figure = (name: string, n: number | undefined, tone = ""): Card["figures"][number] =>
+      ({ name, value: n === undefined ? "–" : words.number(n), tone: n ? tone : "" });
+    const isKnown = member.applied > 0;
+    const lag = member.up && !member.isCutOff ? member.lag : isKnown && summary.leader ? summary.seq - member.seq : undefined;
+    const [icon, tone] = looks[role];
+    return {
+      id: member.id, role, tone, icon: `#icon-${icon}`,
+      name: words.text(`stage.role.${role}`),
+      about: aboutOf(scene, member, role, words),
+      term: member.term ? words.text("stage.term", member.term) : "",
+      figures: [
+        figure(words.text("stage.applied"), isKnown ? member.applied : undefined),
+        member.up && member.outbox > 0
+          ? figure(words.text("stage.held"), member.outbox, "warn")
+          : figure(words.text("stage.behind"), lag, ["down", "stuck", "behind"].includes(role) ? tone : ""),
+        figure(words.text("stage.received"), member.received),
+        figure(words.text("stage.online"), member.up && online ? (online.get(member.id) ?? 0) : undefined),
+      ],
+      buttons: scene.isDemo ? buttonsOf(member.id, role, roles.indexOf("down") === i, words) : [],
+      href: role === "unknown" && /^https?:/.test(member.http) && member.http !== location.origin ? `${member.http}/cluster` : "",
+    };
+  });
+}
+
+function aboutOf(scene: Scene, member: Member, role: Role, words: Words): string {
+  if (role === "stuck") return member.damaged ? words.text("stage.damaged") : words.text(`stage.stall.${member.stall}`);
+  const fault = lastFault(scene, member.id);
+  if (role !== "down" || fault?.until !== Infinity) return words.text(`stage.about.${role}`);
+
+  const age = words.age(scene.now - fault.at);
+  const since = fault.kind === "killed" ? words.text("stage.killed", age) : words.text("stage.gone", age);
+  return leaderAt(scene.summary.elections, fault.at) === member.id ? words.text("stage.led", since) : since;
+}
+
+/** buttonsOf returns what can be done to a node. Only the first one that is down has a filled button. */
+function buttonsOf(id: string, role: Role, isFirst: boolean, { text }: Words): Button[] {
+  const button = (action: string, name: string, icon: string, tone: string): Button =>
+    ({ action, tone, text: name, label: name.includes(id) ? name : `${name} ${id}`, icon: `#icon-${icon}` });
+  if (role === "down") return [button("start", text("stage.start", id), "play", isFirst ? "main" : "")];
+  const second = role === "frozen" ? button("thaw", text("act.thaw"), "play", "info") : button("freeze", text("act.freeze"), "snow", "info");
+  return [button("kill", text("act.kill"), "bolt", "danger"), second];
+}

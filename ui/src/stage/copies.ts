@@ -1,0 +1,51 @@
+// What lies behind the cluster: the SQL copies and Redis, from the stream's topic queue.
+import type { Scene } from "./scene";
+import type { Words } from "./words";
+
+export interface QueueFrame {
+  nodes: Array<{ id: string; error?: string; mirror: { up: boolean } | null }>;
+  redis: Record<"scheduled" | "pending" | "active" | "retry", number> | null;
+  exports: Array<{ target: string; state: string; watermark: number; lag_events: number; failure?: string }>;
+}
+
+export interface Copy {
+  id: string;
+  name: string;
+  icon: string;
+  about: string;
+  value: string;
+  tone: "" | "kept" | "failed" | "unset";
+  count: number; // grows with what it receives
+}
+
+export function copiesOf(scene: Scene, frame: QueueFrame, words: Words): Copy[] {
+  const { text } = words;
+  const sql = frame.exports.filter(({ state }) => state !== "unknown").map((target) => sqlOf(scene, target, words));
+  const isOffered = sql.length === 0 || (scene.isDemo && !sql.some(({ name }) => name === "MySQL"));
+  const mysql = isOffered ? [unset("MySQL", "database", scene.isDemo ? text("stage.mysql.demo") : text("stage.mysql.how"))] : [];
+  const all = [...mysql, ...sql, redisOf(scene, frame, words)];
+  if (scene.summary.verdict !== "unreachable") return all;
+  return all.map((copy) => (copy.tone === "unset" ? copy : { ...copy, value: text("stage.unknown"), tone: "kept" }));
+}
+
+const unset = (name: string, icon: string, about: string): Copy => ({ id: name, name, about, icon: `#icon-${icon}`, value: "", tone: "unset", count: 0 });
+
+function sqlOf({ summary }: Scene, { target, state, watermark, lag_events, failure }: QueueFrame["exports"][number], { text }: Words): Copy {
+  const name = target.startsWith("mysql:") ? "MySQL" : "SQLite";
+  const copy = (value: string, tone: Copy["tone"] = ""): Copy =>
+    ({ id: target, name, value, tone, icon: "#icon-database", about: text("stage.sql"), count: watermark });
+  if (state === "down" || failure === "unreachable") return copy(text("stage.failing"), "failed");
+  if (state === "stopped" || failure) return copy(text("stage.halted"), "failed");
+  if (name === "MySQL" && !summary.leader) return copy(text("stage.paused"), "kept");
+  return copy(lag_events > 0 ? text("stage.lag", lag_events) : text("stage.current"));
+}
+
+function redisOf({ isDemo }: Scene, { nodes, redis }: QueueFrame, { text }: Words): Copy {
+  const mirrors = nodes.flatMap(({ mirror }) => mirror ?? []);
+  if (mirrors.length === 0) return unset("Redis", "review", isDemo ? text("stage.redis.demo") : text("stage.redis.how"));
+  const copy = (value: string, tone: Copy["tone"], count = 0): Copy =>
+    ({ id: "Redis", name: "Redis", value, tone, count, icon: "#icon-review", about: text("stage.redis") });
+  if (!redis || !mirrors.some(({ up }) => up)) return copy(text("stage.failing"), "failed");
+  const kept = redis.scheduled + redis.pending + redis.active + redis.retry;
+  return kept > 0 ? copy(text("stage.kept", kept), "kept", kept) : copy(text("stage.empty"), "");
+}

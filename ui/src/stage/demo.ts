@@ -1,0 +1,69 @@
+// The routes of the demo's own process. They respond even when no node does.
+import { abortAfter } from "../lib/timeout";
+import type { Fault } from "./faults";
+
+/** Gap is the time without a recorded check-in after a fault. */
+export interface Gap {
+  at: number;
+  ms: number;
+  recorded: boolean; // ms is final
+  over: boolean; // and all check-ins that had to wait are recorded
+  held: number[]; // when these were sent, after at
+}
+
+/** Morning is the report of the school morning, with times of the server's clock. */
+export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "review" | "rejected" | "waiting", number> {
+  state: string;
+  gap: Gap | undefined;
+  faults: Fault[];
+  lost: number | null; // unknown before the nodes are compared
+  doubled: number | null;
+  compared: number;
+  checked: string[] | null;
+}
+
+interface Report extends Omit<Morning, "gap" | "faults"> {
+  now: string;
+  gap: (Omit<Gap, "at"> & { at: string }) | null;
+  faults: Array<Pick<Fault, "node" | "kind"> & { at: string; until: string | null }>;
+}
+
+const sameClock = 5000; // The demo and its nodes share a machine, unless a person has typed another time.
+
+/** readMorning returns undefined if the demo does not respond, or if the page was opened at a node. */
+export async function readMorning(now: () => number): Promise<Morning | undefined> {
+  try {
+    const response = await fetch("/demo/morning", { signal: abortAfter(5000), cache: "no-store" });
+    if (!response.ok) return undefined;
+    const report = (await response.json()) as Report;
+    const ahead = now() - Date.parse(report.now);
+    const time = (text: string): number => Date.parse(text) + (Math.abs(ahead) < sameClock ? 0 : Math.round(ahead / 1000) * 1000);
+    return {
+      ...report,
+      gap: report.gap ? { ...report.gap, at: time(report.gap.at) } : undefined,
+      faults: report.faults.map((f) => ({ ...f, at: time(f.at), until: f.until ? time(f.until) : Infinity })),
+    };
+  } catch {
+    return undefined; // the next request tries again
+  }
+}
+
+export type Result = "done" | "refused" | "unanswered";
+
+/** act kills, freezes, thaws or starts nodes, in their order. The node "school" stands for the morning. */
+export async function act(nodes: string[], action: string, hasFront: boolean): Promise<Result> {
+  try {
+    for (const path of pathsOf(nodes.map(encodeURIComponent), action, hasFront)) {
+      const response = await fetch(path, { method: "POST", signal: abortAfter(10_000) });
+      if (!response.ok) return "refused";
+    }
+    return "done";
+  } catch {
+    return "unanswered";
+  }
+}
+
+function pathsOf(nodes: string[], action: string, hasFront: boolean): string[] {
+  if (!hasFront) return nodes.map((node) => `/api/v1/demo/${node}/${action}`); // A node passes these on.
+  return [nodes[0] === "school" ? `/demo/morning/${action}` : `/demo/nodes/${nodes.join(",")}/${action}`];
+}

@@ -1,0 +1,90 @@
+// What has happened to the nodes. The demo knows its own faults exactly. All others follow from who answers, and from
+// the elections.
+import type { Election, Member, Summary } from "./summary";
+
+/** A silent node has stopped answering. A replaced one has lost the lead, and the page knows of nothing else. */
+export type Kind = "killed" | "frozen" | "ended" | "silent" | "replaced";
+
+export interface Fault {
+  node: string;
+  kind: Kind;
+  at: number;
+  until: number; // when the node was back; Infinity while it is not
+  behind?: number | undefined; // events that it lacked then, if the page has seen its return
+  caughtUp?: number | undefined; // when it had them; Infinity while it has not
+}
+
+/** slack is how far the last contact with a node may lie from its failure. */
+export const slack = 2000;
+const maxSilent = 20;
+const maxRestart = 5 * 60_000;
+
+const overlap = (a: Fault, b: Fault): boolean => a.node === b.node && a.at <= b.until && b.at <= a.until;
+
+/** endsWith reports whether a fault may have caused an election. */
+export const endsWith = (f: Fault, e: Election): boolean => e.lost - slack <= f.at && f.at <= e.at;
+
+interface Return {
+  behind?: number;
+  seq?: number; // newest event at the return
+  caughtUp?: number;
+}
+
+export class Faults {
+  private silent: Fault[] = [];
+  private readonly returns = new Map<string, Return>(); // by node, of its last fault that the page has seen open
+
+  /** update returns all faults, the oldest first. known are those of the demo. */
+  update(s: Summary, known: Fault[], now: number): Fault[] {
+    if (s.verdict !== "unreachable") for (const member of s.members) this.listen(member, now);
+    this.silent = this.silent.filter((f) => s.members.some(({ id }) => id === f.node)); // A node may have been removed.
+    const silent = this.silent.filter((f) => !known.some((k) => overlap(f, k))).map((f) => sharpen(f, s.elections));
+    const seen = [...known, ...silent];
+    const unexplained = s.elections.filter((e) => e.former && !Number.isNaN(e.called) && !seen.some((f) => endsWith(f, e)));
+    const all = [...seen, ...unexplained.map((e) => faultOf(e, s.members))].sort((a, b) => a.at - b.at);
+    return all.map((f, i) => (all.slice(i + 1).some((later) => later.node === f.node) ? f : this.follow(f, s, now)));
+  }
+
+  /** listen notes when a node stops answering, and when it answers again. */
+  private listen(member: Member, now: number): void {
+    const open = this.silent.find((f) => f.node === member.id && f.until === Infinity);
+    if (open && member.up) open.until = startAfter(member, open.at) ?? now;
+    if (open || member.up || Number.isNaN(member.heard)) return;
+    this.silent = [...this.silent.slice(1 - maxSilent), { node: member.id, kind: "silent", at: member.heard, until: Infinity }];
+  }
+
+  /** follow adds how a node has caught up after its last fault. */
+  private follow(f: Fault, s: Summary, now: number): Fault {
+    const member = s.members.find(({ id }) => id === f.node);
+    if (!member || f.kind === "replaced") return f;
+    if (f.until === Infinity) {
+      this.returns.set(f.node, { behind: s.seq - member.seq });
+      return f;
+    }
+
+    const back = this.returns.get(f.node);
+    if (!back) return f;
+    back.seq ??= s.seq;
+    const follows = member.up && s.leader !== "" && member.term >= (s.elections[s.elections.length - 1]?.term ?? 0);
+    if (follows && member.seq >= back.seq) back.caughtUp ??= Math.max(now, f.until);
+    return { ...f, behind: back.behind, caughtUp: back.caughtUp ?? Infinity };
+  }
+}
+
+function startAfter(member: Member | undefined, at: number): number | undefined {
+  const started = Date.parse(member?.started_at ?? "");
+  return started > at ? started : undefined;
+}
+
+/** sharpen takes the time at which a leader fell silent from the winner, who hears it ten times as often as a probe. */
+function sharpen(f: Fault, elections: Election[]): Fault {
+  const e = elections.find((e) => e.former === f.node && !Number.isNaN(e.called) && Math.abs(e.lost - f.at) <= slack);
+  return e ? { ...f, at: e.lost } : f;
+}
+
+/** faultOf returns the fault before an election that the page has not seen coming. */
+function faultOf(e: Election, members: Member[]): Fault {
+  const started = startAfter(members.find(({ id }) => id === e.former), e.lost) ?? Infinity;
+  // A much later start may have had another cause.
+  return started - e.at < maxRestart ? { node: e.former, kind: "silent", at: e.lost, until: started } : { node: e.former, kind: "replaced", at: e.lost, until: e.at };
+}

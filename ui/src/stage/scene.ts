@@ -1,0 +1,68 @@
+// What the page knows at one moment, and the last failover in it.
+import type { Gap, Morning } from "./demo";
+import { endsWith, type Fault, slack } from "./faults";
+import type { Election, Summary } from "./summary";
+
+export interface Scene {
+  now: number;
+  summary: Summary;
+  faults: Fault[]; // oldest first
+  isDemo: boolean;
+  morning: Morning | undefined;
+}
+
+/** Failover is the newest fault with what has followed it. */
+export interface Failover {
+  at: number;
+  faults: Fault[]; // that began together, or while there was no leader
+  lost: number | undefined; // since when there was no leader; undefined if the leader stayed
+  leader: string; // at that time; "" if there was none
+  election: Election | undefined; // that it has caused
+  gap: Gap | undefined;
+}
+
+export const together = 1000; // Faults that lie closer count as one.
+
+export function failoverOf(scene: Scene): Failover | undefined {
+  const { summary, faults, morning } = scene;
+  const last = faults[faults.length - 1];
+  if (!last) return undefined;
+  const cause = causeOf(scene, last);
+  const burst = faults.filter((f) => f.at > (cause ?? last).at - together);
+  const at = burst[0]?.at ?? last.at;
+  const next = summary.elections.find((e) => e.at > last.at);
+  // A leader that was frozen for a moment leads on, and the next election has another cause.
+  const election = next && (cause ? burst.some((f) => f.until > next.lost - slack) : endsWith(last, next)) ? next : undefined;
+
+  const gap = morning?.gap;
+  const isOpen = gap?.recorded === false && morning?.state !== "checked";
+  const hasGap = gap && gap.at <= last.at && (isOpen || (gap.recorded && gap.at + gap.ms >= at));
+  return { at, faults: burst, lost: cause?.at, leader: leaderAt(summary.elections, at), election, gap: hasGap ? gap : undefined };
+}
+
+/** causeOf returns the first fault that has taken the leader or its majority, if that lasted until the newest one. */
+function causeOf({ faults, summary }: Scene, last: Fault): Fault | undefined {
+  const since = summary.elections.filter((e) => e.at <= last.at).pop()?.at ?? -Infinity;
+  const leader = leaderAt(summary.elections, last.at);
+  const isVoter = (node: string): boolean => summary.members.some(({ id, voter }) => id === node && voter);
+  const countAway = (at: number): number => faults.filter((f) => isVoter(f.node) && f.at <= at && at < f.until).length;
+  return faults.find((f) => f.at >= since && f.until > last.at && (f.node === leader || 2 * countAway(f.at) >= summary.voters));
+}
+
+/** leaderAt returns who led at a time, as far as the elections show it. */
+export const leaderAt = (elections: Election[], at: number): string =>
+  elections.filter((e) => e.at <= at).pop()?.leader ?? elections[0]?.former ?? "";
+
+export const awayOf = ({ summary }: Scene): string[] => summary.members.filter(({ up }) => !up).map(({ id }) => id);
+
+/** lastFault returns the last fault of a node. */
+export const lastFault = ({ faults }: Scene, node: string): Fault | undefined => faults.filter((f) => f.node === node).pop();
+
+export const isFrozen = (scene: Scene, node: string): boolean => {
+  const f = lastFault(scene, node);
+  return f?.kind === "frozen" && f.until === Infinity;
+};
+
+/** waitingOf returns how many check-ins have no decision. */
+export const waitingOf = ({ summary, morning }: Scene): number =>
+  morning?.state === "running" ? morning.waiting : summary.members.reduce((sum, member) => sum + (member.up ? member.outbox : 0), 0);

@@ -1,0 +1,68 @@
+// The steps of the last failover. Their times count from its first fault.
+import { awayOf, type Failover, isFrozen, lastFault, type Scene, waitingOf } from "./scene";
+import type { Words } from "./words";
+
+/** Step is a line of the story. In its text, stars enclose what is bold. */
+export interface Step {
+  time: string;
+  tone: string;
+  text: string;
+}
+
+/** stepsOf returns what has happened since a fault, and then what happens now and what to do next. */
+export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
+  const { text } = words;
+  const { summary, faults } = scene;
+  const past: Array<[at: number, tone: string, text: string]> = [];
+
+  for (const fault of f.faults) {
+    const name = fault.node === f.leader && fault.kind !== "replaced" ? text("stage.step.leader", fault.node) : `*${fault.node}*`;
+    past.push([fault.at, fault.kind === "frozen" ? "info" : "bad", text(`stage.step.${fault.kind}`, name)]);
+  }
+
+  const { election, gap } = f;
+  if (election && !Number.isNaN(election.called)) {
+    const isAlone = faults.some(({ until }) => election.called < until && until < election.at);
+    past.push([election.called, "warn", isAlone ? text("stage.step.outvoted", election.leader) : text("stage.step.called", election.leader)]);
+    past.push([election.at, "good", text("stage.step.won", election.leader, election.term)]);
+  }
+  const candidate = summary.members.filter((member) => member.candidate >= f.at).sort((a, b) => a.candidate - b.candidate)[0];
+  if (candidate && !election) {
+    past.push([candidate.candidate, "warn", summary.canLose < 0 ? text("stage.step.outvoted", candidate.id) : text("stage.step.called", candidate.id)]);
+  }
+  if (gap?.recorded) past.push([gap.at + gap.ms, "good", f.lost !== undefined ? text("stage.step.recorded") : text("stage.step.next")]);
+
+  for (const { node, kind, until, behind, caughtUp = Infinity } of faults) {
+    if (kind === "replaced" || until <= f.at || until === Infinity) continue;
+    const back = { frozen: text("stage.step.thawed", node), silent: text("stage.step.answers", node) }[kind as string] ?? text("stage.step.started", node);
+    past.push([until, "info", behind ? text("stage.step.behind", back, behind) : back]);
+    if (caughtUp < Infinity) past.push([caughtUp, "good", text("stage.step.caught_up", node)]);
+  }
+
+  const steps = past.sort((a, b) => a[0] - b[0]).map(([at, tone, text]) => ({ time: words.duration(at - f.at), tone, text }));
+  return [...steps, ...aheadOf(scene, f, words)];
+}
+
+function aheadOf(scene: Scene, f: Failover, words: Words): Step[] {
+  const { text } = words;
+  const { leader, verdict, voters } = scene.summary;
+  const waiting = leader ? 0 : waitingOf(scene);
+  const now = waiting > 0 ? [{ time: text("stage.now"), tone: "warn", text: words.count("stage.step.waiting", waiting) }] : [];
+  const next = (advice: string): Step[] => [...now, { time: text("stage.next"), tone: "plain", text: advice }];
+
+  const away = awayOf(scene).find((id) => (lastFault(scene, id)?.until ?? Infinity) === Infinity);
+  if (away && (scene.isDemo || verdict !== "unreachable")) {
+    const verb = isFrozen(scene, away) ? text("stage.thaw", away) : text("stage.start", away);
+    return next(leader ? text("stage.step.watch", verb) : text("stage.step.resume", verb));
+  }
+  if (!scene.isDemo || verdict !== "healthy" || voters < 3 || f.faults.length > 1) return now;
+  return next(scene.faults.some(({ kind }) => kind === "frozen") ? text("stage.try.two") : text("stage.try.freeze"));
+}
+
+/** guideOf returns what to try in a demo in which nothing has failed yet. */
+export function guideOf({ summary, morning }: Scene, { text }: Words): Step[] {
+  const all = [text("stage.try.morning"), text("stage.try.kill", summary.leader), text("stage.try.start"), text("stage.try.freeze"), text("stage.try.two")];
+  const steps = summary.voters < 3 ? [text("stage.try.morning"), text("stage.try.only", summary.leader), text("stage.try.start")] : all;
+  const current = morning?.state === "running" ? 1 : 0;
+  return steps.map((step, i) => ({ time: String(i + 1), tone: i <= current ? "good" : "plain", text: step }));
+}

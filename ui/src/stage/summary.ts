@@ -1,0 +1,175 @@
+// The state of the cluster from the views of its nodes. A node leads if it responds and a view of the highest term
+// names it. All times are in milliseconds of the server's clock.
+
+export interface NodeView {
+  id: string;
+  http: string;
+  state: string;
+  voter: boolean;
+  reachable: boolean;
+  last_contact_ms: number | null;
+  applied: number;
+  seq: number;
+  lag: number;
+  outbox: number;
+  received?: number;
+  started_at: string | null;
+  stall?: string; // why its work stands still
+  damaged?: boolean;
+}
+
+/** View is the response of /api/v1/cluster. */
+export interface View {
+  node_id: string;
+  leader_id: string | null;
+  term: number;
+  nodes: NodeView[];
+  elections: Array<{ term: number; leader: string; former?: string; called_at?: string; at: string; leaderless_ms: number }>;
+  candidate_since?: string;
+  as_of: string | null;
+  stale: boolean;
+}
+
+/** Poll is the last view of a node. */
+export interface Poll {
+  view: View | undefined;
+  at: number; // when the view came
+  answers: boolean; // the last request got a response
+}
+
+/** Member is a node with the newest figures that are known of it. */
+export interface Member extends NodeView {
+  up: boolean;
+  missed: number; // since when it answers this page, but has lost the other nodes; NaN if it has not
+  isCutOff: boolean; // that has lasted longer than the return of a node takes
+  term: number; // 0 if it is unknown
+  heard: number; // when it last answered; NaN if that is unknown
+  candidate: number; // since when it stands for election; NaN if it does not
+}
+
+export interface Election {
+  term: number;
+  leader: string;
+  former: string; // "" if it is unknown
+  lost: number; // when the former leader was last heard
+  called: number; // NaN without the times of the winner
+  at: number;
+  seen: number; // when it appeared on the open page; NaN for an earlier one
+}
+
+const maxElections = 50;
+const maxDelay = 2000; // with which a visible page learns of an election
+
+export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped" | "unreachable";
+
+export interface Summary {
+  at: number; // of the newest view
+  verdict: Verdict;
+  leader: string; // "" for none
+  voters: number;
+  canLose: number;
+  members: Member[]; // by name
+  stalled: Member | undefined;
+  elections: Election[]; // oldest first
+  seq: number; // newest event
+}
+
+/** viewsFromOne derives the views of the nodes that one node can reach. They are assumed to have the same view. */
+export function viewsFromOne(view: View): Array<[id: string, view: View | undefined]> {
+  const of = (id: string): View => (id === view.node_id ? view : { ...view, node_id: id, candidate_since: "" });
+  return view.nodes.map(({ id, reachable }) => [id, id === view.node_id || reachable ? of(id) : undefined]);
+}
+
+/**
+ * summarize returns the state of the cluster. away are the nodes that the demo has killed or frozen. The elections of the
+ * last summary stay, because a node forgets them when it ends.
+ */
+export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Summary, hasOneClock = false): Summary {
+  const alive = new Map([...polls].flatMap(([id, { view, answers }]): Array<[string, View]> => (view && answers && !away.has(id) ? [[id, view]] : [])));
+  const newestFirst = [...polls.values()].sort((a, b) => b.at - a.at).flatMap(({ view }) => view ?? []);
+  const nodes = newestFirst.find((view) => view.nodes.length > 0)?.nodes ?? [];
+  const voters = nodes.filter((node) => node.voter);
+  const quorum = Math.floor(voters.length / 2) + 1;
+  const at = Math.max(0, ...[...polls.values()].map((poll) => poll.at));
+  const elections = electionsOf(newestFirst, last, hasOneClock ? NaN : at);
+  // The page's own connection may be slow. So a node is down only if the others miss it, too, or have just replaced it.
+  for (const [id, view] of [...alive.values()].flatMap(viewsFromOne)) {
+    const isReplaced = elections.some((e) => e.former === id && e.leader !== id && e.called > lastHeard(id, polls));
+    if (view && !alive.has(id) && !away.has(id) && !isReplaced) alive.set(id, view);
+  }
+
+  const term = Math.max(0, ...[...alive.values()].map((view) => view.term));
+  const leader = [...alive.values()].find((view) => view.term === term && alive.has(view.leader_id ?? ""))?.leader_id ?? "";
+  const members = nodes.map((node) => memberOf(node, polls, alive, leader)).sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
+  for (const member of members) {
+    member.missed &&= last?.members.find(({ id }) => id === member.id)?.missed || member.missed;
+    member.isCutOff = at - member.missed > maxDelay;
+  }
+  const stalls = members.filter((member) => member.up && (member.stall || member.damaged));
+  // Damage comes first: it may be the cause of a stall.
+  const stalled = stalls.find((member) => member.damaged) ?? stalls.find((member) => member.id === leader) ?? stalls[0];
+  const canLose = members.filter((member) => member.voter && member.up && !member.isCutOff).length - quorum;
+  const verdict = ((): Verdict => {
+    if (alive.size === 0) return "unreachable";
+    if (canLose < 0) return "stopped";
+    if (stalled) return "stalled";
+    if (!leader) return "electing";
+    return canLose > 0 || voters.length === 1 ? "healthy" : "fragile";
+  })();
+  return {
+    at, verdict, canLose, members, stalled, elections,
+    leader: canLose < 0 ? "" : leader, // A leader notices the loss of its majority only after its lease.
+    voters: voters.length,
+    seq: Math.max(0, ...members.map((member) => member.seq)),
+  };
+}
+
+/** memberOf adds what a node has said of itself to what another one knows of it. */
+function memberOf(seen: NodeView, polls: Map<string, Poll>, alive: Map<string, View>, leader: string): Member {
+  const { id } = seen;
+  const poll = polls.get(id);
+  const own = poll?.view?.nodes.find((node) => node.id === id) ?? seen;
+  const up = alive.has(id);
+  const reaches = (from: string, to: string): boolean => alive.get(from)?.nodes.some((node) => node.id === to && node.reachable) ?? false;
+  const others = leader ? [leader] : [...alive.keys()].filter((other) => other !== id);
+  const isMissed = id !== leader && others.length > 0 && !others.some((other) => reaches(other, id));
+  return {
+    ...own, up,
+    missed: up && isMissed && poll?.view?.stale ? poll.at : NaN,
+    isCutOff: false,
+    voter: seen.voter,
+    seq: Math.max(own.seq, seen.seq),
+    applied: Math.max(own.applied, seen.applied),
+    term: (alive.get(id) ?? poll?.view)?.term ?? 0,
+    heard: lastHeard(id, polls),
+    candidate: up ? Date.parse(poll?.view?.candidate_since ?? "") : NaN,
+  };
+}
+
+/** lastHeard returns when a node last answered another one, or else this page. It is NaN if that is unknown. */
+function lastHeard(id: string, polls: Map<string, Poll>): number {
+  const contacts = [...polls].flatMap(([other, { view, at }]) => {
+    const ms = view?.nodes.find((node) => node.id === id)?.last_contact_ms ?? null;
+    return other === id || ms === null ? [] : at - ms;
+  });
+  const own = polls.get(id);
+  return contacts.length > 0 ? Math.max(...contacts) : own?.view ? own.at : NaN;
+}
+
+/** electionsOf returns each election once, with the times of its winner if a view has them. now is NaN to trust its clock. */
+function electionsOf(views: View[], last: Summary | undefined, now: number): Election[] {
+  const byTerm = new Map(last?.elections.slice(-maxElections).map((e) => [e.term, e]));
+  const lastTerm = last && now - last.at < maxDelay ? (last.elections[last.elections.length - 1]?.term ?? Infinity) : Infinity;
+  const rank = (e: Election): number => (Number.isNaN(e.called) ? 0 : 2) + (e.former ? 1 : 0);
+  for (const { term, leader, former = "", called_at = "", at: time, leaderless_ms } of views.flatMap((view) => view.elections)) {
+    const known = byTerm.get(term);
+    const seen = known?.seen ?? (term > lastTerm ? now : NaN);
+    // The clock of the winner may differ from that of the page. That moves all its times, and changes no duration.
+    const shift = Math.abs(seen - Date.parse(time)) > maxDelay ? seen - Date.parse(time) : 0;
+    const at = Date.parse(time) + shift;
+    const e = { term, leader, former, seen, at, called: Date.parse(called_at) + shift, lost: at - leaderless_ms };
+    // Of two equal accounts the shorter one is right: the other node may have been frozen.
+    if (!known || rank(e) > rank(known) || (rank(e) === rank(known) && e.at === known.at && e.lost > known.lost)) byTerm.set(term, e);
+  }
+  return [...byTerm.values()].sort((a, b) => a.term - b.term);
+}

@@ -1,0 +1,88 @@
+// Requests the view of every node through the front that serves the page, so that a failed node is one that does not
+// respond. Without a front it derives all views from that of one node.
+import { abortAfter } from "../lib/timeout";
+import { type Poll, type View, viewsFromOne } from "./summary";
+
+const timeout = 2500;
+
+export class Watch {
+  readonly polls = new Map<string, Poll>();
+  hasFront = true;
+  private readonly hasResult = new Set<string>();
+  private readonly asked = new Map<string, number>(); // when a node last had its turn; Infinity during a request
+
+  /** now returns the server's time. It takes a view, which may show that the page has slept. */
+  constructor(ids: string[], private readonly now: (view?: View) => number, private readonly onChange: () => void) {
+    for (const id of ids) this.polls.set(id, { view: undefined, at: 0, answers: false });
+  }
+
+  /** isReady reports whether there is something to show. Before that, a slow node would look dead. */
+  isReady(away: Set<string>): boolean {
+    return [...this.polls.keys()].every((id) => away.has(id) || this.hasResult.has(id));
+  }
+
+  /** tick starts the requests that are due. Each node has its own, so that a frozen one delays no other. */
+  tick(intervalOf: (id: string) => number): void {
+    const ids = [...this.polls.keys()];
+    if (!this.hasFront) return this.start("", Math.min(...ids.map(intervalOf)));
+    for (const id of ids) this.start(id, intervalOf(id));
+  }
+
+  /** receive takes a view that the stream has brought. */
+  receive(view: View): void {
+    const id = this.hasFront ? view.node_id : "";
+    if (this.asked.get(id) !== Infinity) this.asked.set(id, performance.now());
+    this.store(id, view);
+  }
+
+  /** forget drops the response of a node whose process has ended since. */
+  forget(id: string): void {
+    const poll = this.polls.get(id);
+    if (poll) poll.answers = false;
+  }
+
+  /** start requests the view of a node. The id "" stands for the node that serves the page. */
+  private start(id: string, interval: number): void {
+    if (performance.now() - (this.asked.get(id) ?? -Infinity) < interval || interval === Infinity) return;
+    this.asked.set(id, Infinity);
+    const began = this.now();
+    void this.request(id).then((view) => {
+      this.asked.set(id, performance.now());
+      const isOutdated = (this.polls.get(id)?.at ?? 0) > began; // the stream has brought a newer view
+      if (!isOutdated && this.hasFront === (id !== "")) this.store(id, view);
+    });
+  }
+
+  private async request(id: string): Promise<View | undefined> {
+    const prefix = id && `/n/${encodeURIComponent(id)}`;
+    // The first request may fail because the phone has just onChange its network.
+    for (let tries = 0; tries < 2; tries++) {
+      try {
+        const response = await fetch(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
+        // A node itself answers 204, and one of an earlier release 404: there is no front.
+        if (id && [204, 404].includes(response.status) && response.headers.has("X-Hadir-Node")) this.hasFront = false;
+        const view = response.status === 200 ? ((await response.json()) as View) : undefined;
+        return !id || view?.node_id === id ? view : undefined; // Another node may respond under this name.
+      } catch {
+        // the node does not respond
+      }
+    }
+    return undefined;
+  }
+
+  private store(from: string, view: View | undefined): void {
+    const ids = [...this.polls.keys()];
+    const views = new Map(from ? [[from, view]] : view ? viewsFromOne(view) : ids.map((id) => [id, undefined]));
+    for (const [id, own] of views) {
+      const last = this.polls.get(id) ?? { view: undefined, at: 0 };
+      this.polls.set(id, own ? { view: own, at: this.now(own), answers: true } : { ...last, answers: false });
+      this.hasResult.add(id);
+    }
+
+    // Servers may be added and removed while the page is open.
+    const members = view?.leader_id ? view.nodes.map((node) => node.id) : ids;
+    for (const id of ids) if (!members.includes(id)) this.polls.delete(id);
+    for (const id of members) if (!this.polls.has(id)) this.polls.set(id, { view: undefined, at: 0, answers: false });
+    this.onChange();
+  }
+}
