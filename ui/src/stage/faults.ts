@@ -41,7 +41,7 @@ export class Faults {
     const silent = this.silent.filter((f) => !known.some((k) => overlap(f, k))).map((f) => sharpen(f, s.elections));
     const seen = [...known, ...silent];
     const unexplained = s.elections.filter((e) => e.former && !Number.isNaN(e.called) && !seen.some((f) => endsWith(f, e)));
-    const all = [...seen, ...unexplained.map((e) => faultOf(e, s.members))].sort((a, b) => a.at - b.at);
+    const all = [...seen, ...unexplained.map((e) => faultOf(e, s.members, seen))].sort((a, b) => a.at - b.at);
     return all.map((f, i) => (all.slice(i + 1).some((later) => later.node === f.node) ? f : this.follow(f, s, now)));
   }
 
@@ -83,8 +83,9 @@ function sharpen(f: Fault, elections: Election[]): Fault {
 }
 
 /** faultOf returns the fault before an election that the page has not seen coming. */
-function faultOf(e: Election, members: Member[]): Fault {
+function faultOf(e: Election, members: Member[], seen: Fault[]): Fault {
   const started = startAfter(members.find(({ id }) => id === e.former), e.lost) ?? Infinity;
-  // A much later start may have had another cause.
-  return started - e.at < maxRestart ? { node: e.former, kind: "silent", at: e.lost, until: started } : { node: e.former, kind: "replaced", at: e.lost, until: e.at };
+  // A much later start may have had another cause, and so has one after a further fault.
+  const isRestart = started - e.at < maxRestart && !seen.some((f) => f.node === e.former && f.at > e.at);
+  return { node: e.former, at: e.lost, kind: isRestart ? "silent" : "replaced", until: isRestart ? started : e.at };
 }

@@ -145,6 +145,15 @@ test("a removed node is not back, and a much later start ends no outage", () => 
   expect(later.steps.join()).not.toContain("was back");
 });
 
+test("a restart after a transfer is told once", () => {
+  const show = page();
+  const state = { leader: "n2", elections: [first, second] };
+  expect(show({ ...state, now: 11_000, up: "n1 n2 n3" }).steps[1]).toBe("71 ms n2 called an election");
+  show({ ...state, now: 22_000, heard: 20_000, up: "n2 n3" });
+  const { steps } = show({ ...state, now: 31_000, up: "n1 n2 n3", nodes: { n1: { started_at: iso(30_000) } } });
+  expect(steps).toEqual(["0 ms n1 was last heard", "10.0 s n1 was back", "11.0 s n1 caught up"]);
+});
+
 test("a node that answers the page but has lost the others is no spare", () => {
   const lasting = (state) => {
     const show = page();

@@ -23,7 +23,8 @@ export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
   const { election, gap } = f;
   if (election && !Number.isNaN(election.called)) {
     const isAlone = faults.some(({ until }) => election.called < until && until < election.at);
-    past.push([election.called, "warn", isAlone ? text("stage.step.outvoted", election.leader) : text("stage.step.called", election.leader)]);
+    const called = f.faults.some(({ kind }) => kind === "replaced") ? text("stage.step.stood", election.leader) : text("stage.step.called", election.leader);
+    past.push([election.called, "warn", isAlone ? text("stage.step.outvoted", election.leader) : called]);
     past.push([election.at, "good", text("stage.step.won", election.leader, election.term)]);
   }
   const candidate = summary.members.filter((member) => member.candidate >= f.at).sort((a, b) => a.candidate - b.candidate)[0];

@@ -66,4 +66,6 @@ test("without a front the views come from one node", () => {
   expect(views.map(([id, v]) => [id, v?.node_id])).toEqual([["n1", "n1"], ["n2", "n2"], ["n3", undefined]]);
   const s = summarize(views.map(([, v]) => (v ? up(v) : down())));
   expect([s.verdict, s.leader, s.members.map((m) => m.up)]).toEqual(["fragile", "n2", [true, true, false]]);
+  const later = summarize([up(view("n1", "n1", 8, "")), down(views[1][1]), down()]);
+  expect(later.members.map((m) => m.term)).toEqual([8, 0, 0]); // n2 has never named its own
 });

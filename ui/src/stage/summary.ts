@@ -28,6 +28,7 @@ export interface View {
   candidate_since?: string;
   as_of: string | null;
   stale: boolean;
+  isDerived?: boolean; // from the view of another node
 }
 
 /** Poll is the last view of a node. */
@@ -76,7 +77,7 @@ export interface Summary {
 
 /** viewsFromOne derives the views of the nodes that one node can reach. They are assumed to have the same view. */
 export function viewsFromOne(view: View): Array<[id: string, view: View | undefined]> {
-  const of = (id: string): View => (id === view.node_id ? view : { ...view, node_id: id, candidate_since: "" });
+  const of = (id: string): View => (id === view.node_id ? view : { ...view, node_id: id, candidate_since: "", isDerived: true });
   return view.nodes.map(({ id, reachable }) => [id, id === view.node_id || reachable ? of(id) : undefined]);
 }
 
@@ -140,7 +141,7 @@ function memberOf(seen: NodeView, polls: Map<string, Poll>, alive: Map<string, V
     voter: seen.voter,
     seq: Math.max(own.seq, seen.seq),
     applied: Math.max(own.applied, seen.applied),
-    term: (alive.get(id) ?? poll?.view)?.term ?? 0,
+    term: alive.get(id)?.term ?? (poll?.view && !poll.view.isDerived ? poll.view.term : 0),
     heard: lastHeard(id, polls),
     candidate: up ? Date.parse(poll?.view?.candidate_since ?? "") : NaN,
   };
