@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/health"
@@ -109,7 +110,7 @@ func setGate[T any](path string) action[T] {
 		if answer != "yes" && answer != "no" {
 			return nil, invalid.New("gate", invalid.Choice, "yes, no")
 		}
-		return done(path, "changed"), checklist.SetGate(r.Context(), r.Caller, answer == "yes")
+		return done(path, "changed"), r.turn(settings.Gate, answer == "yes")
 	}
 }
 
@@ -135,7 +136,7 @@ func setFirstDay(r *request, in *form, _ *ui.AdminHome) (next, error) {
 
 func (s *Site) readChecklists(r *request, d *ui.Checklists) error {
 	return r.readState(func(tx *access.Scope) error {
-		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: checklist.HasGate(tx.ReadTx)}
+		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: settings.Gate.IsOn(tx.ReadTx)}
 		return s.readLists(tx, d)
 	})
 }
@@ -198,7 +199,7 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 	}
 
 	for _, st := range steps {
-		if st.forGate && !checklist.HasGate(school.ReadTx) {
+		if st.forGate && !settings.Gate.IsOn(school.ReadTx) {
 			continue
 		}
 		p, err := st.progress(school)

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -31,7 +31,7 @@ func readClassTable(
 
 	lacksCards := false
 	t = ui.ClassTable{
-		Key: in.Form.Key, HasGate: checklist.HasGate(tx.ReadTx), Staff: staffChoices(staff),
+		Key: in.Form.Key, HasGate: settings.Gate.IsOn(tx.ReadTx), Staff: staffChoices(staff),
 		Links: lacking(allLinksPath, unlinked),
 	}
 	for _, class := range groups {

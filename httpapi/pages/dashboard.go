@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -297,7 +297,7 @@ func byUrgency(a, b ui.Member) int {
 
 // uiMember returns a mark as the pages show it. A school whose pupils do not check out misses no check-out.
 func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
-	if m.Flags&attendance.NoCheckOut != 0 && !checklist.PupilsCheckOut(tx.ReadTx) {
+	if m.Flags&attendance.NoCheckOut != 0 && !settings.PupilsCheckOut(tx.ReadTx) {
 		m.Flags &^= attendance.NoCheckOut
 	}
 

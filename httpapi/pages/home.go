@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -68,7 +68,7 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.
 func checksOut(tx *access.Scope, u attendance.User) bool {
-	return u.Role != attendance.Student || checklist.PupilsCheckOut(tx.ReadTx)
+	return u.Role != attendance.Student || settings.PupilsCheckOut(tx.ReadTx)
 }
 
 // tapsFor returns the buttons of the check-in page, the one for next first.

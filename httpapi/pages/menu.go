@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/machines"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -129,7 +129,7 @@ func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 					item = singlePCItem
 				}
 				item.Count, item.Urgent = counts[item.Href].Count, counts[item.Href].Urgent
-				if item.Href != cardsPath || checklist.HasGate(tx.ReadTx) {
+				if item.Href != cardsPath || settings.Gate.IsOn(tx.ReadTx) {
 					shown.Items = append(shown.Items, item)
 				}
 			}

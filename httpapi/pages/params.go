@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
-	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -100,8 +100,8 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 		if err := describeRetention(tx.ReadTx, today, d); err != nil {
 			return err
 		}
-		d.Gate = ui.GateChoice{Page: paramsPath, HasGate: checklist.HasGate(tx.ReadTx)}
-		d.PupilsCheckOut = checklist.PupilsCheckOut(tx.ReadTx)
+		d.Gate = ui.GateChoice{Page: paramsPath, HasGate: settings.Gate.IsOn(tx.ReadTx)}
+		d.PupilsCheckOut = settings.PupilsCheckOut(tx.ReadTx)
 		d.Undecided = p.CountsFrom == attendance.Undecided
 		if d.Sizes == nil {
 			for _, span := range spans {
@@ -285,5 +285,11 @@ func setCheckOut(r *request, in *form, _ *ui.Params) (next, error) {
 	if answer != "yes" && answer != "no" {
 		return nil, invalid.New("check_out", invalid.Choice, "yes, no")
 	}
-	return done(paramsPath, "changed"), checklist.SetCheckOut(r.Context(), r.Caller, answer == "yes")
+	return done(paramsPath, "changed"), r.turn(settings.CheckOut, answer == "yes")
+}
+
+// turn turns a switch on or off. The route must admit only administrators.
+func (r *request) turn(s settings.Switch, on bool) error {
+	_, err := r.Step(r.Context(), s.Put(on))
+	return err
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -36,7 +36,7 @@ func readReissue(r *request, d *ui.Reissue) error {
 		}
 		u, err = tx.User(id)
 		d.Pupil, d.Day = uiPerson(u), tx.Today().String()
-		d.HasGate = checklist.HasGate(tx.ReadTx)
+		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
 		return err
 	})
 	if err != nil || u.PrintedCard == "" || d.Password != "" { // A new password is shown without the card.

@@ -3,8 +3,8 @@ package pages
 import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/backups"
-	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -27,7 +27,7 @@ func (s *Site) readRestored(r *request, d *ui.Restored) error {
 		if err != nil {
 			return err
 		}
-		d.IsCopy, d.NoGate = restore.IsCopy, !checklist.HasGate(tx.ReadTx)
+		d.IsCopy, d.NoGate = restore.IsCopy, !settings.Gate.IsOn(tx.ReadTx)
 		if restore.Until != 0 {
 			d.Until = site(tx.Params().Zone).local(restore.Until)
 		}

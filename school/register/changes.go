@@ -3,7 +3,7 @@ package register
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -22,7 +22,7 @@ type era struct {
 func eraOf(tx *store.ReadTx, today attendance.Day) era {
 	m := tx.Meta()
 	inEffect, _ := tx.Day()
-	return era{m.FirstSeq, m.Floor, inEffect, today, checklist.HasGate(tx)}
+	return era{m.FirstSeq, m.Floor, inEffect, today, settings.Gate.IsOn(tx)}
 }
 
 // changes has the newest event that may have changed all rolls, and that for each user.

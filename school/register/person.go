@@ -3,7 +3,7 @@ package register
 import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -41,7 +41,7 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.Period) (Person, e
 // AsShown returns the person as pages show her, and as each [Attendee] and [Member] is. Without a gate, nothing is
 // known about a pupil until a teacher looks. So the code NotYet has the flag NotTaken once the session has opened.
 func (p Person) AsShown(tx *store.ReadTx) Person {
-	p.noGate = !checklist.HasGate(tx)
+	p.noGate = !settings.Gate.IsOn(tx)
 	return p
 }
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/activity"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -98,7 +98,7 @@ type bundle struct {
 func readGates(v *view, all signs, bundles map[uint64]bundle) (gates []gate, err error) {
 	known := maps.Clone(bundles)
 	clear(bundles)
-	if !checklist.HasGate(v.ReadTx) { // No pupil's check-in waits in a device.
+	if !settings.Gate.IsOn(v.ReadTx) { // No pupil's check-in waits in a device.
 		return nil, nil
 	}
 

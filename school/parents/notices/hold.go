@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -169,7 +169,7 @@ func (in inspection) absenceDoubts(t tally, pupil seat) []Hold {
 	if pupil.isUnlisted {
 		return []Hold{{Reason: Unlisted}}
 	}
-	if !pupil.isConfirmed && !pupil.gateWorked && t.hasCards() && checklist.HasGate(in.ReadTx) {
+	if !pupil.isConfirmed && !pupil.gateWorked && t.hasCards() && settings.Gate.IsOn(in.ReadTx) {
 		return []Hold{{Reason: FewCards}}
 	}
 	return nil

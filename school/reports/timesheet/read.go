@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -199,7 +199,7 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 // isInDoubt returns Day.InDoubt.
 func (r reader) isInDoubt(f *attendance.Facts, d Day) (bool, error) {
 	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
-	if i < 0 || !checklist.HasGate(r.ReadTx) {
+	if i < 0 || !settings.Gate.IsOn(r.ReadTx) {
 		return false, nil
 	}
 	a := f.Absence(d.Date, uint8(i+1))

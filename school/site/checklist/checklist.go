@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -128,9 +129,9 @@ const settledDays = 42
 func InUse(tx *store.ReadTx) bool {
 	m, from := tx.Meta(), tx.Params().CountsFrom
 	if from == 0 {
-		return (m.Users > 1 && m.Records >= m.Users) || (!HasGate(tx) && hasRollCall(tx))
+		return (m.Users > 1 && m.Records >= m.Users) || (!settings.Gate.IsOn(tx) && hasRollCall(tx))
 	}
-	return m.Records >= settledRecords*m.Users || (!HasGate(tx) && tx.DayAt(m.Clock)-from >= settledDays)
+	return m.Records >= settledRecords*m.Users || (!settings.Gate.IsOn(tx) && tx.DayAt(m.Clock)-from >= settledDays)
 }
 
 func hasRollCall(tx *store.ReadTx) bool {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/settings"
 )
 
 // Pupils is done when a class has a pupil, today or later. Its figures are the pupils and their classes.
@@ -62,7 +63,7 @@ func Cards(s School) (Progress, error) { return share(s.ready.Cards, s.ready.Pup
 
 // WithoutCard returns how many pupils lack a card in a school where most have one at the gate.
 func (s School) WithoutCard() int {
-	if !HasGate(s.ReadTx) || 2*s.ready.Cards <= s.ready.Pupils {
+	if !settings.Gate.IsOn(s.ReadTx) || 2*s.ready.Cards <= s.ready.Pupils {
 		return 0
 	}
 	return s.ready.Pupils - s.ready.Cards

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access/activity"
-	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -61,7 +61,7 @@ func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendanc
 			return err
 		}
 		// A school without a gate may still have a machine for its staff.
-		isKiosk := token.Scope == attendance.KioskScope && checklist.HasGate(tx)
+		isKiosk := token.Scope == attendance.KioskScope && settings.Gate.IsOn(tx)
 		if !token.Revoked && (isKiosk || token.Scope == attendance.MachineScope) {
 			silent = append(silent, token.Name)
 		}

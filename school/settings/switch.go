@@ -1,0 +1,46 @@
+// Package settings has the one list of what an administrator chooses for the whole school.
+package settings
+
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// The switches. No decision of the state machine reads them.
+var (
+	// Gate is on if pupils are expected to check in. Without a gate the teachers take the roll, and no page asks for
+	// cards, kiosks or check-outs.
+	Gate = Switch{Name: "gate", Default: true, item: "no-gate"}
+
+	// CheckOut is on if pupils are expected to check out, too. Use [PupilsCheckOut] to read it.
+	CheckOut = Switch{Name: "check_out", Default: true, item: "no-check-out"}
+
+	// StaffAttendance is on if the school wants the attendance of its staff.
+	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: "no-staff-attendance"}
+
+	// WiderRights lets the principal take any roll, name stand-ins and close a month. It also lets homeroom teachers
+	// repair this month and the last. A new school starts with it.
+	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
+)
+
+// Switch is a setting that is on or off. Its item exists while it differs from its default.
+type Switch struct {
+	Name    string // of its field in a form, and in the keys of its texts
+	Default bool   // the behaviour of a school that has never chosen
+
+	item string
+}
+
+// IsOn reports whether the switch is on.
+func (s Switch) IsOn(tx *store.ReadTx) bool { return s.Default == (tx.ItemVersion(s.item) == 0) }
+
+// Put returns the command that turns the switch on or off.
+func (s Switch) Put(on bool) attendance.PutItem {
+	if on == s.Default {
+		return attendance.PutItem{Name: s.item}
+	}
+	return attendance.PutItem{Name: s.item, Value: []byte("true")}
+}
+
+// PupilsCheckOut reports whether pupils are expected to check out. If not, no page offers that or misses it.
+func PupilsCheckOut(tx *store.ReadTx) bool { return Gate.IsOn(tx) && CheckOut.IsOn(tx) }
