@@ -14,12 +14,12 @@ type Breaks [7]Break
 // BreakAmong returns the break that two typed times mean on a day with some sessions. In a night from 22:00 to 06:00,
 // 01:00 to 01:30 is 25:00 to 25:30.
 func BreakAmong(sessions []Hours, start, end Minute) Break {
-	day := wholeDay(sessions)
+	day := Extent(sessions)
 	return Break{day.During(start), day.During(end)}
 }
 
-// wholeDay returns the hours from the first start to the last end; zero without sessions.
-func wholeDay(sessions []Hours) Hours {
+// Extent returns the hours from the first start to the last end; zero without sessions.
+func Extent(sessions []Hours) Hours {
 	if len(sessions) == 0 {
 		return Hours{}
 	}
@@ -29,7 +29,7 @@ func wholeDay(sessions []Hours) Hours {
 // Within returns the break if it lies within a day with some sessions, or else none. A break from 12:00 to 13:00 is
 // none on a Friday that ends at 11:00 or at 12:30.
 func (b Break) Within(sessions []Hours) Break {
-	if day := wholeDay(sessions); day.Start <= b.Start && b.Start < b.End && b.End <= day.End {
+	if day := Extent(sessions); day.Start <= b.Start && b.Start < b.End && b.End <= day.End {
 		return b
 	}
 	return Break{}

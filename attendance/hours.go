@@ -109,9 +109,15 @@ func (f *Facts) Sessions(day Day) []Hours {
 	return f.Timetable(day)
 }
 
-// Timetable returns the hours of the person on a day. Special days replace those of the week in the order of their
-// entry, first those for all and then those for groups.
-func (f *Facts) Timetable(day Day) (sessions []Hours) {
+// Timetable returns the hours of the person on a day: those of Planned, unless the person leaves during the day.
+func (f *Facts) Timetable(day Day) []Hours {
+	sessions, _ := f.Planned(day)
+	return f.beforeLeaving(day, sessions)
+}
+
+// Planned returns the sessions of a day, and reports whether a special day sets them. Special days replace those of the
+// week in the order of their entry, first those for all and then those for groups.
+func (f *Facts) Planned(day Day) (sessions []Hours, isSpecial bool) {
 	if v := f.Version(day); v != nil {
 		sessions = v.Week[day.Weekday()]
 	}
@@ -123,11 +129,11 @@ func (f *Facts) Timetable(day Day) (sessions []Hours) {
 			}
 			forAll := target == ToSite && len(s.Groups) == 0 && !f.KeepsOwnHours(s, day)
 			if forAll || (target == ToGroup && f.follows(day, s.ClassWeek, s.Groups...)) {
-				sessions = s.Sessions
+				sessions, isSpecial = s.SessionsOn(day.Weekday()), true
 			}
 		}
 	}
-	return f.beforeLeaving(day, sessions)
+	return sessions, isSpecial
 }
 
 // KeepsOwnHours reports whether special hours for all leave out the person on a day, who usually starts more than

@@ -61,16 +61,20 @@ func (f *Facts) HasNights() bool {
 	for _, fact := range f.Entered {
 		switch c := fact.Content.(type) {
 		case SpecialDay:
-			if slices.ContainsFunc(c.Sessions, Hours.openAtMidnight) {
+			if c.Week().hasNights() {
 				return true
 			}
 		case Schedule:
 			for _, v := range c.Versions {
-				if slices.ContainsFunc(slices.Concat(v.Week[:]...), Hours.openAtMidnight) {
+				if v.Week.hasNights() {
 					return true
 				}
 			}
 		}
 	}
 	return false
+}
+
+func (w Week) hasNights() bool {
+	return slices.ContainsFunc(w[:], func(day []Hours) bool { return slices.ContainsFunc(day, Hours.openAtMidnight) })
 }

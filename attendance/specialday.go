@@ -2,9 +2,13 @@ package attendance
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
+
+// EndsLevel is the lowest command level with SpecialDay.Ends.
+const EndsLevel = 16
 
 // SpecialDay replaces the sessions of the week on some days.
 type SpecialDay struct {
@@ -16,7 +20,12 @@ type SpecialDay struct {
 
 	ClassWeek ClassWeek // 0 without groups
 	Except    Exception
+
+	Ends Ends
 }
+
+// Ends has the time at which special hours end on each weekday, Monday first. With 0, they end as their sessions do.
+type Ends [7]Minute
 
 // Exception is the author of a special day, for whom it must change no letter before a day. It is zero for none.
 type Exception struct {
@@ -43,6 +52,35 @@ func (s SpecialDay) Effect() string {
 	return "hours"
 }
 
+// SessionsOn returns the sessions of a weekday. With sessions from 07:30 to 11:30 and from 13:00 to 15:00, a Friday
+// that ends at 11:00 has one session, and one that ends at 16:00 has a longer second one.
+func (s SpecialDay) SessionsOn(weekday int) []Hours {
+	end := s.Ends[weekday]
+	if end == 0 {
+		return s.Sessions
+	}
+
+	sessions := slices.DeleteFunc(slices.Clone(s.Sessions), func(h Hours) bool { return h.Start >= end })
+	if len(sessions) > 0 {
+		last := &sessions[len(sessions)-1]
+		last.End, last.AbsentFrom = end, min(last.AbsentFrom, end)
+	}
+	return sessions
+}
+
+// Week returns the sessions of each weekday.
+func (s SpecialDay) Week() (week Week) {
+	for i := range week {
+		week[i] = s.SessionsOn(i)
+	}
+	return week
+}
+
+// Admits reports whether a weekday can end at a time: after the first start, and at most a day later.
+func (s SpecialDay) Admits(end Minute) bool {
+	return len(s.Sessions) > 0 && s.Sessions[0].Start < end && end <= s.Sessions[0].Start+DayMinutes
+}
+
 // For returns the special day with only the dates on which it may apply to a user. They may be empty.
 func (s SpecialDay) For(user uint64) SpecialDay {
 	if s.Except.UserID == user {
@@ -59,6 +97,9 @@ func (s SpecialDay) check() error {
 	if s.Except != (Exception{}) {
 		err = cmp.Or(err, need("user id", s.Except.UserID), CheckDay("except_until", s.Except.Until))
 	}
+	if slices.ContainsFunc(s.Ends[:], func(end Minute) bool { return end != 0 && !s.Admits(end) }) {
+		err = cmp.Or(err, error(invalid.New("ends", invalid.OutOfRange)))
+	}
 	return cmp.Or(err, s.ClassWeek.check(s.Groups))
 }
 
@@ -72,6 +113,22 @@ func (s SpecialDay) hasAppended() bool { return s.ClassWeek != 0 || s.Except != 
 
 func (s SpecialDay) canonAppended(c codec) Content {
 	c.fields((*uint8)(&s.ClassWeek), &s.Except.UserID, (*int32)(&s.Except.Until))
+	return s
+}
+
+func (s SpecialDay) level() uint32 {
+	if s.hasLayout3() {
+		return EndsLevel
+	}
+	return SchoolDayLevel
+}
+
+func (s SpecialDay) hasLayout3() bool { return s.Ends != Ends{} }
+
+func (s SpecialDay) canonLayout3(c codec) Content {
+	for i := range s.Ends {
+		c.fields((*int32)(&s.Ends[i]))
+	}
 	return s
 }
 

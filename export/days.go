@@ -190,7 +190,8 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 	for _, f := range site {
 		switch c := f.Content.(type) {
 		case attendance.SpecialDay:
-			add(c.First, c.Sessions)
+			week := c.Week()
+			add(c.First, slices.Concat(week[:]...))
 		case attendance.Schedule:
 			for _, v := range c.Versions {
 				add(v.Since, slices.Concat(v.Week[:]...))

@@ -133,12 +133,25 @@ func (w *writer) specialDay(s attendance.SpecialDay) {
 	w.string("kind", s.Effect())
 	w.name("sessions")
 	w.sessions(s.Sessions)
+	if s.Ends != (attendance.Ends{}) { // The JSON of older events stays the same.
+		w.name("ends")
+		list(w, s.Ends[:], w.end)
+	}
 	w.bool("keep_days_off", s.KeepDaysOff)
 	w.classWeek(s.ClassWeek)
 	if s.Except.UserID != 0 {
 		w.uint("except_user_id", s.Except.UserID)
 		w.string("except_until", s.Except.Until.String())
 	}
+}
+
+// end writes the end of a weekday, or null for none of its own.
+func (w *writer) end(m attendance.Minute) {
+	if m == 0 {
+		w.raw("null")
+		return
+	}
+	w.raw(strconv.Quote(m.String()))
 }
 
 func (w *writer) note(n attendance.Note) {

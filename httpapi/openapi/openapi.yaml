@@ -1407,6 +1407,7 @@ paths:
                 groups: {type: array, items: {type: integer}, description: 'Groups; empty for all.'}
                 kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
                 sessions: {$ref: '#/components/schemas/Sessions'}
+                ends: {$ref: '#/components/schemas/Ends'}
                 keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
                 replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
             example: {name: Natal, first: '2026-12-25', kind: 'off'}
@@ -5222,6 +5223,15 @@ components:
           type: string
           description: The first day on which attendance counts. always for every day; undecided for none so far.
           examples: ['2026-07-20']
+    Ends:
+      type: array
+      minItems: 7
+      maxItems: 7
+      items: {type: [string, 'null']}
+      description: >-
+        When each weekday ends, Monday first; null for the end of the sessions. A session that starts later is left out.
+        A response lacks it if all are null. A change without it keeps those that follow the start.
+      examples: [[null, null, null, null, '11:00', null, null]]
     SpecialDay:
       type: object
       additionalProperties: false
@@ -5235,6 +5245,7 @@ components:
         groups: {type: array, items: {type: integer}, description: 'Groups; empty for all.'}
         kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
         sessions: {$ref: '#/components/schemas/Sessions'}
+        ends: {$ref: '#/components/schemas/Ends'}
         keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
         replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
         except_user_id: {type: integer, description: 'The author, if it would have changed their own letter.'}

@@ -3,6 +3,8 @@ package facts
 import (
 	"cmp"
 	"context"
+	"encoding/json"
+	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -49,7 +51,39 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 	if hasEffect && effect != s.Effect() {
 		r.Wrong("kind", invalid.Choice, "off (without sessions), hours (with sessions)")
 	}
+	s.Ends = r.ends(s)
 	return s
+}
+
+// ends reads the end of each weekday. Without the field, those stay that the sessions admit. So a program that knows no
+// ends loses none.
+func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
+	raw, ok := r.Raw("ends")
+	if !ok {
+		for i, end := range s.Ends {
+			if s.Admits(end) {
+				ends[i] = end
+			}
+		}
+		return ends
+	}
+
+	for i, item := range r.weekdays("ends", raw) {
+		if string(item) == "null" {
+			continue
+		}
+		var text string
+		field := fmt.Sprintf("ends[%d]", i)
+		isText := json.Unmarshal(item, &text) == nil
+		end, isMinute := attendance.ParseMinute(text)
+		ends[i] = attendance.EndAfter(attendance.Extent(s.Sessions).Start, end)
+		if !isText || !isMinute {
+			r.Wrong(field, invalid.NotMinute)
+		} else if !s.Admits(ends[i]) {
+			r.Wrong(field, invalid.OutOfRange)
+		}
+	}
+	return ends
 }
 
 func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Content) (attendance.Content, error) {
