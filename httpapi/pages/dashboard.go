@@ -84,7 +84,7 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 	}
 
 	for _, class := range classes {
-		if !slices.ContainsFunc(class.Members, isUnknown) {
+		if !class.IsWanted() {
 			continue
 		}
 		row, err := uiUntakenClass(tx, class)

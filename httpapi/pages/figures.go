@@ -46,7 +46,7 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 	return c
 }
 
-// isUnknown reports whether a member has the letter ?.
+// isUnknown reports whether the row of a member has the letter ?. Without a gate, it has that before the session opens.
 func isUnknown(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 }
 
 // shareOf returns the share of some classes or departments. Every page that shows a share calls it. It is zero while
@@ -54,7 +54,7 @@ func isUnknown(m register.Member) bool { return m.Flags&attendance.NotTaken != 0
 func shareOf(classes []register.Roll) (s ui.Share) {
 	unknown := 0
 	for m := range everyone(classes) {
-		if isUnknown(*m) {
+		if m.IsUnknown() {
 			unknown++
 		} else if code := codeOf(m.Mark); code != ui.NoSchool && !m.IsLater {
 			s.Due++

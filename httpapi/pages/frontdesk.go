@@ -326,7 +326,7 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
 				isInside := m.Inside(b.queued[m.ID])
-				if listed[m.ID] || !isInside && !isUnknown(m) {
+				if listed[m.ID] || !isInside && !m.IsUnknown() {
 					continue
 				}
 

@@ -141,9 +141,8 @@ func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown
 func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error) {
 	var sessions []untaken.Session
 	for _, roll := range classes {
-		i := slices.IndexFunc(roll.Members, isUnknown)
-		if i >= 0 {
-			running := roll.Members[i].Session
+		if roll.IsWanted() {
+			running := roll.WantedSession()
 			sessions = append(sessions, untaken.Session{Class: roll.Group, Day: running.Day, Number: running.Number})
 		}
 	}

@@ -39,7 +39,7 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.Period) (Person, e
 }
 
 // AsShown returns the person as pages show her, and as each [Attendee] and [Member] is. Without a gate, nothing is
-// known about a pupil until a teacher looks. So the code NotYet has the flag NotTaken once the session has opened.
+// known about a person until a teacher looks. So the code NotYet has the flag NotTaken until a teacher has missed her.
 func (p Person) AsShown(tx *store.ReadTx) Person {
 	p.noGate = !settings.Gate.IsOn(tx)
 	return p
@@ -47,11 +47,7 @@ func (p Person) AsShown(tx *store.ReadTx) Person {
 
 // awaitsRoll reports whether only a teacher can show if the person has come to a session; see AsShown.
 func (p *Person) awaitsRoll(day attendance.Day, number uint8) bool {
-	if !p.noGate || p.User.Role != attendance.Student {
-		return false
-	}
-	a := p.Facts.Absence(day, number)
-	return !a.IsStated && p.now >= p.Facts.Zone.At(day, a.Session.Start+a.Session.Opens)
+	return p.noGate && !p.Facts.Absence(day, number).IsStated
 }
 
 // Verdict returns the letters of a day of the period, as they stand now, with the flag NotTaken.

@@ -13,6 +13,9 @@ import (
 type Roll struct {
 	Group   attendance.Group
 	Members []Member // by name; shared with other callers
+
+	CalledAt attendance.Millis // of the roll call in the running session; 0 for none. See also TakenAt
+	NoGate   bool              // only teachers show who has come
 }
 
 // Only returns the roll with the members that keep selects.
@@ -23,7 +26,8 @@ func (r Roll) Only(keep func(Member) bool) Roll {
 			kept = append(kept, m)
 		}
 	}
-	return Roll{r.Group, kept}
+	r.Members = kept
+	return r
 }
 
 // Session returns the session that most members are in, with the hours of the first of them. Its number is 0 if no
@@ -74,8 +78,9 @@ type Member struct {
 	presence attendance.Presence
 	steady   attendance.Span // in which only an event changes the member
 
-	lostSince attendance.Millis   // see attendance.Facts.LostSince
-	absence   *attendance.Absence // nil unless the code is Absent
+	lostSince  attendance.Millis   // see attendance.Facts.LostSince
+	absence    *attendance.Absence // nil unless the code is Absent
+	observedAt attendance.Millis   // when a teacher first ticked or missed the person in the session; 0 for never
 
 	// These are of the day of the session.
 	groups   []uint64
@@ -224,6 +229,9 @@ func (all attendees) member(a Attendee) Member {
 	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)
 	if m.Code == attendance.Absent && m.Session.Number != 0 {
 		m.absence = new(a.Facts.Absence(day, m.Session.Number))
+	}
+	if seen := a.Facts.Observations.In(day, m.Session.Number); len(seen) > 0 {
+		m.observedAt = seen[0].At
 	}
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {

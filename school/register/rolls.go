@@ -45,11 +45,11 @@ func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	groups = r.sorted(groups)
 	rolls, unknowns := make([]Roll, len(groups)), r.unknowns(all)
 	for i, g := range groups {
-		members, err := unknowns.members(g.ID)
+		roll, err := unknowns.roll(g)
 		if err != nil {
 			return nil, err
 		}
-		rolls[i] = Roll{g, members}.shownTo(view)
+		rolls[i] = roll.shownTo(view)
 	}
 	return rolls, nil
 }
@@ -65,8 +65,11 @@ func (r *Rolls) Of(s *access.Scope, group uint64) (Roll, error) {
 	if err != nil {
 		return Roll{}, err
 	}
-	members, err := r.unknowns(all).members(group)
-	return Roll{g, members}.shownTo(view), err
+	roll, err := r.unknowns(all).roll(g)
+	if err != nil {
+		return Roll{}, err
+	}
+	return roll.shownTo(view), nil
 }
 
 // sorted returns groups in the order of a school.

@@ -40,6 +40,8 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 	case m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil || !a.Facts.Counts(a.Session.Day):
 	case m.ArrivedAt != 0:
 		m.Code = attendance.Present
+	case a.noGate:
+		m.Code, m.Flags = attendance.NotYet, m.Flags|attendance.NotTaken
 	default:
 		m.Code = attendance.NotYet
 	}

@@ -22,6 +22,18 @@ func (r *Rolls) unknowns(all attendees) unknowns {
 	return u
 }
 
+// roll returns the roll of a group. It checks no rights.
+func (u unknowns) roll(g attendance.Group) (Roll, error) {
+	members, err := u.members(g.ID)
+	if err != nil {
+		return Roll{}, err
+	}
+
+	roll := Roll{Group: g, Members: members, NoGate: !u.era.hasGate}
+	roll.CalledAt, err = roll.readCalledAt(u.all.s.ReadTx)
+	return roll, err
+}
+
 // members returns the members of a group, with the flag NotTaken. They are a copy only if one has it.
 func (u unknowns) members(group uint64) ([]Member, error) {
 	j, err := u.rolls.judged(u.all, u.era, group)
