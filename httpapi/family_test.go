@@ -298,7 +298,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	s.checkInAt("14:20", aniID, "out")
 	page := mother.open(anisPage, http.StatusOK,
 		"T Late by 150 min Arrived at 09:30 · Left at 14:20", "Guru Homeroom teacher", "phone (0266) 531-001",
-		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3", "89% reached 10%", "A limit is reached.")
+		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3", "A limit is reached.")
 	wantNone(t, page, "internal", "<script", "Wagiyem", "7890")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")
 	for _, target := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(page, -1) {

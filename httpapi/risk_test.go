@@ -72,6 +72,30 @@ func TestPupilsAtRiskInTheAPI(t *testing.T) {
 	wantParts(t, file.Header.Get("Content-Disposition"), "at-risk-2026-07-01-2026-12-31-group-2.xlsx")
 }
 
+func TestIllnessIsNoReproachButKeepsItsPlaceInTheAPI(t *testing.T) {
+	t.Parallel()
+	s := newSchoolAtRisk(t)
+	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-01","last":"2026-11-27","code":"sick"}`)
+	for _, day := range []string{"2026-11-28", "2026-11-30"} {
+		s.must(adminID, "POST /corrections", fmt.Sprintf(`{"user_id":5,"date":%q,"code":"sick","reason":"x"}`, day))
+	}
+
+	page := s.page(adminID, "/at-risk")
+	wantParts(t, wordsOf(page), "At a limit: 1 of 3 pupils", "Excused or absent on 4 of 25 days (16%)",
+		"Often ill Citra X-2 · sick on 25 of 25 days")
+	wantParts(t, page, "rule=school", "/people/3/summons")
+	wantAbsent(t, page+s.page(adminID, "/at-risk?all=true"), "/people/5/summons", "/people/4/summons")
+	letter := s.page(adminID, "/people/5/summons")
+	wantParts(t, letter, "Illness is no cause for a summons")
+	wantAbsent(t, letter, "<article")
+
+	for _, query := range []string{"", "&rule=basic"} {
+		wantParts(t, string(s.must(adminID, "GET /at-risk?group_id=2"+query, "").body), `"reasons":["missed"]`)
+	}
+	wantParts(t, string(s.must(adminID, "GET /at-risk?group_id=2&rule=school", "").body), `"at_risk":0`)
+	s.want(s.send(adminID, "GET /at-risk?rule=kind", ""), http.StatusBadRequest, "invalid_query")
+}
+
 func TestPagesOfTheCounsellor(t *testing.T) {
 	t.Parallel()
 	s := newSchoolAtRisk(t)

@@ -27,6 +27,7 @@ type AtRisk struct {
 	Count, Enrolled int  // pupils at risk, of all pupils
 	Limits          []Tally
 	Pupils          []RiskPupil
+	OftenSick       []SickPupil
 
 	// URLs; "" for none.
 	Start, Next string
@@ -43,6 +44,13 @@ type RiskPupil struct {
 	Reasons []RiskReason
 	Totals  []Miss
 	Chart   WeekChart
+}
+
+// SickPupil is a pupil who is often ill. Its link leads to the pupil's month.
+type SickPupil struct {
+	Link
+	Class    string
+	Sick, Of string // the sick days, and all school days
 }
 
 // RiskReason is the end of the key of a text, with its values.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/facts"
-	"github.com/hadir-school/hadir/school/reports/risk"
 )
 
 // perMille has the usual shares of the letters. All other pupils are present.
@@ -27,10 +26,6 @@ const (
 // addHistory adds the usual weeks from first up to yesterday, and today's notes and arrivals. early has today's
 // hours of the early classes.
 func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours) {
-	limits := risk.DefaultLimits
-	limits.MissedPercent = 15             // in a month, two days of illness reach the default
-	put, _ := risk.LimitsItem.Put(limits) // cannot fail: it has only numbers
-	b.found("limits", put)
 	hasLessons := b.userWith(subjectTeacher) != 0
 	if hasLessons {
 		b.addBells(today, early)

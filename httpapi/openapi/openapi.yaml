@@ -907,6 +907,12 @@ paths:
           in: query
           description: Also the pupils below the limits, and those who have left.
           schema: {type: boolean, default: false}
+        - name: rule
+          in: query
+          description: >-
+            What the missed share and the trend count. basic counts S, I and A. school is the rule of the pages: it counts
+            I and A, and a share needs 20 known school days and three missed ones.
+          schema: {type: string, enum: [basic, school], default: basic}
         - name: limit
           in: query
           description: Maximum number of items; not for a file.

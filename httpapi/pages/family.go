@@ -153,15 +153,18 @@ func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
 		return ui.Total{Code: ui.Code(code.String()), Halves: int(t[code])}
 	}
 	reached := func(by risk.Order) bool { return slices.Contains(l.Reached(t), risk.Reason(by)) }
-	return []ui.Standing{
+	all := []ui.Standing{
 		{Total: days(attendance.Present)},
 		{Total: days(attendance.Late), Limit: l.LateDays, Reached: reached(risk.ByLate)},
 		{Total: days(attendance.Sick)},
 		{Total: days(attendance.Excused)},
 		{Total: days(attendance.OnDuty)},
 		{Total: days(attendance.Absent), Limit: l.AbsentDays, Reached: reached(risk.ByAbsent)},
-		{Percent: t.Rate(100), Limit: l.MissedPercent, Reached: reached(risk.ByMissed)},
 	}
+	if share := risk.SchoolRule.Share(t); share > 0 {
+		all = append(all, ui.Standing{Percent: share, Limit: l.MissedPercent, Reached: reached(risk.ByMissed)})
+	}
+	return all
 }
 
 func requestChildsLeave(r *request, in *form, _ *ui.FamilyChild) (next, error) {

@@ -76,7 +76,7 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 }
 
 func (r *request) reports() risk.Reader {
-	return risk.Reader{Caller: r.Caller, How: r.latest(), Past: r.site.Past}
+	return risk.Reader{Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule}
 }
 
 // riskRows is the number of pupils on a page.
@@ -98,7 +98,7 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 		more = append(more, "group_id", web.Cursor(l.GroupID), "sort", q.Text("sort"), "all", q.Text("all"))
 		return datesOf(l.Days, more...)
 	}
-	d.Downloads = reportDownloads(atRiskPath, lang, l.Fresh, params())
+	d.Downloads = reportDownloads(atRiskPath, lang, l.Fresh, params("rule", risk.SchoolRule.String()))
 	page, next := l.Page(offset, riskRows)
 	if next != 0 {
 		d.Next = address(atRiskPath, params("cursor", web.Cursor(next))...)
@@ -115,13 +115,26 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 		row.Chart = ui.WeekChart{Weeks: uiWeeks(&l.Survey, p.Weeks, firstWeek, lang), IsCompact: true}
 		d.Pupils = append(d.Pupils, row)
 	}
+	if offset == 0 {
+		d.OftenSick = uiOftenSick(l.OftenSick, lang)
+	}
 	if err == nil {
 		_, err = r.Read(r.latest(), func(tx *access.Scope) error { return s.addContacts(tx, d.Pupils) })
 	}
 	return r.refuseQuery(err)
 }
 
-// addContacts adds the button that contacts the guardians to each pupil who has not left.
+func uiOftenSick(pupils []*risk.Pupil, lang ui.Lang) (rows []ui.SickPupil) {
+	for _, p := range pupils {
+		rows = append(rows, ui.SickPupil{
+			Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, Class: p.Class.Name,
+			Sick: lang.Decimal(p.Totals[attendance.Sick].Days()), Of: lang.Decimal(p.Totals.SchoolDays().Days()),
+		})
+	}
+	return rows
+}
+
+// addContacts adds the button that asks the guardians for a talk to each pupil who is at risk.
 func (s *Site) addContacts(tx *access.Scope, pupils []ui.RiskPupil) error {
 	settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 	if err != nil && !errors.Is(err, items.ErrSealed) { // the texts then have the default language
@@ -129,7 +142,7 @@ func (s *Site) addContacts(tx *access.Scope, pupils []ui.RiskPupil) error {
 	}
 	for i, p := range pupils {
 		sees, err := tx.SeesGuardians(p.ID)
-		if sees && !p.Left {
+		if sees && p.Summons != "" {
 			about := notices.Case{Name: p.Name, Class: p.Class, School: tx.Params().School, Zone: tx.Params().Zone}
 			pupils[i].Contact, err = readContact(tx, p.ID, p.Name, settings.Invitation(about))
 		}
@@ -148,7 +161,7 @@ func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
 	if p.Totals[attendance.Unknown] > 0 {
 		row.Totals = append(row.Totals, uiMiss(p.Totals, attendance.Unknown, lang))
 	}
-	if !p.Left {
+	if !p.Left && len(p.Reasons) > 0 {
 		row.Summons = address(summonsOf(p.ID), datesOf(l.Days)...)
 	}
 	for _, phrase := range p.Phrases(lang) {

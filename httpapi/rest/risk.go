@@ -94,7 +94,7 @@ func jsonRiskPupil(v *risk.Survey, p *risk.Pupil) riskPupilJSON {
 const maxRiskPupils = 2_000
 
 func (a *API) getAtRisk(r *auth.Request) error {
-	q := r.FreshQuery(risk.ListParams("format", "lang", "spreadsheet", "limit", "cursor")...)
+	q := r.FreshQuery(risk.ListParams("format", "lang", "spreadsheet", "limit", "cursor", "rule")...)
 	form, isFile := fileForm(r, q)
 	lang := fileLanguage(q)
 	for _, name := range []string{"limit", "cursor"} {
@@ -103,7 +103,9 @@ func (a *API) getAtRisk(r *auth.Request) error {
 		}
 	}
 	offset, limit := q.ID("cursor"), q.Number("limit", 1, maxRiskPupils, maxRiskPupils)
-	l, err := a.reports(r, q).Pupils(r.Context(), q)
+	reports := a.reports(r, q)
+	reports.Rule = risk.ReadRule(q)
+	l, err := reports.Pupils(r.Context(), q)
 	if err != nil {
 		return err
 	}

@@ -158,6 +158,7 @@ func ofReports(s *source) map[string]values {
 	const staffColumns = "date month groups letter in out late early worked worked_off worked_minutes no_check_out " +
 		"work_days remarks doubtful from to break computed"
 	inDays := s.among("school/reports/risk", "absent late streak running")
+	withoutSick := values{"missed", "trend"}.joined(values{"not_sick"})
 	orders := s.from("school/reports/risk", "Order")
 	return map[string]values{
 		"sheet.column.*":         s.among(recap, "sex meaning revision fingerprint not_taken not_taken_on"),
@@ -171,9 +172,9 @@ func ofReports(s *source) map[string]values {
 		"view.*": s.from(recap, "View"),
 
 		"riskorder.*":    orders,
-		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), orders.but("risk name class")),
+		"riskreason.*":   inDays.and(inDays.joined(values{"one"}), orders.but("risk name class"), withoutSick),
 		"signer.*":       s.among(pages, "teacher counsellor principal"),
-		"summonsdates.*": s.among(rules, "absent sick excused late"),
+		"summonsdates.*": s.among(rules, "absent excused late"),
 		"summonsround.*": s.from("ui", "SummonsRounds"),
 	}
 }

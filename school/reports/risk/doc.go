@@ -5,6 +5,7 @@
 //
 // # Invariants
 //
+//   - Under [SchoolRule] a pupil has the same reasons whether a day is S or H. No summons is about sick days.
 //   - The totals of a pupil equal those of the report card for the same days: they follow the pupil through classes.
 //   - The weeks of a class add up to the totals of its recap: a day belongs to the class of that day.
 //   - A pupil is listed once, in the class of their last day in the period. A teacher must see that day.

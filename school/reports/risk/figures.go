@@ -5,15 +5,14 @@ import "github.com/hadir-school/hadir/attendance"
 // TrendDays is the number of school days that count as recent. A trend needs as many earlier ones.
 const TrendDays = 10
 
-// minMissed keeps one day of sickness in the first weeks from reaching the limit of the missed share.
-const minMissed = 2 * attendance.WholeDay
-
 // Figures sum up the letters of one pupil.
 type Figures struct {
 	Totals attendance.Totals
 	// Streak is the longest row of school days with A, and Running the row that has not ended.
 	Streak, Running int
 	Trend           Trend
+
+	rule Rule
 }
 
 // Trend compares the missed share of the last TrendDays school days with that of the earlier ones.
@@ -27,7 +26,8 @@ func (t Trend) Points() int { return t.Recent - t.Earlier }
 
 // figuresOf returns the figures of consecutive days. A streak has the rule of register.AbsentDays: it skips days
 // without a decided and known letter, and ends at any session with a letter other than A.
-func figuresOf(days []attendance.Letters) (f Figures) {
+func (r Rule) figuresOf(days []attendance.Letters) Figures {
+	f := Figures{rule: r}
 	for _, letters := range days {
 		if f.Running == 0 && letters[0] != attendance.Absent { // Most days neither begin nor end a streak.
 			continue
@@ -44,11 +44,11 @@ func figuresOf(days []attendance.Letters) (f Figures) {
 		}
 	}
 	f.Totals.Add(days...)
-	f.Trend = trendOf(days)
+	f.Trend = r.trendOf(days)
 	return f
 }
 
-func trendOf(days []attendance.Letters) Trend {
+func (r Rule) trendOf(days []attendance.Letters) Trend {
 	const enough = TrendDays * attendance.WholeDay
 	var earlier, recent attendance.Totals
 	for ; len(days) > 0 && recent.SchoolDays() < enough; days = days[:len(days)-1] {
@@ -58,7 +58,7 @@ func trendOf(days []attendance.Letters) Trend {
 	if earlier.SchoolDays() < enough {
 		return Trend{}
 	}
-	return Trend{Known: true, Earlier: earlier.Rate(100), Recent: recent.Rate(100)}
+	return Trend{Known: true, Earlier: r.counted(earlier).Rate(100), Recent: r.counted(recent).Rate(100)}
 }
 
 // Reason is a limit that a pupil has reached. It has the name of the order by that figure.
@@ -68,17 +68,13 @@ type Reason Order
 // of its limit.
 func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 	const day = int(attendance.WholeDay)
-	missed := 0
-	if f.Totals.Absences() >= minMissed {
-		missed = f.Totals.Rate(100)
-	}
 	for _, c := range []struct {
 		by            Order
 		figure, limit int
 	}{
 		{ByAbsent, int(f.Totals[attendance.Absent]), l.AbsentDays * day},
 		{ByStreak, f.Streak, l.StreakDays},
-		{ByMissed, missed, l.MissedPercent},
+		{ByMissed, f.rule.Share(f.Totals), l.MissedPercent},
 		{ByLate, int(f.Totals[attendance.Late]), l.LateDays * day},
 		{ByTrend, f.Trend.Points(), l.TrendPoints},
 	} {

@@ -23,6 +23,10 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 		}
 		return Phrase{key, []any{l.Decimal(n.Days())}}
 	}
+	var variant string
+	if p.rule == SchoolRule {
+		variant = ".not_sick"
+	}
 	for _, reason := range p.Reasons {
 		switch key := string(reason); Order(reason) {
 		case ByAbsent:
@@ -35,10 +39,11 @@ func (p *Pupil) Phrases(l sheet.Language) (all []Phrase) {
 			}
 			all = append(all, days(key, attendance.Halves(p.Streak)*attendance.WholeDay))
 		case ByMissed:
-			missed, of := l.Decimal(p.Totals.Absences().Days()), l.Decimal(p.Totals.SchoolDays().Days())
-			all = append(all, Phrase{key, []any{missed, of, p.Totals.Rate(100)}})
+			t := p.rule.counted(p.Totals)
+			missed, of := l.Decimal(t.Absences().Days()), l.Decimal(t.SchoolDays().Days())
+			all = append(all, Phrase{key + variant, []any{missed, of, t.Rate(100)}})
 		default:
-			all = append(all, Phrase{key, []any{p.Trend.Earlier, p.Trend.Recent, TrendDays}})
+			all = append(all, Phrase{key + variant, []any{p.Trend.Earlier, p.Trend.Recent, TrendDays}})
 		}
 	}
 	return all

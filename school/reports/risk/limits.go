@@ -13,7 +13,7 @@ import (
 // Limits are the figures of a semester at which a pupil is at risk. Reaching one is enough. Zero turns a limit off.
 type Limits struct {
 	AbsentDays    int `json:"absent_days"`    // days with the letter A
-	MissedPercent int `json:"missed_percent"` // share of the school days with S, I or A
+	MissedPercent int `json:"missed_percent"` // share of the school days that the Rule counts as missed
 	StreakDays    int `json:"streak_days"`    // school days in a row with A
 	LateDays      int `json:"late_days"`      // days with T
 	TrendPoints   int `json:"trend_points"`   // rise of the missed share in recent weeks, in percentage points
@@ -73,8 +73,9 @@ func SetLimits(ctx context.Context, c *access.Caller, key string, l Limits) erro
 	return err
 }
 
-// Reached returns the limits that the totals of a semester have reached. Streaks and trends need more than totals.
+// Reached returns the limits that the totals of a semester have reached under SchoolRule. Streaks and trends need more
+// than totals.
 func (l Limits) Reached(t attendance.Totals) []Reason {
-	all, _ := l.reasons(Figures{Totals: t})
+	all, _ := l.reasons(Figures{Totals: t, rule: SchoolRule})
 	return all
 }

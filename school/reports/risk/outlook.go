@@ -20,7 +20,7 @@ type Outlook struct {
 // Outlook returns the outlook with the weeks from a day on. They begin earlier if the semester does. It reads each
 // pupil once for both figures.
 func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outlook, error) {
-	o, l := new(Outlook), new(List)
+	o, l := new(Outlook), &List{rule: r.Rule}
 	semester := recap.Semester(today)
 	prepare := func(s *access.Scope) error {
 		l.Survey = o.Survey

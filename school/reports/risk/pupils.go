@@ -1,6 +1,7 @@
 package risk
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -23,7 +24,10 @@ type List struct {
 	Pupils []*Pupil
 	// AtRisk of Enrolled pupils have reached a limit. Neither counts those who have left.
 	AtRisk, Enrolled int
+	// OftenSick has the pupils who are ill on many days, and have reached no limit. The most sick days come first.
+	OftenSick []*Pupil
 
+	rule       Rule
 	classRanks map[uint64]int // of the selected classes
 }
 
@@ -49,11 +53,14 @@ func ListParams(more ...string) []string { return Params(append(more, "sort", "a
 // Pupils returns the pupils that a query selects, among those whom the caller may see. It ends the query. After an
 // invalid one, the list has the selection as far as it was understood.
 func (r Reader) Pupils(ctx context.Context, q *input.Query) (*List, error) {
-	l := &List{Order: readOrder(q), All: q.Flag("all")}
+	l := &List{Order: readOrder(q), All: q.Flag("all"), rule: r.Rule}
 	if err := l.run(ctx, r, q, l.prepare, l.add); err != nil {
 		return l, err
 	}
 	slices.SortFunc(l.Pupils, l.Order.compare)
+	slices.SortFunc(l.OftenSick, func(a, b *Pupil) int {
+		return cmp.Or(cmp.Compare(b.Totals[attendance.Sick], a.Totals[attendance.Sick]), ByName.compare(a, b))
+	})
 	return l, nil
 }
 
@@ -83,7 +90,7 @@ func (l *List) add(m *member) {
 		Left: !m.Active || last < l.Judged.Until-1,
 	}
 	days := attendance.Period{Since: l.Judged.Since, Until: last + 1}
-	p.Figures = figuresOf(m.letters(days))
+	p.Figures = l.rule.figuresOf(m.letters(days))
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
 	if p.Totals[attendance.Unknown] > 0 {
 		m.addNotTaken(&p.NotTaken, days)
@@ -95,6 +102,10 @@ func (l *List) add(m *member) {
 	}
 	if isAtRisk {
 		l.AtRisk++
+	}
+	if !p.Left && !isAtRisk && l.Limits.isOftenSick(p.Totals) {
+		p.nameKey = names.Key(m.Name)
+		l.OftenSick = append(l.OftenSick, p)
 	}
 	if !isAtRisk && !l.All {
 		return

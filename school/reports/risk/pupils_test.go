@@ -281,7 +281,7 @@ func (s story) testSummons(t *testing.T) {
 	for _, c := range []struct{ caller, pupil, want string }{
 		{"BK", "Dewi", "X-2 absent [{2026-12-07 2} {2026-12-08 2} {2026-12-09 2} {2026-12-10 1}] 0 Wali 2, BK, Kepala"},
 		{"Wali 2", "Dewi", "X-2 absent [{2026-12-09 2} {2026-12-10 1}] 4 Wali 2, BK, Kepala"},
-		{"Kepala", "Gita", "X-2 late [] 0 Wali 2, BK, Kepala"},
+		{"Kepala", "Gita", "X-2  [] 0 Wali 2, BK, Kepala"},
 	} {
 		out, err := read(c.caller, c.pupil)
 		got := fmt.Sprintf("%s %s %v %d %s, %s, %s",

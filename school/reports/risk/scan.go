@@ -23,6 +23,7 @@ type Reader struct {
 	Caller *access.Caller
 	How    cluster.Read
 	Past   *past.Index // of the node
+	Rule   Rule
 }
 
 // Survey is what a list of pupils and the weeks of classes have in common.

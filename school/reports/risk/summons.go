@@ -27,7 +27,8 @@ type Summons struct {
 	// NotTaken has the sessions that are left out, as far as the caller may see them.
 	NotTaken recap.NotTaken
 
-	// Dates are the days with Code, which is A or, for a pupil without one, the most frequent of S, I and T.
+	// Dates are the days with Code, which is A or, for a pupil without one, the more frequent of I and T. It is zero
+	// if the pupil has none of them: there is then no cause for a letter.
 	Code  attendance.Code
 	Dates []Date
 	// Hidden is how many more days have it that the calling teacher may not see.
@@ -88,9 +89,14 @@ func (out *Summons) count(letters []attendance.Letters, visible attendance.Perio
 	out.Totals.Add(letters...)
 	out.Code = attendance.Absent
 	if out.Totals[attendance.Absent] == 0 {
-		out.Code = slices.MaxFunc([]attendance.Code{attendance.Late, attendance.Sick, attendance.Excused},
+		out.Code = slices.MaxFunc([]attendance.Code{attendance.Late, attendance.Excused},
 			func(a, b attendance.Code) int { return cmp.Compare(out.Totals[a], out.Totals[b]) })
 	}
+	if out.Totals[out.Code] == 0 {
+		out.Code = 0
+		return
+	}
+
 	for i, l := range letters {
 		var t attendance.Totals
 		t.Add(l)

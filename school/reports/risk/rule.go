@@ -1,0 +1,66 @@
+package risk
+
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/input"
+)
+
+// Rule decides which days count as missed, and how many days a share needs.
+type Rule uint8
+
+const (
+	// BasicRule counts S, I and A, from two missed days on. It is the default of the API.
+	BasicRule Rule = iota
+	// SchoolRule is that of all pages. A sick day counts like a day at school, so illness changes no reason. A share
+	// needs 20 known school days, and three missed ones.
+	SchoolRule
+)
+
+// String returns the name in the API.
+func (r Rule) String() string { return [...]string{"basic", "school"}[r] }
+
+// ReadRule reads the parameter rule.
+func ReadRule(q *input.Query) Rule {
+	name := q.Text("rule")
+	if name == SchoolRule.String() {
+		return SchoolRule
+	}
+	if name != "" && name != BasicRule.String() {
+		q.Wrong("rule", invalid.Choice, "basic, school")
+	}
+	return BasicRule
+}
+
+// counted returns the totals as the rule sees them.
+func (r Rule) counted(t attendance.Totals) attendance.Totals {
+	if r == SchoolRule {
+		t[attendance.Present] += t[attendance.Sick]
+		t[attendance.Sick] = 0
+	}
+	return t
+}
+
+// Share returns the missed share in percent, or 0 if the totals have too few days for one.
+func (r Rule) Share(t attendance.Totals) int {
+	minMissed, minDays := 2*attendance.WholeDay, attendance.Halves(0)
+	if r == SchoolRule {
+		minMissed, minDays = 3*attendance.WholeDay, 20*attendance.WholeDay
+	}
+
+	t = r.counted(t)
+	if t.Absences() < minMissed || t.SchoolDays() < minDays {
+		return 0
+	}
+	return t.Rate(100)
+}
+
+// minSick is a school week. One cold does not make a child often ill.
+const minSick = 5 * attendance.WholeDay
+
+// isOftenSick reports whether the sick days alone reach the limit of the missed share.
+func (l Limits) isOftenSick(t attendance.Totals) bool {
+	var onlySick attendance.Totals
+	onlySick[attendance.Sick], onlySick[attendance.Present] = t[attendance.Sick], t.SchoolDays()-t[attendance.Sick]
+	return l.MissedPercent > 0 && t[attendance.Sick] >= minSick && onlySick.Rate(100) >= l.MissedPercent
+}
