@@ -10,6 +10,7 @@ type Inputs struct {
 	Form   Form
 	Values url.Values
 	Stale  bool
+	Return string // path of the page that has led here, to which a saved form returns; "" for none
 }
 
 // OwnInputs returns the inputs of the page that embeds them, for its handler to fill.

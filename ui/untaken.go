@@ -16,6 +16,8 @@ type Untaken struct {
 type SchoolQuestion struct {
 	Dates
 	Key string // idempotency key of the answer
+
+	Return string // see Inputs
 }
 
 // Asks is what an administrator is asked about sessions that are not taken, and about pupils without a class.

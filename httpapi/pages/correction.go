@@ -139,7 +139,7 @@ func correct(r *request, in *form, _ *ui.PersonDay) (next, error) {
 		return nil, err
 	}
 	_, err := facts.Replace(r.Context(), r.Caller, in.keyFor("correct"), 0, c)
-	return done(dayPath, "fact_saved"), err
+	return in.orReturn("fact_saved", done(dayPath, "fact_saved")), err
 }
 
 // correctedParts are the fields that show a part of the standing correction.

@@ -34,6 +34,7 @@
 // An action decodes its form and calls package school, which has the rules. It returns what follows:
 //
 //   - done: a redirect to a page that reports the success. This is the usual end.
+//   - form.orReturn: done for the page that has led to the form, by a link from returning.
 //   - goTo: a redirect without a report.
 //   - stay: the same page, with what the action has put into its data. page.with shows another page.
 //   - attachment.send: a download.

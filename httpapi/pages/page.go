@@ -5,6 +5,7 @@ import (
 	"maps"
 	"mime"
 	"net/http"
+	"net/url"
 	"strconv"
 	"strings"
 
@@ -123,10 +124,11 @@ func (p page[T]) download(open func(r *request) (attachment, error)) handler {
 // begin returns the request for the data d. The parameters did and min_index come from a form that has succeeded.
 func (p page[T]) begin(req *auth.Request, d *T) *request {
 	r := &request{Request: req, site: p.site, status: http.StatusOK, nav: p.nav}
-	r.query = readQuery(req.HTTP.URL.RawQuery, append([]string{"lang", "did", "min_index"}, p.params...)...)
+	r.query = readQuery(req.HTTP.URL.RawQuery, append([]string{"lang", "did", "min_index", "return"}, p.params...)...)
 	r.minIndex = r.query.Number("min_index", 0, input.MaxID, 0)
 	if data, ok := any(d).(interface{ OwnInputs() *ui.Inputs }); ok {
 		r.inputs = data.OwnInputs()
+		r.inputs.Return = ifLocal(r.query.Text("return"))
 	}
 	return r
 }
@@ -135,6 +137,9 @@ func (p page[T]) begin(req *auth.Request, d *T) *request {
 func (p page[T]) take(req *auth.Request, in *form, act action[T]) error {
 	var d T
 	r := p.begin(req, &d)
+	if r.inputs != nil {
+		r.inputs.Return = ifLocal(in.text("return"))
+	}
 	if r.inputs != nil && !in.values.Has("delete") { // After a deletion the main form keeps its defaults.
 		r.inputs.Values = maps.Clone(in.values)
 		maps.DeleteFunc(r.inputs.Values, func(name string, _ []string) bool { return isPassword(name) })
@@ -232,9 +237,35 @@ func done(path, what string, params ...string) next {
 	}
 }
 
+// returning returns the URL of a page whose form leads back to a path. The form needs the template return, and its
+// action form.orReturn.
+func returning(href, path string) string {
+	separator := "?"
+	if strings.Contains(href, "?") {
+		separator = "&"
+	}
+	return href + separator + url.Values{"return": {path}}.Encode()
+}
+
+// orReturn is done for the page to which the form returns, if it has one. Otherwise it returns usual.
+func (f *form) orReturn(what string, usual next) next {
+	if path := ifLocal(f.text("return")); path != "" {
+		return done(path, what)
+	}
+	return usual
+}
+
+// ifLocal returns a path of this site, and "" for any other address.
+func ifLocal(path string) string {
+	if !localPath.MatchString(path) {
+		return ""
+	}
+	return path
+}
+
 // goTo redirects to a URL as it is.
-func goTo(url string) next {
-	return func(r *request) error { return r.Redirect(url) }
+func goTo(href string) next {
+	return func(r *request) error { return r.Redirect(href) }
 }
 
 // stay shows the page with what the action has put into its data, such as a question, or a secret that is shown once.

@@ -232,7 +232,7 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return afterRollCall(r, t)
+	return afterRollCall(r, in, t)
 }
 
 // readQuestions sets the questions about some answers. A form that was stored already, or that cannot be, has none.
@@ -256,7 +256,7 @@ func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) err
 
 // afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,
 // it leads back to the form, which names those members.
-func afterRollCall(r *request, t register.Answers) (then next, _ error) {
+func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error) {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
 		if err != nil {
@@ -268,9 +268,9 @@ func afterRollCall(r *request, t register.Answers) (then next, _ error) {
 			ids := rangesOf(kept).String()
 			then = done(rollCallRoute, "called", "date", t.Day.String(), "session", fmt.Sprint(t.Session), "kept", ids)
 		case call.IsOver && t.Day < tx.Today():
-			then = done("/groups/{id}", "called_earlier")
+			then = in.orReturn("called", done("/groups/{id}", "called_earlier"))
 		default:
-			then = done("/groups/{id}", "called")
+			then = in.orReturn("called", done("/groups/{id}", "called"))
 		}
 		return nil
 	})

@@ -216,7 +216,7 @@ func excuse(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return done(dayPath, "fact_saved"), addNote(r, in, user, attendance.Approved)
+	return in.orReturn("fact_saved", done(dayPath, "fact_saved")), addNote(r, in, user, attendance.Approved)
 }
 
 func excuseButton(r *request, in *form, _ *noData) (next, error) {

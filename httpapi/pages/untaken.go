@@ -68,10 +68,11 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 	dates := attendance.Dates{First: first, Last: last}
 	switch in.text("school") {
 	case "yes":
-		return done(untakenPath, "school_confirmed"), untaken.ConfirmSchool(r.Context(), r.Caller, dates)
+		err := untaken.ConfirmSchool(r.Context(), r.Caller, dates)
+		return in.orReturn("school_confirmed", done(untakenPath, "school_confirmed")), err
 	case "no":
 		err := s.Untaken.EnterDayOff(r.Context(), r.Caller, in.key, in.text("name"), dates)
-		return done(untakenPath, "day_off_entered"), err
+		return in.orReturn("day_off_entered", done(untakenPath, "day_off_entered")), err
 	}
 	return nil, invalid.New("school", invalid.Choice, "yes, no")
 }
