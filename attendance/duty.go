@@ -14,6 +14,7 @@ const (
 	FrontDeskDuty  DutyKind = 1
 	PrincipalDuty  DutyKind = 2
 	CounsellorDuty DutyKind = 3
+	StandInDuty    DutyKind = 4 // in one class, for its teacher
 )
 
 // CounsellorLevel is the lowest command level with CounsellorDuty.
@@ -21,6 +22,9 @@ const CounsellorLevel = 14
 
 // LongDutyLevel is the lowest command level with a duty of more than MaxDates days.
 const LongDutyLevel = 15
+
+// StandInLevel is the lowest command level with StandInDuty.
+const StandInLevel = 16
 
 // NoEnd is the last day of a duty without an end: 31 December 9999.
 const NoEnd = Forever - 1
@@ -32,7 +36,7 @@ func (k DutyKind) String() string { return nameOf(dutyNames, k) }
 func ParseDutyKind(s string) (DutyKind, bool) { return parseName(dutyNames, s) }
 
 var dutyNames = map[DutyKind]string{
-	FrontDeskDuty: "front_desk", PrincipalDuty: "principal", CounsellorDuty: "counsellor",
+	FrontDeskDuty: "front_desk", PrincipalDuty: "principal", CounsellorDuty: "counsellor", StandInDuty: "stand_in",
 }
 
 // Duty widens the rights of a teacher on some days. Unlike other facts, it may have any number of them.
@@ -41,6 +45,14 @@ type Duty struct {
 	Post   DutyKind
 	Dates
 	Weekday uint8 // 1 for Monday … 7 for Sunday; 0 for every day
+	Cover         // zero unless Post is StandInDuty
+}
+
+// Cover is what a stand-in stands in for.
+type Cover struct {
+	GroupID uint64
+	NoteID  uint64 // of the leave with which the duty ends; 0 for none
+	NamedBy uint64 // a user
 }
 
 var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, keepsLetters: true}
@@ -52,7 +64,12 @@ func (Duty) Kind() FactKind { return DutyFact }
 func (d Duty) Subject() uint64 { return d.UserID }
 
 // NamedGroups implements Content.
-func (Duty) NamedGroups() []uint64 { return nil }
+func (d Duty) NamedGroups() []uint64 {
+	if d.GroupID == 0 {
+		return nil
+	}
+	return []uint64{d.GroupID}
+}
 
 // AppliesOn reports whether the teacher has the duty on a day.
 func (d Duty) AppliesOn(day Day) bool {
@@ -61,6 +78,8 @@ func (d Duty) AppliesOn(day Day) bool {
 
 func (d Duty) level() uint32 {
 	switch {
+	case d.Post == StandInDuty:
+		return StandInLevel
 	case d.Last-d.First >= MaxDates:
 		return LongDutyLevel
 	case d.Post == CounsellorDuty:
@@ -74,13 +93,29 @@ func (d Duty) check() error {
 		return invalid.New("user_id", invalid.Missing)
 	}
 	return cmp.Or(
-		checkRange("kind", d.Post, FrontDeskDuty, CounsellorDuty),
+		checkRange("kind", d.Post, FrontDeskDuty, StandInDuty),
 		CheckDay("first", d.First), checkRange("last", d.Last, d.First, NoEnd),
-		checkRange("weekday", d.Weekday, 0, 7),
+		checkRange("weekday", d.Weekday, 0, 7), d.checkCover(),
 	)
+}
+
+// checkCover requires a group and an end of a stand-in, and refuses a cover in any other duty.
+func (d Duty) checkCover() error {
+	switch {
+	case d.Post != StandInDuty && d.Cover != Cover{}:
+		return invalid.New("group_id", invalid.Conflict, "kind")
+	case d.Post != StandInDuty:
+		return nil
+	case d.GroupID == 0:
+		return invalid.New("group_id", invalid.Missing)
+	}
+	return d.CheckDates()
 }
 
 func (d Duty) canon(c codec) Content {
 	c.fields(&d.UserID, (*uint8)(&d.Post), (*int32)(&d.First), (*int32)(&d.Last), &d.Weekday)
+	if d.Post == StandInDuty {
+		c.fields(&d.GroupID, &d.NoteID, &d.NamedBy)
+	}
 	return d
 }

@@ -203,6 +203,11 @@ func (w *writer) duty(d attendance.Duty) {
 	w.string("kind", d.Post.String())
 	w.dates(d.Dates)
 	w.uint("weekday", uint64(d.Weekday))
+	if d.Post == attendance.StandInDuty {
+		w.uint("group_id", d.GroupID)
+		w.uint("note_id", d.NoteID)
+		w.uint("named_by", d.NamedBy)
+	}
 }
 
 func (w *writer) rollCall(r attendance.RollCall) {

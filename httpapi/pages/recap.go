@@ -26,7 +26,7 @@ func (s *Site) recapRoutes() []auth.Route {
 	p := newPage(s, "recap", readRecap, recapParams...)
 	return []auth.Route{
 		get(recapPath, access.Staff.About(access.People), p.show).FromHome(),
-		post(recapPath, access.Admins, p.form(closeMonth)),
+		post(recapPath, access.Principal, p.form(closeMonth)),
 	}
 }
 
@@ -61,10 +61,12 @@ func readRecap(r *request, d *ui.Recap) error {
 	var sel recap.Selection
 	var list recap.List
 	var zone site
+	var mayClose bool
 	d.Warning = recap.Warning(r.Incomplete(), lang)
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
-		view := tx.ToView(sel.Days)
+		mayClose = tx.MayCloseMonth()
+		view := tx.ToSeeRecaps(sel.Days)
 		own, err := view.OwnGroupsDuring(sel.Days)
 		if err != nil {
 			return err
@@ -122,7 +124,7 @@ func readRecap(r *request, d *ui.Recap) error {
 		d.Digest = uiDigest(list.Sheets[0], byName, lang)
 		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, roll
 	}
-	if r.Kind() == access.Admin && sel.View == recap.Days {
+	if mayClose && sel.View == recap.Days {
 		d.Close = uiClose(sel, list.Sheets)
 		d.Close.Asks = r.status == http.StatusConflict
 	}

@@ -80,7 +80,7 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 	session := call.Session
 	d.Name, d.Obstacle = call.Group.Name, string(call.Obstacle)
 	d.Day, d.Date = session.Day.Time(), session.Day.String()
-	d.Today, d.DaysBack = tx.Today().String(), attendance.NoteDaysBack
+	d.Today, d.DaysBack = tx.Today().String(), int(tx.Today()-tx.EarliestDayOfGroup(call.Group))
 	d.Session, d.IsTaken = session.Number, call.IsTaken
 	d.IsToday = isForToday(d.Values, session.Day == tx.Today() || !call.IsOver)
 	if !call.IsOver && session.Day < tx.Today() {
@@ -239,6 +239,9 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
+		if problem.IsCode(err, problem.CodeForbidden) { // A former stand-in may save what she can no longer read.
+			return nil
+		}
 		if err != nil || call.Obstacle != "" {
 			return err
 		}
@@ -259,6 +262,10 @@ func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) err
 func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error) {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
+		if problem.IsCode(err, problem.CodeForbidden) { // as in readQuestions
+			then = done("/", "called_earlier")
+			return nil
+		}
 		if err != nil {
 			return err
 		}

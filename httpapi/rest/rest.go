@@ -178,7 +178,7 @@ func (a *API) Routes() []auth.Route {
 		get("/days", access.SignedIn.About(access.People), a.getDays),
 		get("/recap", access.SignedIn.About(access.People), a.getRecap).FromHome(),
 		get("/timesheets", access.Staff.About(access.Person), a.getTimesheets).FromHome(),
-		post("/closings", access.Admins, postClosing),
+		post("/closings", access.Principal, postClosing),
 		del("/schedules/{id}/versions/{since}", access.Admins, deleteScheduleVersion),
 		get("/special-days/{id}/own-hours", access.Admins, getOwnHours),
 		get("/settings", access.SignedIn, getSettings),

@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	switches "github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
@@ -83,6 +84,9 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 		week := attendance.Version{Since: today, Week: facts.UsualWeek()}
 		out = g.add(out, "schedule", attendance.PutFact{Content: facts.NewSiteSchedule(week)})
 		out = g.add(out, "assignment", attendance.PutFact{Content: facts.SiteAssignment(1)})
+	}
+	if level >= attendance.ItemLevel && (g.school == nil || !g.school.Restore) {
+		out = g.add(out, "wider-rights", switches.WiderRights.Put(true))
 	}
 	secret, err := access.NewSecret(rand.Reader)
 	if err != nil {

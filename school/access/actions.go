@@ -15,6 +15,9 @@ import (
 // On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
 func (s *Scope) ToView(days attendance.Period) *Scope { return s.with(s.granted(view, days)) }
 
+// ToSeeRecaps is ToView for a recap, which a stand-in lacks.
+func (s *Scope) ToSeeRecaps(days attendance.Period) *Scope { return s.with(s.granted(seeRecaps, days)) }
+
 // ToSeeNumbers returns the scope for showing NIS and NISN, with which pupils sign in. It drops what ToView has added to
 // s, so the front desk keeps only its own groups.
 func (s *Scope) ToSeeNumbers(days attendance.Period) *Scope {
@@ -28,7 +31,8 @@ func (s *Scope) ToOverseeStaff() *Scope { return s.with(s.granted(overseeStaff, 
 
 // ToChange returns the scope for a change that affects only these days. It leaves nights to ToChangeFor.
 func (s *Scope) ToChange(days attendance.Period) *Scope {
-	return s.with(grant{always: s.granted(change, days).always})
+	g := s.granted(change, days)
+	return s.with(grant{always: g.always, covered: g.covered})
 }
 
 // ToChangeFor is ToChange for a change about some users; the user 0 is the site. It also grants the day of a night that
@@ -39,6 +43,76 @@ func (s *Scope) ToChange(days attendance.Period) *Scope {
 func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, error) {
 	g, err := s.resolveNight(s.granted(change, days), users...)
 	return s.with(g), err
+}
+
+// EarliestDayOf returns the first day that a change of the caller about a user may have; 0 for no limit. It grants
+// nothing: the change also needs [Scope.ToChangeFor].
+//
+// On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil, and
+// the principal has no limit but for her own requests.
+func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
+	isOther := user != s.Viewer.ID || s.standings[administrator]
+	return s.earliestDay(func(w whom) bool { return isOther && s.sees(w, user) })
+}
+
+// EarliestDayOfGroup is EarliestDayOf for the roll call of a group.
+func (s *Scope) EarliestDayOfGroup(g attendance.Group) attendance.Day {
+	return s.earliestDay(func(w whom) bool {
+		return w.hasAny(everyone) || (w.hasAny(pupils) && g.Kind == attendance.Class)
+	})
+}
+
+func (s *Scope) earliestDay(isReached func(whom) bool) attendance.Day {
+	for _, first := range []attendance.Day{0, s.duties.lastMonth()} {
+		if isReached(s.granted(reachBack, first.Onwards()).always) {
+			return first
+		}
+	}
+	return s.duties.today - attendance.NoteDaysBack
+}
+
+// MayTakeRoll reports whether the caller may save the roll call of a group on a day that has begun. The result is the
+// same for a scope that [Scope.ToView] has widened. No one may in a closed month, or for a deleted group.
+func (s *Scope) MayTakeRoll(group uint64, day attendance.Day) (bool, error) {
+	s.MarkChecked()
+	g, err := s.Group(group)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	if err != nil || day < s.EarliestDayOfGroup(g) {
+		return false, err
+	}
+	closings, err := s.Closings(group, day.Only())
+	if err != nil || len(closings) > 0 {
+		return false, err
+	}
+
+	mine := *s
+	mine.grant = s.granted(change, day.Only())
+	err = mine.NeedGroupDuring(group, day.Only())
+	if errors.Is(err, errOtherGroup) {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// MayCloseMonth reports whether the caller may close a month. Only an administrator stores a later revision.
+func (s *Scope) MayCloseMonth() bool { return s.mayAlways(closeMonth) }
+
+// MayNameStandIns reports whether the caller may name and remove stand-ins.
+func (s *Scope) MayNameStandIns() bool { return s.mayAlways(nameStandIns) }
+
+// mayAlways reports whether a right allows an action for everyone on any day.
+func (s *Scope) mayAlways(what action) bool {
+	s.MarkChecked()
+	return s.granted(what, attendance.Always()).always.hasAny(everyone)
+}
+
+// SetsHours reports whether the caller may set the hours of the site on some days.
+func (s *Scope) SetsHours(days attendance.Period) (bool, error) {
+	s.MarkChecked()
+	g, err := s.resolveNight(s.granted(setHours, days), 0)
+	return g.always.hasAny(everyone), err
 }
 
 // NeedNow is Need for a check-in or another action that affects only the running session of a user.
@@ -63,6 +137,7 @@ func (s *Scope) with(g grant) *Scope {
 		inGroup: s.grant.inGroup | g.inGroup,
 		atNight: s.grant.atNight | g.atNight,
 		night:   cmp.Or(s.grant.night, g.night),
+		covered: cmp.Or(g.covered, s.grant.covered),
 	}
 	if sum == s.grant || s.reaches(everyone) {
 		return s
@@ -76,14 +151,19 @@ func (s *Scope) with(g grant) *Scope {
 // mayNow reports whether a right allows an action for a user today, or in the user's running night.
 func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 	today := s.duties.today
-	may, err := s.includes(s.granted(what, today.Only()).all(), user)
+	g := s.granted(what, today.Only())
+	if s.covers(g, user) {
+		return true, nil
+	}
+	may, err := s.includes(g.all(), user)
 	if may || err != nil || len(s.duties.nights) == 0 {
 		return may, err
 	}
 
 	for _, night := range []attendance.Day{today - 1, today + 1} {
-		may, err = s.includes(s.granted(what, night.Only()).atNight, user)
-		if may {
+		g = s.granted(what, night.Only())
+		may, err = s.includes(g.atNight, user)
+		if may || s.covers(g, user) {
 			may, err = s.IsRunning(night, user)
 		}
 		if may || err != nil {
@@ -96,7 +176,7 @@ func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 // resolveNight returns a grant without its condition about a night. The people of atNight stay in the grant if that
 // night is the running session of one of the users.
 func (s *Scope) resolveNight(g grant, users ...uint64) (grant, error) {
-	resolved := grant{always: g.always, inGroup: g.inGroup}
+	resolved := grant{always: g.always, inGroup: g.inGroup, covered: g.covered}
 	if !g.needsNight() {
 		return resolved, nil
 	}

@@ -102,6 +102,11 @@ func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Period
 			}
 		}
 	}
+	for _, class := range s.duties.classesOn(s.grant.covered) {
+		for _, asMember := range memberships[class] {
+			days = days.With(asMember.Within(s.grant.covered))
+		}
+	}
 	return days, nil
 }
 
@@ -137,6 +142,9 @@ func (s *Scope) OwnGroupsDuring(p attendance.Period) ([]uint64, error) {
 		return nil, err
 	}
 	var ids []uint64
+	if !s.grant.covered.Within(p).IsEmpty() {
+		ids = s.duties.classesOn(s.grant.covered)
+	}
 	for _, t := range taught {
 		if !t.withEarlierDays().Within(p).IsEmpty() {
 			ids = append(ids, t.group)

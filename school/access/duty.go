@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -16,17 +17,17 @@ var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with
 	Because(ErrNoDuty)
 
 // dutiesOn returns the duties that are entered for a user on a day. Only the duties of teachers count.
-func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) (kinds []attendance.DutyKind, err error) {
+func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) (duties []attendance.Duty, err error) {
 	if u.Role != attendance.Teacher {
 		return nil, nil
 	}
 	all, err := tx.FactsAbout(u.ID, day.Only())
 	for _, f := range all {
 		if d, ok := f.Content.(attendance.Duty); ok && d.AppliesOn(day) {
-			kinds = append(kinds, d.Post)
+			duties = append(duties, d)
 		}
 	}
-	return kinds, err
+	return duties, err
 }
 
 // Holders returns the teachers who have a duty on a day, by id.
@@ -43,11 +44,11 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		if err != nil {
 			return nil, err
 		}
-		kinds, err := dutiesOn(tx, u, day)
+		duties, err := dutiesOn(tx, u, day)
 		if err != nil {
 			return nil, err
 		}
-		if slices.Contains(kinds, kind) {
+		if slices.ContainsFunc(duties, func(d attendance.Duty) bool { return d.Post == kind }) {
 			all = append(all, u)
 		}
 	}
@@ -56,8 +57,10 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 
 // Duties are the duties that a teacher has at one time.
 type Duties struct {
-	kinds    []attendance.DutyKind
-	deskDays []attendance.Day // for which the duties as the front desk are entered
+	kinds    []attendance.DutyKind // without StandInDuty, which opens no page about the whole school
+	standIns []attendance.Duty     // with the days that their leave still has
+	areWider bool                  // settings.WiderRights is on
+	deskDays []attendance.Day      // for which the duties as the front desk are entered
 
 	today  attendance.Day
 	nights store.Nights // empty unless the teacher has a duty yesterday, today or tomorrow
@@ -71,15 +74,15 @@ type Duties struct {
 func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Duties, error) {
 	zone := tx.Params().Zone
 	today, _ := zone.Day(now)
-	d := Duties{today: today}
+	d := Duties{today: today, areWider: u.Role == attendance.Teacher && settings.WiderRights.IsOn(tx)}
 
 	hasReadNights := false
 	for day := today - 1; day <= today+1; day++ {
-		kinds, err := dutiesOn(tx, u, day)
+		entered, err := dutiesOn(tx, u, day)
 		if err != nil {
 			return d, err
 		}
-		if len(kinds) > 0 && !hasReadNights {
+		if len(entered) > 0 && !hasReadNights {
 			if d.nights, err = tx.Nights(now); err != nil {
 				return d, err
 			}
@@ -90,13 +93,33 @@ func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Dutie
 		if day != today && !slices.ContainsFunc(d.nights, lasts) {
 			continue
 		}
-		d.kinds = append(d.kinds, kinds...)
-		if slices.Contains(kinds, attendance.FrontDeskDuty) {
-			d.deskDays = append(d.deskDays, day)
+		for _, duty := range entered {
+			if err := d.add(tx, duty, day); err != nil {
+				return d, err
+			}
 		}
 	}
 	return d, nil
 }
+
+// add adds a duty that is entered for a day.
+func (d *Duties) add(tx *store.ReadTx, duty attendance.Duty, day attendance.Day) error {
+	switch duty.Post {
+	case attendance.StandInDuty:
+		left, err := Remaining(tx, duty)
+		if err == nil && left.AppliesOn(day) {
+			d.standIns = append(d.standIns, left)
+		}
+		return err
+	case attendance.FrontDeskDuty:
+		d.deskDays = append(d.deskDays, day)
+	}
+	d.kinds = append(d.kinds, duty.Post)
+	return nil
+}
+
+// lastMonth returns the first day of the last month.
+func (d Duties) lastMonth() attendance.Day { return (d.today.Month().Since - 1).Month().Since }
 
 // Has reports whether the teacher has a duty of a kind.
 func (d Duties) Has(kind attendance.DutyKind) bool { return slices.Contains(d.kinds, kind) }
@@ -110,10 +133,12 @@ func (d Duties) isPresent(days attendance.Period) bool {
 	return days == days.Since.Only() && (days.Since == d.today || d.nights.Has(days.Since))
 }
 
-// needsDuty reports whether only the duty as the front desk can admit the caller to the route.
-func (c *Caller) needsDuty() bool { return c.access.FrontDesk && c.Kind() == Teacher }
+// needsDuty reports whether only a duty can admit the caller to the route.
+func (c *Caller) needsDuty() bool {
+	return (c.access.FrontDesk || c.access.Principal) && c.Kind() == Teacher
+}
 
-// NeedDuty returns a problem unless the caller has some duty now.
+// NeedDuty returns a problem unless the caller has some duty now, other than that of a stand-in.
 func (s *Scope) NeedDuty() error {
 	if len(s.duties.kinds) == 0 {
 		return errNoDuty

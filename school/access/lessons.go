@@ -79,10 +79,10 @@ func (s *Scope) NeedLesson(slot attendance.Slot) error {
 	return errOtherLesson
 }
 
-// StandIn makes the caller a homeroom teacher of a lesson's group for its day, in s and for as long as s is valid. It
-// returns a problem unless the caller may enter the lesson. Only the use case that saves a lesson as the roll call
+// AdoptClass makes the caller a homeroom teacher of a lesson's group for its day, in s and for as long as s is valid.
+// It returns a problem unless the caller may enter the lesson. Only the use case that saves a lesson as the roll call
 // may use it, and must show nothing that it reads.
-func (s *Scope) StandIn(slot attendance.Slot) error {
+func (s *Scope) AdoptClass(slot attendance.Slot) error {
 	if err := s.NeedToEnterLesson(slot); err != nil {
 		return err
 	}

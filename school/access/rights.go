@@ -7,12 +7,12 @@ import "github.com/hadir-school/hadir/attendance"
 // docs/integrate/rights.md has the same rights for users, and a test compares the two.
 //
 // Two other checks come on top. The [Access] of a route admits the caller at all, and so distinguishes a kiosk from a
-// wall display. Package facts has the rules of each kind of fact: a teacher's note begins at most seven days back,
+// wall display. Package facts has the rules of each kind of fact: only an administrator changes a closed month,
 // pupils only request notes, and approving or correcting needs another person.
 var rights = [...][]right{
 	administrator: {
 		{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents | reissue},
-		{everyone, anyDay, seeLessons | changeLessons},
+		{everyone, anyDay, seeLessons | changeLessons | setHours | reachBack | closeMonth | nameStandIns},
 	},
 	self:           {{oneself, anyDay, ordinary}},
 	subjectTeacher: {{pupils | ownGroups, recentDays, teach}},
@@ -21,15 +21,19 @@ var rights = [...][]right{
 		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents | reissue},
 	},
 	frontDesk: {
-		{everyone, presentDay, view | seeLessons},
-		{everyone, deskDay, change | checkIn | tellParents | changeLessons},
+		{everyone, presentDay, view | seeRecaps | seeLessons},
+		{everyone, deskDay, change | setHours | checkIn | tellParents | changeLessons},
 		{activePeople, deskDay, seeGuardians},
 	},
-	principal:   {{everyone, anyDay, view | seeNumbers | seeGuardians | overseeStaff | seeLessons}},
-	counsellor:  {{pupils, anyDay, view | seeNumbers | seeGuardians}, {everyone, anyDay, seeLessons}},
+	standIn:     {{coveredClasses, coveredDays, view | change | checkIn}},
+	principal:   {{everyone, anyDay, view | seeRecaps | seeNumbers | seeGuardians | overseeStaff | seeLessons}},
+	counsellor:  {{pupils, anyDay, view | seeRecaps | seeNumbers | seeGuardians}, {everyone, anyDay, seeLessons}},
 	guardian:    {{oneself, anyDay, ordinary}}, // A guardian has the scope of the child.
 	siteDevice:  {{everyone, anyDay, ordinary}},
 	groupDevice: {{deviceGroups, anyDay, ordinary}},
+
+	widerTeacher:   {{pupils, twoMonths, reachBack}},
+	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns}},
 }
 
 // right lets a caller do something for some people on some days.
@@ -48,11 +52,15 @@ const (
 	subjectTeacher           // any teacher but the non-teaching staff, while lessons are on
 	homeroomTeacher          // also the head of a department
 	frontDesk
+	standIn
 	principal
 	counsellor
 	guardian
 	siteDevice  // its token names no group
 	groupDevice // its token names groups
+
+	widerTeacher   // homeroomTeacher, while settings.WiderRights is on
+	widerPrincipal // principal, while it is on
 )
 
 // standings records which standings apply to a caller.
@@ -65,7 +73,8 @@ type standings [len(rights)]bool
 func (c *Caller) standings(user attendance.User, groups []uint64, duties Duties) standings {
 	kind := c.Kind()
 	reach := c.access.Reach[kind]
-	isTeacher := kind == Teacher && (reach >= Group || c.access.FrontDesk)
+	isTeacher := kind == Teacher && (reach >= Group || c.needsDuty())
+	isPrincipal := isTeacher && duties.Has(attendance.PrincipalDuty)
 	isDevice := c.Device != nil && reach == All
 
 	return standings{
@@ -74,11 +83,14 @@ func (c *Caller) standings(user attendance.User, groups []uint64, duties Duties)
 		subjectTeacher:  isTeacher && !user.NonTeaching,
 		homeroomTeacher: isTeacher,
 		frontDesk:       isTeacher && duties.Has(attendance.FrontDeskDuty),
-		principal:       isTeacher && duties.Has(attendance.PrincipalDuty),
+		standIn:         isTeacher && len(duties.standIns) > 0,
+		principal:       isPrincipal,
 		counsellor:      isTeacher && duties.Has(attendance.CounsellorDuty),
 		guardian:        kind == Guardian,
 		siteDevice:      isDevice && len(groups) == 0,
 		groupDevice:     isDevice && len(groups) > 0,
+		widerTeacher:    isTeacher && duties.areWider,
+		widerPrincipal:  isPrincipal && duties.areWider,
 	}
 }
 
@@ -86,13 +98,14 @@ func (c *Caller) standings(user attendance.User, groups []uint64, duties Duties)
 type whom uint8
 
 const (
-	everyone     whom = 1 << iota // all users and groups
-	activePeople                  // all users who are not deactivated
-	pupils                        // all pupils and classes, without the staff in a class
-	ownGroups                     // the groups of which the caller is in charge, and their members
-	ownClasses                    // ownGroups without the departments
-	deviceGroups                  // the groups that a device's token names, with their members and teachers
-	oneself                       // Scope.Viewer
+	everyone       whom = 1 << iota // all users and groups
+	activePeople                    // all users who are not deactivated
+	pupils                          // all pupils and classes, without the staff in a class
+	ownGroups                       // the groups of which the caller is in charge, and their members
+	ownClasses                      // ownGroups without the departments
+	deviceGroups                    // the groups that a device's token names, with their members and teachers
+	coveredClasses                  // in which the caller stands in, and their members; see grant.covered
+	oneself                         // Scope.Viewer
 )
 
 // hasAny reports whether the set has one of some circles.
@@ -110,6 +123,13 @@ const (
 	// recentDays are today and the seven days before. On Tuesday at 08:00, they begin with the Tuesday before.
 	recentDays
 
+	// twoMonths begin with the last month. On 1 March and on 31 March, they begin with 1 February.
+	twoMonths
+
+	// coveredDays are the days of a stand-in's duty, while that duty holds. A stand-in from Monday to Wednesday has all
+	// three days on Tuesday, and none on Sunday or Thursday.
+	coveredDays
+
 	// presentDay is today, and the day of a running night for the people in that night. On Tuesday at 00:30, it is
 	// Tuesday for everyone, and also Monday for a class that has school from Monday 22:00 to 06:00.
 	presentDay
@@ -120,13 +140,18 @@ const (
 )
 
 // action is a set of things that a caller does. The comment of each names the method that asks for it.
-type action uint16
+type action uint32
 
 const (
 	seeLetters      action = 1 << iota // names and letters: ToView
 	seeDetails                         // times, notes, corrections and roll calls: ToView
+	seeRecaps                          // sums of letters: ToSeeRecaps
 	seeNumbers                         // NIS and NISN in a recap: ToSeeNumbers
-	change                             // notes, corrections, roll calls and hours: ToChange, ToChangeFor
+	change                             // notes, corrections and roll calls: ToChange, ToChangeFor
+	reachBack                          // use change before the recentDays: EarliestDayOf, EarliestDayOfGroup
+	setHours                           // of the site: SetsHours
+	closeMonth                         // for the first time: MayCloseMonth
+	nameStandIns                       // and remove them: MayNameStandIns
 	checkIn                            // in the running session: NeedNow
 	overseeStaff                       // see timesheets, and decide the requests of the staff: ToOverseeStaff
 	seeGuardians                       // SeesGuardians
@@ -142,7 +167,7 @@ const (
 
 	// ordinary is all that a route offers, except guardians, messages, cards, passwords and lessons.
 	// A new scope has the rights that allow all of it.
-	ordinary = view | seeNumbers | change | checkIn | overseeStaff | useRoute
+	ordinary = view | seeRecaps | seeNumbers | change | checkIn | overseeStaff | useRoute
 )
 
 // grant is whom the rights of a caller reach, for one action on some days.
@@ -151,6 +176,10 @@ type grant struct {
 	inGroup whom           // only on their daysInGroup
 	atNight whom           // only if their running session belongs to night
 	night   attendance.Day // 0 if atNight is empty
+
+	// covered are the days for which the grant reaches the coveredClasses; empty for none. It reaches the class of each
+	// duty that has all of these days.
+	covered attendance.Period
 }
 
 // all returns whom the grant reaches under any condition.
@@ -175,6 +204,14 @@ func (held standings) grant(what action, days attendance.Period, duties Duties) 
 			case r.days == recentDays:
 				if days.Since >= duties.today-attendance.NoteDaysBack && days.Until <= duties.today+1 {
 					g.always |= r.whom
+				}
+			case r.days == twoMonths:
+				if days.Since >= duties.lastMonth() {
+					g.always |= r.whom
+				}
+			case r.days == coveredDays:
+				if len(duties.classesOn(days)) > 0 {
+					g.covered = days
 				}
 			case !duties.isPresent(days):
 			case r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since):

@@ -70,6 +70,8 @@ type Access struct {
 	Subject Subject
 	// FrontDesk admits teachers with that duty, with the reach Group. Their scope checks the duty.
 	FrontDesk bool
+	// Principal does the same for the principal, while settings.WiderRights is on.
+	Principal bool
 }
 
 // About returns the same rights on a route with a subject.
@@ -89,6 +91,8 @@ var (
 	Admins = Access{Reach: [Kinds]Reach{Admin: All}}
 	// FrontDesk are administrators, and the teachers who have that duty today.
 	FrontDesk = Access{Reach: Admins.Reach, FrontDesk: true}
+	// Principal are administrators, and the principal while settings.WiderRights is on.
+	Principal = Access{Reach: Admins.Reach, Principal: true}
 	Staff     = Access{Reach: [Kinds]Reach{Teacher: Group, Admin: All}}
 	// SignedIn are all users.
 	SignedIn = Access{Reach: [Kinds]Reach{Student: Own, Teacher: Group, Admin: All}}
@@ -118,7 +122,7 @@ func (a Access) admitsPaired() bool {
 // Check refuses a caller without any reach; nil is a guest.
 func (a Access) Check(c *Caller) error {
 	switch kind := c.Kind(); {
-	case a.Reach[kind] != None, a.FrontDesk && kind == Teacher:
+	case a.Reach[kind] != None, (a.FrontDesk || a.Principal) && kind == Teacher:
 		return nil
 	case kind == Guest:
 		return ErrNoSession

@@ -58,12 +58,16 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 		s.groups = tx.GroupsOf(s.Viewer.ID, store.Responsible)
 	}
 
-	if c.needsDuty() {
-		if !s.standings[frontDesk] {
-			return nil, errNoDuty
-		}
-		s.MarkChecked()
+	if !c.needsDuty() {
+		return s, nil
 	}
+	if c.access.FrontDesk && !s.standings[frontDesk] {
+		return nil, errNoDuty
+	}
+	if c.access.Principal && !s.standings[widerPrincipal] {
+		return nil, errRole
+	}
+	s.MarkChecked()
 	return s, nil
 }
 
@@ -148,13 +152,18 @@ func (s *Scope) MarkChecked() { s.caller.scoped = true }
 // OwnGroups returns the ids of the groups that the caller's rights come from, ascending.
 func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
+// reachedGroups returns OwnGroups with the classes that the scope has as that of a stand-in.
+func (s *Scope) reachedGroups() []uint64 {
+	return attendance.Union(s.groups, s.duties.classesOn(s.grant.covered))
+}
+
 // OwnPeople returns the caller and the members of their groups, ascending. ok is false if the caller sees others, too.
 func (s *Scope) OwnPeople() (ids []uint64, ok bool) {
 	if s.Everyone() || s.reaches(pupils|deviceGroups) {
 		return nil, false
 	}
 	ids = []uint64{s.Viewer.ID}
-	for _, g := range s.groups {
+	for _, g := range s.reachedGroups() {
 		ids = attendance.Union(ids, s.PeopleOf(g, store.Member))
 	}
 	return ids, true
@@ -169,7 +178,7 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 		all, err = s.AllGroups()
 		return slices.DeleteFunc(all, func(g attendance.Group) bool { return s.NeedGroup(g.ID) != nil }), err
 	}
-	for _, id := range s.groups {
+	for _, id := range s.reachedGroups() {
 		g, err := s.Group(id)
 		if errors.Is(err, store.ErrNotFound) {
 			continue // a token keeps the ids of deleted groups
@@ -185,7 +194,7 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 // Sees reports whether the caller may see a person.
 func (s *Scope) Sees(user uint64) bool {
 	s.MarkChecked()
-	return s.sees(s.grant.all(), user)
+	return s.sees(s.grant.all(), user) || s.covers(s.grant, user)
 }
 
 // sees is includes for a result without an error. A user who cannot be read is not visible.
@@ -210,6 +219,9 @@ func (s *Scope) Need(user uint64) error {
 // NeedGroup returns a problem unless the caller may see a group.
 func (s *Scope) NeedGroup(group uint64) error {
 	s.MarkChecked()
+	if slices.Contains(s.duties.classesOn(s.grant.covered), group) {
+		return nil
+	}
 	sees, err := s.includesGroup(s.grant.all(), group)
 	if sees || err != nil {
 		return err

@@ -32,8 +32,7 @@ var corrections = Kind{
 
 var allCodes = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
 
-var errOtherDay = problem.Forbidden(
-	fmt.Sprintf("Teachers correct today and the %d days before. Ask an administrator.", attendance.NoteDaysBack))
+var errLaterDay = problem.Forbidden("Only an administrator corrects a day that has not begun.")
 
 func readCorrection(r reader, old attendance.Content) attendance.Content {
 	c := as[attendance.Correction](old)
@@ -131,10 +130,14 @@ func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.M
 
 func checkCorrection(s *access.Scope, c attendance.Content) error {
 	day := as[attendance.Correction](c).Day
-	if day < s.Today()-attendance.NoteDaysBack || day > s.Today() {
+	if earliest := s.EarliestDayOf(c.Subject()); day < earliest {
+		return problem.Forbidden(
+			fmt.Sprintf("Teachers correct today and the %d days before. Ask an administrator.", s.Today()-earliest))
+	}
+	if day > s.Today() {
 		// A session of tomorrow may have opened.
 		if running, err := s.IsRunning(day, c.Subject()); !running {
-			return cmp.Or(err, error(errOtherDay))
+			return cmp.Or(err, error(errLaterDay))
 		}
 	}
 	return s.NeedAll(c.Subject(), c.Days())

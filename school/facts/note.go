@@ -40,8 +40,6 @@ var (
 var (
 	errOwnNote    = problem.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
 	errNoRequests = problem.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
-	errOldNote    = problem.Forbidden(
-		fmt.Sprintf("The change reaches more than %d days back. Ask an administrator.", attendance.NoteDaysBack))
 )
 
 func readNote(r reader, old attendance.Content) attendance.Content {
@@ -90,8 +88,10 @@ func checkNote(s *access.Scope, c attendance.Content) error {
 		return errOwnNote
 	case own && s.Viewer.Role == attendance.Student && s.Params().NoRequests:
 		return errNoRequests
-	case n.First < s.Today()-attendance.NoteDaysBack:
-		return errOldNote
+	}
+	if earliest := s.EarliestDayOf(n.UserID); n.First < earliest {
+		return problem.Forbidden(
+			fmt.Sprintf("The change reaches more than %d days back. Ask an administrator.", s.Today()-earliest))
 	}
 	return s.NeedAll(n.UserID, n.Days())
 }

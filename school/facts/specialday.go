@@ -96,8 +96,10 @@ func completeSpecialDay(s *access.Scope, old attendance.Fact, c attendance.Conte
 
 // checkSpecialDay lets the front desk set the hours of its day.
 func checkSpecialDay(s *access.Scope, c attendance.Content) error {
-	if day := as[attendance.SpecialDay](c); s.Everyone() && len(day.Sessions) > 0 && day.KeepDaysOff {
-		return nil
+	day := as[attendance.SpecialDay](c)
+	may, err := s.SetsHours(day.Days())
+	if err != nil || (may && len(day.Sessions) > 0 && day.KeepDaysOff) {
+		return err
 	}
 	return errAdminsOnly
 }

@@ -31,7 +31,7 @@ func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool
 // asRoll returns the roll of a lesson, or errNoRoll. The letters follow from the lesson's observations, so they change
 // with the lesson. Only below ObservationLevel does the roll enter corrections.
 func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
-	if err := s.StandIn(m.Slot); err != nil {
+	if err := s.AdoptClass(m.Slot); err != nil {
 		return roll, err
 	}
 

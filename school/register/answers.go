@@ -128,6 +128,11 @@ func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Answers) 
 
 // Derive returns the command that stores the answers for the members in a state.
 func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
+	if t.Shown != nil { // A phone may have kept the form beyond the last day of a stand-in.
+		if err := s.AdmitLateRoll(t.GroupID, t.Day); err != nil {
+			return attendance.PutRoll{}, err
+		}
+	}
 	r, err := ReadRollCall(s, t.GroupID, t.Day, t.Session)
 	if errors.Is(err, store.ErrNotFound) {
 		err = access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownGroup})

@@ -3,7 +3,6 @@ package register
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -101,10 +100,9 @@ const (
 )
 
 var obstacleProblems = map[Obstacle]error{
-	NotBegun: problem.InvalidField("date", invalid.Choice, "a session that has begun"),
-	NoSchool: problem.InvalidField("date", invalid.Choice, "a day on which the group has that session"),
-	TooOld: problem.Forbidden(fmt.Sprintf(
-		"Teachers take the roll of today and the %d days before. Ask an administrator.", attendance.NoteDaysBack)),
+	NotBegun:    problem.InvalidField("date", invalid.Choice, "a session that has begun"),
+	NoSchool:    problem.InvalidField("date", invalid.Choice, "a day on which the group has that session"),
+	TooOld:      problem.Forbidden("That day is too long ago for a teacher's roll. Ask an administrator."),
 	MonthClosed: facts.ErrClosedRoll,
 	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }
@@ -262,8 +260,8 @@ func (r *RollCall) answerOf(s Seat) Answer {
 
 // obstacle returns why the caller cannot save the roll call of some users, or "".
 //
-// On Tuesday at 08:00, a teacher saves the days from the Tuesday before, and an administrator any earlier day. Nobody
-// saves Wednesday, or an afternoon that opens at 11:30.
+// On Tuesday at 08:00, the caller saves the days from [access.Scope.EarliestDayOfGroup] on. Nobody saves Wednesday, or
+// an afternoon that opens at 11:30.
 func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	day := r.Session.Day
 	isRunning, errRunning := s.IsRunning(day, users...)
@@ -282,7 +280,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 		return NotBegun, nil
 	case len(closings) > 0:
 		return MonthClosed, nil
-	case day < s.Today()-attendance.NoteDaysBack && !s.Everyone():
+	case day < s.EarliestDayOfGroup(r.Group):
 		return TooOld, nil
 	case day != s.Today() && !isRunning && s.Meta().Level < attendance.RollLevel:
 		return Upgrading, nil

@@ -20,6 +20,11 @@ var (
 	errManyLines  = problem.New(problem.CodeNotNow, fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
 
+var (
+	errMayNotClose = problem.Forbidden("Administrators close a month, and the principal if the school allows it.")
+	errRevision    = problem.New(problem.CodeMonthClosed, "Only an administrator closes it again.")
+)
+
 // ErrNotTaken is the refusal of CloseIfTaken.
 var ErrNotTaken = errors.New("the month has sessions that are not taken")
 
@@ -41,7 +46,8 @@ func (s Sheet) NeedsClosing() bool {
 }
 
 // Close stores a revision for each selected group whose figures are new, and returns the last revisions of all. Every
-// revision after the first needs a reason. After an error, the same call continues.
+// revision after the first needs a reason and an administrator: the principal leaves closed groups as they are. After
+// an error, the same call continues.
 func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
 	return closeMonth(ctx, c, sel, reason, false)
 }
@@ -62,8 +68,14 @@ func closeMonth(
 	if err != nil {
 		return nil, err
 	}
+	mayRevise := c.Kind() == access.Admin
 	for _, s := range sheets {
+		if s.HasChanged() && !mayRevise && sel.GroupID == 0 {
+			continue
+		}
 		switch {
+		case s.HasChanged() && !mayRevise:
+			return nil, errRevision
 		case sel.GroupID != 0 && s.IsTooLong():
 			return nil, errManyLines
 		case !s.NeedsClosing():
@@ -78,7 +90,7 @@ func closeMonth(
 	stored := false
 	for _, s := range sheets {
 		x, closed := s.Closing()
-		if s.NeedsClosing() {
+		if s.NeedsClosing() && (mayRevise || !s.HasChanged()) {
 			x, err = storeRevision(ctx, c, s, reason)
 			switch {
 			case err != nil && stored:
@@ -102,6 +114,9 @@ func closeMonth(
 func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Sheet, err error) {
 	r.before = ctx.Err
 	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		if !s.MayCloseMonth() {
+			return errMayNotClose
+		}
 		sheets, err = r.read(s)
 		return err
 	})

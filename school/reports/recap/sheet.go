@@ -118,7 +118,7 @@ func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, err
 }
 
 func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
-	r.Scope = s.ToView(r.Days)
+	r.Scope = s.ToSeeRecaps(r.Days)
 	groups, err := r.groups()
 	if err != nil {
 		return nil, err

@@ -1,0 +1,163 @@
+package access
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// StandIn is the duty of a stand-in, with the days that remain of it.
+type StandIn struct {
+	attendance.Duty
+	ID      uint64
+	Class   attendance.Group
+	Teacher attendance.User // who stands in
+	For     attendance.User // whose leave it covers, or else a teacher of the class; zero for none
+	Namer   attendance.User // zero if unknown
+}
+
+// StandIns returns the caller's duties as a stand-in on a day, by id.
+func (s *Scope) StandIns(day attendance.Day) ([]StandIn, error) {
+	return standIns(s.ReadTx, day, func(user uint64) bool { return user == s.Viewer.ID })
+}
+
+// StandInsOn returns the stand-ins of all classes on a day, by id.
+func StandInsOn(tx *store.ReadTx, day attendance.Day) ([]StandIn, error) {
+	return standIns(tx, day, func(uint64) bool { return true })
+}
+
+// standIns returns the stand-ins of a day among some users. It leaves out those who can no longer take a roll, and
+// those of a deleted class.
+func standIns(tx *store.ReadTx, day attendance.Day, isWanted func(user uint64) bool) (all []StandIn, _ error) {
+	for row := range tx.FactRows(attendance.DutyFact, 0) {
+		if row.Until <= day || !isWanted(row.Subject) {
+			continue
+		}
+		f, err := tx.Fact(attendance.DutyFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		duty, _ := f.Content.(attendance.Duty)
+		if duty.Post != attendance.StandInDuty || tx.IsArchived(duty.GroupID) {
+			continue
+		}
+
+		x, err := readStandIn(tx, f.ID, duty)
+		if err != nil {
+			return nil, err
+		}
+		if x.AppliesOn(day) && x.Teacher.Active && x.Teacher.Role == attendance.Teacher {
+			all = append(all, x)
+		}
+	}
+	return all, nil
+}
+
+func readStandIn(tx *store.ReadTx, id uint64, duty attendance.Duty) (x StandIn, err error) {
+	leave, err := leaveOf(tx, duty)
+	if err != nil {
+		return x, err
+	}
+	x = StandIn{ID: id, Duty: during(duty, leave)}
+	x.Class, err = tx.AnyGroup(duty.GroupID)
+	if errors.Is(err, store.ErrNotFound) {
+		return StandIn{}, nil
+	}
+	if err != nil {
+		return x, err
+	}
+
+	away := leave.UserID
+	if teachers := tx.PeopleOf(duty.GroupID, store.Responsible); away == 0 && len(teachers) > 0 {
+		away = teachers[0]
+	}
+	for to, user := range map[*attendance.User]uint64{&x.Teacher: duty.UserID, &x.For: away, &x.Namer: duty.NamedBy} {
+		if user == 0 {
+			continue
+		}
+		if *to, err = tx.User(user); err != nil {
+			return x, err
+		}
+	}
+	return x, nil
+}
+
+// Remaining returns a duty with only the days that its leave still has. So a stand-in ends when the leave is withdrawn,
+// refused, deleted or shortened. If no day remains, Last is before First. A duty without a leave stays as it is.
+func Remaining(tx *store.ReadTx, duty attendance.Duty) (attendance.Duty, error) {
+	leave, err := leaveOf(tx, duty)
+	if err != nil {
+		return attendance.Duty{}, err
+	}
+	return during(duty, leave), nil
+}
+
+// leaveOf returns the leave that a duty covers; zero for none, and for a deleted one.
+func leaveOf(tx *store.ReadTx, duty attendance.Duty) (attendance.Note, error) {
+	if duty.NoteID == 0 {
+		return attendance.Note{}, nil
+	}
+	f, err := tx.Fact(attendance.NoteFact, duty.NoteID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return attendance.Note{}, err
+	}
+	leave, _ := f.Content.(attendance.Note)
+	return leave, nil
+}
+
+// during is Remaining for the result of leaveOf.
+func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
+	switch {
+	case duty.NoteID == 0:
+		return duty
+	case leave.State == attendance.Approved:
+		duty.First, duty.Last = max(duty.First, leave.First), min(duty.Last, leave.Last)
+	default:
+		duty.Last = duty.First - 1
+	}
+	return duty
+}
+
+// classesOn returns the classes in which one of the present duties has all of some days, ascending.
+func (d Duties) classesOn(days attendance.Period) (classes []uint64) {
+	for _, duty := range d.standIns {
+		isWhole := duty.Weekday == 0 || days == days.Since.Only()
+		if isWhole && !days.IsEmpty() && duty.AppliesOn(days.Since) && duty.AppliesOn(days.Until-1) {
+			classes = attendance.Union(classes, []uint64{duty.GroupID})
+		}
+	}
+	return classes
+}
+
+// covers reports whether a grant reaches a user as a member of one of the coveredClasses.
+func (s *Scope) covers(g grant, user uint64) bool {
+	isMember := func(class uint64) bool { return s.Belongs(class, store.Member, user) }
+	return slices.ContainsFunc(s.duties.classesOn(g.covered), isMember)
+}
+
+// AdmitLateRoll gives a former stand-in the duty of one recent day back, in s and for as long as s is valid. It does
+// nothing for any other caller. Only the use case that saves the form of a roll call may use it, and must show nothing
+// that it reads.
+//
+// A stand-in saves Friday's roll without a signal, and the phone sends it on Monday. The roll is stored, although the
+// stand-in can no longer open it.
+func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) error {
+	if !s.standings[homeroomTeacher] || day >= s.duties.today || day < s.duties.today-attendance.NoteDaysBack {
+		return nil
+	}
+	all, err := s.StandIns(day)
+	if err != nil {
+		return err
+	}
+
+	for _, x := range all {
+		if x.GroupID == group {
+			x.Dates = attendance.Dates{First: day, Last: day}
+			s.duties.standIns = append(slices.Clip(s.duties.standIns), x.Duty)
+			s.standings[standIn] = true
+		}
+	}
+	return nil
+}
