@@ -211,7 +211,7 @@ func levelOf(body Body) uint32 {
 		}
 		return MachineLevel
 	case PutItem:
-		return ItemLevel
+		return b.level()
 	case PutBatch:
 		return max(LeaveLevel, b.Note.level())
 	case PutFact:

@@ -33,7 +33,8 @@ func (e Event) Effect(zone Zone) Effect {
 		CommandRefused, LocationsErased:
 		return Effect{}
 	case AuditNoted:
-		if note, _ := e.Detail.(AuditNote); note.Action != ShiftedAction { // A shift moves memberships.
+		note, _ := e.Detail.(AuditNote)
+		if note.Action != ShiftedAction && note.Subject != NoStaffItem { // Both change the days that count.
 			return Effect{}
 		}
 	case TapAccepted, TapDuplicate, TapReview, TapRejected, ReviewAccepted, ReviewDuplicate, ReviewRejected,

@@ -17,6 +17,13 @@ const SecretLevel = 15
 // SecretPrefix begins the names of the items whose values are sealed.
 const SecretPrefix = "secret/"
 
+// NoStaffItem names the item of a school that keeps no attendance of its staff. From StaffLevel on, the state machine
+// notes the days on which it exists, and they give the staff no letters.
+const NoStaffItem = "no-staff-attendance"
+
+// StaffLevel is the lowest command level with NoStaffItem.
+const StaffLevel = 16
+
 // Limits of items.
 const (
 	MaxItemName  = 128
@@ -30,8 +37,8 @@ const (
 	ItemDeletedAction = "item.deleted"
 )
 
-// Item is a named value that all nodes share, such as the school's logo. No decision depends on it, and no event
-// contains its value.
+// Item is a named value that all nodes share, such as the school's logo. No decision depends on it, except on
+// NoStaffItem, and no event contains its value.
 type Item struct {
 	Name    string
 	Value   []byte
@@ -55,6 +62,13 @@ func (b PutItem) IfVersion(version uint64) PutItem {
 
 // Op implements Body.
 func (PutItem) Op() Op { return OpPutItem }
+
+func (b PutItem) level() uint32 {
+	if b.Name == NoStaffItem {
+		return StaffLevel
+	}
+	return ItemLevel
+}
 
 func (b PutItem) check() error {
 	switch {

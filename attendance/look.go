@@ -105,18 +105,36 @@ func (f *Facts) until(t Millis) Facts {
 	return then
 }
 
-// AtWork returns the observation of a teacher who saves a roll or a lesson at school. ok is false if she was seen
-// already, or is outside her own session.
-func (f *Facts) AtWork(user uint64, now Millis) (o Observation, ok bool) {
-	s := f.Running(now)
-	if s.Number == 0 || !f.IsMember(s.Day) || now < f.Zone.At(s.Day, s.Start+s.Opens) {
+// Save is the act of a teacher who saves a roll or a lesson.
+type Save struct {
+	UserID, GroupID uint64
+	Day             Day    // of the roll or the lesson
+	At              Millis // on her phone, if it has waited there
+	AtSchool        bool   // it has arrived on the school's network
+}
+
+// AtWork returns the observation that a save adds about its teacher, when it arrives now. ok is false if it adds
+// nothing: the save repairs another day, she has no session, or as much is known already.
+//
+// A roll of Monday 07:12 is a tick if it arrives at school on Monday. If it arrives from outside or on Tuesday, she may
+// have filled it in at home. Saw is then Unknown, which turns her A into ?.
+func (f *Facts) AtWork(x Save, now Millis) (o Observation, ok bool) {
+	s := f.Running(x.At)
+	savedOn, _ := f.Zone.Day(x.At)
+	if s.Number == 0 || !f.IsMember(s.Day) || (x.Day != s.Day && x.Day != savedOn) {
 		return o, false
 	}
 
-	l := f.LookAtRoll(s, now)
-	isTicked := slices.ContainsFunc(f.Observations.In(s.Day, s.Number), Observed.IsTick)
+	saw := Unknown
+	if today, _ := f.Zone.Day(now); x.AtSchool && (today == savedOn || now < f.Zone.At(s.Day, s.End)) {
+		saw = Present
+	}
+	o = f.LookAtRoll(s, x.At).Observation(x.UserID, 0, saw)
+	o.SavedFor = x.GroupID
+
+	isKnown := func(old Observed) bool { return old.IsTick() || old.Saw == saw }
 	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
-	return l.Observation(user, 0, Present), !l.Afterwards && !isTicked && !hasCome
+	return o, !hasCome && !slices.ContainsFunc(f.Observations.In(s.Day, s.Number), isKnown)
 }
 
 // Rows counts the rows of a roll or a lesson, for the guards of their form.

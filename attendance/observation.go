@@ -19,8 +19,8 @@ type Observation struct {
 	Day     Day   // of the session
 	Session uint8 // counted from 1
 
-	// Saw is Present or Late for a tick, which means "here by then", and Absent for a miss. It is 0 only in the result
-	// of [RollCall.Observation].
+	// Saw is Present or Late for a tick, which means "here by then", and Absent for a miss. It is Unknown for a teacher
+	// who has saved at an unknown place, and 0 only in the result of [RollCall.Observation].
 	Saw Code
 
 	At         Millis // the time of saving, kept within the lesson and the session
@@ -29,6 +29,8 @@ type Observation struct {
 	// These name the source. Both are 0 for a teacher who is seen because she saves a roll or a lesson.
 	GroupID  uint64
 	LessonID uint64 // 0 for a roll, and in a command
+
+	SavedFor uint64 // the group whose roll or lesson such a teacher has saved; 0 for any other person
 }
 
 // IsTick reports whether the teacher has found the person.
@@ -36,6 +38,9 @@ func (o Observation) IsTick() bool { return o.Saw == Present || o.Saw == Late }
 
 // IsOfRoll reports whether the roll of a group is the source.
 func (o Observation) IsOfRoll() bool { return o.GroupID != 0 && o.LessonID == 0 }
+
+// IsOwn reports whether the person has saved the source; see [Facts.AtWork].
+func (o Observation) IsOwn() bool { return o.GroupID == 0 }
 
 var observationDescriptor = descriptor{
 	name: "observation", empty: Observation{}, level: ObservationLevel,
@@ -55,8 +60,11 @@ func (o Observation) Days() Period { return o.Day.Only() }
 func (Observation) NamedGroups() []uint64 { return nil }
 
 func (o Observation) check() error {
-	if o.UserID == 0 || o.LessonID != 0 || !(o.IsTick() || o.Saw == Absent) {
+	if o.UserID == 0 || o.LessonID != 0 || !(o.IsTick() || o.Saw == Absent || o.Saw == Unknown) {
 		return errors.New("an observation needs a person who is present, late or missing, and no id of a lesson")
+	}
+	if !o.IsOwn() && (o.Saw == Unknown || o.SavedFor != 0) {
+		return errors.New("the observation of a teacher who saves has no source")
 	}
 	return cmp.Or(
 		CheckDay("date", o.Day), checkRange("session", o.Session, 1, MaxSessions), checkRange("at", o.At, 1, MaxMillis),
@@ -70,6 +78,9 @@ func (o Observation) canon(c codec) Content {
 
 func (o *Observation) fields(c codec) {
 	c.fields(&o.UserID, (*int32)(&o.Day), &o.Session, (*uint8)(&o.Saw), &o.At, &o.Afterwards, &o.GroupID, &o.LessonID)
+	if o.IsOwn() {
+		c.fields(&o.SavedFor)
+	}
 }
 
 // Observed is an observation with the id and the seq of its fact. Both are 0 for one that is not stored.

@@ -134,3 +134,33 @@ func (f *Facts) LostSince(s DatedSession, m Mark) (first Millis) {
 	}
 	return 0
 }
+
+// hasSaved reports whether a teacher has saved a roll or a lesson in session i, or earlier on its day without a
+// check-out since.
+func (j *judge) hasSaved(i int, steps []step) bool {
+	for k := j.first; k <= i; k++ {
+		for _, o := range j.observed(k) {
+			endsStay := func(x step) bool { return x.Kind == Out && x.At > o.At }
+			if o.IsOwn() && (k == i || !slices.ContainsFunc(steps, endsStay)) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// SeenAtWork returns the teacher's own observation that explains a mark of a session, or zero. That is her tick for an
+// H or a T without a check-in, and her save at an unknown place while she has not come.
+func (f *Facts) SeenAtWork(day Day, session uint8, m Mark) Observation {
+	if m.ArrivedAt != 0 {
+		return Observation{}
+	}
+	for _, o := range f.Observations.In(day, session) {
+		explains := o.IsTick() && (m.Code == Present || m.Code == Late)
+		isOpen := o.Saw == Unknown && (m.Code == NotYet || m.Flags&NotTaken != 0)
+		if o.IsOwn() && (explains || isOpen) {
+			return o.Observation
+		}
+	}
+	return Observation{}
+}

@@ -106,20 +106,47 @@ func TestRowBeginsWithWhatIsKnown(t *testing.T) {
 	}
 }
 
-func TestTeacherIsSeenOnceDuringHerOwnSession(t *testing.T) {
+func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
 	for _, c := range []struct {
-		events, saved string
-		want          bool
+		events, saved, arrived string
+		daysBack               Day
+		atSchool               bool
+		want                   Code
 	}{
-		{"out 05:00", "07:20", true},
-		{"out 05:00", "05:20", false},
-		{"out 05:00", "14:20", false},
-		{"in 06:50", "07:20", false},
-		{"tick 1 07:10", "07:20", false},
+		{"out 05:00", "07:20", "07:20", 0, true, Present},
+		{"out 05:00", "05:20", "05:20", 0, true, Present},
+		{"out 05:00", "14:20", "14:20", 0, true, Present},
+		{"out 05:00", "07:20", "19:00", 0, true, Present},
+		{"out 05:00", "07:20", "07:20", 0, false, Unknown},
+		{"out 05:00", "07:20", "31:00", 0, true, Unknown},
+		{"out 05:00", "07:20", "07:20", 1, true, 0},
+		{"in 06:50", "07:20", "07:20", 0, true, 0},
+		{"in 07:40", "07:05", "08:00", 0, true, 0},
+		{"tick 1 07:10", "07:20", "07:20", 0, true, 0},
 	} {
-		f := story(t, oneSession, c.events)
-		if _, got := f.AtWork(1, storyTime(t, c.saved)); got != c.want {
-			t.Errorf("%s, saved at %s: %t", c.events, c.saved, got)
+		f, saved := story(t, oneSession, c.events), storyTime(t, c.saved)
+		day, _ := f.Zone.Day(saved)
+		save := Save{UserID: 1, GroupID: 4, Day: day - c.daysBack, At: saved, AtSchool: c.atSchool}
+		o, ok := f.AtWork(save, storyTime(t, c.arrived))
+		if ok != (c.want != 0) || ok && (o.Saw != c.want || o.SavedFor != 4 || o.check() != nil) {
+			t.Errorf("%+v: %t, %+v", c, ok, o)
+		}
+
+		f.Observations = ObservationChanges{Added: []Observation{o}}.Apply(1, f.Observations)
+		if _, again := f.AtWork(save, storyTime(t, c.arrived)); again {
+			t.Errorf("%+v: a second save adds an observation", c)
+		}
+	}
+}
+
+func TestRollOfTheMorningIsATraceForTheAfternoon(t *testing.T) {
+	for events, want := range map[string]bool{"out 05:00": true, "out 12:05": false} {
+		f, saved := story(t, twoSessions, events), storyTime(t, "07:20")
+		day, _ := f.Zone.Day(saved)
+		o, _ := f.AtWork(Save{UserID: 1, Day: day, At: saved, AtSchool: true}, saved)
+		f.Observations = Observations{{Observation: o}}
+		if got := f.Absence(day, 2).HasTrace; got != want {
+			t.Errorf("%s: %t", events, got)
 		}
 	}
 }

@@ -13,7 +13,7 @@ type Absence struct {
 	IsStated    bool // by that, a miss or a roll call without letters
 	IsConfirmed bool // by a correction, or by a miss from "absent from" on; no check-in on its way can disprove it
 	IsUnlisted  bool // a roll call without letters states it, but has not missed the person
-	HasTrace    bool // a lone check-out, a claim that waits, or a stay of the morning that has not ended
+	HasTrace    bool // a lone check-out, a claim that waits, a stay of the morning that has not ended, or a saved roll
 }
 
 // Absence returns what is known about an absence. The person must have that session.
@@ -41,7 +41,8 @@ func (f *Facts) Absence(day Day, number uint8) Absence {
 	}
 
 	var buffer [usualSteps]step
-	a.HasTrace = j.hasTrace(i, j.sequence(j.withClaims(), buffer[:0]))
+	steps := j.sequence(j.withClaims(), buffer[:0])
+	a.HasTrace = j.hasTrace(i, steps) || j.hasSaved(i, steps)
 	return a
 }
 

@@ -33,5 +33,10 @@ func (a *applier) putItem(b attendance.PutItem) (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		}
 	}
+	if exists := len(b.Value) > 0; b.Name == attendance.NoStaffItem && exists != (old.Version != 0) {
+		if err := a.pauseStaff(exists); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
 	return out, a.PutItem(attendance.Item{Name: b.Name, Value: b.Value, Version: out.Seq})
 }

@@ -29,7 +29,7 @@ func (a *applier) changeObservations(x attendance.ObservationChanges, lesson uin
 	}
 
 	for _, o := range x.Added {
-		if o.GroupID != 0 {
+		if !o.IsOwn() {
 			o.LessonID = lesson
 		}
 		if err := a.changeObservation(attendance.FactCreated, attendance.Fact{Content: o}); err != nil {

@@ -124,7 +124,7 @@ func (a *applier) endShift(s attendance.Shift) error {
 	ahead := attendance.Period{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
 	if !ahead.IsEmpty() {
 		_, err := a.DropListChanges(ahead, math.MaxInt)
-		if err := errors.Join(err, a.EndOtherKinds(a.today())); err != nil {
+		if err := errors.Join(err, a.EndOtherKinds(a.today()), a.shiftStaffPauses(ahead)); err != nil {
 			return err
 		}
 	}

@@ -259,7 +259,7 @@ func (a *applier) hasLeave(user uint64, days attendance.Period) (bool, error) {
 
 // shiftAtWork moves the observation of a teacher who has saved a roll or a lesson. The others move with their source.
 func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
-	if o.GroupID != 0 {
+	if !o.IsOwn() {
 		return nil
 	}
 	stored, ok, err := found(a.Fact(attendance.ObservationFact, x.ID))
@@ -273,6 +273,8 @@ func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
 	if look.Session.Is(o.Day, o.Session) && o.At < x.shift.From { // An earlier shift has given it that time.
 		return nil
 	}
-	stored.Content = look.Observation(o.UserID, 0, o.Saw)
+	moved := look.Observation(o.UserID, 0, o.Saw)
+	moved.SavedFor = o.SavedFor
+	stored.Content = moved
 	return a.changeObservation(attendance.FactUpdated, stored)
 }

@@ -18,6 +18,8 @@ type Register struct {
 	site   attendance.Facts
 	first  attendance.Day // see firstDay
 
+	staffPauses attendance.Periods
+
 	rollCalls map[uint64][]attendance.RollCall // see rollCallsOf
 
 	prefetched prefetched
@@ -38,8 +40,12 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 	if err != nil {
 		return nil, err
 	}
+	pauses, err := r.StaffPauses()
+	if err != nil {
+		return nil, err
+	}
 	rollCalls := make(map[uint64][]attendance.RollCall)
-	return &Register{tx: r, period: p, site: site, first: first, rollCalls: rollCalls}, nil
+	return &Register{tx: r, period: p, site: site, first: first, staffPauses: pauses, rollCalls: rollCalls}, nil
 }
 
 // SiteFacts returns the facts about groups and the site for the days of a period.
@@ -197,8 +203,8 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	return f, err
 }
 
-// judgedDays returns the days of a user in each group, without those on which a check-in was impossible or may have
-// been deleted.
+// judgedDays returns the days of a user in each group, without those on which a check-in was impossible, was not
+// wanted, or may have been deleted.
 func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods, error) {
 	excluded, err := g.tx.InactiveDays(u)
 	if err != nil {
@@ -210,7 +216,7 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods,
 	groups := make(map[uint64]attendance.Periods)
 	all, err := g.tx.MembershipsOf(u.ID)
 	for _, m := range all {
-		for _, p := range excluded {
+		for _, p := range slices.Concat(excluded, g.pauses(u, m.Group)) {
 			m.Periods = m.Periods.Without(p)
 		}
 		if m.Part == Member && m.Periods.Overlaps(g.period.Widen(1)) {

@@ -72,7 +72,7 @@ type Seat struct {
 type Seen struct {
 	Kind                    string // selects the text seen.KIND: ticked, missed, skipped or at_work
 	At                      time.Time
-	Group, Subject, Periods string // the subject is empty for a roll, and the group for a teacher's own entry
+	Group, Subject, Periods string // the subject is empty for a roll
 }
 
 // IsOpen reports whether the row shows its reasons whenever it has no tick, also before the form is started.

@@ -256,6 +256,9 @@ func (w *writer) observation(o attendance.Observation) {
 	if o.LessonID != 0 {
 		w.uint("lesson_id", o.LessonID)
 	}
+	if o.SavedFor != 0 {
+		w.uint("saved_for", o.SavedFor)
+	}
 }
 
 func (w *writer) closing(x attendance.Closing) {

@@ -5552,11 +5552,12 @@ components:
         user_id: {type: integer, examples: [3], description: 'Person.'}
         date: {$ref: '#/components/schemas/Date', description: 'Day of the session.'}
         session: {type: integer, examples: [1], description: 'Counted from 1.'}
-        code: {type: string, enum: [present, late, absent], description: 'A tick is present or late, and a miss is absent.'}
+        code: {type: string, enum: [present, late, absent, not_taken], description: 'A tick is present or late, and a miss is absent. A teacher who has saved at an unknown place has not_taken.'}
         at: {type: string, format: date-time, description: 'Time of saving, kept within the lesson and the session.'}
         afterwards: {type: boolean, description: 'Present and true if it was entered after their end.'}
         group_id: {type: integer, description: 'Group of the roll call or the lesson; absent for a teacher who is seen because she saves one.'}
         lesson_id: {type: integer, description: 'Lesson; absent for a roll call.'}
+        saved_for: {type: integer, description: 'Group whose roll call or lesson that teacher has saved.'}
     LessonChange:
       type: object
       additionalProperties: false

@@ -143,7 +143,7 @@ var seenKinds = map[attendance.Code]string{
 
 func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
 	kind := seenKinds[seen.Code]
-	if kind != "" && seen.Group == "" {
+	if seen.IsOwn {
 		kind = "at_work"
 	}
 	return ui.Seen{

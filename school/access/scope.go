@@ -258,7 +258,8 @@ func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 	return ids
 }
 
-// IsAtSchool reports whether the caller is a person on the school's network, and no program with that person's token.
-func (s *Scope) IsAtSchool() bool {
-	return s.caller.User.ID != 0 && s.caller.APIToken == 0 && !s.caller.isOutside
-}
+// IsInPerson reports whether the caller is a person, and no program with that person's token.
+func (s *Scope) IsInPerson() bool { return s.caller.User.ID != 0 && s.caller.APIToken == 0 }
+
+// IsAtSchool reports whether the caller is such a person on the school's network.
+func (s *Scope) IsAtSchool() bool { return s.IsInPerson() && !s.caller.isOutside }

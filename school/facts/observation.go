@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -126,26 +127,56 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 	return none, nil
 }
 
-// observeCaller adds the observation of a teacher who saves a roll or a lesson at school.
-func observeCaller(s *access.Scope, x *attendance.ObservationChanges) error {
-	if !s.IsAtSchool() {
+// ObserveCaller adds to some changes what follows for a teacher who has saved a roll or a lesson of a group and a day,
+// at a time; see [attendance.Facts.AtWork]. The time 0 and a time ahead mean now.
+func ObserveCaller(
+	s *access.Scope, x *attendance.ObservationChanges, group uint64, day attendance.Day, at attendance.Millis,
+) error {
+	if !s.IsInPerson() || s.Meta().Level < attendance.ObservationLevel {
 		return nil
 	}
-	running, err := s.Running(s.Viewer.ID, s.Now())
+	at = min(cmp.Or(at, s.Now()), s.Now())
+	f, err := ownFacts(s, at)
 	if err != nil {
 		return err
 	}
-	register, err := s.Register(running.Day.Only())
-	if err != nil {
-		return err
-	}
-	_, f, err := register.Read(s.Viewer.ID)
-	if err != nil {
-		return err
+	save := attendance.Save{UserID: s.Viewer.ID, GroupID: group, Day: day, At: at, AtSchool: s.IsAtSchool()}
+	o, ok := f.AtWork(save, s.Now())
+	if !ok {
+		return nil
 	}
 
-	if o, ok := f.AtWork(s.Viewer.ID, s.Now()); ok {
-		x.Added = append(slices.Clip(x.Added), o)
+	isClosed, err := s.IsClosedFor(o.UserID, o.Day)
+	if err != nil || isClosed {
+		return err
 	}
+	x.Added = append(slices.Clip(x.Added), o)
 	return nil
+}
+
+// MakesCallerPresent reports whether the caller becomes present by saving a roll or a lesson of a day now.
+func MakesCallerPresent(s *access.Scope, day attendance.Day) (bool, error) {
+	var x attendance.ObservationChanges
+	if err := ObserveCaller(s, &x, 0, day, s.Now()); err != nil || x.IsZero() {
+		return false, err
+	}
+	f, err := ownFacts(s, s.Now())
+	if err != nil {
+		return false, err
+	}
+
+	o := x.Added[0]
+	before := attendance.Judge(f, o.Day, s.Now()).Marks[o.Session-1]
+	f.Observations = x.Apply(o.UserID, f.Observations)
+	return !hasCome(before) && hasCome(attendance.Judge(f, o.Day, s.Now()).Marks[o.Session-1]), nil
+}
+
+// ownFacts returns the caller's facts for the session that is running at a time.
+func ownFacts(s *access.Scope, at attendance.Millis) (attendance.Facts, error) {
+	register, err := s.Register(s.DayAt(at).Only().Widen(1))
+	if err != nil {
+		return attendance.Facts{}, err
+	}
+	_, f, err := register.Read(s.Viewer.ID)
+	return f, err
 }

@@ -57,10 +57,8 @@ func attemptRoll(
 			return err
 		}
 		roll.Request, roll.Seq = request, s.Meta().Seq
-		if steps, err = checkRoll(s, roll); err != nil || !roll.Call.IsObserved {
-			return err
-		}
-		return observeCaller(s, &roll.Observations)
+		steps, err = checkRoll(s, roll)
+		return err
 	})
 
 	switch {

@@ -171,7 +171,8 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.missing, seated))
 	slices.Sort(roll.Withdrawn)
 	slices.Sort(roll.Observations.Deleted)
-	return roll, nil
+	err = facts.ObserveCaller(s, &roll.Observations, t.GroupID, t.Day, s.Now())
+	return roll, err
 }
 
 // checkMembers returns a problem if the teacher has answered for a person who has no seat.

@@ -1,6 +1,7 @@
 package register
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -10,9 +11,10 @@ import (
 
 // Seen is an observation as a page names it. The zero value means none.
 type Seen struct {
-	Code    attendance.Code // Present, Late or Absent; Skipped for a miss that is a sure B
+	Code    attendance.Code // that of the observation; Skipped for a miss that is a sure B
 	At      attendance.Millis
-	Group   string // "" for a teacher's own entry
+	IsOwn   bool // see attendance.Observation.IsOwn
+	Group   string
 	Subject string // "" for a roll
 	Periods string
 }
@@ -24,13 +26,13 @@ func ReadSeen(tx *store.ReadTx, o attendance.Observation) (Seen, error) {
 }
 
 func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attendance.Lesson, _ error) {
-	seen = Seen{Code: o.Saw, At: o.At}
-	if o.GroupID == 0 {
+	if o.Saw == 0 {
 		return seen, l, nil
 	}
+	seen = Seen{Code: o.Saw, At: o.At, IsOwn: o.IsOwn()}
 
 	// A group may be deleted, and so may the lesson of a closed month.
-	g, err := tx.AnyGroup(o.GroupID)
+	g, err := tx.AnyGroup(cmp.Or(o.GroupID, o.SavedFor))
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return seen, l, err
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The switches. No decision of the state machine reads them.
+// The switches. The state machine knows only StaffAttendance.
 var (
 	// Gate is on if pupils are expected to check in. Without a gate the teachers take the roll, and no page asks for
 	// cards, kiosks or check-outs.
@@ -15,8 +15,8 @@ var (
 	// CheckOut is on if pupils are expected to check out, too. Use [PupilsCheckOut] to read it.
 	CheckOut = Switch{Name: "check_out", Default: true, item: "no-check-out"}
 
-	// StaffAttendance is on if the school wants the attendance of its staff.
-	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: "no-staff-attendance"}
+	// StaffAttendance is on if the school wants the attendance of its staff. See [store.ReadTx.StaffPauses].
+	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: attendance.NoStaffItem}
 
 	// WiderRights lets the principal take any roll, name stand-ins and close a month. It also lets homeroom teachers
 	// repair this month and the last. A new school starts with it.

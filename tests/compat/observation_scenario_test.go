@@ -22,7 +22,7 @@ func (w *writer) observations() {
 	call := attendance.RollCall{GroupID: class, Day: day, Session: 1, ByName: true, IsObserved: true}
 	roll := attendance.PutRoll{Request: [32]byte{1}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
 	teacher := saw(admin.ID, attendance.Present)
-	teacher.GroupID = 0
+	teacher.GroupID, teacher.SavedFor = 0, class
 	roll.Call.Missing = pupils[1:]
 	roll.Observations.Added = []attendance.Observation{
 		saw(pupils[0], attendance.Present), saw(pupils[1], attendance.Absent), teacher,
@@ -63,6 +63,13 @@ func (w *writer) observations() {
 	l.Observations.Added = []attendance.Observation{tick, tick}
 	w.mustDo(admin, "", attendance.PutFact{Content: l})
 	w.observed(pupils[0], day, 1)
+}
+
+// staffPause ends the attendance of the staff, and begins it again on the next day.
+func (w *writer) staffPause() {
+	w.mustDo(admin, "", attendance.PutItem{Name: attendance.NoStaffItem, Value: []byte("true")})
+	w.now += attendance.DayMillis
+	w.mustDo(admin, "", attendance.PutItem{Name: attendance.NoStaffItem})
 }
 
 // observed returns the ids of a user's observations on a day, which must have a number of them.

@@ -242,6 +242,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	}
 	if level >= attendance.ObservationLevel {
 		w.observations()
+		w.staffPause()
 	}
 	if level >= attendance.StretchLevel {
 		w.stretches()

@@ -1,0 +1,59 @@
+package fsm
+
+import "github.com/hadir-school/hadir/attendance"
+
+// pauseStaff begins or ends a time in which the staff get no letters. Earlier days and closed months keep theirs.
+//
+// A pause begins today. It ends tomorrow, because a teacher who is asked to check in at 13:00 would be absent today.
+// A pause that has begun today is taken back.
+func (a *applier) pauseStaff(begins bool) error {
+	days, err := a.StaffPauses()
+	if err != nil {
+		return err
+	}
+	first, err := a.firstOpenDay()
+	if err != nil {
+		return err
+	}
+
+	if begins {
+		return a.PutStaffPauses(days.With(first.Onwards()))
+	}
+	if days.Overlaps((first - 1).Only()) {
+		first = max(first, a.today()+1)
+	}
+	return a.PutStaffPauses(days.Without(first.Onwards()))
+}
+
+// firstOpenDay returns today, or the first day of the next month if a department has closed this one.
+func (a *applier) firstOpenDay() (attendance.Day, error) {
+	departments, err := a.Departments()
+	if err != nil {
+		return 0, err
+	}
+	month := a.today().Month()
+	for _, group := range departments {
+		closings, err := a.Closings(group, month)
+		if err != nil {
+			return 0, err
+		}
+		if len(closings) > 0 {
+			return month.Until, nil
+		}
+	}
+	return a.today(), nil
+}
+
+// shiftStaffPauses moves to tomorrow the beginnings and ends that a wrong clock has dated on some days ahead.
+func (a *applier) shiftStaffPauses(ahead attendance.Period) error {
+	days, err := a.StaffPauses()
+	if err != nil || len(days) == 0 {
+		return err
+	}
+	return a.PutStaffPauses(movePeriods(days, func(d attendance.Day) attendance.Day {
+		if ahead.Has(d) || ahead.Has(d-1) {
+			return a.today() + 1
+		}
+		return d
+	}))
+}

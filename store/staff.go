@@ -1,0 +1,33 @@
+package store
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// staffPausesItem names the item with the result of StaffPauses. Only the state machine writes it.
+const staffPausesItem = "staff-pauses"
+
+// StaffPauses returns the days on which the school keeps no attendance of its staff. On them, a teacher or an
+// administrator is judged like a person in no department.
+func (r *ReadTx) StaffPauses() (attendance.Periods, error) {
+	item, err := r.Item(staffPausesItem)
+	if err != nil {
+		return nil, err
+	}
+	return decodePeriods(item.Value)
+}
+
+// PutStaffPauses stores the result of StaffPauses.
+func (t *Tx) PutStaffPauses(days attendance.Periods) error {
+	return t.PutItem(attendance.Item{Name: staffPausesItem, Value: encodePeriods(days), Version: t.meta.Seq})
+}
+
+// pauses returns the days on which a user's membership in a group gives no letters.
+func (g *Register) pauses(u attendance.User, group uint64) attendance.Periods {
+	if u.Role == attendance.Student || !slices.Contains(g.site.Departments, group) {
+		return nil
+	}
+	return g.staffPauses
+}
