@@ -53,7 +53,7 @@ func TestSpecialHoursNameWhoKeepsTheirOwn(t *testing.T) {
 	wantParts(t, s.page(adminID, "/admin/calendar"), names)
 
 	s.form(adminID, "/admin/calendar", "name=Ramadan&first=2026-11-16&last=2026-12-16&kind=hours&start=08:00&"+
-		"tolerance=10&absent_from=09:00&end=12:00&keep_days_off=on", http.StatusSeeOther)
+		"tolerance=10&absent_from=09:00&end=12:00&end.4=11:00&keep_days_off=on", http.StatusSeeOther)
 	gate("in", lastFriday, "12:55")(s)
 	s.wantAni(lastFriday, "present")
 	s.checkInAt("07:55", citraID, "in")

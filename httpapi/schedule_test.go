@@ -62,7 +62,9 @@ func TestSpecialHoursKeepWeekendsAndHolidaysFree(t *testing.T) {
 	const hours = "name=Ramadan&first=2026-11-23&kind=hours&start=06:30&tolerance=5&absent_from=08:00&end=12:00&keep_days_off=on&pick.1=on"
 	s.wantDone(s.postForm(adminID, "/admin/calendar", "name=Nyepi&kind=off&first="+tuesday), "/admin/calendar", "fact_saved")
 	s.wantPage(s.postForm(adminID, "/admin/calendar", hours+"&last=2026-11-01"), http.StatusBadRequest, "wrong-last", "Ramadan")
-	wantParts(t, s.wantDone(s.postForm(adminID, "/admin/calendar", hours+"&last="+sunday), "/admin/calendar", "fact_saved"), "hanya X-1")
+	_, confirmed := s.askedLonger(adminID, "/admin/calendar", hours+"&last="+sunday)
+	saved := s.postForm(adminID, "/admin/calendar", hours+"&last="+sunday+confirmed)
+	wantParts(t, s.wantDone(saved, "/admin/calendar", "fact_saved"), "hanya X-1")
 	s.wantAni(monday, "late 25")
 	s.wantAni(tuesday, "no_school")
 	s.wantAni(sunday, "no_school")

@@ -10,6 +10,29 @@ type Calendar struct {
 	OwnHours     []string     // who would keep their hours
 	MayReplace   bool         // the form offers to replace the week of a class
 	FileError    Remark       // why an uploaded file is refused
+	Longer       Longer
+}
+
+// Longer is the question whether special hours may lengthen some days. The zero value asks nothing.
+type Longer struct {
+	Days   []LongerDays
+	Digest string // confirms them
+}
+
+// LongerDays are adjacent weekdays on which some people would come earlier or stay longer.
+type LongerDays struct {
+	Names         []string // "" stands for all who follow the school's hours
+	First, Last   int      // 0 is Monday
+	Before, After Extent
+}
+
+// Extent is the time from the start of a day to its end. It is zero for a day off.
+type Extent struct{ Start, End time.Time }
+
+// WeekdayEnd is the time at which special hours end on one weekday.
+type WeekdayEnd struct {
+	Weekday int // 0 is Monday
+	At      time.Time
 }
 
 // SpecialDay is a row of the calendar.
@@ -18,6 +41,7 @@ type SpecialDay struct {
 	ID     uint64
 	Name   string
 	Hours  []Hours // empty for days off
+	Ends   []WeekdayEnd
 	ForAll bool
 	Groups []string
 

@@ -6,6 +6,8 @@ import "time"
 type FrontDesk struct {
 	Inputs // of today's hours
 	Board  DeskBoard
+
+	Longer Longer // about the special hours of today
 }
 
 // DeskBoard is the live part of FrontDesk.

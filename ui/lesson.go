@@ -69,6 +69,12 @@ type Period struct {
 	From, Until time.Time
 }
 
+// Outside is a lesson that lies outside the sessions of its group.
+type Outside struct {
+	Lesson   Extent
+	Sessions []Hours // empty on a day off
+}
+
 // Bells is the page of the bell times.
 type Bells struct {
 	Inputs

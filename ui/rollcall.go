@@ -37,12 +37,13 @@ type RollForm struct {
 	DeviceDay    time.Time // the form is for today, and the browser has this other day
 	MissesMany   bool
 	HasMoved     bool     // the ticks of a lesson have changed with its periods
+	Outside      *Outside // the periods of a lesson are not during school
 	AgainstLeave []string // the names of the members with leave who have a tick
 }
 
 // Asks reports whether the form has come back with a question.
 func (r RollForm) Asks() bool {
-	return !r.DeviceDay.IsZero() || r.MissesMany || r.HasMoved || len(r.AgainstLeave) > 0
+	return !r.DeviceDay.IsZero() || r.MissesMany || r.HasMoved || r.Outside != nil || len(r.AgainstLeave) > 0
 }
 
 // SessionLink leads to a session of the same day.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"net/http"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -87,6 +88,11 @@ func readSpecialDay(
 	row := ui.SpecialDay{
 		ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0,
 	}
+	if day.First == day.Last {
+		row.Hours = uiHours(day.SessionsOn(day.First.Weekday()))
+	} else if day.Ends != (attendance.Ends{}) {
+		row.Ends = uiEnds(day)
+	}
 	for _, g := range groups {
 		if slices.Contains(day.Groups, g.ID) {
 			row.Groups = append(row.Groups, g.Name)
@@ -105,6 +111,16 @@ func readSpecialDay(
 	return row, err
 }
 
+// uiEnds returns the weekdays that have an end of their own.
+func uiEnds(day attendance.SpecialDay) (all []ui.WeekdayEnd) {
+	for weekday, end := range day.Ends {
+		if end != 0 {
+			all = append(all, ui.WeekdayEnd{Weekday: weekday, At: wallTime(end)})
+		}
+	}
+	return all
+}
+
 func uiDates(d attendance.Dates) ui.Dates {
 	if d == (attendance.Dates{}) {
 		return ui.Dates{}
@@ -112,7 +128,7 @@ func uiDates(d attendance.Dates) ui.Dates {
 	return ui.Dates{First: d.First.Time(), Last: d.Last.Time()}
 }
 
-func addSpecialDay(r *request, in *form, _ *ui.Calendar) (next, error) {
+func addSpecialDay(r *request, in *form, d *ui.Calendar) (next, error) {
 	day, groups := in.fact("name", "first", "last"), in.pickedIDs()
 	day["kind"], day["groups"] = "off", groups
 	if len(groups) > 0 && in.values.Has("replaces_class") {
@@ -120,7 +136,53 @@ func addSpecialDay(r *request, in *form, _ *ui.Calendar) (next, error) {
 	}
 	if in.text("kind") == "hours" {
 		day["kind"], day["keep_days_off"] = "hours", in.values.Has("keep_days_off")
-		day["sessions"] = []facts.Form{hoursForm(in.values, "end")}
+		day["sessions"], day["ends"] = []facts.Form{hoursForm(in.values, "end")}, sentEnds(in)
 	}
-	return done(calendarPath, "fact_saved"), createFact(r, in.key, attendance.SpecialDayFact, day)
+
+	err := facts.AddSpecialDay(r.Context(), r.Caller, in.key, day, in.text("confirmed"))
+	return askIfLonger(&d.Longer, done(calendarPath, "fact_saved"), err)
+}
+
+// sentEnds returns the ends of the weekdays as the API spells them. A text that is not understood stays, for the reader
+// to refuse.
+func sentEnds(in *form) (ends [7]*string) {
+	for i := range ends {
+		text := in.text(onWeekday("end", i))
+		if end, ok := attendance.ParseTypedMinute(text); ok {
+			text = end.String()
+		}
+		if text != "" {
+			ends[i] = &text
+		}
+	}
+	return ends
+}
+
+// askIfLonger returns the result of a form with special hours. If they lengthen a day, the form comes back with the
+// question. It joins adjacent weekdays that differ in nothing else.
+func askIfLonger(q *ui.Longer, saved next, err error) (next, error) {
+	all, asks := errors.AsType[facts.LongerDays](err)
+	if !asks {
+		return saved, err
+	}
+
+	q.Digest = all.Digest()
+	for _, day := range all {
+		row := ui.LongerDays{
+			Names: day.Names, First: day.Weekday, Last: day.Weekday, Before: uiExtent(day.Before), After: uiExtent(day.After),
+		}
+		i := slices.IndexFunc(q.Days, func(x ui.LongerDays) bool {
+			return x.Last+1 == row.First && x.Before == row.Before && x.After == row.After && slices.Equal(x.Names, row.Names)
+		})
+		if i < 0 {
+			q.Days = append(q.Days, row)
+		} else {
+			q.Days[i].Last = row.Last
+		}
+	}
+	return stay(http.StatusConflict), nil
+}
+
+func uiExtent(h attendance.Hours) ui.Extent {
+	return ui.Extent{Start: wallTime(h.Start), End: wallTime(h.End)}
 }

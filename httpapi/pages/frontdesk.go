@@ -293,16 +293,17 @@ func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) u
 }
 
 // setTodaysHours replaces one session of the site. Its other session and its margins stay.
-func setTodaysHours(r *request, in *form, _ *ui.FrontDesk) (next, error) {
+func setTodaysHours(r *request, in *form, d *ui.FrontDesk) (next, error) {
 	day, errDay := readDay(in.values, "date")
 	session, errSession := in.session()
 	h, errHours := hoursForm(in.values, "end").Hours()
 	if err := cmp.Or(errDay, errSession, errHours); err != nil {
 		return nil, err
 	}
-	return done(deskPath, "fact_saved"), facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
-		Name: in.text("name"), Day: day, Session: session, Hours: h,
+	err := facts.SetHours(r.Context(), r.Caller, in.key, facts.HoursChange{
+		Name: in.text("name"), Day: day, Session: session, Hours: h, Confirmed: in.text("confirmed"),
 	})
+	return askIfLonger(&d.Longer, done(deskPath, "fact_saved"), err)
 }
 
 // readInside reads the evacuation list. It includes the check-ins that wait on this node.

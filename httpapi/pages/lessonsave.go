@@ -184,6 +184,9 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 		if d.DeviceDay, err = otherDayOfLesson(r, in); err != nil {
 			return nil, err
 		}
+		if d.Outside, err = outsideHours(r, e); err != nil {
+			return nil, err
+		}
 	}
 	if d.Asks() || in.values.Has("all") {
 		return stay(http.StatusOK), nil

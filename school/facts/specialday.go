@@ -110,6 +110,8 @@ type HoursChange struct {
 	Day     attendance.Day
 	Session uint8 // from 1
 	Hours   attendance.Hours
+
+	Confirmed string // see [AddSpecialDay]
 }
 
 // SetHours stores a change as a special day. The other sessions stay as they are, and so do the margins of this one.
@@ -143,6 +145,5 @@ func SetHours(ctx context.Context, c *access.Caller, key string, change HoursCha
 		return err
 	}
 	*old = h
-	_, err := Replace(ctx, c, key, 0, special)
-	return err
+	return addConfirmed(ctx, c, key, special, change.Confirmed)
 }

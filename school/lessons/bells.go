@@ -121,31 +121,28 @@ func (b Bells) check() error {
 	return b.Special.check("special")
 }
 
-// On returns the periods of a group on a day. A holiday has none. As for letters, special days apply in the order of
-// their entry, first those for all and then those for the group.
+// On returns the periods of a group on a day. They follow the hours that the group has then: see [Periods.within].
+// A holiday has none.
 func (b Bells) On(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, error) {
-	site, err := tx.SiteFacts(day.Only().Widen(1))
+	site, own, err := readHours(tx, group, day)
 	if err != nil {
 		return nil, err
 	}
 
 	periods := b.Week[day.Weekday()]
-	for _, forAll := range []bool{true, false} {
-		for _, f := range site.Entered {
-			s, ok := f.Content.(attendance.SpecialDay)
-			applies := (forAll && len(s.Groups) == 0) || (!forAll && slices.Contains(s.Groups, group))
-			switch {
-			case !ok || !applies || !s.Days().Has(day) || (s.KeepDaysOff && len(periods) == 0):
-			case len(s.Sessions) == 0:
-				periods = nil
-			case len(b.Special) > 0:
-				periods = b.Special
-			default:
-				periods = b.Week[day.Weekday()]
-			}
+	sessions, isSpecial := own.Planned(day)
+	if isSpecial {
+		if len(b.Special) > 0 {
+			periods = b.Special
 		}
+		return periods.within(sessions), nil
 	}
-	return periods, nil
+
+	// The bells of a weekday ring as they were entered, also a period 0 before school or a ninth after it.
+	if len(sessions) == 0 || own.Assigned(day) == site.Assigned(day) || periods.delay(sessions) == 0 {
+		return periods, nil
+	}
+	return periods.within(sessions), nil
 }
 
 // PeriodsOn is [Bells.On] for the stored bell times.

@@ -1,0 +1,171 @@
+package facts
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"hash/crc32"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+)
+
+// LongerDay is a weekday on which special hours would make some people come earlier or stay longer.
+type LongerDay struct {
+	Names         []string // of the groups and people whose hours these are; "" for the site
+	Weekday       int
+	Before, After attendance.Hours // the extent of the day; Before is zero for a day off
+}
+
+// LongerDays is the error for special hours that need a confirmation.
+type LongerDays []LongerDay
+
+// Error implements error.
+func (all LongerDays) Error() string {
+	return fmt.Sprintf("special hours need a confirmation: they lengthen %d days of the week", len(all))
+}
+
+// Digest returns the value that confirms these days, and no others.
+func (all LongerDays) Digest() string {
+	return fmt.Sprint(crc32.ChecksumIEEE(fmt.Append(nil, []LongerDay(all))))
+}
+
+// AddSpecialDay stores the special day of a form. If that lengthens a day, the error is [LongerDays], unless confirmed
+// is their digest.
+func AddSpecialDay(ctx context.Context, c *access.Caller, key string, f Form, confirmed string) error {
+	content, err := f.content(specialDays, nil, c.User.ID)
+	if err != nil {
+		return err
+	}
+	return addConfirmed(ctx, c, key, as[attendance.SpecialDay](content), confirmed)
+}
+
+func addConfirmed(ctx context.Context, c *access.Caller, key string, day attendance.SpecialDay, digest string) error {
+	if err := cmp.Or(attendance.CheckName(day.Name), day.CheckDates()); err != nil {
+		return problem.Of(err)
+	}
+
+	var longer LongerDays
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		s.MarkChecked() // callers may repeat their own request
+		_, isRetry, err := s.Key(c.Principal(), key)
+		if err != nil || isRetry || len(day.Sessions) == 0 {
+			return err
+		}
+		if err := checkChange(s, nil, day); err != nil {
+			return err
+		}
+		longer, err = longerDays(s, day)
+		return err
+	})
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	if len(longer) > 0 && longer.Digest() != digest {
+		return longer
+	}
+
+	_, err = Replace(ctx, c, key, 0, day)
+	return err
+}
+
+// longerDays returns the days that new special hours would lengthen, by weekday.
+func longerDays(s *access.Scope, special attendance.SpecialDay) (all LongerDays, _ error) {
+	special.ClassWeek = cmp.Or(special.ClassWeek, defaultClassWeek(s, nil, special))
+	people, err := distinctSchedules(s, special.Days())
+	if err != nil {
+		return nil, err
+	}
+
+	for _, before := range people {
+		after := before
+		after.Entered = append(slices.Clip(before.Entered), attendance.Fact{Content: special})
+		for day := special.First; day <= special.Last; day++ {
+			longer, ok := lengthens(&before, &after, day)
+			if !ok || (longer.Before.End == 0 && special.First == special.Last) { // School on one Saturday is no slip.
+				continue
+			}
+			name, err := ownerOfHours(s, &before, special, day)
+			if err != nil {
+				return nil, err
+			}
+			all = all.with(longer, name)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b LongerDay) int { return cmp.Compare(a.Weekday, b.Weekday) })
+	return all, nil
+}
+
+// distinctSchedules returns the facts of the site, and those of one person for each combination of groups and own hours.
+func distinctSchedules(s *access.Scope, days attendance.Period) ([]attendance.Facts, error) {
+	register, err := s.Register(days)
+	if err != nil {
+		return nil, err
+	}
+	site, err := register.Schedule(0)
+	if err != nil {
+		return nil, err
+	}
+
+	all, seen := []attendance.Facts{site}, make(map[string]bool)
+	for u, err := range s.AllUsers() {
+		if err != nil {
+			return nil, err
+		}
+		f, err := register.Schedule(u.ID)
+		if err != nil {
+			return nil, err
+		}
+
+		hasOwn := slices.ContainsFunc(f.Entered, func(x attendance.Fact) bool {
+			return x.Kind() == attendance.AssignmentFact && x.Subject() == u.ID
+		})
+		groups := fmt.Sprint(f.Groups)
+		if len(f.Groups) > 0 && (hasOwn || !seen[groups]) {
+			all, seen[groups] = append(all, f), seen[groups] || !hasOwn
+		}
+	}
+	return all, nil
+}
+
+// lengthens returns a day without names, and reports whether it starts earlier or ends later after a change. A person
+// without hours has no day that could grow.
+func lengthens(before, after *attendance.Facts, day attendance.Day) (LongerDay, bool) {
+	if before.Version(day) == nil || (len(before.Groups) > 0 && !before.IsMember(day)) {
+		return LongerDay{}, false
+	}
+	old, changed := attendance.Extent(before.Timetable(day)), attendance.Extent(after.Timetable(day))
+	isLonger := changed.End != 0 && (changed.Start < old.Start || changed.End > old.End)
+	return LongerDay{Weekday: day.Weekday(), Before: old, After: changed}, isLonger
+}
+
+// ownerOfHours returns the name of the person or the group whose hours a person follows on a day. For those of the
+// site, it is the group through which a special day reaches the person, or else "".
+func ownerOfHours(s *access.Scope, f *attendance.Facts, x attendance.SpecialDay, day attendance.Day) (string, error) {
+	a := f.Assignment(day)
+	if a.To() == attendance.ToSite {
+		i := slices.IndexFunc(x.Groups, func(group uint64) bool { return f.InAny(day, group) })
+		if i < 0 {
+			return "", nil
+		}
+		a.GroupID = x.Groups[i]
+	}
+	owner, err := targetOf(s.ReadTx, a)
+	return owner.Name, err
+}
+
+// with returns the days with a name added to one of them.
+func (all LongerDays) with(day LongerDay, name string) LongerDays {
+	i := slices.IndexFunc(all, func(x LongerDay) bool {
+		return x.Weekday == day.Weekday && x.Before == day.Before && x.After == day.After
+	})
+	if i < 0 {
+		i, all = len(all), append(all, day)
+	}
+	if !slices.Contains(all[i].Names, name) {
+		all[i].Names = append(all[i].Names, name)
+	}
+	return all
+}
