@@ -79,7 +79,8 @@ func TestEndsOfWeekdaysSurviveAProgramThatLacksThem(t *testing.T) {
 
 	patch := func(body string) string { return string(s.must(adminID, "PATCH /special-days/1", body).body) }
 	wantParts(t, patch(`{"name":"Puasa"}`), ends)
-	wantParts(t, patch(`{"sessions":[{"start":"13:00","end":"16:00"}]}`), `"ends":[null,null,null,"15:00",null,null,null]`)
+	moved := patch(`{"sessions":[{"start":"13:00","end":"16:00"}]}`)
+	wantParts(t, moved, `"ends":[null,null,null,"15:00",null,null,null]`)
 	for _, wrong := range []string{`["14:00"]`, `["12:00",null,null,null,null,null,null]`, `[7,7,7,7,7,7,7]`} {
 		s.want(s.send(adminID, "PATCH /special-days/1", `{"ends":`+wrong+`}`), http.StatusBadRequest, "")
 	}

@@ -98,7 +98,7 @@ func longerDays(s *access.Scope, special attendance.SpecialDay) (all LongerDays,
 	return all, nil
 }
 
-// distinctSchedules returns the facts of the site, and those of one person for each combination of groups and own hours.
+// distinctSchedules returns the facts of the site, and of one person for each combination of groups and own hours.
 func distinctSchedules(s *access.Scope, days attendance.Period) ([]attendance.Facts, error) {
 	register, err := s.Register(days)
 	if err != nil {
@@ -153,7 +153,10 @@ func ownerOfHours(s *access.Scope, f *attendance.Facts, x attendance.SpecialDay,
 		a.GroupID = x.Groups[i]
 	}
 	owner, err := targetOf(s.ReadTx, a)
-	return owner.Name, err
+	if err != nil {
+		return "", err
+	}
+	return owner.Name, nil
 }
 
 // with returns the days with a name added to one of them.

@@ -56,10 +56,13 @@ func (s *school) wantPeriods(group uint64, day attendance.Day, want string) {
 	_, err := s.Caller(teacher).Read(s.T.Context(), cluster.Read{}, func(tx *access.Scope) error {
 		tx.MarkChecked()
 		periods, err := PeriodsOn(tx.ReadTx, group, day)
+		if err != nil {
+			return err
+		}
 		if got := outline(periods); got != want {
 			s.T.Errorf("group %d on %s: %s, want %s", group, day, got, want)
 		}
-		return err
+		return nil
 	})
 	s.Must(err)
 }
