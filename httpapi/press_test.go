@@ -6,11 +6,9 @@ package httpapi_test
 
 import (
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 
 	"github.com/hadir-school/hadir/httpapi"
@@ -25,10 +23,6 @@ var notOffered = map[string]string{
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
 }
-
-// principalsRoll is the one known fault. Her first page says that the roll of X-2 waits for her, but without bell times
-// she may not take it. The page has no link to it, so she opens its address.
-const principalsRoll = "/groups/2/roll-call"
 
 // TestEveryOfferOfEveryPageWorks presses the links and forms of all pages as each role. Package presstest has
 // the rules. Its slot presses more of each family, and the choices of each list.
@@ -46,9 +40,9 @@ func TestEveryOfferOfEveryPageWorks(t *testing.T) {
 	all.Go(func() { seen.crawl(t, "just restored", restored.site, admin) })
 	all.Wait()
 
-	if !seen.principalsRoll.Load() {
-		t.Error("the principal may now take the roll that waits for her: remove principalsRoll")
-	}
+	// The schools above lack the wider rights.
+	withoutGate.widenRights()
+	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors())
 	wantAllPagesReached(t, withGate.routes(), seen.routes)
 }
 
@@ -66,8 +60,7 @@ func breadthOf(role string, isWide bool) presstest.Breadth {
 
 // crawls has what the crawls of a test have met.
 type crawls struct {
-	isWide         bool
-	principalsRoll atomic.Bool
+	isWide bool
 
 	mu     sync.Mutex
 	routes map[string]bool // by method and path
@@ -93,10 +86,6 @@ func (s *crawls) crawl(t *testing.T, school string, site *pressedSite, visitors 
 		links, forms = links+report.Links, forms+report.Forms
 
 		for _, f := range report.Faults {
-			if role == "principal" && f.Page == principalsRoll && f.Status == http.StatusForbidden {
-				s.principalsRoll.Store(true)
-				continue
-			}
 			t.Errorf("%s, %s: %s offers %s, which ends in %d: %s", school, role, f.Page, f.Offer, f.Status, f.Text)
 		}
 	}

@@ -23,6 +23,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock/clocktest"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/scratch"
@@ -274,6 +275,14 @@ func (s *livedSchool) addRequests() {
 			Name: "Natal", Dates: attendance.Dates{First: today + 23, Last: today + 23},
 		}})
 	s.must(adminID, "POST /groups/promote", `{"from":3,"graduate":true,"on":"2026-12-21"}`)
+}
+
+// widenRights switches the wider rights on, gives X-2 a stand-in, and lets the teacher of X-1 request leave.
+func (s *livedSchool) widenRights() {
+	s.node.setUp(s.t, settings.WiderRights.Put(true))
+	const duty = `{"user_id":%d,"kind":"stand_in","group_id":2,"first":%q,"last":%q}`
+	s.must(livedPrincipal, "POST /duties", fmt.Sprintf(duty, livedSubjectTeacher, livedYesterday, livedToday))
+	s.request(teacherID, "code=sick&first=2026-12-04")
 }
 
 // addMessages adds messages of today and yesterday: sent, failed and waiting ones.

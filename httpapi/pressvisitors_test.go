@@ -36,7 +36,7 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 		"homeroom teacher": s.user(inside, teacherID),
 		"subject teacher":  s.user(inside, livedSubjectTeacher),
 		"front desk":       s.user(inside, livedFrontDesk),
-		"principal":        s.user(inside, livedPrincipal, principalsRoll),
+		"principal":        s.user(inside, livedPrincipal),
 		"counsellor":       s.user(inside, livedCounsellor),
 		"staff":            s.user(inside, livedClerk),
 		"pupil":            s.user(inside, aniID),
@@ -57,6 +57,16 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 		all["principal at home"] = s.user(publicOrigin, livedPrincipal)
 	}
 	return all
+}
+
+// widerVisitors returns those whose pages change with widenRights.
+func (s *livedSchool) widerVisitors() map[string]presstest.Visitor {
+	inside := managedNode.URL
+	return map[string]presstest.Visitor{
+		"principal":        s.user(inside, livedPrincipal, "/groups/2/stand-in", "/recap?month=2026-11"),
+		"homeroom teacher": s.user(inside, teacherID),
+		"stand-in":         s.user(inside, livedSubjectTeacher, "/groups/2"),
+	}
 }
 
 // user returns a visitor who is signed in, and opens the first page and some paths.

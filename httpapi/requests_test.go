@@ -105,7 +105,8 @@ func TestPrincipalOnlyDecidesAndOnlyForOtherStaff(t *testing.T) {
 	if r := s.send(principalID, "PATCH /notes/1", approve); r.code() != "month_closed" {
 		t.Errorf("in a closed month: %s", r.body)
 	}
-	wantParts(t, wordsOf(s.page(principalID, "/dashboard")), "The month is closed. An admin enters the leave")
+	s.wantRequests(principalID, "/dashboard")
+	wantParts(t, wordsOf(s.page(adminID, "/reviews")), "The month is closed. An admin enters the leave")
 	wantParts(t, wordsOf(s.page(sariID, "/history")), "Sick leave awaits an admin")
 }
 

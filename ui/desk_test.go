@@ -130,7 +130,12 @@ func deskPages() map[string]any {
 		"empty day": ui.PersonDay{Name: bad},
 		"month":     ui.History{Inputs: inputs, Month: month, Notes: notes, MayRequest: true},
 		"duties":    ui.Duties{Inputs: inputs, Teachers: choices, Coming: duties, Past: duties},
-		"no duty":   ui.ErrorPage{Status: 403, Code: "forbidden", NoDuty: true},
+		"stand-in": ui.StandIn{
+			Inputs: inputs, Class: bad, Away: bad, Kind: "sick", Note: 1, Approves: true, Named: duties,
+			Candidates: []ui.Candidate{{Choice: ui.Choice{ID: 1, Name: bad}, Letter: "present", Classes: []string{bad}}},
+			Others:     []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsToday: true, Covered: []string{bad}}},
+		},
+		"no duty": ui.ErrorPage{Status: 403, Code: "forbidden", NoDuty: true},
 	}
 }
 

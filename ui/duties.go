@@ -6,6 +6,7 @@ import "time"
 type Duties struct {
 	Inputs
 	Teachers     []Choice
+	Classes      []Choice
 	Vacancies    []Vacancy
 	Coming, Past []Duty
 }
@@ -15,7 +16,8 @@ type Duty struct {
 	Dates
 	ID      uint64
 	Name    string
-	Kind    string // front_desk, principal or counsellor
+	Kind    string // front_desk, principal, counsellor or stand_in
+	Class   string // of a stand-in
 	Weekday int    // 1 for Monday … 7 for Sunday; 0 for every day
 	Lasts   bool   // it has no end
 	MayEnd  bool   // it has begun before today, and goes on

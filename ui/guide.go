@@ -32,6 +32,7 @@ var sections = map[string]string{
 	"Inside":     "front-desk#the-evacuation-list",
 	"LateSlip":   "front-desk#at-the-gate",
 	"Dashboard":  "principal#the-overview",
+	"StandIn":    "principal#a-teacher-is-away",
 	"Groups":     "principal#the-overview",
 	"Recap":      "recap",
 	"Reviews":    "phones#decide-a-phones-time",

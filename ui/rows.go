@@ -47,6 +47,7 @@ type Note struct {
 	Changed time.Time // zero unless the last change was today
 	Acts    []NoteAct
 	Back    string // see Subject
+	StandIn string // URL at which the user names a stand-in, and approves the note if it is a request; "" for none
 
 	From, Until *time.Time // nil for an open side
 	Reason      string     // as in the API

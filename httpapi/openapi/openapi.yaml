@@ -1052,9 +1052,9 @@ paths:
       description: >-
         Stores a revision for each group whose figures are new, so it may be repeated. Groups with more than 100 people
         stay open. From then on a note or a correction of those days needs an administrator and a reason, and stores the
-        next revision.
+        next revision. With wider rights the principal may close, too, but stores only first revisions.
       x-access: {admin: allowed}
-      x-problems: [fact_changed, no_leader, not_found, not_now, partly_done, unknown_outcome, upgrading]
+      x-problems: [fact_changed, month_closed, no_leader, not_found, not_now, partly_done, unknown_outcome, upgrading]
       requestBody:
         required: true
         content:
@@ -2239,9 +2239,11 @@ paths:
       summary: Create a duty
       description: >-
         On its days the front desk sees and acts for everyone, for that day only. The principal sees the days of everyone,
-        and the counsellor those of all pupils. A later release may add kinds.
+        and the counsellor those of all pupils. A stand-in sees and changes the days of the duty in one class, while it
+        lasts. A later release may add kinds. With wider rights, the principal may read duties, and create, change and
+        delete those of stand-ins.
       x-access: {admin: allowed}
-      x-problems: [erased_user, not_a_teacher, too_many, unknown_user]
+      x-problems: [erased_user, not_a_teacher, too_many, unknown_group, unknown_user]
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -2254,7 +2256,9 @@ paths:
               required: [user_id, kind, first]
               properties: &duties
                 user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
-                kind: {type: string, enum: [front_desk, principal, counsellor], description: 'Kind of duty.'}
+                kind: {type: string, enum: [front_desk, principal, counsellor, stand_in], description: 'Kind of duty.'}
+                group_id: {type: integer, description: 'Class. Only a stand-in has it, and needs it.'}
+                note_id: {type: integer, description: 'Leave of a teacher of that class. The stand-in has only days on which it is approved.'}
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
                 last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
                 weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
@@ -2290,7 +2294,7 @@ paths:
       description: >-
         Absent fields stay as they are.
       x-access: {admin: allowed}
-      x-problems: [erased_user, fact_changed, not_a_teacher, unknown_fact]
+      x-problems: [erased_user, fact_changed, not_a_teacher, unknown_fact, unknown_group]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -5327,7 +5331,10 @@ components:
         id: {type: integer, examples: [1], description: 'Id.'}
         seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
         user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
-        kind: {type: string, enum: [front_desk, principal, counsellor], description: 'Kind of duty.'}
+        kind: {type: string, enum: [front_desk, principal, counsellor, stand_in], description: 'Kind of duty.'}
+        group_id: {type: integer, description: 'Class of a stand-in; missing for other kinds.'}
+        note_id: {type: integer, description: 'Leave that a stand-in covers, or 0. It limits the days, and leaves first and last as they are.'}
+        named_by: {type: integer, description: 'User who has named a stand-in.'}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. A duty without an end has 9999-12-31.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}

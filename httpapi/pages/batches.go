@@ -120,7 +120,8 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 				d.Groups = append(d.Groups, group)
 			}
 		}
-		d.OnlyToday, d.MayYield = mine.Everyone() && !tx.Everyone(), tx.Meta().Level >= attendance.SpanLevel
+		d.OnlyToday = mine.Everyone() && !tx.ToChange((tx.Today() + 1).Only()).Everyone()
+		d.MayYield = tx.Meta().Level >= attendance.SpanLevel
 		if d.Values == nil {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}

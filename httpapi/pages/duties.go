@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -34,7 +35,7 @@ func (s *Site) dutiesRoutes() []auth.Route {
 
 func readDutiesPage(r *request, d *ui.Duties) error {
 	return r.readState(func(tx *access.Scope) error {
-		err := errors.Join(readTeachers(tx, d), readVacancies(tx, d), readDuties(tx, d))
+		err := errors.Join(readTeachers(tx, d), readClassChoices(tx, d), readVacancies(tx, d), readDuties(tx, d))
 		if !d.Values.Has("first") {
 			d.Values = url.Values{"first": {tx.Today().String()}}
 		}
@@ -50,6 +51,16 @@ func readTeachers(tx *access.Scope, d *ui.Duties) error {
 	teachers, _, err := people.UsersByName(tx, active, 0, maxTeachers)
 	for _, u := range teachers {
 		d.Teachers = append(d.Teachers, ui.Choice{ID: u.ID, Name: u.Name, Picked: d.Values.Get("user_id") == fmt.Sprint(u.ID)})
+	}
+	return err
+}
+
+// readClassChoices reads the classes that a stand-in can get.
+func readClassChoices(tx *access.Scope, d *ui.Duties) error {
+	classes, err := people.Classes(tx)
+	for _, g := range classes {
+		isPicked := d.Values.Get("group_id") == fmt.Sprint(g.ID)
+		d.Classes = append(d.Classes, ui.Choice{ID: g.ID, Name: g.Name, Picked: isPicked})
 	}
 	return err
 }
@@ -88,6 +99,9 @@ func readDuties(tx *access.Scope, d *ui.Duties) error {
 			Weekday: int(duty.Weekday), Lasts: duty.Last == attendance.NoEnd,
 			MayEnd: duty.First < today && today <= duty.Last,
 		}
+		if i := slices.IndexFunc(d.Classes, func(c ui.Choice) bool { return c.ID == duty.GroupID }); i >= 0 {
+			item.Class = d.Classes[i].Name
+		}
 		if duty.Last < today {
 			d.Past = append(d.Past, item)
 		} else {
@@ -99,6 +113,10 @@ func readDuties(tx *access.Scope, d *ui.Duties) error {
 
 func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {
 	duty := in.fact("user_id", "kind", "weekday", "first", "last")
+	if in.text("kind") == attendance.StandInDuty.String() { // It lasts one day, unless the form names a last one.
+		duty["last"] = cmp.Or(in.text("last"), in.text("first"))
+		duty["group_id"] = in.text("group_id")
+	}
 	return done(dutiesPath, "created"), createFact(r, in.key, attendance.DutyFact, duty)
 }
 

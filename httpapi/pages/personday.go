@@ -149,8 +149,8 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		d.MayExcuse = mayExcuse(tx, user, p.day)
 		forms := newLeaveForms(&d.Inputs)
 		d.Fixes = p.fixForms(tx, d.Inputs)
-		if !d.MayExcuse && len(d.Fixes) == 0 && p.day < tx.Today()-attendance.NoteDaysBack {
-			d.DaysBack = int(attendance.NoteDaysBack)
+		if earliest := tx.EarliestDayOf(user); !d.MayExcuse && len(d.Fixes) == 0 && p.day < earliest {
+			d.DaysBack = int(tx.Today() - earliest)
 		}
 		running, err := tx.IsRunning(p.day, user)
 		if err != nil {

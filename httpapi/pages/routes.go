@@ -49,6 +49,7 @@ func (s *Site) Routes() []auth.Route {
 		s.dashboardRoutes(),
 		s.classRoutes(),
 		s.rollCallRoutes(),
+		s.standInRoutes(),
 		s.classListRoutes(),
 		s.teachingRoutes(),
 		s.lessonRoutes(),

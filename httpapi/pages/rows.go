@@ -138,7 +138,10 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	for _, act := range facts.NoteActs(tx, n, change) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
-	return note, nil
+	if slices.ContainsFunc(note.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" }) || attendance.SetsLetters(n) {
+		note.StandIn, err = standInPathFor(tx, f, back)
+	}
+	return note, err
 }
 
 // isOfPresent reports whether a time is of today, or of the day on which the running night of a user began.

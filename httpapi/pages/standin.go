@@ -1,9 +1,243 @@
 package pages
 
-import "github.com/hadir-school/hadir/attendance"
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/timesheet"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const standInRoute = "/groups/{id}/stand-in"
+
+// maxCandidates is the number of teachers who are shown at first, so that the buttons fit on a phone.
+const maxCandidates = 5
 
 // standInPathOf returns the URL of the page that chooses a stand-in for a class on a day. It is for callers of whom
 // [access.Scope.MayNameStandIns] holds.
-func standInPathOf(group uint64, day attendance.Day) string {
-	return address(classPath(group)+"/stand-in", "date", day.String())
+func standInPathOf(group uint64, day attendance.Day, params ...string) string {
+	return address(classPath(group)+"/stand-in", append([]string{"date", day.String()}, params...)...)
+}
+
+func (s *Site) standInRoutes() []auth.Route {
+	p := newPage(s, "dashboard", readStandIn, "date", "note")
+	return []auth.Route{
+		get(standInRoute, access.Principal, p.show).FromHome(),
+		post(standInRoute, access.Principal, p.form(nameStandIn)).FromHome(),
+		post(standInRoute+"/delete", access.Principal, p.form(removeStandIn)).FromHome(),
+	}
+}
+
+// standInPathFor returns the URL at which the caller names the stand-in for a note, and approves it; "" for none. back
+// is the page that has the note.
+func standInPathFor(tx *access.Scope, f attendance.Fact, back string) (string, error) {
+	n, _ := f.Content.(attendance.Note)
+	classes, err := facts.ClassesToCover(tx, n)
+	if err != nil || len(classes) == 0 || !settings.WiderRights.IsOn(tx.ReadTx) {
+		return "", err
+	}
+	return standInPathOf(classes[0], max(n.First, tx.Today()), "note", fmt.Sprint(f.ID), "return", back), nil
+}
+
+// readGap reads the gap that the URL names.
+func readGap(r *request, tx *access.Scope) (facts.Gap, error) {
+	class, err := r.PathID()
+	if err != nil {
+		return facts.Gap{}, err
+	}
+	day, _ := r.query.Day("date")
+	note := r.query.ID("note")
+	if err := r.query.Done(); err != nil {
+		return facts.Gap{}, err
+	}
+	return facts.ReadGap(tx, class, day, note)
+}
+
+func readStandIn(r *request, d *ui.StandIn) error {
+	return r.readState(func(tx *access.Scope) error {
+		gap, err := readGap(r, tx)
+		if err != nil {
+			return err
+		}
+		d.Class, d.Dates = gap.Class.Name, uiDates(gap.Dates)
+		d.Path = classPath(gap.Class.ID) + "/stand-in"
+		d.Query = address("", "date", gap.First.String(), "note", r.query.Text("note"))
+		for _, x := range gap.Named {
+			d.Named = append(d.Named, ui.Duty{Dates: uiDates(x.Dates), ID: x.ID, Name: x.Teacher.Name})
+		}
+
+		if n, hasLeave := gap.Leave.Content.(attendance.Note); hasLeave {
+			away, err := tx.User(n.UserID)
+			if err != nil {
+				return err
+			}
+			approved := n
+			approved.State = attendance.Approved
+			d.Away, d.Kind = away.Name, timesheet.KindOf(n.Code, n.Reason).String()
+			d.Approves = n != approved && facts.MayChange(tx, n, approved)
+			if n == approved || d.Approves { // Otherwise the stand-in would wait for another person's approval.
+				d.Note, d.Seq = gap.Leave.ID, gap.Leave.Seq
+			}
+		}
+		if gap.Open.First == 0 {
+			return nil
+		}
+
+		d.Open = uiDates(gap.Open)
+		all, err := readCandidates(tx, gap.Class.ID, gap.Open.First)
+		if err != nil || len(all) == 0 {
+			return err
+		}
+		all[0].Picked = all[0].Letter == "" || all[0].IsThere
+		d.Candidates, d.Others = all[:min(len(all), maxCandidates)], all[min(len(all), maxCandidates):]
+		return nil
+	})
+}
+
+// readCandidates returns the teachers who could stand in for a class on a day. Those at school come first and those who
+// are away last, each with the teachers without a class before the others.
+func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []ui.Candidate, _ error) {
+	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
+	teachers, _, err := people.UsersByName(tx.ToOverseeStaff(), active, 0, maxTeachers)
+	if err != nil {
+		return nil, err
+	}
+	busy, err := access.StandInsOn(tx.ReadTx, day)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, u := range teachers {
+		if u.NonTeaching || u.ID == tx.Viewer.ID || tx.Belongs(class, store.Responsible, u.ID) {
+			continue
+		}
+		c, err := readCandidate(tx, u, day)
+		if err != nil {
+			return nil, err
+		}
+		for _, x := range busy {
+			if x.UserID == u.ID {
+				c.Covered = append(c.Covered, x.Class.Name)
+			}
+		}
+		all = append(all, c)
+	}
+
+	rank := func(c ui.Candidate) int {
+		return 4*oneIf(c.Letter != "" && !c.IsThere) + 2*oneIf(!c.IsThere) + oneIf(len(c.Classes)+len(c.Covered) > 0)
+	}
+	slices.SortStableFunc(all, func(a, b ui.Candidate) int { return rank(a) - rank(b) })
+	return all, nil
+}
+
+func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.Candidate, error) {
+	c := ui.Candidate{Choice: ui.Choice{ID: u.ID, Name: u.Name}, IsToday: day == tx.Today()}
+	for _, id := range tx.GroupsOf(u.ID, store.Responsible) {
+		g, err := tx.Group(id)
+		if err != nil {
+			return c, err
+		}
+		if g.Kind == attendance.Class {
+			c.Classes = append(c.Classes, g.Name)
+		}
+	}
+
+	person, err := register.ReadPerson(tx, u.ID, day.Only())
+	if err != nil {
+		return c, err
+	}
+	marks := person.Verdict(day).Marks
+	if len(marks) == 0 {
+		return c, nil
+	}
+	switch m := marks[0]; m.Code {
+	case attendance.Present, attendance.Late:
+		c.Letter, c.IsThere = attendance.Present.String(), true
+		c.ArrivedAt = site(tx.Params().Zone).local(m.ArrivedAt)
+	case attendance.Sick, attendance.Excused, attendance.OnDuty:
+		c.Letter = m.Code.String()
+	}
+	return c, nil
+}
+
+// nameStandIn approves the leave, if the form offers that, and names a stand-in unless the button alone was pressed.
+func nameStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
+	class, errClass := r.PathID()
+	note, errNote := in.number("note_id", 63)
+	seq, errSeq := in.number("seq", 63)
+	if err := cmp.Or(errClass, errNote, errSeq); err != nil {
+		return nil, err
+	}
+	isAlone := in.values.Has("alone") && seq != 0
+	if !isAlone && in.text("user_id") == "" {
+		return nil, invalid.New("user_id", invalid.Missing)
+	}
+
+	if seq != 0 {
+		if err := facts.ApproveLeave(r.Context(), r.Caller, in.keyFor("leave"), note, seq); err != nil {
+			return nil, err
+		}
+	}
+	if isAlone {
+		return in.orReturn("changed", done("/", "changed")), nil
+	}
+
+	duty := in.fact("user_id", "first", "last", "note_id")
+	duty["kind"], duty["group_id"] = attendance.StandInDuty.String(), class
+	if err := createFact(r, in.keyFor("duty"), attendance.DutyFact, duty); err != nil {
+		return nil, err
+	}
+	return afterStandIn(r, in)
+}
+
+// afterStandIn leads to the next class of the same teacher that has no stand-in, or else back.
+func afterStandIn(r *request, in *form) (next, error) {
+	then := in.orReturn("stand_in", done("/", "stand_in"))
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		named, err := readGap(r, tx)
+		if err != nil {
+			return err
+		}
+		leave, _ := named.Leave.Content.(attendance.Note)
+		classes, err := facts.ClassesToCover(tx, leave)
+		if err != nil {
+			return err
+		}
+
+		for _, class := range classes {
+			gap, err := facts.ReadGap(tx, class, named.First, named.Leave.ID)
+			if err != nil {
+				return err
+			}
+			if class != named.Class.ID && gap.Open.First != 0 {
+				then = done(classPath(class)+"/stand-in", "stand_in_next",
+					"date", named.First.String(), "note", fmt.Sprint(named.Leave.ID), "return", r.inputs.Return)
+				return nil
+			}
+		}
+		return nil
+	})
+	return then, err
+}
+
+// removeStandIn deletes a duty, and shows the page again, which then offers another teacher.
+func removeStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
+	id, err := in.number("delete", 63)
+	if err != nil || id == 0 {
+		return nil, invalid.New("delete", invalid.NotID)
+	}
+	q := r.query
+	then := done(standInRoute, "deleted", "date", q.Text("date"), "note", q.Text("note"), "return", r.inputs.Return)
+	ref := facts.Ref{Kind: attendance.DutyFact, ID: id}
+	return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), ref, 0)
 }

@@ -20,19 +20,32 @@ type StandIn struct {
 
 // StandIns returns the caller's duties as a stand-in on a day, by id.
 func (s *Scope) StandIns(day attendance.Day) ([]StandIn, error) {
-	return standIns(s.ReadTx, day, func(user uint64) bool { return user == s.Viewer.ID })
+	return standIns(s.ReadTx, day.Only(), func(user uint64) bool { return user == s.Viewer.ID })
 }
 
 // StandInsOn returns the stand-ins of all classes on a day, by id.
 func StandInsOn(tx *store.ReadTx, day attendance.Day) ([]StandIn, error) {
-	return standIns(tx, day, func(uint64) bool { return true })
+	return StandInsDuring(tx, day.Only())
 }
 
-// standIns returns the stand-ins of a day among some users. It leaves out those who can no longer take a roll, and
+// StandInsDuring is StandInsOn for any day of a period.
+func StandInsDuring(tx *store.ReadTx, days attendance.Period) ([]StandIn, error) {
+	return standIns(tx, days, func(uint64) bool { return true })
+}
+
+// IsStandIn reports whether the caller is a stand-in now.
+func (s *Scope) IsStandIn() bool { return s.standings[standIn] }
+
+// StandsInFor reports whether the caller is today's stand-in in the class of a pupil.
+func (s *Scope) StandsInFor(pupil uint64) bool {
+	return s.covers(s.granted(view, s.duties.today.Only()), pupil)
+}
+
+// standIns returns the stand-ins of a period among some users. It leaves out those who can no longer take a roll, and
 // those of a deleted class.
-func standIns(tx *store.ReadTx, day attendance.Day, isWanted func(user uint64) bool) (all []StandIn, _ error) {
+func standIns(tx *store.ReadTx, days attendance.Period, isWanted func(user uint64) bool) (all []StandIn, _ error) {
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
-		if row.Until <= day || !isWanted(row.Subject) {
+		if row.Until <= days.Since || !isWanted(row.Subject) {
 			continue
 		}
 		f, err := tx.Fact(attendance.DutyFact, row.ID)
@@ -48,11 +61,21 @@ func standIns(tx *store.ReadTx, day attendance.Day, isWanted func(user uint64) b
 		if err != nil {
 			return nil, err
 		}
-		if x.AppliesOn(day) && x.Teacher.Active && x.Teacher.Role == attendance.Teacher {
+		if appliesDuring(x.Duty, days) && x.Teacher.Active && x.Teacher.Role == attendance.Teacher {
 			all = append(all, x)
 		}
 	}
 	return all, nil
+}
+
+func appliesDuring(duty attendance.Duty, days attendance.Period) bool {
+	days = days.Within(duty.Days())
+	for day := days.Since; day < days.Until; day++ {
+		if duty.AppliesOn(day) {
+			return true
+		}
+	}
+	return false
 }
 
 func readStandIn(tx *store.ReadTx, id uint64, duty attendance.Duty) (x StandIn, err error) {

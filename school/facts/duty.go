@@ -1,17 +1,35 @@
 package facts
 
-import "github.com/hadir-school/hadir/attendance"
+import (
+	"cmp"
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
 
 var duties = Kind{
 	Of:         attendance.DutyFact,
 	Collection: "duties",
-	Rights:     adminsOnly,
-	filters:    []string{"date", "from", "to", "user_id"},
-	read:       readDuty,
-	lasts:      true,
+	Rights: Rights{
+		List: access.Principal, Get: access.Principal,
+		Create: access.Principal, Change: access.Principal, Delete: access.Principal,
+	},
+	filters:  []string{"date", "from", "to", "user_id"},
+	read:     readDuty,
+	lasts:    true,
+	check:    checkDuty,
+	complete: completeDuty,
 }
 
-var dutyKinds = []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty}
+var dutyKinds = []attendance.DutyKind{
+	attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.StandInDuty,
+}
+
+var errOtherDuty = problem.Forbidden("The principal names stand-ins. Only administrators change the other duties.")
 
 func readDuty(r reader, old attendance.Content) attendance.Content {
 	d := as[attendance.Duty](old)
@@ -22,5 +40,55 @@ func readDuty(r reader, old attendance.Content) attendance.Content {
 	if n, ok := r.Int("weekday", 0, len(attendance.Week{})); ok {
 		d.Weekday = uint8(n)
 	}
+
+	if d.Post != attendance.StandInDuty {
+		d.Cover = attendance.Cover{}
+		return d
+	}
+	d.GroupID, d.NoteID = cmp.Or(r.ID("group_id"), d.GroupID), cmp.Or(r.ID("note_id"), d.NoteID)
+	d.NamedBy = cmp.Or(d.NamedBy, r.caller)
+	r.Require("group_id", d.GroupID != 0)
 	return d
+}
+
+// checkDuty lets the principal name stand-ins.
+func checkDuty(s *access.Scope, c attendance.Content) error {
+	if as[attendance.Duty](c).Post != attendance.StandInDuty || !s.MayNameStandIns() {
+		return errOtherDuty
+	}
+	return nil
+}
+
+// completeDuty adds nothing. It refuses a new cover unless it has an active teacher, a class, and the leave of another
+// teacher of that class.
+func completeDuty(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
+	d := as[attendance.Duty](changed)
+	if d.Post != attendance.StandInDuty || d.Cover == as[attendance.Duty](old.Content).Cover {
+		return changed, nil
+	}
+
+	teacher, errUser := s.User(d.UserID)
+	class, errGroup := s.Group(d.GroupID)
+	switch err := cmp.Or(errUser, errGroup); {
+	case errors.Is(err, store.ErrNotFound): // the state machine reports it
+		return changed, nil
+	case err != nil:
+		return nil, err
+	case !teacher.Active || teacher.Role != attendance.Teacher:
+		return nil, problem.InvalidField("user_id", invalid.Choice, "an active teacher")
+	case class.Kind != attendance.Class:
+		return nil, problem.InvalidField("group_id", invalid.Choice, "a class")
+	case d.NoteID == 0:
+		return changed, nil
+	}
+
+	leave, err := s.Fact(attendance.NoteFact, d.NoteID)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return nil, err
+	}
+	away := as[attendance.Note](leave.Content).UserID
+	if away == d.UserID || !s.Belongs(d.GroupID, store.Responsible, away) {
+		return nil, problem.InvalidField("note_id", invalid.Choice, "the leave of another teacher of the class")
+	}
+	return changed, nil
 }

@@ -30,7 +30,7 @@ type Form map[string]any
 
 // The fields that a form spells differently from the API.
 var (
-	numberFields = []string{"user_id", "session", "weekday", "radius_m", "tolerance"}
+	numberFields = []string{"user_id", "group_id", "note_id", "session", "weekday", "radius_m", "tolerance"}
 	timeFields   = []string{"from", "until", "in", "out", "start", "end", "absent_from"}
 	dayFields    = []string{"first", "last", "date"}
 	flagFields   = []string{"continuous", "yields"}

@@ -37,7 +37,7 @@ type Request struct {
 // List returns the open and the recently decided requests of active people that are for the caller, by id. It
 // may omit a request that a newer state than that of s no longer lists.
 func (x *Requests) List(s *access.Scope) (all []Request, err error) {
-	if !s.ToOverseeStaff().Everyone() && len(s.OwnGroups()) == 0 {
+	if !s.ToOverseeStaff().Everyone() && len(s.OwnGroups()) == 0 && !s.IsStandIn() {
 		return nil, nil
 	}
 	x.mu.Lock()

@@ -56,23 +56,26 @@ func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
 // isListedFor reports whether the list of the caller has a request. Each one is on the list of a person who may decide
 // it, if there is such a person:
 //
-//   - The principal and administrators have those of the staff.
-//   - A teacher has those of the members of their groups that they may approve.
-//   - Administrators have those of pupils that no homeroom teacher is sure to have.
+//   - Administrators have those of the staff, and the principal those of them that are in no closed month.
+//   - Teachers and stand-ins have those of the members of their groups that they may approve.
+//   - Administrators have those of pupils that no homeroom teacher is sure to have. So has a principal who may approve
+//     them.
 func isListedFor(s *access.Scope, r Request) (bool, error) {
+	open, approved := r.Note, r.Note
+	open.State, approved.State = attendance.Requested, attendance.Approved
 	switch {
 	case !r.User.Active || r.User.ID == s.Viewer.ID:
 		return false, nil
 	case r.User.Role != attendance.Student && s.ToOverseeStaff().Everyone():
-		return true, nil
-	case s.Everyone():
-		hasTeacher, err := hasHomeroomTeacher(s, r.Note)
-		return !hasTeacher, err
+		return s.Everyone() || MayChange(s, open, approved), nil
+	case !s.Everyone() && (s.Sees(r.User.ID) || s.StandsInFor(r.User.ID)):
+		return MayChange(s, open, approved), nil
+	case !s.ToChange(attendance.Always()).Everyone():
+		return false, nil
 	}
 
-	open, approved := r.Note, r.Note
-	open.State, approved.State = attendance.Requested, attendance.Approved
-	return s.Sees(r.User.ID) && MayChange(s, open, approved), nil
+	hasTeacher, err := hasHomeroomTeacher(s, r.Note)
+	return !hasTeacher && (s.Everyone() || MayChange(s, open, approved)), err
 }
 
 // hasHomeroomTeacher reports whether a teacher of the pupil's present class may decide a request. That needs recent

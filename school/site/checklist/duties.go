@@ -37,7 +37,12 @@ func RecentDuties(s *access.Scope) (all []Duty, err error) {
 			return nil, err
 		}
 		duty, _ := f.Content.(attendance.Duty)
-		all = append(all, Duty{Duty: duty, ID: f.ID, Holder: holder})
+		if duty, err = access.Remaining(s.ReadTx, duty); err != nil {
+			return nil, err
+		}
+		if duty.First <= duty.Last {
+			all = append(all, Duty{Duty: duty, ID: f.ID, Holder: holder})
+		}
 	}
 
 	slices.SortStableFunc(all, func(a, b Duty) int {
@@ -64,7 +69,7 @@ type Vacancy struct {
 //
 // A duty lapses if it ends within 31 days of today, or its holder has left, and no teacher has that post on the next
 // school day that it would have had. Monday's front desk until Wednesday 30 June, with holidays until 11 July, needs
-// a successor on Monday 12 July. A single day at the front desk is a substitute's, and needs none.
+// a successor on Monday 12 July. A single day at the front desk is a substitute's, and needs none. Nor does a stand-in.
 func Vacancies(s *access.Scope) ([]Vacancy, error) {
 	today := s.Today()
 	duties, errDuties := RecentDuties(s)
@@ -75,7 +80,7 @@ func Vacancies(s *access.Scope) ([]Vacancy, error) {
 
 	r := roster{site: &site, today: today}
 	r.duties = slices.DeleteFunc(duties, func(d Duty) bool {
-		return d.Post == attendance.FrontDeskDuty && d.First == d.Last
+		return d.Post == attendance.StandInDuty || (d.Post == attendance.FrontDeskDuty && d.First == d.Last)
 	})
 	lapses := r.lapses()
 	all := slices.Concat(lapses, r.openPosts(lapses))

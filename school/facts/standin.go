@@ -1,0 +1,122 @@
+package facts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Gap is the days for which a class lacks its teacher.
+type Gap struct {
+	attendance.Dates
+	Class attendance.Group
+	Leave attendance.Fact // that the teacher has or requests; zero if the teacher is simply missing
+
+	Named []access.StandIn // on some of the days
+	Open  attendance.Dates // from the first day without a stand-in on; zero for none
+}
+
+// ReadGap returns the gap of a class from a day on, but not before today. It lasts as long as the leave that a teacher
+// of the class has or requests on that day, or else one day. A leave whose id is preferred comes before the others.
+func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64) (g Gap, err error) {
+	if g.Class, err = s.Group(class); err != nil {
+		return g, err
+	}
+	if g.Class.Kind != attendance.Class {
+		return g, problem.NotFound("Only a class has stand-ins.")
+	}
+
+	g.First = max(day, s.Today())
+	g.Last = g.First
+	for _, teacher := range s.PeopleOf(class, store.Responsible) {
+		all, err := s.FactsAbout(teacher, g.First.Only())
+		if err != nil {
+			return g, err
+		}
+		for _, f := range all { // The last one ends latest.
+			if n := as[attendance.Note](f.Content); leavesGap(n) && (g.Leave.ID != preferred || preferred == 0) {
+				g.Leave, g.Last = f, n.Last
+			}
+		}
+	}
+
+	if g.Named, err = access.StandInsDuring(s.ReadTx, g.Days()); err != nil {
+		return g, err
+	}
+	g.Named = slices.DeleteFunc(g.Named, func(x access.StandIn) bool { return x.GroupID != class })
+	for day := g.First; day <= g.Last && g.Open.First == 0; day++ {
+		if !slices.ContainsFunc(g.Named, func(x access.StandIn) bool { return x.AppliesOn(day) }) {
+			g.Open = attendance.Dates{First: day, Last: g.Last}
+		}
+	}
+	return g, nil
+}
+
+// leavesGap reports whether a note keeps a teacher from a roll, or will once it is approved. One who leaves at 11:00
+// and is back on the next day has taken it.
+func leavesGap(n attendance.Note) bool {
+	isLive := n.State == attendance.Requested || n.State == attendance.Approved
+	return isLive && n.Code != attendance.Late && (!n.From.Set || n.First < n.Last)
+}
+
+// ClassesToCover returns the classes for which the caller may name a stand-in because of a note, ascending.
+func ClassesToCover(s *access.Scope, n attendance.Note) (classes []uint64, _ error) {
+	if !leavesGap(n) || n.Last < s.Today() || !s.MayNameStandIns() {
+		return nil, nil
+	}
+	for _, id := range s.GroupsOf(n.UserID, store.Responsible) {
+		g, err := s.Group(id)
+		if err != nil {
+			return nil, err
+		}
+		if g.Kind == attendance.Class {
+			classes = append(classes, id)
+		}
+	}
+	return classes, nil
+}
+
+// ApproveLeave approves a request that has the seq which the caller saw. It first removes the stand-ins of an earlier
+// approval, which would otherwise return beside the one that the caller names now.
+func ApproveLeave(ctx context.Context, c *access.Caller, key string, id, seq uint64) error {
+	var former []uint64
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		former, err = formerStandIns(s, id, seq)
+		return err
+	}); err != nil {
+		return problem.NotDone(key, err)
+	}
+
+	for _, duty := range former {
+		if err := Delete(ctx, c, fmt.Sprint(key, ".", duty), Ref{attendance.DutyFact, duty}, 0); err != nil {
+			return err
+		}
+	}
+	return ChangeNote(ctx, c, key, id, seq, Form{"state": attendance.Approved.String()})
+}
+
+// formerStandIns returns the ids of the duties that cover a note, if that is still a request with a seq.
+func formerStandIns(s *access.Scope, note, seq uint64) (ids []uint64, _ error) {
+	leave, err := Find(s, Ref{attendance.NoteFact, note})
+	if err != nil || leave.Seq != seq || as[attendance.Note](leave.Content).State != attendance.Requested {
+		return nil, err
+	}
+	for row := range s.FactRows(attendance.DutyFact, 0) {
+		if row.Until <= s.Today() {
+			continue
+		}
+		f, err := s.Fact(attendance.DutyFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		if as[attendance.Duty](f.Content).NoteID == note {
+			ids = append(ids, f.ID)
+		}
+	}
+	return ids, nil
+}

@@ -1,0 +1,28 @@
+package ui
+
+import "time"
+
+// StandIn is the page that chooses who takes the roll of a class in place of its teacher.
+type StandIn struct {
+	Inputs
+	Dates       // on which the teacher is away
+	Class       string
+	Path, Query string // of the page; Query begins with "?"
+
+	Away, Kind string // the teacher with leave, and its kind as on a timesheet; "" without leave
+	Note, Seq  uint64 // of the leave with which a new stand-in ends; 0 for none
+	Approves   bool   // the form also approves that leave
+
+	Named              []Duty
+	Open               Dates       // the days of a new stand-in; zero if all have one
+	Candidates, Others []Candidate // the first few, and the rest
+}
+
+// Candidate is a teacher who could stand in.
+type Candidate struct {
+	Choice
+	Letter           string // present, sick, excused or on_duty; "" if nothing is known
+	IsThere, IsToday bool
+	ArrivedAt        time.Time // zero if it is not known
+	Classes, Covered []string  // as a homeroom teacher, and as a stand-in
+}
