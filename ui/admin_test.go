@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -67,17 +68,17 @@ func adminPages() map[string]any {
 			{{Place: bad, Reason: ui.Reason{Text: "is blue"}}},
 		},
 	}
-	sizes := []ui.Amount{}
-	for _, name := range []string{"window", "skew", "deferral", "key_retention"} {
-		sizes = append(sizes, ui.Amount{Name: name, Value: "5", Unit: "minute", Units: []string{"day", "hour", "minute", "second", "ms"}})
-	}
 	params := ui.Params{
-		Inputs: ui.Inputs{Form: form}, Seen: "s", Sizes: sizes, Margin: "10000", Zone: "Asia/Jakarta",
-		Zones: []string{"Asia/Makassar"}, Now: at,
+		Inputs: ui.Inputs{Form: form}, Seen: "s", Zones: []string{"Asia/Makassar"}, Units: []string{"minute"}, Now: at,
+	}
+	for _, s := range settings.All {
+		params.Settings = append(params.Settings, ui.Setting{
+			Name: s.Name, Section: string(s.Section), Kind: string(s.Kind), Quantity: ui.Quantity{Text: bad, Unit: "minute"},
+		})
 	}
 	changed := params
 	for _, name := range []string{"window", "skew", "deferral", "key_retention", "export_margin", "time_zone"} {
-		changed.Changes = append(changed.Changes, ui.Change{Name: name, Before: ui.Quantity{Value: "5", Unit: "minute"}, After: ui.Quantity{Value: bad}})
+		changed.Changes = append(changed.Changes, ui.Change{Name: name, Before: ui.Quantity{Text: "5", Unit: "minute"}, After: ui.Quantity{Text: bad}})
 	}
 	refused := params
 	refused.Form, refused.Same, refused.Stale = wrongIn("", "params_set"), true, true

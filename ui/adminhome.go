@@ -6,7 +6,8 @@ import "time"
 type AdminHome struct {
 	Inputs
 
-	HasNewRules bool // since an upgrade, and not confirmed
+	HasNewRules bool   // since an upgrade, and not confirmed
+	Offers      []Link // switches by name, with the addresses of their forms
 	OldDrafts   []DraftMonth
 	Asks        Asks
 	Reviews     HubItem

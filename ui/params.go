@@ -8,52 +8,66 @@ import (
 // Params is the page of the parameters.
 type Params struct {
 	Inputs
-	Seen    string   // fingerprint of the parameters that the form was made from
-	Sizes   []Amount // in display order
-	School  string
-	Years   string
-	Margin  string
-	Zone    string
-	Zones   []string
-	Changes []Change // changes to confirm; nil for none
-	Same    bool     // the form would change nothing
-	Now     time.Time
-	Gate    GateChoice
+	Seen     string    // fingerprint of the parameters that the form was made from
+	Settings []Setting // in display order
+	Zones    []string
+	Units    []string // of durations
+	Changes  []Change // changes to confirm; nil for none
+	Same     bool     // the form would change nothing
+	Now      time.Time
 
-	PupilsCheckOut bool
+	Undecided bool      // no day counts until one is saved
+	FirstKept time.Time // first day of the oldest school year that is kept
+	DeleteOn  time.Time // day on which earlier ones will be deleted; zero for none
+	Oldest    time.Time // day of the oldest event
+	Loss      Loss      // that Changes cause
+	Held      bool      // everything is kept until an administrator chooses the limits
+	Upgrading bool      // the command level does not allow that choice yet
+	Removed   []string  // databases and webhooks for which old school years stay
+}
 
-	NoRequests bool
-	CountsFrom string
-	Undecided  bool      // no day counts until one is saved
-	FirstKept  time.Time // first day of the oldest school year that is kept
-	DeleteOn   time.Time // day on which earlier ones will be deleted; zero for none
-	Days       string    // for which coordinates are kept
-	Oldest     time.Time // day of the oldest event
-	Loss       Loss      // that Changes cause
-	Held       bool      // everything is kept until an administrator chooses Years and Days
-	Upgrading  bool      // the command level does not allow that choice yet
-	Removed    []string  // databases and webhooks for which old school years stay
+// Setting is the field of one setting. Package settings has the values of Section and Kind.
+type Setting struct {
+	Quantity
+	Name          string // of the field, which also selects its texts
+	Section, Kind string
+	Min, Max      uint64
+	IsOn          bool   // the box is ticked
+	Was           string // the stored answer of a switch
+	IsRequired    bool
+	IsLocked      bool // until all servers are upgraded
+	IsWrong       bool
+}
+
+// Section returns the settings of one part of the page.
+func (p Params) Section(name string) (part []Setting) {
+	for _, s := range p.Settings {
+		if s.Section == name {
+			s.IsWrong = slices.Contains(p.Form.Wrong, s.Name)
+			part = append(part, s)
+		}
+	}
+	return part
 }
 
 // ShowsAdvanced reports whether the folded settings are open, because one of them is invalid or about to change.
 func (p Params) ShowsAdvanced() bool {
-	isAdvanced := func(name string) bool {
-		return name == "export_margin" || slices.ContainsFunc(p.Sizes, func(a Amount) bool { return a.Name == name })
-	}
-	return slices.ContainsFunc(p.Form.Wrong, isAdvanced) ||
-		slices.ContainsFunc(p.Changes, func(c Change) bool { return isAdvanced(c.Name) })
+	return slices.ContainsFunc(p.Section("advanced"), func(s Setting) bool {
+		return s.IsWrong || slices.ContainsFunc(p.Changes, func(c Change) bool { return c.Name == s.Name })
+	})
 }
+
+// SettingsPart is a section of the page, for its template.
+type SettingsPart struct {
+	Params
+	Name string
+}
+
+// Part returns a section with the page.
+func (p Params) Part(name string) SettingsPart { return SettingsPart{p, name} }
 
 // Loss has the days before which a change of the parameters deletes data. Each is zero if the change keeps as much.
 type Loss struct{ Coordinates, Records time.Time }
-
-// Amount is a duration in a form.
-type Amount struct {
-	Name  string // name of the field, which also selects its texts
-	Value string
-	Unit  string
-	Units []string
-}
 
 // Change is a parameter with its old and new value.
 type Change struct {
@@ -63,6 +77,6 @@ type Change struct {
 
 // Quantity is a number with its unit, or a name.
 type Quantity struct {
-	Value string
-	Unit  string // "" for a name
+	Text string
+	Unit string // "" for a name
 }

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -23,30 +22,4 @@ func countsText(p attendance.Params) string {
 		return ""
 	}
 	return p.CountsFrom.String()
-}
-
-// countsQuantity returns that day as a value in the list of changes.
-func countsQuantity(p attendance.Params) ui.Quantity {
-	if text := countsText(p); text != "" {
-		return ui.Quantity{Value: text}
-	}
-	return ui.Quantity{Unit: attendance.FormatCountsFrom(p.CountsFrom)}
-}
-
-// countsFrom sets the day from which attendance counts, and returns the invalid fields. An empty field removes a date,
-// and leaves an undecided school waiting.
-func (f *form) countsFrom(p *attendance.Params) []invalid.Field {
-	text := f.text(countsField)
-	switch {
-	case !f.values.Has(countsField) || text == countsText(*p):
-	case text == "":
-		p.CountsFrom = 0
-	default:
-		day, err := readDay(f.values, countsField)
-		if err != nil {
-			return []invalid.Field{invalid.New(countsField, invalid.NotDay)}
-		}
-		p.CountsFrom = day
-	}
-	return nil
 }

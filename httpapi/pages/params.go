@@ -5,9 +5,9 @@ import (
 	"encoding/hex"
 	"fmt"
 	"net/http"
-	"strconv"
+	"net/url"
+	"slices"
 	"strings"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -23,62 +24,22 @@ const paramsPath = "/admin/params"
 
 func (s *Site) paramsRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readParams)
-	return []auth.Route{
+	routes := []auth.Route{
 		get(paramsPath, access.Admins, p.show),
-		post(paramsPath, access.Admins, p.form(s.setParams)),
-		post(paramsPath+"/gate", access.Admins, p.form(setGate[ui.Params](paramsPath))),
-		post(paramsPath+"/check-out", access.Admins, p.form(setCheckOut)),
+		post(paramsPath, access.Admins, p.form(setParams)),
 	}
-}
-
-// unit is a unit of durations.
-type unit struct {
-	name string
-	size attendance.Millis
-}
-
-// units start with the largest.
-var units = []unit{
-	{"day", attendance.DayMillis}, {"hour", 3_600_000}, {"minute", 60_000}, {"second", 1_000}, {"ms", 1},
-}
-
-// unitOf returns the largest unit that divides a duration without a remainder.
-func unitOf(m attendance.Millis) unit {
-	for _, u := range units {
-		if m != 0 && m%u.size == 0 {
-			return u
+	for _, setting := range settings.All {
+		if setting.IsSwitch() {
+			routes = append(routes, post(switchPath(setting.Switch), access.Admins, p.form(setSwitch(setting.Switch))))
 		}
 	}
-	return units[len(units)-2] // 0 seconds
+	return routes
 }
 
-func quantity(m attendance.Millis) ui.Quantity {
-	u := unitOf(m)
-	return ui.Quantity{Value: strconv.FormatInt(int64(m/u.size), 10), Unit: u.name}
+// switchPath returns the address of the form with which any page can ask about one switch.
+func switchPath(s settings.Switch) string {
+	return paramsPath + "/" + strings.ReplaceAll(s.Name, "_", "-")
 }
-
-// span is a duration among the parameters, with the name of its field.
-type span struct {
-	name string
-	of   func(*attendance.Params) *attendance.Millis
-}
-
-var spans = []span{
-	{"window", func(p *attendance.Params) *attendance.Millis { return &p.Window }},
-	{"skew", func(p *attendance.Params) *attendance.Millis { return &p.Skew }},
-	{"deferral", func(p *attendance.Params) *attendance.Millis { return &p.Deferral }},
-	{"key_retention", func(p *attendance.Params) *attendance.Millis { return &p.KeyRetention }},
-}
-
-// Names of the other fields.
-const (
-	schoolField   = "school_name"
-	marginField   = "export_margin"
-	yearsField    = "keep_years"
-	daysField     = "coordinate_days"
-	zoneField     = "time_zone"
-	requestsField = "no_requests"
-)
 
 // commonZones are suggested. Any other zone may be typed.
 var commonZones = []string{
@@ -86,44 +47,75 @@ var commonZones = []string{
 	"Asia/Manila", "Asia/Tokyo", "Australia/Perth", "Europe/Berlin", "UTC",
 }
 
-// readParams reads the form. One that was not sent has the present values.
+// readParams reads the form. One that was sent keeps what the administrator has typed.
 func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 	if d.Removed, err = s.Operator.RemovedTargets(r.Context()); err != nil {
 		return err
 	}
 
 	d.Zones = commonZones
+	for _, unit := range settings.Units {
+		d.Units = append(d.Units, unit.Name)
+	}
 	return r.readState(func(tx *access.Scope) error {
-		p := tx.Params()
-		d.Now = site(p.Zone).local(attendance.MillisOf(r.Began))
-		today := tx.DayAt(attendance.MillisOf(r.Began))
-		if err := describeRetention(tx.ReadTx, today, d); err != nil {
+		present, err := settings.Read(tx.ReadTx, tx.Now())
+		if err != nil {
 			return err
 		}
-		d.Gate = ui.GateChoice{Page: paramsPath, HasGate: settings.Gate.IsOn(tx.ReadTx)}
-		d.PupilsCheckOut = settings.PupilsCheckOut(tx.ReadTx)
-		d.Undecided = p.CountsFrom == attendance.Undecided
-		if d.Sizes == nil {
-			for _, span := range spans {
-				q := quantity(*span.of(&p))
-				d.Sizes = append(d.Sizes, amount(span.name, q.Value, q.Unit))
-			}
-			d.School, d.Zone = p.School, p.Zone.Name
-			d.Margin = strconv.FormatUint(p.ExportMargin, 10)
-			d.Years, d.Days = retentionTexts(p, d.Held)
-			d.NoRequests, d.CountsFrom = p.NoRequests, countsText(p)
-			d.Seen = fingerprint(p)
+		d.Now, d.Held = site(present.Zone).local(tx.Now()), present.IsHeld
+		d.Undecided = present.CountsFrom == attendance.Undecided
+		if d.Seen == "" {
+			d.Seen = fingerprint(present.Params)
 		}
-		return nil
+
+		typed := typedSettings(d.Values)
+		for _, setting := range settings.All {
+			d.Settings = append(d.Settings, uiSetting(tx, setting, present, typed))
+		}
+		return describeRetention(tx.ReadTx, tx.Today(), d)
 	})
 }
 
-func amount(name, value, unit string) ui.Amount {
-	a := ui.Amount{Name: name, Value: value, Unit: unit}
-	for _, u := range units {
-		a.Units = append(a.Units, u.name)
+func uiSetting(
+	tx *access.Scope, s settings.Setting, present settings.Values, typed map[string]settings.Value,
+) ui.Setting {
+	value, isTyped := typed[s.Name]
+	if !isTyped {
+		value = present.Of(s)
 	}
-	return a
+	isHeld := present.IsHeld && s.Section == settings.Retention
+	row := ui.Setting{
+		Name: s.Name, Section: string(s.Section), Kind: string(s.Kind), Min: s.Min, Max: s.Max,
+		Quantity: ui.Quantity(value), IsOn: value.IsYes(),
+		IsLocked: tx.Meta().Level < s.Level || (isHeld && tx.Meta().Level < attendance.ChoiceLevel),
+	}
+	row.IsRequired = !isHeld && !row.IsLocked
+	if s.IsSwitch() {
+		row.Was = present.Of(s).Unit
+	}
+	return row
+}
+
+// typedSettings returns the values in a form. It leaves out a field that the form lacks, as that of an older program
+// does. It also leaves out a switch that is as the form has shown it, because another page may have turned that since.
+func typedSettings(form url.Values) map[string]settings.Value {
+	typed := make(map[string]settings.Value)
+	if !form.Has("time_zone") { // No form was sent, or that of one switch.
+		return typed
+	}
+
+	for _, s := range settings.All {
+		value := settings.Value{Text: strings.TrimSpace(form.Get(s.Name)), Unit: form.Get(s.Name + "_unit")}
+		isTyped := form.Has(s.Name)
+		if s.Kind == settings.Box {
+			value = settings.Answer(isTyped)
+			isTyped = !s.IsSwitch() || (form.Has("was."+s.Name) && form.Get("was."+s.Name) != value.Unit)
+		}
+		if isTyped {
+			typed[s.Name] = value
+		}
+	}
+	return typed
 }
 
 // fingerprint identifies the parameters that a form was made from, so that it does not undo a concurrent change.
@@ -158,138 +150,70 @@ func fingerprint(p attendance.Params) string {
 }
 
 // setParams shows what a form would change and, when that page is confirmed, changes it.
-func (s *Site) setParams(r *request, in *form, d *ui.Params) (next, error) {
-	before, held, err := admin.ParamsToChange(r.Context(), r.Caller, in.key)
-	keepTyped(in, before, d)
+func setParams(r *request, in *form, d *ui.Params) (next, error) {
+	d.Seen = in.text("seen")
+	before, err := admin.SettingsToChange(r.Context(), r.Caller, in.key)
 	if err != nil {
 		return nil, err
 	}
-	after, err := in.params(before, held, s.Clock.Now())
+	after, err := before.With(typedSettings(in.values))
 	if err != nil {
 		return nil, err
 	}
 
-	d.Changes = paramChanges(before, after, held)
-	d.Loss = lossOf(before, after, held, attendance.MillisOf(r.Began))
+	for _, c := range before.Changes(after) {
+		d.Changes = append(d.Changes, ui.Change{Name: c.Name, Before: ui.Quantity(c.Before), After: ui.Quantity(c.After)})
+	}
+	d.Loss = lossOf(before, after, attendance.MillisOf(r.Began))
 	status := http.StatusOK
 	switch {
 	case len(d.Changes) == 0:
 		d.Same = true
-	case d.Seen != fingerprint(before):
+	case d.Seen != fingerprint(before.Params):
 		r.Problem, status = problem.CodeNotNow, http.StatusConflict
-		d.Seen, d.Form.Problem = fingerprint(before), "changed_meanwhile"
+		d.Seen, d.Form.Problem = fingerprint(before.Params), "changed_meanwhile"
 	case in.text("step") == "apply":
-		return done(paramsPath, "params_set"), admin.SetParams(r.Context(), r.Caller, in.key, after)
+		return done(paramsPath, "params_set"), admin.ChangeSettings(r.Context(), r.Caller, in.key, before, after)
 	}
 	d.Form.Key = in.key // Nothing was proposed under it.
 	return stay(status), nil
 }
 
-// keepTyped copies the fields of the form into the page.
-func keepTyped(in *form, before attendance.Params, d *ui.Params) {
-	d.Seen, d.School = in.text("seen"), in.text(schoolField)
-	d.Margin, d.Zone = in.text(marginField), in.text(zoneField)
-	d.Years, d.Days = in.text(yearsField), in.text(daysField)
-	d.NoRequests, d.CountsFrom = in.text(requestsField) != "", in.text(countsField)
-	if !in.values.Has(countsField) { // The form of an older program lacks it.
-		d.CountsFrom = countsText(before)
-	}
-	for _, span := range spans {
-		d.Sizes = append(d.Sizes, amount(span.name, in.text(span.name), in.text(span.name+"_unit")))
-	}
-}
-
-// params returns the parameters in a form. The offsets of the time zone change only with its
-// name, because they have placed records into days.
-func (f *form) params(before attendance.Params, held bool, now time.Time) (attendance.Params, error) {
-	after := before
-	after.School = f.text(schoolField)
-	after.NoRequests = f.text(requestsField) != ""
-	wrong := f.countsFrom(&after)
-	for _, span := range spans {
-		m, ok := f.span(span.name)
-		if !ok {
-			wrong = append(wrong, invalid.New(span.name, invalid.Malformed))
+// setSwitch returns the action that turns a switch by the answer yes or no. Either answer ends its offer.
+func setSwitch(s settings.Switch) action[ui.Params] {
+	return func(r *request, in *form, _ *ui.Params) (next, error) {
+		answer := in.text(s.Name)
+		if answer != "yes" && answer != "no" {
+			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
 		}
-		*span.of(&after) = m
-	}
-	var err error
-	if after.ExportMargin, err = strconv.ParseUint(f.text(marginField), 10, 63); err != nil {
-		wrong = append(wrong, invalid.New(marginField, invalid.NotNumber))
-	}
-	wrong = append(wrong, f.retention(&after, held)...)
-	if name := f.text(zoneField); name != before.Zone.Name {
-		if after.Zone, err = loadZone(name, now); err != nil {
-			wrong = append(wrong, invalid.New(zoneField, invalid.Unknown))
+		if err := r.turn(s, answer == "yes"); err != nil {
+			return nil, err
 		}
-	}
-	if wrong != nil {
-		return after, problem.InvalidBody(wrong...)
-	}
-	return after, after.Validate()
-}
 
-// span reads a duration: an integer and a unit.
-func (f *form) span(name string) (attendance.Millis, bool) {
-	n, err := strconv.ParseUint(f.text(name), 10, 63)
-	if err != nil {
-		return 0, false
-	}
-	for _, u := range units {
-		if u.name == f.text(name+"_unit") && n <= uint64(attendance.MaxMillis/u.size) {
-			return attendance.Millis(n) * u.size, true
+		then := in.orReturn("changed", done(paramsPath, "changed"))
+		if !slices.Contains(settings.Offered, s) {
+			return then, nil
 		}
+		return then, checklist.SetAside(r.Context(), r.Caller, s.Name, true)
 	}
-	return 0, false
-}
-
-// loadZone returns a time zone with its offsets in the years around now.
-func loadZone(name string, now time.Time) (attendance.Zone, error) {
-	if name == "" || name == "Local" { // UTC and the zone of this machine
-		return attendance.Zone{}, fmt.Errorf("unknown time zone %q", name)
-	}
-	loc, err := time.LoadLocation(name)
-	if err != nil {
-		return attendance.Zone{}, err
-	}
-	return attendance.SiteZone(loc, now)
-}
-
-// paramChanges returns the differences.
-func paramChanges(before, after attendance.Params, held bool) (changes []ui.Change) {
-	add := func(name string, before, after ui.Quantity) {
-		if before != after {
-			changes = append(changes, ui.Change{Name: name, Before: before, After: after})
-		}
-	}
-	add(countsField, countsQuantity(before), countsQuantity(after))
-	add(schoolField, ui.Quantity{Value: before.School}, ui.Quantity{Value: after.School})
-	answer := map[bool]ui.Quantity{true: {Unit: "yes"}, false: {Unit: "no"}}
-	add(requestsField, answer[before.NoRequests], answer[after.NoRequests])
-	for _, span := range spans {
-		add(span.name, quantity(*span.of(&before)), quantity(*span.of(&after)))
-	}
-	number := func(n uint64) ui.Quantity { return ui.Quantity{Value: strconv.FormatUint(n, 10)} }
-	oldYears, oldDays := retentionTexts(before, held)
-	newYears, newDays := retentionTexts(after, held && after.CoordinateDays == 0)
-	add(yearsField, limitOf(oldYears), limitOf(newYears))
-	add(daysField, limitOf(oldDays), limitOf(newDays))
-	add(marginField, number(before.ExportMargin), number(after.ExportMargin))
-	add(zoneField, ui.Quantity{Value: before.Zone.Name}, ui.Quantity{Value: after.Zone.Name})
-	return changes
-}
-
-// setCheckOut stores whether pupils check out.
-func setCheckOut(r *request, in *form, _ *ui.Params) (next, error) {
-	answer := in.text("check_out")
-	if answer != "yes" && answer != "no" {
-		return nil, invalid.New("check_out", invalid.Choice, "yes, no")
-	}
-	return done(paramsPath, "changed"), r.turn(settings.CheckOut, answer == "yes")
 }
 
 // turn turns a switch on or off. The route must admit only administrators.
 func (r *request) turn(s settings.Switch, on bool) error {
 	_, err := r.Step(r.Context(), s.Put(on))
 	return err
+}
+
+// readOffers reads the switches that the school has not been asked about.
+func readOffers(tx *access.Scope, d *ui.AdminHome) error {
+	answered, err := checklist.Aside(tx.ReadTx)
+	if err != nil {
+		return err
+	}
+	for _, s := range settings.Offered {
+		if !s.IsOn(tx.ReadTx) && !slices.Contains(answered, s.Name) {
+			d.Offers = append(d.Offers, ui.Link{Name: s.Name, Href: switchPath(s)})
+		}
+	}
+	return nil
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/checkin/area"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -37,11 +37,13 @@ func readPlaces(r *request, d *ui.Places) error {
 		d.Values = url.Values{"radius_m": {"100"}}
 	}
 	return r.readState(func(tx *access.Scope) error {
-		held, err := admin.AwaitsChoice(tx.ReadTx)
+		held, err := settings.AwaitsChoice(tx.ReadTx)
 		if err != nil {
 			return err
 		}
-		_, d.Days = retentionTexts(tx.Params(), held)
+		if !held {
+			d.Days = fmt.Sprint(tx.Params().LocationDays())
+		}
 		all, err := tx.PlaceFacts()
 		for _, f := range all {
 			d.Places = append(d.Places, uiPlace(f))

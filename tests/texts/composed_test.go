@@ -35,7 +35,9 @@ func composed(s *source) (required, optional map[string]values) {
 
 func ofForms(s *source) map[string]values {
 	limits := s.among("school/reports/risk", "absent_days missed_percent streak_days late_days trend_points")
-	sizes := s.from(rules, "Validate")
+	const settings = "school/settings"
+	sizes := s.from(rules, "Validate").and(s.among(settings, "time_zone"))
+	named := s.from(settings, "All", "Switch.Name")
 	hours := s.among(templates, "start end tolerance absent_from break_start break_end")
 	corrected := s.among(templates, "in out reason")
 	identifiers := s.among("ui", "nis nisn nip email login card machine_pin dapodik")
@@ -54,9 +56,9 @@ func ofForms(s *source) map[string]values {
 		"letterhead.*": s.among(templates, "above address"),
 		"logo.*":       s.from(pages, "logoErrors"),
 
-		"explain.*": sizes,
-		"param.*":   sizes,
-		"unit.*":    s.from(pages, "units").and(s.among(pages, "yes no unlimited"), s.among(rules, "always undecided")),
+		"explain.*": named,
+		"param.*":   named,
+		"unit.*":    s.from(settings, "Units", "seconds", "Value.Unit").and(s.among(rules, "always undecided")),
 	}
 }
 

@@ -8,32 +8,33 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/settings"
 )
 
-// AwaitsChoice reports whether old data is held, or will be when the command level rises.
-func AwaitsChoice(tx *store.ReadTx) (bool, error) {
-	old, err := tx.PredatesRetention()
-	return old || tx.IsHeld(), err
-}
-
-// ParamsToChange returns the parameters after all earlier decisions, and whether the site [AwaitsChoice]. Errors name
-// the key of the change.
-func ParamsToChange(ctx context.Context, c *access.Caller, key string) (p attendance.Params, held bool, err error) {
+// SettingsToChange returns the settings after all earlier decisions. Errors name the key of the change.
+func SettingsToChange(ctx context.Context, c *access.Caller, key string) (v settings.Values, _ error) {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		p = s.Params()
-		held, err = AwaitsChoice(s.ReadTx)
+		v, err = settings.Read(s.ReadTx, s.Now())
 		return err
 	}); err != nil {
-		return p, held, problem.NotDone(key, err)
+		return v, problem.NotDone(key, err)
 	}
-	return p, held, nil
+	return v, nil
 }
 
-// SetParams replaces the parameters of the site.
-func SetParams(ctx context.Context, c *access.Caller, key string, p attendance.Params) error {
-	_, err := c.Change(ctx, key, attendance.SetParams{Params: p})
-	return err
+// ChangeSettings stores those settings in which after differs. After an error, the same call continues.
+func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, after settings.Values) (err error) {
+	for _, command := range before.Commands(after) {
+		if command.Op() == attendance.OpSetParams {
+			_, err = c.Change(ctx, key, command)
+		} else {
+			_, err = c.Step(ctx, command)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ReadCountsFrom reads a body with a value of attendance.Params.CountsFrom.
@@ -50,10 +51,11 @@ func ReadCountsFrom(in *input.Body) (attendance.Day, error) {
 
 // SetCountsFrom sets the day from which attendance counts, and returns the new parameters.
 func SetCountsFrom(ctx context.Context, c *access.Caller, key string, day attendance.Day) (attendance.Params, error) {
-	p, _, err := ParamsToChange(ctx, c, key)
+	v, err := SettingsToChange(ctx, c, key)
 	if err != nil {
-		return p, err
+		return v.Params, err
 	}
-	p.CountsFrom = day
-	return p, SetParams(ctx, c, key, p)
+	v.CountsFrom = day
+	_, err = c.Change(ctx, key, attendance.SetParams{Params: v.Params})
+	return v.Params, err
 }

@@ -1,0 +1,102 @@
+package settings
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// All has one row for each setting, in the order of the page. The form, its errors and the list of changes follow from
+// the rows. A new row needs only the texts param.NAME and explain.NAME.
+//
+// A value that a decision reads is a field of [attendance.Params]. Any other is a [Switch], which needs no new command
+// level.
+var All = []Setting{
+	{Name: "school_name", Section: General, Kind: Text, get: getSchool, set: setSchool},
+	{Name: "time_zone", Section: General, Kind: Zone, get: getZone, set: setZone},
+	{
+		Name: "counts_from", Section: General, Kind: Date, Level: attendance.ChoiceLevel,
+		get: getCountsFrom, set: setCountsFrom,
+	},
+
+	Gate.row(),
+	CheckOut.row(),
+	StaffAttendance.row(),
+	WiderRights.row(),
+	{Name: "no_requests", Section: Rules, Kind: Box, get: getNoRequests, set: setNoRequests},
+
+	{
+		Name: "keep_years", Section: Retention, Kind: Number, Min: 1, Max: attendance.MaxKeepYears,
+		get: getYears, set: setYears,
+	},
+	{
+		Name: "coordinate_days", Section: Retention, Kind: Number, Min: 1, Max: attendance.MaxCoordinateDays,
+		Level: attendance.ChoiceLevel, get: getCoordinateDays, set: setCoordinateDays,
+	},
+
+	duration("window", func(v *Values) *attendance.Millis { return &v.Window }),
+	duration("skew", func(v *Values) *attendance.Millis { return &v.Skew }),
+	duration("deferral", func(v *Values) *attendance.Millis { return &v.Deferral }),
+	duration("key_retention", func(v *Values) *attendance.Millis { return &v.KeyRetention }),
+	{
+		Name: "export_margin", Section: Advanced, Kind: Number, Max: attendance.MaxExportMargin,
+		get: getMargin, set: setMargin,
+	},
+}
+
+// Offered has the switches that a new school starts with, and that an existing one is asked about.
+var Offered = []Switch{WiderRights}
+
+// Setting is a row of [All].
+type Setting struct {
+	Name     string // of its field in a form, and in the keys of its texts
+	Section  Section
+	Kind     Kind
+	Min, Max uint64 // of a Number
+	Level    uint32 // the lowest command level at which it can change
+	Switch   Switch // zero for a parameter
+
+	get func(*Values) Value
+	set func(*Values, Value) bool // reports whether the value is valid
+}
+
+// Section is a part of the page.
+type Section string
+
+// The sections.
+const (
+	General   Section = "general"
+	Rules     Section = "rules"
+	Retention Section = "retention"
+	Advanced  Section = "advanced"
+)
+
+// Kind is the type of a value.
+type Kind string
+
+// The kinds.
+const (
+	Text     Kind = "text"
+	Zone     Kind = "zone"
+	Date     Kind = "date"
+	Box      Kind = "box" // see [Answer]
+	Number   Kind = "number"
+	Duration Kind = "duration" // an integer with one of the [Units]
+)
+
+// IsSwitch reports whether the setting is stored as a [Switch].
+func (s Setting) IsSwitch() bool { return s.Switch != Switch{} }
+
+func (s Switch) row() Setting {
+	return Setting{
+		Name: s.Name, Section: Rules, Kind: Box, Switch: s,
+		get: func(v *Values) Value { return Answer(slices.Contains(v.on, s)) },
+		set: func(v *Values, to Value) bool {
+			v.on = slices.DeleteFunc(slices.Clone(v.on), func(other Switch) bool { return other == s })
+			if to.IsYes() {
+				v.on = append(v.on, s)
+			}
+			return true
+		},
+	}
+}
