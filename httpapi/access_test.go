@@ -428,6 +428,10 @@ var probes = map[string]probe{
 		path: "/groups/{group}/roll-call", body: "session=1&date=" + monday, media: formMedia, noOwn: true,
 		want: []int{http.StatusBadRequest},
 	},
+	"POST /groups/{id}/arrivals": {
+		path: "/groups/{group}/arrivals", body: "user_id=3&date=" + monday, media: formMedia, noOwn: true,
+		want: []int{http.StatusBadRequest},
+	},
 	"POST /notes/{id}":                                 {path: "/notes/{user}", body: "state=withdrawn&seq=999", media: formMedia},
 	"POST /people/{id}/notes":                          button("/people/{user}/notes", "code=sick&first="+monday),
 	"POST /people/{id}/check-in":                       {path: "/people/{user}/check-in", body: "type=out", media: formMedia},

@@ -111,7 +111,7 @@ func TestTeachingIsOnTheFirstPageOnlyWhileLessonsAreOn(t *testing.T) {
 	s.want(s.get(otherTeacherID, "/lessons/1"), http.StatusForbidden, "")
 
 	s.form(adminID, "/admin/bells/delete", "delete=bells", http.StatusSeeOther)
-	wantAbsent(t, s.page(subjectTeacherID, "/"), "teaching", "unsent")
+	wantAbsent(t, s.page(subjectTeacherID, "/"), "teaching")
 	for _, path := range []string{"/teaching", newMaths, "/lessons/1"} {
 		wantAbsent(t, s.wantPage(s.get(subjectTeacherID, path), http.StatusConflict, "belum aktif"), "Budi")
 	}

@@ -29,7 +29,9 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 		return presstest.Visitor{Start: start, Answers: with("digits", "7890")}
 	}
 	// A browser keeps these pages for times without a connection.
-	kept := []string{inside + "/", inside + "/offline", inside + "/kiosk/offline", inside + "/gate/offline"}
+	kept := []string{
+		inside + "/", inside + "/offline", inside + "/offline/roll", inside + "/kiosk/offline", inside + "/gate/offline",
+	}
 
 	all := map[string]presstest.Visitor{
 		"administrator":    s.user(inside, adminID, "/recap?month=2026-11"),

@@ -19,7 +19,7 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
 
 	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
 	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Not taken"), "Not here yet")
-	s.wantWords(teacherID, "/", "3 not taken", "!Not here yet")
+	s.wantWords(teacherID, "/", "Roll not taken yet", "!Not here yet")
 	s.wantWords(teacherID, "/groups/1", "Ani Not taken", "!ot here yet")
 	s.wantWords(teacherID, "/people/3/days/"+monday, "? Not taken")
 	s.wantWords(adminID, "/dashboard", "Attendance is not known yet.", "3 not taken", "!%")
@@ -27,7 +27,7 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
 	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
 
 	s.openRoll(teacherID, rollOfClass).all().set(aniID, "absent").save()
-	s.wantWords(teacherID, "/", "2 of 3 here", "Ani Not here yet", "!1 not taken")
+	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!1 not taken")
 	s.wantWords(adminID, "/dashboard", "2 of 3 pupils came")
 }
 

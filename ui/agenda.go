@@ -8,6 +8,11 @@ import (
 // Agenda is the first page of a teacher. It begins with what waits for her.
 type Agenda struct {
 	Inputs
+
+	// Roll is the whole page while it is not taken in a school without a gate; otherwise nil.
+	Roll    *RollCall
+	StandIn *Covering // of that roll
+
 	Own   OwnDay
 	Board AgendaBoard
 
@@ -68,12 +73,21 @@ func (b AgendaBoard) Waits() bool {
 
 // OwnClass is a group of the teacher, with the members who are missing.
 type OwnClass struct {
-	Count
-	ID      uint64
-	Name    string
+	Card
 	Rows    []Pupil
 	More    int // missing members without a row
 	MayCall bool
+	StandIn *Covering // nil without one
+
+	ByRoll   bool // the session has opened, and only the roll can show who has come
+	IsWanted bool
+	TakenAt  time.Time
+}
+
+// Covering has the names of a stand-in, of the teacher who is away, and of the person who has arranged that.
+type Covering struct {
+	Teacher, For, By string // the last two are "" if unknown
+	IsOwn            bool   // the user is the stand-in
 }
 
 // Expected returns how many members have school, or have come anyway.

@@ -59,8 +59,8 @@ func (l Lang) Date(t time.Time) string {
 	return fmt.Sprintf("%d %s %d", t.Day(), l.shortMonth(t), t.Year())
 }
 
-// longDate returns a date with its weekday, such as Monday, 23 November 2026.
-func (l Lang) longDate(t time.Time) string {
+// LongDate returns a date with its weekday, such as Monday, 23 November 2026.
+func (l Lang) LongDate(t time.Time) string {
 	return fmt.Sprintf("%s, %d %s", l.weekday(t), t.Day(), l.Month(t))
 }
 

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/hadir-school/hadir/school/reports/sheet"
@@ -12,6 +13,7 @@ type RollCall struct {
 	Inputs
 	ID          uint64
 	Name        string
+	Action      string // the address of the form, which names the session
 	Day         time.Time
 	Date, Today string
 	Session     uint8
@@ -28,10 +30,13 @@ type RollCall struct {
 
 // RollForm has the rows and the guards that the forms of a roll call and of a lesson share.
 type RollForm struct {
+	Title     string // heads the rows until the form is started; "" for the instruction
 	Seats     []Seat
 	IsStarted bool // all rows without a tick show their reasons
 	OffersAll bool // most rows are unknown, so there is the button "all are present"
 	IsToday   bool // the form was opened for the day or the night that was running
+
+	RecordsUser bool // saving makes the teacher present
 
 	// The form has come back for one of these reasons, and the next save stores it.
 	DeviceDay    time.Time // the form is for today, and the browser has this other day
@@ -44,6 +49,21 @@ type RollForm struct {
 // Asks reports whether the form has come back with a question.
 func (r RollForm) Asks() bool {
 	return !r.DeviceDay.IsZero() || r.MissesMany || r.HasMoved || r.Outside != nil || len(r.AgainstLeave) > 0
+}
+
+// IsUntouched reports whether the teacher's first step is "all are present".
+func (r RollForm) IsUntouched() bool {
+	return r.OffersAll && !r.IsStarted && !r.Asks() && !slices.ContainsFunc(r.Seats, func(s Seat) bool { return s.IsTicked })
+}
+
+// BlankRoll returns the form that a phone fills with a class that it has kept. It has one row, for the member 0.
+func BlankRoll() RollCall {
+	row := Seat{IsUnknown: true, ByAll: true, Why: string(Absent)}
+	row.Name = "{0}"
+	for _, code := range []Code{Sick, Excused, Absent, Late} {
+		row.Whys = append(row.Whys, string(code))
+	}
+	return RollCall{Inputs: Inputs{Return: "/"}, RollForm: RollForm{Seats: []Seat{row}, OffersAll: true}}
 }
 
 // SessionLink leads to a session of the same day.
@@ -60,13 +80,15 @@ type Seat struct {
 	IsTicked  bool
 	IsUnknown bool     // "all are present" ticks the row
 	Seen      Seen     // by another teacher
-	ByAll     bool     // "all are present" has set the tick
+	ByAll     bool     // "all are present" has set the tick, or the teacher has taken one away
 	Whys      []string // the answers for a member without a tick
 	Why       string   // the one that is chosen
 	AbsentAs  Code     // in a lesson, the mark that the answer "absent" leads to
 
 	HasEvidence bool // the mark says more than the answer, such as the time of a check-in
 	HasRequest  bool // for leave, which waits for a decision
+
+	Report *Note // of a guardian; the answer Why accepts it
 }
 
 // Seen is what a teacher has seen of a person. The zero value shows nothing.
@@ -92,6 +114,9 @@ type Why struct {
 func (s Seat) Reasons() (all []Why) {
 	for _, answer := range s.Whys {
 		code := Code(answer)
+		if s.Report != nil && answer == s.Why {
+			code = s.Report.Code
+		}
 		if code == Absent {
 			code = cmp.Or(s.AbsentAs, Absent)
 		}

@@ -27,6 +27,8 @@ type Pupil struct {
 	MayExcuse, MayCheckIn, MayPrintSlip bool
 	MaySendHome                         bool
 	MayReturn                           bool // a permit expects the person back
+
+	ArrivesIn uint64 // the group whose roll can enter that the person has come; 0 for none
 }
 
 // ShowsOnlyTold reports whether the one reason of the row on a phone is whether the parents were told. It is so unless

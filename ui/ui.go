@@ -132,7 +132,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"json":    toJSON,
 		"clock":   clock,
 		"zone":    zoneName,
-		"date":    lang.longDate,
+		"date":    lang.LongDate,
 		"day":     lang.Date,
 		"month":   lang.Month,
 		"weekday": lang.weekday,

@@ -94,6 +94,7 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	keep("wall", signedOut, ui.Wall{Live: live, Count: count, School: "<Ani>", Classes: cards})
 	keep("pairing", signedOut, ui.Pairing{Error: "error.code"})
 	keep("empty dashboard", f, ui.Dashboard{})
+	part("offline roll", "offlineroll", ui.Frame{Lang: lang}, ui.BlankRoll())
 	part("offline", "offline", ui.Frame{Lang: lang}, ui.Home{Taps: taps})
 	part("today", "today", f, today)
 	part("pulse", "pulse", f, nil)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -12,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -44,7 +46,7 @@ func (s *Site) firstPage(r *auth.Request) error {
 		return err
 	}
 	if tabs[0] == todayTab {
-		return newPage(s, todayTab.Key, s.readAgenda).show(r)
+		return newPage(s, todayTab.Key, s.readAgenda, "later").show(r)
 	}
 
 	keepLang(r)
@@ -53,6 +55,9 @@ func (s *Site) firstPage(r *auth.Request) error {
 
 // readAgenda reads the whole page. What takes long to read is no part of the live board.
 func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
+	if err := s.readFirstRoll(r, d); err != nil || d.Roll != nil {
+		return err
+	}
 	if err := cmp.Or(s.readAgendaBoard(r, &d.Board), readOwnDay(r, &d.Own), readTodaysTeaching(r, d)); err != nil {
 		return err
 	}
@@ -81,6 +86,79 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 		return err
 	}
 	return readFirstAtRisk(r, d)
+}
+
+// readFirstRoll reads the roll that is the whole page in a school without a gate: the first that the teacher has yet to
+// take today. She can put it off, and is not asked while she has a stand-in.
+func (s *Site) readFirstRoll(r *request, d *ui.Agenda) error {
+	if r.query.Flag("later") {
+		return nil
+	}
+	return r.readState(func(tx *access.Scope) error {
+		if settings.Gate.IsOn(tx.ReadTx) {
+			return nil
+		}
+		groups, err := todaysGroups(tx)
+		if err != nil {
+			return err
+		}
+
+		for _, g := range groups {
+			roll, err := s.Rolls.Of(tx, g.id)
+			if err != nil {
+				return err
+			}
+			if roll.Group.Kind == attendance.Class && roll.IsWanted() && (g.standIn == nil || g.standIn.IsOwn) {
+				d.StandIn = g.standIn
+				return readWantedRoll(tx, roll, d)
+			}
+		}
+		return nil
+	})
+}
+
+// readWantedRoll reads the form of a roll, unless the teacher cannot save it.
+func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
+	session := roll.WantedSession()
+	call, err := register.ReadRollCall(tx, roll.Group.ID, session.Day, session.Number)
+	if err != nil || call.Obstacle != "" {
+		return err
+	}
+
+	d.Board.Now = site(tx.Params().Zone).local(tx.Now())
+	d.Roll = &ui.RollCall{Inputs: d.Inputs, ID: roll.Group.ID}
+	d.Roll.Return, d.Roll.Title = firstPath, roll.Group.Name
+	return fillRollCall(tx, call, register.Answers{}, false, d.Roll)
+}
+
+// todaysGroup is a group of which a teacher is in charge, or in which she stands in.
+type todaysGroup struct {
+	id      uint64
+	standIn *ui.Covering // nil without one
+}
+
+// todaysGroups returns the caller's groups, the own ones first.
+func todaysGroups(tx *access.Scope) (groups []todaysGroup, _ error) {
+	for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
+		groups = append(groups, todaysGroup{id: id})
+	}
+	standIns, err := access.StandInsOn(tx.ReadTx, tx.Today())
+	if err != nil {
+		return nil, err
+	}
+
+	for _, x := range standIns {
+		covering := &ui.Covering{Teacher: x.Teacher.Name, For: x.For.Name, By: x.Namer.Name}
+		covering.IsOwn = x.Teacher.ID == tx.Viewer.ID
+		i := slices.IndexFunc(groups, func(g todaysGroup) bool { return g.id == x.Class.ID })
+		if i < 0 && covering.IsOwn {
+			groups = append(groups, todaysGroup{x.Class.ID, covering})
+		}
+		if i >= 0 && x.For.ID == tx.Viewer.ID {
+			groups[i].standIn = covering
+		}
+	}
+	return groups, nil
 }
 
 // readTodaysTeaching reads the caller's lessons, if the caller has any to enter.
@@ -154,9 +232,6 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 		if d.Untaken, err = s.readOwnUntaken(tx); err != nil {
 			return err
 		}
-		if len(d.Untaken) > 0 {
-			d.Untaken[0].IsMain = true
-		}
 		if d.Requests, err = s.readRequests(tx, firstPath); err != nil {
 			return err
 		}
@@ -165,10 +240,17 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 		if err != nil {
 			return err
 		}
-		for _, id := range tx.GroupsOf(tx.Viewer.ID, store.Responsible) {
-			if err := s.addOwnClass(b, id, d); err != nil {
+		groups, err := todaysGroups(tx)
+		if err != nil {
+			return err
+		}
+		for _, g := range groups {
+			if err := s.addOwnClass(r, b, g, d); err != nil {
 				return err
 			}
+		}
+		if len(d.Untaken) > 0 {
+			d.Untaken[0].IsMain = !slices.ContainsFunc(d.Classes, func(c ui.OwnClass) bool { return c.IsWanted })
 		}
 		return errors.Join(s.readDuties(b, d), s.readOwnTellings(tx, t))
 	})
@@ -190,9 +272,9 @@ const (
 
 // addOwnClass adds a group with its missing members, those who were absent longest first. A member whose request waits
 // above has no second row. One who was just excused keeps the row for a while, so that a wrong tap can be undone.
-// Those with the letter ? share one row.
-func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
-	roll, err := s.Rolls.Of(b.tx, id)
+// Those with the letter ? share one row. Without a gate, the rows are the result of the roll, so all excused ones stay.
+func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard) error {
+	roll, err := s.Rolls.Of(b.tx, g.id)
 	if err != nil {
 		return err
 	}
@@ -203,7 +285,15 @@ func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
 
 	refreshAt(&d.Live, roll)
 	d.Doubtful = append(d.Doubtful, doubtfulIn(b.tx, roll)...)
-	class := ui.OwnClass{Count: countOf(roll), ID: id, Name: roll.Group.Name, MayCall: mayCall(b.tx, roll)}
+	class := ui.OwnClass{Card: cardsOf(r, []register.Roll{roll})[0], MayCall: mayCall(b.tx, roll), StandIn: g.standIn}
+	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
+		class.ByRoll, class.IsWanted = true, roll.IsWanted()
+		class.TakenAt = site(b.tx.Params().Zone).local(roll.TakenAt())
+		d.Untaken = slices.DeleteFunc(d.Untaken, func(u ui.Untaken) bool { // The card of the class asks.
+			return class.IsWanted && strings.HasPrefix(u.Href, rollCallPath(g.id, roll.Session().Day, roll.Session().Number))
+		})
+	}
+
 	members := slices.Clone(roll.Members)
 	slices.SortStableFunc(members, func(a, b register.Member) int { return absentDays[b.ID] - absentDays[a.ID] })
 	for _, m := range members {
@@ -225,9 +315,11 @@ func (s *Site) addOwnClass(b rows, id uint64, d *ui.AgendaBoard) error {
 		if err != nil {
 			return err
 		}
-		if !isMissing && (p.Excuse == nil || b.tx.Now()-attendance.MillisOf(p.Excuse.Changed) >= recentFor) {
+		isRecent := p.Excuse != nil && b.tx.Now()-attendance.MillisOf(p.Excuse.Changed) < recentFor
+		if !isMissing && !isRecent && !class.ByRoll {
 			continue
 		}
+		offerArrival(b.tx, roll, m, &p)
 		if p.Contact, err = b.contact(m, class.Name); err != nil {
 			return err
 		}

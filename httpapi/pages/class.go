@@ -94,6 +94,7 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 			return err
 		}
 		p.AbsentDays = absent[m.ID]
+		offerArrival(tx, roll, m, &p)
 		d.NotYetOnLeave += oneIf(codeOf(m.Mark) == ui.NotYet && m.Leave != 0)
 		d.Batches = withBatches(d.Batches, entered, m.Session.Day)
 		if d.Show == "" && m.Excused() && p.Request == nil && isOnlyInBatch(m) {

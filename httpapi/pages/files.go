@@ -18,6 +18,8 @@ import (
 func (s *Site) fileRoutes() []auth.Route {
 	return []auth.Route{
 		get("/offline", access.Browsers, s.offline).FromHome(),
+		get("/offline/roll", access.Browsers, s.offlineRoll).FromHome(),
+		part("/offline/classes", access.Staff.About(access.Self), sendKeptClasses).FromHome(),
 		file("/assets/{name}", s.asset).FromAnywhere(),
 		file("/sw.js", s.worker).FromHome(),
 		file("/manifest.webmanifest", s.manifest).FromAnywhere(),

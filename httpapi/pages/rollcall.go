@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/ui"
@@ -20,6 +21,7 @@ import (
 
 const (
 	rollCallRoute = "/groups/{id}/roll-call"
+	reportAnswer  = "report_" // with the seq of a guardian's report, the answer that accepts it
 	maxRollForm   = 256 << 10 // bytes; holds four fields for each of attendance.MaxMissing members
 )
 
@@ -34,6 +36,7 @@ func (s *Site) rollCallRoutes() []auth.Route {
 	return []auth.Route{
 		get(rollCallRoute, class, p.show).FromHome(),
 		post(rollCallRoute, class, p.form(takeRollCall)).WithBody(maxRollForm).FromHome(),
+		post("/groups/{id}/arrivals", class, s.noPage().form(cameButton)).FromHome(),
 	}
 }
 
@@ -57,28 +60,50 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if err != nil {
 			return err
 		}
-		describeRollCall(tx, call, d)
-		if call.Obstacle != "" && len(sent.Changes) == 0 {
-			return nil
-		}
-
-		d.OffersAll = call.OffersAll()
-		ticksAll = ticksAll && d.OffersAll
 		for _, seat := range call.Seats {
-			d.Seats = append(d.Seats, uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll, call.IsOver))
 			if kept.has(seat.ID) {
 				d.Kept = append(d.Kept, seat.Name)
 			}
 		}
-		d.IsStarted = call.IsTaken || isStarted(d.RollForm)
-		return nil
+		return fillRollCall(tx, call, sent, ticksAll, d)
 	})
+}
+
+// fillRollCall sets the form. The pupils whom a guardian has reported come first.
+func fillRollCall(
+	tx *access.Scope, call register.RollCall, sent register.Answers, ticksAll bool, d *ui.RollCall,
+) (err error) {
+	describeRollCall(tx, call, d)
+	if call.Obstacle != "" && len(sent.Changes) == 0 {
+		return nil
+	}
+
+	d.OffersAll = call.OffersAll()
+	for _, seat := range call.Seats {
+		row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll && d.OffersAll, call.IsOver)
+		if seat.Report.Seq != 0 && (sent.Shown == nil || sent.Reports[seat.ID] == seat.Report.Seq) {
+			addReport(&row, seat.Report)
+		}
+		d.Seats = append(d.Seats, row)
+	}
+	slices.SortStableFunc(d.Seats, func(a, b ui.Seat) int { return oneIf(b.Report != nil) - oneIf(a.Report != nil) })
+	d.IsStarted = call.IsTaken || isStarted(d.RollForm)
+	d.RecordsUser, err = facts.MakesCallerPresent(tx, call.Session.Day)
+	return err
+}
+
+// addReport puts the answer that accepts a guardian's report in the place of the one with its letter, and chooses it.
+func addReport(row *ui.Seat, report attendance.Fact) {
+	row.Report = new(plainNote(report))
+	row.Why = fmt.Sprint(reportAnswer, report.Seq)
+	row.Whys[slices.Index(row.Whys, string(row.Report.Code))] = row.Why
 }
 
 // describeRollCall sets all but the rows.
 func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) {
 	session := call.Session
 	d.Name, d.Obstacle = call.Group.Name, string(call.Obstacle)
+	d.Action = rollCallPath(d.ID, session.Day, session.Number)
 	d.Day, d.Date = session.Day.Time(), session.Day.String()
 	d.Today, d.DaysBack = tx.Today().String(), int(tx.Today()-tx.EarliestDayOfGroup(call.Group))
 	d.Session, d.IsTaken = session.Number, call.IsTaken
@@ -112,7 +137,8 @@ func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll, i
 	}
 
 	row := ui.Seat{
-		ID: seat.ID, Member: uiMember(tx, seat.Name, seat.Mark), Was: string(c.Was), ByAll: c.ByAll,
+		ID: seat.ID, Member: uiMember(tx, seat.Name, seat.Mark), Was: string(c.Was),
+		ByAll:    c.ByAll || (c.Answer == register.Absent && c.Was == register.Unknown),
 		IsTicked: answer == register.Present, Why: string(answer), HasRequest: hasRequest(seat.Member),
 		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),
 	}
@@ -164,8 +190,15 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		return register.Answers{}, invalid.New("session", invalid.Range, 1, attendance.MaxSessions)
 	}
 
-	t := register.Answers{Day: day, Session: uint8(session), Reason: v.Get("reason"), Rest: register.Away}
-	t.Changes = make(map[uint64]register.Change)
+	takenAt, err := strconv.ParseUint(cmp.Or(v.Get("taken_at"), "0"), 10, deviceTimeBits)
+	if err != nil {
+		return register.Answers{}, invalid.New("taken_at", invalid.NotNumber)
+	}
+
+	t := register.Answers{
+		Day: day, Session: uint8(session), TakenAt: attendance.Millis(takenAt), Reason: v.Get("reason"), Rest: register.Away,
+		Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
+	}
 	for name := range v {
 		field, id, isOfRow := strings.Cut(name, ".")
 		if !isOfRow {
@@ -174,6 +207,10 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		user, errID := strconv.ParseUint(id, 10, 63)
 		if field == "was" {
 			t.Rest, t.Shown = register.Unknown, append(t.Shown, user)
+		}
+		if seq := sentReport(v, id); seq != 0 && errID == nil {
+			t.Reports[user] = seq
+			continue
 		}
 		change, ok := sentChange(v, id)
 		switch {
@@ -185,6 +222,16 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 	}
 	slices.Sort(t.Shown)
 	return t, nil
+}
+
+// sentReport returns the seq of the report that a row accepts, or 0.
+func sentReport(v url.Values, id string) uint64 {
+	text, isReport := strings.CutPrefix(v.Get("why."+id), reportAnswer)
+	seq, err := strconv.ParseUint(text, 10, 63)
+	if err != nil || !isReport || v.Has("pick."+id) {
+		return 0
+	}
+	return seq
 }
 
 // sentChange reads one row. The change is zero if the teacher has left the row as it was shown.
@@ -238,7 +285,7 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 // readQuestions sets the questions about some answers. A form that was stored already, or that cannot be, has none.
 func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
-		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
+		call, err := t.Read(tx)
 		if problem.IsCode(err, problem.CodeForbidden) { // A former stand-in may save what she can no longer read.
 			return nil
 		}
@@ -282,4 +329,23 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 		return nil
 	})
 	return then, err
+}
+
+// cameButton enters that a member whom the roll has missed has come just now.
+func cameButton(r *request, in *form, _ *noData) (next, error) {
+	back, errBack := in.back()
+	group, errGroup := r.PathID()
+	user, errUser := in.number("user_id", 63)
+	day, errDay := readDay(in.values, "date")
+	session, err := in.session()
+	if err := cmp.Or(errBack, errGroup, errUser, errDay, err); err != nil {
+		return nil, err
+	}
+
+	t := register.Answers{
+		GroupID: group, Day: day, Session: max(session, 1), Shown: []uint64{user},
+		Changes: map[uint64]register.Change{user: {Answer: register.Came}},
+	}
+	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
+	return pressed(back, "called"), err
 }

@@ -95,6 +95,14 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	return p, nil
 }
 
+// offerArrival adds the button "has come" to the row of a member whom the roll has missed. With a gate, the member
+// checks in instead.
+func offerArrival(tx *access.Scope, roll register.Roll, m register.Member, p *ui.Pupil) {
+	if roll.NoGate && roll.CalledAt != 0 && m.Missing() && !m.IsLater && mayCall(tx, roll) {
+		p.ArrivesIn = roll.Group.ID
+	}
+}
+
 // anyReason stands for the reason that the user has yet to type.
 const anyReason = "reason"
 

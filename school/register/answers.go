@@ -29,6 +29,12 @@ type Answers struct {
 	// Rest is the answer for the members without a change. Unknown leaves them as they are, and Present is
 	// all_present of the API.
 	Rest Answer
+
+	// TakenAt is when the teacher saved her form, by the clock of the site; 0 for now. See [Answers.Read].
+	TakenAt attendance.Millis `json:",omitzero"`
+
+	// Reports has the seq of each [Seat.Report] that the teacher has accepted, by user.
+	Reports map[uint64]uint64 `json:",omitempty"`
 }
 
 // Change is a teacher's answer about one member.
@@ -49,6 +55,13 @@ type Change struct {
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
 // both as absent at 07:20, Ani stays late and Budi stays sick.
 func (c Change) answerFor(s Seat) Answer {
+	if c.Answer == Came {
+		return s.answerOnArrival()
+	}
+	if c.isOutdated(s) {
+		return Unknown
+	}
+
 	isUnseen := c.Shown && c.Was != s.Answer
 	hasCome := isUnseen && s.Arrived() && s.ArrivedAt != 0 && !c.Was.isThere() && c.Was != Away
 	applies := true
@@ -68,6 +81,19 @@ func (c Change) answerFor(s Seat) Answer {
 		return Unknown
 	}
 	return c.Answer
+}
+
+// answerOnArrival returns the answer for a member who comes now. If 07:16 is late, it is Present at 07:15 and Late at
+// 07:16. It is Unknown for one who has come already.
+func (s Seat) answerOnArrival() Answer {
+	if s.Arrived() {
+		return Unknown
+	}
+	f := &s.person.Facts
+	if leave := f.Leave(s.Session); s.look.At < f.Zone.At(s.Session.Day, leave.LateFrom()) {
+		return Present
+	}
+	return Late
 }
 
 // changeOf returns the change of a seat. ok is false for a member who has joined since the form was read.
@@ -93,7 +119,7 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 			continue
 		}
 		answer := c.answerFor(s)
-		rows.Add(s.Expected, answer == Unknown || answer == Absent || answer == Away)
+		rows.Add(s.Expected, !c.isOutdated(s) && (answer == Unknown || answer == Absent || answer == Away))
 		if answer.isThere() && s.Excused() {
 			q.AgainstLeave = append(q.AgainstLeave, s.Name)
 		}
@@ -109,7 +135,8 @@ func (t Answers) Overruled(r RollCall) (users []uint64) {
 		c := t.Changes[s.ID]
 		agrees := c.Answer == s.Answer || (c.Answer == Never && s.Answer == Absent) ||
 			(c.Answer == Present && s.Answer == Away && !s.Skipping())
-		if c.Shown && c.Was != s.Answer && !agrees {
+		isReportOpen := t.Reports[s.ID] != 0 && !s.Excused()
+		if isReportOpen || (c.Shown && c.Was != s.Answer && !agrees) {
 			users = append(users, s.ID)
 		}
 	}
@@ -118,22 +145,28 @@ func (t Answers) Overruled(r RollCall) (users []uint64) {
 
 // TakeRollCall saves a teacher's answers, all of them or none, and returns the stored roll call. It changes only the
 // members that the answers name. It acts on the session that they name, also if the next one is running by now.
+//
+// The reports are approved after that, one by one. After an error, the same call continues with them.
 func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Answers) (attendance.Fact, error) {
 	request, err := json.Marshal(t)
 	if err != nil {
 		return attendance.Fact{}, err
 	}
-	return facts.PutRoll(ctx, c, key, sha256.Sum256(request), t.Derive)
+	call, err := facts.PutRoll(ctx, c, key, sha256.Sum256(request), t.Derive)
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+	return call, t.approveReports(ctx, c, key)
 }
 
 // Derive returns the command that stores the answers for the members in a state.
 func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
-	if t.Shown != nil { // A phone may have kept the form beyond the last day of a stand-in.
+	if s.DayAt(t.TakenAt) == t.Day { // A phone may have kept the form beyond the last day of a stand-in.
 		if err := s.AdmitLateRoll(t.GroupID, t.Day); err != nil {
 			return attendance.PutRoll{}, err
 		}
 	}
-	r, err := ReadRollCall(s, t.GroupID, t.Day, t.Session)
+	r, err := t.Read(s)
 	if errors.Is(err, store.ErrNotFound) {
 		err = access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownGroup})
 	}
@@ -171,7 +204,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.missing, seated))
 	slices.Sort(roll.Withdrawn)
 	slices.Sort(roll.Observations.Deleted)
-	err = facts.ObserveCaller(s, &roll.Observations, t.GroupID, t.Day, s.Now())
+	err = facts.ObserveCaller(s, &roll.Observations, t.GroupID, t.Day, min(cmp.Or(t.TakenAt, s.Now()), s.Now()))
 	return roll, err
 }
 

@@ -28,6 +28,7 @@ const (
 	Absent  Answer = "absent"  // not in the room, and seen by no one
 	Away    Answer = "away"    // not in the room; the letter stays
 	Never   Answer = "never"   // did not come: the ticks were wrong, or the card was lent
+	Came    Answer = "came"    // has come just now, which is Present or Late by the clock
 )
 
 // isThere reports whether the answer finds a member in the room.
@@ -60,7 +61,8 @@ type Seat struct {
 	Member
 	Answer   Answer
 	Expected attendance.Expectation
-	Seen     Seen // by another teacher
+	Seen     Seen            // by another teacher
+	Report   attendance.Fact // a guardian's request that saving can approve; zero for none
 
 	IsVouchedFor bool // a check-in or another teacher's tick shows that the member has come
 
@@ -68,6 +70,10 @@ type Seat struct {
 	own     attendance.Observations // that this roll has stored
 	onLeave bool                    // for some hours, which are running
 	person  Person
+
+	// These are set only for a roll that arrives late.
+	hasComeSince    bool // by a check-in or a tick
+	isAnsweredSince bool // by another save of the roll, a note or a correction
 }
 
 // isTickedByAll reports whether all_present of the API ticks the seat. It leaves out a member who has leave or has
@@ -238,6 +244,7 @@ func (r *RollCall) readSeat(all attendees, a Attendee) (s Seat, err error) {
 		s.onLeave = s.IsOnLeave() || (s.Missing() && leave.Between(at, at+1) > 0)
 	}
 	s.Answer = r.answerOf(s)
+	s.Report = guardianReport(all.s, s.Member)
 	return s, nil
 }
 

@@ -82,7 +82,7 @@ var All = []Slot{
 		checks("ui/src school/checkin"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
-		checks("school/lessons ui/lesson.go ui/src/lesson.ts httpapi/pages/lesson*.go " +
+		checks("school/lessons ui/lesson.go ui/src/lib/rollform.ts httpapi/pages/lesson*.go " +
 			"ui/src/lib/compare.ts httpapi/pages/deviceday.go"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").

@@ -1,9 +1,9 @@
 // The script of every page.
+import { forgetClasses } from "./lib/classes";
 import { clockOf } from "./lib/clock";
 import { poll } from "./lib/poll";
-import { forget, recall } from "./lib/profile";
+import { recall } from "./lib/profile";
 import { throttled } from "./lib/throttle";
-import { forgetUnsent } from "./lib/unsent";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
 
@@ -58,12 +58,8 @@ document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => 
   });
 });
 
-// Signing out removes the profile and the unsent lessons from this phone. Waiting check-ins stay, under their owner.
-document.addEventListener("submit", (event) => {
-  if (!(event.submitter ?? (event.target as Element)).closest('[action="/sign-out"], [formaction^="/sign-out"]')) return;
-  forgetUnsent();
-  forget();
-});
+// The names of a class leave the phone with the session, also if another device has ended that.
+if (document.querySelector('[action="/sign-in"]')) forgetClasses();
 
 // A page from the back-forward cache has idempotency keys that were used already.
 addEventListener("pageshow", (event) => {

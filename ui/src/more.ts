@@ -1,11 +1,14 @@
 // What the check-in page does not need, because it has to load on a weak signal. It follows app.ts.
+import { forgetClasses, keptClasses } from "./lib/classes";
 import { clockOf } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { keepCutOff } from "./lib/hours";
+import { forget } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 import { throttled } from "./lib/throttle";
+import { forgetUnsent, unsentTitles } from "./lib/unsent";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
@@ -16,10 +19,24 @@ if (now) {
   watchClock(clockOf(now));
 }
 
-// A form with the field "device" is sent with the time of the browser. The script of a lesson sets that earlier.
-document.querySelectorAll<HTMLInputElement>('form:not(.lesson) [name="device"]').forEach((field) => {
+// A form with the field "device" is sent with the time of the browser. The script of a roll sets that earlier.
+document.querySelectorAll<HTMLInputElement>('form:not(.roll) [name="device"]').forEach((field) => {
   field.form?.addEventListener("submit", () => (field.value = String(Date.now())));
 });
+
+keptClasses(); // It removes those that are too old.
+
+// Signing out removes the profile, the classes and the unsent forms from this phone. Waiting check-ins stay, under their
+// owner. The attribute data-sign-out has the question for a phone with unsent forms.
+for (const button of document.querySelectorAll<HTMLElement>("[data-sign-out]")) {
+  button.addEventListener("click", (event) => {
+    const titles = unsentTitles();
+    if (titles.length > 0 && !confirm([button.dataset["signOut"], ...titles].join("\n"))) return event.preventDefault();
+    forgetUnsent();
+    forgetClasses();
+    forget();
+  });
+}
 
 const refreshSoon = throttled("hadir:refresh", 500);
 

@@ -1,6 +1,7 @@
 // The service worker. It caches the assets and an empty check-in page for a phone without
 // a connection, and never a page with personal data. A kiosk and a gate screen have workers of their own.
-export {};
+// The pages of a teacher add an empty roll.
+import { cacheShell, firstPath, rollCache, rollShell } from "./lib/shell";
 
 interface Extendable extends Event {
   waitUntil(work: Promise<unknown>): void;
@@ -22,30 +23,26 @@ const device = new URL(worker.registration.scope).pathname.slice(1); // "" for a
 const cacheName = device ? `hadir-${device}` : "hadir";
 const shell = device ? `/${device}/offline` : "/offline";
 
-/** refresh caches the shell and the assets that it names, and deletes all other entries. */
-async function refresh(): Promise<void> {
-  const response = await fetch(shell, { credentials: "same-origin" });
-  if (!response.ok) throw new Error(`${shell}: ${response.status}`);
-  const text = await response.clone().text();
-  const files = [...new Set(text.match(/[/\w]*\/assets\/[^"]+/g) ?? [])];
-  const cache = await caches.open(cacheName);
-  await cache.addAll(files);
-  await cache.put(shell, response);
-  for (const kept of await cache.keys()) {
-    const path = new URL(kept.url).pathname;
-    if (path !== shell && !files.includes(path)) await cache.delete(kept);
-  }
+const patience = 6000; // for which the roll waits for a server, because a weak signal fails slowly
+
+/** rollFor returns the shell of the roll, if it stands in for the page with a path. */
+async function rollFor(path: string): Promise<Response | undefined> {
+  if (path === firstPath) return caches.match(firstPath, { cacheName: rollCache, ignoreVary: true });
+  if (/^\/groups\/\d+(\/roll-call)?$/.test(path)) return caches.match(rollShell, { cacheName: rollCache, ignoreVary: true });
+  return undefined;
 }
 
-/** open returns a page, or the shell without a connection. A device also prefers the shell to the error of a server. */
+/** open returns a page, or a shell without a connection. A device and the roll also prefer it to the error of a server. */
 async function open(request: Request): Promise<Response> {
-  const response = await fetch(request).catch(() => Response.error());
-  const failed = response.type === "error" || (device !== "" && response.status >= 500);
-  return (failed && (await caches.match(shell))) || response;
+  const page = fetch(request).catch(() => Response.error());
+  const roll = await rollFor(new URL(request.url).pathname).catch(() => undefined);
+  const response = await (roll ? Promise.race([page, new Promise<Response>((done) => setTimeout(done, patience, roll))]) : page);
+  const failed = response.type === "error" || ((device !== "" || roll !== undefined) && response.status >= 500);
+  return (failed && (roll ?? (await caches.match(shell)))) || response;
 }
 
 worker.addEventListener("install", (event) => {
-  event.waitUntil(refresh().then(() => worker.skipWaiting()));
+  event.waitUntil(cacheShell(cacheName, shell).then(() => worker.skipWaiting()));
 });
 
 worker.addEventListener("activate", (event) => {
@@ -55,7 +52,8 @@ worker.addEventListener("activate", (event) => {
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
-  if (request.method !== "GET" || origin !== location.origin) return;
+  const isCheckIn = request.mode === "navigate" && pathname === "/check-in"; // The staff's first page sends it as a form.
+  if ((request.method !== "GET" && !isCheckIn) || origin !== location.origin) return;
   // A certificate that the phone does not trust fails like a lost connection. The way to a new one must stay open.
   if (pathname.startsWith("/certificate")) return;
   if (pathname.includes("/assets/")) {

@@ -1,23 +1,25 @@
-// The forms of lessons that are only on this phone. They have ids of pupils and no names. Signing out removes them.
+// The forms of rolls and lessons that are only on this phone. They have ids of pupils and no names. Signing out removes
+// them.
+import type { Fields } from "./fields";
 import { recall, remember } from "./storage";
-
-/** Fields has the values of a form by name. A box without a tick has null. */
-export type Fields = Record<string, string | null>;
 
 export interface Unsent {
   user: string;
   title: string;
   fields: Fields;
-  isDue: boolean; // the teacher has pressed the button, and no server has answered
+  isDue: boolean; // the teacher has pressed the button, and no server has decided
+  check?: string; // it is sent, and the page with this URL names the answers that were overruled
 }
 
 const name = "lessons";
 
+const entries = (): Array<[string, Unsent]> => Object.entries(recall<Record<string, Unsent>>(name)) as Array<[string, Unsent]>;
+
 /** unsent returns the forms of a user by their URLs. */
-export function unsent(user: string): Map<string, Unsent> {
-  const all = Object.entries(recall<Record<string, Unsent>>(name)) as Array<[string, Unsent]>;
-  return new Map(all.filter(([, form]) => form.user === user));
-}
+export const unsent = (user: string): Map<string, Unsent> => new Map(entries().filter(([, form]) => form.user === user));
+
+/** unsentTitles returns the titles of the forms that signing out would lose. */
+export const unsentTitles = (): string[] => entries().flatMap(([, form]) => (form.check ? [] : form.title));
 
 /** keep stores the form of a URL, or removes it. */
 export function keep(url: string, form: Unsent | undefined): void {

@@ -1,0 +1,92 @@
+package pages
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// keptDays is for how many days a phone can take the roll without a signal, including today.
+const keptDays = 7
+
+// offlineRoll sends the empty roll that a phone keeps. It is the same for all users, without personal data.
+func (s *Site) offlineRoll(r *auth.Request) error {
+	return s.send(r, http.StatusOK, "offlineroll", ui.Frame{Lang: langOf(r)}, ui.BlankRoll())
+}
+
+// keptClassesJSON is all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.
+type keptClassesJSON struct {
+	User    string            `json:"user"`
+	Now     attendance.Millis `json:"now"`
+	IsFirst bool              `json:"is_first"`
+	Pupils  []keptPupilJSON   `json:"pupils,omitempty"`
+	Rolls   []keptRollJSON    `json:"rolls,omitempty"`
+}
+
+type keptPupilJSON struct {
+	ID       uint64 `json:"id"`
+	Name     string `json:"name"`
+	Initials string `json:"initials"`
+	Hue      int    `json:"hue"`
+}
+
+type keptRollJSON struct {
+	URL     string            `json:"url"`
+	Group   string            `json:"group"`
+	Date    string            `json:"date"`
+	Day     string            `json:"day"`
+	Session uint8             `json:"session"`
+	From    attendance.Millis `json:"from"`
+	Until   attendance.Millis `json:"until"`
+	IsTaken bool              `json:"is_taken"`
+	Pupils  []uint64          `json:"pupils"`
+}
+
+// sendKeptClasses sends the coming rolls of the caller's own classes, and of those in which she stands in.
+func sendKeptClasses(r *auth.Request) error {
+	var kept keptClassesJSON
+	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
+		kept = keptClassesJSON{User: fmt.Sprint(tx.Viewer.ID), Now: tx.Now(), IsFirst: !settings.Gate.IsOn(tx.ReadTx)}
+		plan, err := register.PlanRolls(tx, attendance.Period{Since: tx.Today(), Until: tx.Today() + keptDays})
+		if err != nil {
+			return err
+		}
+		for _, roll := range plan {
+			kept.add(tx.ReadTx, roll, langOf(r))
+		}
+		return nil
+	}); err != nil {
+		return err
+	}
+
+	names.Sort(kept.Pupils, func(p keptPupilJSON) string { return p.Name })
+	return r.SendJSON(http.StatusOK, kept)
+}
+
+func (k *keptClassesJSON) add(tx *store.ReadTx, planned register.PlannedRoll, lang ui.Lang) {
+	zone, s := tx.Params().Zone, planned.Session
+	roll := keptRollJSON{
+		URL: rollCallPath(planned.Class.ID, s.Day, s.Number), Group: planned.Class.Name, IsTaken: planned.IsTaken,
+		Date: s.Day.String(), Day: lang.LongDate(s.Day.Time()), Session: s.Number,
+		From: zone.At(s.Day, s.Start+s.Opens), Until: max(zone.Start(s.Day+1), zone.At(s.Day, s.End)),
+	}
+
+	for _, u := range planned.Members {
+		roll.Pupils = append(roll.Pupils, u.ID)
+		if !slices.ContainsFunc(k.Pupils, func(p keptPupilJSON) bool { return p.ID == u.ID }) {
+			avatar := ui.AvatarOf(u.Name)
+			k.Pupils = append(k.Pupils, keptPupilJSON{u.ID, u.Name, avatar.Initials, avatar.Hue})
+		}
+	}
+	k.Rolls = append(k.Rolls, roll)
+}

@@ -1,0 +1,85 @@
+package register
+
+import (
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+)
+
+// PlannedRoll is a session of a class, with the members who have it.
+type PlannedRoll struct {
+	Class   attendance.Group
+	Session attendance.DatedSession // with the hours of the first member
+	Members []attendance.User
+	IsTaken bool
+}
+
+// PlanRolls returns the sessions on some days of the caller's own classes, and of those in which the caller stands in.
+// Those of a class are in the order of time. Like a roll call, each leaves out the caller.
+func PlanRolls(s *access.Scope, days attendance.Period) (plan []PlannedRoll, _ error) {
+	all := newAttendees(s, s.Now())
+	for day := days.Since; day < days.Until; day++ {
+		groups := s.GroupsOf(s.Viewer.ID, store.Responsible)
+		standIns, err := s.StandIns(day)
+		if err != nil {
+			return nil, err
+		}
+		for _, x := range standIns {
+			groups = attendance.Union(groups, []uint64{x.Class.ID})
+		}
+
+		for _, group := range groups {
+			rolls, err := all.planDay(group, day)
+			if err != nil {
+				return nil, err
+			}
+			plan = append(plan, rolls...)
+		}
+	}
+	return plan, nil
+}
+
+// planDay returns the sessions of a class on a day. It returns none for a department, and unless the caller may take
+// the roll.
+func (all attendees) planDay(group uint64, day attendance.Day) (plan []PlannedRoll, _ error) {
+	may, err := all.s.MayTakeRoll(group, day)
+	if err != nil || !may {
+		return nil, err
+	}
+	class, err := all.s.Group(group)
+	if err != nil || class.Kind != attendance.Class {
+		return nil, err
+	}
+	users, err := all.s.MembersDuring(group, day.Only())
+	if err != nil {
+		return nil, err
+	}
+
+	for _, id := range attendance.Minus(users, []uint64{all.s.Viewer.ID}) {
+		p, err := all.on(id, day)
+		if err != nil {
+			return nil, err
+		}
+		if p.User.Erased || !p.Facts.InAny(day, group) {
+			continue
+		}
+		for i, hours := range p.Facts.Sessions(day) {
+			if i == len(plan) {
+				session := attendance.DatedSession{Day: day, Number: uint8(i + 1), Hours: hours}
+				plan = append(plan, PlannedRoll{Class: class, Session: session})
+			}
+			plan[i].Members = append(plan[i].Members, p.User)
+		}
+	}
+
+	for i := range plan {
+		_, err := all.s.RollCall(group, day, plan[i].Session.Number)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return nil, err
+		}
+		plan[i].IsTaken = err == nil
+	}
+	return plan, nil
+}

@@ -1,0 +1,73 @@
+// The teacher's own classes, which this phone keeps for a roll without a signal: names, ids and the times of sessions.
+import { cacheShell, firstPath, rollCache, rollShell } from "./shell";
+import { recall, remember } from "./storage";
+import { abortAfter } from "./timeout";
+
+export interface Pupil {
+  id: number;
+  name: string;
+  initials: string;
+  hue: number;
+}
+
+/** Roll is one session of a class. Its times are those of the site's clock, in milliseconds. */
+export interface Roll {
+  url: string; // of its form
+  group: string;
+  date: string;
+  day: string; // the date in words
+  session: number;
+  from: number;
+  until: number;
+  is_taken: boolean;
+  pupils: number[];
+}
+
+export interface Classes {
+  user: string;
+  now: number; // of the site, when they were read
+  ahead: number; // the site's clock minus this phone's
+  is_first: boolean; // the roll is the first page
+  pupils: Pupil[];
+  rolls: Roll[]; // in the order of time
+}
+
+const name = "classes";
+const maxAge = 7 * 86_400_000;
+const timeout = 15_000;
+
+/** keptClasses returns the classes. It removes those that are too old, also after this phone's clock was set back. */
+export function keptClasses(): Classes | undefined {
+  const kept = recall<Classes>(name) as Classes;
+  if (!kept.rolls) return undefined;
+  if (Math.abs(Date.now() + kept.ahead - kept.now) < maxAge) return kept;
+  forgetClasses();
+  return undefined;
+}
+
+export function forgetClasses(): void {
+  remember(name, {});
+  if ("caches" in self) void caches.delete(rollCache);
+}
+
+/** refreshClasses replaces the classes by those of the server. Without a trusted certificate no shell could use them. */
+export async function refreshClasses(): Promise<void> {
+  if (!("caches" in self && "serviceWorker" in navigator)) return;
+  const response = await fetch("/offline/classes", { signal: abortAfter(timeout) });
+  if (!response.ok) throw new Error(String(response.status));
+  const classes = (await response.json()) as Classes;
+  if (!classes.rolls) return forgetClasses();
+
+  remember(name, { ...classes, ahead: classes.now - Date.now() });
+  await navigator.serviceWorker.register("/sw.js");
+  await cacheShell(rollCache, rollShell, ...(classes.is_first ? [firstPath] : []));
+}
+
+/** runningRolls returns the latest session of each class that has opened, until its day or its night ends. */
+export function runningRolls(rolls: Roll[], now: number): Roll[] {
+  const open = rolls.filter((roll) => roll.from <= now && now < roll.until);
+  return [...new Map(open.map((roll) => [pathOf(roll), roll])).values()];
+}
+
+/** pathOf returns the address of a roll without its session. */
+export const pathOf = (roll: Roll): string => roll.url.split("?")[0] ?? "";

@@ -1,0 +1,71 @@
+// The buttons "all are present" and "whole class", without a request.
+
+const tickOf = (seat: Element): HTMLInputElement => seat.querySelector(".here") as HTMLInputElement;
+
+/**
+ * The field all.ID of a roll marks a row whose tick has come from "all are present", or was taken away. The server lets
+ * such a tick give way to what the form has not shown, and takes such a row without a tick for an answer.
+ */
+function markOf(seat: Element): HTMLInputElement {
+  const name = tickOf(seat).name.replace("pick", "all");
+  const sent = seat.querySelector(`[name="${name}"]`);
+  if (sent?.matches("[type=checkbox]")) return sent as HTMLInputElement;
+  sent?.remove();
+  return seat.appendChild(Object.assign(document.createElement("input"), { type: "checkbox", name, hidden: true, checked: sent !== null }));
+}
+
+/** restoreClass does what the server does for "whole class". The button's value has the pupils who get a tick. */
+function restoreClass(form: HTMLFormElement, button: HTMLButtonElement): void {
+  for (const reason of form.querySelectorAll("[value=not_part]:checked")) {
+    const seat = reason.closest(".seat") as HTMLElement;
+    (seat.querySelector("[value=absent]") as HTMLInputElement).checked = true;
+    tickOf(seat).checked ||= button.value.split(" ").includes(seat.id.replace("seat-", ""));
+  }
+  button.parentElement?.remove();
+}
+
+/** watchTicks calls changed after either button. Until a roll is touched, "all are present" takes the place of "save". */
+export function watchTicks(form: HTMLFormElement, changed: () => void): void {
+  const isRoll = !form.matches(".lesson");
+  const all = form.querySelector<HTMLButtonElement>("button[name=all]");
+  const heading = all?.parentElement;
+
+  const begin = (): void => {
+    form.classList.remove("untouched");
+    if (!all || all.parentElement === heading) return;
+    all.classList.remove("main");
+    heading?.append(all);
+  };
+  if (all && isRoll && form.matches(".untouched")) {
+    all.classList.add("main");
+    const save = form.querySelector(".save") as HTMLElement;
+    save.before(all);
+    save.addEventListener("click", (event) => event.detail > 1 && event.preventDefault()); // A double tap is meant for "all".
+  }
+  if (isRoll) form.querySelectorAll(".seat").forEach(markOf);
+
+  form.addEventListener("hadir:restored", begin);
+  form.addEventListener("input", ({ target }) => {
+    begin();
+    const seat = (target as Element).closest(".seat");
+    if (isRoll && seat && target === tickOf(seat)) markOf(seat).checked = !tickOf(seat).checked;
+  });
+
+  form.querySelector("[name=whole]")?.addEventListener("click", (event) => {
+    event.preventDefault();
+    restoreClass(form, event.currentTarget as HTMLButtonElement);
+    changed();
+  });
+  all?.addEventListener("click", (event) => {
+    event.preventDefault();
+    for (const seat of form.querySelectorAll("[data-unknown]")) {
+      if (tickOf(seat).checked || !seat.querySelector("[value=absent]:checked")) continue;
+      tickOf(seat).checked = true;
+      if (isRoll) markOf(seat).checked = true;
+    }
+    begin();
+    all.hidden = isRoll;
+    form.classList.add("started");
+    changed();
+  });
+}
