@@ -95,6 +95,8 @@ func TestJournalFollowsTheRights(t *testing.T) {
 	s.wantWords(teacherID, journalPath+"?group_id=1", "Periods held: 4 · Entries: 3", "!Extract")
 	s.wantWords(teacherID, journalPath+"?teacher_id=7", "Extract", "!X-2", "!Principal")
 	s.wantWords(subjectTeacherID, journalPath+"?group_id=1", "Extract")
+	s.wantWords(otherTeacherID, journalPath+"?teacher_id=7", "Extract", "in place of Guru 8", "!Matematika")
+	s.must(adminID, "PATCH /lessons/3", `{"for_id":0}`)
 	for _, query := range []string{"teacher_id=7", "teacher_id=3", "group_id=1"} {
 		s.want(s.do(otherTeacherID, "GET", journalPath+"?"+query, ""), http.StatusForbidden, "")
 		s.want(s.send(otherTeacherID, "GET /lessons?format=csv&"+query, ""), http.StatusForbidden, "forbidden")
@@ -178,7 +180,9 @@ func TestFrontDeskSeesAClassWithoutALessonTenMinutesIntoAPeriod(t *testing.T) {
 	s.wantWords(adminID, "/desk", "!"+gap)
 	s.setClock("2026-12-14", "09:00")
 	s.wantWords(adminID, "/desk", gap+" 1")
-	s.setClock("2026-12-15", "09:00")
+	s.setClock("2026-12-15", "09:00") // The holiday was no school Tuesday.
+	s.wantWords(adminID, "/desk", gap+" 1")
+	s.setClock("2026-12-16", "09:00")
 	s.wantWords(adminID, "/desk", "!"+gap)
 }
 

@@ -12,6 +12,7 @@ type Teaching struct {
 type TeachingRow struct {
 	Href           string // of the form; "" if the user may not change the lesson
 	Subject, Group string
+	Substitute     string // who has held it for the user; "" for none
 	Periods        string // such as 3–4; "" for an activity
 	From           time.Time
 
@@ -23,8 +24,9 @@ type TeachingRow struct {
 type TeachingPage struct {
 	Inputs
 	Teaching
-	Groups []Link
-	Days   []DayLink // today first
+	Groups    []Link
+	Electives []Link    // of other teachers, for a substitute
+	Days      []DayLink // today first
 }
 
 // DayLink leads to the same page for a day.
@@ -49,7 +51,9 @@ type Lesson struct {
 	ChoosesTeacher bool // the user may enter the lesson of another teacher
 
 	RollForm
-	IsEarly bool // the lesson was refused because it has not begun
+	LeftOut int      // the rows that are not part
+	Inside  []uint64 // the pupils who get a tick if "whole class" brings them back
+	IsEarly bool     // the lesson was refused because it has not begun
 
 	Existing    uint64 // the teacher's lesson with the group at that time; 0 for none
 	HasMet      bool   // the form has met a stored lesson that it had not shown, and the next save changes that one

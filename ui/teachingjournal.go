@@ -22,6 +22,7 @@ type TeachingJournal struct {
 	ByPupil  bool
 	Held     int
 	Entries  []JournalEntry // the latest first; a phone shows them in place of the table
+	Covered  []JournalEntry // held for the teacher, the latest first
 	Subjects []Link         // to their sheets
 
 	Teachers, Groups []JournalLink // of the index
@@ -40,6 +41,7 @@ type JournalLink struct {
 type JournalEntry struct {
 	LessonLine
 	Href, Topic, Remarks   string
+	Missing                string // the pupils with their letters, for an entry that the table lacks
 	Pupils, There, Skipped int
 }
 
@@ -64,9 +66,10 @@ type Truant struct {
 	Last    LessonLine
 }
 
-// LessonGap is a class without an entry for the running period.
+// LessonGap is a class whose pupils lack an entry for the running period.
 type LessonGap struct {
 	LessonLine        // with the class; the subject is the usual one, or ""
 	Href       string // of the form; "" if the user may not enter the lesson
+	Waiting    int    // the pupils without a lesson; 0 for the whole class
 	Teacher    Member // the usual one; zero for none
 }

@@ -2692,8 +2692,8 @@ paths:
       tags: [Days]
       summary: List lessons with their marks, by day and start
       description: >-
-        Teachers get their own lessons and those of their groups. The front desk gets today's, and the principal and the
-        counsellor get all. Accept or format selects the journal as a file: without limit and cursor, of this semester by
+        Teachers get their own lessons, those held for them, and those of their groups. The front desk gets today's, and the
+        principal and the counsellor get all. Accept or format selects the journal as a file: without limit and cursor, of this semester by
         default, and with at most 366 days and 5,000 lessons.
       x-access: {teacher: group, admin: all}
       x-problems: [not_found, too_many_days]
@@ -2702,7 +2702,7 @@ paths:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {name: group_id, in: query, description: Only this group., schema: {type: integer}}
-        - {name: teacher_id, in: query, description: Only those that this teacher has held., schema: {type: integer}}
+        - {name: teacher_id, in: query, description: 'Only those that this teacher has held. The view pupils adds those held for this teacher.', schema: {type: integer}}
         - {name: user_id, in: query, description: Only those that list this pupil., schema: {type: integer}}
         - {name: subject, in: query, description: 'Only this subject, in any case.', schema: {type: string}}
         - name: format
@@ -2751,8 +2751,8 @@ paths:
       tags: [Days]
       summary: Enter a lesson or an activity
       description: >-
-        Teachers enter their own, in any class or in their own department, for today and the 7 days before. The front desk
-        enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
+        Teachers enter their own, in any class or in a department of their own or of the teacher in for_id, for today and
+        the 7 days before. The front desk enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
         Its lists store observations, which decide the letters of its session unless the month is closed.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, lesson_exists, unknown_group, too_many, erased_user, partly_done]

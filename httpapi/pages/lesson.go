@@ -32,6 +32,9 @@ func newLessonPath(l attendance.Lesson) string {
 	if l.TeacherID != 0 {
 		params = append(params, "teacher_id", fmt.Sprint(l.TeacherID))
 	}
+	if l.ForID != 0 {
+		params = append(params, "for_id", fmt.Sprint(l.ForID))
+	}
 
 	switch {
 	case l.HasPeriods:
@@ -43,7 +46,7 @@ func newLessonPath(l attendance.Lesson) string {
 }
 
 func (s *Site) lessonRoutes() []auth.Route {
-	params := []string{"group_id", "teacher_id", "date", "first", "last", "from", "until", "subject"}
+	params := []string{"group_id", "teacher_id", "for_id", "date", "first", "last", "from", "until", "subject"}
 	fresh, stored := newPage(s, todayTab.Key, readLesson, params...), newPage(s, todayTab.Key, readLesson)
 	self, class := access.Staff.About(access.Self), access.Staff.About(access.OneGroup)
 	return []auth.Route{
@@ -64,6 +67,7 @@ func askedLesson(r *request) (id uint64, l attendance.Lesson, err error) {
 
 	q := r.query
 	l.GroupID, l.TeacherID = q.ID("group_id"), q.ID("teacher_id")
+	l.ForID = q.ID("for_id")
 	if !q.Has("group_id") {
 		q.Wrong("group_id", invalid.Missing)
 	}
@@ -192,7 +196,8 @@ func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 	}
 }
 
-// addLessonSeats adds the rows. Those that the form has sent keep their answers.
+// addLessonSeats adds the rows. Those that the form has sent keep their answers. "Whole class" makes those that are
+// not part begin as in any new lesson.
 func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 	ticksAll := d.Values.Has("all") && d.OffersAll
 	for _, seat := range draft.Seats {
@@ -202,6 +207,13 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 		answer := cmp.Or(sentAnswer(d.Values, id), formAnswers[seat.Answer])
 		if d.Values.Has("was." + id) {
 			row.Was = d.Values.Get("was." + id)
+		}
+		if answer == ui.NotPart && d.Values.Has("whole") {
+			answer = formAnswers[seat.AsPart()]
+		}
+		d.LeftOut += oneIf(answer == ui.NotPart)
+		if seat.AsPart() == lessons.Present {
+			d.Inside = append(d.Inside, seat.ID)
 		}
 
 		isMissing := answer == "" || answer == string(ui.Absent)

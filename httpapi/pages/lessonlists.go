@@ -99,7 +99,8 @@ func readTruants(tx *access.Scope) (rows []ui.Truant, _ error) {
 	return rows, nil
 }
 
-// readGaps reads the classes without an entry for the running period, and makes the page refresh when they may change.
+// readGaps reads the classes whose pupils lack an entry for the running period, and makes the page refresh when they
+// may change.
 func readGaps(tx *access.Scope, classes []register.Roll, d *ui.DeskBoard) error {
 	gaps, next, err := lessons.Gaps(tx, classes)
 	if next != 0 && next.Time().Before(d.Next) {
@@ -107,16 +108,15 @@ func readGaps(tx *access.Scope, classes []register.Roll, d *ui.DeskBoard) error 
 	}
 
 	for _, g := range gaps {
-		l := attendance.Lesson{
-			Slot:  attendance.Slot{GroupID: g.Group.ID, TeacherID: g.Teacher.ID, Day: tx.Today(), From: g.Period.From},
-			Title: g.Title, HasPeriods: true, First: g.Period.Number, Last: g.Period.Number,
+		row := ui.LessonGap{LessonLine: lessonLine(lessons.Marked{Lesson: g.Lesson}, g.Group.Name)}
+		if g.Waiting < g.Pupils {
+			row.Waiting = g.Waiting
 		}
-		row := ui.LessonGap{LessonLine: lessonLine(lessons.Marked{Lesson: l}, g.Group.Name)}
 		if g.Teacher.ID != 0 {
 			row.Teacher = uiMember(tx, g.Teacher.Name, g.Teacher.Mark)
 		}
-		if tx.NeedToEnterLesson(l.Slot) == nil {
-			row.Href = newLessonPath(l)
+		if tx.NeedToEnterLesson(g.Lesson) == nil {
+			row.Href = newLessonPath(g.Lesson)
 		}
 		d.Gaps = append(d.Gaps, row)
 	}

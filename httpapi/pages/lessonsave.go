@@ -73,15 +73,18 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 }
 
 // followTimes makes the untouched rows of a new lesson begin again if the teacher has chosen another start, and reports
-// whether that changes a tick. A form for yesterday opens with period 1, in which a latecomer has no tick. She must not
-// get a B because the teacher chooses period 5.
-func followTimes(r *request, v url.Values) (hasChanged bool, _ error) {
+// whether that changes a row. A form for yesterday opens with period 1, in which a latecomer has no tick. She must not
+// get a B because the teacher chooses period 5. Another start, or another teacher who is replaced, also decides anew
+// who is not part.
+func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
 	id, shown, err := askedLesson(r)
 	if err != nil || id != 0 {
 		return false, err
 	}
 	sent := withSentTimes(shown, v)
-	if sent.First == shown.First && sent.From == shown.From && sent.HasPeriods == shown.HasPeriods {
+	sent.ForID, sent.Title = e.ForID, e.Subject
+	hasMoved := sent.First != shown.First || sent.From != shown.From || sent.HasPeriods != shown.HasPeriods
+	if !hasMoved && sent.ForID == shown.ForID {
 		return false, nil
 	}
 
@@ -95,15 +98,18 @@ func followTimes(r *request, v url.Values) (hasChanged bool, _ error) {
 
 	for _, seat := range draft.Seats {
 		row := strconv.FormatUint(seat.ID, 10)
-		isListed := v.Has("was."+row) && v.Get("was."+row) != ui.NotPart && seat.Answer != lessons.NotPart
-		if !isListed || !isAsShown(v, row) {
+		changesPart := (v.Get("was."+row) == ui.NotPart) != (seat.Answer == lessons.NotPart)
+		if !v.Has("was."+row) || !isAsShown(v, row) || (!hasMoved && !changesPart) {
 			continue
 		}
 
-		hasChanged = hasChanged || v.Has("pick."+row) != (seat.Answer == lessons.Present)
+		hasChanged = hasChanged || changesPart || v.Has("pick."+row) != (seat.Answer == lessons.Present)
 		v.Set("was."+row, formAnswers[seat.Answer])
 		v.Set("why."+row, string(ui.Absent))
 		v.Del("pick." + row)
+		if seat.Answer == lessons.NotPart {
+			v.Set("why."+row, ui.NotPart)
+		}
 		if seat.Answer == lessons.Present {
 			v.Set("pick."+row, "on")
 		}
@@ -159,28 +165,29 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 	return answers, nil
 }
 
-// saveLesson saves the form. As in a roll call, "all are present" only gets the form back with the ticks, and the first
-// save only asks if it would newly miss many pupils, or if the browser has another day. The misses of an activity
-// change no letter.
+// saveLesson saves the form. As in a roll call, "all are present" only gets the form back with the ticks, and so does
+// "whole class". The first save only asks if it would newly miss many pupils, or if the browser has another day. The
+// misses of an activity change no letter.
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
 	if err != nil {
 		return nil, err
 	}
 
+	onlyTicks := in.values.Has("all") || in.values.Has("whole")
 	if len(e.Answers) > 0 && !in.values.Has("anyway") {
-		hasMoved, err := followTimes(r, d.Values)
+		hasMoved, err := followTimes(r, d.Values, e)
 		if err != nil {
 			return nil, err
 		}
 		if e.Answers, err = sentLessonAnswers(d.Values); err != nil {
 			return nil, err
 		}
-		if !in.values.Has("all") {
+		if !onlyTicks {
 			d.HasMoved, d.MissesMany = hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
 		}
 	}
-	if !in.values.Has("anyway") && !in.values.Has("all") {
+	if !in.values.Has("anyway") && !onlyTicks {
 		if d.DeviceDay, err = otherDayOfLesson(r, in); err != nil {
 			return nil, err
 		}
@@ -188,7 +195,7 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 			return nil, err
 		}
 	}
-	if d.Asks() || in.values.Has("all") {
+	if d.Asks() || onlyTicks {
 		return stay(http.StatusOK), nil
 	}
 
@@ -216,7 +223,7 @@ func otherDayOfLesson(r *request, in *form) (time.Time, error) {
 func shownRows(v url.Values, e lessons.Entry) (rows attendance.Rows) {
 	for user, answer := range e.Answers {
 		expected := attendance.ExpectUnknown
-		if v.Get("was."+strconv.FormatUint(user, 10)) != "" {
+		if was := v.Get("was." + strconv.FormatUint(user, 10)); was != "" && was != ui.NotPart {
 			expected = attendance.ExpectAway
 		}
 		if answer != lessons.NotPart {

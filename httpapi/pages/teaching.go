@@ -35,18 +35,22 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 
 		groups, err := lessons.Groups(tx, day)
 		for _, g := range groups {
-			href := newLessonPath(attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, Day: day}})
-			d.Groups = append(d.Groups, ui.Link{Name: g.Name, Href: href})
+			href := newLessonPath(attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, Day: day}, ForID: g.ForID})
+			if link := (ui.Link{Name: g.Name, Href: href}); g.ForID == 0 {
+				d.Groups = append(d.Groups, link)
+			} else {
+				d.Electives = append(d.Electives, link)
+			}
 		}
 		return err
 	})
 }
 
-// readTeaching returns the caller's lessons of a day and the suggestions, by start.
+// readTeaching returns the caller's lessons of a day, those of substitutes, and the suggestions, by start.
 func readTeaching(tx *access.Scope, day attendance.Day) (ui.Teaching, error) {
 	d := ui.Teaching{Day: day.Time()}
 	suggested, errSuggested := lessons.Suggestions(tx, day)
-	entered, _, err := lessons.List{Days: day.Only(), TeacherID: tx.Viewer.ID}.Page(tx)
+	entered, _, err := lessons.OwnList(tx, day).Page(tx)
 	if err := cmp.Or(errSuggested, err); err != nil {
 		return d, err
 	}
@@ -60,8 +64,16 @@ func readTeaching(tx *access.Scope, day attendance.Day) (ui.Teaching, error) {
 	}
 	for _, m := range entered {
 		row := ui.TeachingRow{State: m.State.String(), There: len(m.Present) + len(m.Late), Pupils: len(m.Marks)}
-		if tx.NeedToEnterLesson(m.Slot) == nil {
+		if tx.NeedToEnterLesson(m.Lesson) == nil {
 			row.Href = lessonPath(m.ID)
+		}
+		if m.TeacherID != tx.Viewer.ID {
+			substitute, err := tx.User(m.TeacherID)
+			if err != nil {
+				return d, err
+			}
+			row.Substitute = substitute.Name
+			row.Href = cmp.Or(row.Href, journalOf(lessons.OwnList(tx, day))+"#covered")
 		}
 		for _, mark := range m.Marks {
 			row.Skipped += oneIf(mark.HasSkipped())

@@ -61,7 +61,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 			return err
 		}
 
-		seesAll, isOfAll := sees(attendance.Slot{}), sel.GroupID == 0 && sel.TeacherID == 0
+		seesAll, isOfAll := sees(attendance.Lesson{}), sel.GroupID == 0 && sel.TeacherID == 0
 		if isOfAll && !seesAll {
 			sel.TeacherID, sel.GroupID = ownJournal(tx)
 		}
@@ -179,7 +179,8 @@ func readJournalIndex(tx *access.Scope, days attendance.Period, d *ui.TeachingJo
 	return err
 }
 
-// readJournalEntries reads the table of lessons, its rows for a phone, and the links to the sheets of its subjects.
+// readJournalEntries reads the table of lessons, its rows for a phone, the lessons of substitutes, and the links to the
+// sheets of the subjects.
 func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d *ui.TeachingJournal) error {
 	j, err := teaching.Read(tx, sel)
 	if err != nil {
@@ -188,23 +189,19 @@ func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d 
 
 	lang, linked := langOf(r.Request), make(map[lessons.List]bool)
 	for _, e := range slices.Backward(j.Entries) {
-		row := ui.JournalEntry{
-			LessonLine: lessonLine(e.Marked, j.Groups[e.GroupID]), Topic: e.Topic, Remarks: j.Remarks(e, lang),
-			Pupils: len(e.Marks), There: len(e.Present) + len(e.Late),
-		}
-		if sel.TeacherID == 0 {
-			row.With = j.Users[e.TeacherID].Name
-		}
-		if tx.NeedToEnterLesson(e.Slot) == nil {
-			row.Href = lessonPath(e.ID)
-		}
-		for _, mark := range e.Marks {
-			row.Skipped += oneIf(mark.HasSkipped())
-		}
+		row := journalEntry(tx, j, e)
+		row.Remarks = j.Remarks(e, lang)
 		d.Entries = append(d.Entries, row)
+	}
+	for _, e := range slices.Backward(j.Covered) {
+		row := journalEntry(tx, j, e)
+		row.Remarks, row.Missing = lang.Text("teach.by", j.Users[e.TeacherID].Name), j.Missing(e, lang)
+		d.Covered = append(d.Covered, row)
+	}
 
+	for _, e := range slices.Backward(slices.Concat(j.Covered, j.Entries)) {
 		subject := lessons.List{GroupID: e.GroupID, Subject: strings.ToLower(e.Title)}
-		if !linked[subject] && row.Pupils > 0 {
+		if !linked[subject] && len(e.Marks) > 0 {
 			linked[subject] = true
 			to := teaching.Selection{List: sel.List, ByPupil: true}
 			to.GroupID, to.Subject = e.GroupID, e.Title
@@ -217,4 +214,22 @@ func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d 
 	d.Table, d.Held = j.Table(sheet.XLSX, r.Incomplete(), lang), j.Held()
 	d.Table.Link("date", func(row int) string { return d.Entries[len(d.Entries)-1-row].Href })
 	return nil
+}
+
+// journalEntry returns the row of an entry, without its remarks.
+func journalEntry(tx *access.Scope, j teaching.Journal, e teaching.Entry) ui.JournalEntry {
+	row := ui.JournalEntry{
+		LessonLine: lessonLine(e.Marked, j.Groups[e.GroupID]), Topic: e.Topic,
+		Pupils: len(e.Marks), There: len(e.Present) + len(e.Late),
+	}
+	if j.TeacherID == 0 {
+		row.With = j.Users[e.TeacherID].Name
+	}
+	if tx.NeedToEnterLesson(e.Lesson) == nil {
+		row.Href = lessonPath(e.ID)
+	}
+	for _, mark := range e.Counted {
+		row.Skipped += oneIf(mark.HasSkipped())
+	}
+	return row
 }

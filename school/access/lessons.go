@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // BellsItem is the name of the item with the bell times. Lessons are on while it exists.
@@ -15,10 +16,11 @@ const BellsItem = "bells"
 var ErrLessonsOff = problem.New(problem.CodeLessonsOff, "An administrator switches them on by entering the bell times.")
 
 var (
-	errOtherLesson = problem.Forbidden("Teachers see their own lessons, and those of their own groups.")
+	errOtherLesson = problem.Forbidden("Teachers see their own lessons, those held for them, and those of their groups.")
 	errNonTeaching = problem.Forbidden("This account is marked as not teaching. An administrator can change that.")
 	errCannotTeach = problem.Forbidden(fmt.Sprintf(
-		"Teachers enter their own lessons of today and the %d days before, in a class or in their own department.",
+		"Teachers enter their own lessons of today and the %d days before: in a class, in their own department, "+
+			"or in that of the teacher in for_id.",
 		attendance.NoteDaysBack))
 )
 
@@ -32,48 +34,57 @@ func (s *Scope) HasOwnLessons() bool { return s.HasLessons() && !s.Viewer.NonTea
 // right includes the names of the group's pupils and their letters of that day, and nothing else about them.
 //
 // On Tuesday at 08:00, any teacher enters an own lesson in any class, back to the Tuesday before. The front desk also
-// enters Tuesday's lessons of other teachers.
-func (s *Scope) NeedToEnterLesson(slot attendance.Slot) error {
+// enters Tuesday's lessons of other teachers. A department, such as an elective, takes the lessons of its heads, and
+// those of a substitute who names one of them.
+func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	s.MarkChecked()
 	if !s.HasLessons() {
 		return ErrLessonsOff
 	}
 
-	groups := s.granted(changeLessons, slot.Day.Only()).always
-	if slot.TeacherID == s.Viewer.ID {
-		groups |= s.granted(teach, slot.Day.Only()).always
+	var own whom
+	if l.TeacherID == s.Viewer.ID {
+		own = s.granted(teach, l.Days()).always
 	}
-	may, err := s.includesGroup(groups, slot.GroupID)
+	may, err := s.includesGroup(own|s.granted(changeLessons, l.Days()).always, l.GroupID)
 	if may || err != nil {
 		return err
 	}
+	if own != 0 && l.ForID != 0 {
+		people, err := s.PeopleDuring(l.GroupID, l.Days())
+		if err != nil || slices.Contains(people[store.Responsible], l.ForID) {
+			return err
+		}
+	}
+
 	if s.Viewer.NonTeaching {
 		return errNonTeaching
 	}
 	return errCannotTeach
 }
 
-// SeesLessons returns a function that reports whether the caller may read a lesson with its marks. Teachers read their
-// own lessons of any day while lessons are on. A homeroom teacher reads those of the class, for the days of
-// [Scope.DaysOf].
-func (s *Scope) SeesLessons() (func(attendance.Slot) bool, error) {
+// SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are on,
+// teachers read their own of any day, and those that a substitute has held for them. A homeroom teacher reads those of
+// the class, for the days of [Scope.DaysOf].
+func (s *Scope) SeesLessons() (func(attendance.Lesson) bool, error) {
 	s.MarkChecked()
 	own := *s
 	own.grant = grant{inGroup: s.granted(seeLessons, attendance.Always()).inGroup}
 	taught, err := own.readTaught()
 	seesOwn := s.standings[subjectTeacher] && s.HasLessons()
 
-	return func(slot attendance.Slot) bool {
-		isOfGroup := func(t taughtPeriod) bool { return t.group == slot.GroupID && t.withEarlierDays().Has(slot.Day) }
-		return (seesOwn && slot.TeacherID == s.Viewer.ID) || slices.ContainsFunc(taught, isOfGroup) ||
-			s.granted(seeLessons, slot.Day.Only()).always.hasAny(everyone)
+	return func(l attendance.Lesson) bool {
+		isOwn := l.TeacherID == s.Viewer.ID || l.ForID == s.Viewer.ID
+		isOfGroup := func(t taughtPeriod) bool { return t.group == l.GroupID && t.withEarlierDays().Has(l.Day) }
+		return (seesOwn && isOwn) || slices.ContainsFunc(taught, isOfGroup) ||
+			s.granted(seeLessons, l.Days()).always.hasAny(everyone)
 	}, err
 }
 
 // NeedLesson returns a problem unless the caller may read a lesson.
-func (s *Scope) NeedLesson(slot attendance.Slot) error {
+func (s *Scope) NeedLesson(l attendance.Lesson) error {
 	sees, err := s.SeesLessons()
-	if err != nil || sees(slot) {
+	if err != nil || sees(l) {
 		return err
 	}
 	return errOtherLesson
@@ -82,12 +93,12 @@ func (s *Scope) NeedLesson(slot attendance.Slot) error {
 // AdoptClass makes the caller a homeroom teacher of a lesson's group for its day, in s and for as long as s is valid.
 // It returns a problem unless the caller may enter the lesson. Only the use case that saves a lesson as the roll call
 // may use it, and must show nothing that it reads.
-func (s *Scope) AdoptClass(slot attendance.Slot) error {
-	if err := s.NeedToEnterLesson(slot); err != nil {
+func (s *Scope) AdoptClass(l attendance.Lesson) error {
+	if err := s.NeedToEnterLesson(l); err != nil {
 		return err
 	}
 
-	s.groups = []uint64{slot.GroupID}
-	s.taught = []taughtPeriod{{slot.GroupID, slot.Day.Only()}}
+	s.groups = []uint64{l.GroupID}
+	s.taught = []taughtPeriod{{l.GroupID, l.Days()}}
 	return nil
 }

@@ -139,7 +139,7 @@ func checkLesson(s *access.Scope, c attendance.Content) error {
 	}
 
 	l.Day = min(l.Day, s.Today())
-	return s.NeedToEnterLesson(l.Slot)
+	return s.NeedToEnterLesson(l)
 }
 
 // completeLesson checks the time and the people of a lesson, and completes its reports and observations.

@@ -27,7 +27,7 @@ func checkView(s *access.Scope, f attendance.Fact) error {
 		return s.NeedGuardians(f.Subject())
 	}
 	if l, ok := f.Content.(attendance.Lesson); ok {
-		return s.NeedLesson(l.Slot)
+		return s.NeedLesson(l)
 	}
 	days := s.Narrow(f.Days()) // as in the list of today
 	return needDays(s.ToView(days), f, f.Days())

@@ -1,13 +1,15 @@
 // Package lessons has the use cases of lessons and activities, which need no timetable.
 //
-// A teacher gets [Suggestions] from the last two weeks, or picks one of the [Groups]. [NewDraft] and [ReadDraft] fill
-// the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and [OfPupil] returns those of one
-// pupil. The [Bells] only fill forms and show which period runs.
+// A teacher gets [Suggestions] from the last two school weeks, or picks one of the [Groups]. [NewDraft] and [ReadDraft]
+// fill the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and [OfPupil] returns those
+// of one pupil. The [Bells] only fill forms and show which period runs.
 //
 // # Invariants
 //
 //   - Lessons are off until the school has bell times. Until then no teacher gains a right.
 //   - A mark is computed at each read, by [attendance.JudgeLesson]. So a late note or check-in repairs it.
+//   - Totals count time, not entries: a pupil has one mark for the entries of two teachers in one lesson. See [Counted].
+//   - A substitute's lesson belongs to the course of the teacher whom it names.
 //   - A lesson changes letters only through its observations, which follow each change and go with the lesson. They
 //     overrule no check-in, note or correction, so a subject teacher needs no right to correct.
 //   - A result has the names of pupils and their letters of one day, and the last observation of each. It has no note,

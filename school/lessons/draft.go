@@ -11,9 +11,6 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-// lookBack is the number of days in which a draft finds earlier lessons. It spans the holidays between two semesters.
-const lookBack = 60
-
 // Answer is what a teacher says about a pupil. The values are the names of the lists in the API.
 type Answer string
 
@@ -29,7 +26,7 @@ const (
 )
 
 var listAnswers = map[attendance.Code]Answer{
-	attendance.Present: Present, attendance.Late: Late, attendance.Absent: Missing, 0: NotPart,
+	attendance.Present: Present, attendance.Late: Late, attendance.Absent: Missing,
 }
 
 // Draft is what the form of a lesson shows.
@@ -42,19 +39,21 @@ type Draft struct {
 
 	Periods   Periods  // of the group on that day
 	Subjects  []string // of earlier lessons: the teacher's in this group, the teacher's others, the group's others
-	LastTopic string   // of the teacher's last lesson with this group and subject, if the caller may read it
+	LastTopic string   // of the last lesson of the course, if the caller may read it
 	Existing  uint64   // the id of another lesson that has the slot already; 0 for none
 }
 
-// OffersAll reports whether the form has the button "all are present".
+// OffersAll reports whether the form has the button "all are present". The whole class may need it,
+// although its part does not.
 func (d Draft) OffersAll() bool {
-	var rows attendance.Rows
+	var rows, class attendance.Rows
 	for _, seat := range d.Seats {
+		class.Add(seat.Expected, false)
 		if seat.Answer != NotPart {
 			rows.Add(seat.Expected, false)
 		}
 	}
-	return rows.IsMostlyUnknown()
+	return rows.IsMostlyUnknown() || class.IsMostlyUnknown()
 }
 
 // Seat is a pupil on the form.
@@ -71,10 +70,10 @@ type Seat struct {
 
 // NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l needs a group, and may have
 // all but the lists. The defaults are the caller, today, the period that runs or comes next, and the subject of the
-// teacher's last lesson with the group.
+// teacher's last lesson with the group: in that weekly slot, or else at any time.
 //
-// The pupils are those of the teacher's last lesson with that group and subject, and the members who have joined since.
-// The other members are NotPart. Those at school are Present. No absence is copied from another lesson.
+// The lesson continues the course of its teacher, or of the one whom it replaces. The members whom that leaves out are
+// NotPart. Those at school are Present. No absence is copied from another lesson.
 func NewDraft(s *access.Scope, l attendance.Lesson) (Draft, error) {
 	l.TeacherID, l.Day = cmp.Or(l.TeacherID, s.Viewer.ID), cmp.Or(l.Day, s.Today())
 	l.State = cmp.Or(l.State, attendance.LessonHeld)
@@ -91,7 +90,7 @@ func ReadDraft(s *access.Scope, id uint64) (Draft, error) {
 }
 
 func readDraft(s *access.Scope, m Marked) (Draft, error) {
-	if err := s.NeedToEnterLesson(m.Slot); err != nil {
+	if err := s.NeedToEnterLesson(m.Lesson); err != nil {
 		return Draft{}, err
 	}
 	group, errGroup := s.AnyGroup(m.GroupID)
@@ -108,11 +107,11 @@ func readDraft(s *access.Scope, m Marked) (Draft, error) {
 		d.fillTimes(s)
 	}
 
-	last, err := d.readEarlier(s)
+	course, err := d.readEarlier(s)
 	if err != nil {
 		return Draft{}, err
 	}
-	if err := d.readSeats(s, m, last); err != nil {
+	if err := d.readSeats(s, m, course); err != nil {
 		return Draft{}, err
 	}
 	return d, nil
@@ -139,62 +138,74 @@ func (d *Draft) fillTimes(s *access.Scope) {
 	d.From, d.Until = from, until
 }
 
-// readEarlier sets what follows from other lessons. It returns the teacher's last lesson with that group and subject
-// that has pupils; zero for none.
-func (d *Draft) readEarlier(s *access.Scope) (last attendance.Lesson, _ error) {
+// readEarlier sets what follows from other lessons. It returns the earlier lessons of the course that have pupils, the
+// latest first.
+func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ error) {
 	days := attendance.Period{Since: d.Day - lookBack, Until: d.Day + 1}
-	earlier, _, err := List{Days: days}.read(s, func(slot attendance.Slot) bool {
-		return slot.TeacherID == d.TeacherID || slot.GroupID == d.GroupID
-	})
-	sees, errSees := s.SeesLessons()
-	if err := cmp.Or(err, errSees); err != nil {
-		return last, err
+	ofGroup, _, errGroup := List{Days: days, GroupID: d.GroupID}.read(s, anyLesson)
+	ofTeacher, _, errTeacher := List{Days: days, TeacherID: d.TeacherID}.read(s, anyLesson)
+	sees, err := s.SeesLessons()
+	if err := cmp.Or(errGroup, errTeacher, err); err != nil {
+		return nil, err
 	}
 
-	var here, elsewhere, ofOthers []string
-	for _, m := range slices.Backward(earlier) {
-		switch {
-		case m.ID == d.ID:
-		case m.TeacherID != d.TeacherID:
-			ofOthers = append(ofOthers, m.Title)
-		case m.GroupID != d.GroupID:
-			elsewhere = append(elsewhere, m.Title)
-		default:
-			here = append(here, m.Title)
-			d.Title = cmp.Or(d.Title, m.Title)
-			if m.Repeats(d.Slot) {
-				d.Existing = m.ID
-			}
-
-			isBefore := m.Day < d.Day || m.From < d.From
-			if isBefore && strings.EqualFold(m.Title, d.Title) && m.State != attendance.LessonCancelled {
-				if sees(m.Slot) {
-					d.LastTopic = cmp.Or(d.LastTopic, m.Topic)
-				}
-				if last.GroupID == 0 && len(m.Pupils()) > 0 {
-					last = m.Lesson
-				}
-			}
+	var here, asSubstitute []attendance.Lesson
+	for _, m := range slices.Backward(ofGroup) {
+		if m.ID == d.ID {
+			continue
+		}
+		if m.Repeats(d.Slot) {
+			d.Existing = m.ID
+		}
+		if ownerOf(m.Lesson) == ownerOf(d.Lesson) {
+			here = append(here, m.Lesson)
+			d.addSubject(m.Title)
+		} else if m.TeacherID == d.TeacherID {
+			asSubstitute = append(asSubstitute, m.Lesson)
 		}
 	}
+	if len(here) == 0 {
+		here = asSubstitute
+	}
+	for _, m := range slices.Backward(slices.Concat(ofGroup, ofTeacher)) {
+		d.addSubject(m.Title)
+	}
+	if len(here) > 0 {
+		weekly := slices.IndexFunc(here, func(l attendance.Lesson) bool { return inOneSlot(l, d.Lesson) })
+		d.Title = cmp.Or(d.Title, here[max(weekly, 0)].Title)
+	}
 
-	for _, title := range slices.Concat(here, elsewhere, ofOthers) {
-		if !slices.ContainsFunc(d.Subjects, func(known string) bool { return strings.EqualFold(known, title) }) {
-			d.Subjects = append(d.Subjects, title)
+	for _, l := range here {
+		isBefore := l.Day < d.Day || l.From < d.From
+		if !isBefore || !strings.EqualFold(l.Title, d.Title) || l.State == attendance.LessonCancelled {
+			continue
+		}
+		if sees(l) {
+			d.LastTopic = cmp.Or(d.LastTopic, l.Topic)
+		}
+		if len(l.Pupils()) > 0 {
+			course = append(course, l)
 		}
 	}
-	return last, nil
+	return course, nil
+}
+
+// addSubject adds a subject to those that the form offers, unless it has that one in any case.
+func (d *Draft) addSubject(title string) {
+	if !slices.ContainsFunc(d.Subjects, func(known string) bool { return strings.EqualFold(known, title) }) {
+		d.Subjects = append(d.Subjects, title)
+	}
 }
 
 // readSeats reads the pupils of the group on that day, and those of the stored lesson. stored has no pupils if the
-// lesson is new, and last has none if there is no earlier one.
-func (d *Draft) readSeats(s *access.Scope, stored Marked, last attendance.Lesson) error {
+// lesson is new.
+func (d *Draft) readSeats(s *access.Scope, stored Marked, course []attendance.Lesson) error {
 	members, errMembers := s.MembersDuring(d.GroupID, d.Days())
-	former, err := s.MembersDuring(last.GroupID, last.Days())
+	notPart, err := leftOut(s, d.Lesson, course)
 	if err := cmp.Or(errMembers, err); err != nil {
 		return err
 	}
-	listed, leftOut := stored.Pupils(), attendance.Minus(former, last.Pupils())
+	listed := stored.Pupils()
 
 	marker, allMissing := NewMarker(s, d.Lesson.Days()), d.Lesson
 	allMissing.At = s.Now()
@@ -225,12 +236,12 @@ func (d *Draft) readSeats(s *access.Scope, stored Marked, last attendance.Lesson
 			return err
 		}
 		switch {
-		case len(listed) > 0:
+		case stored.Listed(p.ID) != 0:
 			seat.Answer, seat.Expected = listAnswers[stored.Listed(p.ID)], attendance.ExpectAway
-		case slices.Contains(leftOut, p.ID):
+		case len(listed) > 0 || slices.Contains(notPart, p.ID):
 			seat.Answer = NotPart
 		default:
-			seat.Answer = expectedAnswers[seat.Expected]
+			seat.Answer = seat.AsPart()
 		}
 		d.Seats = append(d.Seats, seat)
 	}
@@ -242,6 +253,9 @@ func (d *Draft) readSeats(s *access.Scope, stored Marked, last attendance.Lesson
 var expectedAnswers = map[attendance.Expectation]Answer{
 	attendance.ExpectUnknown: Unknown, attendance.ExpectInside: Present, attendance.ExpectAway: Missing,
 }
+
+// AsPart returns the answer with which the seat begins if the pupil is part of a new lesson.
+func (seat *Seat) AsPart() Answer { return expectedAnswers[seat.Expected] }
 
 // expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.
 func (seat *Seat) expect(s *access.Scope, f attendance.Facts, slot attendance.Slot, stored Marked) (err error) {

@@ -218,13 +218,16 @@ func TestLastTwoWeeksAreTheSuggestions(t *testing.T) {
 	s.wantSuggestions(monday + 14)
 }
 
-func TestTeacherPicksAnyClassAndOwnDepartments(t *testing.T) {
+func TestTeacherPicksAnyClassAndAnElectiveAsASubstitute(t *testing.T) {
 	s := newSchool(t)
+	s.AddGroup("Guru", attendance.Department, []uint64{teacher}, coach)
 	for user, want := range map[uint64]string{
-		teacher: "[{1 7A} {2 7B}]", coach: "[{1 7A} {2 7B} {3 Pramuka}]", admin: "[{1 7A} {2 7B} {3 Pramuka}]",
-		ani: "[]",
+		teacher: "[{{1 7A} 0} {{2 7B} 0} {{3 Pramuka} 4}]",
+		coach:   "[{{1 7A} 0} {{2 7B} 0} {{4 Guru} 0} {{3 Pramuka} 0}]",
+		admin:   "[{{1 7A} 0} {{2 7B} 0} {{4 Guru} 0} {{3 Pramuka} 0}]",
+		ani:     "[]",
 	} {
-		got, err := schooltest.Read(s.School, user, func(scope *access.Scope) ([]Named, error) {
+		got, err := schooltest.Read(s.School, user, func(scope *access.Scope) ([]Offered, error) {
 			return Groups(scope, monday)
 		})
 		if err != nil || fmt.Sprint(got) != want {

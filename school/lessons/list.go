@@ -17,7 +17,7 @@ func Find(s *access.Scope, id uint64) (Marked, error) {
 		return Marked{}, err
 	}
 	m := unmarked(f)
-	if err := s.NeedLesson(m.Slot); err != nil {
+	if err := s.NeedLesson(m.Lesson); err != nil {
 		return Marked{}, err
 	}
 
@@ -29,6 +29,7 @@ func Find(s *access.Scope, id uint64) (Marked, error) {
 type List struct {
 	Days               attendance.Period
 	GroupID, TeacherID uint64 // 0 for all
+	WithSubstitutes    bool   // TeacherID also selects the lessons that were held for that teacher
 	UserID             uint64 // who is in one of the lists; 0 for all
 	Subject            string // in any case; "" for all
 	After              uint64 // a cursor that Page has returned; 0 for the first page
@@ -91,7 +92,7 @@ func (l List) Unmarked(s *access.Scope) ([]Marked, error) {
 }
 
 // read is Page without the marks, for the lessons that keep selects.
-func (l List) read(s *access.Scope, keep func(attendance.Slot) bool) (page []Marked, next uint64, _ error) {
+func (l List) read(s *access.Scope, keep func(attendance.Lesson) bool) (page []Marked, next uint64, _ error) {
 	if l.GroupID != 0 {
 		return l.readOf(s, []uint64{l.GroupID}, keep)
 	}
@@ -100,7 +101,7 @@ func (l List) read(s *access.Scope, keep func(attendance.Slot) bool) (page []Mar
 
 // readOf is read for some groups, whose ids must ascend; nil for all.
 func (l List) readOf(
-	s *access.Scope, groups []uint64, keep func(attendance.Slot) bool,
+	s *access.Scope, groups []uint64, keep func(attendance.Lesson) bool,
 ) (page []Marked, next uint64, _ error) {
 	days := l.Days.Within(attendance.Day(l.After >> dayBits).Onwards())
 	examined, end := 0, attendance.Forever // The page has no lesson on the day end or later.
@@ -109,7 +110,7 @@ func (l List) readOf(
 		if l.Limit != 0 && examined == maxExamined {
 			end = slot.Day + 1
 		}
-		return slot.Day >= end || (cmp.Or(l.TeacherID, slot.TeacherID) == slot.TeacherID && keep(slot))
+		return slot.Day >= end || l.WithSubstitutes || cmp.Or(l.TeacherID, slot.TeacherID) == slot.TeacherID
 	}
 	isFull := func() bool { return l.Limit != 0 && len(page) > l.Limit }
 
@@ -129,8 +130,7 @@ func (l List) readOf(
 			next = uint64(m.Day) << dayBits
 			break
 		}
-		isOfSubject := l.Subject == "" || strings.EqualFold(l.Subject, m.Title)
-		if m.position() > l.After && isOfSubject && (l.UserID == 0 || m.Listed(l.UserID) != 0) {
+		if m.position() > l.After && l.has(m.Lesson) && keep(m.Lesson) {
 			page = append(page, m)
 		}
 	}
@@ -141,6 +141,15 @@ func (l List) readOf(
 	}
 	return page, next, nil
 }
+
+// has reports whether a lesson has the teacher, the subject and the pupil of the list.
+func (l List) has(x attendance.Lesson) bool {
+	isOfTeacher := l.TeacherID == 0 || l.TeacherID == x.TeacherID || (l.WithSubstitutes && l.TeacherID == x.ForID)
+	isOfSubject := l.Subject == "" || strings.EqualFold(l.Subject, x.Title)
+	return isOfTeacher && isOfSubject && (l.UserID == 0 || x.Listed(l.UserID) != 0)
+}
+
+func anyLesson(attendance.Lesson) bool { return true }
 
 // OfPupil returns the lessons of a pupil on the days of a period on which the caller may see that pupil, in the order
 // of Page. Each has only the mark of that pupil, and no lists. So it also serves the pupil and the guardians.
@@ -159,8 +168,8 @@ func ofPupil(s *access.Scope, user uint64, days attendance.Period, groups []uint
 		return nil, err
 	}
 
-	all, _, err := List{Days: days, UserID: user}.readOf(s, groups, func(slot attendance.Slot) bool {
-		return visible.Overlaps(slot.Day.Only())
+	all, _, err := List{Days: days, UserID: user}.readOf(s, groups, func(l attendance.Lesson) bool {
+		return visible.Overlaps(l.Days())
 	})
 	if err != nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -29,6 +30,31 @@ func (m Marked) Fact() attendance.Fact {
 func unmarked(f attendance.Fact) Marked {
 	l, _ := f.Content.(attendance.Lesson)
 	return Marked{ID: f.ID, Seq: f.Seq, Lesson: l}
+}
+
+// Counted returns the marks of some lessons that count in a total, by the id of their lesson. A pupil whom two
+// teachers list at one time has one, by [register.CountOnce].
+func Counted(all []Marked) map[uint64][]Mark {
+	type pupilDay struct {
+		user uint64
+		day  attendance.Day
+	}
+	byPupil := make(map[pupilDay][]register.InLesson)
+	for i, m := range all {
+		for _, mark := range m.Marks {
+			key := pupilDay{mark.UserID, m.Day}
+			x := register.InLesson{ID: m.ID, Lesson: &all[i].Lesson, Mark: mark.LessonMark}
+			byPupil[key] = append(byPupil[key], x)
+		}
+	}
+
+	counted := make(map[uint64][]Mark)
+	for key, marks := range byPupil {
+		for _, x := range register.CountOnce(marks) {
+			counted[x.ID] = append(counted[x.ID], Mark{key.user, x.Mark})
+		}
+	}
+	return counted
 }
 
 // Marker computes marks, and checks no rights. It reads the facts of missing pupils only, and keeps those of one day,
@@ -81,9 +107,9 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 	return marks, nil
 }
 
-// skipped returns the pupils with a sure B in a lesson. Other lessons only take a B away or make it sure, so it looks
-// for those only for a pupil who would have one.
-func (m *Marker) skipped(l attendance.Lesson) (users []uint64, _ error) {
+// skipped returns the marks of a lesson that are a sure B. Other lessons only take a B away or make it sure, so it
+// looks for those only for a pupil who would have one.
+func (m *Marker) skipped(l attendance.Lesson) (all []Mark, _ error) {
 	for _, id := range l.Missing {
 		p, err := m.read(id, l.Day)
 		if err != nil {
@@ -98,10 +124,10 @@ func (m *Marker) skipped(l attendance.Lesson) (users []uint64, _ error) {
 			return nil, err
 		}
 		if marks[0].HasSkipped() {
-			users = append(users, id)
+			all = append(all, marks[0])
 		}
 	}
-	return users, nil
+	return all, nil
 }
 
 // attended reads those of some users who are missing in a lesson, and returns the other lessons of the day that have

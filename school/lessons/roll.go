@@ -31,7 +31,7 @@ func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool
 // asRoll returns the roll of a lesson, or errNoRoll. The letters follow from the lesson's observations, so they change
 // with the lesson. Only below ObservationLevel does the roll enter corrections.
 func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
-	if err := s.AdoptClass(m.Slot); err != nil {
+	if err := s.AdoptClass(m.Lesson); err != nil {
 		return roll, err
 	}
 
@@ -81,8 +81,8 @@ func (m Marked) hasObserved(o attendance.Observed) bool { return m.ID != 0 && o.
 
 // checkIsFirst returns errNoRoll if a session has a roll call or an earlier lesson with pupils, or its month is closed.
 func (m Marked) checkIsFirst(s *access.Scope, session attendance.DatedSession) error {
-	earlier, _, err := List{Days: m.Days(), GroupID: m.GroupID}.read(s, func(slot attendance.Slot) bool {
-		return slot.Until <= m.From && slot.Until > session.Start
+	earlier, _, err := List{Days: m.Days(), GroupID: m.GroupID}.read(s, func(l attendance.Lesson) bool {
+		return l.Until <= m.From && l.Until > session.Start
 	})
 	if err != nil {
 		return err

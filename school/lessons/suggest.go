@@ -12,79 +12,93 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-const week = 7 // days
-
-// Suggestions returns the lessons that the caller has probably yet to enter for a day, by start. They are the caller's
-// own on that weekday in the last two weeks, without those as a substitute. Where the two weeks have different lessons
-// at one time, the later week counts. Each suggestion has a slot, periods and a title.
+// Suggestions returns the lessons that the caller has probably yet to enter for a day, by start. They are those of the
+// caller's courses on that weekday in the last two school weeks. Where the weeks have different lessons at one time,
+// the later week counts. Each suggestion has a slot, periods and a title.
 //
 // The times of periods are those of the day. A holiday has no periods, and so keeps only the activities.
-func Suggestions(s *access.Scope, day attendance.Day) (all []attendance.Lesson, err error) {
+func Suggestions(s *access.Scope, day attendance.Day) (all []attendance.Lesson, _ error) {
 	s.MarkChecked()
 	if !s.HasLessons() {
 		return nil, access.ErrLessonsOff
 	}
-
-	last, errLast := regularLessons(s, day-week)
-	before, err := regularLessons(s, day-2*week)
-	if err := cmp.Or(errLast, err); err != nil {
+	since, err := recentSince(s, attendance.Lesson{Slot: attendance.Slot{Day: day}})
+	if err != nil {
 		return nil, err
 	}
-	before = slices.DeleteFunc(before, func(m Marked) bool {
-		m.Day += week
-		return slices.ContainsFunc(last, func(later Marked) bool { return later.Overlaps(m.Slot) })
-	})
 
-	if all, err = repeat(s, append(last, before...), day); err != nil {
+	var usual []repeated
+	for earlier := day - week; earlier >= since; earlier -= week {
+		ofWeek, err := repeat(s, earlier, day)
+		if err != nil {
+			return nil, err
+		}
+		usual = append(usual, slices.DeleteFunc(ofWeek, func(r repeated) bool {
+			return slices.ContainsFunc(usual, func(later repeated) bool { return later.Overlaps(r.Slot) })
+		})...)
+	}
+
+	entered, _, err := OwnList(s, day).read(s, anyLesson)
+	if err != nil {
 		return nil, err
+	}
+	for _, r := range usual {
+		isEntered := func(m Marked) bool { return m.GroupID == r.GroupID && m.Overlaps(r.Slot) }
+		// A teacher who was ill may have entered a task, and her substitute the same lesson.
+		isListed := func(l attendance.Lesson) bool { return l.Repeats(r.Slot) }
+		if r.isPossible && !slices.ContainsFunc(entered, isEntered) && !slices.ContainsFunc(all, isListed) {
+			all = append(all, r.Lesson)
+		}
 	}
 	slices.SortStableFunc(all, func(a, b attendance.Lesson) int { return cmp.Compare(a.From, b.From) })
-
-	entered, err := ownLessons(s, day)
-	return slices.DeleteFunc(all, func(l attendance.Lesson) bool {
-		return slices.ContainsFunc(entered, func(m Marked) bool { return m.Repeats(l.Slot) })
-	}), err
+	return all, nil
 }
 
-func ownLessons(s *access.Scope, day attendance.Day) ([]Marked, error) {
-	isOwn := func(slot attendance.Slot) bool { return slot.TeacherID == s.Viewer.ID }
-	all, _, err := List{Days: day.Only()}.read(s, isOwn)
-	return all, err
+// OwnList selects the lessons of a day that the caller has held, or that were held for the caller.
+func OwnList(s *access.Scope, day attendance.Day) List {
+	return List{Days: day.Only(), TeacherID: s.Viewer.ID, WithSubstitutes: true}
 }
 
-// regularLessons is ownLessons without those as a substitute.
-func regularLessons(s *access.Scope, day attendance.Day) ([]Marked, error) {
-	all, err := ownLessons(s, day)
-	return slices.DeleteFunc(all, func(m Marked) bool { return m.ForID != 0 }), err
+// repeated is an earlier lesson as it would be on another day.
+type repeated struct {
+	attendance.Lesson
+	isPossible bool // that day has its periods, and the caller may enter it
 }
 
-// repeat returns some lessons as they would be on a day, without those that the caller cannot enter then.
-func repeat(s *access.Scope, earlier []Marked, day attendance.Day) (all []attendance.Lesson, _ error) {
-	for _, m := range earlier {
+// repeat moves the lessons of the caller's courses from an earlier day to another. It leaves out those that are no
+// longer recent.
+func repeat(s *access.Scope, earlier, day attendance.Day) (all []repeated, _ error) {
+	own, _, err := OwnList(s, earlier).read(s, func(l attendance.Lesson) bool { return ownerOf(l) == s.Viewer.ID })
+	if err != nil {
+		return nil, err
+	}
+
+	for _, m := range own {
 		l := attendance.Lesson{Slot: m.Slot, HasPeriods: m.HasPeriods, First: m.First, Last: m.Last, Title: m.Title}
-		l.Day = day
+		l.Day, l.TeacherID = day, s.Viewer.ID
 		periods, errPeriods := PeriodsOn(s.ReadTx, l.GroupID, day)
-		may, err := mayEnter(s, l.Slot)
-		if err := cmp.Or(errPeriods, err); err != nil {
+		since, errSince := recentSince(s, l)
+		may, err := mayEnter(s, l)
+		if err := cmp.Or(errPeriods, errSince, err); err != nil {
 			return nil, err
 		}
 
-		hasTimes := true
-		if l.HasPeriods {
-			l.From, l.Until, hasTimes = periods.Times(l.First, l.Last)
+		from, until, hasTimes := periods.Times(l.First, l.Last)
+		if l.HasPeriods && hasTimes {
+			l.From, l.Until = from, until
 		}
-		if may && hasTimes {
-			all = append(all, l)
+		if earlier >= since {
+			all = append(all, repeated{l, may && (hasTimes || !l.HasPeriods)})
 		}
 	}
 	return all, nil
 }
 
-// mayEnter reports whether the group of a slot exists, and the caller may enter a lesson there.
-func mayEnter(s *access.Scope, slot attendance.Slot) (bool, error) {
-	_, err := s.Group(slot.GroupID)
+// mayEnter reports whether the group of a lesson exists, and the caller may enter the lesson.
+func mayEnter(s *access.Scope, l attendance.Lesson) (bool, error) {
+	_, err := s.Group(l.GroupID)
 	if err == nil {
-		err = s.NeedToEnterLesson(slot)
+		err = s.NeedToEnterLesson(l)
 	}
 	if errors.Is(err, store.ErrNotFound) || problem.IsCode(err, problem.CodeForbidden) {
 		return false, nil
@@ -92,15 +106,15 @@ func mayEnter(s *access.Scope, slot attendance.Slot) (bool, error) {
 	return err == nil, err
 }
 
-// Named is a group or a teacher that a form offers.
-type Named struct {
-	ID   uint64
-	Name string
+// Offered is a group in which the caller may enter a lesson.
+type Offered struct {
+	Named
+	ForID uint64 // the head whom that lesson must name, because the caller is only a substitute there; otherwise 0
 }
 
 // Groups returns the groups in which the caller may enter an own lesson on a day: the classes by grade, and then the
-// departments.
-func Groups(s *access.Scope, day attendance.Day) ([]Named, error) {
+// departments. Those of other teachers are among them if they have pupils, as an elective does.
+func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	s.MarkChecked()
 	groups, err := s.AllGroups()
 	if err != nil {
@@ -108,16 +122,44 @@ func Groups(s *access.Scope, day attendance.Day) ([]Named, error) {
 	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 
-	var classes, departments []Named
+	var classes, departments []Offered
 	for _, g := range groups {
-		switch may, err := mayEnter(s, attendance.Slot{GroupID: g.ID, TeacherID: s.Viewer.ID, Day: day}); {
+		l := attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, TeacherID: s.Viewer.ID, Day: day}}
+		may, err := mayEnter(s, l)
+		if err == nil && !may {
+			l.ForID, may, err = maySubstitute(s, l)
+		}
+
+		switch offered := (Offered{Named{g.ID, g.Name}, l.ForID}); {
 		case err != nil:
 			return nil, err
 		case may && g.Kind == attendance.Class:
-			classes = append(classes, Named{g.ID, g.Name})
+			classes = append(classes, offered)
 		case may:
-			departments = append(departments, Named{g.ID, g.Name})
+			departments = append(departments, offered)
 		}
 	}
 	return append(classes, departments...), nil
+}
+
+// maySubstitute returns the first head of a lesson's group, and reports whether the group has pupils and the caller may
+// enter the lesson for that head.
+func maySubstitute(s *access.Scope, l attendance.Lesson) (head uint64, may bool, _ error) {
+	people, err := s.PeopleDuring(l.GroupID, l.Days())
+	if err != nil || len(people[store.Responsible]) == 0 {
+		return 0, false, err
+	}
+
+	l.ForID = people[store.Responsible][0]
+	for _, id := range people[store.Member] {
+		u, err := s.User(id)
+		if err != nil {
+			return 0, false, err
+		}
+		if u.Role == attendance.Student {
+			may, err = mayEnter(s, l)
+			return l.ForID, may, err
+		}
+	}
+	return 0, false, nil
 }

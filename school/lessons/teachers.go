@@ -6,10 +6,16 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
+// Named is a group or a teacher that a form offers.
+type Named struct {
+	ID   uint64
+	Name string
+}
+
 // Teachers returns those whom the form of a lesson offers, by name: the active users who teach, and the two that the
 // lesson has. It returns a problem unless the caller may enter the lesson.
 func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
-	if err := s.NeedToEnterLesson(l.Slot); err != nil {
+	if err := s.NeedToEnterLesson(l); err != nil {
 		return nil, err
 	}
 
@@ -27,5 +33,5 @@ func Teachers(s *access.Scope, l attendance.Lesson) (all []Named, _ error) {
 
 // MayEnterForOthers reports whether the caller may enter the lessons of any teacher in a group on a day.
 func MayEnterForOthers(s *access.Scope, group uint64, day attendance.Day) (bool, error) {
-	return mayEnter(s, attendance.Slot{GroupID: group, Day: day})
+	return mayEnter(s, attendance.Lesson{Slot: attendance.Slot{GroupID: group, Day: day}})
 }

@@ -1,12 +1,58 @@
 package register
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
 )
+
+// InLesson is the mark of a pupil in one entry.
+type InLesson struct {
+	ID     uint64
+	Lesson *attendance.Lesson
+	Mark   attendance.LessonMark
+}
+
+// AtOneTime reports whether two entries are about the same time: they share half of the shorter one. Periods 1–2 and
+// 2–3 are, and 07:00–08:25 and 08:20–09:40 are not. An activity and a lesson must share half of the longer one, so a
+// prayer in the break of a double period has a time of its own.
+func AtOneTime(a, b *attendance.Lesson) bool {
+	length := min(a.Until-a.From, b.Until-b.From)
+	if a.HasPeriods != b.HasPeriods {
+		length = max(a.Until-a.From, b.Until-b.From)
+	}
+	return a.Day == b.Day && 2*(min(a.Until, b.Until)-max(a.From, b.From)) >= length
+}
+
+// CountOnce returns those marks of one pupil that count: one for entries that are [AtOneTime], as when two teachers
+// share a lesson. It reorders all, and the result shares its memory.
+//
+// A tick that covers half of another entry has already changed the mark there, by [attendance.JudgeLesson]. If the
+// marks still differ, a sure B counts, or else that of the longest entry. Between entries of one length, H goes before
+// T, and any other tie goes to the earlier in all.
+func CountOnce(all []InLesson) []InLesson {
+	rank := func(x InLesson) int {
+		if x.Mark.HasSkipped() {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(all, func(a, b InLesson) int {
+		longer := cmp.Compare(b.Lesson.Until-b.Lesson.From, a.Lesson.Until-a.Lesson.From)
+		return cmp.Or(rank(a)-rank(b), longer, cmp.Compare(a.Mark.Code, b.Mark.Code))
+	})
+
+	counted := all[:0]
+	for _, x := range all {
+		if !slices.ContainsFunc(counted, func(y InLesson) bool { return AtOneTime(x.Lesson, y.Lesson) }) {
+			counted = append(counted, x)
+		}
+	}
+	return counted
+}
 
 // InLessons is what the lessons of a session show about a pupil.
 type InLessons struct {
@@ -37,6 +83,20 @@ func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
 // hour apart, and not ticked since. The cause may be a lent card, a careless tick, or a pupil who has run away.
 func (m Member) IsDoubtful() bool { return m.lostSince != 0 && m.Lessons.TickedAt <= m.lostSince }
 
+// OwesLesson reports whether the member is a pupil who should be in a lesson during a minute of a day. A pupil who has
+// leave then, as on a trip, or who has gone home, owes none.
+func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
+	at := minute + attendance.Minute(day-m.Session.Day)*attendance.DayMinutes
+	hasLeave := slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
+		n, _ := f.Content.(attendance.Note)
+		n, _ = n.In(m.Session)
+		isRunning := (!n.From.Set || n.From.At <= at) && (!n.Until.Set || at < n.Until.At)
+		return isRunning && n.State == attendance.Approved && n.Code != attendance.Late
+	})
+	isInSession := m.Session.Number != 0 && m.Session.Start <= at && at < m.Session.End
+	return m.Role == attendance.Student && isInSession && !hasLeave && !m.Excused() && !m.Left()
+}
+
 // forgetIfFound ends the doubt about a member whom a roll has found since.
 func (all attendees) forgetIfFound(m *Member) error {
 	for _, group := range m.groups {
@@ -54,28 +114,43 @@ func (all attendees) forgetIfFound(m *Member) error {
 // withLessons is member with the lessons of the session.
 func (all attendees) withLessons(a Attendee) (Member, error) {
 	m := all.member(a)
-	if m.lostSince != 0 {
-		if err := all.forgetIfFound(&m); err != nil {
+	if m.Role == attendance.Student && m.Session.Number != 0 && all.lessons != nil {
+		marks, err := all.lessonsOf(a)
+		if err != nil {
 			return m, err
 		}
-	}
-	if m.Role != attendance.Student || m.Session.Number == 0 || all.lessons == nil {
-		return m, nil
+		m.addLessons(a.Facts, marks)
 	}
 
-	lessons, err := all.lessonsOf(a)
-	for _, l := range lessons {
-		if session, isDuring := a.Facts.SessionOf(l.Slot); isDuring && session.Is(m.Session.Day, m.Session.Number) {
-			m.Lessons.Add(l, attendance.JudgeLesson(a.Facts, m.ID, l, lessons), a.Facts.Zone)
-		}
+	if m.lostSince == 0 {
+		return m, nil
 	}
+	err := all.forgetIfFound(&m)
 	return m, err
 }
 
-// lessonsOf returns the lessons that list a person on the day of the session, and on the next one for a night.
-func (all attendees) lessonsOf(a Attendee) (own []attendance.Lesson, _ error) {
+// addLessons counts the marks of the session. Two teachers who miss the pupil in one lesson, at 07:05 and at 07:50,
+// have one miss. They have none if one of them has ticked the pupil.
+func (m *Member) addLessons(f attendance.Facts, marks []InLesson) {
+	for _, x := range marks {
+		m.Lessons.Add(*x.Lesson, x.Mark, f.Zone)
+	}
+	if m.lostSince == 0 {
+		return
+	}
+
+	counted := CountOnce(marks)
+	f.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o attendance.Observed) bool {
+		isMiss := func(x InLesson) bool { return x.ID == o.LessonID && x.Mark.Code > attendance.Late }
+		return o.LessonID != 0 && !o.IsTick() && !slices.ContainsFunc(counted, isMiss)
+	})
+	m.lostSince = f.LostSince(m.Session, m.Mark)
+}
+
+// lessonsOf returns the marks of a pupil in the lessons of the session. Those of a night may be on the next day.
+func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 	day := a.Session.Day
-	lessons, isRead := all.lessons[day]
+	stored, isRead := all.lessons[day]
 	if !isRead {
 		days := attendance.Period{Since: day, Until: day + 2}
 		for f, err := range all.s.Lessons(days, func(attendance.Slot) bool { return true }) {
@@ -83,15 +158,23 @@ func (all attendees) lessonsOf(a Attendee) (own []attendance.Lesson, _ error) {
 				return nil, err
 			}
 			l, _ := f.Content.(attendance.Lesson)
-			lessons = append(lessons, l)
+			stored = append(stored, InLesson{ID: f.ID, Lesson: &l})
 		}
-		all.lessons[day] = lessons
+		all.lessons[day] = stored
 	}
 
-	for i := range lessons {
-		if lessons[i].Listed(a.User.ID) != 0 {
-			own = append(own, lessons[i])
+	var own []attendance.Lesson
+	for _, x := range stored {
+		if x.Lesson.Listed(a.User.ID) == 0 {
+			continue
+		}
+		own = append(own, *x.Lesson)
+		if session, isDuring := a.Facts.SessionOf(x.Lesson.Slot); isDuring && session.Is(day, a.Session.Number) {
+			marks = append(marks, x)
 		}
 	}
-	return own, nil
+	for i, x := range marks {
+		marks[i].Mark = attendance.JudgeLesson(a.Facts, a.User.ID, *x.Lesson, own)
+	}
+	return marks, nil
 }

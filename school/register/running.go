@@ -55,14 +55,14 @@ type attendees struct {
 	now       attendance.Millis // decides the letters
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
-	lessons   map[attendance.Day][]attendance.Lesson // see lessonsOf; nil while lessons are off
+	lessons   map[attendance.Day][]InLesson // see lessonsOf; nil while lessons are off
 }
 
 func newAttendees(s *access.Scope, at attendance.Millis) attendees {
 	today, _ := s.Params().Zone.Day(at)
 	all := attendees{s: s, at: at, now: at, today: today, registers: make(map[attendance.Day]*store.Register)}
 	if s.HasLessons() {
-		all.lessons = make(map[attendance.Day][]attendance.Lesson)
+		all.lessons = make(map[attendance.Day][]InLesson)
 	}
 	return all
 }

@@ -263,16 +263,24 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	return s, nil
 }
 
-// SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day.
+// SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day. The
+// letterhead has no dates, so it yields to the principals of an earlier day if all of them have left that duty since.
 func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
-	l, err := letterhead.Get(tx)
-	if err != nil {
+	today, _ := tx.Day()
+	l, errLetterhead := letterhead.Get(tx)
+	present, errPresent := access.Holders(tx, attendance.PrincipalDuty, max(day, today))
+	then, err := access.Holders(tx, attendance.PrincipalDuty, day)
+	if err := cmp.Or(errLetterhead, errPresent, err); err != nil {
 		return nil, err
 	}
-	if l.Principal != "" {
+
+	isInOffice := func(u attendance.User) bool {
+		return slices.ContainsFunc(present, func(p attendance.User) bool { return p.ID == u.ID })
+	}
+	if l.Principal != "" && (len(then) == 0 || slices.ContainsFunc(then, isInOffice)) {
 		return []attendance.User{{Name: l.Principal, NIP: l.NIP}}, nil
 	}
-	return access.Holders(tx, attendance.PrincipalDuty, day)
+	return then, nil
 }
 
 // readSignatures reads who signs a sheet, and the revisions of a month.

@@ -69,6 +69,7 @@ func (sel Selection) Filename(form sheet.Form) string {
 type Journal struct {
 	Selection
 	Entries   []Entry // by day and start
+	Covered   []Entry // held for the selected teacher, likewise; the sheet of a subject has those among its Entries
 	IsPartial bool    // the caller may not read all lessons that the selection could have
 
 	School string
@@ -82,6 +83,7 @@ type Journal struct {
 type Entry struct {
 	lessons.Marked
 	Held      int            // its periods, without those that an earlier entry has counted
+	Counted   []lessons.Mark // its marks, without those that count in another entry about the same time
 	EnteredOn attendance.Day // if that is later than the lesson; otherwise 0
 }
 
@@ -99,7 +101,7 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 		Selection: sel, School: s.Params().School,
 		Users: make(map[uint64]attendance.User), Groups: make(map[uint64]string),
 	}
-	sel.Limit = maxLessons
+	sel.Limit, sel.WithSubstitutes = maxLessons, true
 	all, next, err := sel.Page(s)
 	if err != nil {
 		return j, err
@@ -107,11 +109,24 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	if next != 0 {
 		return j, errTooLarge
 	}
-	j.Entries = entriesOf(all, s.Params().Zone)
+
+	var own, covered []lessons.Marked
+	for _, m := range all {
+		if sel.ByPupil || cmp.Or(sel.TeacherID, m.TeacherID) == m.TeacherID {
+			own = append(own, m)
+		} else {
+			covered = append(covered, m)
+		}
+	}
+	zone, isOfPupils := s.Params().Zone, sel.GroupID != 0 || sel.UserID != 0
+	j.Entries, j.Covered = entriesOf(own, zone, isOfPupils), entriesOf(covered, zone, isOfPupils)
 
 	last := max(sel.Days.Since, min(sel.Days.Until-1, s.Today()))
-	errFirst := s.NeedLesson(attendance.Slot{GroupID: sel.GroupID, TeacherID: sel.TeacherID, Day: sel.Days.Since})
-	errLast := s.NeedLesson(attendance.Slot{GroupID: sel.GroupID, TeacherID: sel.TeacherID, Day: last})
+	needOn := func(day attendance.Day) error {
+		slot := attendance.Slot{GroupID: sel.GroupID, TeacherID: sel.TeacherID, Day: day}
+		return s.NeedLesson(attendance.Lesson{Slot: slot})
+	}
+	errFirst, errLast := needOn(sel.Days.Since), needOn(last)
 	for _, err := range []error{errFirst, errLast} {
 		if err != nil && !problem.IsCode(err, problem.CodeForbidden) {
 			return j, err
@@ -129,15 +144,16 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	return j, err
 }
 
-// entriesOf counts the periods of lessons that are in the order of their days.
+// entriesOf counts the periods and the marks of lessons that are in the order of their days. isOfPupils counts the
+// periods that pupils have had, and not those that teachers have held.
 //
-// A teacher who has 7A in periods 3 and 4, and 7B beside it in periods 4 and 5, has held three periods. A task and an
-// activity count none.
-func entriesOf(all []lessons.Marked, zone attendance.Zone) []Entry {
-	entries := make([]Entry, len(all))
+// A teacher who has 7A in periods 3 and 4, and 7B beside it in periods 4 and 5, has held three periods. Two teachers who
+// share 7A in periods 3 and 4 have held two each, and the class has had two. A task and an activity count none.
+func entriesOf(all []lessons.Marked, zone attendance.Zone, isOfPupils bool) []Entry {
+	entries, counted := make([]Entry, len(all)), lessons.Counted(all)
 	firstOfDay := 0
 	for i, m := range all {
-		entries[i].Marked = m
+		entries[i].Marked, entries[i].Counted = m, counted[m.ID]
 		if entered, _ := zone.Day(m.At); entered > m.Day {
 			entries[i].EnteredOn = entered
 		}
@@ -148,7 +164,7 @@ func entriesOf(all []lessons.Marked, zone attendance.Zone) []Entry {
 		for period := m.First; period <= m.Last; period++ {
 			holds := func(x lessons.Marked) bool {
 				return x.State == attendance.LessonHeld && x.HasPeriod(period) &&
-					x.TeacherID == m.TeacherID && x.Overlaps(m.Slot)
+					(isOfPupils || x.TeacherID == m.TeacherID) && x.Overlaps(m.Slot)
 			}
 			if holds(m) && !slices.ContainsFunc(all[firstOfDay:i], holds) {
 				entries[i].Held++
@@ -161,7 +177,7 @@ func entriesOf(all []lessons.Marked, zone attendance.Zone) []Entry {
 // readNames reads the users and the groups that the table names.
 func (j *Journal) readNames(s *access.Scope) error {
 	users, groups := []uint64{j.TeacherID}, []uint64{j.GroupID}
-	for _, e := range j.Entries {
+	for _, e := range slices.Concat(j.Entries, j.Covered) {
 		users, groups = append(users, e.TeacherID, e.ForID), append(groups, e.GroupID)
 		users = append(users, e.Missing...)
 		if j.ByPupil {
@@ -196,7 +212,8 @@ func (j *Journal) readNames(s *access.Scope) error {
 	return nil
 }
 
-// readSigners reads the principal of a day, and the selected teacher or else those in charge of the selected group.
+// readSigners reads the principal of a day, and the selected teacher or else those in charge of the selected group on
+// that day.
 func (j *Journal) readSigners(s *access.Scope, day attendance.Day) (err error) {
 	if j.principals, err = recap.SigningPrincipals(s.ReadTx, day); err != nil {
 		return err
@@ -204,7 +221,11 @@ func (j *Journal) readSigners(s *access.Scope, day attendance.Day) (err error) {
 
 	ids := []uint64{j.TeacherID}
 	if j.TeacherID == 0 {
-		ids = s.PeopleOf(j.GroupID, store.Responsible)
+		people, err := s.PeopleDuring(j.GroupID, day.Only())
+		if err != nil {
+			return err
+		}
+		ids = people[store.Responsible]
 	}
 	for _, id := range ids {
 		u, err := s.User(id)
@@ -235,8 +256,8 @@ func ReadIndex(s *access.Scope, days attendance.Period) (teachers, groups []List
 		byTeacher[m.TeacherID] = append(byTeacher[m.TeacherID], m)
 		byGroup[m.GroupID] = append(byGroup[m.GroupID], m)
 	}
-	listed := func(id uint64, name string, own []lessons.Marked) Listed {
-		return Listed{id, name, len(own), Journal{Entries: entriesOf(own, s.Params().Zone)}.Held()}
+	listed := func(id uint64, name string, own []lessons.Marked, isOfPupils bool) Listed {
+		return Listed{id, name, len(own), Journal{Entries: entriesOf(own, s.Params().Zone, isOfPupils)}.Held()}
 	}
 
 	for id, own := range byTeacher {
@@ -244,14 +265,14 @@ func ReadIndex(s *access.Scope, days attendance.Period) (teachers, groups []List
 		if err != nil {
 			return nil, nil, err
 		}
-		teachers = append(teachers, listed(id, u.Name, own))
+		teachers = append(teachers, listed(id, u.Name, own, false))
 	}
 	for id, own := range byGroup {
 		g, err := s.AnyGroup(id)
 		if err != nil {
 			return nil, nil, err
 		}
-		groups = append(groups, listed(id, g.Name, own))
+		groups = append(groups, listed(id, g.Name, own, true))
 	}
 
 	for _, list := range [][]Listed{teachers, groups} {

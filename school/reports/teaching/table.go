@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
@@ -111,12 +112,14 @@ func (l layout) addLessons(t *sheet.Table) {
 	rows := make([]counts, t.Len)
 	for i, e := range l.Entries {
 		rows[i] = make(counts)
-		for _, m := range e.Marks {
+		for _, m := range e.Counted {
 			rows[i].add(m)
 		}
 	}
 	add(l.totals(rows)...)
-	add(text("words long", l.Text("teachingsheet.missing"), 40, l.missing))
+	add(text("words long", l.Text("teachingsheet.missing"), 40, func(e Entry) string {
+		return l.Missing(e, l.Language)
+	}))
 	add(text("words", l.Text("teachingsheet.remarks"), 28, func(e Entry) string { return l.Remarks(e, l.Language) }))
 	t.Notes = append([]string{l.Text("teachingsheet.sum", l.Held(), t.Len)}, l.legend(rows)...)
 }
@@ -138,19 +141,19 @@ func (l layout) times(e Entry) string {
 	return clock(e.From) + "–" + clock(e.Until)
 }
 
-// missing returns the pupils who were not in a lesson with their letters, such as "Ani (B), Budi (S)".
-func (l layout) missing(e Entry) string {
+// Missing returns the pupils who were not in a lesson with their letters, such as "Ani (B), Budi (S)".
+func (j Journal) Missing(e Entry, l sheet.Language) string {
 	var all []string
 	for _, m := range e.Marks {
 		if m.Code != attendance.Present && m.Code != attendance.Late {
-			all = append(all, fmt.Sprintf("%s (%s)", l.Users[m.UserID].Name, l.mark(m).Text))
+			all = append(all, fmt.Sprintf("%s (%s)", j.Users[m.UserID].Name, markCell(m, l).Text))
 		}
 	}
 	names.Sort(all, func(name string) string { return name })
 	return strings.Join(all, ", ")
 }
 
-func (l layout) mark(m lessons.Mark) sheet.Cell {
+func markCell(m lessons.Mark, l sheet.Language) sheet.Cell {
 	c := sheet.Cell{Text: l.Letter(m.Code.String()), Class: m.Code.String()}
 	if m.Unsure {
 		c.Text, c.Class = c.Text+"?", attendance.Unknown.String()
@@ -171,7 +174,7 @@ func (j Journal) Remarks(e Entry, l sheet.Language) string {
 	add(e.State == attendance.LessonTask, l.Text("teachingsheet.task"))
 	add(e.State == attendance.LessonCancelled, l.Text("teachingsheet.cancelled"))
 	add(e.ForID != 0, l.Text("teachingsheet.for", j.Users[e.ForID].Name))
-	add(isShared, l.Text("teachingsheet.shared"))
+	add(isShared || len(e.Counted) < len(e.Marks), l.Text("teachingsheet.shared"))
 	add(e.EnteredOn != 0, l.Text("teachingsheet.entered", shortDate(e.EnteredOn)))
 	return strings.Join(all, " · ")
 }
@@ -216,11 +219,11 @@ func (l layout) legend(rows []counts) []string {
 	return []string{l.Text("teachingsheet.legend")}
 }
 
-// addPupils makes t the view with a row for each pupil, and a column for each lesson that has pupils.
+// addPupils makes t the view with a row for each pupil, and a column for each meeting.
 func (l layout) addPupils(t *sheet.Table) {
 	byPupil := make(map[uint64]counts)
 	for _, e := range l.Entries {
-		for _, m := range e.Marks {
+		for _, m := range e.Counted {
 			if byPupil[m.UserID] == nil {
 				byPupil[m.UserID] = make(counts)
 			}
@@ -235,10 +238,8 @@ func (l layout) addPupils(t *sheet.Table) {
 		Class: "name", Title: l.Text("sheet.column.name"), Width: 32, Foot: sheet.Text(l.Text("sheet.sum")),
 		Cell: func(i int) sheet.Cell { return sheet.Text(l.Users[pupils[i]].Name) },
 	}}
-	for _, e := range l.Entries {
-		if len(e.Marks) > 0 {
-			t.Columns = append(t.Columns, l.marksOf(e, pupils))
-		}
+	for _, m := range meetingsOf(l.Entries) {
+		t.Columns = append(t.Columns, l.marksOf(m, pupils))
 	}
 
 	rows := make([]counts, len(pupils))
@@ -249,19 +250,49 @@ func (l layout) addPupils(t *sheet.Table) {
 	t.Notes = append(l.legend(rows), l.Text("teachingsheet.not_part"))
 }
 
-// marksOf returns the column of a lesson. Its total counts the pupils who were there.
-func (l layout) marksOf(e Entry, pupils []uint64) sheet.Column {
-	marks, there := make(map[uint64]sheet.Cell), len(e.Present)+len(e.Late)
-	for _, m := range e.Marks {
-		marks[m.UserID] = l.mark(m)
+// meeting is a column of the sheet of a subject: a lesson with pupils, which may have several entries.
+type meeting struct {
+	first *attendance.Lesson
+	marks map[uint64]lessons.Mark // by user
+}
+
+// meetingsOf joins the entries that are about one time, such as those of two groups side by side.
+func meetingsOf(entries []Entry) (all []meeting) {
+	for _, e := range entries {
+		if len(e.Counted) == 0 {
+			continue
+		}
+		i := slices.IndexFunc(all, func(m meeting) bool {
+			isTaken := func(mark lessons.Mark) bool { return m.marks[mark.UserID].UserID != 0 }
+			return register.AtOneTime(m.first, &e.Lesson) && !slices.ContainsFunc(e.Counted, isTaken)
+		})
+		if i < 0 {
+			i = len(all)
+			all = append(all, meeting{&e.Lesson, make(map[uint64]lessons.Mark)})
+		}
+		for _, mark := range e.Counted {
+			all[i].marks[mark.UserID] = mark
+		}
+	}
+	return all
+}
+
+// marksOf returns the column of a meeting. Its total counts the pupils who were there.
+func (l layout) marksOf(m meeting, pupils []uint64) sheet.Column {
+	cells, there := make(map[uint64]sheet.Cell), 0
+	for user, mark := range m.marks {
+		cells[user] = markCell(mark, l.Language)
+		if mark.Code == attendance.Present || mark.Code == attendance.Late {
+			there++
+		}
 	}
 
 	c := sheet.Column{
-		Class: "meeting", Title: shortDate(e.Day), Width: 6, Centred: true, Foot: sheet.Number(float64(there)),
-		Cell: func(i int) sheet.Cell { return marks[pupils[i]] },
+		Class: "meeting", Title: shortDate(m.first.Day), Width: 6, Centred: true, Foot: sheet.Number(float64(there)),
+		Cell: func(i int) sheet.Cell { return cells[pupils[i]] },
 	}
 	if l.isCSV {
-		c.Title = fmt.Sprint(e.Day, " ", e.From)
+		c.Title = fmt.Sprint(m.first.Day, " ", m.first.From)
 	}
 	return c
 }

@@ -1,0 +1,119 @@
+package httpapi_test
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+)
+
+func TestTwoTeachersInOneLessonCountOnce(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.mustTeach(`"missing":[3],"present":[4]`)
+	s.must(otherTeacherID, "POST /lessons", lessonBody(`"from":"08:00","until":"09:30","first":2,"last":3,`+
+		`"missing":[3,4]`))
+
+	s.wantCSV("GET /lessons?view=pupils&group_id=1&subject=Matematika",
+		"No|Name|2026-11-23 08:00|H|T|S|I|D|B|A|?", "1|Ani|B|0|0|0|0|0|1|0|0", "2|Budi|H|1|0|0|0|0|0|0|0")
+	s.wantCSV("GET /lessons?group_id=1",
+		"No|Date|Period|Time|Class|Teacher|Subject|Topic|Held|H|T|S|I|D|B|A|?|Missing|Remarks",
+		"1|2026-11-23|2–3|08:00–09:30|X-1|Guru 8|Matematika||2|1|0|0|0|0|1|0|0|Ani (B)|",
+		"2|2026-11-23|3–4|08:45–10:15|X-1|Guru 7|Matematika||1|0|0|0|0|0|0|0|0|Ani (B)|shared period counted once")
+	s.wantWords(adminID, journalPath,
+		"Guru 7 Periods held: 2 · Entries: 1", "Guru 8 Periods held: 2", "X-1 Periods held: 3 · Entries: 2")
+	s.wantWords(subjectTeacherID, journalPath, "Periods held: 2", "1 skipped", "!counted once")
+}
+
+func TestGroupsSideBySideAreOneColumnOfTheSheet(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.mustTeach(`"missing":[3]`)
+	s.must(otherTeacherID, "POST /lessons", lessonBody(`"present":[4]`))
+	s.wantCSV("GET /lessons?view=pupils&group_id=1&subject=Matematika",
+		"No|Name|2026-11-23 08:45|H|T|S|I|D|B|A|?", "1|Ani|B|0|0|0|0|0|1|0|0", "2|Budi|H|1|0|0|0|0|0|0|0")
+	s.wantWords(adminID, journalPath+"?group_id=1", "Periods held: 2 · Entries: 2")
+}
+
+func TestTeacherSeesWhatWasTaughtForHer(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.mustTeach(`"missing":[3],"present":[4],"topic":"Pecahan","for_id":8`)
+	if got := s.lessonRights(otherTeacherID, 1); got != "rl." {
+		t.Errorf("her rights are %s", got)
+	}
+
+	s.wantLessons(otherTeacherID, "teacher_id=8", "")
+	s.wantWords(otherTeacherID, "/teaching", "Matematika · X-1 1 of 2 here · by Guru 7")
+	s.wantWords(otherTeacherID, journalPath, "Taught by substitutes", "by Guru 7 Pecahan Ani (B)", "!Periods held")
+	s.wantWords(otherTeacherID, journalPath+"?view=pupils&group_id=1&subject=Matematika&teacher_id=8",
+		"1 Ani B 1 2 Budi H 1", "!Extract")
+}
+
+func TestSubstituteEntersAnElectiveOnlyForItsTeacher(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	elective := s.addDepartment("Jerman", "3")
+	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", elective), `{"users":[8],"as_teachers":true,"since":"2026-11-01"}`)
+	for _, fields := range []string{`"for_id":0`, `"for_id":2`, `"for_id":8,"date":"2026-11-15"`} {
+		s.want(s.teach(fmt.Sprintf(`"group_id":%v,"state":"task",%s`, elective, fields)), http.StatusForbidden, "forbidden")
+	}
+
+	query := fmt.Sprint("/lessons/new?date=2026-11-23&for_id=8&group_id=", elective)
+	wantParts(t, s.page(subjectTeacherID, "/teaching"), fmt.Sprint("for_id=8&amp;group_id=", elective))
+	s.openLesson(subjectTeacherID, query).with("subject=Jerman").saved()
+	s.wantLessons(otherTeacherID, "", "1")
+	s.want(s.send(subjectTeacherID, "PATCH /lessons/1", `{"for_id":0}`), http.StatusForbidden, "forbidden")
+}
+
+func TestOneButtonRestoresTheWholeClass(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.addClassmates()
+	s.mustTeach(`"date":"2026-11-16","present":[4]`)
+	form := s.openLesson(subjectTeacherID, newMaths).with("topic=Desimal")
+	form.wantFields("why.3=not_part&why.9=not_part")
+	wantParts(t, wordsOf(form.page), "Not part: 5 Whole class")
+
+	form = form.with("whole=3").back(http.StatusOK)
+	form.wantFields("topic=Desimal&pick.3=on&pick.9=&why.9=absent")
+	wantAbsent(t, form.page, `name="whole"`)
+	wantParts(t, form.back(http.StatusOK).page, "Many have no tick")
+
+	form.with("all=1").back(http.StatusOK).saved()
+	s.wantMarks(2, "3 present, 4 present, 9 present, 10 present, 11 present, 12 present")
+}
+
+func TestPupilsOfAFormFollowItsPeriodsAndTheReplacedTeacher(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.checkInAt("09:00", budiID, "in")
+	s.mustTeach(`"date":"2026-11-16","present":[3]`)
+	s.mustTeach(`"date":"2026-11-16","from":"08:00","until":"08:45","first":2,"last":2,"present":[4]`)
+
+	moved := s.openLesson(subjectTeacherID, newMaths).with("first_period=2&last_period=").back(http.StatusOK)
+	moved.wantFields("pick.3=&why.3=not_part&why.4=absent")
+
+	covered := s.openLesson(otherTeacherID, newMaths).with("for_id=7").back(http.StatusOK)
+	covered.wantFields("pick.3=on&pick.4=&why.4=not_part")
+	covered.saved()
+	s.wantMarks(3, "3 present")
+}
+
+func TestReportsOfThePastNameThePeopleOfThatTime(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.must(adminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
+	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-01","last":"2026-11-23"}`)
+	s.must(teacherID, "POST /lessons", lessonBody(`"present":[3]`))
+	s.must(adminID, "POST /note-batches", `{"group_ids":[1],"first":"2026-11-23","code":"on_duty"}`)
+
+	s.setClock(tuesday, "09:00")
+	s.must(adminID, "PATCH /groups/1", `{"add_teachers":[8],"remove_teachers":[2],"remove_members":[4]}`)
+	s.must(adminID, "PATCH /groups/2", `{"add_members":[4]}`)
+	s.form(adminID, "/admin/letterhead", "principal=Kepala+Baru", http.StatusSeeOther)
+
+	const journal = journalPath + "?group_id=1&from=2026-11-23&to="
+	s.wantWords(adminID, journal+monday, "Principal Guru 7", "Homeroom teacher Guru", "!Guru 8", "!Kepala Baru")
+	s.wantWords(adminID, journal+tuesday, "Principal Kepala Baru", "Homeroom teacher Guru 8")
+	s.wantWords(adminID, "/note-batches/1", "Budi X-1", "!X-2")
+}

@@ -1,0 +1,110 @@
+package lessons
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+)
+
+// A course is what a teacher teaches to a group in one subject, also through substitutes. Nothing stores it: this file
+// finds it in the earlier lessons.
+
+const (
+	week        = 7  // days
+	recentWeeks = 2  // the school weeks that show what is usual
+	lookBack    = 60 // the days in which earlier lessons are found; they span the holidays between two semesters
+)
+
+// ownerOf returns the teacher to whose course a lesson belongs.
+func ownerOf(l attendance.Lesson) uint64 { return cmp.Or(l.ForID, l.TeacherID) }
+
+// inOneSlot reports whether two lessons have the same weekly slot. Periods are compared by number, because special
+// hours change their times.
+func inOneSlot(a, b attendance.Lesson) bool {
+	if a.Day.Weekday() != b.Day.Weekday() {
+		return false
+	}
+	if a.HasPeriods && b.HasPeriods {
+		return a.First <= b.Last && b.First <= a.Last
+	}
+	return a.From < b.Until && b.From < a.Until
+}
+
+// recentSince returns the day that lies recentWeeks school weeks before a lesson. A week does not count if a special
+// day left no room for the lesson: a holiday, or the short days of Ramadan for period 8. For a lesson without a group,
+// no week with a special day counts, so the result bounds those of all lessons on its day.
+func recentSince(s *access.Scope, l attendance.Lesson) (attendance.Day, error) {
+	day := l.Day
+	for weeks := 0; weeks < recentWeeks && day-week >= l.Day-lookBack; {
+		day -= week
+		isLost, err := isLostOn(s, l, day)
+		if err != nil {
+			return 0, err
+		}
+		if !isLost {
+			weeks++
+		}
+	}
+	return day, nil
+}
+
+// isLostOn reports whether a special day leaves no room for a lesson on a day. See recentSince.
+func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, error) {
+	site, err := s.SiteFacts(day.Only().Widen(1))
+	if err != nil {
+		return false, err
+	}
+	isSpecial := slices.ContainsFunc(site.Entered, func(f attendance.Fact) bool {
+		return f.Kind() == attendance.SpecialDayFact && f.Days().Has(day)
+	})
+	if !isSpecial || l.GroupID == 0 {
+		return isSpecial, nil
+	}
+
+	periods, err := PeriodsOn(s.ReadTx, l.GroupID, day)
+	if err != nil {
+		return false, err
+	}
+	_, _, hasTimes := periods.Times(l.First, l.Last)
+	return len(periods) == 0 || (l.HasPeriods && !hasTimes), nil
+}
+
+// leftOut returns the members of the group with whom a new lesson begins as NotPart. course has the earlier lessons
+// with pupils, the latest first.
+//
+// The lesson continues the last one in its weekly slot, so a remedial period at another time changes nothing. If the
+// last two in that slot had mostly different pupils, half classes take turns, and it continues the earlier one. In a
+// new slot it has all pupils of the course. A member who has joined since is always part.
+func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) ([]uint64, error) {
+	var otherHalf []uint64
+	weekly := slices.DeleteFunc(slices.Clone(course), func(x attendance.Lesson) bool {
+		return x.Day == l.Day || !inOneSlot(x, l)
+	})
+	switch {
+	case len(weekly) > 1 && takeTurns(weekly[0], weekly[1]):
+		course, otherHalf = weekly[1:2], weekly[0].Pupils()
+	case len(weekly) > 0:
+		course = weekly[:1]
+	case len(course) == 0:
+		return nil, nil
+	}
+
+	members, err := s.MembersDuring(l.GroupID, course[0].Days())
+	if err != nil {
+		return nil, err
+	}
+	members = attendance.Union(members, otherHalf)
+	for _, x := range course {
+		members = attendance.Minus(members, x.Pupils())
+	}
+	return members, nil
+}
+
+// takeTurns reports whether two lessons are on different days, and share less than half of the smaller one's pupils.
+func takeTurns(a, b attendance.Lesson) bool {
+	these, those := a.Pupils(), b.Pupils()
+	shared := len(these) + len(those) - len(attendance.Union(these, those))
+	return a.Day != b.Day && 2*shared < min(len(these), len(those))
+}

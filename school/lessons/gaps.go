@@ -1,0 +1,224 @@
+package lessons
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+)
+
+const gapAfter attendance.Minute = 10 // from the start of a period
+
+// Gap is a running period in which pupils of a class have no lesson. It only prompts the front desk, and is never
+// stored or counted: the teacher may be in the room without a signal.
+type Gap struct {
+	Group           attendance.Group
+	Waiting, Pupils int // the pupils without a lesson, and all of the class
+
+	// Lesson is the entry that is missing. Its group, subject and teacher are those that the waiting pupils usually
+	// have in that period. Without a usual lesson, it has the class and the period only.
+	Lesson  attendance.Lesson
+	Teacher register.Member // in today's session; zero for none
+}
+
+// Gaps returns the gaps of some classes whose lessons the caller may see, and the time at which they may change without
+// an event; 0 for never.
+//
+// With a period from 08:45 to 09:30, a pupil who owes a lesson waits from 08:55 on, until an entry of any group that
+// overlaps the period lists the pupil. An entry without pupils, as a cancelled one, serves all members of its group.
+//
+// A class has a gap if over a quarter of its pupils wait, so two who are not part of a religion group make none. Fewer
+// suffice if one of them is at school, and most pupils of their usual lesson are in no other: a small elective lacks
+// its entry. A class without a lesson in the last two school weeks has no gaps.
+func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance.Millis, _ error) {
+	if !s.HasLessons() {
+		return nil, 0, nil
+	}
+	bells, errBells := ReadBells(s.ReadTx)
+	sees, err := s.SeesLessons()
+	if err := cmp.Or(errBells, err); err != nil {
+		return nil, 0, err
+	}
+
+	zone := s.Params().Zone
+	today, minute := zone.Day(s.Now())
+	w := watcher{s, attendance.Minute(minute), make(map[attendance.Day][]Marked), make(map[Period]map[uint64]bool)}
+	for _, class := range classes {
+		l := attendance.Lesson{Slot: attendance.Slot{GroupID: class.Group.ID, Day: today}}
+		if class.Group.Kind != attendance.Class || !sees(l) {
+			continue
+		}
+		periods, err := bells.On(s.ReadTx, l.GroupID, today)
+		if err != nil {
+			return nil, 0, err
+		}
+		if change, ok := periods.nextGapChange(w.now); ok {
+			next = min(cmp.Or(next, attendance.MaxMillis), zone.At(today, change))
+		}
+
+		p, isRunning := periods.At(w.now)
+		if !isRunning || w.now < p.From+gapAfter {
+			continue
+		}
+		l.From, l.Until = p.From, p.Until
+		l.First, l.Last = p.Number, p.Number
+		l.HasPeriods = true
+		gap, isOpen, err := w.gapOf(class, l)
+		if err != nil {
+			return nil, 0, err
+		}
+		if isOpen {
+			gaps = append(gaps, gap)
+		}
+	}
+	return gaps, next, nil
+}
+
+// nextGapChange returns the next minute at which a gap may begin or end, and reports whether the day has one.
+func (all Periods) nextGapChange(now attendance.Minute) (attendance.Minute, bool) {
+	for _, p := range all {
+		for _, change := range []attendance.Minute{min(p.From+gapAfter, p.Until), p.Until} {
+			if change > now {
+				return change, true
+			}
+		}
+	}
+	return 0, false
+}
+
+// watcher keeps what the classes of one call of Gaps have in common.
+type watcher struct {
+	*access.Scope
+	now     attendance.Minute
+	lessons map[attendance.Day][]Marked // see lessonsOn
+	served  map[Period]map[uint64]bool  // see servedDuring
+}
+
+// gapOf returns the gap of a class in the period of l, and reports whether there is one.
+func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen bool, _ error) {
+	served, err := w.servedDuring(l.Slot)
+	if err != nil {
+		return Gap{}, false, err
+	}
+	pupils := class.Only(func(m register.Member) bool { return m.Role == attendance.Student })
+	waiting := pupils.Only(func(m register.Member) bool {
+		return !served[m.ID] && m.OwesLesson(l.Day, w.now) && m.OwesLesson(l.Day, w.now-gapAfter)
+	}).Members
+	if len(waiting) == 0 {
+		return Gap{}, false, nil
+	}
+
+	since, err := recentSince(w.Scope, l)
+	if err != nil {
+		return Gap{}, false, err
+	}
+	usual, err := w.usual(l, since, waiting)
+	if err != nil {
+		return Gap{}, false, err
+	}
+
+	gap := Gap{Group: class.Group, Waiting: len(waiting), Pupils: len(pupils.Members), Lesson: l}
+	isOpen = gap.Waiting == gap.Pupils || attendance.ExceedsQuarter(gap.Waiting, gap.Pupils)
+	if usual.GroupID == 0 {
+		isInUse, err := w.hasLesson(l.GroupID, attendance.Period{Since: since, Until: l.Day + 1})
+		return gap, isOpen && isInUse, err
+	}
+
+	unserved := slices.DeleteFunc(usual.Pupils(), func(id uint64) bool { return served[id] })
+	isAwaited := slices.ContainsFunc(waiting, func(m register.Member) bool {
+		return m.Arrived() && usual.Listed(m.ID) != 0
+	})
+	isOpen = isOpen || (isAwaited && 2*len(unserved) > len(usual.Pupils()))
+
+	teachers, err := register.ReadMembers(w.Scope, []uint64{ownerOf(usual)})
+	if err != nil {
+		return Gap{}, false, err
+	}
+	if len(teachers) > 0 {
+		gap.Teacher = teachers[0]
+	}
+	gap.Lesson.GroupID, gap.Lesson.TeacherID = usual.GroupID, gap.Teacher.ID
+	gap.Lesson.Title = usual.Title
+	return gap, isOpen, nil
+}
+
+// lessonsOn returns all lessons of a day.
+func (w watcher) lessonsOn(day attendance.Day) (all []Marked, err error) {
+	all, isKept := w.lessons[day]
+	if !isKept {
+		all, _, err = List{Days: day.Only()}.read(w.Scope, anyLesson)
+		w.lessons[day] = all
+	}
+	return all, err
+}
+
+// servedDuring returns the pupils who have an entry that overlaps a slot of today.
+func (w watcher) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
+	key := Period{From: slot.From, Until: slot.Until}
+	if served, isKept := w.served[key]; isKept {
+		return served, nil
+	}
+	all, err := w.lessonsOn(slot.Day)
+	if err != nil {
+		return nil, err
+	}
+
+	served := make(map[uint64]bool)
+	for _, m := range all {
+		if !m.Overlaps(slot) {
+			continue
+		}
+		pupils := m.Pupils()
+		if len(pupils) == 0 {
+			if pupils, err = w.MembersDuring(m.GroupID, m.Days()); err != nil {
+				return nil, err
+			}
+		}
+		for _, id := range pupils {
+			served[id] = true
+		}
+	}
+	w.served[key] = served
+	return served, nil
+}
+
+// usual returns the lesson that some pupils lack in the period of l; zero for none. It is from the last week that has
+// one, of their class or with one of them, and lists the most of them. A teacher who has entered today's is left out.
+func (w watcher) usual(
+	l attendance.Lesson, since attendance.Day, waiting []register.Member,
+) (usual attendance.Lesson, _ error) {
+	today, err := w.lessonsOn(l.Day)
+	if err != nil {
+		return usual, err
+	}
+
+	most := -1
+	for day := l.Day - week; day >= since && most < 0; day -= week {
+		earlier, err := w.lessonsOn(day)
+		if err != nil {
+			return usual, err
+		}
+		for _, m := range earlier {
+			if !m.HasPeriod(l.First) || slices.ContainsFunc(today, func(x Marked) bool {
+				return x.GroupID == m.GroupID && ownerOf(x.Lesson) == ownerOf(m.Lesson) && x.Overlaps(l.Slot)
+			}) {
+				continue
+			}
+			listed := register.Roll{Members: waiting}.Only(func(p register.Member) bool { return m.Listed(p.ID) != 0 })
+			if n := len(listed.Members); n > most && (n > 0 || m.GroupID == l.GroupID) {
+				usual, most = m.Lesson, n
+			}
+		}
+	}
+	return usual, nil
+}
+
+// hasLesson reports whether a group has a lesson on some days.
+func (w watcher) hasLesson(group uint64, days attendance.Period) (bool, error) {
+	for _, err := range w.LessonsOfGroup(group, days) {
+		return err == nil, err
+	}
+	return false, nil
+}

@@ -1,0 +1,67 @@
+package lessons
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+)
+
+// Truant is a pupil with skipped lessons.
+type Truant struct {
+	UserID  uint64
+	Skipped int
+	Last    Marked // the last of those lessons
+}
+
+// Truants returns the pupils with a sure B in the lessons of some days that the caller may read: those with the most
+// first, and then the latest. Entries about one time count once.
+func Truants(s *access.Scope, days attendance.Period) ([]Truant, error) {
+	all, err := List{Days: days}.Unmarked(s)
+	if err != nil {
+		return nil, err
+	}
+	marker := NewMarker(s, days)
+	for i := range all {
+		if all[i].Marks, err = marker.skipped(all[i].Lesson); err != nil {
+			return nil, err
+		}
+	}
+
+	counted, byUser := Counted(all), make(map[uint64]Truant)
+	for _, m := range all {
+		for _, mark := range counted[m.ID] {
+			byUser[mark.UserID] = Truant{mark.UserID, byUser[mark.UserID].Skipped + 1, m}
+		}
+	}
+
+	return slices.SortedFunc(maps.Values(byUser), func(a, b Truant) int {
+		return cmp.Or(
+			b.Skipped-a.Skipped, cmp.Compare(b.Last.position(), a.Last.position()), cmp.Compare(a.UserID, b.UserID))
+	}), nil
+}
+
+// SkippedBy is OfPupil for the lessons in which the pupil has a sure B, with one for entries about one time. It reads
+// only the lessons of the groups that the pupil was ever in, so a semester takes a few milliseconds.
+func SkippedBy(s *access.Scope, user uint64, days attendance.Period) ([]Marked, error) {
+	memberships, err := s.MembershipsOf(user)
+	if err != nil {
+		return nil, err
+	}
+
+	groups := []uint64{}
+	for _, m := range memberships {
+		groups = append(groups, m.Group)
+	}
+	slices.Sort(groups)
+
+	all, err := ofPupil(s, user, days, slices.Compact(groups))
+	if err != nil {
+		return nil, err
+	}
+	all = slices.DeleteFunc(all, func(m Marked) bool { return !m.Marks[0].HasSkipped() })
+	counted := Counted(all)
+	return slices.DeleteFunc(all, func(m Marked) bool { return len(counted[m.ID]) == 0 }), nil
+}
