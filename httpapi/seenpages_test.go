@@ -18,17 +18,17 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
 	s.wantWords(teacherID, "/", "Ani Not here yet")
 
 	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
-	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Not taken"), "Not here yet")
 	s.wantWords(teacherID, "/", "Roll not taken yet", "!Not here yet")
+	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Roll not taken yet"), "Not here yet")
 	s.wantWords(teacherID, "/groups/1", "Ani Not taken", "!ot here yet")
 	s.wantWords(teacherID, "/people/3/days/"+monday, "? Not taken")
-	s.wantWords(adminID, "/dashboard", "Attendance is not known yet.", "3 not taken", "!%")
+	s.wantWords(adminID, "/dashboard", "1 class not taken yet", "!%")
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "wa.me")
 	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
 
 	s.openRoll(teacherID, rollOfClass).all().set(aniID, "absent").save()
 	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!1 not taken")
-	s.wantWords(adminID, "/dashboard", "2 of 3 pupils came")
+	s.wantWords(adminID, "/dashboard", "2 of 3 pupils are present")
 }
 
 func TestNewPupilAfterTheRollLeavesTheClassInTheShare(t *testing.T) {

@@ -21,6 +21,7 @@ type Class struct {
 
 	Batches       []BatchRow // of today and later
 	InBatch       []Pupil    // the members who are away with one of them
+	IsUntaken     bool       // in a school without a gate
 	NotYetOnLeave int        // members who become absent later than Hours says
 	MayExcuse     bool
 	IsClass       bool // false for a department

@@ -20,6 +20,8 @@ type Card struct {
 	Name  string
 	Cells []Code
 	Start time.Time // of the session; zero unless members come later
+	// IsUntaken puts "not taken" in place of the figures.
+	IsUntaken bool
 	// Packed sends the cells as one attribute, for a script. Parsing 1 500 elements takes half a frame.
 	Packed bool
 	// IsSample marks a card of the page of components. Its group may not exist.
@@ -40,7 +42,7 @@ type Dashboard struct {
 	Rows    []Row  // newest first
 
 	ToDecide []LeaveRequest
-	Untaken  []UntakenClass // in their running session
+	Untaken  UntakenClasses
 
 	// These cover weeks. Only the whole page has them, and only for a user who sees all pupils on any day.
 	AtRisk int
@@ -51,23 +53,29 @@ type Dashboard struct {
 	Scheduled bool // the site has a schedule
 }
 
+// Legend returns the codes of the cells that the legend names only if they can occur.
+func (d Dashboard) Legend() (codes []Code) {
+	if d.Rolls == nil || d.NotYet > 0 {
+		codes = append(codes, NotYet)
+	}
+	if d.Unknown > 0 {
+		codes = append(codes, Unknown)
+	}
+	return codes
+}
+
 // Summary has the figures of all classes.
 type Summary struct {
 	Count
 	Share Share
-	IsOff bool // the day has no school
+	Rolls *Rolls // nil in a school with a gate
+	IsOff bool   // the day has no school
 }
 
 // Chips returns the figures that lead to a list of people, unless they are 0.
 func (s Summary) Chips() []Tally {
 	apart := []Tally{{"requests", s.Requests}, {"left", s.Left}, {"visitors", s.Visitors}}
 	return append(s.Only(partOrder...), slices.DeleteFunc(apart, func(t Tally) bool { return t.Count == 0 })...)
-}
-
-// UntakenClass is a class that is not taken.
-type UntakenClass struct {
-	Link
-	Teachers []string
 }
 
 // StaffToday has the attendance of teachers and other staff.
@@ -115,7 +123,7 @@ func NewChart(arrivals map[int]uint64) *Chart {
 // Groups has selected members of all classes.
 type Groups struct {
 	Live
-	Show  string // the name of a figure of Count, or all, arrived, missing or leave
+	Show  string // the name of a figure of Count, or all, arrived, missing, away or leave
 	Rolls []Roll
 
 	Part        string // the address from which the page refreshes
@@ -127,6 +135,7 @@ type Group struct {
 	Live
 	Count
 	Roll
+	IsUntaken bool
 }
 
 // Roll is a list of members of a group.

@@ -87,8 +87,5 @@ func (c Count) OnLeave() int { return c.Sick + c.Excused + c.OnDuty }
 // Away returns how many are missing or on leave.
 func (c Count) Away() int { return c.Missing() + c.OnLeave() }
 
-// IsUntaken reports whether a class shows as not taken. One new pupil after the roll is too little for that.
-func (c Count) IsUntaken() bool { return c.Unknown > c.Arrived() }
-
 // Free returns how many have no school and have not come.
 func (c Count) Free() int { return c.NoSchool - c.Visitors }

@@ -23,6 +23,7 @@ type DeskBoard struct {
 	Uncalled  []Choice      // classes without a roll call
 	Untaken   []Untaken     // classes in their running session
 	Gaps      []LessonGap
+	NoGate    bool
 	IsOff     bool       // the site has no session
 	Day       HoursOfDay // zero in the live part
 	Messages  NoticeLine
@@ -37,6 +38,8 @@ type DeskSection struct {
 	Count  int     // may be more than Shown
 	Rows   []Pupil // need action, or have just been settled
 	Folded []Pupil
+
+	IsUnsure bool // it lists teachers in a school without a gate, who may well be in their class
 
 	Batches []BatchRow // stand for their people, whom Count omits
 }

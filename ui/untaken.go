@@ -9,6 +9,7 @@ type Untaken struct {
 	IsToday bool
 	Session uint8  // counted from 1
 	Href    string // of its roll; "" if the user may not enter it
+	HasRoll bool   // but that lacks a pupil
 	IsMain  bool   // its button is the filled one of the page
 }
 

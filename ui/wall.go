@@ -5,8 +5,7 @@ import "time"
 // Wall is the wall display. It has counts, and nothing about a single person.
 type Wall struct {
 	Live
-	Count
-	Share   Share
+	Summary
 	School  string
 	Classes []Card
 	Banner  Banner

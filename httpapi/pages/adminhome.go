@@ -103,6 +103,6 @@ func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
 
 func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
 	classes, _, err := s.readClasses(tx)
-	d.Today = ui.Summary{Count: countOf(classes...), Share: shareOf(classes)}
+	d.Today = summaryOf(classes)
 	return err
 }

@@ -40,6 +40,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 			return err
 		}
 		d.Name, d.Count = roll.Group.Name, countOf(roll)
+		d.IsUntaken = roll.NoGate && roll.IsUntaken()
 		d.IsClass = roll.Group.Kind == attendance.Class
 		d.HasLinks = !r.IsOutside && tx.NeedLinks(d.ID) == nil
 		toDecide, err := s.Requests.CountOpen(tx)

@@ -52,12 +52,16 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 			return err
 		}
 		d.Scheduled = site.Version(day) != nil
-		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
+		d.Summary, d.Nights = summaryOf(classes), nightsOf(tx, slices.Concat(classes, others)...)
 		d.IsOff = d.Scheduled && !d.Counting.NotYet && d.People > 0 && d.NoSchool == d.People
-		d.Share, d.Staff = shareOf(classes), staffToday(staffOf(others))
+		if settings.StaffAttendance.IsOn(tx.ReadTx) {
+			d.Staff = staffToday(staffOf(others))
+		}
 		d.Classes, d.Others = cardsOf(r, classes), cardsOf(r, others)
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
-		d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
+		if d.Rolls == nil {
+			d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
+		}
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
 	})
@@ -73,46 +77,24 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 	return readOutlook(r, today, d)
 }
 
-// readWaiting reads what waits for the caller: requests, and classes that are not taken.
+// readWaiting reads what waits for the caller: classes whose roll is wanted, and requests. The filled button is that
+// of the first class that needs a stand-in, or else that of the first request.
 func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dashboard) (err error) {
+	if d.Untaken, err = readWantedRolls(tx, classes); err != nil {
+		return err
+	}
 	if d.ToDecide, err = s.readRequests(tx, "/dashboard"); err != nil {
 		return err
 	}
+
+	needsStandIn := func(x ui.UntakenClass) bool { return x.Leave.Name != "" && x.StandInHref != "" }
 	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() && !x.IsClosed }
-	if i := slices.IndexFunc(d.ToDecide, isOpen); i >= 0 {
+	if i := slices.IndexFunc(d.Untaken.Rows, needsStandIn); i >= 0 {
+		d.Untaken.Rows[i].IsMain = true
+	} else if i := slices.IndexFunc(d.ToDecide, isOpen); i >= 0 {
 		d.ToDecide[i].IsMain = true
 	}
-
-	for _, class := range classes {
-		if !class.IsWanted() {
-			continue
-		}
-		row, err := uiUntakenClass(tx, class)
-		if err != nil {
-			return err
-		}
-		d.Untaken = append(d.Untaken, row)
-	}
 	return nil
-}
-
-// uiUntakenClass returns the row of a class that is not taken. It leads to the roll, or for a caller who may not take
-// that to the page of the class.
-func uiUntakenClass(tx *access.Scope, class register.Roll) (row ui.UntakenClass, err error) {
-	sessions, err := untakenNow(tx, []register.Roll{class})
-	if err != nil {
-		return row, err
-	}
-
-	row.Link = ui.Link{Name: class.Group.Name, Href: sessions[0].Href}
-	for _, id := range tx.PeopleOf(class.Group.ID, store.Responsible) {
-		teacher, err := tx.User(id)
-		if err != nil {
-			return row, err
-		}
-		row.Teachers = append(row.Teachers, teacher.Name)
-	}
-	return row, nil
 }
 
 // The trend has the last weeks with school. It looks further back than that, so that it spans a holiday.
@@ -128,6 +110,9 @@ func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 
 	d.AtRisk = o.AtRisk
 	weeks := uiWeeks(&o.Survey, o.Total, max(0, len(o.Total)-trendWeeksBack), langOf(r.Request))
+	if d.Rolls != nil && d.Rolls.IsOpen() { // On Monday at 07:12, one sick pupil would make the week 0 %.
+		weeks = weeks[:max(0, len(weeks)-1)]
+	}
 	weeks = slices.DeleteFunc(weeks, ui.Week.IsEmpty)
 	d.Trend = ui.WeekChart{Weeks: weeks[max(0, len(weeks)-trendWeeks):]}
 	return nil
@@ -181,6 +166,7 @@ func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
 		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
+		card.IsUntaken = roll.IsUntaken()
 		if i := slices.IndexFunc(roll.Members, isIn(ui.Later)); i >= 0 {
 			card.Start = wallTime(roll.Members[i].Session.Start)
 		}
@@ -250,7 +236,7 @@ func (s *Site) readGroups(r *request, d *ui.Groups) error {
 		var shown []register.Roll
 		for i, listed := first, 0; i < uint64(len(classes)); i++ {
 			roll := classes[i].Only(filters[d.Show])
-			if len(roll.Members) == 0 {
+			if len(roll.Members) == 0 || (d.Show == "away" && !hasFigures(classes[i])) {
 				continue
 			}
 			if listed >= peoplePerPage {
@@ -281,7 +267,7 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 			return err
 		}
 		d.Count, d.Nights = countOf(roll), nightsOf(tx, roll)
-		d.Roll = lists[0]
+		d.Roll, d.IsUntaken = lists[0], roll.IsUntaken()
 		return nil
 	})
 }

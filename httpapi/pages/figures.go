@@ -49,6 +49,37 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 // isUnknown reports whether the row of a member has the letter ?. Without a gate, it has that before the session opens.
 func isUnknown(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 }
 
+// summaryOf returns today's figures of some classes. Without a gate, the share is that of the classes that are taken.
+func summaryOf(classes []register.Roll) ui.Summary {
+	if !hasNoGate(classes) {
+		return ui.Summary{Count: countOf(classes...), Share: shareOf(classes)}
+	}
+
+	var rolls ui.Rolls
+	var taken []register.Roll
+	for _, class := range classes {
+		if class.IsDue() {
+			rolls.Classes = append(rolls.Classes, ui.RollMark{Name: class.Group.Name, IsTaken: hasFigures(class)})
+		} else if i := slices.IndexFunc(class.Members, func(m register.Member) bool { return m.IsLater }); i >= 0 {
+			if start := wallTime(class.Members[i].Session.Start); rolls.StartLater == 0 || start.Before(rolls.Start) {
+				rolls.Start = start
+			}
+			rolls.StartLater++
+		}
+		if hasFigures(class) {
+			taken = append(taken, class)
+		}
+	}
+	rolls.Count = countOf(taken...)
+	return ui.Summary{Count: countOf(classes...), Share: shareOf(taken), Rolls: &rolls}
+}
+
+// hasFigures reports whether a class has school by now, and is taken.
+func hasFigures(class register.Roll) bool { return class.IsDue() && !class.IsUntaken() }
+
+// hasNoGate reports whether some rolls are of a school without a gate.
+func hasNoGate(rolls []register.Roll) bool { return len(rolls) > 0 && rolls[0].NoGate }
+
 // shareOf returns the share of some classes or departments. Every page that shows a share calls it. It is zero while
 // most are unknown: after a power cut, the few who have checked in would make it 100 %.
 func shareOf(classes []register.Roll) (s ui.Share) {
@@ -68,9 +99,14 @@ func shareOf(classes []register.Roll) (s ui.Share) {
 	return s
 }
 
-// staffToday returns the figures of the staff in some rolls.
+// staffToday returns the figures of the staff in some rolls. Without a gate, most are unknown until they save a roll, so
+// the page counts them among all: "2 of 9", and not "2 of 2".
 func staffToday(staff []register.Roll) ui.StaffToday {
-	return ui.StaffToday{Count: countOf(staff...), Share: shareOf(staff)}
+	today := ui.StaffToday{Count: countOf(staff...), Share: shareOf(staff)}
+	if came := today.Present + today.Late; hasNoGate(staff) {
+		today.Share = ui.Share{Came: came, Due: came + today.Away()}
+	}
+	return today
 }
 
 // staffOf returns the rolls without their pupils, whom a club has.
@@ -107,6 +143,11 @@ func partOf(m register.Member) ui.Code {
 
 func hasRequest(m register.Member) bool { return m.HasLeave(attendance.Requested) }
 
+// isAway reports whether a member is known not to be at school.
+func isAway(m register.Member) bool {
+	return m.Excused() || partOf(m) == ui.Absent || partOf(m) == ui.NotYet
+}
+
 func isVisitor(m register.Member) bool { return m.Code == attendance.NoSchool && m.Arrived() }
 
 func isIn(code ui.Code) func(register.Member) bool {
@@ -132,6 +173,7 @@ var filters = map[string]func(register.Member) bool{
 	"all":     func(register.Member) bool { return true },
 	"arrived": register.Member.Arrived,
 	"missing": register.Member.Missing,
+	"away":    isAway,
 	"leave":   func(m register.Member) bool { return m.Excused() && m.Code != attendance.Sick },
 }
 

@@ -58,6 +58,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			return err
 		}
 		d.Count, d.Nights = countOf(classes...), nightsOf(tx, slices.Concat(classes, others)...)
+		d.NoGate = hasNoGate(classes)
 		if d.Untaken, err = untakenNow(tx, classes); err != nil {
 			return err
 		}
@@ -68,8 +69,9 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 				return err
 			}
 		}
+		d.Uncalled = uncalled(classes)
 		return errors.Join(
-			b.readSections(classes, others, d), b.readUncalled(classes, d), b.search(d), b.readUnknownCards(d),
+			b.readSections(classes, others, d), b.search(d), b.readUnknownCards(d),
 			readGaps(tx, classes, d), s.readTellings(tx, slices.Concat(classes, others), t))
 	})
 	if err != nil {
@@ -157,6 +159,7 @@ func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) err
 		if list.key == "leave" {
 			section.Batches = batches
 		}
+		section.IsUnsure = list.key == "teachers" && d.NoGate
 		d.Sections = append(d.Sections, section)
 	}
 	return nil
@@ -226,20 +229,14 @@ func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 	return p, err
 }
 
-func (b rows) readUncalled(classes []register.Roll, d *ui.DeskBoard) error {
+// uncalled returns the classes with a gate that have no roll call. Without a gate, [untakenNow] has them.
+func uncalled(classes []register.Roll) (all []ui.Choice) {
 	for _, roll := range classes {
-		if roll.Session().Number == 0 {
-			continue
-		}
-		at, err := calledAt(b.tx, roll)
-		if err != nil {
-			return err
-		}
-		if at == 0 {
-			d.Uncalled = append(d.Uncalled, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
+		if !roll.NoGate && roll.CalledAt == 0 && roll.Session().Number != 0 {
+			all = append(all, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
 		}
 	}
-	return nil
+	return all
 }
 
 // search finds people by name or number, to check them in by hand.

@@ -174,7 +174,7 @@ func uiUntaken(tx *access.Scope, sessions []untaken.Session) (rows []ui.Untaken)
 	for _, s := range sessions {
 		rows = append(rows, ui.Untaken{
 			Class: s.Class.Name, Day: s.Day.Time(), IsToday: s.Day == tx.Today(), Session: s.Number,
-			Href: rollCallPath(s.Class.ID, s.Day, s.Number),
+			Href: rollCallPath(s.Class.ID, s.Day, s.Number), HasRoll: s.HasRoll,
 		})
 	}
 	return rows

@@ -40,7 +40,10 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 			classes = append(classes, others...)
 		}
 		d.School = tx.Params().School
-		d.Count, d.Share = countOf(classes...), shareOf(classes)
+		d.Summary = summaryOf(classes)
+		if d.Rolls != nil && d.Rolls.IsOpen() {
+			d.Share = ui.Share{}
+		}
 		for _, card := range cardsOf(r, classes) {
 			if card.People == 0 {
 				continue

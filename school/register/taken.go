@@ -63,7 +63,7 @@ func (r Roll) IsWanted() bool { return r.WantedSession().Number != 0 }
 func (r Roll) WantedSession() attendance.DatedSession {
 	for i := range r.Members {
 		m := &r.Members[i]
-		needsTeacher := m.IsUnknown() || (r.NoGate && (m.Arrived() || m.Missing()))
+		needsTeacher := m.IsUnknown() || (r.dependsOnRoll() && (m.Arrived() || m.Missing()))
 		if m.Session.Number == 0 || m.IsLater || !needsTeacher {
 			continue
 		}
@@ -78,8 +78,11 @@ func (r Roll) WantedSession() attendance.DatedSession {
 // IsUntaken reports whether pages show "not taken" in place of the group's figures. A gate that has seen most members
 // keeps the figures, although the roll is wanted.
 func (r Roll) IsUntaken() bool {
-	return r.IsWanted() && (r.NoGate || r.count((*Member).IsUnknown) > r.count((*Member).Arrived))
+	return r.IsWanted() && (r.dependsOnRoll() || r.count((*Member).IsUnknown) > r.count((*Member).Arrived))
 }
+
+// dependsOnRoll reports whether the group is a class without a gate. The staff show themselves by their work.
+func (r Roll) dependsOnRoll() bool { return r.NoGate && r.Group.Kind == attendance.Class }
 
 // IsDue reports whether the session of a member has opened, or the roll is taken ahead of that.
 func (r Roll) IsDue() bool {

@@ -1,6 +1,7 @@
 package untaken
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -14,6 +15,8 @@ type Session struct {
 	Class  attendance.Group
 	Day    attendance.Day
 	Number uint8 // counted from 1
+
+	HasRoll bool // but that lacks a pupil, who may have joined after it; only Recent sets it
 }
 
 // Recent returns the sessions of a class that its teacher can still enter, the latest first: those of today and of the
@@ -38,13 +41,21 @@ func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, erro
 			all = state.appendSessions(all, class, day)
 		}
 	}
+
+	for i, session := range all {
+		_, err := s.RollCall(class.ID, session.Day, session.Number)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
+			return nil, err
+		}
+		all[i].HasRoll = err == nil
+	}
 	return all, nil
 }
 
 func (d classDay) appendSessions(all []Session, class attendance.Group, day attendance.Day) []Session {
 	for i, isNotTaken := range d.isNotTaken {
 		if isNotTaken {
-			all = append(all, Session{class, day, uint8(i + 1)})
+			all = append(all, Session{Class: class, Day: day, Number: uint8(i + 1)})
 		}
 	}
 	return all

@@ -1,0 +1,118 @@
+//go:build !race
+
+package httpapi_test
+
+import (
+	"html"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/presstest"
+)
+
+var (
+	// gateWords claim that a person has not come. They are also sought in attributes, which a screen reader speaks.
+	gateWords = regexp.MustCompile(`(?i)not here|(no one has|no staff have) arrived|\b0 (of|dari) \d+|` +
+		`belum datang|belum ada (guru )?yang datang|guru tidak hadir`)
+	shares = regexp.MustCompile(`class="share">\d+%|\d+ % (of the pupils|siswa)`)
+)
+
+// reader is a site that changes nothing, and keeps the pages that it serves in one language.
+type reader struct {
+	http.Handler
+	lang  string
+	pages map[string]string // by address
+}
+
+// Fork implements presstest.Site.
+func (s reader) Fork(f func(presstest.Site) error) error { return f(s) }
+
+// ServeHTTP implements http.Handler. Of the forms, it takes only those that open a link or pair a device.
+func (s reader) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	isEntrance := slices.Contains([]string{"/family", "/wall"}, r.URL.Path)
+	if (r.Method == http.MethodPost && !isEntrance) || r.URL.Query().Has("lang") {
+		w.WriteHeader(http.StatusNoContent)
+		return
+	}
+
+	r.Header.Set("Accept-Language", s.lang)
+	page := httptest.NewRecorder()
+	s.Handler.ServeHTTP(page, r)
+	isManual := strings.HasPrefix(r.URL.Path, "/guide") || strings.HasPrefix(r.URL.Path, "/api/docs")
+	if strings.HasPrefix(page.Header().Get("Content-Type"), "text/html") && !isManual {
+		s.pages[r.URL.RequestURI()] = html.UnescapeString(page.Body.String())
+	}
+	maps.Copy(w.Header(), page.Header())
+	w.WriteHeader(page.Code)
+	_, _ = page.Body.WriteTo(w) // The crawl reads from memory.
+}
+
+// newMorningWithoutAGate returns a school at 07:12 on its first day. X-2 is taken, X-1 is not, and X-3 starts at 13:00.
+func newMorningWithoutAGate(t *testing.T) *livedSchool {
+	t.Helper()
+	s := newYoungSchool(t, false)
+	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.countFrom(mustDay(t, monday))
+	s.addStaff()
+	s.node.setUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class}, attendance.PutGroup{
+		Name: "Guru", Kind: attendance.Department, AddMembers: []uint64{teacherID, livedPrincipal, livedClerk},
+	})
+	s.addPupil("Dewi", 3, monday)
+	s.assignHours(`"group_id":3`, "13:00", "17:30")
+	s.addGuardian(aniID, anisPhone)
+	s.node.setUp(t, attendance.PutFact{Content: anisLink})
+
+	s.setClock(monday, "07:12")
+	s.request(budiID, "code=sick&first="+monday)
+	s.openRoll(adminID, "/groups/2/roll-call").all().save()
+	return s
+}
+
+// TestNoPageOfASchoolWithoutAGateAwaitsAnyoneBeforeTheRoll opens every page that each role is offered.
+func TestNoPageOfASchoolWithoutAGateAwaitsAnyoneBeforeTheRoll(t *testing.T) {
+	t.Parallel()
+	mustReach := map[string]string{
+		"administrator": "/admin", "principal": "/dashboard", "front desk": "/desk/inside",
+		"homeroom teacher": "/groups/1", "counsellor": "/", "subject teacher": "/", "pupil": "/history",
+		"guardian": "/family/3", "wall": "/wall",
+	}
+	breadth := presstest.Breadth{PerFamily: 3, Leaves: []string{"/guide", "/api/docs"}}
+
+	for _, lang := range []string{"en", "id"} {
+		s := newMorningWithoutAGate(t)
+		s.codes["display"] = s.newDisplay("[]")
+		visitors := s.visitors(false)
+		for role, path := range mustReach {
+			site := reader{s.site, lang, make(map[string]string)}
+			if _, err := presstest.Crawl(t.Context(), site, visitors[role], breadth); err != nil {
+				t.Fatalf("%s: %v", role, err)
+			}
+			if !strings.Contains(site.pages[path], `<html lang="`+lang) {
+				t.Errorf("%s has not read %s in %s", role, path, lang)
+			}
+			for address, page := range site.pages {
+				isReport := strings.HasPrefix(address, "/recap") || strings.HasPrefix(address, "/weeks")
+				wantNothingAssumed(t, role+" reads "+address, page, isReport)
+			}
+		}
+	}
+}
+
+// wantNothingAssumed checks that a page has no words of a gate, and no share. A report may have that of X-2.
+func wantNothingAssumed(t *testing.T, what, page string, isReport bool) {
+	t.Helper()
+	if at := gateWords.FindStringIndex(page); at != nil {
+		t.Errorf("%s: …%s…", what, page[max(0, at[0]-80):min(len(page), at[1]+40)])
+	}
+	for _, share := range shares.FindAllString(page, -1) {
+		if !isReport || !strings.HasSuffix(share, ">100%") {
+			t.Errorf("%s: it has the share %s", what, share)
+		}
+	}
+}

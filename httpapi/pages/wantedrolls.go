@@ -1,0 +1,142 @@
+package pages
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// This file reads the rows of the overview about the classes whose roll is wanted.
+
+// maxWantedRows is the number of unfolded rows, unless more teachers are on leave.
+const maxWantedRows = 3
+
+// readWantedRolls returns the classes whose roll is wanted. With a gate, more than two share one folded row.
+func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClasses, error) {
+	var onLeave, others []ui.UntakenClass
+	standIns := make(map[attendance.Day][]access.StandIn)
+	for _, class := range classes {
+		session := class.WantedSession()
+		if session.Number == 0 {
+			continue
+		}
+		if _, isRead := standIns[session.Day]; !isRead {
+			all, err := access.StandInsOn(tx.ReadTx, session.Day)
+			if err != nil {
+				return ui.UntakenClasses{}, err
+			}
+			standIns[session.Day] = all
+		}
+
+		row, err := uiWantedRoll(tx, class.Group, session, standIns[session.Day])
+		if err != nil {
+			return ui.UntakenClasses{}, err
+		}
+		if row.Leave.Name != "" {
+			onLeave = append(onLeave, row)
+		} else {
+			others = append(others, row)
+		}
+	}
+
+	shown := len(others)
+	if !hasNoGate(classes) && shown > 2 {
+		shown = 0
+	} else if room := max(maxWantedRows-len(onLeave), 0); shown > room+1 { // A fold for one row saves no space.
+		shown = room
+	}
+	return ui.UntakenClasses{Rows: slices.Concat(onLeave, others[:shown]), Folded: others[shown:]}, nil
+}
+
+// uiWantedRoll returns the row of a class: who should take its roll, and what the caller can do about it.
+func uiWantedRoll(
+	tx *access.Scope, class attendance.Group, session attendance.DatedSession, standIns []access.StandIn,
+) (ui.UntakenClass, error) {
+	row := ui.UntakenClass{ID: class.ID, Link: ui.Link{Name: class.Name, Href: classPath(class.ID)}}
+	expected, err := readTeachers(tx, session, &row)
+	if err != nil {
+		return row, err
+	}
+	for _, x := range standIns {
+		if x.GroupID == class.ID {
+			row.StandIns = append(row.StandIns, x.Teacher.Name)
+			expected = append(expected, x.Teacher.ID)
+		}
+	}
+
+	row.MayTake, err = tx.MayTakeRoll(class.ID, session.Day)
+	if err != nil {
+		return row, err
+	}
+	if row.MayTake {
+		row.Href = rollCallPath(class.ID, session.Day, session.Number)
+	}
+	if len(expected) == 0 && tx.MayNameStandIns() {
+		row.StandInHref = standInPathOf(class.ID, session.Day)
+	}
+	row.MayRemind = len(expected) > 0 && !slices.Contains(expected, tx.Viewer.ID)
+	return row, nil
+}
+
+// readTeachers reads who is in charge of a class, and returns those who are not on leave. The leave of one teacher
+// matters only if the class has no other.
+func readTeachers(tx *access.Scope, s attendance.DatedSession, row *ui.UntakenClass) (expected []uint64, _ error) {
+	for _, id := range tx.PeopleOf(row.ID, store.Responsible) {
+		teacher, err := tx.User(id)
+		if err != nil {
+			return nil, err
+		}
+		if !teacher.Active {
+			continue
+		}
+		leave, err := readLeaveNow(tx, teacher, s)
+		if err != nil {
+			return nil, err
+		}
+
+		if leave.Name != "" {
+			row.Leave = leave
+			continue
+		}
+		row.Teachers = append(row.Teachers, teacher.Name)
+		expected = append(expected, id)
+	}
+
+	if len(expected) > 0 {
+		row.Leave = ui.TeacherLeave{}
+	}
+	return expected, nil
+}
+
+// readLeaveNow returns the requested or approved leave that keeps a teacher from a session now, if the caller may see
+// it. At 07:12, leave from 10:00 does not. Before the session, its start counts.
+func readLeaveNow(tx *access.Scope, teacher attendance.User, s attendance.DatedSession) (ui.TeacherLeave, error) {
+	entered, err := tx.FactsBySeq(teacher.ID, s.Day.Only().Widen(1))
+	if err != nil {
+		return ui.TeacherLeave{}, err
+	}
+
+	zone := tx.Params().Zone
+	now := max(tx.Now(), zone.At(s.Day, s.Start))
+	for _, f := range slices.Backward(entered) {
+		n, isNote := f.Content.(attendance.Note)
+		isLeave := isNote && n.Code != attendance.Late
+		if !isLeave || (n.State != attendance.Requested && n.State != attendance.Approved) {
+			continue
+		}
+
+		part, covers := n.In(s)
+		hasBegun := !part.From.Set || zone.At(s.Day, part.From.At) <= now
+		hasEnded := part.Until.Set && zone.At(s.Day, part.Until.At) <= now
+		if covers && hasBegun && !hasEnded && facts.Sees(tx, f) {
+			isRequest := n.State == attendance.Requested
+			return ui.TeacherLeave{Name: teacher.Name, IsSick: n.Code == attendance.Sick, IsRequest: isRequest}, nil
+		}
+	}
+	return ui.TeacherLeave{}, nil
+}

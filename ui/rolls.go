@@ -1,0 +1,97 @@
+package ui
+
+import (
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+)
+
+// Rolls shows how far the classes of a school without a gate are with today's roll.
+type Rolls struct {
+	Classes []RollMark // those whose session has opened, in the order of a school
+	Count              // of those that are taken
+
+	StartLater int       // classes
+	Start      time.Time // of the first of them
+}
+
+// RollMark is the chip of a class.
+type RollMark struct {
+	Name    string
+	IsTaken bool
+}
+
+// Label returns the short name of the class.
+func (m RollMark) Label() string { return shortName(m.Name) }
+
+// shortName returns the name of a class without the word for a class: "4" for "Kelas 4".
+func shortName(class string) string {
+	word, rest, ok := strings.Cut(class, " ")
+	if ok && slices.Contains([]string{"kelas", "class", "grade"}, strings.ToLower(word)) {
+		return rest
+	}
+	return class
+}
+
+// Taken returns the number of classes that are taken.
+func (r Rolls) Taken() (n int) {
+	for _, class := range r.Classes {
+		if class.IsTaken {
+			n++
+		}
+	}
+	return n
+}
+
+// IsOpen reports whether a class is not taken. No page shows a percentage until then.
+func (r Rolls) IsOpen() bool { return r.Taken() < len(r.Classes) }
+
+// Longest returns the number of characters of the longest label, which sets the width of all chips.
+func (r Rolls) Longest() (n int) {
+	for _, class := range r.Classes {
+		n = max(n, utf8.RuneCountInString(class.Label()))
+	}
+	return n
+}
+
+// NotInSchool returns how many pupils of the classes that are taken are known to be away.
+func (r Rolls) NotInSchool() int { return r.Away() - r.Unknown }
+
+// UntakenClass is a class whose roll is wanted.
+type UntakenClass struct {
+	Link              // to the roll, or for a user who may not take that to the class
+	ID       uint64   // of the group
+	Teachers []string // those in charge who are not on leave
+	Leave    TeacherLeave
+	StandIns []string
+
+	MayTake     bool
+	MayRemind   bool   // another person is expected to take the roll
+	StandInHref string // "" unless the class needs a stand-in, and the user may name one
+	IsMain      bool   // its first button is the filled one of the page
+}
+
+// Label returns the short name of the class for a tile, or "?" if that is too long.
+func (c UntakenClass) Label() string {
+	if short := strings.ReplaceAll(shortName(c.Name), " ", ""); utf8.RuneCountInString(short) <= 4 {
+		return short
+	}
+	return Unknown.Letter()
+}
+
+// TeacherLeave is why a class has none of its teachers. The zero value means that it has one.
+type TeacherLeave struct {
+	Name      string
+	IsSick    bool
+	IsRequest bool // it waits for a decision
+}
+
+// UntakenClasses has the rows of the overview. The folded ones keep the rest of the page in reach on a phone.
+type UntakenClasses struct {
+	Rows   []UntakenClass // those whose teacher is on leave come first
+	Folded []UntakenClass
+}
+
+// Len returns the number of classes.
+func (u UntakenClasses) Len() int { return len(u.Rows) + len(u.Folded) }
