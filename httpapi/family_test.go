@@ -347,7 +347,7 @@ func TestGuardianSeesWhatTheGateAndTheTeacherSay(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamilyOfAnAbsentee(t)
 	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"out"}`)
-	mother.open(anisPage, http.StatusOK, "? Not taken Left at 09:00", "This does not count as an absence.")
+	mother.open(anisPage, http.StatusOK, "? Roll not taken yet Left at 09:00", "This does not count as an absence.")
 
 	s.setClock(monday, "09:10")
 	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"in"}`)

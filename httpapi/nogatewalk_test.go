@@ -18,7 +18,8 @@ import (
 
 var (
 	// gateWords claim that a person has not come. They are also sought in attributes, which a screen reader speaks.
-	gateWords = regexp.MustCompile(`(?i)not here|(no one has|no staff have) arrived|\b0 (of|dari) \d+|` +
+	gateWords = regexp.MustCompile(`(?i)not here|(no one has|no staff have) arrived|` +
+		`\b0 (of|dari) \d+ (have|here|pupils|staff|sudah|hadir|siswa|guru)|<h1><strong>0<|` +
 		`belum datang|belum ada (guru )?yang datang|guru tidak hadir`)
 	shares = regexp.MustCompile(`class="share">\d+%|\d+ % (of the pupils|siswa)`)
 )
@@ -70,7 +71,7 @@ func newMorningWithoutAGate(t *testing.T) *livedSchool {
 
 	s.setClock(monday, "07:12")
 	s.request(budiID, "code=sick&first="+monday)
-	s.openRoll(adminID, "/groups/2/roll-call").all().save()
+	s.takeSecondClass(adminID)
 	return s
 }
 

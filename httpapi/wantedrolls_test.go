@@ -2,6 +2,7 @@ package httpapi_test
 
 import (
 	"fmt"
+	"net/http"
 	"net/url"
 	"strings"
 	"testing"
@@ -17,6 +18,13 @@ func newRollMorning(t *testing.T) school {
 	s.node.setUpAll(t, settings.Gate.Put(false), settings.WiderRights.Put(true))
 	s.setClock(monday, "07:12")
 	return s
+}
+
+// takeSecondClass saves the roll of X-2, in which all are present.
+func (s school) takeSecondClass(who int) {
+	s.t.Helper()
+	const path = "/groups/2/roll-call"
+	s.form(who, path, s.openRoll(who, path+"?all=true").values.Encode(), http.StatusSeeOther)
 }
 
 // wallWords returns a function that reads a new wall display.
@@ -49,7 +57,7 @@ func TestWithoutAGateThePercentageWaitsForTheLastClass(t *testing.T) {
 	s.wantWords(principalID, "/dashboard/board", "1 pupil is away 1 sick")
 	s.wantWords(principalID, "/groups?show=away", "Budi", "!Ani", "!Citra")
 
-	s.openRoll(principalID, "/groups/2/roll-call").all().save()
+	s.takeSecondClass(principalID)
 	s.wantWords(principalID, "/dashboard/board",
 		"67% present", "All classes are taken. 2 of 3 pupils are present.", "!Roll not taken yet")
 	wantParts(t, wall(), "2 of 3 have arrived", "67 % of the pupils")
@@ -60,7 +68,7 @@ func TestWithoutAGateLeaveAndPhonesAreNoRoll(t *testing.T) {
 	s := newRollMorning(t)
 	s.must(adminID, "POST /notes", `{"user_id":4,"code":"sick","first":"`+monday+`"}`)
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
-	s.openRoll(adminID, "/groups/2/roll-call").all().save()
+	s.takeSecondClass(adminID)
 
 	s.wantWords(principalID, "/dashboard", "X-1 Not taken X-2 Taken In that class, 1 of 1 pupils", "!%", "!is away")
 	s.wantWords(principalID, "/groups/1/members", "Roll not taken yet", "!have arrived")
@@ -81,7 +89,10 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	s.setClock(monday, "13:05")
 	s.wantWords(principalID, "/dashboard/board", "1 of 2 classes taken", "!%")
 
-	s.setClock(sunday, "07:12")
+	s.node.setUp(t, attendance.PutFact{Content: attendance.SpecialDay{
+		Name: "Libur", Dates: attendance.Dates{First: mustDay(t, tuesday), Last: mustDay(t, tuesday)},
+	}})
+	s.setClock(tuesday, "07:12")
 	s.wantWords(principalID, "/dashboard/board", "There is no school today.", "!taken")
 
 	params := attendance.DefaultParams()
@@ -147,8 +158,10 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 	s.wantWords(principalID, "/dashboard",
 		"Waiting for you", "reported sick today Choose a stand-in Take it yourself", "X-2 is not taken yet")
 
-	duty := `{"user_id":7,"kind":"stand_in","group_id":1,"first":%q,"last":%[1]q}`
-	s.must(adminID, "POST /duties", fmt.Sprintf(duty, monday))
+	s.node.setUp(t, attendance.PutFact{Content: attendance.Duty{
+		UserID: sariID, Post: attendance.StandInDuty, Cover: attendance.Cover{GroupID: 1},
+		Dates: attendance.Dates{First: mustDay(t, monday), Last: mustDay(t, monday)},
+	}})
 	s.wantWords(principalID, "/dashboard", "reported sick today Stand-in: Sari Take", "!Take it yourself")
 }
 

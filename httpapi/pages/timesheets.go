@@ -107,14 +107,12 @@ func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []a
 		}
 
 		for _, s := range unknown {
-			session := untaken.Session{Class: g, Day: s.Day, Number: s.Number}
-			may, errMay := mayTake(tx, session)
-			closings, err := tx.Closings(g.ID, s.Day.Only())
-			if err := cmp.Or(errMay, err); err != nil {
+			may, err := tx.MayTakeRoll(g.ID, s.Day)
+			if err != nil {
 				return nil, err
 			}
-			if may && len(closings) == 0 && (tx.Everyone() || s.Day >= tx.Today()-attendance.NoteDaysBack) {
-				open = append(open, session)
+			if may {
+				open = append(open, untaken.Session{Class: g, Day: s.Day, Number: s.Number})
 			}
 		}
 	}

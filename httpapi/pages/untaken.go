@@ -123,7 +123,7 @@ func (s *Site) readOwnUntaken(tx *access.Scope) ([]ui.Untaken, error) {
 func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown []ui.Untaken, err error) {
 	sessions, err := s.Untaken.Recent(tx, class)
 	for i, row := range uiUntaken(tx, sessions) {
-		may, err := mayTake(tx, sessions[i])
+		may, err := tx.MayTakeRoll(class.ID, sessions[i].Day)
 		if err != nil {
 			return nil, err
 		}
@@ -150,7 +150,7 @@ func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error)
 
 	rows := uiUntaken(tx, sessions)
 	for i, session := range sessions {
-		may, err := mayTake(tx, session)
+		may, err := tx.MayTakeRoll(session.Class.ID, session.Day)
 		if err != nil {
 			return nil, err
 		}
@@ -159,15 +159,6 @@ func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error)
 		}
 	}
 	return rows, nil
-}
-
-// mayTake reports whether the caller may enter the roll of a recent session.
-func mayTake(tx *access.Scope, s untaken.Session) (bool, error) {
-	mine, err := tx.ToChangeFor(s.Day.Only(), tx.PeopleOf(s.Class.ID, store.Member)...)
-	if err != nil {
-		return false, err
-	}
-	return mine.NeedGroup(s.Class.ID) == nil, nil
 }
 
 func uiUntaken(tx *access.Scope, sessions []untaken.Session) (rows []ui.Untaken) {

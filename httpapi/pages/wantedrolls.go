@@ -58,7 +58,7 @@ func uiWantedRoll(
 	tx *access.Scope, class attendance.Group, session attendance.DatedSession, standIns []access.StandIn,
 ) (ui.UntakenClass, error) {
 	row := ui.UntakenClass{ID: class.ID, Link: ui.Link{Name: class.Name, Href: classPath(class.ID)}}
-	expected, err := readTeachers(tx, session, &row)
+	expected, err := readInCharge(tx, session, &row)
 	if err != nil {
 		return row, err
 	}
@@ -74,18 +74,18 @@ func uiWantedRoll(
 		return row, err
 	}
 	if row.MayTake {
-		row.Href = rollCallPath(class.ID, session.Day, session.Number)
+		row.Href = returning(rollCallPath(class.ID, session.Day, session.Number), dashboardTab.Href)
 	}
 	if len(expected) == 0 && tx.MayNameStandIns() {
-		row.StandInHref = standInPathOf(class.ID, session.Day)
+		row.StandInHref = returning(standInPathOf(class.ID, session.Day), dashboardTab.Href)
 	}
 	row.MayRemind = len(expected) > 0 && !slices.Contains(expected, tx.Viewer.ID)
 	return row, nil
 }
 
-// readTeachers reads who is in charge of a class, and returns those who are not on leave. The leave of one teacher
+// readInCharge reads who is in charge of a class, and returns those who are not on leave. The leave of one teacher
 // matters only if the class has no other.
-func readTeachers(tx *access.Scope, s attendance.DatedSession, row *ui.UntakenClass) (expected []uint64, _ error) {
+func readInCharge(tx *access.Scope, s attendance.DatedSession, row *ui.UntakenClass) (expected []uint64, _ error) {
 	for _, id := range tx.PeopleOf(row.ID, store.Responsible) {
 		teacher, err := tx.User(id)
 		if err != nil {
