@@ -14,6 +14,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/presstest"
+	"github.com/hadir-school/hadir/tests/slots"
 )
 
 var (
@@ -46,7 +47,8 @@ func (s reader) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	page := httptest.NewRecorder()
 	s.Handler.ServeHTTP(page, r)
 	isManual := strings.HasPrefix(r.URL.Path, "/guide") || strings.HasPrefix(r.URL.Path, "/api/docs")
-	if strings.HasPrefix(page.Header().Get("Content-Type"), "text/html") && !isManual {
+	isPage := page.Code == http.StatusOK && strings.HasPrefix(page.Header().Get("Content-Type"), "text/html")
+	if isPage && !isManual {
 		s.pages[r.URL.RequestURI()] = html.UnescapeString(page.Body.String())
 	}
 	maps.Copy(w.Header(), page.Header())
@@ -75,29 +77,49 @@ func newMorningWithoutAGate(t *testing.T) *livedSchool {
 	return s
 }
 
-// TestNoPageOfASchoolWithoutAGateAwaitsAnyoneBeforeTheRoll opens every page that each role is offered.
-func TestNoPageOfASchoolWithoutAGateAwaitsAnyoneBeforeTheRoll(t *testing.T) {
+// TestNoPageAssumesAGateBeforeTheRoll opens the pages about today as each role. Its slot follows all links from there.
+func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
 	t.Parallel()
-	mustReach := map[string]string{
-		"administrator": "/admin", "principal": "/dashboard", "front desk": "/desk/inside",
-		"homeroom teacher": "/groups/1", "counsellor": "/", "subject teacher": "/", "pupil": "/history",
-		"guardian": "/family/3", "wall": "/wall",
+	pagesOf := map[string][]string{
+		"administrator":    {"/admin", "/dashboard", "/groups/3", "/groups/3/members", "/recap?month=2026-11"},
+		"principal":        {"/dashboard", "/dashboard/board", "/groups", "/groups/1/members", "/timesheets"},
+		"front desk":       {"/", "/desk", "/desk/board", "/desk/inside"},
+		"homeroom teacher": {"/", "/groups/1", "/groups/1/board", "/people/3/days/" + monday, "/recap"},
+		"counsellor":       {"/", "/at-risk"},
+		"subject teacher":  {"/"},
+		"staff":            {"/", "/check-in"},
+		"pupil":            {"/check-in", "/history"},
+		"guardian":         nil,
+		"wall":             nil,
 	}
-	breadth := presstest.Breadth{PerFamily: 3, Leaves: []string{"/guide", "/api/docs"}}
+	entered := map[string][]string{"guardian": {"/family/3"}, "wall": {"/wall/counts"}}
+	breadth := presstest.Breadth{PerFamily: 2, Leaves: []string{"/guide", "/api/docs"}}
 
+	s := newMorningWithoutAGate(t)
 	for _, lang := range []string{"en", "id"} {
-		s := newMorningWithoutAGate(t)
 		s.codes["display"] = s.newDisplay("[]")
 		visitors := s.visitors(false)
-		for role, path := range mustReach {
-			site := reader{s.site, lang, make(map[string]string)}
-			if _, err := presstest.Crawl(t.Context(), site, visitors[role], breadth); err != nil {
+		for role, paths := range pagesOf {
+			v, b, site := visitors[role], breadth, reader{s.site, lang, make(map[string]string)}
+			for _, path := range paths {
+				v.Start = append(v.Start, managedNode.URL+path)
+			}
+			if paths != nil && !slots.Long(t) {
+				b.Leaves = []string{"/"}
+			}
+			if _, err := presstest.Crawl(t.Context(), site, v, b); err != nil {
 				t.Fatalf("%s: %v", role, err)
 			}
-			if !strings.Contains(site.pages[path], `<html lang="`+lang) {
-				t.Errorf("%s has not read %s in %s", role, path, lang)
+
+			for _, path := range slices.Concat(paths, entered[role]) {
+				if site.pages[path] == "" {
+					t.Errorf("%s has not read %s", role, path)
+				}
 			}
 			for address, page := range site.pages {
+				if strings.Contains(page, "<html") && !strings.Contains(page, `<html lang="`+lang) {
+					t.Errorf("%s reads %s in another language than %s", role, address, lang)
+				}
 				isReport := strings.HasPrefix(address, "/recap") || strings.HasPrefix(address, "/weeks")
 				wantNothingAssumed(t, role+" reads "+address, page, isReport)
 			}
