@@ -162,7 +162,8 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 		UserID: sariID, Post: attendance.StandInDuty, Cover: attendance.Cover{GroupID: 1},
 		Dates: attendance.Dates{First: mustDay(t, monday), Last: mustDay(t, monday)},
 	}})
-	s.wantWords(principalID, "/dashboard", "reported sick today Stand-in: Sari Take", "!Take it yourself")
+	s.wantWords(principalID, "/dashboard",
+		"reported sick today Stand-in: Sari Take Change the stand-in", "!Take it yourself")
 }
 
 func TestCounsellorIsNotToldWhyATeacherIsAway(t *testing.T) {

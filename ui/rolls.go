@@ -68,9 +68,12 @@ type UntakenClass struct {
 
 	MayTake     bool
 	MayRemind   bool   // another person is expected to take the roll
-	StandInHref string // "" unless the class needs a stand-in, and the user may name one
+	StandInHref string // "" unless the class needs or has a stand-in, and the user may name one
 	IsMain      bool   // its first button is the filled one of the page
 }
+
+// OffersStandIn reports whether the class has no one for its roll, and the user may name someone.
+func (c UntakenClass) OffersStandIn() bool { return c.StandInHref != "" && len(c.StandIns) == 0 }
 
 // Label returns the short name of the class for a tile, or "?" if that is too long.
 func (c UntakenClass) Label() string {

@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -61,8 +60,8 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if err != nil {
 			return err
 		}
-		return errors.Join(
-			s.readPupils(tx, day, roll, d), readSession(tx, roll, d), readOwnGroups(tx, d), t.keep(tx, told))
+		readSession(tx, roll, d)
+		return errors.Join(s.readPupils(tx, day, roll, d), readOwnGroups(tx, d), t.keep(tx, told))
 	})
 
 	t.complete()
@@ -116,16 +115,14 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 }
 
 // readSession reads the hours and the roll call of the group's running session.
-func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) error {
+func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) {
 	session := roll.Session()
 	if session.Number == 0 {
-		return nil
+		return
 	}
 	d.Hours = &uiHours([]attendance.Hours{session.Hours})[0]
 	d.MayCall = mayCall(tx, roll)
-	at, err := calledAt(tx, roll)
-	d.Called = site(tx.Params().Zone).local(at)
-	return err
+	d.Called = site(tx.Params().Zone).local(roll.CalledAt)
 }
 
 // mayCall reports whether a group has a running session whose roll the caller may take.
@@ -144,17 +141,6 @@ func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 		}
 	}
 	return all
-}
-
-// calledAt returns the time of the roll call in a group's running session; 0 for none.
-func calledAt(tx *access.Scope, roll register.Roll) (attendance.Millis, error) {
-	session := roll.Session()
-	f, err := tx.RollCall(roll.Group.ID, session.Day, session.Number)
-	if errors.Is(err, store.ErrNotFound) {
-		return 0, nil
-	}
-	call, _ := f.Content.(attendance.RollCall)
-	return call.At, err
 }
 
 // readOwnGroups links the other groups of a teacher.

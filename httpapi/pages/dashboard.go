@@ -87,7 +87,7 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 		return err
 	}
 
-	needsStandIn := func(x ui.UntakenClass) bool { return x.Leave.Name != "" && x.StandInHref != "" }
+	needsStandIn := func(x ui.UntakenClass) bool { return x.Leave.Name != "" && x.OffersStandIn() }
 	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() && !x.IsClosed }
 	if i := slices.IndexFunc(d.Untaken.Rows, needsStandIn); i >= 0 {
 		d.Untaken.Rows[i].IsMain = true

@@ -76,7 +76,7 @@ func uiWantedRoll(
 	if row.MayTake {
 		row.Href = returning(rollCallPath(class.ID, session.Day, session.Number), dashboardTab.Href)
 	}
-	if len(expected) == 0 && tx.MayNameStandIns() {
+	if (len(row.Teachers) == 0 || len(row.StandIns) > 0) && tx.MayNameStandIns() {
 		row.StandInHref = returning(standInPathOf(class.ID, session.Day), dashboardTab.Href)
 	}
 	row.MayRemind = len(expected) > 0 && !slices.Contains(expected, tx.Viewer.ID)
