@@ -91,7 +91,16 @@ func pages(t *testing.T, lang ui.Lang) map[string]string {
 	keep("dashboard", f, ui.Dashboard{
 		Live: live, Summary: ui.Summary{Count: count}, Classes: cards, Others: cards, Chart: chart, Rows: rows,
 	})
-	keep("wall", signedOut, ui.Wall{Live: live, Count: count, School: "<Ani>", Classes: cards})
+	keep("wall", signedOut, ui.Wall{Live: live, Summary: ui.Summary{Count: count}, School: "<Ani>", Classes: cards})
+	wanted := []ui.UntakenClass{
+		{ID: 1, Link: ui.Link{Name: "<Ani>"}, Leave: ui.TeacherLeave{Name: "<Ani>"}, StandInHref: "/", MayTake: true},
+		{ID: 2, Link: ui.Link{Name: "<Ani>"}, StandIns: []string{"<Ani>"}, StandInHref: "/", MayRemind: true},
+	}
+	rolls := &ui.Rolls{Count: count, Classes: []ui.RollMark{{Name: "<Ani>"}, {Name: "Kelas 4", IsTaken: true}}}
+	keep("dashboard without a gate", f, ui.Dashboard{
+		Live: live, Summary: ui.Summary{Count: count, Rolls: rolls}, Classes: cards,
+		Untaken: ui.UntakenClasses{Rows: wanted[:1], Folded: wanted[1:]},
+	})
 	keep("pairing", signedOut, ui.Pairing{Error: "error.code"})
 	keep("empty dashboard", f, ui.Dashboard{})
 	part("offline roll", "offlineroll", ui.Frame{Lang: lang}, ui.BlankRoll())
