@@ -424,6 +424,8 @@ var probes = map[string]probe{
 	"GET /groups/{id}/board":      {path: "/groups/{group}/board", noOwn: true},
 	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},
 	"GET /groups/{id}/class-list": {path: "/groups/{group}/class-list", noOwn: true},
+	"GET /groups/{id}/practice":   {path: "/groups/{group}/practice", noOwn: true},
+	"POST /groups/{id}/practice":  {path: "/groups/{group}/practice", body: "all=1", media: formMedia, noOwn: true},
 	"POST /groups/{id}/roll-call": { // The matrix has no school day, which only a caller with the right is told.
 		path: "/groups/{group}/roll-call", body: "session=1&date=" + monday, media: formMedia, noOwn: true,
 		want: []int{http.StatusBadRequest},
@@ -520,6 +522,7 @@ var probes = map[string]probe{
 	"POST /admin/calendar/preview":     {body: calendarUpload(holidays), media: uploadMedia},
 	"POST /admin/calendar/import":      {media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/promotion":            {body: "to.1=2&on=2099-07-12", media: formMedia, want: []int{http.StatusSeeOther}},
+	"POST /admin/promotion/strays":     {body: "pick.3=on", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/promotion/undo":       {body: "pick.1=on", media: formMedia, want: []int{http.StatusConflict}},
 	"POST /admin/people/import":        {body: upload("name,email,role\nDewi,dewi@sekolah.test,student\n"), media: uploadMedia, want: []int{http.StatusSeeOther}},
 	"GET /n/{node}/api/v1/cluster":     {path: "/n/n1/api/v1/cluster"},

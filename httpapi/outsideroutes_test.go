@@ -38,6 +38,7 @@ var (
 
 		GET /agenda/board, GET /agenda/own, GET /dashboard, GET /dashboard/board, GET /groups, GET /groups/list,
 		GET /groups/{id}, GET /groups/{id}/board, GET /groups/{id}/members, GET /groups/{id}/class-list,
+		GET /groups/{id}/practice, POST /groups/{id}/practice,
 		GET /groups/{id}/roll-call, POST /groups/{id}/roll-call, GET /groups/{id}/guardians,
 		GET /groups/{id}/notes, POST /groups/{id}/notes,
 		GET /teaching, GET /lessons/new, POST /lessons/new,

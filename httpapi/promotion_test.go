@@ -97,3 +97,27 @@ func TestPromotionPageSaysThatPupilsStayed(t *testing.T) {
 	w.wantDone(w.postForm(adminID, path, second+"&again=on"), path, "promoted")
 	w.wantMembers(9, "[]", "[]", "[3 4 5]")
 }
+
+func TestPromotionShowsAndSettlesLaterChanges(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const path, on = "/admin/promotion", "2026-12-07"
+	s.must(adminID, "POST /groups", `{"name":"XI-1","kind":"class"}`)
+	s.form(adminID, path, "to.1=3&on="+on, http.StatusSeeOther)
+	wantAbsent(t, s.page(adminID, path), `id="strays"`)
+
+	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-11-23"}`)
+	s.form(adminID, "/admin/groups/1/leave", "pick.4=on&as=member", http.StatusSeeOther)
+	stays, left := "Stays in X-1 when the class moves up", "Has left X-1, but still moves up"
+	wantParts(t, wordsOf(s.page(adminID, "/admin/groups/1")), "Citra: "+stays, "Budi: "+left)
+	wantParts(t, s.page(adminID, "/admin/people/5"), stays)
+	wantAbsent(t, s.page(adminID, "/admin/people/3"), stays, left)
+
+	for range 2 {
+		s.form(adminID, path+"/strays", "pick.3=on&pick.4=on&pick.5=on", http.StatusSeeOther)
+		wantParts(t, string(s.must(adminID, "GET /groups/3?date="+on, "").body), `"members":[3,5]`)
+	}
+	wantAbsent(t, s.page(adminID, path), `id="strays"`)
+	s.form(adminID, path+"/undo", "pick.1=on", http.StatusSeeOther)
+	wantParts(t, string(s.must(adminID, "GET /groups/1?date="+on, "").body), `"members":[3,5]`)
+}

@@ -64,6 +64,8 @@ type AgendaBoard struct {
 	School *Count  // of all classes; nil without a duty
 	IsDesk bool    // the teacher has the front desk
 	AtDesk []Pupil // the first who need it
+
+	Coming []ComingClass
 }
 
 // Waits reports whether something waits for the teacher.

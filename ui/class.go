@@ -30,6 +30,8 @@ type Class struct {
 	Doubtful []Link    // see AgendaBoard
 	Untold   Untold
 	HasLinks bool // the user may print the links of guardians
+
+	Coming ComingClass // without pupils from the first day on
 }
 
 // OffersAllPresent reports whether the page offers the roll call with all members ticked. It does while the roll is not

@@ -67,6 +67,7 @@ type AdminGroup struct {
 // GroupPage shows one group, with the forms that change it.
 type GroupPage struct {
 	Inputs
+	Strays                   []Stray    // of the planned promotion of the class
 	List                                // of the members
 	Group                    AdminGroup // current values
 	Edit                     AdminGroup // values in the edit form

@@ -31,6 +31,7 @@ type Person struct {
 // PersonPage shows one person, with the forms that change the account.
 type PersonPage struct {
 	Inputs
+	Strays           []Stray           // the person, in planned promotions
 	Person           Person            // current values
 	Edit             map[string]string // values in the edit form
 	Was              map[string]string // values that the edit form showed first

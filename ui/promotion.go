@@ -15,6 +15,7 @@ type Promotion struct {
 	SomeStayed bool              // the form has left out pupils who move up on another day
 	Matches    []Match
 	Recent     []Promoted
+	Strays     []Stray
 
 	Graduates int // number of those who have left, and are still active
 }
@@ -35,4 +36,12 @@ type Promoted struct {
 	From, To string // names; To is "" for graduates
 	On       time.Time
 	Pupils   int
+}
+
+// Stray is a pupil who stays behind in a promotion, or who is part of it after leaving the class.
+type Stray struct {
+	ID         uint64
+	Name, From string // From is the name of the old class
+	On         time.Time
+	HasLeft    bool
 }

@@ -223,7 +223,10 @@ const (
 	SimilarClass   Code = "similar_class" // new name, existing name
 	NoClassName    Code = "no_class_name"
 	NoClassColumn  Code = "no_class_column"
-	TwoHeadings    Code = "two_headings" // class of the title, class of the tab
+	NotAClass      Code = "not_a_class"   // name
+	UnreadColumn   Code = "unread_column" // title
+	NotPromoted    Code = "not_promoted"  // class, day
+	TwoHeadings    Code = "two_headings"  // class of the title, class of the tab
 	StaffRole      Code = "staff_role"
 	IsPupil        Code = "is_pupil"
 	NotStatus      Code = "not_status"
@@ -238,21 +241,27 @@ const (
 
 // Codes of a file of an attendance machine.
 const (
-	NoLines    Code = "no_lines"
-	NoLineTime Code = "no_line_time"
-	NoLinePIN  Code = "no_line_pin"
-	NoSeconds  Code = "no_seconds"
-	DayOrMonth Code = "day_or_month" // line, date
-	OtherOrder Code = "other_order"  // line, date
+	NoLines     Code = "no_lines"
+	NoLineTime  Code = "no_line_time"
+	NoLinePIN   Code = "no_line_pin"
+	NoPINTitle  Code = "no_pin_title"  // line, titles
+	NoTimeTitle Code = "no_time_title" // line, titles
+	NoGoodLine  Code = "no_good_line"  // line, text
+	NoSeconds   Code = "no_seconds"
+	DayOrMonth  Code = "day_or_month" // line, date
+	OtherOrder  Code = "other_order"  // line, date
 )
 
 var texts = map[Code]string{
-	NoLines:    "has no line with a PIN and a time, as 1_attlog.dat and AGL_001.TXT have: export the attendance log",
-	NoLineTime: "has no readable date and time",
-	NoLinePIN:  "has no readable PIN",
-	NoSeconds:  "has a time without seconds, as spreadsheets save it, and could count twice: use the machine's file",
-	DayOrMonth: "does not show what is day and month in line %v (%v): state their order, and send it again",
-	OtherOrder: "has day and month in another order than stated in line %v (%v): check the order",
+	NoLines:     "has no line with a PIN and a time, as 1_attlog.dat and AGL_001.TXT have: export the attendance log",
+	NoLineTime:  "has no readable date and time",
+	NoLinePIN:   "has no readable PIN",
+	NoPINTitle:  "has no known title for the PIN in line %v (%v): name that column PIN",
+	NoTimeTitle: "has no column with the time of each check-in in line %v (%v): export the log, and not a report",
+	NoGoodLine:  "has no line with a readable PIN and time, such as 2027-08-17 06:58:14: check line %v (%v)",
+	NoSeconds:   "has a time without seconds, as spreadsheets save it, and could count twice: use the machine's file",
+	DayOrMonth:  "does not show what is day and month in line %v (%v): state their order, and send it again",
+	OtherOrder:  "has day and month in another order than stated in line %v (%v): check the order",
 
 	NotPupil:   "is not a pupil, and only pupils have guardians",
 	NotPhone:   "is not a phone number: write it as 0812-3456-7890, or with + and the country code",
@@ -414,6 +423,9 @@ var texts = map[Code]string{
 	SimilarClass:   "%q is created beside %q: if both are one class, spell it the same",
 	NoClassName:    "is not named: write it into the cell, such as VII A",
 	NoClassColumn:  "is named by no column, title or tab: add the column class, or state which one it is",
+	NotAClass:      "%q is created, though it may be a remark: leave the cell empty for a pupil without a new class",
+	UnreadColumn:   "%q is not read, so its values change nothing: state what it holds, or that it is ignored",
+	NotPromoted:    "%v moves up on %v without this pupil: add the pupil to that promotion, or import with that day",
 	TwoHeadings:    "is %q in the title and %q on the tab: correct one, or add the column class",
 	StaffRole:      "is needed in a list that may be of staff: add the column role, or state the role of the list",
 	IsPupil:        "is student, though the list is of teachers: add the column role to change it",

@@ -252,7 +252,7 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 		if len(d.Untaken) > 0 {
 			d.Untaken[0].IsMain = !slices.ContainsFunc(d.Classes, func(c ui.OwnClass) bool { return c.IsWanted })
 		}
-		return errors.Join(s.readDuties(b, d), s.readOwnTellings(tx, t))
+		return errors.Join(addComingClasses(tx, d), s.readDuties(b, d), s.readOwnTellings(tx, t))
 	})
 
 	t.complete()

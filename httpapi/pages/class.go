@@ -41,6 +41,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		d.Name, d.Count = roll.Group.Name, countOf(roll)
 		d.IsUntaken = roll.NoGate && roll.IsUntaken()
 		d.IsClass = roll.Group.Kind == attendance.Class
+		if d.Coming, err = readComingClass(tx, d.ID); err != nil {
+			return err
+		}
 		d.HasLinks = !r.IsOutside && tx.NeedLinks(d.ID) == nil
 		toDecide, err := s.Requests.CountOpen(tx)
 		if err != nil {

@@ -25,9 +25,17 @@ func (s *Site) readClassList(r *request, d *ui.ClassLists) (err error) {
 	}
 	return r.readState(func(tx *access.Scope) error {
 		roll, err := s.Rolls.Of(tx, d.ID)
-		d.Lists = []sheet.Table{blankList(r, roll)}
+		if err != nil {
+			return err
+		}
+		names, err := listedNames(tx, roll)
+		if err != nil {
+			return err
+		}
+
+		d.Lists = []sheet.Table{recap.BlankList(roll.Group.Name, names, langOf(r.Request))}
 		d.MayPrintAll = tx.Viewer.Role == attendance.Admin
-		return err
+		return nil
 	})
 }
 
@@ -35,19 +43,35 @@ func (s *Site) readClassList(r *request, d *ui.ClassLists) (err error) {
 func (s *Site) readClassLists(r *request, d *ui.ClassLists) error {
 	return r.readState(func(tx *access.Scope) error {
 		rolls, err := s.Rolls.All(tx)
+		if err != nil {
+			return err
+		}
+
 		for _, roll := range rolls {
-			if roll.Group.Kind == attendance.Class && len(roll.Members) > 0 {
-				d.Lists = append(d.Lists, blankList(r, roll))
+			names, err := listedNames(tx, roll)
+			if err != nil {
+				return err
+			}
+			if roll.Group.Kind == attendance.Class && len(names) > 0 {
+				d.Lists = append(d.Lists, recap.BlankList(roll.Group.Name, names, langOf(r.Request)))
 			}
 		}
-		return err
+		return nil
 	})
 }
 
-func blankList(r *request, roll register.Roll) sheet.Table {
-	var names []string
+// listedNames returns the names of the members of a group or, before it has any, of its planned pupils.
+func listedNames(tx *access.Scope, roll register.Roll) (names []string, _ error) {
 	for _, m := range roll.Members {
 		names = append(names, m.Name)
 	}
-	return recap.BlankList(roll.Group.Name, names, langOf(r.Request))
+	if len(names) > 0 {
+		return names, nil
+	}
+
+	class, err := readComingClass(tx, roll.Group.ID)
+	if err != nil {
+		return nil, err
+	}
+	return class.Pupils, nil
 }

@@ -133,6 +133,9 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.Offers, err = offersAmong(tx, former); err != nil {
 			return 0, err
 		}
+		if d.Strays, err = comingStrays(tx, func(s people.Stray) bool { return s.From.ID == id }); err != nil {
+			return 0, err
+		}
 		return next, readPlanned(tx, g, d)
 	})
 }

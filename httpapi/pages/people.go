@@ -157,6 +157,9 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		if d.Offers, err = offersAfter(tx, u); err != nil {
 			return err
 		}
+		if d.Strays, err = comingStrays(tx, func(s people.Stray) bool { return s.ID == id }); err != nil {
+			return err
+		}
 		groups, err := people.Memberships(tx.ReadTx, id)
 		for _, g := range groups {
 			m := ui.Membership{ID: g.ID, Name: g.Name, As: g.As, Current: g.Current, First: g.Since.Time()}

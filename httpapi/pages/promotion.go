@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
@@ -23,6 +24,7 @@ func (s *Site) promotionRoutes() []auth.Route {
 		get(promotionPath, access.Admins, p.show),
 		post(promotionPath, access.Admins, p.form(promote)),
 		post(promotionPath+"/undo", access.Admins, p.form(undoPromotion)),
+		post(promotionPath+"/strays", access.Admins, p.form(settleStrays)),
 		post(promotionPath+"/graduates", access.Admins, p.form(deactivateGraduates)),
 	}
 }
@@ -63,6 +65,7 @@ func readPromotion(r *request, d *ui.Promotion) error {
 			})
 		}
 		grade.Sort(d.Recent, func(p ui.Promoted) string { return p.From })
+		d.Strays = uiStrays(change.Strays)
 
 		if d.Targets == nil {
 			d.Targets = make(map[uint64]string)
@@ -115,6 +118,31 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 func undoPromotion(r *request, in *form, _ *ui.Promotion) (next, error) {
 	err := people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
 	return done(promotionPath, "promotion_undone"), err
+}
+
+func settleStrays(r *request, in *form, _ *ui.Promotion) (next, error) {
+	users := in.pickedIDs()
+	if len(users) == 0 {
+		return nil, invalid.New("", invalid.NoChange)
+	}
+	return done(promotionPath, "changed"), people.SettleStrays(r.Context(), r.Caller, in.keyFor("strays"), users)
+}
+
+// comingStrays returns those strays of the planned promotions that keep selects.
+func comingStrays(tx *access.Scope, keep func(people.Stray) bool) ([]ui.Stray, error) {
+	all, err := people.Strays(tx.ReadTx, tx.Today()+1)
+	if err != nil {
+		return nil, err
+	}
+	return uiStrays(slices.DeleteFunc(all, func(s people.Stray) bool { return !keep(s) })), nil
+}
+
+func uiStrays(strays []people.Stray) (all []ui.Stray) {
+	for _, s := range strays {
+		on := s.Promotion.On.Time()
+		all = append(all, ui.Stray{ID: s.ID, Name: s.Name, From: s.From.Name, On: on, HasLeft: s.HasLeft})
+	}
+	return all
 }
 
 func deactivateGraduates(r *request, _ *form, _ *ui.Promotion) (next, error) {

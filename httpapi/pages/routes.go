@@ -51,6 +51,7 @@ func (s *Site) Routes() []auth.Route {
 		s.rollCallRoutes(),
 		s.standInRoutes(),
 		s.classListRoutes(),
+		s.practiceRoutes(),
 		s.teachingRoutes(),
 		s.lessonRoutes(),
 		s.deskRoutes(),

@@ -23,6 +23,8 @@ type YearChange struct {
 	Classes []attendance.Group // in the order of a school
 	// Recent are the promotions of this change, which can be undone.
 	Recent []attendance.Promotion
+	// Strays are those of the recent promotions.
+	Strays []Stray
 	// Suggested has the next class of each class that is yet to be promoted, if its name reveals it; 0 if it graduates.
 	Suggested map[uint64]uint64
 }
@@ -45,7 +47,8 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 			change.Recent = append(change.Recent, p)
 		}
 	}
-	return change, nil
+	change.Strays, err = Strays(s.ReadTx, s.Today()-recentDays+1)
+	return change, err
 }
 
 // Classes returns all classes in the order of a school.

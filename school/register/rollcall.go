@@ -98,19 +98,23 @@ type Obstacle string
 
 // The obstacles.
 const (
-	NotBegun    Obstacle = "not_begun"
-	NoSchool    Obstacle = "no_school"
-	TooOld      Obstacle = "too_old"
-	MonthClosed Obstacle = "month_closed"
-	Upgrading   Obstacle = "upgrading"
+	NotBegun       Obstacle = "not_begun"
+	NoSchool       Obstacle = "no_school"
+	BeforeFirstDay Obstacle = "before_first_day"
+	TooOld         Obstacle = "too_old"
+	MonthClosed    Obstacle = "month_closed"
+	Upgrading      Obstacle = "upgrading"
 )
 
+var errNoSession = problem.InvalidField("date", invalid.Choice, "a day on which the group has that session")
+
 var obstacleProblems = map[Obstacle]error{
-	NotBegun:    problem.InvalidField("date", invalid.Choice, "a session that has begun"),
-	NoSchool:    problem.InvalidField("date", invalid.Choice, "a day on which the group has that session"),
-	TooOld:      problem.Forbidden("That day is too long ago for a teacher's roll. Ask an administrator."),
-	MonthClosed: facts.ErrClosedRoll,
-	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
+	NotBegun:       problem.InvalidField("date", invalid.Choice, "a session that has begun"),
+	NoSchool:       errNoSession,
+	BeforeFirstDay: errNoSession,
+	TooOld:         problem.Forbidden("That day is too long ago for a teacher's roll. Ask an administrator."),
+	MonthClosed:    facts.ErrClosedRoll,
+	Upgrading:      problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }
 
 // ReadRollCall returns a group in a session, or a problem unless the caller may act for it on that day. The day 0 is
@@ -282,7 +286,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	case day > s.Today() && !isRunning:
 		return NotBegun, nil
 	case len(r.Seats) == 0 || r.Seats[0].Session.Number == 0:
-		return NoSchool, nil
+		return whyNoSession(s, r.Group.ID, day)
 	case r.Session.Number > 1 && s.Now() < opens:
 		return NotBegun, nil
 	case len(closings) > 0:
@@ -293,4 +297,23 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 		return Upgrading, nil
 	}
 	return "", nil
+}
+
+// whyNoSession returns the obstacle of a day on which no member of a group has a session.
+func whyNoSession(s *access.Scope, group uint64, day attendance.Day) (Obstacle, error) {
+	all, err := s.MembershipsIn(group)
+	if err != nil {
+		return "", err
+	}
+
+	first := attendance.Forever
+	for _, m := range all {
+		if m.Part == store.Member && len(m.Periods) > 0 {
+			first = min(first, m.Periods[0].Since)
+		}
+	}
+	if day < s.Params().CountsFrom || (day < first && first != attendance.Forever) {
+		return BeforeFirstDay, nil
+	}
+	return NoSchool, nil
 }

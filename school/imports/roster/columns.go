@@ -86,6 +86,10 @@ var fields = []field{
 	{leftField, "keluarkarena", "alasankeluar jeniskeluar"},
 }
 
+// newClassTitles are those of the class into which a list moves its pupils. They yield to any other title of a class.
+const newClassTitles = "kelasbaru klsbaru rombelbaru kelastujuan rombeltujuan kelasberikutnya naikkekelas kekelas " +
+	"pindahkekelas penempatankelas newclass nextclass"
+
 // Fields returns the fields that a Mapping can give to a column, without Ignore.
 func Fields() (all []string) {
 	for _, f := range fields {
@@ -121,6 +125,9 @@ var meanings = func() map[string]meaning {
 		for title := range strings.FieldsSeq(f.alsoTitles) {
 			all[title] = meaning{f.name, likely}
 		}
+	}
+	for title := range strings.FieldsSeq(newClassTitles) {
+		all[title] = meaning{classField, possible}
 	}
 	// These words have other meanings in a list.
 	delete(all, leftField)

@@ -189,6 +189,9 @@ func (p *planner) checkNewGroup(e *entry, g *attendance.Group) {
 		}
 		return
 	}
+	if word := compact(g.Name); leftWords.MatchString(word) || outcomeWords.MatchString(word) {
+		e.warn(classField, invalid.NotAClass, shorten(g.Name))
+	}
 	if same := p.byMeaning[grade.Parse(g.Name)]; len(same) > 0 && same[0] != g {
 		e.warn(classField, invalid.SimilarClass, shorten(g.Name), shorten(same[0].Name))
 	}
@@ -207,6 +210,16 @@ func (p *planner) checkClass(w *work, e *entry) {
 		p.classless = header.Place()
 		why := invalid.New(classField, invalid.NoClassColumn)
 		p.warnings = append(p.warnings, newNote(e.sheet, header.Line, "", why))
+	}
+}
+
+// checkPromotions warns of a student who joins a class whose promotion on a later day is decided already.
+func (p *planner) checkPromotions(w *work, e *entry) {
+	for _, later := range p.promotions {
+		joins := func(m move) bool { return m.group.ID == later.From && m.part == store.Member && !m.leave }
+		if later.On > p.On && slices.ContainsFunc(w.moves, joins) {
+			e.warn(classField, invalid.NotPromoted, p.byID[later.From].Name, later.On)
+		}
 	}
 }
 

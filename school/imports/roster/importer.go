@@ -216,7 +216,7 @@ func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{},
 		Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
 		IgnoredSheets: file.ignoredSheets, SkippedRows: slices.Concat(file.skipped, r.leavers),
-		Warnings: slices.Concat(file.question(), r.warnings), PhoneColumns: file.phoneColumns,
+		Warnings: slices.Concat(file.question(), file.unread, r.warnings), PhoneColumns: file.phoneColumns,
 	}}
 	if err := r.apply(ctx, &result.Report); err != nil {
 		return out, fmt.Errorf("import stopped early: %w", err)

@@ -34,6 +34,7 @@ type parser struct {
 	skipped       []Note
 	ignoredSheets []string
 	phoneColumns  []string // titles of numbers without an owner
+	unread        []Note   // see checkColumns
 	fault         *Note    // of a header; only with KeepFile
 }
 
@@ -199,6 +200,7 @@ func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
 	added := p.entries[len(p.entries)-len(t.Rows):]
 	l.checkMerged(added)
 	l.checkUnread(added)
+	p.checkColumns(l, sheet)
 	report := Table{Sheet: sheet, Line: t.Line, Rows: len(t.Rows), Class: l.class, Leavers: l.leavers}
 	if l.role != 0 {
 		report.Role = l.role.String()

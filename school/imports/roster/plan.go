@@ -65,6 +65,8 @@ type planner struct {
 	checked map[*attendance.Group]bool // by checkNewGroup
 	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
 
+	promotions []attendance.Promotion // the last one of each class
+
 	classless string // place of the last header that checkClass has warned of
 	needsRole bool   // The plan has a warning that rows lack their role.
 
@@ -81,6 +83,9 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 		if p.stored, err = readDirectory(tx); err != nil {
 			return nil, err
 		}
+	}
+	if p.promotions, err = tx.Promotions(); err != nil {
+		return nil, err
 	}
 	if err := p.readGroups(entries); err != nil {
 		return nil, err
@@ -112,6 +117,7 @@ func (p *planner) addRow(e *entry) error {
 	why, refused := errors.AsType[invalid.Field](err)
 	if !refused {
 		p.checkClass(w, e)
+		p.checkPromotions(w, e)
 		w.warnings = e.warnings
 		return err
 	}

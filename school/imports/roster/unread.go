@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 
@@ -15,6 +16,15 @@ var (
 	// branchTitle matches the titles of columns that tell the classes of one year apart.
 	branchTitle = regexp.MustCompile(`^((kelas)?parall?el|subkelas|jurusan|peminatan|` +
 		`(program|kompetensi|konsentrasi)(keahlian|studi))$`)
+
+	// classTitle matches the titles that may be above classes, such as "Kelas 2027/2028" and "Tujuan".
+	classTitle = regexp.MustCompile(`kelas|kls|rombel|class|^(baru|tujuan|penempatan|naikke|(tp|ta)?20\d+)$`)
+	// pastTitle matches those of them that are about something else than a pupil's class from now on.
+	pastTitle = regexp.MustCompile(`lama|asal|sebelum|lalu|dari|old|previous|terima|masuk|wali|urut|peringkat|rank`)
+	// newTitle matches a title such as "NIS baru", and captures its field.
+	newTitle = regexp.MustCompile(`^(?:new(.+)|(.+)baru)$`)
+	// outcomeWords matches the results of a school year that leftWords lacks.
+	outcomeWords = regexp.MustCompile(`^((tidak|tdk)?naik|tinggal|tetap|mengulang|mutasi)(kelas)?$`)
 )
 
 // isUnread reports whether a column has no field, and a title that matches. It is false if a Mapping ignores it.
@@ -53,4 +63,35 @@ func (l *list) checkUnread(entries []entry) {
 			e.warn(classField, invalid.OnlyYear, e.classes[0])
 		}
 	}
+}
+
+// checkColumns warns of each column that is left unread, although the list may have been made for it. Without the
+// warning, a list with "Kelas" and "Kelas baru" would move no pupil, and look successful.
+func (p *parser) checkColumns(l list, sheet string) {
+	read := slices.Collect(maps.Values(l.layout))
+	for i, c := range l.columns {
+		samples := l.Columns[i].Samples
+		if c.certainty == stated || slices.Contains(read, i) || len(samples) == 0 || !l.mayMatter(c, samples) {
+			continue
+		}
+		note := newNote(sheet, l.Line, "", invalid.New("", invalid.UnreadColumn, c.title))
+		if !slices.ContainsFunc(p.unread, func(n Note) bool { return n.Reason == note.Reason }) {
+			p.unread = append(p.unread, note)
+		}
+	}
+}
+
+// mayMatter reports whether a column has new values of a field, or other classes than those that are read.
+func (l *list) mayMatter(c column, samples []string) bool {
+	title := compact(c.title)
+	if m := newTitle.FindStringSubmatch(title); m != nil && meaningOf(m[1]+m[2]).field != "" {
+		return true
+	}
+	if at, found := l.layout[classField]; found && slices.Equal(samples, l.Columns[at].Samples) {
+		return false
+	}
+
+	isClass := func(text string) bool { return hasYear(text) && (!isYear(text) || !l.has(classField, yearClassField)) }
+	isAboutClass := classTitle.MatchString(title) && !pastTitle.MatchString(title) && !branchTitle.MatchString(title)
+	return isAboutClass && (slices.ContainsFunc(samples, isClass) || c.meaning == meaning{classField, possible})
 }

@@ -1,7 +1,8 @@
 // Package usb reads the files that attendance machines write to a USB stick.
 //
 // 1_attlog.dat has no header. Its columns are PIN, time, number of the machine and status. AGL_001.TXT has a header,
-// whose columns differ between machines. Both may have passed through a spreadsheet.
+// whose columns differ between machines, and so have the logs that their PC programs export. All may have passed
+// through a spreadsheet.
 package usb
 
 import (
@@ -55,23 +56,46 @@ func ParseOrder(name string) (Order, bool) {
 type layout struct{ pin, time, clock, status int }
 
 var titles = table.Titles{
-	"pin":    {"EnNo", "Enroll No", "User ID", "AC-No", "No. ID"},
-	"time":   {"DateTime", "Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam"},
+	"pin": {"EnNo", "Enroll No", "Enroll Number", "User ID", "AC-No", "No. ID", "Employee ID", "Personnel ID"},
+	"time": {
+		"DateTime", "Date And Time", "Check Time", "Att. Time", "Punch Time", "Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam",
+	},
 	"date":   {"Tanggal"},
-	"status": {"In/Out", "State"},
+	"status": {"In/Out", "In/Out Status", "State", "Punch State"},
+	"name":   {"Nama"},
+	"no":     {"Nomor"},
+}
+
+// columns has the first column of each field in titles, from 0.
+type columns map[string]int
+
+func columnsOf(cells []table.Cell) columns {
+	at := make(columns)
+	for i, c := range slices.Backward(cells) {
+		if field := titles.Field(c.Text); field != "" {
+			at[field] = i
+		}
+	}
+	return at
+}
+
+// of returns the column of a field; -1 for none.
+func (at columns) of(field string) int {
+	if i, ok := at[field]; ok {
+		return i
+	}
+	return -1
 }
 
 // layoutOf returns the layout that some cells announce, and reports whether they are a header.
 func layoutOf(cells []table.Cell) (layout, bool) {
-	at := map[string]int{"pin": -1, "time": -1, "date": -1, "status": -1}
-	for i, c := range cells {
-		if field := titles.Field(c.Text); field != "" && at[field] < 0 {
-			at[field] = i
-		}
+	at := columnsOf(cells)
+	found := layout{pin: at.of("pin"), time: at.of("time"), clock: -1, status: at.of("status")}
+	if found.pin < 0 && 0 <= at.of("name") && at.of("name") < at.of("no") { // Before the name, "No." counts the lines.
+		found.pin = at.of("no")
 	}
-	found := layout{pin: at["pin"], time: at["time"], clock: -1, status: at["status"]}
-	if at["date"] >= 0 {
-		found.time, found.clock = at["date"], at["time"]
+	if at.of("date") >= 0 {
+		found.time, found.clock = at.of("date"), at.of("time")
 	}
 	return found, found.pin >= 0 && found.time >= 0
 }
@@ -130,6 +154,8 @@ var (
 
 	statuses = map[string]attendance.Kind{
 		"dutyon": attendance.In, "in": attendance.In, "cin": attendance.In, "masuk": attendance.In,
+		"checkin": attendance.In, "cmasuk": attendance.In,
+		"checkout": attendance.Out, "ckeluar": attendance.Out, "keluar": attendance.Out, "cpulang": attendance.Out,
 		"dutyoff": attendance.Out, "out": attendance.Out, "cout": attendance.Out, "pulang": attendance.Out,
 	}
 )
@@ -144,13 +170,9 @@ type row struct {
 }
 
 func (at layout) read(l table.Line) row {
-	var texts []string
-	for _, c := range l.Cells {
-		texts = append(texts, c.Text)
-	}
 	status := l.Cell(at.status).Text
 	r := row{
-		number: l.Number, text: input.Shorten(strings.Join(texts, " "), maxQuoted), pin: l.Cell(at.pin).Text,
+		number: l.Number, text: quote(l), pin: l.Cell(at.pin).Text,
 		time: timeForm.FindStringSubmatch(strings.TrimSpace(l.Cell(at.time).Text + " " + l.Cell(at.clock).Text)),
 		kind: cmp.Or(attendance.ButtonOf(status), statuses[table.Key(status)]),
 	}
@@ -165,20 +187,59 @@ func (at layout) read(l table.Line) row {
 	return r
 }
 
+// quote returns the start of a line.
+func quote(l table.Line) string {
+	var texts []string
+	for _, c := range l.Cells {
+		texts = append(texts, c.Text)
+	}
+	return input.Shorten(strings.Join(texts, " "), maxQuoted)
+}
+
+// scanner collects the rows of a file.
+type scanner struct {
+	read  func(table.Line) row
+	rows  []row
+	cause error // what the titles lack, in case no row can be read
+}
+
+func (s *scanner) add(l table.Line) error {
+	if len(s.rows) == 0 {
+		s.checkTitles(l)
+	}
+	if h, is := headerOf(l); is {
+		s.read = h.read
+	} else if r := s.read(l); len(s.rows) > 0 || r.time != nil || anyClock.MatchString(r.text) {
+		s.rows = append(s.rows, r) // The titles above the first row have no time.
+	}
+	return nil
+}
+
+// checkTitles records what a line above the rows lacks to be a header. Below "No, Waktu, Nama" no row is read, because
+// the first column is no PIN there.
+func (s *scanner) checkTitles(l table.Line) {
+	at := columnsOf(l.Cells)
+	found, isHeader := layoutOf(l.Cells)
+	switch {
+	case found.pin >= 0 && at.of("time") < 0:
+		s.cause = problem.InvalidField("file", invalid.NoTimeTitle, l.Number, quote(l))
+	case isHeader:
+		s.cause = nil
+	case found.time >= 0:
+		s.cause = problem.InvalidField("file", invalid.NoPINTitle, l.Number, quote(l))
+		if at.of("no") == attlog.pin || at.of("name") == attlog.pin {
+			s.read = found.read
+		}
+	}
+}
+
 // Read returns the lines of a file. Its error is a problem with one invalid.Field named "file".
 func Read(content []byte, stated Order) (log Log, err error) {
-	var rows []row
-	read := attlog.read
-	if _, err := table.Scan(content, func(l table.Line) error {
-		if h, is := headerOf(l); is {
-			read = h.read
-		} else if r := read(l); len(rows) > 0 || r.time != nil || anyClock.MatchString(r.text) {
-			rows = append(rows, r) // The titles above the first row have no time.
-		}
-		return nil
-	}); err != nil {
+	file := scanner{read: attlog.read}
+	if _, err := table.Scan(content, file.add); err != nil {
 		return log, err
 	}
+	rows := file.rows
 	dayFirst, err := isDayFirst(rows, stated)
 	if err != nil {
 		return log, err
@@ -203,6 +264,10 @@ func Read(content []byte, stated Order) (log Log, err error) {
 		return log, nil
 	case slices.ContainsFunc(rows, func(r row) bool { return r.fault == invalid.NoSeconds }):
 		return log, problem.InvalidField("file", invalid.NoSeconds)
+	case file.cause != nil:
+		return log, file.cause
+	case len(rows) > 0:
+		return log, problem.InvalidField("file", invalid.NoGoodLine, rows[0].number, rows[0].text)
 	}
 	return log, problem.InvalidField("file", invalid.NoLines)
 }

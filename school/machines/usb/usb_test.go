@@ -88,3 +88,31 @@ func TestStatedOrderCountsUnlessTheFileContradictsIt(t *testing.T) {
 		}
 	}
 }
+
+func TestLogsOfPCProgramsAreRead(t *testing.T) {
+	for _, file := range []string{
+		"Department,Name,No.,Date/Time,Status,Location ID,ID Number,VerifyCode,CardNo\n" +
+			"GURU,Ani,6,11/23/2026 2:54:23 PM,C/Out,1,77,FP,",
+		"Departemen;Nama;No.ID;Tgl/Waktu;Status;Lokasi ID\nGURU;Ani;6;23/11/2026 14.54.23;C/Keluar;1",
+		"AC-No.,Name,No.,Time,State,New State\n6,Ani,77,2026-11-23 14:54:23,C/Out,",
+		"Transaction\nEmployee ID,First Name,Date,Time,Punch State\n6,Ani,2026-11-23,14:54:23,Check Out",
+		"ID,Waktu,Mesin,Status\n6,2026-11-23 14:54:23,1,1",
+	} {
+		if got, want := outcome(file, ""), "6 2026-11-23 14:54:23 out"; got != want {
+			t.Errorf("%q: %q, want %q", file, got, want)
+		}
+	}
+}
+
+func TestRefusalNamesItsCause(t *testing.T) {
+	for file, want := range map[string]string{
+		"No.,Name,Date/Time\n1,Ani,2026-11-23 06:54:23":                "no_pin_title; 2 no_line_pin",
+		"No,Waktu,Nama\n1,2026-11-23 06:54:23,Ani":                     "no_pin_title; 2 no_line_pin",
+		"AC-No.,Name,Date,Clock In,Clock Out\n6,Ani,23/11/2026,06:54,": "no_time_title; 2 no_line_time",
+		"PIN,Time\n6,23 Nov 2026 06:54:23":                             "no_good_line; 2 no_line_time",
+	} {
+		if got := outcome(file, ""); got != want {
+			t.Errorf("%q: %q, want %q", file, got, want)
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package pages
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const practiceRoute = "/groups/{id}/practice"
+
+func (s *Site) practiceRoutes() []auth.Route {
+	p, class := newPage(s, "class", readPractice), access.Staff.About(access.OneGroup)
+	return []auth.Route{
+		get(practiceRoute, class, p.show).FromHome(),
+		post(practiceRoute, class, p.form(practise)).WithBody(maxRollForm).FromHome(),
+	}
+}
+
+// practise stores nothing. The form comes back with what a roll would have stored.
+func practise(_ *request, in *form, d *ui.Practice) (next, error) {
+	d.IsSaved = !in.values.Has("all")
+	return stay(http.StatusOK), nil
+}
+
+// readPractice reads the form of a roll for a class whose first day is yet to come. Afterwards it has no rows.
+func readPractice(r *request, d *ui.Practice) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+
+	return r.readState(func(tx *access.Scope) error {
+		class, _, err := people.ReadBeforeFirstDay(tx, id)
+		if err != nil {
+			return err
+		}
+
+		d.Class, d.OffersAll = uiComing(class), true
+		d.Class.ID = id
+		whys := []string{string(ui.Sick), string(ui.Excused), string(ui.Absent), string(ui.Late)}
+		for _, u := range class.Pupils() {
+			row := fmt.Sprint(u.ID)
+			seat := ui.Seat{ID: u.ID, Member: ui.Member{Name: u.Name}, IsUnknown: true, Whys: whys, Why: string(ui.Absent)}
+			if why := d.Values.Get("why." + row); slices.Contains(whys, why) {
+				seat.Why = why
+			}
+			seat.IsTicked = d.Values.Has("pick."+row) || (d.Values.Has("all") && seat.Why == string(ui.Absent))
+			d.Seats = append(d.Seats, seat)
+		}
+		d.IsStarted = isStarted(d.RollForm)
+		return nil
+	})
+}
+
+// addComingClasses adds the caller's classes whose first day is yet to come. They replace those without members.
+func addComingClasses(tx *access.Scope, d *ui.AgendaBoard) error {
+	classes, err := people.OwnBeforeFirstDay(tx)
+	if err != nil {
+		return err
+	}
+	for _, class := range classes {
+		d.Coming = append(d.Coming, uiComing(class))
+		d.Classes = slices.DeleteFunc(d.Classes, func(c ui.OwnClass) bool { return c.ID == class.ID && c.People == 0 })
+	}
+	return nil
+}
+
+// readComingClass returns a class whose first day is yet to come; otherwise it has no pupils.
+func readComingClass(tx *access.Scope, id uint64) (ui.ComingClass, error) {
+	class, _, err := people.ReadBeforeFirstDay(tx, id)
+	if err != nil {
+		return ui.ComingClass{}, err
+	}
+	return uiComing(class), nil
+}
+
+func uiComing(c people.Coming) ui.ComingClass {
+	class := ui.ComingClass{ID: c.ID, Name: c.Name}
+	if c.First != attendance.Undecided {
+		class.First = c.First.Time()
+	}
+	for _, u := range c.Pupils() {
+		class.Pupils = append(class.Pupils, u.Name)
+	}
+	return class
+}

@@ -1,0 +1,64 @@
+package people
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// ReadBeforeFirstDay returns a group with its coming people, and reports whether its first day is yet to come: it has
+// only planned members, or attendance does not count yet. First is then that day, or attendance.Undecided.
+//
+// The caller must see the group, or be about to take charge of it before that day.
+func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool, _ error) {
+	noRight := s.ToView(s.Today().Only()).NeedGroup(group)
+	charge, err := s.Membership(group, store.Responsible, s.Viewer.ID)
+	if err != nil {
+		return c, false, err
+	}
+	if noRight != nil && !charge.Periods.Overlaps(s.Today().Onwards()) {
+		return c, false, noRight
+	}
+
+	g, err := s.Group(group)
+	if err != nil {
+		return c, false, err
+	}
+	if g.Members == 0 || s.Params().CountsFrom > s.Today() {
+		if c, err = ReadComing(s.ReadTx, g, s.Today()); err != nil {
+			return c, false, err
+		}
+		c.First = max(c.First, s.Params().CountsFrom)
+	}
+
+	isBefore = g.Kind == attendance.Class && len(c.Pupils()) > 0 && c.First > s.Today()
+	if isBefore && (noRight == nil || charge.Periods.Overlaps(attendance.Period{Since: s.Today(), Until: c.First + 1})) {
+		return c, true, nil
+	}
+	return Coming{}, false, noRight
+}
+
+// OwnBeforeFirstDay returns the present and the planned classes of a teacher whose first day is yet to come.
+func OwnBeforeFirstDay(s *access.Scope) (classes []Coming, _ error) {
+	all, err := s.MembershipsOf(s.Viewer.ID)
+	if err != nil {
+		return nil, err
+	}
+
+	all = slices.DeleteFunc(all, func(m store.Membership) bool {
+		return m.Part != store.Responsible || !m.Periods.Overlaps(s.Today().Onwards()) || s.IsArchived(m.Group)
+	})
+	for _, m := range all {
+		c, isBefore, err := ReadBeforeFirstDay(s, m.Group)
+		if err != nil && !problem.IsCode(err, problem.CodeForbidden) {
+			return nil, err
+		}
+		if isBefore {
+			classes = append(classes, c)
+		}
+	}
+	return classes, nil
+}

@@ -1,0 +1,124 @@
+package people
+
+import (
+	"context"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Stray is a pupil in whom a promotion differs from its class. A promotion moves the members that the class has when it
+// is decided. A pupil who joins afterwards stays behind, like one who repeats the year. A pupil who is taken out of the
+// class afterwards still enters the next one.
+type Stray struct {
+	attendance.User
+	Promotion attendance.Promotion
+	From      attendance.Group // the class of the promotion
+	HasLeft   bool             // the pupil is in no class on the day before the promotion
+}
+
+// Strays returns the active strays of the promotions on a day or later, by name. It checks no rights.
+func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
+	promotions, err := tx.Promotions()
+	if err != nil {
+		return nil, err
+	}
+
+	for _, p := range promotions {
+		if p.On < since {
+			continue
+		}
+		people, err := tx.PeopleDuring(p.From, p.On.Only())
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range attendance.Union(people[store.Member], p.Users) {
+			stray, is, err := strayOf(tx, p, id)
+			if err != nil {
+				return nil, err
+			}
+			if is {
+				all = append(all, stray)
+			}
+		}
+	}
+	names.Sort(all, func(s Stray) string { return s.Name })
+	return all, nil
+}
+
+func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, is bool, _ error) {
+	u, err := tx.User(id)
+	if err != nil || !u.Active || u.Role != attendance.Student {
+		return stray, false, err
+	}
+	all, err := Memberships(tx, id)
+	if err != nil {
+		return stray, false, err
+	}
+	from, err := tx.AnyGroup(p.From)
+	if err != nil {
+		return stray, false, err
+	}
+
+	created, _ := tx.Params().Zone.Day(from.CreatedAt) // A class that moves up on this day has no day before.
+	stays := slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() })
+	isBehind := slices.ContainsFunc(stays, func(m Membership) bool {
+		return m.ID == p.From && m.Has(p.On-1) && m.Has(p.On)
+	})
+	enters := slices.ContainsFunc(stays, func(m Membership) bool { return m.ID == p.To && m.Since == p.On })
+	hadClass := slices.ContainsFunc(stays, func(m Membership) bool { return m.Has(p.On - 1) })
+	hasLeft := enters && !hadClass && p.On != created
+	return Stray{User: u, Promotion: p, From: from, HasLeft: hasLeft}, isBehind || hasLeft, nil
+}
+
+// SettleStrays makes some strays follow their class: those who stay behind move up with it, and those who have left it
+// lose the next one. It skips all other users, so after an error the same call continues.
+func SettleStrays(ctx context.Context, c *access.Caller, key string, users []uint64) error {
+	var commands []attendance.Body
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		all, err := Strays(s.ReadTx, s.Today()-recentDays+1)
+		if err != nil {
+			return err
+		}
+		all = slices.DeleteFunc(all, func(stray Stray) bool { return !slices.Contains(users, stray.ID) })
+		commands, err = settle(s.ReadTx, all)
+		return err
+	})
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+
+	for i, b := range commands {
+		_, err := c.Step(ctx, b)
+		if err != nil && i > 0 {
+			return partly(key, err)
+		}
+		if err != nil {
+			return problem.NotDone(key, err)
+		}
+	}
+	return nil
+}
+
+// settle returns the commands for some strays. A promotion is repeated for them, so that its undo includes them.
+func settle(tx *store.ReadTx, strays []Stray) (commands []attendance.Body, _ error) {
+	for _, stray := range strays {
+		p := stray.Promotion
+		if stray.HasLeft {
+			commands = append(commands, leaving(p.To, stray.ID, store.Member, p.On))
+			continue
+		}
+
+		people, err := tx.PeopleDuring(p.From, p.On.Only())
+		if err != nil {
+			return nil, err
+		}
+		others := attendance.Minus(people[store.Member], []uint64{stray.ID})
+		commands = append(commands, attendance.Promote{From: p.From, To: p.To, On: p.On, Except: others})
+	}
+	return commands, nil
+}

@@ -1,0 +1,19 @@
+package ui
+
+import "time"
+
+// ComingClass is a class before its first day.
+type ComingClass struct {
+	ID     uint64
+	Name   string
+	First  time.Time // zero while the school has yet to choose it
+	Pupils []string  // names
+}
+
+// Practice is the form of a roll call that stores nothing.
+type Practice struct {
+	Inputs
+	RollForm
+	Class   ComingClass
+	IsSaved bool // the page shows what the roll would have stored
+}
