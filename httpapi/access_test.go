@@ -256,6 +256,7 @@ var probes = map[string]probe{
 	"POST /admin/params/staff-attendance": button("", "staff_attendance=no"),
 	"POST /admin/params/wider-rights":     button("", "wider_rights=no"),
 	"POST /admin/params/gate":             button("", "gate=no"),
+	"POST /admin/checklist/staff":         button("", "staff_attendance=no"),
 
 	"GET /admin/cards/{id}/print":          {path: printPage},
 	"POST /admin/cards/{id}/print":         button(printPage, ""),

@@ -218,19 +218,6 @@ func TestSickNoteBeatsAllPresent(t *testing.T) {
 	wantParts(t, string(s.must(adminID, "GET /stats/today", "").body), `"arrived":2,"left":0,"present":2`)
 }
 
-func TestTeacherWhoSavesARollIsSeen(t *testing.T) {
-	t.Parallel()
-	s := newRollSchool(t)
-	s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
-		attendance.Join{GroupID: 3, Users: []uint64{adminID, teacherID}, Period: weekStart.Onwards()})
-	s.openRoll(teacherID, rollOfClass).all().save()
-
-	s.setClock(monday, "20:00")
-	if got := s.letters("group_id=3&date=" + monday); got != "absent not_taken, present" {
-		t.Errorf("the staff have %s", got)
-	}
-}
-
 func TestRollLeavesANoteOfSeveralDaysItsOtherDays(t *testing.T) {
 	t.Parallel()
 	s := newRollSchool(t)

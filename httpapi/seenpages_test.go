@@ -109,23 +109,3 @@ func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {
 		t.Errorf("the file has %q as A and as its last column", got)
 	}
 }
-
-func TestTeacherWhoOnlySavesARollHasNoHours(t *testing.T) {
-	t.Parallel()
-	s := newStaff(t)
-	s.must(adminID, "POST /groups/1/join", `{"users":[7],"as_teachers":true,"since":"2026-11-01"}`)
-	s.setClock(monday, "07:20")
-	s.openRoll(sariID, rollOfClass).all().save()
-	s.setClock(tuesday, "06:00")
-	s.wantSarisRow(monday, "H||||||no check-in")
-}
-
-func TestPrincipalsFirstPageOffersHerCheckIn(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	s.assignDuty("principal")
-	s.wantWords(teacherID, "/dashboard", "I'm here")
-
-	s.checkInAt("06:55", teacherID, "in")
-	s.wantWords(teacherID, "/dashboard", "!I'm here")
-}

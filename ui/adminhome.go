@@ -10,6 +10,7 @@ type AdminHome struct {
 	Offers      []Link // switches by name, with the addresses of their forms
 	OldDrafts   []DraftMonth
 	Asks        Asks
+	Staff       []Untaken // the rolls of the staff that are not taken, the latest first
 	Reviews     HubItem
 	Untold      Untold
 	WithoutCard int     // number of pupils
@@ -31,6 +32,6 @@ type DraftMonth struct {
 
 // HasWaiting reports whether the page has a row about something that waits.
 func (h AdminHome) HasWaiting() bool {
-	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses)
+	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses) + len(h.Staff)
 	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More
 }

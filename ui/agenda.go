@@ -45,12 +45,6 @@ func (u User) Greeted() string {
 	return name
 }
 
-// OwnDay is the line about the teacher's own attendance.
-type OwnDay struct {
-	In, Out time.Time // zero for none
-	Offer   string    // in or out: the check-in that the line offers; "" for none
-}
-
 // AgendaBoard is the live part of an Agenda.
 type AgendaBoard struct {
 	Live

@@ -9,13 +9,8 @@ import (
 type Checklists struct {
 	Inputs
 	Setup, Year Checklist
-	Gate        GateChoice
-}
 
-// GateChoice is the form with which a school says whether it has a gate.
-type GateChoice struct {
-	Page    string // path of the page that has the form
-	HasGate bool
+	HasGate, CountsStaff bool // the answers of the setup
 }
 
 // Checklist is a list of steps.

@@ -13,6 +13,7 @@ type Timesheets struct {
 	Now, AsOf time.Time
 	Period    string // "" if the selection was refused
 	Warning   string // that check-ins may be missing, or ""
+	IsPaused  bool   // the school has kept no attendance of its staff on some of the days
 	Tabs      []TimesheetTab
 	Today     StaffToday // zero unless the page is a summary that includes today
 	Untaken   []Untaken  // the rolls that the user can take to decide a ?

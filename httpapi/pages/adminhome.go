@@ -41,6 +41,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	t := s.newTellings(r)
 	err := r.readState(func(tx *access.Scope) (err error) {
 		d.Menu = adminHomeMenu(tx.HasLessons())
+		dropUnoffered(tx.ReadTx, d.Menu)
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
 			return err
 		}
@@ -52,6 +53,10 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 
 	t.complete()
 	d.Untold = t.untold(0, "")
+	if err != nil {
+		return err
+	}
+	d.Staff, err = readRecentUntakenStaff(r, adminPath)
 	return err
 }
 

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -186,44 +185,6 @@ func readFirstAtRisk(r *request, d *ui.Agenda) error {
 	return nil
 }
 
-// readOwnDay reads when the caller came and left. Until she has come, it offers the check-in, unless she is free or on
-// leave. It offers the check-out when the check-in page puts that first.
-func readOwnDay(r *request, d *ui.OwnDay) error {
-	var today ui.Today
-	if err := readLatestToday(r, &today); err != nil {
-		return err
-	}
-
-	m := today.Mark
-	isDue := m == nil
-	if m != nil && len(today.Hours) > 0 {
-		d.In, d.Out = m.In, m.Out
-		isDue = slices.Contains([]ui.Code{ui.NotYet, ui.Absent, ui.Unknown}, m.Code)
-	} else {
-		d.In, d.Out = firstInAndLastOut(today.Rows)
-	}
-
-	switch {
-	case d.In.IsZero() && isDue:
-		d.Offer = attendance.In.String()
-	case !d.In.IsZero() && d.Out.IsZero() && today.Next == attendance.Out.String():
-		d.Offer = today.Next
-	}
-	return nil
-}
-
-// firstInAndLastOut returns the times of a day without a session, from records with the newest first.
-func firstInAndLastOut(records []ui.Row) (in, out time.Time) {
-	for i, record := range records {
-		if record.Kind == attendance.In.String() {
-			in = record.At
-		} else if i == 0 {
-			out = record.At
-		}
-	}
-	return in, out
-}
-
 // readAgendaBoard reads what waits for a teacher, her classes, and what her duties are about.
 func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 	t := s.newTellings(r)
@@ -277,6 +238,10 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	roll, err := s.Rolls.Of(b.tx, g.id)
 	if err != nil {
 		return err
+	}
+	roll, ok := roll.Counted()
+	if !ok {
+		return nil
 	}
 	absentDays, err := s.Rolls.AbsentDays(b.tx, roll)
 	if err != nil {

@@ -81,7 +81,8 @@ func (s *Site) checklistRoutes() []auth.Route {
 	return []auth.Route{
 		get(checklistPath, access.Admins, p.show),
 		post(checklistPath, access.Admins, p.form(setAside[ui.Checklists](checklistPath))),
-		post(checklistPath+"/gate", access.Admins, p.form(setGate[ui.Checklists](checklistPath))),
+		post(checklistPath+"/gate", access.Admins, p.form(changeAnswer(settings.Gate))),
+		post(checklistPath+"/staff", access.Admins, p.form(changeAnswer(settings.StaffAttendance))),
 	}
 }
 
@@ -103,14 +104,14 @@ func setAside[T any](path string) action[T] {
 	}
 }
 
-// setGate returns the action that stores whether the school has a gate, for the page with a path.
-func setGate[T any](path string) action[T] {
-	return func(r *request, in *form, _ *T) (next, error) {
-		answer := in.text("gate")
+// changeAnswer returns the action that changes an answer of the setup.
+func changeAnswer(s settings.Switch) action[ui.Checklists] {
+	return func(r *request, in *form, _ *ui.Checklists) (next, error) {
+		answer := in.text(s.Name)
 		if answer != "yes" && answer != "no" {
-			return nil, invalid.New("gate", invalid.Choice, "yes, no")
+			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
 		}
-		return done(path, "changed"), r.turn(settings.Gate, answer == "yes")
+		return done(checklistPath, "changed"), r.turn(s, answer == "yes")
 	}
 }
 
@@ -136,7 +137,7 @@ func setFirstDay(r *request, in *form, _ *ui.AdminHome) (next, error) {
 
 func (s *Site) readChecklists(r *request, d *ui.Checklists) error {
 	return r.readState(func(tx *access.Scope) error {
-		d.Gate = ui.GateChoice{Page: checklistPath, HasGate: settings.Gate.IsOn(tx.ReadTx)}
+		d.HasGate, d.CountsStaff = settings.Gate.IsOn(tx.ReadTx), settings.StaffAttendance.IsOn(tx.ReadTx)
 		return s.readLists(tx, d)
 	})
 }

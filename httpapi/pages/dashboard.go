@@ -74,6 +74,10 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 			return err
 		}
 	}
+	d.UntakenStaff, err = readRecentUntakenStaff(r, dashboardTab.Href)
+	if err != nil {
+		return err
+	}
 	return readOutlook(r, today, d)
 }
 

@@ -33,6 +33,7 @@ func readMe(r *request, d *ui.Me) error {
 	}
 
 	err := r.readState(func(tx *access.Scope) error {
+		dropUnoffered(tx.ReadTx, d.Groups)
 		if r.Kind() != access.Teacher {
 			return nil
 		}

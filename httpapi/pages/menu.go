@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -112,6 +113,25 @@ func adminTabOf(path string) ui.NavItem {
 	return adminTab
 }
 
+// pageSwitches has the pages that the menus and tabs of the staff offer only while a switch is on.
+var pageSwitches = map[string]settings.Switch{
+	cardsPath: settings.Gate, checkInPath: settings.StaffAttendance, timesheetsPath: settings.StaffAttendance,
+}
+
+// isOffered reports whether the school's switches leave a link in the menus. Its address opens in any case.
+func isOffered(tx *store.ReadTx, href string) bool {
+	path, _, _ := strings.Cut(href, "?")
+	s, depends := pageSwitches[path]
+	return !depends || s.IsOn(tx)
+}
+
+// dropUnoffered removes from some menus the links that are not offered.
+func dropUnoffered(tx *store.ReadTx, groups []ui.MenuGroup) {
+	for i := range groups {
+		groups[i].Items = slices.DeleteFunc(groups[i].Items, func(x ui.HubItem) bool { return !isOffered(tx, x.Href) })
+	}
+}
+
 // readMenu links the pages of a tab.
 func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 	d.Key = m.tab.Key
@@ -129,7 +149,7 @@ func (s *Site) readMenu(r *request, m adminMenu, d *ui.AdminMenu) error {
 					item = singlePCItem
 				}
 				item.Count, item.Urgent = counts[item.Href].Count, counts[item.Href].Urgent
-				if item.Href != cardsPath || settings.Gate.IsOn(tx.ReadTx) {
+				if isOffered(tx.ReadTx, item.Href) {
 					shown.Items = append(shown.Items, item)
 				}
 			}

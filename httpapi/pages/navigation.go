@@ -70,6 +70,7 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 	if hasJournal && tx.ItemVersion(access.BellsItem) != 0 {
 		work = append(work, journalTab)
 	}
+	work = slices.DeleteFunc(work, func(tab ui.NavItem) bool { return !isOffered(tx, tab.Href) })
 	return work, cmp.Or(errDesks, err)
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -72,6 +73,11 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 		if d.Untaken, err = readUntakenStaff(tx, report, departments); err != nil {
 			return err
 		}
+		pauses, err := tx.StaffPauses()
+		if err != nil {
+			return err
+		}
+		d.IsPaused = pauses.Overlaps(sel.Days)
 		if sel.View == timesheet.TotalsView && sel.Days.Has(tx.Today()) {
 			d.Today, err = s.readStaffToday(tx, departments, sel.GroupID)
 		}
@@ -90,6 +96,30 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	linkTimesheets(report.Selection, d)
 	fillTimesheets(report, lang, d)
 	return nil
+}
+
+// readRecentUntakenStaff is readUntakenStaff for all staff in the seven days before today. Each roll returns to a page.
+func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err error) {
+	err = r.readState(func(tx *access.Scope) error {
+		if !settings.StaffAttendance.IsOn(tx.ReadTx) {
+			return nil
+		}
+		days := attendance.Period{Since: tx.Today() - attendance.NoteDaysBack, Until: tx.Today()}
+		departments, err := timesheet.Departments(tx, days)
+		if err != nil || len(departments) == 0 {
+			return err
+		}
+		report, err := timesheet.Read(r.Context(), tx, timesheet.Selection{Days: days})
+		if err != nil {
+			return err
+		}
+		open, err = readUntakenStaff(tx, report, departments)
+		return err
+	})
+	for i := range open {
+		open[i].Href = returning(open[i].Href, page)
+	}
+	return open, err
 }
 
 // readUntakenStaff returns the rolls of some departments that decide the unknown letters of a report, the latest first.
@@ -190,8 +220,8 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 			return dayOf(s.ID, s.Days[row].Date)
 		})
 		d.Sheets = append(d.Sheets, ui.Timesheet{
-			Table: t, NoGroup: len(s.Groups) == 0, Totals: staffChips(s.Totals, lang), List: dayRows(t),
-			Doubts: timesheet.Reservations(lang, s),
+			Table: t, NoGroup: len(s.Groups) == 0 && !d.IsPaused, Totals: staffChips(s.Totals, lang),
+			List: dayRows(t), Doubts: timesheet.Reservations(lang, s),
 		})
 	}
 }

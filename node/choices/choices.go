@@ -62,6 +62,9 @@ type Founding struct {
 	AdminName  string `json:"admin_name"`
 	AdminEmail string `json:"admin_email"`
 	AdminHash  string `json:"admin_password_hash"`
+	// NoGate and NoStaff turn off the switches Gate and StaffAttendance of package settings.
+	NoGate  bool `json:"no_gate,omitempty"`
+	NoStaff bool `json:"no_staff_attendance,omitempty"`
 	// Restore means that the school comes from the backup at [BackupPath], and has no name or administrator before.
 	Restore bool `json:"restore,omitempty"`
 }

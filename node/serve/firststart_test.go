@@ -113,7 +113,7 @@ func TestSetupFoundsASchoolOnce(t *testing.T) {
 	base := "http://" + link.Host
 	form := url.Values{
 		"school": {"SMP Contoh"}, "zone": {"Asia/Jayapura"}, "name": {"Bu Sri"}, "email": {"sri@sekolah.example"},
-		"password": {secret}, "again": {secret},
+		"password": {secret}, "again": {secret}, "gate": {"no"}, "staff_attendance": {"no"},
 	}
 	teacher, other := newSetupBrowser(t), newSetupBrowser(t)
 	teacher.open(link.String(), "Sekolah baru")
@@ -127,6 +127,8 @@ func TestSetupFoundsASchoolOnce(t *testing.T) {
 	node := strings.TrimSuffix(enter, "/setup/enter")
 	teacher.open(node+"/admin/params", `value="SMP Contoh"`)
 	teacher.open(node+"/admin/params", `value="Asia/Jayapura"`)
+	teacher.open(node+"/admin/checklist", `name="gate" value="yes"`)
+	teacher.open(node+"/admin/checklist", `name="staff_attendance" value="yes"`)
 	teacher.open(node+"/api/v1/settings", `"counts_from":"undecided"`)
 	first.log.await(t, "compared the flags")
 	first.stop()

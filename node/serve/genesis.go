@@ -88,6 +88,12 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	if level >= attendance.ItemLevel && (g.school == nil || !g.school.Restore) {
 		out = g.add(out, "wider-rights", switches.WiderRights.Put(true))
 	}
+	if g.school != nil && g.school.NoGate && level >= attendance.ItemLevel {
+		out = g.add(out, "gate", switches.Gate.Put(false))
+	}
+	if g.school != nil && g.school.NoStaff && level >= attendance.StaffLevel {
+		out = g.add(out, "staff-attendance", switches.StaffAttendance.Put(false))
+	}
 	secret, err := access.NewSecret(rand.Reader)
 	if err != nil {
 		return nil, err

@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -46,8 +47,13 @@ func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 			wrong = append(wrong, name)
 		}
 	}
+	isNo := func(name string) bool { // The form of an older release lacks the question, and means yes.
+		check(name, slices.Contains([]string{"", "yes", "no"}, text(name)))
+		return text(name) == "no"
+	}
 	f = choices.Founding{
 		School: text("school"), TimeZone: text("zone"), AdminName: text("name"), AdminEmail: text("email"),
+		NoGate: isNo("gate"), NoStaff: isNo("staff_attendance"),
 	}
 	if f.TimeZone == ui.OtherZone {
 		f.TimeZone = text("other_zone")

@@ -136,10 +136,22 @@ func TestLinkOutlivesARestart(t *testing.T) {
 	}
 }
 
+func TestOnlyTheAnswerNoTurnsASwitchOff(t *testing.T) {
+	for _, c := range []struct{ gate, staff string }{{"", ""}, {"yes", "no"}, {"no", "yes"}} {
+		form := schoolForm()
+		form["gate"], form["staff_attendance"] = strings.Fields(c.gate), strings.Fields(c.staff)
+		f, wrong := readSchool(form)
+		if len(wrong) > 0 || f.NoGate != (c.gate == "no") || f.NoStaff != (c.staff == "no") {
+			t.Errorf("%+v: %+v, and marked are %q", c, f, wrong)
+		}
+	}
+}
+
 func TestInvalidFieldsAreMarked(t *testing.T) {
 	for _, tc := range []struct{ field, value string }{
 		{"school", " "}, {"school", "two\nlines"}, {"zone", "Local"}, {"zone", "other"}, {"zone", "../x"},
 		{"name", ""}, {"name", strings.Repeat("x", 201)}, {"email", ""}, {"email", "sri"}, {"again", "kopi"},
+		{"gate", "perhaps"}, {"staff_attendance", "perhaps"},
 	} {
 		form := schoolForm()
 		form.Set(tc.field, tc.value)

@@ -40,6 +40,21 @@ func withProofs(
 	return b, nil
 }
 
+// ExpectsEvidence reports whether the caller's own check-in should have a place or a gate code: the school has an area,
+// or a gate screen whose codes count for the caller.
+func ExpectsEvidence(s *access.Scope) (bool, error) {
+	if len(s.Places()) > 0 {
+		return true, nil
+	}
+	for id := uint64(1); id < s.Meta().NextToken; id++ {
+		key, err := keyOfScreen(s, id)
+		if err != nil || key != nil {
+			return key != nil, err
+		}
+	}
+	return false, nil
+}
+
 // keyOfScreen returns the key of a gate screen whose codes count for the caller, or nil.
 func keyOfScreen(s *access.Scope, id uint64) ([]byte, error) {
 	screen, err := s.Token(id)

@@ -30,6 +30,17 @@ func (r Roll) Only(keep func(Member) bool) Roll {
 	return r
 }
 
+// Counted returns the roll without the staff who get no letter, as when the school keeps no attendance of them. ok is
+// false if it has only those.
+func (r Roll) Counted() (_ Roll, ok bool) {
+	isUncounted := func(m Member) bool { return m.Role != attendance.Student && m.Code == 0 }
+	if r.Group.Kind == attendance.Class || !slices.ContainsFunc(r.Members, isUncounted) {
+		return r, true
+	}
+	r.Members = slices.DeleteFunc(slices.Clone(r.Members), isUncounted)
+	return r, len(r.Members) > 0
+}
+
 // Session returns the session that most members are in, with the hours of the first of them. Its number is 0 if no
 // member has one.
 func (r Roll) Session() (most attendance.DatedSession) {

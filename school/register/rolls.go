@@ -34,7 +34,7 @@ type judged struct {
 	others  []Member // those who may become members without a change of the lists
 }
 
-// All returns the rolls of all groups that the caller may see, in the order of a school.
+// All returns the rolls of all groups that the caller may see, in the order of a school; see [Roll.Counted].
 func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	all := newAttendees(s, s.Now())
 	view := s.ToView(all.today.Only())
@@ -42,14 +42,16 @@ func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	if err != nil {
 		return nil, err
 	}
-	groups = r.sorted(groups)
-	rolls, unknowns := make([]Roll, len(groups)), r.unknowns(all)
-	for i, g := range groups {
+
+	rolls, unknowns := make([]Roll, 0, len(groups)), r.unknowns(all)
+	for _, g := range r.sorted(groups) {
 		roll, err := unknowns.roll(g)
 		if err != nil {
 			return nil, err
 		}
-		rolls[i] = roll.shownTo(view)
+		if counted, ok := roll.Counted(); ok {
+			rolls = append(rolls, counted.shownTo(view))
+		}
 	}
 	return rolls, nil
 }

@@ -156,6 +156,8 @@ func (v visitor) setUpSchool(link string) {
 	v.open(link)
 	v.click(`a[href="/setup/new"]`)
 	v.fill("#school", "SMA Contoh")
+	v.click("#gate [value=yes]")
+	v.click("#staff_attendance [value=yes]")
 	v.fill("#name", "Ibu Guru")
 	v.fill("#email", firstAdmin)
 	v.fill("#password", firstPassword)

@@ -48,6 +48,9 @@ type Session struct {
 	Stays           []attendance.Span
 	Worked, Break   attendance.Minute // Worked is without Break
 
+	// Saved is what the person's own roll or lesson says in place of a check-in: Present, Unknown, or 0 for nothing.
+	Saved attendance.Code
+
 	Running, NoCheckOut bool
 	// Inferred and Uncounted are the doubtful check-ins; see attendance.Work. The latter leave out the arrival and the
 	// departure, which a sheet shows anyway.
@@ -149,6 +152,7 @@ func dayOf(f attendance.Facts, verdict attendance.Verdict, date attendance.Day, 
 		var s Session
 		if i < len(verdict.Marks) && date <= today {
 			s.Mark = verdict.Marks[i]
+			s.Saved = f.SeenAtWork(date, uint8(i+1), s.Mark).Saw
 		}
 		s.Code = letters[i].Judged()
 		if s.Code != 0 && s.Code != attendance.NoSchool {

@@ -183,7 +183,10 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 	add(s.Break > 0, l.Text("sheet.staff.break", duration(s.Break).Text))
 	add(s.NoCheckOut, l.Text("flag.no_check_out"))
 	isTicked := (s.Kind == Present || s.Kind == Late) && s.Flags&attendance.Corrected == 0
-	add(s.ArrivedAt == 0 && (s.LeftAt != 0 || isTicked), l.Text("sheet.staff.no_check_in"))
+	isByRoll := s.Saved == attendance.Present
+	add(isByRoll, l.Text("sheet.staff.by_roll"))
+	add(s.Saved == attendance.Unknown, l.Text("sheet.staff.roll_elsewhere"))
+	add(s.ArrivedAt == 0 && (s.LeftAt != 0 || isTicked) && !isByRoll, l.Text("sheet.staff.no_check_in"))
 	add(s.Running, l.Text("sheet.staff.running"))
 	add(s.Flags&attendance.Corrected != 0, l.Text("flag.corrected"))
 	add(s.Flags&attendance.ClaimPending != 0, l.Text("flag.claim_pending"))

@@ -61,8 +61,10 @@ func (v *Verdict) addGates(tx *store.ReadTx, heard activity.Heard, now attendanc
 			return err
 		}
 		// A school without a gate may still have a machine for its staff.
-		isKiosk := token.Scope == attendance.KioskScope && settings.Gate.IsOn(tx)
-		if !token.Revoked && (isKiosk || token.Scope == attendance.MachineScope) {
+		hasGate := settings.Gate.IsOn(tx)
+		isKiosk := token.Scope == attendance.KioskScope && hasGate
+		isMachine := token.Scope == attendance.MachineScope && (hasGate || settings.StaffAttendance.IsOn(tx))
+		if !token.Revoked && (isKiosk || isMachine) {
 			silent = append(silent, token.Name)
 		}
 	}

@@ -1,0 +1,96 @@
+package pages
+
+import (
+	"slices"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// readOwnDay reads when the caller came and left, and the check-in that takes one tap. It reads nothing in a school
+// that keeps no attendance of its staff.
+func readOwnDay(r *request, d *ui.OwnDay) error {
+	var today ui.Today
+	if err := readLatestToday(r, &today); err != nil {
+		return err
+	}
+
+	err := r.readState(func(tx *access.Scope) (err error) {
+		d.IsKept = settings.StaffAttendance.IsOn(tx.ReadTx)
+		if !d.IsKept {
+			return nil
+		}
+		if err := readOwnRoll(tx, d); err != nil {
+			return err
+		}
+		offerCheckIn(today, d)
+		d.NeedsEvidence, err = checkin.ExpectsEvidence(tx)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	d.Key, err = r.NewKey()
+	return err
+}
+
+// readOwnRoll reads the roll or the lesson that stands in for the caller's check-in.
+func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
+	me, err := register.ReadAttendee(tx, tx.Viewer.ID, tx.Now())
+	if err != nil {
+		return err
+	}
+	o := me.Facts.SeenAtWork(me.Session.Day, me.Session.Number, me.Mark())
+	if !o.IsTick() {
+		d.WasElsewhere = o.Saw == attendance.Unknown
+		return nil
+	}
+
+	seen, err := register.ReadSeen(tx.ReadTx, o)
+	if err != nil {
+		return err
+	}
+	d.Roll = new(uiSeen(tx, seen))
+	if o.Afterwards {
+		d.Roll.At = time.Time{}
+	}
+	return nil
+}
+
+// offerCheckIn sets the times and the offer. Until the caller has come, that is the check-in, unless she is free or on
+// leave. It is the check-out after a roll, or when the check-in page puts that first.
+func offerCheckIn(today ui.Today, d *ui.OwnDay) {
+	m := today.Mark
+	isDue := m == nil
+	if m != nil && len(today.Hours) > 0 {
+		d.In, d.Out = m.In, m.Out
+		isDue = slices.Contains([]ui.Code{ui.NotYet, ui.Absent, ui.Unknown}, m.Code)
+	} else {
+		d.In, d.Out = firstInAndLastOut(today.Rows)
+	}
+
+	isLeaving := !d.In.IsZero() && today.Next == attendance.Out.String()
+	switch {
+	case d.In.IsZero() && isDue:
+		d.Offer = attendance.In.String()
+	case d.Out.IsZero() && (isLeaving || d.Roll != nil):
+		d.Offer = attendance.Out.String()
+	}
+}
+
+// firstInAndLastOut returns the times of a day without a session, from records with the newest first.
+func firstInAndLastOut(records []ui.Row) (in, out time.Time) {
+	for i, record := range records {
+		if record.Kind == attendance.In.String() {
+			in = record.At
+		} else if i == 0 {
+			out = record.At
+		}
+	}
+	return in, out
+}

@@ -1,0 +1,17 @@
+package ui
+
+import "time"
+
+// OwnDay is the line about the teacher's own attendance.
+type OwnDay struct {
+	IsKept bool // the school keeps the attendance of its staff; if not, the line is empty
+
+	In, Out time.Time // zero for none
+
+	Roll         *Seen // that has made her present; nil for none. It has no time if it was saved after her hours.
+	WasElsewhere bool  // she has saved a roll from outside, and has not come since
+
+	Offer         string // in or out: the check-in that the line offers; "" for none
+	Key           string // of its form
+	NeedsEvidence bool   // the offer opens the check-in page, whose script adds a place or a gate code
+}
