@@ -420,7 +420,14 @@ var probes = map[string]probe{
 	"GET /api/v1/recap":     {shows: `"user_id":{user},`, noOwn: true},
 	"GET /recap":            {path: "/recap?all=true", shows: `href="/people/{user}/days`, noOwn: true},
 	"POST /api/v1/closings": {body: `{"month":"2026-10"}`, want: []int{http.StatusConflict}},
-	"POST /recap":           {path: "/recap?month=2026-10", media: formMedia, body: "reason=x", want: []int{http.StatusConflict}},
+	"POST /recap": {
+		path: "/recap?month=2026-10&group_id=1", media: formMedia, body: "reason=x", want: []int{http.StatusConflict},
+	},
+
+	"GET /month-end/{month}":        {path: "/month-end/2026-11"},
+	"GET /month-end/{month}/sheets": {path: "/month-end/2026-10/sheets", want: []int{http.StatusSeeOther}},
+	"GET /month-end/{month}/excel":  {path: "/month-end/2026-10/excel", want: []int{http.StatusNotFound}},
+	"POST /month-end/{month}":       {path: "/month-end/2026-10", media: formMedia, want: []int{http.StatusConflict}},
 
 	"GET /groups/{id}/board":      {path: "/groups/{group}/board", noOwn: true},
 	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},

@@ -56,7 +56,8 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 		t.Errorf("figures of the last class: %s", got)
 	}
 
-	s.form(adminID, "/recap?month=2026-11", "", http.StatusSeeOther)
+	wantAbsent(t, s.page(adminID, "/month-end/2026-11"), "/sheets", "/excel")
+	s.form(adminID, "/month-end/2026-11", "", http.StatusSeeOther)
 	if got := s.sheet(fmt.Sprint("month=2026-11&group_id=", classes+2)).Revision; got != 1 {
 		t.Errorf("the last class has revision %d", got)
 	}

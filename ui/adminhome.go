@@ -9,6 +9,7 @@ type AdminHome struct {
 	HasNewRules bool   // since an upgrade, and not confirmed
 	Offers      []Link // switches by name, with the addresses of their forms
 	OldDrafts   []DraftMonth
+	MonthEnd    *MonthCard // nil for none
 	Asks        Asks
 	Staff       []Untaken // the rolls of the staff that are not taken, the latest first
 	Reviews     HubItem

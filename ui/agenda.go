@@ -18,6 +18,8 @@ type Agenda struct {
 
 	Teaching Teaching // if Board.Teaches
 
+	MonthHints []MonthHint
+
 	Reviews, Doubts int // check-ins that wait for a decision, and people with a doubtful one
 
 	Truants   []Truant    // of the last seven days, for a counsellor

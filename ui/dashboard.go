@@ -49,6 +49,8 @@ type Dashboard struct {
 	Trend  WeekChart
 	Own    OwnDay // of the principal, whose first page this is
 
+	MonthEnd *MonthCard // only the whole page has it; nil for none
+
 	UntakenStaff []Untaken // of the last days, the latest first
 
 	OnDuty    bool // the user sees the whole school because of a duty

@@ -148,7 +148,7 @@ func recapPages() map[string]any {
 		Columns: []sheet.Column{{Class: "name", Cell: func(i int) sheet.Cell { return row[i] }, Foot: row[0]}},
 		Notes:   []string{bad}, Signatures: []sheet.Signature{{Name: bad}},
 	}
-	sheets := []sheet.Table{table}
+	sheets := []ui.Paper{{Table: table, Class: "of-days"}}
 	totals := ui.Attendance{Link: ui.Link{Name: bad}, Percent: "97", Totals: []ui.Miss{{Code: ui.Present, Days: "3"}}}
 	digest := &ui.Digest{SheetSummary: ui.SheetSummary{Attendance: totals}, Rows: []ui.Attendance{totals}}
 	return map[string]any{
@@ -161,6 +161,12 @@ func recapPages() map[string]any {
 			View: "days", List: []ui.SheetSummary{{Attendance: totals}, {Revisions: 1}, {Revisions: 1, Changed: true}},
 			Close: ui.Close{Unfinished: true, MaxPeople: 100},
 		},
+		"month's end": ui.MonthEnd{
+			School: ui.SchoolRecap{Attendance: totals, Classes: 2, HasUnknown: true}, Warning: bad, Count: 4, Reviews: 1,
+			Rolls: []ui.OpenThing{{Link: ui.Link{Name: bad, Href: "/"}}}, Gaps: []ui.OpenThing{{Link: totals.Link}},
+			Closed: 1, Waiting: 1, Changed: []ui.Link{{Name: bad, Href: "/"}}, NeedsReason: true, StoresAbsent: true,
+		},
+		"papers of a month":    ui.MonthPapers{Sheets: sheets, HasDrafts: true},
 		"recap of unknown age": ui.Recap{View: "totals", Sheets: sheets},
 		"empty recap":          ui.Recap{View: "totals", GroupID: 1},
 	}

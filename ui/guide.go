@@ -35,6 +35,7 @@ var sections = map[string]string{
 	"StandIn":    "principal#a-teacher-is-away",
 	"Groups":     "principal#the-overview",
 	"Recap":      "recap",
+	"MonthEnd":   "recap#close-a-month",
 	"Reviews":    "phones#decide-a-phones-time",
 	"Doubts":     "evidence#doubtful-check-ins",
 	"Places":     "evidence#the-schools-area",

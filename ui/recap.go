@@ -24,11 +24,29 @@ type Recap struct {
 	TooLarge bool // for files, and for all sheets on one page
 
 	List      []SheetSummary
-	Sheets    []sheet.Table
+	School    SchoolRecap // of the list; zero unless that has the figures of all classes
+	Sheets    []Paper
 	Digest    *Digest // of the only sheet; nil if there are more
 	Present   string  // URL of the present letters, while a revision is selected
 	Revisions []Revision
-	Close     Close
+	Close     Close  // of the only sheet
+	MonthEnd  string // URL of the page that closes all groups; "" unless the user may
+}
+
+// HasDigest reports whether a phone shows the digest in place of the sheets.
+func (r Recap) HasDigest() bool { return r.Digest != nil }
+
+// Paper is a table that gets a page of its own in print.
+type Paper struct {
+	sheet.Table
+	Class string // of its style
+}
+
+// SchoolRecap is the sum of all classes.
+type SchoolRecap struct {
+	Attendance
+	Classes, Pupils, Days int
+	HasUnknown            bool
 }
 
 // SheetSummary is a row of the list of sheets.
@@ -68,23 +86,16 @@ type Revision struct {
 	Current                   bool
 }
 
-// Close is the form that closes a month. The zero value shows nothing.
+// Close is the form that closes the month of a group. The zero value shows nothing.
 type Close struct {
-	Action        string // URL; "" if there is nothing to close
-	Unfinished    bool
-	NeedsReason   bool
-	MayNeedReason bool // some sheets were not compared with their revisions
-	Asks          bool // the form was sent without the confirmation that it needs, and nothing was closed
-	MaxPeople     int  // 0 unless a group has more
+	Action      string // URL; "" if there is nothing to close
+	Unfinished  bool
+	NeedsReason bool
+	Asks        bool // the form was sent without the confirmation that it needs, and nothing was closed
+	MaxPeople   int  // 0 unless the group has more
 
-	NotTaken     []OpenRolls
+	NotTaken     []OpenRoll
 	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A
-}
-
-// OpenRolls has the sessions of a group that are not taken.
-type OpenRolls struct {
-	Name     string
-	Sessions []OpenRoll
 }
 
 // OpenRoll is a session that is not taken.

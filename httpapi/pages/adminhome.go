@@ -45,6 +45,9 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
 			return err
 		}
+		if d.MonthEnd, err = readMonthCard(tx); err != nil {
+			return err
+		}
 		return errors.Join(
 			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnTellings(tx, t),
 			s.readNewRules(r, tx, d), readOffers(tx, d),

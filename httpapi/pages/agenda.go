@@ -76,6 +76,9 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 		d.Reviews, d.Doubts = len(reviews), len(people)
 		d.Counsels = duties.Has(attendance.CounsellorDuty)
 		var err error
+		if d.MonthHints, err = readMonthHints(r, tx); err != nil {
+			return err
+		}
 		if d.Counsels {
 			d.Truants, err = readTruants(tx)
 		}

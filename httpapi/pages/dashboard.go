@@ -39,6 +39,9 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		d.OnDuty = noDuty == nil
 		today, seesAllWeeks = day, !r.Route.Part && tx.ToView(attendance.Always()).Everyone()
 		classes, others, err := s.readClasses(tx)
+		if err == nil && seesAllWeeks {
+			d.MonthEnd, err = readMonthCard(tx)
+		}
 		if err != nil {
 			return err
 		}

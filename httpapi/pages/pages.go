@@ -185,7 +185,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	f.Tab = tabOf(f, active, path)
 	f.Below = f.Tab.Href != "" && f.Tab.Href != path
 	switch page.(type) {
-	case ui.Recap, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
+	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
 		f.Snapshot = f.Here != ""
 	case ui.Cluster:
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)

@@ -61,7 +61,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	var sel recap.Selection
 	var list recap.List
 	var zone site
-	var mayClose bool
+	var seesSchool, mayClose bool
 	d.Warning = recap.Warning(r.Incomplete(), lang)
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
@@ -74,6 +74,7 @@ func readRecap(r *request, d *ui.Recap) error {
 		if len(own) > 1 || view.Everyone() {
 			d.Index = indexOf(sel, all)
 		}
+		seesSchool = view.AllPupils()
 		d.NoClass = len(own) == 0 && !view.Everyone()
 		linkPeriods(sel, tx.Today(), d)
 		switch err = q.Done(); {
@@ -114,19 +115,28 @@ func readRecap(r *request, d *ui.Recap) error {
 	single := len(list.Sheets) == 1 && !list.IsTooLarge
 	for _, group := range list.Sheets {
 		if all || single {
-			d.Sheets = append(d.Sheets, recapTable(group, lang))
+			d.Sheets = append(d.Sheets, recapPaper(group, lang))
 		} else {
 			d.List = append(d.List, uiSummary(group, lang))
 		}
+	}
+	if len(d.List) > 1 && seesSchool && !list.IsTooLarge && sel.View != recap.ReportCard { // That counts a day twice.
+		d.School = uiSchool(recap.SchoolOf(list.Sheets), lang)
 	}
 	if single {
 		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
 		d.Digest = uiDigest(list.Sheets[0], byName, lang)
 		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, roll
 	}
-	if mayClose && sel.View == recap.Days {
-		d.Close = uiClose(sel, list.Sheets)
+	if !mayClose || sel.View != recap.Days {
+		return nil
+	}
+	if single {
+		d.Close = uiClose(list.Sheets[0], r.Kind() == access.Admin)
 		d.Close.Asks = r.status == http.StatusConflict
+	}
+	if sel.GroupID == 0 && len(list.Sheets) > 0 {
+		d.MonthEnd = monthEndOf(sel.Days)
 	}
 	return nil
 }
@@ -185,43 +195,37 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	return row
 }
 
-// recapTable returns the table of a sheet. A name links to the person's month.
-func recapTable(s recap.Sheet, lang ui.Lang) sheet.Table {
+// recapPaper returns the table of a sheet. A name links to the person's month.
+func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
 	table := s.Table
 	if s.IsOfStaff() {
 		table = s.StaffTable
 	}
 	t := table(lang)
 	t.Link("name", func(row int) string { return dayOf(s.Rows[row].ID, s.Rows[row].First) })
-	return t
+	return ui.Paper{Table: t, Class: "of-" + string(s.View)}
 }
 
-func uiClose(sel recap.Selection, sheets []recap.Sheet) (c ui.Close) {
-	for _, s := range sheets {
-		if s.IsTooLong() {
-			c.MaxPeople = attendance.MaxLines
-		}
-		if s.IsOutline {
-			c.Action, c.MayNeedReason = recapOf(sel), true
-		}
-		if s.NeedsClosing() {
-			c.Action = recapOf(sel)
-			c.Unfinished, c.NeedsReason = c.Unfinished || s.IsUnfinished(), c.NeedsReason || s.HasChanged()
-		}
-		if s.NeedsClosing() && len(s.NotTaken) > 0 {
-			c.NotTaken, c.StoresAbsent = append(c.NotTaken, uiOpenRolls(s)), !s.CanStoreUnknown()
-		}
+// uiClose returns the form that closes a sheet. mayRevise allows it for one that is closed and has changed.
+func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
+	if s.IsTooLong() {
+		c.MaxPeople = attendance.MaxLines
 	}
-	if c.Unfinished {
-		c.Action = ""
+	if !s.NeedsClosing() || (s.HasChanged() && !mayRevise) {
+		return c
 	}
-	return c
+	if s.IsUnfinished() {
+		return ui.Close{Unfinished: true}
+	}
+	return ui.Close{
+		Action: recapOf(s.Selection), NeedsReason: s.HasChanged(),
+		NotTaken: uiOpenRolls(s), StoresAbsent: !s.CanStoreUnknown(),
+	}
 }
 
 // uiOpenRolls returns the sessions of a sheet that are not taken. Those of a department are of its members' classes,
 // and get no link. Nor do those of a deleted class.
-func uiOpenRolls(s recap.Sheet) ui.OpenRolls {
-	rolls := ui.OpenRolls{Name: s.Name}
+func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
 	hasSecond := slices.ContainsFunc(s.NotTaken, func(x recap.Session) bool { return x.Number > 1 })
 	for _, x := range s.NotTaken {
 		roll := ui.OpenRoll{Day: x.Day.Time()}
@@ -231,12 +235,13 @@ func uiOpenRolls(s recap.Sheet) ui.OpenRolls {
 		if s.HasRoll {
 			roll.Href = rollCallPath(s.GroupID, x.Day, x.Number)
 		}
-		rolls.Sessions = append(rolls.Sessions, roll)
+		rolls = append(rolls, roll)
 	}
 	return rolls
 }
 
-// closeMonth closes the month in the query. It asks first while check-ins may be missing, or a session is not taken.
+// closeMonth closes the month of the group in the query. It asks first while check-ins may be missing, or a session is
+// not taken.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	q := r.query
 	for _, name := range recapParams {
@@ -245,8 +250,10 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 		}
 	}
 	sel := recap.ReadSelection(q, 0)
-	if q.Text("month") == "" {
-		q.Wrong("month", invalid.Missing)
+	for _, name := range []string{"group_id", "month"} {
+		if q.Text(name) == "" {
+			q.Wrong(name, invalid.Missing)
+		}
 	}
 	if err := q.Done(); err != nil {
 		return errorPage(err), nil

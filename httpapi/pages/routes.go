@@ -65,6 +65,7 @@ func (s *Site) Routes() []auth.Route {
 
 		// These are the reports.
 		s.recapRoutes(),
+		s.monthEndRoutes(),
 		s.timesheetRoutes(),
 		s.teachingJournalRoutes(),
 		s.riskRoutes(),

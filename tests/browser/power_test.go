@@ -74,9 +74,9 @@ func TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet(t *testing.T) {
 	admin.open("/admin/not-taken")
 	admin.awaitText("main", "All classes are taken")
 	admin.open("/recap?month=" + yesterday.Format("2006-01"))
-	tap(admin, `form[action^="/recap?"] button`)
+	tap(admin, "#month-end a")
+	tap(admin, "#close button.main")
 	admin.awaitText("main", "Revision 1")
-	tap(admin, fmt.Sprintf("#group-%d a", class))
 	admin.await(`document.querySelector(".recap .signature")`)
 	wantTaps("closing the month, and opening the sheet", 2)
 

@@ -41,10 +41,14 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 
 	p := newTab(t, newDevice(t, b, chromium.Desktop), s.node(0))
 	p.signIn(s.account(t, "admin"))
-	p.open("/recap?lang=en&month=" + month)
-	p.click(`[name=anyway]`) // No roll was taken in that month.
-	p.click(`form[action^="/recap?"] button`)
-	p.awaitText(".summary", "Revision 1")
+	p.open("/month-end/" + month + "?lang=en")
+	p.click("#close summary") // No roll was taken in that month.
+	p.checkAccessibility(requireAxe(t), "the month's end")
+	p.click("#close button")
+	p.awaitText(".of-school", "Revision 1")
+	if all := printedPages(t, p); len(all) != 3 || !strings.Contains(all[0], "Whole school") {
+		t.Errorf("the month's print has %d pages: %q", len(all), all)
+	}
 	p.open("/recap?all=true&month=" + month)
 	p.checkAccessibility(requireAxe(t), "closed sheets")
 	p.setDisplay(chromium.Desktop, 100)

@@ -366,8 +366,7 @@ func (y *schoolYear) printedCodes() (codes []string) {
 func (y *schoolYear) closeLastMonth() {
 	y.goHome()
 	v := y.admin
-	v.follow(`nav a[href="/recap"]`)
-	v.follow("main .heading a.round")
-	v.follow(`form[method=post][action^="/recap"] button.main`)
+	v.follow("#month-end a")
+	v.follow("#close button.main")
 	v.await("document.querySelector('.done')")
 }

@@ -39,11 +39,13 @@ func (s Sheet) IsUnfinished() bool {
 	})
 }
 
-// NeedsClosing reports whether the figures are new, and can be stored once the month is finished.
-func (s Sheet) NeedsClosing() bool {
-	hasLetters := s.Totals.SchoolDays() > 0 || len(s.NotTaken) > 0
-	return s.Revision == 0 && !s.IsTooLong() && (s.HasChanged() || hasLetters || s.IsUnfinished())
+// IsBlank reports whether the group has neither a school day nor a revision in the month.
+func (s Sheet) IsBlank() bool {
+	return len(s.Revisions) == 0 && s.Totals.SchoolDays() == 0 && len(s.NotTaken) == 0 && !s.IsUnfinished()
 }
+
+// NeedsClosing reports whether the figures are new, and can be stored once the month is finished.
+func (s Sheet) NeedsClosing() bool { return s.Revision == 0 && !s.IsTooLong() && !s.IsBlank() }
 
 // Close stores a revision for each selected group whose figures are new, and returns the last revisions of all. Every
 // revision after the first needs a reason and an administrator: the principal leaves closed groups as they are. After
@@ -91,7 +93,7 @@ func closeMonth(
 	for _, s := range sheets {
 		x, closed := s.Closing()
 		if s.NeedsClosing() && (mayRevise || !s.HasChanged()) {
-			x, err = storeRevision(ctx, c, s, reason)
+			x, err = closeSheet(ctx, c, s, reason)
 			switch {
 			case err != nil && stored:
 				return nil, problem.New(problem.CodePartlyDone, "Some groups are closed. Send it again to close the rest.").Because(err)
@@ -121,6 +123,24 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 		return err
 	})
 	return sheets, err
+}
+
+// closeSheet is storeRevision, but also succeeds if a faster request has stored the present figures. That happens when
+// a button is pressed twice.
+func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
+	x, refusal := storeRevision(ctx, c, s, reason)
+	if !problem.IsCode(refusal, problem.Code(attendance.FactChanged.String())) {
+		return x, refusal
+	}
+
+	sheets, err := readDecided(ctx, c, reader{Selection: s.Selection, toClose: true})
+	if err != nil {
+		return x, err
+	}
+	if stored, ok := sheets[0].Closing(); ok {
+		return stored, nil
+	}
+	return x, refusal
 }
 
 // storeRevision stores a sheet as the next revision. It is refused if another request is faster.

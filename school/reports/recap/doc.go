@@ -2,6 +2,7 @@
 //
 // [Read] returns a [Sheet] for each group. [Sheet.Table] lays it out, and screen, print, XLSX and CSV show the cells of
 // that one table. [RunReport] writes a large file in a job, and [ReadList] lists the groups of a large school.
+// [SchoolOf] sums up the classes.
 //
 // # Invariants
 //

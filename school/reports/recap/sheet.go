@@ -34,6 +34,7 @@ type Sheet struct {
 
 	HasMinutes bool // its rows have them, because its revision does
 
+	isClass  bool
 	isStored bool // its rows are read from a revision
 	today    attendance.Day
 	level    uint32 // of the cluster
@@ -237,6 +238,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	if err != nil {
 		return s, err
 	}
+	s.isClass = g.Kind == attendance.Class || (g.Kind == 0 && !s.IsOfStaff())
 	if r.needsMinutes(s, g) {
 		if err := r.addMinutes(&s); err != nil {
 			return s, err

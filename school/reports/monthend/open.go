@@ -1,0 +1,137 @@
+package monthend
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/reports/recap"
+)
+
+// Open has what should be settled before a month is closed.
+type Open struct {
+	Rolls    []Roll
+	Requests []attendance.Fact // for leave, which wait for a decision
+	Gaps     []Gap
+	Reviews  int // check-ins that wait for a decision
+}
+
+// Roll has the sessions of a class or a department that are not taken.
+type Roll struct {
+	GroupID  uint64
+	Name     string
+	Sessions recap.NotTaken
+}
+
+// Gap has the sessions in which a member of the staff has an A that no correction confirms. The caller's own gap also
+// has her unknown letters, because a roll that she takes has no row for her.
+type Gap struct {
+	attendance.User
+	Sessions recap.NotTaken
+}
+
+// Len returns the number of open things. Each session is one.
+func (o Open) Len() int {
+	n := len(o.Requests) + o.Reviews
+	for _, roll := range o.Rolls {
+		n += len(roll.Sessions)
+	}
+	for _, gap := range o.Gaps {
+		n += len(gap.Sessions)
+	}
+	return n
+}
+
+// ReadOpen returns what is open in the classes and among the staff. s is the scope that has read the month.
+func (m Month) ReadOpen(s *access.Scope) (o Open, err error) {
+	people := make(map[uint64]bool)
+	for _, group := range slices.Concat(recap.SchoolOf(m.Sheets).Classes, m.Staff) {
+		if len(group.Revisions) > 0 {
+			continue
+		}
+
+		roll := Roll{GroupID: group.GroupID, Name: group.Name}
+		for _, row := range group.Rows {
+			people[row.ID] = true
+			if row.ID != s.Viewer.ID {
+				roll.Sessions.Add(m.Days.Since, row.Days...)
+			}
+			gap, err := m.readGap(s, row)
+			if err != nil {
+				return o, err
+			}
+			if len(gap.Sessions) > 0 {
+				o.Gaps = append(o.Gaps, gap)
+			}
+		}
+		if len(roll.Sessions) > 0 {
+			o.Rolls = append(o.Rolls, roll)
+		}
+	}
+
+	if o.Requests, err = m.readRequests(s, people); err != nil {
+		return o, err
+	}
+	o.Reviews, err = m.countReviews(s, people)
+	return o, err
+}
+
+// readGap returns the gap of a row. That of a pupil is empty.
+func (m Month) readGap(s *access.Scope, row recap.Row) (Gap, error) {
+	gap := Gap{User: row.User}
+	if row.Role == attendance.Student || row.Totals[attendance.Absent]+row.Totals[attendance.Unknown] == 0 {
+		return gap, nil
+	}
+	register, err := s.Register(m.Days)
+	if err != nil {
+		return gap, err
+	}
+	_, facts, err := register.Read(row.ID)
+	if err != nil {
+		return gap, err
+	}
+
+	for i, letters := range row.Days {
+		for index, code := range letters {
+			x := recap.Session{Day: m.Days.Since + attendance.Day(i), Number: uint8(index + 1)}
+			isUnexplained := code == attendance.Absent && !facts.Absence(x.Day, x.Number).IsCorrected
+			if isUnexplained || (code == attendance.Unknown && row.ID == s.Viewer.ID) {
+				gap.Sessions = append(gap.Sessions, x)
+			}
+		}
+	}
+	return gap, nil
+}
+
+// readRequests returns the open requests of some people that have a day of the month.
+func (m Month) readRequests(s *access.Scope, people map[uint64]bool) (open []attendance.Fact, err error) {
+	for row := range s.FactRows(attendance.NoteFact, 0) {
+		if row.Until <= m.Days.Since || !people[row.Subject] {
+			continue
+		}
+		f, err := s.Fact(attendance.NoteFact, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		if n, _ := f.Content.(attendance.Note); n.State == attendance.Requested && n.First < m.Days.Until {
+			open = append(open, f)
+		}
+	}
+	return open, nil
+}
+
+// countReviews returns how many check-ins of some people in the month wait for a decision.
+func (m Month) countReviews(s *access.Scope, people map[uint64]bool) (n int, err error) {
+	all, err := checkin.AllReviews(s.ToView(m.Days), 0)
+	if err != nil {
+		return 0, err
+	}
+	for _, review := range all {
+		claimed, _ := s.Params().Zone.Day(review.Tap.ClientTime)
+		if people[review.Tap.UserID] && (m.Days.Has(review.Tap.Day) || m.Days.Has(claimed)) {
+			n++
+		}
+	}
+	return n, nil
+}

@@ -1,0 +1,73 @@
+package monthend
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Progress counts the groups of a month that is over.
+type Progress struct {
+	Closed  int
+	Waiting int // have days that count, and no revision
+}
+
+// ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so a first
+// page may call it. It checks no rights.
+func ReadProgress(tx *store.ReadTx, month attendance.Period) (p Progress, err error) {
+	if tx.Params().CountsFrom >= month.Until {
+		return p, nil
+	}
+	groups, err := tx.GroupsDuring(month)
+	if err != nil {
+		return p, err
+	}
+
+	closed := make(map[uint64]bool)
+	for row := range tx.FactRows(attendance.ClosingFact, 0) {
+		closed[row.Group] = closed[row.Group] || row.Until == month.Until
+	}
+	for _, g := range groups {
+		if closed[g.ID] {
+			p.Closed++
+			continue
+		}
+		waits, err := canBeClosed(tx, g.ID, month)
+		if err != nil {
+			return p, err
+		}
+		if waits {
+			p.Waiting++
+		}
+	}
+	return p, nil
+}
+
+// canBeClosed reports whether a group had school in a month, and is small enough for a revision.
+func canBeClosed(tx *store.ReadTx, group uint64, month attendance.Period) (bool, error) {
+	members, err := tx.MembersDuring(group, month)
+	if err != nil || len(members) > attendance.MaxLines {
+		return false, err
+	}
+
+	for _, id := range members {
+		u, err := tx.User(id)
+		if err != nil {
+			return false, err
+		}
+		f, err := tx.ScheduleOf(u, month)
+		if err != nil {
+			return false, err
+		}
+		for day := month.Since; day < month.Until; day++ {
+			if f.InAny(day, group) && len(f.Sessions(day)) > 0 {
+				return true, nil
+			}
+		}
+		if slices.Contains(f.Groups[group].Within(month), month) {
+			break
+		}
+	}
+	return false, nil
+}

@@ -1,0 +1,71 @@
+package recap
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+)
+
+// School is the sum of the sheets of all classes.
+type School struct {
+	Classes  []Sheet
+	Totals   attendance.Totals
+	NotTaken NotTaken
+	Pupils   int // one who has changed class counts once
+	Days     int // on which a class had school
+}
+
+// SchoolOf sums up the classes among some sheets.
+func SchoolOf(sheets []Sheet) (school School) {
+	pupils, days := make(map[uint64]bool), make(map[int]bool)
+	for _, s := range sheets {
+		if !s.isClass {
+			continue
+		}
+
+		school.Classes = append(school.Classes, s)
+		for _, row := range s.Rows {
+			pupils[row.ID] = true
+			school.Totals.Add(row.Days...)
+			school.NotTaken.Add(s.Days.Since, row.Days...)
+			for i, letters := range row.Days {
+				if letters[0] != 0 && letters[0] != attendance.NoSchool && letters[0] != attendance.NotYet {
+					days[i] = true
+				}
+			}
+		}
+	}
+	school.Pupils, school.Days = len(pupils), len(days)
+	return school
+}
+
+// Table returns a row for each class with the totals and the revision of its sheet. It needs at least one class.
+func (school School) Table(l sheet.Language) sheet.Table {
+	first := school.Classes[0]
+	sum := Sheet{Selection: Selection{Days: first.Days, View: Totals}, Totals: school.Totals, NotTaken: school.NotTaken}
+	for _, class := range school.Classes {
+		sum.Rows = append(sum.Rows, Row{Totals: class.Totals})
+	}
+
+	t := sum.Table(l)
+	t.Name, t.School = l.Text("recap.school"), first.School
+	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), first.Principal...)}
+	if slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
+		t.Status = l.Text("sheet.draft")
+	}
+
+	figures := t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "total" }):]
+	t.Columns = slices.Concat([]sheet.Column{sheet.RowNumbers(l), {
+		Class: "name", Title: l.Text("sheet.column.group"), Width: 20, Foot: sheet.Text(l.Text("sheet.sum")),
+		Cell: func(i int) sheet.Cell { return sheet.Text(school.Classes[i].Name) },
+	}, {
+		Class: "total", Title: l.Text("sheet.column.pupils"), Width: 8, Centred: true,
+		Foot: sheet.Number(float64(school.Pupils)),
+		Cell: func(i int) sheet.Cell { return sheet.Number(float64(len(school.Classes[i].Rows))) },
+	}}, figures, []sheet.Column{{
+		Class: "closing", Title: l.Text("recap.state"), Width: 40,
+		Cell: func(i int) sheet.Cell { return sheet.Text(school.Classes[i].status(l)) },
+	}})
+	return t
+}

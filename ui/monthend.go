@@ -1,0 +1,70 @@
+package ui
+
+import "time"
+
+// MonthCard leads from a first page to the month's end.
+type MonthCard struct {
+	Month          time.Time
+	Href           string
+	Closed, Groups int
+}
+
+// MonthHint leads a homeroom teacher to the recap of her class, while its last month can be repaired.
+type MonthHint struct {
+	Link
+	Month    time.Time
+	NotTaken string // the days; "" for none
+	Absent   Miss
+}
+
+// MonthEnd shows what is open in a month, and closes all its groups.
+type MonthEnd struct {
+	Inputs
+	Month       time.Time
+	Path, Recap string // URLs of the page, and of the list of its sheets
+	Warning     string // that check-ins may be missing from the letters, or ""
+	School      SchoolRecap
+	Departments int // with a timesheet
+
+	Count       int // of the open things
+	Questions   []SchoolQuestion
+	Rolls, Gaps []OpenThing
+	Requests    []LeaveRequest
+	Reviews     int
+
+	Closed, Waiting int    // groups
+	Changed         []Link // closed groups that differ from their revisions
+	MaxPeople       int    // 0 unless a group has more, and so stays open
+
+	Unfinished   bool
+	NeedsReason  bool // the form also stores revisions of Changed
+	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A
+	Asks         bool // the form was sent without the confirmation that it needs, and nothing was closed
+	TooLarge     bool // for one page or file
+}
+
+// Groups returns the number of groups that are closed, or can be.
+func (m MonthEnd) Groups() int { return m.Closed + m.Waiting }
+
+// Prints reports whether the month has sheets that can be printed at once.
+func (m MonthEnd) Prints() bool { return !m.TooLarge && m.School.Classes+m.Departments > 0 }
+
+// OpenThing is a group or a person with some days to settle. It has no link unless the user can do that.
+type OpenThing struct {
+	Link
+	Dates string
+}
+
+// MonthPapers has all sheets of a month, for printing.
+type MonthPapers struct {
+	Inputs
+	Month, Now, AsOf time.Time
+	Path             string // of the month's end
+	Warning          string // that check-ins may be missing from the letters, or ""
+	Sheets           []Paper
+	HasDrafts        bool
+	Prints           bool // the page opens the browser's dialog
+}
+
+// HasDigest reports false: a phone shows the sheets themselves.
+func (MonthPapers) HasDigest() bool { return false }
