@@ -100,7 +100,8 @@ func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
 		s.codes["display"] = s.newDisplay("[]")
 		visitors := s.visitors(false)
 		for role, paths := range pagesOf {
-			v, b, site := visitors[role], breadth, reader{s.site, lang, make(map[string]string)}
+			v, b := visitors[role], breadth
+			site := reader{s.site, lang, make(map[string]string)}
 			for _, path := range paths {
 				v.Start = append(v.Start, managedNode.URL+path)
 			}

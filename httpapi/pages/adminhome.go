@@ -111,6 +111,9 @@ func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
 
 func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
 	classes, _, err := s.readClasses(tx)
+	if err != nil {
+		return err
+	}
 	d.Today = summaryOf(classes)
-	return err
+	return nil
 }

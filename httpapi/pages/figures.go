@@ -99,8 +99,8 @@ func shareOf(classes []register.Roll) (s ui.Share) {
 	return s
 }
 
-// staffToday returns the figures of the staff in some rolls. Without a gate, most are unknown until they save a roll, so
-// the page counts them among all: "2 of 9", and not "2 of 2".
+// staffToday returns the figures of the staff in some rolls. Without a gate, most are unknown until they save a roll,
+// so the page counts them among all: "2 of 9", and not "2 of 2".
 func staffToday(staff []register.Roll) ui.StaffToday {
 	today := ui.StaffToday{Count: countOf(staff...), Share: shareOf(staff)}
 	if came := today.Present + today.Late; hasNoGate(staff) {
