@@ -24,6 +24,7 @@ func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
 		wantParts(t, s.page(teacherID, practice), "Ani", "Budi")
 	}
 	wantParts(t, s.page(teacherID, "/groups/3"), practice, "Ani", "Budi")
+	wantParts(t, s.page(adminID, "/groups/3/members"), "Ani", "Budi")
 	wantParts(t, s.page(teacherID, "/groups/3/class-list"), "Ani", "Budi")
 	wantParts(t, s.page(teacherID, "/groups/3/roll-call"), "before the first day")
 

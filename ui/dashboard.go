@@ -140,6 +140,8 @@ type Group struct {
 	Count
 	Roll
 	IsUntaken bool
+
+	Coming ComingClass // without pupils from the first day on
 }
 
 // Roll is a list of members of a group.

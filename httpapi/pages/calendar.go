@@ -169,10 +169,12 @@ func askIfLonger(q *ui.Longer, saved next, err error) (next, error) {
 	q.Digest = all.Digest()
 	for _, day := range all {
 		row := ui.LongerDays{
-			Names: day.Names, First: day.Weekday, Last: day.Weekday, Before: uiExtent(day.Before), After: uiExtent(day.After),
+			Names: day.Names, First: day.Weekday, Last: day.Weekday,
+			Before: uiExtent(day.Before), After: uiExtent(day.After),
 		}
 		i := slices.IndexFunc(q.Days, func(x ui.LongerDays) bool {
-			return x.Last+1 == row.First && x.Before == row.Before && x.After == row.After && slices.Equal(x.Names, row.Names)
+			isSame := x.Before == row.Before && x.After == row.After && slices.Equal(x.Names, row.Names)
+			return isSame && x.Last+1 == row.First
 		})
 		if i < 0 {
 			q.Days = append(q.Days, row)

@@ -275,7 +275,8 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 		}
 		d.Count, d.Nights = countOf(roll), nightsOf(tx, roll)
 		d.Roll, d.IsUntaken = lists[0], roll.IsUntaken()
-		return nil
+		d.Coming, err = readComingClass(tx, id)
+		return err
 	})
 }
 

@@ -15,7 +15,7 @@ import (
 const practiceRoute = "/groups/{id}/practice"
 
 func (s *Site) practiceRoutes() []auth.Route {
-	p, class := newPage(s, "class", readPractice), access.Staff.About(access.OneGroup)
+	p, class := newPage(s, todayTab.Key, readPractice), access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get(practiceRoute, class, p.show).FromHome(),
 		post(practiceRoute, class, p.form(practise)).WithBody(maxRollForm).FromHome(),
@@ -46,7 +46,8 @@ func readPractice(r *request, d *ui.Practice) error {
 		whys := []string{string(ui.Sick), string(ui.Excused), string(ui.Absent), string(ui.Late)}
 		for _, u := range class.Pupils() {
 			row := fmt.Sprint(u.ID)
-			seat := ui.Seat{ID: u.ID, Member: ui.Member{Name: u.Name}, IsUnknown: true, Whys: whys, Why: string(ui.Absent)}
+			seat := ui.Seat{ID: u.ID, IsUnknown: true, Whys: whys, Why: string(ui.Absent)}
+			seat.Name = u.Name
 			if why := d.Values.Get("why." + row); slices.Contains(whys, why) {
 				seat.Why = why
 			}

@@ -35,7 +35,8 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 	}
 
 	isBefore = g.Kind == attendance.Class && len(c.Pupils()) > 0 && c.First > s.Today()
-	if isBefore && (noRight == nil || charge.Periods.Overlaps(attendance.Period{Since: s.Today(), Until: c.First + 1})) {
+	untilFirst := attendance.Period{Since: s.Today(), Until: c.First + 1}
+	if isBefore && (noRight == nil || charge.Periods.Overlaps(untilFirst)) {
 		return c, true, nil
 	}
 	return Coming{}, false, noRight

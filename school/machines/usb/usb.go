@@ -58,12 +58,14 @@ type layout struct{ pin, time, clock, status int }
 var titles = table.Titles{
 	"pin": {"EnNo", "Enroll No", "Enroll Number", "User ID", "AC-No", "No. ID", "Employee ID", "Personnel ID"},
 	"time": {
-		"DateTime", "Date And Time", "Check Time", "Att. Time", "Punch Time", "Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam",
+		"DateTime", "Date And Time", "Check Time", "Att. Time", "Punch Time",
+		"Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam",
 	},
 	"date":   {"Tanggal"},
 	"status": {"In/Out", "In/Out Status", "State", "Punch State"},
 	"name":   {"Nama"},
 	"no":     {"Nomor"},
+	"zkteco": {"Location ID", "VerifyCode"},
 }
 
 // columns has the first column of each field in titles, from 0.
@@ -91,7 +93,10 @@ func (at columns) of(field string) int {
 func layoutOf(cells []table.Cell) (layout, bool) {
 	at := columnsOf(cells)
 	found := layout{pin: at.of("pin"), time: at.of("time"), clock: -1, status: at.of("status")}
-	if found.pin < 0 && 0 <= at.of("name") && at.of("name") < at.of("no") { // Before the name, "No." counts the lines.
+
+	// In most tables "No." counts the lines. ZKTeco's PC program has the PIN under it, after the name.
+	isAfterName := 0 <= at.of("name") && at.of("name") < at.of("no")
+	if found.pin < 0 && (isAfterName || at.of("zkteco") >= 0) {
 		found.pin = at.of("no")
 	}
 	if at.of("date") >= 0 {

@@ -93,6 +93,7 @@ func TestLogsOfPCProgramsAreRead(t *testing.T) {
 	for _, file := range []string{
 		"Department,Name,No.,Date/Time,Status,Location ID,ID Number,VerifyCode,CardNo\n" +
 			"GURU,Ani,6,11/23/2026 2:54:23 PM,C/Out,1,77,FP,",
+		"VerifyCode,Status,Date/Time,No.,Name\nFP,C/Out,2026-11-23 14:54:23,6,Ani",
 		"Departemen;Nama;No.ID;Tgl/Waktu;Status;Lokasi ID\nGURU;Ani;6;23/11/2026 14.54.23;C/Keluar;1",
 		"AC-No.,Name,No.,Time,State,New State\n6,Ani,77,2026-11-23 14:54:23,C/Out,",
 		"Transaction\nEmployee ID,First Name,Date,Time,Punch State\n6,Ani,2026-11-23,14:54:23,Check Out",
