@@ -53,9 +53,11 @@ func TestSubstituteEntersAnElectiveOnlyForItsTeacher(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	elective := s.addDepartment("Jerman", "3")
-	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", elective), `{"users":[8],"as_teachers":true,"since":"2026-11-01"}`)
+	const head = `{"users":[8],"as_teachers":true,"since":"2026-11-01"}`
+	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", elective), head)
 	for _, fields := range []string{`"for_id":0`, `"for_id":2`, `"for_id":8,"date":"2026-11-15"`} {
-		s.want(s.teach(fmt.Sprintf(`"group_id":%v,"state":"task",%s`, elective, fields)), http.StatusForbidden, "forbidden")
+		task := fmt.Sprintf(`"group_id":%v,"state":"task",%s`, elective, fields)
+		s.want(s.teach(task), http.StatusForbidden, "forbidden")
 	}
 
 	query := fmt.Sprint("/lessons/new?date=2026-11-23&for_id=8&group_id=", elective)

@@ -224,11 +224,17 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 // readBatchPeople reads the people of a batch by name, and by their class on its first day.
 func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 	for _, f := range b.Notes {
-		u, errUser := tx.User(f.Subject())
-		then, errThen := tx.ScheduleOf(u, f.Days().Since.Only())
+		u, err := tx.User(f.Subject())
+		if err != nil {
+			return err
+		}
+		then, err := tx.ScheduleOf(u, f.Days().Since.Only())
+		if err != nil {
+			return err
+		}
 		class, errClass := classOn(tx, then, f.Days().Since)
 		note, err := uiNote(tx, f, batchAt(b.ID))
-		if err := errors.Join(errUser, errThen, errClass, err); err != nil {
+		if err := errors.Join(errClass, err); err != nil {
 			return err
 		}
 		href := dayOf(u.ID, tx.Narrow(f.Days()).Since)

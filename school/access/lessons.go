@@ -16,7 +16,7 @@ const BellsItem = "bells"
 var ErrLessonsOff = problem.New(problem.CodeLessonsOff, "An administrator switches them on by entering the bell times.")
 
 var (
-	errOtherLesson = problem.Forbidden("Teachers see their own lessons, those held for them, and those of their groups.")
+	errOtherLesson = problem.Forbidden("Teachers see lessons that are by them, for them, or of their own groups.")
 	errNonTeaching = problem.Forbidden("This account is marked as not teaching. An administrator can change that.")
 	errCannotTeach = problem.Forbidden(fmt.Sprintf(
 		"Teachers enter their own lessons of today and the %d days before: in a class, in their own department, "+
@@ -63,14 +63,17 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	return errCannotTeach
 }
 
-// SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are on,
-// teachers read their own of any day, and those that a substitute has held for them. A homeroom teacher reads those of
-// the class, for the days of [Scope.DaysOf].
+// SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are
+// on, teachers read their own of any day, and those that a substitute has held for them. A homeroom teacher reads those
+// of the class, for the days of [Scope.DaysOf].
 func (s *Scope) SeesLessons() (func(attendance.Lesson) bool, error) {
 	s.MarkChecked()
 	own := *s
 	own.grant = grant{inGroup: s.granted(seeLessons, attendance.Always()).inGroup}
 	taught, err := own.readTaught()
+	if err != nil {
+		return nil, err
+	}
 	seesOwn := s.standings[subjectTeacher] && s.HasLessons()
 
 	return func(l attendance.Lesson) bool {
@@ -78,7 +81,7 @@ func (s *Scope) SeesLessons() (func(attendance.Lesson) bool, error) {
 		isOfGroup := func(t taughtPeriod) bool { return t.group == l.GroupID && t.withEarlierDays().Has(l.Day) }
 		return (seesOwn && isOwn) || slices.ContainsFunc(taught, isOfGroup) ||
 			s.granted(seeLessons, l.Days()).always.hasAny(everyone)
-	}, err
+	}, nil
 }
 
 // NeedLesson returns a problem unless the caller may read a lesson.

@@ -56,7 +56,8 @@ func TestDraftContinuesItsWeeklySlot(t *testing.T) {
 		periods string
 		pupils  []uint64
 	}
-	all, one, two := []uint64{ani, budi, citra}, []uint64{ani}, []uint64{budi, citra}
+	all := []uint64{ani, budi, citra}
+	one, two := all[:1], all[1:]
 	for name, c := range map[string]struct {
 		earlier []held
 		want    string
@@ -95,7 +96,9 @@ func TestCourseContinuesThroughASubstitute(t *testing.T) {
 		s.At(day, "09:00")
 		l := thirdPeriod()
 		l.ForID = teacher
-		d, err := schooltest.Read(s.School, coach, func(scope *access.Scope) (Draft, error) { return NewDraft(scope, l) })
+		d, err := schooltest.Read(s.School, coach, func(scope *access.Scope) (Draft, error) {
+			return NewDraft(scope, l)
+		})
 		if err != nil || d.Title != "Agama" || partOf(d) != "Ani Budi" || d.LastTopic == "Bab satu" {
 			t.Errorf("the substitute's draft is %+v: %v", d, err)
 		}

@@ -8,7 +8,7 @@
 //
 //   - Lessons are off until the school has bell times. Until then no teacher gains a right.
 //   - A mark is computed at each read, by [attendance.JudgeLesson]. So a late note or check-in repairs it.
-//   - Totals count time, not entries: a pupil has one mark for the entries of two teachers in one lesson. See [Counted].
+//   - Totals count time, not entries: a pupil has one mark for two teachers in one lesson. See [Counted].
 //   - A substitute's lesson belongs to the course of the teacher whom it names.
 //   - A lesson changes letters only through its observations, which follow each change and go with the lesson. They
 //     overrule no check-in, note or correction, so a subject teacher needs no right to correct.

@@ -145,13 +145,16 @@ func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen 
 }
 
 // lessonsOn returns all lessons of a day.
-func (w watcher) lessonsOn(day attendance.Day) (all []Marked, err error) {
-	all, isKept := w.lessons[day]
-	if !isKept {
-		all, _, err = List{Days: day.Only()}.read(w.Scope, anyLesson)
-		w.lessons[day] = all
+func (w watcher) lessonsOn(day attendance.Day) ([]Marked, error) {
+	if all, isKept := w.lessons[day]; isKept {
+		return all, nil
 	}
-	return all, err
+	all, _, err := List{Days: day.Only()}.read(w.Scope, anyLesson)
+	if err != nil {
+		return nil, err
+	}
+	w.lessons[day] = all
+	return all, nil
 }
 
 // servedDuring returns the pupils who have an entry that overlaps a slot of today.

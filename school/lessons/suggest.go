@@ -126,40 +126,46 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	for _, g := range groups {
 		l := attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, TeacherID: s.Viewer.ID, Day: day}}
 		may, err := mayEnter(s, l)
-		if err == nil && !may {
-			l.ForID, may, err = maySubstitute(s, l)
+		if err != nil {
+			return nil, err
+		}
+		if !may {
+			if l.ForID, err = headToReplace(s, l); err != nil {
+				return nil, err
+			}
 		}
 
-		switch offered := (Offered{Named{g.ID, g.Name}, l.ForID}); {
-		case err != nil:
-			return nil, err
+		offered := Offered{Named{g.ID, g.Name}, l.ForID}
+		switch {
 		case may && g.Kind == attendance.Class:
 			classes = append(classes, offered)
-		case may:
+		case may || l.ForID != 0:
 			departments = append(departments, offered)
 		}
 	}
 	return append(classes, departments...), nil
 }
 
-// maySubstitute returns the first head of a lesson's group, and reports whether the group has pupils and the caller may
-// enter the lesson for that head.
-func maySubstitute(s *access.Scope, l attendance.Lesson) (head uint64, may bool, _ error) {
+// headToReplace returns the first head of a lesson's group, if the group has pupils and the caller may enter the lesson
+// for that head. Otherwise it returns 0.
+func headToReplace(s *access.Scope, l attendance.Lesson) (uint64, error) {
 	people, err := s.PeopleDuring(l.GroupID, l.Days())
 	if err != nil || len(people[store.Responsible]) == 0 {
-		return 0, false, err
+		return 0, err
+	}
+	l.ForID = people[store.Responsible][0]
+	if may, err := mayEnter(s, l); err != nil || !may {
+		return 0, err
 	}
 
-	l.ForID = people[store.Responsible][0]
 	for _, id := range people[store.Member] {
 		u, err := s.User(id)
 		if err != nil {
-			return 0, false, err
+			return 0, err
 		}
 		if u.Role == attendance.Student {
-			may, err = mayEnter(s, l)
-			return l.ForID, may, err
+			return l.ForID, nil
 		}
 	}
-	return 0, false, nil
+	return 0, nil
 }

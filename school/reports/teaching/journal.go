@@ -147,8 +147,8 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 // entriesOf counts the periods and the marks of lessons that are in the order of their days. isOfPupils counts the
 // periods that pupils have had, and not those that teachers have held.
 //
-// A teacher who has 7A in periods 3 and 4, and 7B beside it in periods 4 and 5, has held three periods. Two teachers who
-// share 7A in periods 3 and 4 have held two each, and the class has had two. A task and an activity count none.
+// A teacher who has 7A in periods 3 and 4, and 7B beside it in periods 4 and 5, has held three periods. Two teachers
+// who share 7A in periods 3 and 4 have held two each, and the class has had two. A task and an activity count none.
 func entriesOf(all []lessons.Marked, zone attendance.Zone, isOfPupils bool) []Entry {
 	entries, counted := make([]Entry, len(all)), lessons.Counted(all)
 	firstOfDay := 0
