@@ -133,7 +133,7 @@ func deskPages() map[string]any {
 		"stand-in": ui.StandIn{
 			Inputs: inputs, Class: bad, Away: bad, Kind: "sick", Note: 1, Approves: true, Named: duties,
 			Candidates: []ui.Candidate{{Choice: ui.Choice{ID: 1, Name: bad}, Letter: "present", Classes: []string{bad}}},
-			Others:     []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsToday: true, Covered: []string{bad}}},
+			Others:     []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}}},
 		},
 		"no duty": ui.ErrorPage{Status: 403, Code: "forbidden", NoDuty: true},
 	}

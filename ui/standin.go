@@ -22,7 +22,8 @@ type StandIn struct {
 type Candidate struct {
 	Choice
 	Letter           string // present, sick, excused or on_duty; "" if nothing is known
-	IsThere, IsToday bool
+	IsThere          bool
+	IsAwaited        bool      // today, and not seen yet
 	ArrivedAt        time.Time // zero if it is not known
 	Classes, Covered []string  // as a homeroom teacher, and as a stand-in
 }

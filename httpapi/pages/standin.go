@@ -141,7 +141,7 @@ func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []u
 }
 
 func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.Candidate, error) {
-	c := ui.Candidate{Choice: ui.Choice{ID: u.ID, Name: u.Name}, IsToday: day == tx.Today()}
+	c := ui.Candidate{Choice: ui.Choice{ID: u.ID, Name: u.Name}}
 	for _, id := range tx.GroupsOf(u.ID, store.Responsible) {
 		g, err := tx.Group(id)
 		if err != nil {
@@ -166,6 +166,8 @@ func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.
 		c.ArrivedAt = site(tx.Params().Zone).local(m.ArrivedAt)
 	case attendance.Sick, attendance.Excused, attendance.OnDuty:
 		c.Letter = m.Code.String()
+	case attendance.NotYet, attendance.Absent:
+		c.IsAwaited = day == tx.Today()
 	}
 	return c, nil
 }
