@@ -42,7 +42,7 @@ func TestEveryOfferOfEveryPageWorks(t *testing.T) {
 
 	// The schools above lack the wider rights.
 	withoutGate.widenRights()
-	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors())
+	seen.crawl(t, "with wider rights", withoutGate.site, withoutGate.widerVisitors(seen.isWide))
 	wantAllPagesReached(t, withGate.routes(), seen.routes)
 }
 

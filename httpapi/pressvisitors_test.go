@@ -62,13 +62,16 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 }
 
 // widerVisitors returns those whose pages change with widenRights.
-func (s *livedSchool) widerVisitors() map[string]presstest.Visitor {
+func (s *livedSchool) widerVisitors(isWide bool) map[string]presstest.Visitor {
 	inside := managedNode.URL
-	return map[string]presstest.Visitor{
-		"principal":        s.user(inside, livedPrincipal, "/groups/2/stand-in", "/recap?month=2026-11"),
-		"homeroom teacher": s.user(inside, teacherID),
-		"stand-in":         s.user(inside, livedSubjectTeacher, "/groups/2"),
+	all := map[string]presstest.Visitor{
+		"principal": s.user(inside, livedPrincipal, "/groups/2/stand-in", "/recap?month=2026-11"),
+		"stand-in":  s.user(inside, livedSubjectTeacher, "/groups/2"),
 	}
+	if isWide {
+		all["homeroom teacher"] = s.user(inside, teacherID)
+	}
+	return all
 }
 
 // user returns a visitor who is signed in, and opens the first page and some paths.

@@ -168,8 +168,9 @@ func TestStandInHasNothingElse(t *testing.T) {
 	s.must(aniID, "POST /notes", `{"first":"2027-01-15","code":"sick"}`)
 	s.want(s.nameBayu(theHeadmistress, `"first":"2027-01-13","last":"2027-01-14"`), http.StatusCreated, "")
 
-	if page := s.page(theSubstitute, "/groups/1"); strings.Contains(page, string(anisPhone)[4:]) {
-		t.Errorf("the class shows a guardian's number: %s", page)
+	if page := s.page(theSubstitute, "/groups/1"); strings.Contains(page, string(anisPhone)[4:]) ||
+		strings.Contains(page, "/guardians") {
+		t.Errorf("the class leads to a guardian: %s", page)
 	}
 	if page := s.page(theSubstitute, "/dashboard"); strings.Contains(page, "X-2") {
 		t.Errorf("the overview has another class: %s", wordsOf(page))
@@ -298,7 +299,7 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 	}
 
 	s.must(theHeadmistress, "PATCH /notes/1", `{"last":"2027-01-15"}`)
-	s.wantWords(theHeadmistress, path, "Bayu Stand-in · 13", "only for: Friday, 15 January 2027.")
+	s.wantWords(theHeadmistress, path, "Bayu Stand-in · 13", "only for: 15 Jan 2027.")
 
 	s.must(theHeadmistress, "PATCH /notes/1", `{"state":"requested"}`)
 	s.chooseStandIn(path, "alone=true")

@@ -31,6 +31,8 @@ type Class struct {
 	Untold   Untold
 	HasLinks bool // the user may print the links of guardians
 
+	SeesGuardians bool // of the pupils; a stand-in does not
+
 	Coming ComingClass // without pupils from the first day on
 }
 

@@ -45,6 +45,11 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 			return err
 		}
 		d.HasLinks = !r.IsOutside && tx.NeedLinks(d.ID) == nil
+		if len(roll.Members) > 0 {
+			if d.SeesGuardians, err = tx.SeesGuardians(roll.Members[0].ID); err != nil {
+				return err
+			}
+		}
 		toDecide, err := s.Requests.CountOpen(tx)
 		if err != nil {
 			return err

@@ -21,7 +21,7 @@ import (
 const standInRoute = "/groups/{id}/stand-in"
 
 // maxCandidates is the number of teachers who are shown at first, so that the buttons fit on a phone.
-const maxCandidates = 5
+const maxCandidates = 4
 
 // standInPathOf returns the URL of the page that chooses a stand-in for a class on a day. It is for callers of whom
 // [access.Scope.MayNameStandIns] holds.
