@@ -429,6 +429,10 @@ var probes = map[string]probe{
 	"GET /month-end/{month}/excel":  {path: "/month-end/2026-10/excel", want: []int{http.StatusNotFound}},
 	"POST /month-end/{month}":       {path: "/month-end/2026-10", media: formMedia, want: []int{http.StatusConflict}},
 
+	"GET /groups/{id}/stand-in":         {path: "/groups/1/stand-in"},
+	"POST /groups/{id}/stand-in":        button("/groups/2/stand-in", "user_id=2&first=2026-11-23&last=2026-11-23"),
+	"POST /groups/{id}/stand-in/delete": button("/groups/1/stand-in/delete", "delete=1"),
+
 	"GET /groups/{id}/board":      {path: "/groups/{group}/board", noOwn: true},
 	"GET /groups/{id}/roll-call":  {path: "/groups/{group}/roll-call", noOwn: true},
 	"GET /groups/{id}/class-list": {path: "/groups/{group}/class-list", noOwn: true},

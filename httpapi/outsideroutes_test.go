@@ -40,6 +40,7 @@ var (
 		GET /groups/{id}, GET /groups/{id}/board, GET /groups/{id}/members, GET /groups/{id}/class-list,
 		GET /groups/{id}/practice, POST /groups/{id}/practice,
 		GET /groups/{id}/roll-call, POST /groups/{id}/roll-call, GET /groups/{id}/guardians,
+		GET /groups/{id}/stand-in, POST /groups/{id}/stand-in, POST /groups/{id}/stand-in/delete,
 		GET /groups/{id}/notes, POST /groups/{id}/notes,
 		GET /teaching, GET /lessons/new, POST /lessons/new,
 		GET /lessons/{id}, POST /lessons/{id}, POST /lessons/{id}/delete,

@@ -154,8 +154,8 @@ func TestOnlyAnAdministratorClosesAMonthAgain(t *testing.T) {
 	const again = `{"month":"2026-12","group_id":1,"reason":"Libur"}`
 	s.want(s.send(theHeadmistress, "POST /closings", again), http.StatusForbidden, "month_closed")
 	all := s.must(theHeadmistress, "POST /closings", `{"month":"2026-12","reason":"Libur"}`)
-	if got := string(all.body); strings.Count(got, `"revision":1`) != 3 {
-		t.Errorf("want the first revisions of three groups: %s", got)
+	if got := string(all.body); strings.Count(got, `"revision":1`) != 2 || strings.Contains(got, `"group_id":1`) {
+		t.Errorf("want only the first revisions of the two other groups: %s", got)
 	}
 	wantParts(t, string(s.must(adminID, "POST /closings", again).body), `"revision":2`)
 }
@@ -210,6 +210,7 @@ func TestPhoneOfAStandInSendsItsRollLater(t *testing.T) {
 	}
 
 	s.setClock(jan15, "07:20")
+	s.must(theOtherTeacher, "POST /checkins", `{"type":"in"}`) // The cluster has a decision of the new day.
 	s.want(sendFor(jan14), http.StatusForbidden, "")
 	if page := s.page(theSubstitute, roll.save()); strings.Contains(page, "Budi") {
 		t.Errorf("the next page names a pupil: %s", wordsOf(page))

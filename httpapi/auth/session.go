@@ -48,6 +48,9 @@ func (a *Authenticator) Admit(r *web.Request, route *Route) (*access.Caller, err
 	if err := route.Access.Check(c); err != nil {
 		return c, err
 	}
+	if err := c.CheckPrincipal(r.Context()); err != nil {
+		return c, err
+	}
 	if c != nil && c.APIToken != 0 && !route.AdmitsAPITokens() {
 		return c, access.ErrNeedsSession
 	}

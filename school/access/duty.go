@@ -1,6 +1,7 @@
 package access
 
 import (
+	"context"
 	"errors"
 	"slices"
 
@@ -136,6 +137,14 @@ func (d Duties) isPresent(days attendance.Period) bool {
 // needsDuty reports whether only a duty can admit the caller to the route.
 func (c *Caller) needsDuty() bool {
 	return (c.access.FrontDesk || c.access.Principal) && c.Kind() == Teacher
+}
+
+// CheckPrincipal refuses a teacher other than the principal on a route of [Principal], before the request is read.
+func (c *Caller) CheckPrincipal(ctx context.Context) error {
+	if c.Kind() != Teacher || !c.access.Principal {
+		return nil
+	}
+	return c.Find(ctx, func(*Scope) error { return nil }) // A scope exists only for a caller with the duty.
 }
 
 // NeedDuty returns a problem unless the caller has some duty now, other than that of a stand-in.

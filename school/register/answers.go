@@ -161,7 +161,8 @@ func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Answers) 
 
 // Derive returns the command that stores the answers for the members in a state.
 func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
-	if s.DayAt(t.TakenAt) == t.Day { // A phone may have kept the form beyond the last day of a stand-in.
+	// A phone may have kept the form beyond the last day of a stand-in.
+	if savedOn, _ := s.Params().Zone.Day(t.TakenAt); savedOn == t.Day {
 		if err := s.AdmitLateRoll(t.GroupID, t.Day); err != nil {
 			return attendance.PutRoll{}, err
 		}
