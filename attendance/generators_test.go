@@ -344,7 +344,7 @@ func validContents(t *rapid.T) []Content {
 		},
 		Duty{validID(t), PrincipalDuty, Dates{day, day}, 7, Cover{}},
 		Duty{validID(t), StandInDuty, Dates{day, day}, 0, Cover{validID(t), validID(t), validID(t)}},
-		Duty{validID(t), CounsellorDuty, Dates{day, day}, 0},
+		Duty{validID(t), CounsellorDuty, Dates{day, day}, 0, Cover{}},
 		RollCall{GroupID: validID(t), Day: day, Session: 2, Missing: validIDs(t)},
 		Closing{
 			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Reason: validName(t),

@@ -295,7 +295,8 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 	s.wantLetters(teacherID, jan13, "sick")
 	s.wantRepairs(theSubstitute, ".x", jan12, jan13)
 	s.wantWords(theHeadmistress, second, "Who takes the roll of X-3?", "no class · stands in for X-1", "Assign")
-	if last := s.chooseStandIn(second, "user_id=9"); !strings.HasPrefix(last, "/people/2/days/"+jan13+"?did=stand_in&") {
+	last := s.chooseStandIn(second, "user_id=9")
+	if !strings.HasPrefix(last, "/people/2/days/"+jan13+"?did=stand_in&") {
 		t.Errorf("the last class leads to %s", last)
 	}
 

@@ -146,7 +146,8 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	for _, act := range facts.NoteActs(tx, n, change) {
 		note.Acts = append(note.Acts, ui.NoteAct{Key: act.Name, State: act.State.String()})
 	}
-	if slices.ContainsFunc(note.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" }) || attendance.SetsLetters(n) {
+	mayApprove := slices.ContainsFunc(note.Acts, func(a ui.NoteAct) bool { return a.Key == "approve" })
+	if mayApprove || attendance.SetsLetters(n) {
 		note.StandIn, err = standInPathFor(tx, f, back)
 	}
 	return note, err

@@ -201,7 +201,7 @@ func ofAdmins(s *source) map[string]values {
 		"todo.*":  steps,
 		"sofar.*": steps.but("hours principal front_desk duties address backup sheet"),
 
-		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("demo/sample", "subject_teacher")),
+		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("demo/sample", "subject_teacher")).but("stand_in"),
 		"duty.*":      s.from(rules, "dutyNames"),
 		"role.*":      roles,
 		"scope.*":     s.from(rules, "scopeNames"),
