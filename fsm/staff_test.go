@@ -63,7 +63,8 @@ func TestPauseOfTheStaffIsTakenBackOnItsFirstDay(t *testing.T) {
 
 func TestPauseOfTheStaffSparesAClosedMonth(t *testing.T) {
 	c, first := newDepartment(t)
-	c.done(attendance.PutFact{Content: attendance.Closing{GroupID: 4, Month: first.Month().Since, Revision: 1, Name: "G"}})
+	closing := attendance.Closing{GroupID: 4, Month: first.Month().Since, Revision: 1, Name: "Guru"}
+	c.done(attendance.PutFact{Content: closing})
 	c.done(staffOff)
 	c.wantCounted(7, first.Month().Until-1, "x-")
 }

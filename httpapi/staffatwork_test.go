@@ -40,7 +40,8 @@ func TestRollSpeaksForItsTeacher(t *testing.T) {
 		"by a colleague":   {func(s school) { s.openRoll(teacherID, rollOfClass).all().save() }, absent},
 		"missed by the head": {func(s school) {
 			fromHome(s)
-			s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","marks":[{"user_id":7,"code":"absent"}]}`)
+			s.must(adminID, "POST /roll-calls",
+				`{"group_id":3,"date":"2026-11-23","marks":[{"user_id":7,"code":"absent"}]}`)
 		}, absent},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -189,7 +190,8 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 	s.setClock(wednesday, "13:00")
 	s.form(adminID, "/admin/checklist/staff", "staff_attendance=yes", http.StatusSeeOther)
 	s.setClock(thursday, "09:00")
-	for day, want := range map[string]string{monday: "present", tuesday: "", wednesday: "", thursday: "absent not_taken"} {
+	letters := map[string]string{monday: "present", tuesday: "", wednesday: "", thursday: "absent not_taken"}
+	for day, want := range letters {
 		if got := s.letters("user_id=7&date=" + day); got != want {
 			t.Errorf("on %s Sari has %q, want %q", day, got, want)
 		}
