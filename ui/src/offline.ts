@@ -33,7 +33,7 @@ function showForm(classes: Classes, roll: Roll): void {
   const blank = find(".seat", form);
   const pupils = classes.pupils.filter(({ id }) => roll.pupils.includes(id));
   blank.replaceWith(...pupils.map((pupil) => seatOf(blank, pupil)));
-  find("[data-title]", form).textContent = roll.group;
+  for (const title of form.querySelectorAll("[data-title]")) title.textContent = roll.group;
   for (const count of form.querySelectorAll("[data-size]")) count.textContent = count.textContent?.replace(/\d+/, String(pupils.length)) ?? "";
 
   find("header .small").textContent = roll.day;

@@ -22,7 +22,17 @@ export function start(phone: Phone): void {
   const texts = new Texts(list.dataset["texts"] ?? "{}");
   const form = document.querySelector<HTMLFormElement>("form.roll");
   if (form) new Watched(form, phone, texts).resume();
+  if (form && !location.search.includes("date=")) reloadTomorrow(form);
   void listUnsent(list, texts, phone.user, form ? urlOf(form) : undefined);
+}
+
+/** reloadTomorrow keeps a tab that was left open from offering yesterday's roll as today's. */
+function reloadTomorrow(form: HTMLFormElement): void {
+  const today = (): string => new Date(Date.now()).toDateString();
+  const opened = today();
+  document.addEventListener("visibilitychange", () => {
+    if (!document.hidden && form.matches(".untouched") && today() !== opened) location.reload();
+  });
 }
 
 /** Watched is the form on the page. */
