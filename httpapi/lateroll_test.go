@@ -52,6 +52,11 @@ func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 	note := api("POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	permit := api("POST /notes", `{"user_id":4,"first":"2026-11-23","code":"excused","from":"09:00","until":"10:00"}`)
 	correction := api("POST /corrections", `{"user_id":4,"date":"2026-11-23","code":"excused","reason":"trip"}`)
+	request := api("POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick","state":"requested"}`)
+	refused := func(s school) {
+		request(s)
+		s.must(adminID, "PATCH /notes/1", `{"state":"refused"}`)
+	}
 	checkIn := api("POST /checkins", `{"user_id":4,"type":"in"}`)
 
 	for name, c := range map[string]struct {
@@ -70,6 +75,7 @@ func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 		"a correction after sick":  {"sick", correction, "excused corrected", true},
 		"a check-in after a miss":  {"absent", checkIn, "late", true},
 		"a check-in after all":     {"", checkIn, "late", false},
+		"a refusal after sick":     {"sick", refused, "absent", true},
 		"a permit after all":       {"", permit, "present", false},
 	} {
 		for _, arrives := range [][2]string{{monday, "09:30"}, {monday, "19:00"}, {tuesday, "07:05"}} {
@@ -111,6 +117,51 @@ func TestLateRollReplacesOlderAnswers(t *testing.T) {
 	s.setClock(monday, "12:00")
 	blank.set(aniID, "late").set(budiID, "absent").takenAt("07:40").save()
 	s.wantClass(monday, "late, absent, present")
+}
+
+func TestLateRollLeavesATickThatWasChangedToLate(t *testing.T) {
+	t.Parallel()
+	s := newSchoolByRoll(t)
+	form := s.openRoll(teacherID, "/").all().set(budiID, "sick").takenAt("07:25")
+	s.openRoll(adminID, rollOfClass).all().save()
+	s.setClock(monday, "08:00")
+	s.openRoll(adminID, rollOfClass).set(budiID, "late").save()
+
+	s.setClock(monday, "13:00")
+	wantParts(t, form.save(), "kept=")
+	s.wantClass(monday, "present, late, present")
+	s.wantWords(teacherID, "/", "Taken 07:20")
+}
+
+func TestTeacherChangesHerRollWhileItsResponseIsLost(t *testing.T) {
+	t.Parallel()
+	s := newSchoolByRoll(t)
+	first := s.openRoll(teacherID, "/").all().set(budiID, "sick").takenAt("07:19")
+	first.save()
+
+	second := first.set(budiID, "late") // The script takes a new key, and begins the row from the answer that it has sent.
+	second.values.Set("key", key1)
+	second.values.Set("was.4", "sick")
+	wantAbsent(t, second.sure().save(), "kept=")
+	s.wantClass(monday, "present, late, present")
+}
+
+func TestBlankFormOverAStoredRollChangesOnlyItsAnswers(t *testing.T) {
+	t.Parallel()
+	s := newSchoolByRoll(t)
+	blank := s.openRoll(teacherID, "/").all().takenAt("08:30")
+	s.openRoll(teacherID, "/").all().set(budiID, "absent").save()
+	s.setClock(monday, "09:00")
+
+	// A phone that does not know of the roll misses all but Budi, so the server asks.
+	misses := blank.set(aniID, "absent").set(citraID, "absent").set(budiID, "late")
+	s.wantPage(s.postForm(teacherID, rollOfClass, misses.values.Encode()), http.StatusOK, "Banyak yang belum dicentang")
+
+	// One that knows of it sends the other rows without a reason.
+	misses.values.Del("why.3")
+	misses.values.Del("why.5")
+	misses.save()
+	s.wantClass(monday, "present, late, present")
 }
 
 func TestRollApprovesOnlyTheReportsThatItHasShown(t *testing.T) {

@@ -88,7 +88,7 @@ type Seat struct {
 	HasEvidence bool // the mark says more than the answer, such as the time of a check-in
 	HasRequest  bool // for leave, which waits for a decision
 
-	Report *Note // of a guardian; the answer Why accepts it
+	Report *Note // of a guardian; saving the row with its letter approves it
 }
 
 // Seen is what a teacher has seen of a person. The zero value shows nothing.
@@ -114,9 +114,6 @@ type Why struct {
 func (s Seat) Reasons() (all []Why) {
 	for _, answer := range s.Whys {
 		code := Code(answer)
-		if s.Report != nil && answer == s.Why {
-			code = s.Report.Code
-		}
 		if code == Absent {
 			code = cmp.Or(s.AbsentAs, Absent)
 		}

@@ -46,7 +46,8 @@ type keptRollJSON struct {
 	Date    string            `json:"date"`
 	Day     string            `json:"day"`
 	Session uint8             `json:"session"`
-	From    attendance.Millis `json:"from"`
+	Opens   attendance.Millis `json:"opens"`
+	Ends    attendance.Millis `json:"ends"`
 	Until   attendance.Millis `json:"until"`
 	IsTaken bool              `json:"is_taken"`
 	Pupils  []uint64          `json:"pupils"`
@@ -78,7 +79,11 @@ func (k *keptClassesJSON) add(tx *store.ReadTx, planned register.PlannedRoll, la
 	roll := keptRollJSON{
 		URL: rollCallPath(planned.Class.ID, s.Day, s.Number), Group: planned.Class.Name, IsTaken: planned.IsTaken,
 		Date: s.Day.String(), Day: lang.LongDate(s.Day.Time()), Session: s.Number,
-		From: zone.At(s.Day, s.Start+s.Opens), Until: max(zone.Start(s.Day+1), zone.At(s.Day, s.End)),
+		Opens: zone.At(s.Day, s.Start+s.Opens), Ends: zone.At(s.Day, s.End),
+	}
+	roll.Until = max(zone.Start(s.Day+1), roll.Ends)
+	if planned.Sessions > 1 {
+		roll.Group += " · " + lang.Text(fmt.Sprintf("session.%d", s.Number))
 	}
 
 	for _, u := range planned.Members {

@@ -108,7 +108,7 @@ func typedSettings(form url.Values) map[string]settings.Value {
 		value := settings.Value{Text: strings.TrimSpace(form.Get(s.Name)), Unit: form.Get(s.Name + "_unit")}
 		isTyped := form.Has(s.Name)
 		if s.Kind == settings.Box {
-			value = settings.Answer(isTyped)
+			value = settings.YesOrNo(isTyped)
 			isTyped = !s.IsSwitch() || (form.Has("was."+s.Name) && form.Get("was."+s.Name) != value.Unit)
 		}
 		if isTyped {
@@ -173,10 +173,27 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 		r.Problem, status = problem.CodeNotNow, http.StatusConflict
 		d.Seen, d.Form.Problem = fingerprint(before.Params), "changed_meanwhile"
 	case in.text("step") == "apply":
-		return done(paramsPath, "params_set"), admin.ChangeSettings(r.Context(), r.Caller, in.key, before, after)
+		return done(paramsPath, "params_set"), changeSettings(r, in.key, before, after)
 	}
 	d.Form.Key = in.key // Nothing was proposed under it.
 	return stay(status), nil
+}
+
+// changeSettings stores the changes. A switch that is turned is offered no more.
+func changeSettings(r *request, key string, before, after settings.Values) error {
+	for _, c := range before.Changes(after) {
+		if err := endOffer(r, c.Switch); err != nil {
+			return err
+		}
+	}
+	return admin.ChangeSettings(r.Context(), r.Caller, key, before, after)
+}
+
+func endOffer(r *request, s settings.Switch) error {
+	if !slices.Contains(settings.Offered, s) {
+		return nil
+	}
+	return checklist.SetAside(r.Context(), r.Caller, s.Name, true)
 }
 
 // setSwitch returns the action that turns a switch by the answer yes or no. Either answer ends its offer.
@@ -189,12 +206,7 @@ func setSwitch(s settings.Switch) action[ui.Params] {
 		if err := r.turn(s, answer == "yes"); err != nil {
 			return nil, err
 		}
-
-		then := in.orReturn("changed", done(paramsPath, "changed"))
-		if !slices.Contains(settings.Offered, s) {
-			return then, nil
-		}
-		return then, checklist.SetAside(r.Context(), r.Caller, s.Name, true)
+		return in.orReturn("changed", done(paramsPath, "changed")), endOffer(r, s)
 	}
 }
 

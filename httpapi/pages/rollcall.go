@@ -21,7 +21,6 @@ import (
 
 const (
 	rollCallRoute = "/groups/{id}/roll-call"
-	reportAnswer  = "report_" // with the seq of a guardian's report, the answer that accepts it
 	maxRollForm   = 256 << 10 // bytes; holds four fields for each of attendance.MaxMissing members
 )
 
@@ -82,7 +81,8 @@ func fillRollCall(
 	for _, seat := range call.Seats {
 		row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll && d.OffersAll, call.IsOver)
 		if seat.Report.Seq != 0 && (sent.Shown == nil || sent.Reports[seat.ID] == seat.Report.Seq) {
-			addReport(&row, seat.Report)
+			row.Report = new(plainNote(seat.Report))
+			row.Why = string(row.Report.Code)
 		}
 		d.Seats = append(d.Seats, row)
 	}
@@ -90,13 +90,6 @@ func fillRollCall(
 	d.IsStarted = call.IsTaken || isStarted(d.RollForm)
 	d.RecordsUser, err = facts.MakesCallerPresent(tx, call.Session.Day)
 	return err
-}
-
-// addReport puts the answer that accepts a guardian's report in the place of the one with its letter, and chooses it.
-func addReport(row *ui.Seat, report attendance.Fact) {
-	row.Report = new(plainNote(report))
-	row.Why = fmt.Sprint(reportAnswer, report.Seq)
-	row.Whys[slices.Index(row.Whys, string(row.Report.Code))] = row.Why
 }
 
 // describeRollCall sets all but the rows.
@@ -224,11 +217,12 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 	return t, nil
 }
 
-// sentReport returns the seq of the report that a row accepts, or 0.
+// sentReport returns the seq of the report that a row accepts, or 0. The field report_ID has its letter and its seq, as
+// in sick_120. Its name has no dot, so that version 0.4.0 ignores it.
 func sentReport(v url.Values, id string) uint64 {
-	text, isReport := strings.CutPrefix(v.Get("why."+id), reportAnswer)
+	code, text, _ := strings.Cut(v.Get("report_"+id), "_")
 	seq, err := strconv.ParseUint(text, 10, 63)
-	if err != nil || !isReport || v.Has("pick."+id) {
+	if err != nil || v.Has("pick."+id) || v.Get("why."+id) != code {
 		return 0
 	}
 	return seq
@@ -241,8 +235,9 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 	if v.Has("pick." + id) {
 		name, c.ByAll = string(register.Present), wasTickedByAll
 	}
-	// A row without evidence has "absent" chosen.
-	if c.Shown && !wasTickedByAll && name == string(cmp.Or(c.Was, register.Absent)) {
+	// A row without evidence has "absent" chosen. Without a signal, that of a stored roll has nothing chosen.
+	isBlank := !v.Has("pick."+id) && !v.Has("why."+id)
+	if c.Shown && (isBlank || (!wasTickedByAll && name == string(cmp.Or(c.Was, register.Absent)))) {
 		return register.Change{}, true
 	}
 

@@ -119,7 +119,11 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 			continue
 		}
 		answer := c.answerFor(s)
-		rows.Add(s.Expected, !c.isOutdated(s) && (answer == Unknown || answer == Absent || answer == Away))
+		expected := s.Expected
+		if c.Shown && c.Was == Unknown && answer == Absent { // The form did not show the tick that this replaces.
+			expected = attendance.ExpectUnknown
+		}
+		rows.Add(expected, !c.isOutdated(s) && (answer == Unknown || answer == Absent || answer == Away))
 		if answer.isThere() && s.Excused() {
 			q.AgainstLeave = append(q.AgainstLeave, s.Name)
 		}

@@ -9,8 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file is about a roll that has waited on a phone. It speaks of the moment at which it was taken, and gives way to
-// what was entered after that.
+// A roll that has waited on a phone is evaluated at the time at which it was taken. Newer answers take precedence.
 //
 // A teacher misses Ani at 07:12, without a signal. The principal ticks Ani at 08:00. When the first roll arrives at
 // 13:00, Ani stays present.
@@ -30,34 +29,43 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	return r, nil
 }
 
-// rewind moves the look of a seat back to a time, and notes what has been entered since. The time comes from a phone,
+// rewind sets the look of a seat to an earlier time, and reads what was entered since. The time comes from a phone,
 // so it is kept between the opening of the session and the present.
-func (s *Seat) rewind(tx *store.ReadTx, at attendance.Millis) error {
+func (s *Seat) rewind(tx *store.ReadTx, at attendance.Millis) (err error) {
 	f := &s.person.Facts
 	at = min(max(at, f.Zone.At(s.Session.Day, s.Session.Start+s.Session.Opens)), s.person.now)
 	s.look = f.LookAtRoll(s.Session, at)
 	s.Expected = f.Expect(s.look)
 
-	isLater := func(o attendance.Observed) bool { return !o.Afterwards && o.At > at }
-	isLaterTick := func(o attendance.Observed) bool { return o.IsTick() && isLater(o) }
+	isLaterTick := func(o attendance.Observed) bool { return o.IsTick() && !o.Afterwards && o.At > at }
 	observed := f.Observations.In(s.Session.Day, s.Session.Number)
 	s.hasComeSince = s.ArrivedAt > at || slices.ContainsFunc(observed, isLaterTick)
 
-	entry, err := tx.Event(s.lastAnswer())
-	if err != nil && !errors.Is(err, store.ErrNotFound) { // There is none, or it is so old that it was pruned.
+	s.isAnsweredSince, err = isAfter(tx, s.lastAnswer(), at)
+	if err != nil {
 		return err
 	}
-	s.isAnsweredSince = entry.At > at || slices.ContainsFunc(s.own, isLater)
-	return nil
+	s.isRefusedSince, err = isAfter(tx, s.lastNote(attendance.Refused, attendance.Withdrawn), at)
+	return err
 }
 
-// lastAnswer returns the last event that has entered an answer without a time of its own; 0 for none. Such an answer is
-// an approved note, a correction, or a row of the roll after its session.
+// isAfter reports whether an event is later than a time. The event 0 is not, and neither is one that was pruned.
+func isAfter(tx *store.ReadTx, seq uint64, t attendance.Millis) (bool, error) {
+	e, err := tx.Event(seq)
+	if errors.Is(err, store.ErrNotFound) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	return e.At > t, nil
+}
+
+// lastAnswer returns the last event that has entered a row of the roll, or the note or the correction that decides the
+// letter; 0 for none.
 func (s *Seat) lastAnswer() (seq uint64) {
-	for _, f := range s.Notes {
-		if n, _ := f.Content.(attendance.Note); s.Excused() && n.State == attendance.Approved {
-			seq = max(seq, f.Seq)
-		}
+	if s.Excused() {
+		seq = s.lastNote(attendance.Approved)
 	}
 	for _, f := range s.person.Facts.Entered {
 		c, ok := f.Content.(attendance.Correction)
@@ -66,14 +74,29 @@ func (s *Seat) lastAnswer() (seq uint64) {
 		}
 	}
 	for _, o := range s.own {
-		if o.Afterwards {
-			seq = max(seq, o.Seq)
+		seq = max(seq, o.Seq)
+	}
+	return seq
+}
+
+// lastNote returns the last event that has left a note in one of some states; 0 for none.
+func (s *Seat) lastNote(states ...attendance.NoteState) (seq uint64) {
+	for _, f := range s.Notes {
+		if n, _ := f.Content.(attendance.Note); slices.Contains(states, n.State) {
+			seq = max(seq, f.Seq)
 		}
 	}
 	return seq
 }
 
-// isOutdated reports whether a change of a late roll has to give way.
+// isOutdated reports whether something newer takes precedence over a change of a late roll. A newer answer does not if
+// the change begins from it, as when a teacher changes her own roll while its response is lost.
 func (c Change) isOutdated(s Seat) bool {
-	return s.isAnsweredSince || (s.hasComeSince && (c.ByAll || !c.Answer.isThere()))
+	if s.isAnsweredSince && (c.Was != s.Answer || s.HasCorrectedLetter) {
+		return true
+	}
+	if s.isRefusedSince && (c.Answer == Sick || c.Answer == Excused) {
+		return true
+	}
+	return s.hasComeSince && (c.ByAll || !c.Answer.isThere())
 }

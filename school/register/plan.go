@@ -10,10 +10,11 @@ import (
 
 // PlannedRoll is a session of a class, with the members who have it.
 type PlannedRoll struct {
-	Class   attendance.Group
-	Session attendance.DatedSession // with the hours of the first member
-	Members []attendance.User
-	IsTaken bool
+	Class    attendance.Group
+	Session  attendance.DatedSession // with the hours of the first member
+	Sessions int                     // of its day
+	Members  []attendance.User
+	IsTaken  bool
 }
 
 // PlanRolls returns the sessions on some days of the caller's own classes, and of those in which the caller stands in.
@@ -80,6 +81,7 @@ func (all attendees) planDay(group uint64, day attendance.Day) (plan []PlannedRo
 			return nil, err
 		}
 		plan[i].IsTaken = err == nil
+		plan[i].Sessions = len(plan)
 	}
 	return plan, nil
 }

@@ -74,6 +74,7 @@ type Seat struct {
 	// These are set only for a roll that arrives late.
 	hasComeSince    bool // by a check-in or a tick
 	isAnsweredSince bool // by another save of the roll, a note or a correction
+	isRefusedSince  bool // a note was refused or withdrawn
 }
 
 // isTickedByAll reports whether all_present of the API ticks the seat. It leaves out a member who has leave or has

@@ -30,14 +30,12 @@ func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
 
 // TakenAt returns when the roll was taken, or 0. A pupil who joins at 10:00 leaves the roll of 07:12 taken.
 //
+// The first tick or miss has the time, also if the roll call has arrived later or was saved again.
+//
 // Without a roll call, lessons count once teachers have ticked or missed three members for each unknown one. So a
 // first lesson of the whole class is its roll, and one of half the class is not.
 func (r Roll) TakenAt() attendance.Millis {
-	if r.CalledAt != 0 {
-		return r.CalledAt
-	}
-
-	var first attendance.Millis
+	first := r.CalledAt
 	observed := 0
 	for i := range r.Members {
 		at := r.Members[i].observedAt
@@ -49,7 +47,7 @@ func (r Roll) TakenAt() attendance.Millis {
 			first = at
 		}
 	}
-	if observed < 3*r.count((*Member).IsUnknown) {
+	if r.CalledAt == 0 && observed < 3*r.count((*Member).IsUnknown) {
 		return 0
 	}
 	return first

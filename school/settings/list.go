@@ -79,7 +79,7 @@ const (
 	Text     Kind = "text"
 	Zone     Kind = "zone"
 	Date     Kind = "date"
-	Box      Kind = "box" // see [Answer]
+	Box      Kind = "box" // see [YesOrNo]
 	Number   Kind = "number"
 	Duration Kind = "duration" // an integer with one of the [Units]
 )
@@ -90,7 +90,7 @@ func (s Setting) IsSwitch() bool { return s.Switch != Switch{} }
 func (s Switch) row() Setting {
 	return Setting{
 		Name: s.Name, Section: Rules, Kind: Box, Switch: s,
-		get: func(v *Values) Value { return Answer(slices.Contains(v.on, s)) },
+		get: func(v *Values) Value { return YesOrNo(slices.Contains(v.on, s)) },
 		set: func(v *Values, to Value) bool {
 			v.on = slices.DeleteFunc(slices.Clone(v.on), func(other Switch) bool { return other == s })
 			if to.IsYes() {

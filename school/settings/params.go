@@ -56,7 +56,7 @@ func setCountsFrom(v *Values, to Value) bool {
 	return attendance.CheckDay("", day) == nil
 }
 
-func getNoRequests(v *Values) Value { return Answer(v.NoRequests) }
+func getNoRequests(v *Values) Value { return YesOrNo(v.NoRequests) }
 
 func setNoRequests(v *Values, to Value) bool {
 	v.NoRequests = to.IsYes()
@@ -81,9 +81,9 @@ func (v *Values) limit(n uint32) Value {
 	return Value{Text: fmt.Sprint(n)}
 }
 
-func setLimit(limit *uint32, to Value, most uint64) bool {
+func setLimit(limit *uint32, to Value, maxValue uint64) bool {
 	n, err := strconv.ParseUint(to.Text, 10, 32)
-	if err != nil || n == 0 || n > most {
+	if err != nil || n == 0 || n > maxValue {
 		return false
 	}
 	*limit = uint32(n)

@@ -12,8 +12,8 @@ import (
 // Value is a setting as a person types and reads it. A value without a text has a word as its unit, such as "always".
 type Value struct{ Text, Unit string }
 
-// Answer returns the value of a Box.
-func Answer(yes bool) Value {
+// YesOrNo returns the value of a Box.
+func YesOrNo(yes bool) Value {
 	if yes {
 		return Value{Unit: "yes"}
 	}
@@ -21,7 +21,7 @@ func Answer(yes bool) Value {
 }
 
 // IsYes reports whether the value is that of a ticked Box.
-func (v Value) IsYes() bool { return v == Answer(true) }
+func (v Value) IsYes() bool { return v == YesOrNo(true) }
 
 // Values are all settings of a school.
 type Values struct {
@@ -77,7 +77,7 @@ func (v Values) With(typed map[string]Value) (Values, error) {
 			isTyped = !next.IsHeld
 		}
 		if isTyped && value != v.Of(s) && !s.set(&next, value) {
-			wrong = append(wrong, s.mistake())
+			wrong = append(wrong, s.invalidField())
 		}
 	}
 	if wrong != nil {
@@ -86,7 +86,7 @@ func (v Values) With(typed map[string]Value) (Values, error) {
 	return next, next.Validate()
 }
 
-func (s Setting) mistake() invalid.Field {
+func (s Setting) invalidField() invalid.Field {
 	switch s.Kind {
 	case Number:
 		return invalid.New(s.Name, invalid.Range, s.Min, s.Max)

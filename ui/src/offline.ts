@@ -1,5 +1,5 @@
 // The roll without a signal. It fills the form of the shell with a class that this phone has kept.
-import { type Classes, keptClasses, pathOf, type Pupil, type Roll, runningRolls } from "./lib/classes";
+import { type Classes, keptClasses, openRolls, type Pupil, type Roll } from "./lib/classes";
 import { start } from "./lib/rollform";
 import { ulid } from "./lib/ulid";
 
@@ -22,12 +22,19 @@ function seatOf(blank: HTMLElement, pupil: Pupil): HTMLElement {
   return seat;
 }
 
+/** leaveRowsOpen is for a roll whose stored answers the phone lacks. A row without a tick and a reason stays as it is. */
+function leaveRowsOpen(form: HTMLFormElement): void {
+  form.className = "roll started";
+  for (const part of form.querySelectorAll(".heading, .foot p")) part.remove();
+  for (const reason of form.querySelectorAll<HTMLInputElement>(".reasons input")) reason.checked = false;
+}
+
 function showForm(classes: Classes, roll: Roll): void {
   const template = find<HTMLTemplateElement>("#blank-roll");
   const form = document.importNode(find<HTMLFormElement>("form", template.content), true);
   form.setAttribute("action", roll.url);
   Object.assign(form.dataset, { group: roll.group, day: roll.day });
-  const fields = { key: ulid(Date.now()), date: roll.date, session: roll.session };
+  const fields = { key: ulid(Date.now()), date: roll.date, session: roll.session, is_today: "on" };
   for (const [name, value] of Object.entries(fields)) find<HTMLInputElement>(`[name=${name}]`, form).value = String(value);
 
   const blank = find(".seat", form);
@@ -35,14 +42,15 @@ function showForm(classes: Classes, roll: Roll): void {
   blank.replaceWith(...pupils.map((pupil) => seatOf(blank, pupil)));
   for (const title of form.querySelectorAll("[data-title]")) title.textContent = roll.group;
   for (const count of form.querySelectorAll("[data-size]")) count.textContent = count.textContent?.replace(/\d+/, String(pupils.length)) ?? "";
+  if (roll.is_taken) leaveRowsOpen(form);
 
   find("header .small").textContent = roll.day;
-  find("#taken").hidden = !roll.is_taken;
+  Object.assign(find("#taken"), { hidden: !roll.is_taken }).prepend(`${roll.group}: `);
   find("#no-roll").hidden = true;
   template.replaceWith(form);
 }
 
-/** showTabs links the classes of a teacher who has several. */
+/** showTabs links the rolls of a teacher who has several today. */
 function showTabs(rolls: Roll[], shown: Roll | undefined): void {
   const tabs = find("#rolls");
   for (const roll of rolls) {
@@ -53,19 +61,19 @@ function showTabs(rolls: Roll[], shown: Roll | undefined): void {
 }
 
 /** askedRoll returns the roll that the address names. An address with another day than those of the phone has none. */
-function askedRoll(all: Roll[], running: Roll[]): Roll | undefined {
+function askedRoll(begun: Roll[], open: Roll[]): Roll | undefined {
   const { pathname, search, searchParams } = new URL(location.href);
-  if (searchParams.has("date")) return all.find((roll) => (pathname + search).startsWith(roll.url));
-  if (pathname === "/") return running.find((roll) => !roll.is_taken) ?? running[0];
-  return running.find((roll) => `${pathOf(roll)}/`.startsWith(`${pathname}/`));
+  if (searchParams.has("date")) return begun.find(({ url }) => (pathname + search).startsWith(url));
+  return open.find(({ url }) => pathname === "/" || url.replace("?", "/").startsWith(`${pathname}/`));
 }
 
+find("#saved").hidden = !location.search.includes("did=called"); // The roll is stored, and its confirmation did not load.
 const classes = keptClasses();
 if (classes) {
   const now = Date.now() + classes.ahead;
-  const running = runningRolls(classes.rolls, now);
-  const roll = askedRoll(classes.rolls.filter(({ from }) => from <= now), running);
+  const open = openRolls(classes.rolls, now);
+  const roll = askedRoll(classes.rolls.filter(({ opens }) => opens <= now), open);
   if (roll) showForm(classes, roll);
-  showTabs(running, roll);
+  showTabs(classes.rolls.filter((other) => open.includes(other)), roll);
   start(classes);
 }

@@ -23,9 +23,9 @@ const device = new URL(worker.registration.scope).pathname.slice(1); // "" for a
 const cacheName = device ? `hadir-${device}` : "hadir";
 const shell = device ? `/${device}/offline` : "/offline";
 
-const patience = 6000; // for which the roll waits for a server, because a weak signal fails slowly
+const rollTimeout = 6000; // A weak signal fails slowly, so the shell of the roll opens after this time.
 
-/** rollFor returns the shell of the roll, if it stands in for the page with a path. */
+/** rollFor returns the shell of the roll, if it replaces the page with a path. */
 async function rollFor(path: string): Promise<Response | undefined> {
   if (path === firstPath) return caches.match(firstPath, { cacheName: rollCache, ignoreVary: true });
   if (/^\/groups\/\d+(\/roll-call)?$/.test(path)) return caches.match(rollShell, { cacheName: rollCache, ignoreVary: true });
@@ -36,7 +36,7 @@ async function rollFor(path: string): Promise<Response | undefined> {
 async function open(request: Request): Promise<Response> {
   const page = fetch(request).catch(() => Response.error());
   const roll = await rollFor(new URL(request.url).pathname).catch(() => undefined);
-  const response = await (roll ? Promise.race([page, new Promise<Response>((done) => setTimeout(done, patience, roll))]) : page);
+  const response = await (roll ? Promise.race([page, new Promise<Response>((done) => setTimeout(done, rollTimeout, roll))]) : page);
   const failed = response.type === "error" || ((device !== "" || roll !== undefined) && response.status >= 500);
   return (failed && (roll ?? (await caches.match(shell)))) || response;
 }

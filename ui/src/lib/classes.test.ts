@@ -1,12 +1,15 @@
 import { expect, test } from "vitest";
-import { type Roll, runningRolls } from "./classes";
+import { openRolls, type Roll } from "./classes";
 
-const roll = (group: number, session: number, from: number, until: number): Roll => ({
-  url: `/groups/${group}/roll-call?session=${session}`, group: "", date: "", day: "", session, from, until, is_taken: false, pupils: [],
+const roll = (url: string, opens: number, ends: number, until: number): Roll => ({
+  url, group: "", date: "", day: "", session: 1, opens, ends, until, is_taken: false, pupils: [],
 });
 
-test("each class has the latest session that has opened, until its day ends", () => {
-  const rolls = [roll(1, 1, 6, 24), roll(2, 1, 7, 24), roll(1, 2, 12, 24), roll(1, 1, 30, 48)];
-  const at = (now: number): string[] => runningRolls(rolls, now).map(({ url }) => url.replace(/\D+/g, " ").trim());
-  expect([5, 6, 11, 12, 24, 30].map(at)).toEqual([[], ["1 1"], ["1 1", "2 1"], ["1 2", "2 1"], [], ["1 1"]]);
+test("the session in progress comes first, unless it is taken", () => {
+  const morning = roll("morning", 6, 12, 24);
+  const rolls = [morning, roll("afternoon", 11, 17, 24), roll("tomorrow", 30, 36, 48)];
+  const at = (now: number): string => openRolls(rolls, now).map(({ url }) => url).join(" ");
+  expect([5, 6, 11, 12, 24, 30].map(at)).toEqual(["", "morning", "morning afternoon", "afternoon morning", "", "tomorrow"]);
+  morning.is_taken = true;
+  expect(at(11)).toBe("afternoon morning");
 });

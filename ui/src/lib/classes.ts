@@ -13,12 +13,13 @@ export interface Pupil {
 /** Roll is one session of a class. Its times are those of the site's clock, in milliseconds. */
 export interface Roll {
   url: string; // of its form
-  group: string;
+  group: string; // with the session, if the day has several
   date: string;
   day: string; // the date in words
   session: number;
-  from: number;
-  until: number;
+  opens: number;
+  ends: number;
+  until: number; // the end of its day or its night
   is_taken: boolean;
   pupils: number[];
 }
@@ -63,11 +64,17 @@ export async function refreshClasses(): Promise<void> {
   await cacheShell(rollCache, rollShell, ...(classes.is_first ? [firstPath] : []));
 }
 
-/** runningRolls returns the latest session of each class that has opened, until its day or its night ends. */
-export function runningRolls(rolls: Roll[], now: number): Roll[] {
-  const open = rolls.filter((roll) => roll.from <= now && now < roll.until);
-  return [...new Map(open.map((roll) => [pathOf(roll), roll])).values()];
+/** openRolls returns the sessions of today that have opened. The first is the one that the teacher most likely wants. */
+export function openRolls(rolls: Roll[], now: number): Roll[] {
+  const rank = (roll: Roll): number => Number(roll.is_taken) * 2 + Number(now >= roll.ends);
+  return rolls.filter((roll) => roll.opens <= now && now < roll.until).sort((a, b) => rank(a) - rank(b) || a.opens - b.opens);
 }
 
-/** pathOf returns the address of a roll without its session. */
-export const pathOf = (roll: Roll): string => roll.url.split("?")[0] ?? "";
+/** markTaken notes that a server has stored the roll with a URL. */
+export function markTaken(url: string): void {
+  const classes = keptClasses();
+  const roll = classes?.rolls.find((roll) => roll.url === url);
+  if (!classes || !roll) return;
+  roll.is_taken = true;
+  remember(name, classes);
+}

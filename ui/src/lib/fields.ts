@@ -17,11 +17,9 @@ export function restore(form: HTMLFormElement, fields: Fields): void {
   for (const control of controlsOf(form)) {
     const value = fields[control.name];
     if (value === undefined) continue;
-    if (control.type === "checkbox") {
+    if (control.type === "checkbox" || (control.type === "radio" && value !== null)) {
       (control as HTMLInputElement).checked = control.value === value;
-    } else if (control.type === "radio") {
-      (control as HTMLInputElement).checked ||= control.value === value;
-    } else if (control.value !== value) {
+    } else if (control.type !== "radio" && control.value !== value) {
       control.value = value ?? "";
       control.closest("details")?.setAttribute("open", "");
     }

@@ -8,7 +8,8 @@ export interface Unsent {
   title: string;
   fields: Fields;
   isDue: boolean; // the teacher has pressed the button, and no server has decided
-  check?: string; // it is sent, and the page with this URL names the answers that were overruled
+  isRefused?: boolean; // a server has refused it in the background, or has a question
+  overruledURL?: string; // it is stored, and this page names the answers that were overruled
 }
 
 const name = "lessons";
@@ -19,7 +20,7 @@ const entries = (): Array<[string, Unsent]> => Object.entries(recall<Record<stri
 export const unsent = (user: string): Map<string, Unsent> => new Map(entries().filter(([, form]) => form.user === user));
 
 /** unsentTitles returns the titles of the forms that signing out would lose. */
-export const unsentTitles = (): string[] => entries().flatMap(([, form]) => (form.check ? [] : form.title));
+export const unsentTitles = (): string[] => entries().flatMap(([, form]) => (form.overruledURL ? [] : form.title));
 
 /** keep stores the form of a URL, or removes it. */
 export function keep(url: string, form: Unsent | undefined): void {
