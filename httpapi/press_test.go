@@ -20,6 +20,9 @@ import (
 var notOffered = map[string]string{
 	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
+	"GET /offline/classes":         "only a script asks for it",
+	"POST /admin/params/gate":      "a form of release 0.4.0",
+	"POST /admin/params/check-out": "a form of release 0.4.0",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
 }

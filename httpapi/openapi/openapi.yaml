@@ -5235,11 +5235,10 @@ components:
           examples: ['2026-07-20']
     Ends:
       type: array
-      minItems: 7
       maxItems: 7
       items: {type: [string, 'null']}
       description: >-
-        When each weekday ends, Monday first; null for the end of the sessions. A session that starts later is left out.
+        When each of the seven weekdays ends, Monday first; null for the end of the sessions. A session that starts later is left out.
         A response lacks it if all are null. A change without it keeps those that follow the start.
       examples: [[null, null, null, null, '11:00', null, null]]
     SpecialDay:

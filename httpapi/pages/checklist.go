@@ -81,8 +81,8 @@ func (s *Site) checklistRoutes() []auth.Route {
 	return []auth.Route{
 		get(checklistPath, access.Admins, p.show),
 		post(checklistPath, access.Admins, p.form(setAside[ui.Checklists](checklistPath))),
-		post(checklistPath+"/gate", access.Admins, p.form(changeAnswer(settings.Gate))),
-		post(checklistPath+"/staff", access.Admins, p.form(changeAnswer(settings.StaffAttendance))),
+		post(checklistPath+"/gate", access.Admins, p.form(setSwitch[ui.Checklists](settings.Gate, checklistPath))),
+		post(checklistPath+"/staff", access.Admins, p.form(setSwitch[ui.Checklists](settings.StaffAttendance, checklistPath))),
 	}
 }
 
@@ -101,17 +101,6 @@ func setAside[T any](path string) action[T] {
 			return nil, invalid.New("aside", invalid.Unknown)
 		}
 		return done(path, "changed"), checklist.SetAside(r.Context(), r.Caller, name, in.text("aside") != "")
-	}
-}
-
-// changeAnswer returns the action that changes an answer of the setup.
-func changeAnswer(s settings.Switch) action[ui.Checklists] {
-	return func(r *request, in *form, _ *ui.Checklists) (next, error) {
-		answer := in.text(s.Name)
-		if answer != "yes" && answer != "no" {
-			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
-		}
-		return done(checklistPath, "changed"), r.turn(s, answer == "yes")
 	}
 }
 

@@ -28,15 +28,13 @@ func (s *Site) paramsRoutes() []auth.Route {
 		get(paramsPath, access.Admins, p.show),
 		post(paramsPath, access.Admins, p.form(setParams)),
 	}
-	for _, setting := range settings.All {
-		if setting.IsSwitch() {
-			routes = append(routes, post(switchPath(setting.Switch), access.Admins, p.form(setSwitch(setting.Switch))))
-		}
+	for _, sw := range append([]settings.Switch{settings.Gate, settings.CheckOut}, settings.Offered...) {
+		routes = append(routes, post(switchPath(sw), access.Admins, p.form(setSwitch[ui.Params](sw, paramsPath))))
 	}
 	return routes
 }
 
-// switchPath returns the address of the form with which any page can ask about one switch.
+// switchPath returns the address of the form that offers a switch. Release 0.4.0 had such forms for two others.
 func switchPath(s settings.Switch) string {
 	return paramsPath + "/" + strings.ReplaceAll(s.Name, "_", "-")
 }
@@ -196,24 +194,19 @@ func endOffer(r *request, s settings.Switch) error {
 	return checklist.SetAside(r.Context(), r.Caller, s.Name, true)
 }
 
-// setSwitch returns the action that turns a switch by the answer yes or no. Either answer ends its offer.
-func setSwitch(s settings.Switch) action[ui.Params] {
-	return func(r *request, in *form, _ *ui.Params) (next, error) {
+// setSwitch returns the action that turns a switch by the answer yes or no, for the page with a path. Either answer
+// ends its offer.
+func setSwitch[T any](s settings.Switch, path string) action[T] {
+	return func(r *request, in *form, _ *T) (next, error) {
 		answer := in.text(s.Name)
 		if answer != "yes" && answer != "no" {
 			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
 		}
-		if err := r.turn(s, answer == "yes"); err != nil {
+		if _, err := r.Step(r.Context(), s.Put(answer == "yes")); err != nil {
 			return nil, err
 		}
-		return in.orReturn("changed", done(paramsPath, "changed")), endOffer(r, s)
+		return in.orReturn("changed", done(path, "changed")), endOffer(r, s)
 	}
-}
-
-// turn turns a switch on or off. The route must admit only administrators.
-func (r *request) turn(s settings.Switch, on bool) error {
-	_, err := r.Step(r.Context(), s.Put(on))
-	return err
 }
 
 // readOffers reads the switches that the school has not been asked about.

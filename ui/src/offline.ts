@@ -32,6 +32,7 @@ function leaveRowsOpen(form: HTMLFormElement): void {
 function showForm(classes: Classes, roll: Roll): void {
   const template = find<HTMLTemplateElement>("#blank-roll");
   const form = document.importNode(find<HTMLFormElement>("form", template.content), true);
+  form.hidden = false;
   form.setAttribute("action", roll.url);
   Object.assign(form.dataset, { group: roll.group, day: roll.day });
   const fields = { key: ulid(Date.now()), date: roll.date, session: roll.session, is_today: "on" };
