@@ -102,7 +102,8 @@ func TestMonthEndShowsAMonthThatIsPartlyClosedAndChanged(t *testing.T) {
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
 	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-02","kind":"off"}`)
 	s.wantWords(teacherID, "/dashboard", "Closed so far: 1 of 3")
-	s.wantWords(teacherID, monthEnd, "2 things are still open", "Closed so far: 1 of 3", "X-1 Changed since it was closed")
+	s.wantWords(teacherID, monthEnd, "2 things are still open", "Closed so far: 1 of 3",
+		"X-1 Changed since it was closed")
 
 	s.form(teacherID, monthEnd, "open=2", http.StatusSeeOther)
 	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "Draft: changed since revision 1")

@@ -206,10 +206,13 @@ func (s *Site) readMonthQuestions(r *request, tx *access.Scope, month attendance
 	}
 
 	d.Questions, err = uiQuestions(r, runs)
+	if err != nil {
+		return err
+	}
 	for i := range d.Questions {
 		d.Questions[i].Return = d.Path
 	}
-	return err
+	return nil
 }
 
 // closeAll closes all groups, and leads to their papers. It asks first while check-ins may be missing, or if more is

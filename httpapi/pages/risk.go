@@ -142,6 +142,9 @@ func (s *Site) addContacts(tx *access.Scope, pupils []ui.RiskPupil) error {
 	}
 	for i, p := range pupils {
 		sees, err := tx.SeesGuardians(p.ID)
+		if err != nil {
+			return err
+		}
 		if sees && p.Summons != "" {
 			about := notices.Case{Name: p.Name, Class: p.Class, School: tx.Params().School, Zone: tx.Params().Zone}
 			pupils[i].Contact, err = readContact(tx, p.ID, p.Name, settings.Invitation(about))

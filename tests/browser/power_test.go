@@ -78,6 +78,8 @@ func TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet(t *testing.T) {
 	tap(admin, "#close button.main")
 	admin.awaitText("main", "Revision 1")
 	admin.await(`document.querySelector(".recap .signature")`)
+	admin.open(fmt.Sprintf("/recap?group_id=%d&month=%s", class, yesterday.Format("2006-01")))
+	admin.awaitText("main", "Revision 1")
 	wantTaps("closing the month, and opening the sheet", 2)
 
 	page := strings.Join(printedPages(t, admin), " ")

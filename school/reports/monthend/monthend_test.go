@@ -131,8 +131,9 @@ func TestSecondPressMayOvertakeTheFirst(t *testing.T) {
 func TestMonthWithoutDaysThatCountDoesNotWait(t *testing.T) {
 	params := attendance.DefaultParams()
 	params.CountsFrom = november.Until
-	holidays := attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: november.Since, Last: november.Until}}
-	for _, change := range []attendance.Body{attendance.SetParams{Params: params}, attendance.PutFact{Content: holidays}} {
+	dates := attendance.Dates{First: november.Since, Last: november.Until}
+	holidays := attendance.PutFact{Content: attendance.SpecialDay{Name: "Libur", Dates: dates}}
+	for _, change := range []attendance.Body{attendance.SetParams{Params: params}, holidays} {
 		s := newSchool(t)
 		s.Do(change)
 		s.want(Progress{})
