@@ -107,30 +107,34 @@ func (f *Facts) until(t Millis) Facts {
 
 // Save is the act of a teacher who saves a roll or a lesson.
 type Save struct {
-	UserID, GroupID uint64
-	Day             Day    // of the roll or the lesson
-	At              Millis // on her phone, if it has waited there
-	AtSchool        bool   // it has arrived on the school's network
+	UserID   uint64
+	Of       Slot   // the group and the hours of the roll or the lesson
+	At       Millis // on her phone, if it has waited there
+	AtSchool bool   // it has arrived on the school's network
 }
 
-// AtWork returns the observation that a save adds about its teacher, when it arrives now. ok is false if it adds
-// nothing: the save repairs another day, she has no session, or as much is known already.
+// AtWork returns the observation that a save adds about its teacher, when it arrives now. It is about her session that
+// has the roll or the lesson. ok is false if it adds nothing: the save repairs another day, she has no session, or as
+// much is known already.
 //
-// A roll of Monday 07:12 is a tick if it arrives at school on Monday. If it arrives from outside or on Tuesday, she may
-// have filled it in at home. Saw is then Unknown, which turns her A into ?.
+// It is a tick if it is saved, and arrives at school, between the opening and the closing of that session. A roll of
+// Monday that arrives from outside, at 19:00 or on Tuesday does not show that she was at work. Saw is then Unknown,
+// which turns her A into ?.
 func (f *Facts) AtWork(x Save, now Millis) (o Observation, ok bool) {
-	s := f.Running(x.At)
-	savedOn, _ := f.Zone.Day(x.At)
-	if s.Number == 0 || !f.IsMember(s.Day) || (x.Day != s.Day && x.Day != savedOn) {
+	s, _ := f.SessionOf(x.Of)
+	isOpen := func(t Millis) bool {
+		return f.Zone.At(s.Day, s.Start+s.Opens) <= t && t < f.Zone.At(s.Day, s.End+s.Closes+1)
+	}
+	if savedOn, _ := f.Zone.Day(x.At); s.Number == 0 || (savedOn != x.Of.Day && !isOpen(x.At)) {
 		return o, false
 	}
 
 	saw := Unknown
-	if today, _ := f.Zone.Day(now); x.AtSchool && (today == savedOn || now < f.Zone.At(s.Day, s.End)) {
+	if x.AtSchool && isOpen(x.At) && isOpen(now) {
 		saw = Present
 	}
 	o = f.LookAtRoll(s, x.At).Observation(x.UserID, 0, saw)
-	o.SavedFor = x.GroupID
+	o.SavedFor = x.Of.GroupID
 
 	isKnown := func(old Observed) bool { return old.IsTick() || old.Saw == saw }
 	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0

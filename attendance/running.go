@@ -12,6 +12,11 @@ type DatedSession struct {
 // Is reports whether the session is the one with a day and a number.
 func (s DatedSession) Is(day Day, number uint8) bool { return s.Day == day && s.Number == number }
 
+// Slot returns the hours of the session as those of a group's roll. For a night, they reach beyond the day.
+func (s DatedSession) Slot(group uint64) Slot {
+	return Slot{GroupID: group, Day: s.Day, From: s.Start, Until: s.End}
+}
+
 // Running returns the session that pages, buttons and rights mean at a time. It is the first of these that exists:
 //
 //  1. the session that has started and not ended; of two, the later one

@@ -114,9 +114,14 @@ func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
 		want                   Code
 	}{
 		{"out 05:00", "07:20", "07:20", 0, true, Present},
-		{"out 05:00", "05:20", "05:20", 0, true, Present},
+		{"out 05:00", "05:29", "05:29", 0, true, Unknown},
+		{"out 05:00", "05:30", "05:30", 0, true, Present},
+		{"out 05:00", "04:00", "07:00", 0, true, Unknown},
+		{"out 05:00", "18:15", "18:15", 0, true, Present},
+		{"out 05:00", "18:16", "18:16", 0, true, Unknown},
 		{"out 05:00", "14:20", "14:20", 0, true, Present},
-		{"out 05:00", "07:20", "19:00", 0, true, Present},
+		{"out 05:00", "07:20", "15:30", 0, true, Present},
+		{"out 05:00", "07:20", "19:00", 0, true, Unknown},
 		{"out 05:00", "07:20", "07:20", 0, false, Unknown},
 		{"out 05:00", "07:20", "31:00", 0, true, Unknown},
 		{"out 05:00", "07:20", "07:20", 1, true, 0},
@@ -126,7 +131,8 @@ func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
 	} {
 		f, saved := story(t, oneSession, c.events), storyTime(t, c.saved)
 		day, _ := f.Zone.Day(saved)
-		save := Save{UserID: 1, GroupID: 4, Day: day - c.daysBack, At: saved, AtSchool: c.atSchool}
+		roll := DatedSession{day - c.daysBack, 1, oneSession[0]}.Slot(4)
+		save := Save{UserID: 1, Of: roll, At: saved, AtSchool: c.atSchool}
 		o, ok := f.AtWork(save, storyTime(t, c.arrived))
 		if ok != (c.want != 0) || ok && (o.Saw != c.want || o.SavedFor != 4 || o.check() != nil) {
 			t.Errorf("%+v: %t, %+v", c, ok, o)
@@ -139,11 +145,27 @@ func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
 	}
 }
 
+func TestTeacherIsSeenInTheSessionOfHerRoll(t *testing.T) {
+	for _, c := range []struct {
+		sessions []Hours
+		number   uint8
+		saved    string
+	}{{twoSessions, 1, "12:10"}, {twoSessions, 1, "13:30"}, {twoSessions, 2, "11:45"}, {nightShift, 1, "25:00"}} {
+		f, saved := story(t, c.sessions, "out 05:00"), storyTime(t, c.saved)
+		roll := DatedSession{storyDay, c.number, c.sessions[c.number-1]}.Slot(4)
+		o, ok := f.AtWork(Save{UserID: 1, Of: roll, At: saved, AtSchool: true}, saved)
+		if !ok || o.Saw != Present || o.Day != storyDay || o.Session != c.number {
+			t.Errorf("%+v: %t, %+v", c, ok, o)
+		}
+	}
+}
+
 func TestRollOfTheMorningIsATraceForTheAfternoon(t *testing.T) {
 	for events, want := range map[string]bool{"out 05:00": true, "out 12:05": false} {
 		f, saved := story(t, twoSessions, events), storyTime(t, "07:20")
 		day, _ := f.Zone.Day(saved)
-		o, _ := f.AtWork(Save{UserID: 1, Day: day, At: saved, AtSchool: true}, saved)
+		roll := DatedSession{day, 1, twoSessions[0]}.Slot(4)
+		o, _ := f.AtWork(Save{UserID: 1, Of: roll, At: saved, AtSchool: true}, saved)
 		f.Observations = Observations{{Observation: o}}
 		if got := f.Absence(day, 2).HasTrace; got != want {
 			t.Errorf("%s: %t", events, got)

@@ -88,7 +88,7 @@ func fillRollCall(
 	}
 	slices.SortStableFunc(d.Seats, func(a, b ui.Seat) int { return oneIf(b.Report != nil) - oneIf(a.Report != nil) })
 	d.IsStarted = call.IsTaken || isStarted(d.RollForm)
-	d.RecordsUser, err = facts.MakesCallerPresent(tx, call.Session.Day)
+	d.RecordsUser, err = facts.MakesCallerPresent(tx, call.Session)
 	return err
 }
 

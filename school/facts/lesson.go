@@ -181,7 +181,7 @@ func completeLesson(s *access.Scope, old attendance.Fact, changed attendance.Con
 	if l.Observations, err = observeLesson(s, old, l); err != nil {
 		return nil, err
 	}
-	if err := ObserveCaller(s, &l.Observations, l.GroupID, l.Day, s.Now()); err != nil {
+	if err := ObserveCaller(s, &l.Observations, l.Slot, s.Now()); err != nil {
 		return nil, err
 	}
 	return l, nil

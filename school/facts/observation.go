@@ -127,20 +127,18 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 	return none, nil
 }
 
-// ObserveCaller adds to some changes what follows for a teacher who has saved a roll or a lesson of a group and a day,
-// at a time; see [attendance.Facts.AtWork]. The time 0 and a time ahead mean now.
-func ObserveCaller(
-	s *access.Scope, x *attendance.ObservationChanges, group uint64, day attendance.Day, at attendance.Millis,
-) error {
+// ObserveCaller adds to some changes what follows for a teacher who has saved the roll or the lesson of a slot, at a
+// time; see [attendance.Facts.AtWork]. The time 0 and a time ahead mean now.
+func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attendance.Slot, at attendance.Millis) error {
 	if !s.IsInPerson() || s.Meta().Level < attendance.ObservationLevel {
 		return nil
 	}
 	at = min(cmp.Or(at, s.Now()), s.Now())
-	f, err := ownFacts(s, at)
+	f, err := ownFacts(s, of.Day)
 	if err != nil {
 		return err
 	}
-	save := attendance.Save{UserID: s.Viewer.ID, GroupID: group, Day: day, At: at, AtSchool: s.IsAtSchool()}
+	save := attendance.Save{UserID: s.Viewer.ID, Of: of, At: at, AtSchool: s.IsAtSchool()}
 	o, ok := f.AtWork(save, s.Now())
 	if !ok {
 		return nil
@@ -154,13 +152,13 @@ func ObserveCaller(
 	return nil
 }
 
-// MakesCallerPresent reports whether the caller becomes present by saving a roll or a lesson of a day now.
-func MakesCallerPresent(s *access.Scope, day attendance.Day) (bool, error) {
+// MakesCallerPresent reports whether the caller becomes present by saving the roll of a session now.
+func MakesCallerPresent(s *access.Scope, session attendance.DatedSession) (bool, error) {
 	var x attendance.ObservationChanges
-	if err := ObserveCaller(s, &x, 0, day, s.Now()); err != nil || x.IsZero() {
+	if err := ObserveCaller(s, &x, session.Slot(0), s.Now()); err != nil || x.IsZero() {
 		return false, err
 	}
-	f, err := ownFacts(s, s.Now())
+	f, err := ownFacts(s, session.Day)
 	if err != nil {
 		return false, err
 	}
@@ -171,9 +169,9 @@ func MakesCallerPresent(s *access.Scope, day attendance.Day) (bool, error) {
 	return !hasCome(before) && hasCome(attendance.Judge(f, o.Day, s.Now()).Marks[o.Session-1]), nil
 }
 
-// ownFacts returns the caller's facts for the session that is running at a time.
-func ownFacts(s *access.Scope, at attendance.Millis) (attendance.Facts, error) {
-	register, err := s.Register(s.DayAt(at).Only().Widen(1))
+// ownFacts returns the caller's facts for a day and the two adjacent ones.
+func ownFacts(s *access.Scope, day attendance.Day) (attendance.Facts, error) {
+	register, err := s.Register(day.Only().Widen(1))
 	if err != nil {
 		return attendance.Facts{}, err
 	}

@@ -209,7 +209,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.missing, seated))
 	slices.Sort(roll.Withdrawn)
 	slices.Sort(roll.Observations.Deleted)
-	err = facts.ObserveCaller(s, &roll.Observations, t.GroupID, t.Day, min(cmp.Or(t.TakenAt, s.Now()), s.Now()))
+	err = facts.ObserveCaller(s, &roll.Observations, r.Session.Slot(t.GroupID), t.TakenAt)
 	return roll, err
 }
 
