@@ -88,3 +88,30 @@ func TestCommandWaitsForItsLevel(t *testing.T) {
 		t.Errorf("with all nodes: %+v, %v", r, err)
 	}
 }
+
+func TestEndsOfWeekdaysAreRefusedBelowLevel16(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3)
+	g.startAll()
+	g.lowerLevel(15)
+	ramadan := attendance.SpecialDay{
+		Name: "Ramadan", Dates: attendance.Dates{First: 20_780, Last: 20_809},
+		Sessions: []attendance.Hours{attendance.NewHours(8*60, 13*60)},
+	}
+	request := func() Request {
+		c := g.nodes[0].system(attendance.PutFact{Content: ramadan})
+		c.Key = "k"
+		return Request{Command: c}
+	}
+
+	ramadan.Ends[4] = 11 * 60
+	for _, n := range g.nodes[:2] {
+		if _, err := n.attempt(g.ctx(), request()); !errors.Is(err, ErrUpgrading) {
+			t.Errorf("%s, with an end for Friday: %v", n.Name(), err)
+		}
+	}
+	ramadan.Ends[4] = 0
+	if r, err := g.nodes[0].Propose(g.ctx(), request()); err != nil || r.Outcome.Status != attendance.DoneStatus {
+		t.Errorf("without ends: %+v, %v", r, err)
+	}
+}

@@ -58,6 +58,15 @@ func TestQuestionAboutLongerDaysNamesWhoseHoursGrow(t *testing.T) {
 	s.form(adminID, "/admin/calendar", ramadanForm+confirmed, http.StatusSeeOther)
 }
 
+func TestSpecialHoursAskBeforeTheyFillTheGapBetweenSessions(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "POST /special-days", `{"name":"Pondok","first":"2026-12-01","kind":"hours",`+
+		`"sessions":[{"start":"07:00","end":"11:00"},{"start":"15:00","end":"17:00"}]}`)
+	question, _ := s.askedLonger(adminID, "/admin/calendar", ramadanForm)
+	wantParts(t, question, "07:30–13:45 instead of 07:00–11:00, 15:00–17:00")
+}
+
 func TestFrontDeskIsAskedBeforeItLengthensTheDay(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

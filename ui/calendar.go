@@ -23,10 +23,10 @@ type Longer struct {
 type LongerDays struct {
 	Names         []string // "" stands for all who follow the school's hours
 	First, Last   int      // 0 is Monday
-	Before, After Extent
+	Before, After []Extent // the sessions; Before is empty for a day off
 }
 
-// Extent is the time from the start of a day to its end. It is zero for a day off.
+// Extent is the time from the start of a session or a lesson to its end.
 type Extent struct{ Start, End time.Time }
 
 // WeekdayEnd is the time at which special hours end on one weekday.

@@ -2894,7 +2894,7 @@ paths:
                     type: array
                     items: {$ref: '#/components/schemas/BellPeriods'}
                     description: 'The periods of the seven weekdays, Monday first.'
-                  special: {$ref: '#/components/schemas/BellPeriods', description: 'For days with special hours. Without any, those of the weekday apply.'}
+                  special: {$ref: '#/components/schemas/BellPeriods', description: 'For days with special hours. Those of the weekday apply without any, or if they begin nearer to the start of that day.'}
         default: {$ref: '#/components/responses/Problem'}
     put:
       operationId: putBells

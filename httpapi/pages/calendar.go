@@ -170,11 +170,11 @@ func askIfLonger(q *ui.Longer, saved next, err error) (next, error) {
 	for _, day := range all {
 		row := ui.LongerDays{
 			Names: day.Names, First: day.Weekday, Last: day.Weekday,
-			Before: uiExtent(day.Before), After: uiExtent(day.After),
+			Before: uiExtents(day.Before), After: uiExtents(day.After),
 		}
 		i := slices.IndexFunc(q.Days, func(x ui.LongerDays) bool {
-			isSame := x.Before == row.Before && x.After == row.After && slices.Equal(x.Names, row.Names)
-			return isSame && x.Last+1 == row.First
+			isSame := slices.Equal(x.Before, row.Before) && slices.Equal(x.After, row.After)
+			return isSame && slices.Equal(x.Names, row.Names) && x.Last+1 == row.First
 		})
 		if i < 0 {
 			q.Days = append(q.Days, row)
@@ -185,6 +185,9 @@ func askIfLonger(q *ui.Longer, saved next, err error) (next, error) {
 	return stay(http.StatusConflict), nil
 }
 
-func uiExtent(h attendance.Hours) ui.Extent {
-	return ui.Extent{Start: wallTime(h.Start), End: wallTime(h.End)}
+func uiExtents(sessions []attendance.Hours) (all []ui.Extent) {
+	for _, h := range sessions {
+		all = append(all, ui.Extent{Start: wallTime(h.Start), End: wallTime(h.End)})
+	}
+	return all
 }

@@ -14,9 +14,10 @@ import (
 
 // LongerDay is a weekday on which special hours would make some people come earlier or stay longer.
 type LongerDay struct {
-	Names         []string // of the groups and people whose hours these are; "" for the site
-	Weekday       int
-	Before, After attendance.Hours // the extent of the day; Before is zero for a day off
+	Names   []string // of the groups and people whose hours these are; "" for the site
+	Weekday int
+
+	Before, After []attendance.Hours // the start and end of each session; Before is empty for a day off
 }
 
 // LongerDays is the error for special hours that need a confirmation.
@@ -84,7 +85,7 @@ func longerDays(s *access.Scope, special attendance.SpecialDay) (all LongerDays,
 		after.Entered = append(slices.Clip(before.Entered), attendance.Fact{Content: special})
 		for day := special.First; day <= special.Last; day++ {
 			longer, ok := lengthens(&before, &after, day)
-			if !ok || (longer.Before.End == 0 && special.First == special.Last) { // School on one Saturday is no slip.
+			if !ok || (len(longer.Before) == 0 && special.First == special.Last) { // One Saturday is no slip.
 				continue
 			}
 			name, err := ownerOfHours(s, &before, special, day)
@@ -130,15 +131,33 @@ func distinctSchedules(s *access.Scope, days attendance.Period) ([]attendance.Fa
 	return all, nil
 }
 
-// lengthens returns a day without names, and reports whether it starts earlier or ends later after a change. A person
+// lengthens returns a day without names, and reports whether a change adds a minute outside its sessions. A person
 // without hours has no day that could grow.
 func lengthens(before, after *attendance.Facts, day attendance.Day) (LongerDay, bool) {
 	if before.Version(day) == nil || (len(before.Groups) > 0 && !before.IsMember(day)) {
 		return LongerDay{}, false
 	}
-	old, changed := attendance.Extent(before.Timetable(day)), attendance.Extent(after.Timetable(day))
-	isLonger := changed.End != 0 && (changed.Start < old.Start || changed.End > old.End)
+	old, changed := timesOf(before.Timetable(day)), timesOf(after.Timetable(day))
+	isLonger := slices.ContainsFunc(changed, func(h attendance.Hours) bool { return !covers(old, h) })
 	return LongerDay{Weekday: day.Weekday(), Before: old, After: changed}, isLonger
+}
+
+// timesOf returns sessions with only their start and end.
+func timesOf(sessions []attendance.Hours) (times []attendance.Hours) {
+	for _, h := range sessions {
+		times = append(times, attendance.Hours{Start: h.Start, End: h.End})
+	}
+	return times
+}
+
+// covers reports whether each minute of h lies in one of some sessions, which ascend.
+func covers(sessions []attendance.Hours, h attendance.Hours) bool {
+	for _, s := range sessions {
+		if s.Start <= h.Start {
+			h.Start = max(h.Start, s.End)
+		}
+	}
+	return h.Start >= h.End
 }
 
 // ownerOfHours returns the name of the person or the group whose hours a person follows on a day. For those of the
@@ -162,7 +181,7 @@ func ownerOfHours(s *access.Scope, f *attendance.Facts, x attendance.SpecialDay,
 // with returns the days with a name added to one of them.
 func (all LongerDays) with(day LongerDay, name string) LongerDays {
 	i := slices.IndexFunc(all, func(x LongerDay) bool {
-		return x.Weekday == day.Weekday && x.Before == day.Before && x.After == day.After
+		return x.Weekday == day.Weekday && slices.Equal(x.Before, day.Before) && slices.Equal(x.After, day.After)
 	})
 	if i < 0 {
 		i, all = len(all), append(all, day)

@@ -68,7 +68,7 @@ func (all Periods) check(name string) error {
 // Bells are the bell times of the school. A lesson keeps its own times, so they need no versions.
 type Bells struct {
 	Week    [7]Periods `json:"week"`    // Monday first
-	Special Periods    `json:"special"` // for days with special hours; without any, those of the weekday apply
+	Special Periods    `json:"special"` // for special hours, unless the weekday's begin nearer to their start
 }
 
 var storedBells = items.Plain[Bells](access.BellsItem)
@@ -121,7 +121,7 @@ func (b Bells) check() error {
 	return b.Special.check("special")
 }
 
-// On returns the periods of a group on a day. They follow the hours that the group has then: see [Periods.within].
+// On returns the periods of a group on a day. They follow the hours that the group has then: see [classDay.periods].
 // A holiday has none.
 func (b Bells) On(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, error) {
 	site, own, err := readHours(tx, group, day)
@@ -129,20 +129,9 @@ func (b Bells) On(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, 
 		return nil, err
 	}
 
-	periods := b.Week[day.Weekday()]
-	sessions, isSpecial := own.Planned(day)
-	if isSpecial {
-		if len(b.Special) > 0 {
-			periods = b.Special
-		}
-		return periods.within(sessions), nil
-	}
-
-	// The bells of a weekday ring as they were entered, also a period 0 before school or a ninth after it.
-	if len(sessions) == 0 || own.Assigned(day) == site.Assigned(day) || periods.delay(sessions) == 0 {
-		return periods, nil
-	}
-	return periods.within(sessions), nil
+	d := classDay{usual: usualHours(&own, day), site: usualHours(&site, day)}
+	d.sessions, d.isSpecial = own.Planned(day)
+	return d.periods(b.Week[day.Weekday()], b.Special), nil
 }
 
 // PeriodsOn is [Bells.On] for the stored bell times.

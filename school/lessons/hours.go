@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -11,53 +12,152 @@ import (
 )
 
 const (
-	noon attendance.Minute = 12 * 60
-
-	maxAssembly attendance.Minute = 90 // from the start of a day to its period 1
-	maxLastGap  attendance.Minute = 45 // from the last bell of a day to its end
+	maxAssembly attendance.Minute = 90  // from the start of a day to its period 1
+	minShift    attendance.Minute = 150 // from period 1 to the first period of a second shift
+	nearStart   attendance.Minute = 15  // by which that period may precede the start of its shift
 )
 
 // readHours returns the facts that the hours of the site and those of a group depend on. The pupils of an elective
-// follow their class, so a department has the hours of its first member who is in one.
+// follow their class, so a department has the hours of the class with most of its members, among those with school.
 func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.Facts, _ error) {
 	site, err := tx.SiteFacts(day.Only().Widen(1))
 	if err != nil {
 		return site, own, err
 	}
-
-	own = site
-	own.Groups = map[uint64]attendance.Periods{group: {day.Only()}}
+	inGroups := func(ids ...uint64) attendance.Facts {
+		f := site
+		f.Groups = make(map[uint64]attendance.Periods)
+		for _, id := range ids {
+			f.Groups[id] = attendance.Periods{day.Only()}
+		}
+		return f
+	}
 	isClass := func(id uint64) bool { return len(site.DaysAsClass(id, attendance.Periods{day.Only()})) > 0 }
 	if isClass(group) {
-		return site, own, nil
+		return site, inGroups(group), nil
 	}
 
-	people, err := tx.PeopleDuring(group, day.Only())
+	shared, err := countSharedMembers(tx, group, day)
 	if err != nil {
 		return site, own, err
 	}
-	for _, user := range people[store.Member] {
-		all, err := tx.MembershipsOf(user)
-		if err != nil {
-			return site, own, err
-		}
-		for _, m := range all {
-			if m.Part == store.Member && m.Periods.Overlaps(day.Only()) && isClass(m.Group) {
-				own.Groups[m.Group] = m.Periods
-				return site, own, nil
-			}
+	classes := slices.DeleteFunc(slices.Sorted(maps.Keys(shared)), func(id uint64) bool { return !isClass(id) })
+	slices.SortStableFunc(classes, func(a, b uint64) int { return shared[b] - shared[a] })
+
+	own = inGroups(group)
+	for _, class := range classes {
+		own = inGroups(group, class)
+		if sessions, _ := own.Planned(day); len(sessions) > 0 {
+			break
 		}
 	}
 	return site, own, nil
 }
 
-// within returns the periods of a day with some sessions. They move by their delay, and end with the last session. A
-// period that lies mostly outside is left out.
+// countSharedMembers returns how many members of a group each group has on a day.
+func countSharedMembers(tx *store.ReadTx, group uint64, day attendance.Day) (map[uint64]int, error) {
+	people, err := tx.PeopleDuring(group, day.Only())
+	if err != nil {
+		return nil, err
+	}
+
+	shared := make(map[uint64]int)
+	for _, user := range people[store.Member] {
+		all, err := tx.MembershipsOf(user)
+		if err != nil {
+			return nil, err
+		}
+		for _, m := range all {
+			if m.Part == store.Member && m.Periods.Overlaps(day.Only()) {
+				shared[m.Group]++
+			}
+		}
+	}
+	return shared, nil
+}
+
+// usualHours returns the extent of a day without special hours; zero for a day off.
+func usualHours(f *attendance.Facts, day attendance.Day) attendance.Hours {
+	if v := f.Version(day); v != nil {
+		return attendance.Extent(v.Week[day.Weekday()])
+	}
+	return attendance.Hours{}
+}
+
+// classDay has the hours that decide the periods of a group on one day.
+type classDay struct {
+	sessions    []attendance.Hours
+	isSpecial   bool
+	usual, site attendance.Hours // see usualHours
+}
+
+// periods returns the periods of the day, from the bells of its weekday and those for special hours.
 //
-// With periods of 40 minutes from 07:00, a class that has school from 12:45 to 14:30 has period 1 from 12:45, period 2
-// from 13:25, and period 3 from 14:05 to 14:30.
-func (all Periods) within(sessions []attendance.Hours) (kept Periods) {
-	delay, end := all.delay(sessions), min(attendance.Extent(sessions).End, attendance.DayMinutes)
+// Bells belong to the start for which they were entered. They move by the difference between the day's start and that
+// one, unless they already serve the day. Bells that stay on an ordinary day ring as they were entered, also a period 0
+// before school or a ninth after it.
+func (d classDay) periods(weekday, special Periods) Periods {
+	day := attendance.Extent(d.sessions)
+	bells, enteredFor := weekday, weekday.start()-d.assembly(weekday)
+	switch {
+	case d.isSpecial && special.distance(day.Start) <= weekday.distance(day.Start):
+		bells, enteredFor = special, special.start()-d.assembly(weekday)
+	case d.usual.End != 0 && (d.usual.Start == d.site.Start || weekday.serve(d.usual)):
+		enteredFor = d.usual.Start
+	}
+
+	delay := day.Start - enteredFor
+	if len(d.sessions) == 0 || bells.serve(day) {
+		delay = 0
+	}
+	if delay == 0 && !d.isSpecial {
+		return bells
+	}
+	return bells.within(d.sessions, delay)
+}
+
+// assembly returns the minutes from the site's usual start to period 1, which are negative if period 1 is earlier. It
+// is 0 for bells that are too far from that start to belong to it.
+func (d classDay) assembly(weekday Periods) attendance.Minute {
+	if d.site.End == 0 || weekday.distance(d.site.Start) > maxAssembly {
+		return 0
+	}
+	return weekday.start() - d.site.Start
+}
+
+// start returns when the first period after period 0 begins. Without one, it is far from all times of a day.
+func (all Periods) start() attendance.Minute {
+	for _, p := range all {
+		if p.Number > 0 {
+			return p.From
+		}
+	}
+	return 3 * attendance.DayMinutes
+}
+
+// distance returns the minutes between the start of the periods and a time.
+func (all Periods) distance(m attendance.Minute) attendance.Minute {
+	return max(all.start()-m, m-all.start())
+}
+
+// serve reports whether the periods fit a day as they are. Period 1 may begin soon after the start, as after an
+// assembly. Or a second shift has its own numbers, such as 7 to 12, which begin with it and fill most of it.
+func (all Periods) serve(day attendance.Hours) bool {
+	if day.Start <= all.start() {
+		return all.distance(day.Start) <= maxAssembly
+	}
+
+	i := slices.IndexFunc(all, func(p Period) bool { return p.Until > day.Start+nearStart })
+	if i < 0 || all[i].From < max(day.Start-nearStart, all.start()+minShift) {
+		return false
+	}
+	return isDuring([]attendance.Hours{{Start: all[i].From, End: all[len(all)-1].Until}}, day.Start, day.End)
+}
+
+// within returns the periods after a delay. They end with the last session, and a period that lies mostly outside the
+// sessions is left out.
+func (all Periods) within(sessions []attendance.Hours, delay attendance.Minute) (kept Periods) {
+	end := min(attendance.Extent(sessions).End, attendance.DayMinutes)
 	for _, p := range all {
 		p.From, p.Until = p.From+delay, p.Until+delay
 		if 0 <= p.From && p.From < end && isDuring(sessions, p.From, p.Until) {
@@ -66,25 +166,6 @@ func (all Periods) within(sessions []attendance.Hours) (kept Periods) {
 		}
 	}
 	return kept
-}
-
-// delay returns the minutes by which period 1 has to move, so that it begins a day with some sessions. It is 0 if
-// period 1 begins soon after the start, as after an assembly. It is 0, too, if the school has entered the periods of an
-// afternoon with their own numbers, such as 9 to 16.
-func (all Periods) delay(sessions []attendance.Hours) attendance.Minute {
-	first := slices.IndexFunc(all, func(p Period) bool { return p.Number > 0 })
-	if first < 0 || len(sessions) == 0 {
-		return 0
-	}
-
-	day := attendance.Extent(sessions)
-	delay := day.Start - all[first].From
-	followsStart := -maxAssembly <= delay && delay <= 0
-	hasOwnNumbers := all[first].From < noon && day.Start >= noon && all[len(all)-1].Until >= day.End-maxLastGap
-	if followsStart || hasOwnNumbers {
-		return 0
-	}
-	return delay
 }
 
 // isDuring reports whether more than half of a time lies in some sessions.

@@ -101,7 +101,8 @@ func (p *parser) adjust(t *table.Table) {
 		if t.Columns[i].Field = c.field; c.field == Ignore || isGuardianField(c.field) {
 			t.Columns[i].Field = ""
 		}
-		t.Columns[i].Keep = isGuardianField(c.field) || c.isUnread(remarkTitle) || c.isUnread(branchTitle)
+		t.Columns[i].Keep = isGuardianField(c.field) || c.isUnread(remarkTitle) || c.isUnread(branchTitle) ||
+			c.isAboutClass()
 	}
 }
 

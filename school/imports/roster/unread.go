@@ -70,8 +70,7 @@ func (l *list) checkUnread(entries []entry) {
 func (p *parser) checkColumns(l list, sheet string) {
 	read := slices.Collect(maps.Values(l.layout))
 	for i, c := range l.columns {
-		samples := l.Columns[i].Samples
-		if c.certainty == stated || slices.Contains(read, i) || len(samples) == 0 || !l.mayMatter(c, samples) {
+		if c.certainty == stated || slices.Contains(read, i) || !l.mayMatter(c, l.Columns[i]) {
 			continue
 		}
 		note := newNote(sheet, l.Line, "", invalid.New("", invalid.UnreadColumn, c.title))
@@ -82,16 +81,24 @@ func (p *parser) checkColumns(l list, sheet string) {
 }
 
 // mayMatter reports whether a column has new values of a field, or other classes than those that are read.
-func (l *list) mayMatter(c column, samples []string) bool {
-	title := compact(c.title)
-	if m := newTitle.FindStringSubmatch(title); m != nil && meaningOf(m[1]+m[2]).field != "" {
-		return true
-	}
-	if at, found := l.layout[classField]; found && slices.Equal(samples, l.Columns[at].Samples) {
-		return false
+func (l *list) mayMatter(c column, cells table.Column) bool {
+	if m := newTitle.FindStringSubmatch(compact(c.title)); m != nil && meaningOf(m[1]+m[2]).field != "" {
+		return len(cells.Samples) > 0
 	}
 
-	isClass := func(text string) bool { return hasYear(text) && (!isYear(text) || !l.has(classField, yearClassField)) }
-	isAboutClass := classTitle.MatchString(title) && !pastTitle.MatchString(title) && !branchTitle.MatchString(title)
-	return isAboutClass && (slices.ContainsFunc(samples, isClass) || c.meaning == meaning{classField, possible})
+	at, hasClasses := l.layout[classField]
+	return c.isAboutClass() && slices.ContainsFunc(l.Rows, func(row table.Row) bool {
+		text := row.At(cells).Text
+		if text == "" || (hasClasses && text == row.At(l.Columns[at]).Text) {
+			return false
+		}
+		isClass := hasYear(text) && (!isYear(text) || !l.has(classField, yearClassField))
+		return isClass || c.meaning == meaning{classField, possible}
+	})
+}
+
+// isAboutClass reports whether the title of a column may be above a pupil's class from now on.
+func (c column) isAboutClass() bool {
+	title := compact(c.title)
+	return classTitle.MatchString(title) && !pastTitle.MatchString(title) && !branchTitle.MatchString(title)
 }

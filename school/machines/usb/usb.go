@@ -55,27 +55,37 @@ func ParseOrder(name string) (Order, bool) {
 // layout has the columns of a file, from 0; -1 for none. clock is set if the time of day has a column of its own.
 type layout struct{ pin, time, clock, status int }
 
-var titles = table.Titles{
-	"pin": {"EnNo", "Enroll No", "Enroll Number", "User ID", "AC-No", "No. ID", "Employee ID", "Personnel ID"},
-	"time": {
-		"DateTime", "Date And Time", "Check Time", "Att. Time", "Punch Time",
-		"Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam",
-	},
-	"date":   {"Tanggal"},
-	"status": {"In/Out", "In/Out Status", "State", "Punch State"},
-	"name":   {"Nama"},
-	"no":     {"Nomor"},
-	"zkteco": {"Location ID", "VerifyCode"},
-}
+var (
+	titles = table.Titles{
+		"pin":    {"EnNo", "Enroll No", "User ID", "AC-No", "No. ID"},
+		"time":   {"DateTime", "Tanggal Waktu", "Tgl/Waktu", "Waktu", "Jam"},
+		"date":   {"Tanggal"},
+		"status": {"In/Out", "State"},
+		"name":   {"Nama"},
+		"no":     {"Nomor"},
+		"zkteco": {"Location ID", "VerifyCode"},
+	}
+	// weakTitles count for a field that has none of titles. Beside "User ID", "Employee ID" is another number.
+	weakTitles = table.Titles{
+		"pin":    {"Enroll Number", "Employee ID", "Personnel ID"},
+		"time":   {"Date And Time", "Check Time", "Att. Time", "Punch Time"},
+		"status": {"In/Out Status", "Punch State"},
+	}
+	// personTitle matches the key of other titles above a number of a person, such as "ID" and "No. Induk".
+	personTitle = regexp.MustCompile(`^(no|nomor|kode|id)?(u?id|pin|nisn?|ni[pky]|nuptk|induk|kode|code|absen|` +
+		`pegawai|karyawan|siswa|guru|user|staff|emp|employee|badge|finger|enroll)(id|no|number|code)?$`)
+)
 
 // columns has the first column of each field in titles, from 0.
 type columns map[string]int
 
 func columnsOf(cells []table.Cell) columns {
 	at := make(columns)
-	for i, c := range slices.Backward(cells) {
-		if field := titles.Field(c.Text); field != "" {
-			at[field] = i
+	for _, known := range []table.Titles{weakTitles, titles} {
+		for i, c := range slices.Backward(cells) {
+			if field := known.Field(c.Text); field != "" {
+				at[field] = i
+			}
 		}
 	}
 	return at
@@ -203,9 +213,10 @@ func quote(l table.Line) string {
 
 // scanner collects the rows of a file.
 type scanner struct {
-	read  func(table.Line) row
-	rows  []row
-	cause error // what the titles lack, in case no row can be read
+	read      func(table.Line) row
+	hasHeader bool
+	rows      []row
+	cause     error // what the titles lack, in case no row can be read
 }
 
 func (s *scanner) add(l table.Line) error {
@@ -213,27 +224,32 @@ func (s *scanner) add(l table.Line) error {
 		s.checkTitles(l)
 	}
 	if h, is := headerOf(l); is {
-		s.read = h.read
+		s.read, s.hasHeader = h.read, true
 	} else if r := s.read(l); len(s.rows) > 0 || r.time != nil || anyClock.MatchString(r.text) {
 		s.rows = append(s.rows, r) // The titles above the first row have no time.
 	}
 	return nil
 }
 
-// checkTitles records what a line above the rows lacks to be a header. Below "No, Waktu, Nama" no row is read, because
-// the first column is no PIN there.
+// checkTitles records what a line above the rows lacks to be a header. Below such titles, the first column is a PIN
+// only if its title names a person's number. Under "#" or "No. Urut" it counts the lines, so no row is read.
 func (s *scanner) checkTitles(l table.Line) {
 	at := columnsOf(l.Cells)
 	found, isHeader := layoutOf(l.Cells)
+	areTitles := found.pin > 0 || found.time > 0 || at.of("name") > 0 || at.of("no") == 0
 	switch {
 	case found.pin >= 0 && at.of("time") < 0:
 		s.cause = problem.InvalidField("file", invalid.NoTimeTitle, l.Number, quote(l))
 	case isHeader:
 		s.cause = nil
-	case found.time >= 0:
+	case found.time >= 0 || areTitles:
 		s.cause = problem.InvalidField("file", invalid.NoPINTitle, l.Number, quote(l))
-		if at.of("no") == attlog.pin || at.of("name") == attlog.pin {
-			s.read = found.read
+	}
+
+	if areTitles && !s.hasHeader {
+		s.read = found.read
+		if found.pin == attlog.pin || personTitle.MatchString(table.Key(l.Cell(attlog.pin).Text)) {
+			s.read = attlog.read
 		}
 	}
 }

@@ -98,6 +98,10 @@ func TestLogsOfPCProgramsAreRead(t *testing.T) {
 		"AC-No.,Name,No.,Time,State,New State\n6,Ani,77,2026-11-23 14:54:23,C/Out,",
 		"Transaction\nEmployee ID,First Name,Date,Time,Punch State\n6,Ani,2026-11-23,14:54:23,Check Out",
 		"ID,Waktu,Mesin,Status\n6,2026-11-23 14:54:23,1,1",
+		"No. Induk,Waktu,Nama,Status\n6,2026-11-23 14:54:23,Ani,1",
+		"Tanggal,23 November\n6,2026-11-23 14:54:23,1,1",
+		"Employee ID,Name,User ID,DateTime,State\n77,Ani,6,2026-11-23 14:54:23,Out",
+		"PIN,Check Time,DateTime,Punch State,State\n6,14:54,2026-11-23 14:54:23,In,Out",
 	} {
 		if got, want := outcome(file, ""), "6 2026-11-23 14:54:23 out"; got != want {
 			t.Errorf("%q: %q, want %q", file, got, want)
@@ -108,6 +112,10 @@ func TestLogsOfPCProgramsAreRead(t *testing.T) {
 func TestRefusalNamesItsCause(t *testing.T) {
 	for file, want := range map[string]string{
 		"No.,Name,Date/Time\n1,Ani,2026-11-23 06:54:23":                "no_pin_title; 2 no_line_pin",
+		"No. Urut,Waktu,Nama\n1,2026-11-23 06:54:23,Ani":               "no_pin_title; 2 no_line_pin",
+		"#,Waktu,Nama\n1,2026-11-23 06:54:23,Ani":                      "no_pin_title; 2 no_line_pin",
+		"Baris,Timestamp,Nama\n1,2026-11-23 06:54:23,Ani":              "no_pin_title; 2 no_line_time",
+		"#,Timestamp,PIN\n1,2026-11-23 06:54:23,6":                     "no_time_title; 2 no_line_time",
 		"No,Waktu,Nama\n1,2026-11-23 06:54:23,Ani":                     "no_pin_title; 2 no_line_pin",
 		"AC-No.,Name,Date,Clock In,Clock Out\n6,Ani,23/11/2026,06:54,": "no_time_title; 2 no_line_time",
 		"PIN,Time\n6,23 Nov 2026 06:54:23":                             "no_good_line; 2 no_line_time",
