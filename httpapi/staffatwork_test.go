@@ -33,6 +33,7 @@ func TestRollSpeaksForItsTeacher(t *testing.T) {
 	}{
 		"at school":        {take, present},
 		"after hours":      {func(s school) { s.setClock(monday, "15:00"); take(s) }, present},
+		"in the evening":   {func(s school) { s.setClock(monday, "19:00"); take(s) }, unknown},
 		"from outside":     {fromHome, unknown},
 		"outside, then in": {func(s school) { fromHome(s); take(s) }, present},
 		"ill in bed":       {func(s school) { s.must(adminID, "POST /notes", sick); fromHome(s) }, "S||||||Sick"},
@@ -79,12 +80,51 @@ func TestLateRollLeavesItsTeacherNoAbsence(t *testing.T) {
 	}
 }
 
-func TestLessonSpeaksForTheTeacherWhoSavesIt(t *testing.T) {
-	t.Parallel()
+// newLessonStaff returns newLessonSchool with both subject teachers in a department.
+func newLessonStaff(t *testing.T) school {
+	t.Helper()
 	s := newLessonSchool(t)
 	staff := []uint64{subjectTeacherID, otherTeacherID}
 	s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
 		attendance.Join{GroupID: 3, Users: staff, Period: weekStart.Onwards()})
+	return s
+}
+
+func TestLessonWithoutPupilsSpeaksForNobody(t *testing.T) {
+	t.Parallel()
+	s := newLessonStaff(t)
+	s.mustTeach(`"state":"cancelled"`)
+	s.mustTeach(`"group_id":2,"state":"task"`)
+	s.wantLetters(subjectTeacherID, monday, "absent")
+}
+
+func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
+	t.Parallel()
+	for _, day := range []string{tuesday, "2026-11-27"} {
+		s := newLessonStaff(t)
+		late, repair := s.openLesson(subjectTeacherID, newMaths), s.openLesson(otherTeacherID, newMaths)
+		wantParts(t, late.page, `name="taken_at"`)
+		late.rollForm = late.takenAt("09:00")
+
+		s.setClock(day, "06:30")
+		s.checkInAt("06:31", budiID, "in")
+		late.with("anyway=on").saved()
+		repair.with("anyway=on").saved()
+		s.wantLetters(subjectTeacherID, monday, "absent not_taken")
+		s.wantLetters(otherTeacherID, monday, "absent")
+	}
+}
+
+func TestTimesheetCallsNoRollOnTime(t *testing.T) {
+	t.Parallel()
+	s := newHomeroom(t)
+	s.openRoll(sariID, rollOfClass).all().save()
+	s.wantWords(sariID, "/timesheets?user_id=7&from="+monday+"&to="+monday, "1 present", "!on time", "!On time")
+}
+
+func TestLessonSpeaksForTheTeacherWhoSavesIt(t *testing.T) {
+	t.Parallel()
+	s := newLessonStaff(t)
 	s.mustTeach(fmt.Sprintf(`"present":[3,4],"for_id":%d`, otherTeacherID))
 
 	s.wantLetters(subjectTeacherID, monday, "present")

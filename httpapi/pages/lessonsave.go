@@ -122,8 +122,9 @@ func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 	id, asked, errAsked := askedLesson(r)
 	seq, errSeq := in.number("seq", 63)
 	teacher, errTeacher := in.number("teacher_id", 63)
+	takenAt, errTaken := in.number("taken_at", deviceTimeBits)
 	replaced, err := in.number("for_id", 63)
-	if err := cmp.Or(errAsked, errSeq, errTeacher, err); err != nil {
+	if err := cmp.Or(errAsked, errSeq, errTeacher, errTaken, err); err != nil {
 		return e, err
 	}
 
@@ -131,6 +132,7 @@ func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 		ID: id, Seq: seq, GroupID: asked.GroupID, TeacherID: teacher, ForID: replaced, Date: in.text("date"),
 		First: in.text("first_period"), From: in.text("lesson_from"), Until: in.text("lesson_until"),
 		Subject: in.text("subject"), Topic: in.text("topic"), State: in.text("state"),
+		TakenAt: attendance.Millis(takenAt),
 	}
 	if e.First != "" {
 		e.Last = in.text("last_period")

@@ -113,6 +113,16 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 
 // decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
 func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
+	return decideWith(ctx, c, key, old, b, func(s *access.Scope) (attendance.Body, error) {
+		return complete(s, old, b)
+	})
+}
+
+// decideWith is decide for a command to which finish adds what follows from the state.
+func decideWith(
+	ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body,
+	finish func(*access.Scope) (attendance.Body, error),
+) (attendance.Fact, error) {
 	var result cluster.Result
 	var completed attendance.Body
 	var user uint64
@@ -131,7 +141,7 @@ func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fa
 		if err := checkChange(s, old.Content, put.Content); err != nil {
 			return err
 		}
-		completed, err = complete(s, old, b)
+		completed, err = finish(s)
 		return err
 	})
 	if err == nil && !result.Outcome.Replayed {

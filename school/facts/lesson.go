@@ -31,8 +31,11 @@ const LessonLead attendance.Minute = 15
 var lessonStates = []attendance.LessonState{attendance.LessonHeld, attendance.LessonTask, attendance.LessonCancelled}
 
 // PutLesson is [Kind.Put] for a lesson. If the body of a change has the field seq, the change is refused unless the
-// lesson still has that seq.
-func PutLesson(ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body) (attendance.Fact, error) {
+// lesson still has that seq. A lesson with pupils also speaks for the caller, who has saved it at takenAt; see
+// [ObserveCaller].
+func PutLesson(
+	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, takenAt attendance.Millis,
+) (attendance.Fact, error) {
 	old, err := base(ctx, c, key, Ref{attendance.LessonFact, id})
 	if err != nil {
 		return attendance.Fact{}, err
@@ -49,7 +52,19 @@ func PutLesson(ctx context.Context, c *access.Caller, key string, id uint64, in 
 	if err := as[attendance.Lesson](l).Check(); err != nil {
 		return attendance.Fact{}, problem.Of(err)
 	}
-	return decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: seq, Content: l})
+
+	put := attendance.PutFact{ID: id, Seq: seq, Content: l}
+	return decideWith(ctx, c, key, old, put, func(s *access.Scope) (attendance.Body, error) {
+		completed, err := completeLesson(s, old, l)
+		if err != nil {
+			return nil, err
+		}
+		lesson := as[attendance.Lesson](completed)
+		if len(lesson.Pupils()) > 0 {
+			err = ObserveCaller(s, &lesson.Observations, lesson.Slot, takenAt)
+		}
+		return attendance.PutFact{ID: id, Seq: seq, Content: lesson}, err
+	})
 }
 
 func readLesson(r reader, old attendance.Content) attendance.Content {
@@ -179,9 +194,6 @@ func completeLesson(s *access.Scope, old attendance.Fact, changed attendance.Con
 		return l, nil
 	}
 	if l.Observations, err = observeLesson(s, old, l); err != nil {
-		return nil, err
-	}
-	if err := ObserveCaller(s, &l.Observations, l.Slot, s.Now()); err != nil {
 		return nil, err
 	}
 	return l, nil

@@ -28,8 +28,15 @@ type Saved struct {
 //
 // If the teacher has a lesson with the group at that time, the problem is CodeLessonExists, and names that lesson.
 func Put(ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body) (Saved, error) {
+	return putTakenAt(ctx, c, key, id, in, 0)
+}
+
+// putTakenAt is Put for a lesson that may have waited on a phone; see [Entry.TakenAt].
+func putTakenAt(
+	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, takenAt attendance.Millis,
+) (Saved, error) {
 	asRoll := in.Flag("as_roll")
-	f, err := facts.PutLesson(ctx, c, key, id, in)
+	f, err := facts.PutLesson(ctx, c, key, id, in, takenAt)
 	if err != nil {
 		return Saved{}, err
 	}
@@ -72,6 +79,9 @@ type Entry struct {
 	Topic       string
 	State       string // empty for held
 
+	// TakenAt is when the teacher saved her form, by the clock of the site; 0 for now. It dates her own attendance.
+	TakenAt attendance.Millis
+
 	// Answers has the pupils by id. A cancelled lesson ignores them.
 	Answers map[uint64]Answer
 }
@@ -101,7 +111,7 @@ func Save(ctx context.Context, c *access.Caller, key string, e Entry) (Saved, er
 	if err != nil {
 		return Saved{}, err
 	}
-	return Put(ctx, c, key, e.ID, in)
+	return putTakenAt(ctx, c, key, e.ID, in, e.TakenAt)
 }
 
 // fillTimes takes the times that the entry lacks from its periods. It leaves fields that it cannot read to Put.

@@ -120,10 +120,8 @@ class OutboxForm {
   }
 
   private save(): void {
-    if (this.isRoll) {
-      this.field("device").value ||= String(Date.now());
-      this.field("taken_at").value ||= String(Date.now() + this.sender.ahead);
-    }
+    this.field("device").value ||= String(Date.now());
+    this.field("taken_at").value ||= String(Date.now() + this.sender.ahead);
     if (!this.isDue || this.isPaused) this.takeFields();
     this.isDue = true;
     this.isPaused = false;
