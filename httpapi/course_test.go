@@ -105,17 +105,53 @@ func TestReportsOfThePastNameThePeopleOfThatTime(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.must(adminID, "POST /groups/1/join", `{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
-	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-01","last":"2026-11-23"}`)
 	s.must(teacherID, "POST /lessons", lessonBody(`"present":[3]`))
 	s.must(adminID, "POST /note-batches", `{"group_ids":[1],"first":"2026-11-23","code":"on_duty"}`)
 
 	s.setClock(tuesday, "09:00")
 	s.must(adminID, "PATCH /groups/1", `{"add_teachers":[8],"remove_teachers":[2],"remove_members":[4]}`)
 	s.must(adminID, "PATCH /groups/2", `{"add_members":[4]}`)
-	s.form(adminID, "/admin/letterhead", "principal=Kepala+Baru", http.StatusSeeOther)
 
 	const journal = journalPath + "?group_id=1&from=2026-11-23&to="
-	s.wantWords(adminID, journal+monday, "Principal Guru 7", "Homeroom teacher Guru", "!Guru 8", "!Kepala Baru")
-	s.wantWords(adminID, journal+tuesday, "Principal Kepala Baru", "Homeroom teacher Guru 8")
+	s.wantWords(adminID, journal+monday, "Homeroom teacher Guru", "!Guru 8")
+	s.wantWords(adminID, journal+tuesday, "Homeroom teacher Guru 8")
 	s.wantWords(adminID, "/note-batches/1", "Budi X-1", "!X-2")
+}
+
+func TestLetterheadYieldsOnlyToThePredecessorOfItsPrincipal(t *testing.T) {
+	t.Parallel()
+	const journal = journalPath + "?group_id=1&from=2026-11-23&to="
+	s := newLessonSchool(t)
+	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-01","last":"2026-11-23"}`)
+	s.must(adminID, "PATCH /users/8", `{"nip":"197001012000031001"}`)
+	s.mustTeach(`"present":[3]`)
+	s.setClock(tuesday, "09:00")
+	wantSigners := func(letterhead, ofMonday, ofTuesday string) {
+		t.Helper()
+		s.form(adminID, "/admin/letterhead", letterhead, http.StatusSeeOther)
+		s.wantWords(adminID, journal+monday, "Principal "+ofMonday)
+		s.wantWords(adminID, journal+tuesday, "Principal "+ofTuesday)
+	}
+
+	wantSigners("principal=Hartono", "Hartono", "Hartono")
+	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-24"}`)
+	wantSigners("principal=Hartono", "Hartono", "Hartono")
+	wantSigners("principal=Drs.+Guru+8,+M.Pd.", "Guru 7", "Drs. Guru 8")
+	wantSigners("principal=G.+Delapan&nip=19700101+200003+1+001", "Guru 7", "G. Delapan")
+}
+
+func TestPrincipalWhoBecomesAnAdministratorStaysOnHerSheets(t *testing.T) {
+	t.Parallel()
+	const journal = journalPath + "?group_id=1&from=2026-11-23&to="
+	s := newLessonSchool(t)
+	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-01"}`)
+	s.mustTeach(`"present":[3]`)
+	s.setClock(tuesday, "09:00")
+	s.must(adminID, "PATCH /users/8", `{"role":"admin"}`)
+	s.wantWords(adminID, journal+monday, "Principal Guru 8")
+	s.wantWords(adminID, journal+tuesday, "!Guru 8")
+
+	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-24"}`)
+	s.setClock("2026-11-25", "09:00")
+	s.wantWords(adminID, journal+tuesday, "Principal Guru 7", "!Guru 8")
 }

@@ -18,11 +18,16 @@ var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with
 	Because(ErrNoDuty)
 
 // dutiesOn returns the duties that are entered for a user on a day. Only the duties of teachers count.
-func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) (duties []attendance.Duty, err error) {
+func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) ([]attendance.Duty, error) {
 	if u.Role != attendance.Teacher {
 		return nil, nil
 	}
-	all, err := tx.FactsAbout(u.ID, day.Only())
+	return enteredDuties(tx, u.ID, day)
+}
+
+// enteredDuties is dutiesOn for a user of any role.
+func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []attendance.Duty, err error) {
+	all, err := tx.FactsAbout(user, day.Only())
 	for _, f := range all {
 		if d, ok := f.Content.(attendance.Duty); ok && d.AppliesOn(day) {
 			duties = append(duties, d)
@@ -31,7 +36,8 @@ func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) (duties [
 	return duties, err
 }
 
-// Holders returns the teachers who have a duty on a day, by id.
+// Holders returns the teachers who have a duty on a day, by id. Roles have no dates, so an earlier day on which none of
+// today's teachers had the duty has those holders who have got another role.
 func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (all []attendance.User, err error) {
 	var ids []uint64
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
@@ -40,18 +46,28 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		}
 	}
 
+	var former []attendance.User
 	for _, id := range ids {
 		u, err := tx.User(id)
 		if err != nil {
 			return nil, err
 		}
-		duties, err := dutiesOn(tx, u, day)
+		duties, err := enteredDuties(tx, id, day)
 		if err != nil {
 			return nil, err
 		}
-		if slices.ContainsFunc(duties, func(d attendance.Duty) bool { return d.Post == kind }) {
-			all = append(all, u)
+		if !slices.ContainsFunc(duties, func(d attendance.Duty) bool { return d.Post == kind }) {
+			continue
 		}
+		if u.Role == attendance.Teacher {
+			all = append(all, u)
+		} else {
+			former = append(former, u)
+		}
+	}
+
+	if today, _ := tx.Day(); day < today && len(all) == 0 {
+		return former, nil
 	}
 	return all, nil
 }

@@ -266,7 +266,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 }
 
 // SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day. The
-// letterhead has no dates, so it yields to the principals of an earlier day if all of them have left that duty since.
+// letterhead has no dates, so it yields to the principals of an earlier day if it names one who has got the duty since.
 func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
 	today, _ := tx.Day()
 	l, errLetterhead := letterhead.Get(tx)
@@ -276,13 +276,11 @@ func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User,
 		return nil, err
 	}
 
-	isInOffice := func(u attendance.User) bool {
-		return slices.ContainsFunc(present, func(p attendance.User) bool { return p.ID == u.ID })
+	namesSuccessor := len(then) > 0 && slices.ContainsFunc(present, l.Names) && !slices.ContainsFunc(then, l.Names)
+	if l.Principal == "" || namesSuccessor {
+		return then, nil
 	}
-	if l.Principal != "" && (len(then) == 0 || slices.ContainsFunc(then, isInOffice)) {
-		return []attendance.User{{Name: l.Principal, NIP: l.NIP}}, nil
-	}
-	return then, nil
+	return []attendance.User{{Name: l.Principal, NIP: l.NIP}}, nil
 }
 
 // readSignatures reads who signs a sheet, and the revisions of a month.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
@@ -41,6 +42,13 @@ var phonePattern = regexp.MustCompile(`^\(?\+?([0-9][ ().-]{0,2}){4,14}[0-9]$`)
 // Dial returns Phone as a phone dials it.
 func (l Letterhead) Dial() string {
 	return strings.NewReplacer(" ", "", "(", "", ")", "", ".", "", "-", "").Replace(l.Phone)
+}
+
+// Names reports whether a user is the Principal: by the NIP, or by a name that may have titles around it.
+func (l Letterhead) Names(u attendance.User) bool {
+	digits := func(nip string) string { return strings.ReplaceAll(nip, " ", "") }
+	words := func(name string) string { return " " + names.Key(name) + " " }
+	return (l.NIP != "" && digits(l.NIP) == digits(u.NIP)) || strings.Contains(words(l.Principal), words(u.Name))
 }
 
 var stored = items.Plain[Letterhead]("letterhead")
