@@ -47,6 +47,30 @@ func TestTeacherSeesWhatWasTaughtForHer(t *testing.T) {
 	s.wantWords(otherTeacherID, journalPath, "Taught by substitutes", "by Guru 7 Pecahan Ani (B)", "!Periods held")
 	s.wantWords(otherTeacherID, journalPath+"?view=pupils&group_id=1&subject=Matematika&teacher_id=8",
 		"1 Ani B 1 2 Budi H 1", "!Extract")
+
+	const sheet = "?view=pupils&group_id=1&subject=Matematika&teacher_id=8"
+	wantParts(t, s.page(otherTeacherID, journalPath+sheet), "substitutes=true")
+	wantAbsent(t, fmt.Sprint(s.csvOf("GET /lessons"+sheet)), "08:45")
+	s.wantCSV("GET /lessons"+sheet+"&substitutes=true",
+		"No|Name|2026-11-23 08:45|H|T|S|I|D|B|A|?", "1|Ani|B|0|0|0|0|0|1|0|0", "2|Budi|H|1|0|0|0|0|0|0|0")
+	s.want(s.send(adminID, "GET /lessons?substitutes=true", ""), http.StatusBadRequest, "invalid_query")
+}
+
+func TestUntouchedSubjectFollowsTheReplacedTeacher(t *testing.T) {
+	t.Parallel()
+	const form = "/lessons/new?date=2026-11-23&first=3&last=4&group_id=1"
+	s := newLessonSchool(t)
+	s.checkInAt("09:00", budiID, "in")
+	s.mustTeach(`"date":"2026-11-16","present":[3,4]`)
+	s.must(otherTeacherID, "POST /lessons", lessonBody(`"date":"2026-11-17","subject":"IPA","present":[3,4]`))
+
+	own := s.openLesson(otherTeacherID, form)
+	own.wantFields("subject=IPA")
+	own.with("for_id=7&state=task_only").back(http.StatusOK).wantFields("subject=Matematika")
+	wantParts(t, own.with("for_id=7").back(http.StatusOK).saved(), "Matematika · X-1", "The lesson is saved.")
+
+	s.must(adminID, "DELETE /lessons/3", "")
+	wantParts(t, s.openLesson(otherTeacherID, form).with("for_id=7&subject=Literasi").saved(), "Literasi · X-1")
 }
 
 func TestSubstituteEntersAnElectiveOnlyForItsTeacher(t *testing.T) {
@@ -55,16 +79,21 @@ func TestSubstituteEntersAnElectiveOnlyForItsTeacher(t *testing.T) {
 	elective := s.addDepartment("Jerman", "3")
 	const head = `{"users":[8],"as_teachers":true,"since":"2026-11-01"}`
 	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", elective), head)
+	query := fmt.Sprint("/lessons/new?date=2026-11-23&for_id=8&group_id=", elective)
+	s.want(s.do(subjectTeacherID, "GET", query, ""), http.StatusForbidden, "")
+	wantAbsent(t, s.page(subjectTeacherID, "/teaching"), "Jerman")
+
+	earlier := fmt.Sprintf(`"group_id":%v,"date":"2026-11-16","subject":"Jerman","present":[3]`, elective)
+	s.must(otherTeacherID, "POST /lessons", lessonBody(earlier))
 	for _, fields := range []string{`"for_id":0`, `"for_id":2`, `"for_id":8,"date":"2026-11-15"`} {
 		task := fmt.Sprintf(`"group_id":%v,"state":"task",%s`, elective, fields)
 		s.want(s.teach(task), http.StatusForbidden, "forbidden")
 	}
 
-	query := fmt.Sprint("/lessons/new?date=2026-11-23&for_id=8&group_id=", elective)
 	wantParts(t, s.page(subjectTeacherID, "/teaching"), fmt.Sprint("for_id=8&amp;group_id=", elective))
 	s.openLesson(subjectTeacherID, query).with("subject=Jerman").saved()
-	s.wantLessons(otherTeacherID, "", "1")
-	s.want(s.send(subjectTeacherID, "PATCH /lessons/1", `{"for_id":0}`), http.StatusForbidden, "forbidden")
+	s.wantLessons(otherTeacherID, "", "1 2")
+	s.want(s.send(subjectTeacherID, "PATCH /lessons/2", `{"for_id":0}`), http.StatusForbidden, "forbidden")
 }
 
 func TestOneButtonRestoresTheWholeClass(t *testing.T) {

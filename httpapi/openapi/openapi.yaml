@@ -2702,7 +2702,7 @@ paths:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {name: group_id, in: query, description: Only this group., schema: {type: integer}}
-        - {name: teacher_id, in: query, description: 'Only those that this teacher has held. The view pupils adds those held for this teacher.', schema: {type: integer}}
+        - {name: teacher_id, in: query, description: 'Only those that this teacher has held.', schema: {type: integer}}
         - {name: user_id, in: query, description: Only those that list this pupil., schema: {type: integer}}
         - {name: subject, in: query, description: 'Only this subject, in any case.', schema: {type: string}}
         - name: format
@@ -2713,6 +2713,10 @@ paths:
           in: query
           description: Rows of a file. pupils has a column for each lesson, and needs group_id and subject.
           schema: {type: string, enum: [lessons, pupils], default: lessons}
+        - name: substitutes
+          in: query
+          description: The view pupils with teacher_id also has the lessons that were held for that teacher.
+          schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/Spreadsheet'}
         - {name: lang, in: query, description: Language of a file., schema: {type: string, enum: [id, en], default: id}}
         - {$ref: '#/components/parameters/Limit'}
@@ -2751,8 +2755,9 @@ paths:
       tags: [Days]
       summary: Enter a lesson or an activity
       description: >-
-        Teachers enter their own, in any class or in a department of their own or of the teacher in for_id, for today and
-        the 7 days before. The front desk enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
+        Teachers enter their own, in any class or in a department of their own, for today and the 7 days before. A substitute
+        names in for_id a head who has a lesson in that department within 60 days.
+        The front desk enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
         Its lists store observations, which decide the letters of its session unless the month is closed.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, lesson_exists, unknown_group, too_many, erased_user, partly_done]

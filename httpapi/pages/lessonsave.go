@@ -72,6 +72,32 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 	return l
 }
 
+// followSubject gives a new lesson the subject of the teacher who is replaced, unless the subject was typed, and reports
+// whether that changes it. A substitute's form begins with the subject that he teaches in the class himself.
+func followSubject(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
+	id, shown, err := askedLesson(r)
+	if err != nil || id != 0 || e.ForID == shown.ForID || e.Subject != shown.Title {
+		return false, err
+	}
+	sent := withSentTimes(shown, v)
+	sent.ForID, sent.Title = e.ForID, ""
+
+	draft, err := newDraft(r, sent)
+	if err != nil || draft.Title == "" || strings.EqualFold(draft.Title, e.Subject) {
+		return false, err
+	}
+	v.Set("subject", draft.Title)
+	return true, nil
+}
+
+func newDraft(r *request, l attendance.Lesson) (draft lessons.Draft, err error) {
+	_, err = r.Read(r.latest(), func(tx *access.Scope) (err error) {
+		draft, err = lessons.NewDraft(tx, l)
+		return err
+	})
+	return draft, err
+}
+
 // followTimes makes the untouched rows of a new lesson begin again if the teacher has chosen another start, and reports
 // whether that changes a row. A form for yesterday opens with period 1, in which a latecomer has no tick. She must not
 // get a B because the teacher chooses period 5. Another start, or another teacher who is replaced, also decides anew
@@ -82,17 +108,14 @@ func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ 
 		return false, err
 	}
 	sent := withSentTimes(shown, v)
-	sent.ForID, sent.Title = e.ForID, e.Subject
+	sent.ForID, sent.Title = e.ForID, v.Get("subject")
 	hasMoved := sent.First != shown.First || sent.From != shown.From || sent.HasPeriods != shown.HasPeriods
 	if !hasMoved && sent.ForID == shown.ForID {
 		return false, nil
 	}
 
-	var draft lessons.Draft
-	if _, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
-		draft, err = lessons.NewDraft(tx, sent)
-		return err
-	}); err != nil {
+	draft, err := newDraft(r, sent)
+	if err != nil {
 		return false, err
 	}
 
@@ -177,6 +200,13 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	}
 
 	onlyTicks := in.values.Has("all") || in.values.Has("whole")
+	if !in.values.Has("anyway") {
+		hasChanged, err := followSubject(r, d.Values, e)
+		if err != nil {
+			return nil, err
+		}
+		d.HasMoved = hasChanged && !onlyTicks
+	}
 	if len(e.Answers) > 0 && !in.values.Has("anyway") {
 		hasMoved, err := followTimes(r, d.Values, e)
 		if err != nil {
@@ -186,7 +216,7 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 			return nil, err
 		}
 		if !onlyTicks {
-			d.HasMoved, d.MissesMany = hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
+			d.HasMoved, d.MissesMany = d.HasMoved || hasMoved, e.First != "" && shownRows(d.Values, e).MissesMany()
 		}
 	}
 	if !in.values.Has("anyway") && !onlyTicks {

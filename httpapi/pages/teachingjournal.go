@@ -51,6 +51,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 	var sel teaching.Selection
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		sel = teaching.ReadSelection(q, tx.Today())
+		sel.WithSubstitutes = true
 		if q.Text("from")+q.Text("to") == "" {
 			sel.Days = tx.Today().Month()
 		}
@@ -90,7 +91,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Period = recap.PeriodName(sel.Days, lang)
-	d.Downloads = reportDownloads("/lessons", lang, fresh, journalParams(sel))
+	d.Downloads = reportDownloads("/lessons", lang, fresh, append(journalParams(sel), "substitutes", "true"))
 	linkJournal(sel, d)
 	return nil
 }

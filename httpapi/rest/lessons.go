@@ -78,12 +78,14 @@ type lessonsJSON struct {
 }
 
 func (a *API) getLessons(r *auth.Request) error {
-	q := r.FreshQuery(append([]string{"format", "lang", "spreadsheet", "view"}, lessons.ListParams...)...)
+	q := r.FreshQuery(append([]string{"format", "lang", "spreadsheet", "view", "substitutes"}, lessons.ListParams...)...)
 	if form, isFile := fileForm(r, q); isFile {
 		return a.sendJournal(r, q, form)
 	}
-	if q.Text("view") != "" {
-		q.Wrong("view", invalid.Requires, "format")
+	for _, name := range []string{"view", "substitutes"} {
+		if q.Text(name) != "" {
+			q.Wrong(name, invalid.Requires, "format")
+		}
 	}
 
 	list, how := lessons.ReadList(q), q.Fresh()

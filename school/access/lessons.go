@@ -12,6 +12,10 @@ import (
 // BellsItem is the name of the item with the bell times. Lessons are on while it exists.
 const BellsItem = "bells"
 
+// LessonLookBack is the number of days in which earlier lessons show who teaches what. They span the holidays between
+// two semesters.
+const LessonLookBack = 60
+
 // ErrLessonsOff refuses a lesson in a school without bell times.
 var ErrLessonsOff = problem.New(problem.CodeLessonsOff, "An administrator switches them on by entering the bell times.")
 
@@ -20,7 +24,7 @@ var (
 	errNonTeaching = problem.Forbidden("This account is marked as not teaching. An administrator can change that.")
 	errCannotTeach = problem.Forbidden(fmt.Sprintf(
 		"Teachers enter their own lessons of today and the %d days before: in a class, in their own department, "+
-			"or in that of the teacher in for_id.",
+			"or in one where the teacher in for_id teaches.",
 		attendance.NoteDaysBack))
 )
 
@@ -35,7 +39,7 @@ func (s *Scope) HasOwnLessons() bool { return s.HasLessons() && !s.Viewer.NonTea
 //
 // On Tuesday at 08:00, any teacher enters an own lesson in any class, back to the Tuesday before. The front desk also
 // enters Tuesday's lessons of other teachers. A department, such as an elective, takes the lessons of its heads, and
-// those of a substitute who names one of them.
+// those of a substitute for a head who teaches there. So a counselling group without lessons stays closed.
 func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	s.MarkChecked()
 	if !s.HasLessons() {
@@ -51,8 +55,7 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 		return err
 	}
 	if own != 0 && l.ForID != 0 {
-		people, err := s.PeopleDuring(l.GroupID, l.Days())
-		if err != nil || slices.Contains(people[store.Responsible], l.ForID) {
+		if may, err := s.replacesTeachingHead(l); may || err != nil {
 			return err
 		}
 	}
@@ -61,6 +64,21 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 		return errNonTeaching
 	}
 	return errCannotTeach
+}
+
+// replacesTeachingHead reports whether a lesson is for a head of its group who has lately entered one there.
+func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
+	people, err := s.PeopleDuring(l.GroupID, l.Days())
+	if err != nil || !slices.Contains(people[store.Responsible], l.ForID) {
+		return false, err
+	}
+
+	days := attendance.Period{Since: l.Day - LessonLookBack, Until: l.Day + 1}
+	isOfHead := func(slot attendance.Slot) bool { return slot.TeacherID == l.ForID }
+	for _, err := range s.LessonsOf([]uint64{l.GroupID}, days, isOfHead) {
+		return err == nil, err
+	}
+	return false, nil
 }
 
 // SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are

@@ -12,13 +12,44 @@ import (
 // finds it in the earlier lessons.
 
 const (
-	week        = 7  // days
-	recentWeeks = 2  // the school weeks that show what is usual
-	lookBack    = 60 // the days in which earlier lessons are found; they span the holidays between two semesters
+	week        = 7 // days
+	recentWeeks = 2 // the school weeks that show what is usual
+	lookBack    = access.LessonLookBack
 )
 
 // ownerOf returns the teacher to whose course a lesson belongs.
 func ownerOf(l attendance.Lesson) uint64 { return cmp.Or(l.ForID, l.TeacherID) }
+
+// isByOwner reports whether no substitute has held a lesson.
+func isByOwner(l attendance.Lesson) bool { return ownerOf(l) == l.TeacherID }
+
+// courseTitle returns the subject of the course to which a stored lesson belongs. Only the owner names a course, so a
+// substitute who enters IPA in her hour of Matematika changes nothing.
+func courseTitle(s *access.Scope, l attendance.Lesson) (string, error) {
+	if isByOwner(l) {
+		return l.Title, nil
+	}
+	days := attendance.Period{Since: l.Day - lookBack, Until: l.Day + 1}
+	held, _, err := List{Days: days, GroupID: l.GroupID, TeacherID: l.ForID}.read(s, isByOwner)
+	if err != nil {
+		return "", err
+	}
+
+	var earlier []attendance.Lesson
+	for _, m := range slices.Backward(held) {
+		earlier = append(earlier, m.Lesson)
+	}
+	return cmp.Or(usualTitle(earlier, l), l.Title), nil
+}
+
+// usualTitle returns the subject of the first of some lessons that is in the weekly slot of l, or else of the first.
+func usualTitle(all []attendance.Lesson, l attendance.Lesson) string {
+	if len(all) == 0 {
+		return ""
+	}
+	weekly := slices.IndexFunc(all, func(x attendance.Lesson) bool { return inOneSlot(x, l) })
+	return all[max(weekly, 0)].Title
+}
 
 // inOneSlot reports whether two lessons have the same weekly slot. Periods are compared by number, because special
 // hours change their times.
@@ -74,17 +105,17 @@ func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, e
 // leftOut returns the members of the group with whom a new lesson begins as NotPart. course has the earlier lessons
 // with pupils, the latest first.
 //
-// The lesson continues the last one in its weekly slot, so a remedial period at another time changes nothing. If the
-// last two in that slot had mostly different pupils, half classes take turns, and it continues the earlier one. In a
-// new slot it has all pupils of the course. A member who has joined since is always part.
+// The lesson continues the last one in its weekly slot, so a remedial period at another time changes nothing. It
+// continues the one before if the last had under half of that one's pupils: half classes take turns, or the last was a
+// remedial period. In a new slot it has all pupils of the course. A member who has joined since is always part.
 func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) ([]uint64, error) {
-	var otherHalf []uint64
+	var between []uint64
 	weekly := slices.DeleteFunc(slices.Clone(course), func(x attendance.Lesson) bool {
 		return x.Day == l.Day || !inOneSlot(x, l)
 	})
 	switch {
-	case len(weekly) > 1 && takeTurns(weekly[0], weekly[1]):
-		course, otherHalf = weekly[1:2], weekly[0].Pupils()
+	case len(weekly) > 1 && interrupts(weekly[0], weekly[1]):
+		course, between = weekly[1:2], weekly[0].Pupils()
 	case len(weekly) > 0:
 		course = weekly[:1]
 	case len(course) == 0:
@@ -95,16 +126,16 @@ func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) (
 	if err != nil {
 		return nil, err
 	}
-	members = attendance.Union(members, otherHalf)
+	members = attendance.Union(members, between)
 	for _, x := range course {
 		members = attendance.Minus(members, x.Pupils())
 	}
 	return members, nil
 }
 
-// takeTurns reports whether two lessons are on different days, and share less than half of the smaller one's pupils.
-func takeTurns(a, b attendance.Lesson) bool {
-	these, those := a.Pupils(), b.Pupils()
+// interrupts reports whether a lesson has under half of the pupils of one on an earlier day.
+func interrupts(last, before attendance.Lesson) bool {
+	these, those := last.Pupils(), before.Pupils()
 	shared := len(these) + len(those) - len(attendance.Union(these, those))
-	return a.Day != b.Day && 2*shared < min(len(these), len(those))
+	return last.Day != before.Day && 2*shared < len(those)
 }

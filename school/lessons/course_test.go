@@ -63,6 +63,9 @@ func TestDraftContinuesItsWeeklySlot(t *testing.T) {
 		want    string
 	}{
 		"a remedial period":        {[]held{{14, "3-4", all}, {17, "8", one}}, "Ani Budi Citra"},
+		"one in the weekly slot":   {[]held{{7, "3-4", all}, {14, "3-4", one}}, "Ani Budi Citra"},
+		"the week after that":      {[]held{{0, "3-4", all}, {7, "3-4", one}, {14, "3-4", all}}, "Ani Budi Citra"},
+		"a small group twice":      {[]held{{0, "3-4", all}, {7, "3-4", one}, {14, "3-4", one}}, "Ani"},
 		"a new slot after it":      {[]held{{15, "1", all}, {17, "8", one}}, "Ani Budi Citra"},
 		"a new slot of one group":  {[]held{{15, "1", two}, {17, "8", two}}, "Budi Citra"},
 		"halves one after another": {[]held{{14, "3-4", one}, {14, "5-6", two}}, "Ani"},
@@ -112,6 +115,22 @@ func TestCourseContinuesThroughASubstitute(t *testing.T) {
 	s.At(monday+21, "09:00")
 	s.wantSuggestions(monday+21, "08:45 Agama")
 	if d := s.draft(thirdPeriod()); d.LastTopic != "Bab dua" || partOf(d) != "Ani Budi" {
+		t.Errorf("the teacher's draft is %+v", d)
+	}
+}
+
+func TestSubstituteDoesNotRenameACourse(t *testing.T) {
+	s := newSchool(t)
+	s.At(monday, "12:00")
+	s.teach(entry(class7A, monday, "3-4", ani, budi))
+	s.At(monday+7, "12:00")
+	e := entry(class7A, monday+7, "3-4", ani, budi, citra)
+	e.Subject, e.ForID = "IPA", teacher
+	s.enter(coach, e)
+
+	s.At(monday+14, "09:00")
+	s.wantSuggestions(monday+14, "08:45 Matematika")
+	if d := s.draft(thirdPeriod()); d.Title != "Matematika" || partOf(d) != "Ani Budi" {
 		t.Errorf("the teacher's draft is %+v", d)
 	}
 }
@@ -238,14 +257,16 @@ func (s gapSchool) enterPeriod(day attendance.Day, teachers ...uint64) {
 	}
 }
 
-func (s gapSchool) wantGaps(want string) {
+// wantGaps returns the time at which the gaps may change.
+func (s gapSchool) wantGaps(want string) (next attendance.Millis) {
 	s.T.Helper()
 	gaps, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]Gap, error) {
 		rolls, err := new(register.Rolls).All(scope)
 		if err != nil {
 			return nil, err
 		}
-		gaps, _, err := Gaps(scope, rolls)
+		gaps, change, err := Gaps(scope, rolls)
+		next = change
 		return gaps, err
 	})
 	s.Must(err)
@@ -257,6 +278,7 @@ func (s gapSchool) wantGaps(want string) {
 	if strings.Join(got, ", ") != want {
 		s.T.Errorf("the gaps are %q, want %q", got, want)
 	}
+	return next
 }
 
 func TestGapsAskAboutThePupils(t *testing.T) {
@@ -282,6 +304,20 @@ func TestGapsAskAboutThePupils(t *testing.T) {
 		s.enter(teacher, cancelled)
 		s.wantGaps("")
 	})
+	for until, want := range map[string]string{"09:05": "8A 12 Guru 4", "09:08": ""} {
+		t.Run("a reading until "+until, func(t *testing.T) {
+			s := begin(t)
+			reading := entry(s.class, day, "", s.pupils...)
+			reading.From, reading.Until = "08:30", until
+			s.enter(teacher, reading)
+			next := s.wantGaps("")
+			s.At(day, until)
+			if next != s.Now() {
+				t.Errorf("the next change is at %d, want %d", next, s.Now())
+			}
+			s.wantGaps(want)
+		})
+	}
 	t.Run("two are not part", func(t *testing.T) {
 		s := begin(t)
 		s.enter(teacher, entry(s.class, day, "3", s.pupils[2:]...))

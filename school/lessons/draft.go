@@ -170,10 +170,8 @@ func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ erro
 	for _, m := range slices.Backward(slices.Concat(ofGroup, ofTeacher)) {
 		d.addSubject(m.Title)
 	}
-	if len(here) > 0 {
-		weekly := slices.IndexFunc(here, func(l attendance.Lesson) bool { return inOneSlot(l, d.Lesson) })
-		d.Title = cmp.Or(d.Title, here[max(weekly, 0)].Title)
-	}
+	byOwner := slices.DeleteFunc(slices.Clone(here), func(l attendance.Lesson) bool { return !isByOwner(l) })
+	d.Title = cmp.Or(d.Title, usualTitle(byOwner, d.Lesson), usualTitle(here, d.Lesson))
 
 	for _, l := range here {
 		isBefore := l.Day < d.Day || l.From < d.From

@@ -27,7 +27,7 @@ type Gap struct {
 // an event; 0 for never.
 //
 // With a period from 08:45 to 09:30, a pupil who owes a lesson waits from 08:55 on, until an entry of any group that
-// overlaps the period lists the pupil. An entry without pupils, as a cancelled one, serves all members of its group.
+// fills the period lists the pupil. An entry without pupils, as a cancelled one, serves all members of its group.
 //
 // A class has a gap if over a quarter of its pupils wait, so two who are not part of a religion group make none. Fewer
 // suffice if one of them is at school, and most pupils of their usual lesson are in no other: a small elective lacks
@@ -71,6 +71,12 @@ func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance
 		}
 		if isOpen {
 			gaps = append(gaps, gap)
+		}
+	}
+
+	for _, m := range w.lessons[today] {
+		if m.Until > w.now {
+			next = min(cmp.Or(next, attendance.MaxMillis), zone.At(today, m.Until))
 		}
 	}
 	return gaps, next, nil
@@ -140,8 +146,15 @@ func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen 
 		gap.Teacher = teachers[0]
 	}
 	gap.Lesson.GroupID, gap.Lesson.TeacherID = usual.GroupID, gap.Teacher.ID
-	gap.Lesson.Title = usual.Title
-	return gap, isOpen, nil
+	gap.Lesson.Title, err = courseTitle(w.Scope, usual)
+	return gap, isOpen, err
+}
+
+// fills reports whether an entry of today stands for a period: it covers half of it, or a part and has not ended. A
+// reading from 06:45 to 07:05 is no lesson in the period from 07:00 to 07:40.
+func (w watcher) fills(entry, period attendance.Slot) bool {
+	shared := min(entry.Until, period.Until) - max(entry.From, period.From)
+	return 2*shared >= period.Until-period.From || (shared > 0 && w.now < entry.Until)
 }
 
 // lessonsOn returns all lessons of a day.
@@ -157,7 +170,7 @@ func (w watcher) lessonsOn(day attendance.Day) ([]Marked, error) {
 	return all, nil
 }
 
-// servedDuring returns the pupils who have an entry that overlaps a slot of today.
+// servedDuring returns the pupils who have an entry that fills a slot of today.
 func (w watcher) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 	key := Period{From: slot.From, Until: slot.Until}
 	if served, isKept := w.served[key]; isKept {
@@ -170,7 +183,7 @@ func (w watcher) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 
 	served := make(map[uint64]bool)
 	for _, m := range all {
-		if !m.Overlaps(slot) {
+		if !w.fills(m.Slot, slot) {
 			continue
 		}
 		pupils := m.Pupils()
@@ -205,7 +218,7 @@ func (w watcher) usual(
 		}
 		for _, m := range earlier {
 			if !m.HasPeriod(l.First) || slices.ContainsFunc(today, func(x Marked) bool {
-				return x.GroupID == m.GroupID && ownerOf(x.Lesson) == ownerOf(m.Lesson) && x.Overlaps(l.Slot)
+				return x.GroupID == m.GroupID && ownerOf(x.Lesson) == ownerOf(m.Lesson) && w.fills(x.Slot, l.Slot)
 			}) {
 				continue
 			}

@@ -74,12 +74,13 @@ func repeat(s *access.Scope, earlier, day attendance.Day) (all []repeated, _ err
 	}
 
 	for _, m := range own {
-		l := attendance.Lesson{Slot: m.Slot, HasPeriods: m.HasPeriods, First: m.First, Last: m.Last, Title: m.Title}
+		title, errTitle := courseTitle(s, m.Lesson)
+		l := attendance.Lesson{Slot: m.Slot, HasPeriods: m.HasPeriods, First: m.First, Last: m.Last, Title: title}
 		l.Day, l.TeacherID = day, s.Viewer.ID
 		periods, errPeriods := PeriodsOn(s.ReadTx, l.GroupID, day)
 		since, errSince := recentSince(s, l)
 		may, err := mayEnter(s, l)
-		if err := cmp.Or(errPeriods, errSince, err); err != nil {
+		if err := cmp.Or(errTitle, errPeriods, errSince, err); err != nil {
 			return nil, err
 		}
 
@@ -113,7 +114,7 @@ type Offered struct {
 }
 
 // Groups returns the groups in which the caller may enter an own lesson on a day: the classes by grade, and then the
-// departments. Those of other teachers are among them if they have pupils, as an elective does.
+// departments. Those of other teachers are among them if these teach there, as in an elective.
 func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	s.MarkChecked()
 	groups, err := s.AllGroups()
@@ -146,25 +147,16 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	return append(classes, departments...), nil
 }
 
-// headToReplace returns the first head of a lesson's group, if the group has pupils and the caller may enter the lesson
-// for that head. Otherwise it returns 0.
+// headToReplace returns the first head of a lesson's group for whom the caller may enter the lesson, or 0.
 func headToReplace(s *access.Scope, l attendance.Lesson) (uint64, error) {
 	people, err := s.PeopleDuring(l.GroupID, l.Days())
-	if err != nil || len(people[store.Responsible]) == 0 {
+	if err != nil {
 		return 0, err
 	}
-	l.ForID = people[store.Responsible][0]
-	if may, err := mayEnter(s, l); err != nil || !may {
-		return 0, err
-	}
-
-	for _, id := range people[store.Member] {
-		u, err := s.User(id)
-		if err != nil {
-			return 0, err
-		}
-		if u.Role == attendance.Student {
-			return l.ForID, nil
+	for _, head := range people[store.Responsible] {
+		l.ForID = head
+		if may, err := mayEnter(s, l); may || err != nil {
+			return head, err
 		}
 	}
 	return 0, nil

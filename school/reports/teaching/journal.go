@@ -32,11 +32,13 @@ type Selection struct {
 	ByPupil      bool // the sheet of a subject: a row for each pupil, and a column for each lesson
 }
 
-// ReadSelection reads the filters of [lessons.ReadList] and the parameter view. The days are the semester by default.
+// ReadSelection reads the filters of [lessons.ReadList], and the parameters view and substitutes. The days are the
+// semester by default.
 func ReadSelection(q *input.Query, today attendance.Day) Selection {
 	sel := Selection{List: lessons.List{
 		Days: recap.ReadDates(q, today), Subject: q.Text("subject"),
 		GroupID: q.ID("group_id"), TeacherID: q.ID("teacher_id"), UserID: q.ID("user_id"),
+		WithSubstitutes: q.Flag("substitutes"),
 	}}
 
 	view := q.Text("view")
@@ -101,7 +103,7 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 		Selection: sel, School: s.Params().School,
 		Users: make(map[uint64]attendance.User), Groups: make(map[uint64]string),
 	}
-	sel.Limit, sel.WithSubstitutes = maxLessons, true
+	sel.Limit = maxLessons
 	all, next, err := sel.Page(s)
 	if err != nil {
 		return j, err
