@@ -152,7 +152,7 @@ func TestLetterheadYieldsOnlyToThePredecessorOfItsPrincipal(t *testing.T) {
 	const journal = journalPath + "?group_id=1&from=2026-11-23&to="
 	s := newLessonSchool(t)
 	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-01","last":"2026-11-23"}`)
-	s.must(adminID, "PATCH /users/8", `{"nip":"197001012000031001"}`)
+	s.must(adminID, "PUT /users/8/identifiers/nip", `{"value":"197001012000031001"}`)
 	s.mustTeach(`"present":[3]`)
 	s.setClock(tuesday, "09:00")
 	wantSigners := func(letterhead, ofMonday, ofTuesday string) {
@@ -163,7 +163,7 @@ func TestLetterheadYieldsOnlyToThePredecessorOfItsPrincipal(t *testing.T) {
 	}
 
 	wantSigners("principal=Hartono", "Hartono", "Hartono")
-	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-24"}`)
+	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-24","last":"2027-06-30"}`)
 	wantSigners("principal=Hartono", "Hartono", "Hartono")
 	wantSigners("principal=Drs.+Guru+8,+M.Pd.", "Guru 7", "Drs. Guru 8")
 	wantSigners("principal=G.+Delapan&nip=19700101+200003+1+001", "Guru 7", "G. Delapan")
@@ -173,14 +173,14 @@ func TestPrincipalWhoBecomesAnAdministratorStaysOnHerSheets(t *testing.T) {
 	t.Parallel()
 	const journal = journalPath + "?group_id=1&from=2026-11-23&to="
 	s := newLessonSchool(t)
-	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-01"}`)
+	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
 	s.mustTeach(`"present":[3]`)
 	s.setClock(tuesday, "09:00")
 	s.must(adminID, "PATCH /users/8", `{"role":"admin"}`)
 	s.wantWords(adminID, journal+monday, "Principal Guru 8")
 	s.wantWords(adminID, journal+tuesday, "!Guru 8")
 
-	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-24"}`)
+	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"2026-11-24","last":"2027-06-30"}`)
 	s.setClock("2026-11-25", "09:00")
 	s.wantWords(adminID, journal+tuesday, "Principal Guru 7", "!Guru 8")
 }

@@ -107,7 +107,7 @@ func TestLateLessonLeavesItsTeacherNoAbsence(t *testing.T) {
 		late.rollForm = late.takenAt("09:00")
 
 		s.setClock(day, "06:30")
-		s.checkInAt("06:31", budiID, "in")
+		s.must(deviceID, "POST /checkins", `{"user_id":4,"type":"in"}`)
 		late.with("anyway=on").saved()
 		repair.with("anyway=on").saved()
 		s.wantLetters(subjectTeacherID, monday, "absent not_taken")

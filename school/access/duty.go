@@ -66,7 +66,7 @@ func Holders(tx *store.ReadTx, kind attendance.DutyKind, day attendance.Day) (al
 		}
 	}
 
-	if today, _ := tx.Day(); day < today && len(all) == 0 {
+	if day < tx.DayAt(tx.Meta().Clock) && len(all) == 0 {
 		return former, nil
 	}
 	return all, nil

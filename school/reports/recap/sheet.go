@@ -268,7 +268,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 // SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day. The
 // letterhead has no dates, so it yields to the principals of an earlier day if it names one who has got the duty since.
 func SigningPrincipals(tx *store.ReadTx, day attendance.Day) ([]attendance.User, error) {
-	today, _ := tx.Day()
+	today := tx.DayAt(tx.Meta().Clock)
 	l, errLetterhead := letterhead.Get(tx)
 	present, errPresent := access.Holders(tx, attendance.PrincipalDuty, max(day, today))
 	then, err := access.Holders(tx, attendance.PrincipalDuty, day)
