@@ -166,7 +166,7 @@ func TestLetterheadYieldsOnlyToThePredecessorOfItsPrincipal(t *testing.T) {
 	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"principal","first":"2026-11-24","last":"2027-06-30"}`)
 	wantSigners("principal=Hartono", "Hartono", "Hartono")
 	wantSigners("principal=Drs.+Guru+8,+M.Pd.", "Guru 7", "Drs. Guru 8")
-	wantSigners("principal=G.+Delapan&nip=19700101+200003+1+001", "Guru 7", "G. Delapan")
+	wantSigners("principal=G.+Delapan&principal_nip=19700101+200003+1+001", "Guru 7", "G. Delapan")
 }
 
 func TestPrincipalWhoBecomesAnAdministratorStaysOnHerSheets(t *testing.T) {

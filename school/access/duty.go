@@ -28,12 +28,15 @@ func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) ([]attend
 // enteredDuties is dutiesOn for a user of any role.
 func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []attendance.Duty, err error) {
 	all, err := tx.FactsAbout(user, day.Only())
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range all {
 		if d, ok := f.Content.(attendance.Duty); ok && d.AppliesOn(day) {
 			duties = append(duties, d)
 		}
 	}
-	return duties, err
+	return duties, nil
 }
 
 // Holders returns the teachers who have a duty on a day, by id. Roles have no dates, so an earlier day on which none of

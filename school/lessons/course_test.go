@@ -265,8 +265,8 @@ func (s gapSchool) wantGaps(want string) (next attendance.Millis) {
 		if err != nil {
 			return nil, err
 		}
-		gaps, change, err := Gaps(scope, rolls)
-		next = change
+		var gaps []Gap
+		gaps, next, err = Gaps(scope, rolls)
 		return gaps, err
 	})
 	s.Must(err)

@@ -74,13 +74,16 @@ func repeat(s *access.Scope, earlier, day attendance.Day) (all []repeated, _ err
 	}
 
 	for _, m := range own {
-		title, errTitle := courseTitle(s, m.Lesson)
+		title, err := courseTitle(s, m.Lesson)
+		if err != nil {
+			return nil, err
+		}
 		l := attendance.Lesson{Slot: m.Slot, HasPeriods: m.HasPeriods, First: m.First, Last: m.Last, Title: title}
 		l.Day, l.TeacherID = day, s.Viewer.ID
 		periods, errPeriods := PeriodsOn(s.ReadTx, l.GroupID, day)
 		since, errSince := recentSince(s, l)
 		may, err := mayEnter(s, l)
-		if err := cmp.Or(errTitle, errPeriods, errSince, err); err != nil {
+		if err := cmp.Or(errPeriods, errSince, err); err != nil {
 			return nil, err
 		}
 
