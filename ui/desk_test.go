@@ -80,8 +80,12 @@ func deskPages() map[string]any {
 			Own: ui.OwnDay{In: at, Out: at}, Reviews: 1, Doubts: 1, Counsels: true,
 			Board: ui.AgendaBoard{
 				Requests: []ui.LeaveRequest{{Note: permit, Name: bad, IsClosed: true}},
-				Classes:  []ui.OwnClass{{Count: count, Name: bad, Rows: pupils, MayCall: true}, {More: 1}, {}},
-				School:   &count, IsDesk: true, AtDesk: pupils, Doubtful: []ui.Link{{Name: bad}},
+				Classes: []ui.OwnClass{
+					{Card: ui.Card{Count: count, Name: bad}, Rows: pupils, MayCall: true}, {More: 1}, {},
+					{ByRoll: true, IsWanted: true, MayCall: true, StandIn: &ui.Covering{IsOwn: true, For: bad, By: bad}},
+					{Card: ui.Card{Count: count}, ByRoll: true, TakenAt: at, StandIn: &ui.Covering{Teacher: bad}},
+				},
+				School: &count, IsDesk: true, AtDesk: pupils, Doubtful: []ui.Link{{Name: bad}},
 			},
 		},
 		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},

@@ -35,6 +35,8 @@ var All = []Slot{
 		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
+	long("month", "./tests/system", "TestSchoolWithoutAGateLivesAMonthByTheGuide").
+		checks("ui/src school/register school/reports/monthend httpapi/pages ui/templates"),
 	long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage").
 		checks("school/parents/notices school/incomplete export/gateway"),
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").

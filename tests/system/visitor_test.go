@@ -34,8 +34,9 @@ func reachFirstCard(t *testing.T, link string) (clicks int) {
 	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
 	must(t, err)
 	defer browser.Close()
-	teacher, kiosk := newVisitor(t, browser, &clicks), newVisitor(t, browser, &clicks)
-	teacher.setUpSchool(link)
+	teacher := newVisitor(t, browser, chromium.Desktop, &clicks)
+	kiosk := newVisitor(t, browser, chromium.Desktop, &clicks)
+	teacher.setUpSchool(link, "yes")
 	teacher.click(`a[href$="/setup/enter"]`)
 	teacher.importPupils()
 	teacher.click("#step-kiosk a")
@@ -55,9 +56,9 @@ type visitor struct {
 	clicks *int
 }
 
-func newVisitor(t *testing.T, b *chromium.Browser, clicks *int) visitor {
+func newVisitor(t *testing.T, b *chromium.Browser, spec chromium.Spec, clicks *int) visitor {
 	t.Helper()
-	device, err := b.Device(chromium.Desktop)
+	device, err := b.Device(spec)
 	must(t, err)
 	page, err := device.Page()
 	must(t, err)
@@ -152,11 +153,20 @@ func (v visitor) text(selector string) string {
 	return text
 }
 
-func (v visitor) setUpSchool(link string) {
+// has reports whether the page has an element now.
+func (v visitor) has(selector string) bool {
+	v.t.Helper()
+	has, err := chromium.Eval[bool](v.Page, fmt.Sprintf("!!document.querySelector(%q)", selector))
+	v.check(err)
+	return has
+}
+
+// setUpSchool fills in the setup. hasGate is yes or no.
+func (v visitor) setUpSchool(link, hasGate string) {
 	v.open(link)
 	v.click(`a[href="/setup/new"]`)
 	v.fill("#school", "SMA Contoh")
-	v.click("#gate [value=yes]")
+	v.click("#gate [value=" + hasGate + "]")
 	v.click("#staff_attendance [value=yes]")
 	v.fill("#name", "Ibu Guru")
 	v.fill("#email", firstAdmin)

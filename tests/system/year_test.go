@@ -86,6 +86,7 @@ type schoolYear struct {
 	server             *harness.Proc
 	shift              time.Duration // of the server's clock
 
+	browser      *chromium.Browser
 	admin, kiosk visitor
 	actions      int
 	printed      []string // the names on all printed cards
@@ -102,10 +103,11 @@ func newSchoolYear(t *testing.T) *schoolYear {
 		"HADIR_GOSSIP_ADDR=" + ports.Loopback(port+2), "HADIR_TRUST_CLOCK=true",
 	}
 
-	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
+	y.browser, err = chromium.Start(chromedp.IgnoreCertErrors)
 	must(t, err)
-	t.Cleanup(browser.Close)
-	y.admin, y.kiosk = newVisitor(t, browser, &y.actions), newVisitor(t, browser, &y.actions)
+	t.Cleanup(y.browser.Close)
+	y.admin = newVisitor(t, y.browser, chromium.Desktop, &y.actions)
+	y.kiosk = newVisitor(t, y.browser, chromium.Desktop, &y.actions)
 	return y
 }
 
@@ -155,10 +157,7 @@ func (y *schoolYear) goHome() {
 	v := y.admin
 	v.clicks = new(int)
 	v.open(y.base + "/")
-	isGuest, err := chromium.Eval[bool](v.Page, `!!document.querySelector("#login")`)
-	v.check(err)
-
-	if isGuest {
+	if v.has("#login") {
 		v.fill("#login", firstAdmin)
 		v.fill("#password", firstPassword)
 		v.follow("button.main")
@@ -182,7 +181,7 @@ func (y *schoolYear) next(path string) {
 
 func (y *schoolYear) setUp(first time.Time) {
 	v := y.admin
-	v.setUpSchool(awaitMatch(y.t, y.server.Stdout, `http://\S+`)[0])
+	v.setUpSchool(awaitMatch(y.t, y.server.Stdout, `http://\S+`)[0], "yes")
 	v.follow(`a[href$="/setup/enter?sheet"]`)
 	v.fill("#current_password", firstPassword)
 	v.follow("button.main")

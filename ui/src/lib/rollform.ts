@@ -20,7 +20,7 @@ const urlOf = (form: HTMLFormElement): string => form.getAttribute("action") ?? 
 export function start(sender: Sender): void {
   const list = document.querySelector("#unsent") as HTMLElement;
   const texts = new Texts(list.dataset["texts"] ?? "{}");
-  const form = document.querySelector<HTMLFormElement>("form.roll");
+  const form = document.querySelector<HTMLFormElement>(".roll");
   if (form) new OutboxForm(form, sender, texts).resume();
   if (form && !location.search.includes("date=")) reloadTomorrow(form);
   void listUnsent(list, texts, sender.user, form ? urlOf(form) : undefined);
@@ -177,7 +177,7 @@ class OutboxForm {
     this.isDue = false;
     this.store();
     const page = new DOMParser().parseFromString(await response.text().catch(() => ""), "text/html");
-    const answer = page.querySelector("[name=device]")?.closest<HTMLFormElement>("form.roll");
+    const answer = page.querySelector("[name=device]")?.closest<HTMLFormElement>(".roll");
     if (!answer) {
       const reason = page.querySelector("[data-reason], .problem, #asks") ?? page.querySelector("h1");
       this.status.textContent = this.texts.get("unsent.refused", reason?.textContent ?? "");
