@@ -241,17 +241,16 @@ func (m *schoolMonth) tapRoll(teacher, missing, why string) {
 	m.takers = append(m.takers, teacher+" "+m.days[m.today].Format(time.DateOnly))
 }
 
-// takeRollOffline has a classroom without a signal. The phone has one again at noon, in the teachers' room.
+// takeRollOffline has a classroom in which the phone reaches no server. It is opened again at noon.
 func (m *schoolMonth) takeRollOffline(missing string) {
-	p := m.phones[dewi]
-	p.check(p.SetOffline(true))
-	m.openAddress(dewi).wantText("main", "The school's server does not respond")
+	m.stop()
+	p := m.openAddress(dewi)
+	p.wantText("main", "The school's server does not respond")
 	m.tapRoll(dewi, missing, "sick")
 	p.wantText(".roll", "Not sent yet")
-	m.openAddress(sri).wantText("#summary", "1 of 2 classes taken")
 
 	m.at(12, 0)
-	p.check(p.SetOffline(false))
+	m.openAddress(sri).wantText("#summary", "1 of 2 classes taken")
 	m.openAddress(dewi).wantText(".result", "Taken 07:1")
 	p.await(`document.querySelector("#unsent").hidden`)
 }
