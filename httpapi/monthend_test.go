@@ -121,9 +121,11 @@ func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	s.wantWords(adminID, "/month-end/2026-10", "no school days to close")
 	s.want(s.get(adminID, "/month-end/november"), http.StatusNotFound, "")
 
+	// November's letters of the staff stay, and are closed, so the page must show them.
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
-	s.wantWords(adminID, monthEnd, "2 things are still open", "!Yusuf", "!Timesheets")
-	s.wantWords(adminID, monthEnd+"/sheets", "!Yusuf")
+	s.wantWords(adminID, monthEnd, "3 things are still open", "Yusuf", "Timesheets")
+	s.setClock("2027-01-01", "07:10")
+	s.wantWords(adminID, "/month-end/2026-12/sheets", "X-1", "!Yusuf")
 
 	s.node.setUp(t, settings.WiderRights.Put(false))
 	s.wantWords(teacherID, "/dashboard", "!is over")

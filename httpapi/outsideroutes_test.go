@@ -59,7 +59,7 @@ var (
 
 		GET /records, GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
 		GET /month-end/{month}, POST /month-end/{month}, GET /month-end/{month}/sheets, GET /month-end/{month}/excel,
-		GET /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
+		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
 )
 
 func routeList(text string) (routes []string) {

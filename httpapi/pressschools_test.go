@@ -275,6 +275,8 @@ func (s *livedSchool) addRequests() {
 			Name: "Natal", Dates: attendance.Dates{First: today + 23, Last: today + 23},
 		}})
 	s.must(adminID, "POST /groups/promote", `{"from":3,"graduate":true,"on":"2026-12-21"}`)
+	joiner := s.pupils[2][len(s.pupils[2])-1] // The plan lacks her.
+	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d]}`, joiner))
 }
 
 // widenRights switches the wider rights on, gives X-2 a stand-in, and lets the teacher of X-1 request leave.

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -108,6 +109,42 @@ func TestWhoRepairsWhichDays(t *testing.T) {
 		s.wantRepairs(teacherID, ".", "2026-12-01")
 		s.wantRepairs(theHeadmistress, ".", "2026-12-01")
 	}
+}
+
+func TestHeadOfAClubRepairsSevenDaysAndNoSignedLetter(t *testing.T) {
+	t.Parallel()
+	s := newSmallSchool(t, true)
+	s.must(adminID, "POST /groups", `{"name":"Pramuka","kind":"department"}`)
+	s.must(adminID, "POST /groups/4/join", `{"users":[3,4],"since":"2026-11-01"}`)
+	s.must(adminID, "POST /groups/4/join", `{"users":[9],"as_teachers":true,"since":"2026-11-01"}`)
+	for day, want := range map[string]bool{jan12: true, "2026-12-01": false} {
+		body := fmt.Sprintf(`{"user_id":3,"date":%q,"code":"present","reason":"x"}`, day)
+		if got := s.isDone(s.send(theOtherTeacher, "POST /corrections", body)); got != want {
+			t.Errorf("the head of the club corrects %s: %v, want %v", day, got, want)
+		}
+	}
+
+	// The club's roll has ticked Ani, and her class has signed that.
+	s.must(adminID, "POST /roll-calls", `{"group_id":4,"date":"2026-12-02","marks":[{"user_id":3,"code":"present"}]}`)
+	s.must(adminID, "POST /closings", `{"month":"2026-12","group_id":1}`)
+	signed := string(s.must(adminID, "GET /recap?month=2026-12&group_id=1", "").body)
+	miss := `{"group_id":4,"date":"2026-12-0%d","marks":[{"user_id":3,"code":"absent"}]}`
+	s.want(s.send(theHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 2)), http.StatusConflict, "month_closed")
+	s.send(theHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 3))
+
+	letters := regexp.MustCompile(`"(codes|days|letters|fingerprint|revision)":("[^"]*"|\d+|\[[^\]]*\])`)
+	now := string(s.must(adminID, "GET /recap?month=2026-12&group_id=1", "").body)
+	if was, is := letters.FindAllString(signed, -1), letters.FindAllString(now, -1); !slices.Equal(was, is) || was == nil {
+		t.Errorf("the signed sheet had %s, and has %s", was, is)
+	}
+}
+
+func TestStandInIsNamedUpToTheDayOfAnother(t *testing.T) {
+	t.Parallel()
+	s := newSmallSchool(t, true)
+	s.must(adminID, "POST /notes", `{"user_id":2,"first":"2027-01-13","last":"2027-01-15","code":"sick"}`)
+	s.want(s.nameBayu(adminID, `"first":"2027-01-15"`), http.StatusCreated, "")
+	wantParts(t, s.page(theHeadmistress, "/groups/1/stand-in"), `name="first" value="`+jan13, `name="last" value="`+jan14)
 }
 
 func TestWiderRightsOfThePrincipal(t *testing.T) {

@@ -33,6 +33,7 @@ func (c Card) StartsLater() bool { return c.Later > 0 && c.Missing() == 0 && c.A
 
 // Dashboard has the attendance of today.
 type Dashboard struct {
+	Inputs
 	Live
 	Summary
 	Classes []Card // most missing first

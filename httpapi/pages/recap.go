@@ -26,7 +26,7 @@ func (s *Site) recapRoutes() []auth.Route {
 	p := newPage(s, "recap", readRecap, recapParams...)
 	return []auth.Route{
 		get(recapPath, access.Staff.About(access.People), p.show).FromHome(),
-		post(recapPath, access.Principal, p.form(closeMonth)),
+		post(recapPath, access.Principal, p.form(closeMonth)).FromHome(),
 	}
 }
 

@@ -48,11 +48,14 @@ func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, er
 // EarliestDayOf returns the first day that a change of the caller about a user may have; 0 for no limit. It grants
 // nothing: the change also needs [Scope.ToChangeFor].
 //
-// On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil, and
-// the principal has no limit but for her own requests.
+// On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil, unless
+// she has that pupil only in a department. The principal has no limit but for her own requests.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	isOther := user != s.Viewer.ID || s.standings[administrator]
-	return s.earliestDay(func(w whom) bool { return isOther && s.sees(w, user) })
+	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)
+	return s.earliestDay(func(w whom) bool {
+		return isOther && s.sees(w, user) && (w.hasAny(everyone) || !isOnlyInClub)
+	})
 }
 
 // EarliestDayOfGroup is EarliestDayOf for the roll call of a group.

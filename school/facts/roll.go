@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -98,16 +99,31 @@ func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact,
 		}
 	}
 
-	for _, o := range roll.Observations.Added { // Another group of the member may have closed the month.
+	return all, checkTicks(s, roll.Observations)
+}
+
+// checkTicks returns a problem if a roll adds or deletes a tick in a month that another group of the member has closed.
+// A miss changes no signed letter.
+func checkTicks(s *access.Scope, x attendance.ObservationChanges) error {
+	changed := slices.Clone(x.Added)
+	for _, id := range x.Deleted {
+		f, err := s.Fact(attendance.ObservationFact, id)
+		if err != nil {
+			return err
+		}
+		changed = append(changed, as[attendance.Observation](f.Content))
+	}
+
+	for _, o := range changed {
 		isClosed, err := s.IsClosedFor(o.UserID, o.Day)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if isClosed && o.IsTick() {
-			return nil, ErrClosedRoll
+			return ErrClosedRoll
 		}
 	}
-	return all, nil
+	return nil
 }
 
 // checkRollFact is checkChange that keeps administrators out of closed months, too. A roll has no reason for each

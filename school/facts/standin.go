@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -18,7 +19,7 @@ type Gap struct {
 	Leave attendance.Fact // that the teacher has or requests; zero if the teacher is simply missing
 
 	Named []access.StandIn // on some of the days
-	Open  attendance.Dates // from the first day without a stand-in on; zero for none
+	Open  attendance.Dates // the first run of days without a stand-in; zero for none
 }
 
 // ReadGap returns the gap of a class from a day on, but not before today. It lasts as long as the leave that a teacher
@@ -49,9 +50,13 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 		return g, err
 	}
 	g.Named = slices.DeleteFunc(g.Named, func(x access.StandIn) bool { return x.GroupID != class })
-	for day := g.First; day <= g.Last && g.Open.First == 0; day++ {
-		if !slices.ContainsFunc(g.Named, func(x access.StandIn) bool { return x.AppliesOn(day) }) {
-			g.Open = attendance.Dates{First: day, Last: g.Last}
+	for day := g.First; day <= g.Last; day++ {
+		isCovered := slices.ContainsFunc(g.Named, func(x access.StandIn) bool { return x.AppliesOn(day) })
+		if isCovered && g.Open.First != 0 {
+			break
+		}
+		if !isCovered {
+			g.Open = attendance.Dates{First: cmp.Or(g.Open.First, day), Last: day}
 		}
 	}
 	return g, nil

@@ -11,14 +11,13 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
-	"github.com/hadir-school/hadir/school/settings"
 )
 
 // Month has the sheets of a month.
 type Month struct {
 	Days   attendance.Period
 	Sheets []recap.Sheet // of all groups that had school or are closed, in the order of a school
-	Staff  []recap.Sheet // those among them that have a timesheet; none unless the school keeps its staff's attendance
+	Staff  []recap.Sheet // those among them that have a timesheet
 }
 
 // Read returns a month. The caller must be one who may close it.
@@ -29,9 +28,6 @@ func Read(ctx context.Context, s *access.Scope, days attendance.Period) (m Month
 		return m, err
 	}
 	m.Sheets = slices.DeleteFunc(m.Sheets, recap.Sheet.IsBlank)
-	if !settings.StaffAttendance.IsOn(s.ReadTx) {
-		return m, nil
-	}
 
 	departments, err := timesheet.Departments(s, days)
 	if err != nil {

@@ -83,7 +83,9 @@ func (l *List) Table(lang sheet.Language) sheet.Table {
 		number(lang.Letter(code.String()), func(p *Pupil) float64 { return p.Totals[code].Days() })
 	}
 	number(lang.Text("riskfigure.days"), func(p *Pupil) float64 { return p.Totals.SchoolDays().Days() })
-	number(lang.Text("riskfigure.percent"), func(p *Pupil) float64 { return float64(p.Totals.Rate(100)) })
+	number(lang.Text("riskfigure.percent"), func(p *Pupil) float64 {
+		return float64(p.rule.counted(p.Totals).Rate(100))
+	})
 	number(lang.Text("riskfigure.streak"), func(p *Pupil) float64 { return float64(p.Streak) })
 	points := lang.Text("riskfigure.points")
 	add(points, len(points)+figureMargin, (*Pupil).trendCell)

@@ -93,7 +93,7 @@ func (o Order) figure(p *Pupil) int {
 	case ByAbsent:
 		return int(p.Totals[attendance.Absent])
 	case ByMissed:
-		return p.Totals.Rate(1_000_000)
+		return p.rule.counted(p.Totals).Rate(1_000_000)
 	case ByStreak:
 		return p.Streak
 	case ByLate:
