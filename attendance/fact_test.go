@@ -80,7 +80,8 @@ func TestDutyOfMoreThanAYearNeedsLevel15(t *testing.T) {
 }
 
 func TestCounsellorNeedsALevelThatNoReleaseHas(t *testing.T) {
-	for post, want := range map[DutyKind]uint32{FrontDeskDuty: 7, PrincipalDuty: 7, CounsellorDuty: 14, StandInDuty: 16} {
+	levels := map[DutyKind]uint32{FrontDeskDuty: 7, PrincipalDuty: 7, CounsellorDuty: 14, StandInDuty: 16}
+	for post, want := range levels {
 		if got := (Command{Body: PutFact{Content: Duty{Post: post}}}).Level(); got != want {
 			t.Errorf("the duty %s has level %d, want %d", post, got, want)
 		}

@@ -326,7 +326,9 @@ func validContents(t *rapid.T) []Content {
 		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
 		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
 		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t), 0, Exception{}, Ends{}},
-		SpecialDay{validName(t), Dates{day, day}, []uint64{1}, nil, false, KeepClass, Exception{validID(t), day}, Ends{}},
+		SpecialDay{
+			validName(t), Dates{day, day}, []uint64{1}, nil, false, KeepClass, Exception{validID(t), day}, Ends{},
+		},
 		SpecialDay{Name: validName(t), Dates: Dates{day, day}, Sessions: shifts(7), Ends: Ends{4: 10 * 60}},
 		Assignment{ScheduleID: validID(t), GroupID: validID(t), Period: day.Only(), ClassWeek: ReplaceClass},
 		Note{UserID: validID(t), Dates: Dates{day, day}, Session: 2, Code: Excused, State: Refused, Text: validName(t)},

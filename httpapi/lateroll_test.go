@@ -139,7 +139,8 @@ func TestTeacherChangesHerRollWhileItsResponseIsLost(t *testing.T) {
 	first := s.openRoll(teacherID, "/").all().set(budiID, "sick").takenAt("07:19")
 	first.save()
 
-	second := first.set(budiID, "late") // The script takes a new key, and begins the row from the answer that it has sent.
+	// The script takes a new key, and begins the row from the answer that it has sent.
+	second := first.set(budiID, "late")
 	second.values.Set("key", key1)
 	second.values.Set("was.4", "sick")
 	wantAbsent(t, second.sure().save(), "kept=")

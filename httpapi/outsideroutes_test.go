@@ -31,8 +31,8 @@ var (
 		GET /api/v1/lessons,
 
 		GET /, POST /sign-in, POST /sign-out, POST /sign-out/everywhere, GET /check-in, POST /check-in, GET /today,
-		GET /history, POST /history, GET /me, GET /more, GET /offline, GET /offline/roll, GET /offline/classes, POST /groups/{id}/arrivals,
-		GET /sw.js,
+		GET /history, POST /history, GET /me, GET /more, GET /offline, GET /offline/roll,
+		GET /offline/classes, POST /groups/{id}/arrivals, GET /sw.js,
 		GET /account, POST /account/password, POST /account/sessions,
 		GET /guide, GET /guide/{page}, GET /guide/images/{lang}/{name},
 

@@ -30,7 +30,8 @@ func (s *livedSchool) visitors(isWide bool) map[string]presstest.Visitor {
 	}
 	// A browser keeps these pages for times without a connection.
 	kept := []string{
-		inside + "/", inside + "/offline", inside + "/offline/roll", inside + "/kiosk/offline", inside + "/gate/offline",
+		inside + "/", inside + "/offline", inside + "/offline/roll", inside + "/kiosk/offline",
+		inside + "/gate/offline",
 	}
 
 	all := map[string]presstest.Visitor{

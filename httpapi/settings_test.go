@@ -60,7 +60,8 @@ func TestExistingSchoolIsOfferedTheWiderRightsOnce(t *testing.T) {
 	for answer, want := range map[string]bool{"yes": true, "no": false} {
 		s := newSchool(t)
 		wantParts(t, s.page(adminID, "/admin"), `action="/admin/params/wider-rights"`)
-		s.wantDone(s.postForm(adminID, "/admin/params/wider-rights", "return=/admin&wider_rights="+answer), "/admin", "changed")
+		answered := s.postForm(adminID, "/admin/params/wider-rights", "return=/admin&wider_rights="+answer)
+		s.wantDone(answered, "/admin", "changed")
 
 		wantAbsent(t, s.page(adminID, "/admin"), "wider-rights")
 		if got := strings.Contains(s.switchesOn(), "wider_rights"); got != want {

@@ -23,7 +23,10 @@ const (
 )
 
 // The days of the tests about stand-ins: from Tuesday to Friday.
-const jan12, jan13, jan14, jan15 = "2027-01-12", "2027-01-13", "2027-01-14", "2027-01-15"
+const (
+	jan12, jan13 = "2027-01-12", "2027-01-13"
+	jan14, jan15 = "2027-01-14", "2027-01-15"
+)
 
 // newSmallSchool returns a school with a principal on Wednesday 13 January at 07:20. Its staff is group 3.
 func newSmallSchool(t *testing.T, hasWiderRights bool) school {
@@ -134,7 +137,8 @@ func TestHeadOfAClubRepairsSevenDaysAndNoSignedLetter(t *testing.T) {
 
 	letters := regexp.MustCompile(`"(codes|days|letters|fingerprint|revision)":("[^"]*"|\d+|\[[^\]]*\])`)
 	now := string(s.must(adminID, "GET /recap?month=2026-12&group_id=1", "").body)
-	if was, is := letters.FindAllString(signed, -1), letters.FindAllString(now, -1); !slices.Equal(was, is) || was == nil {
+	was, is := letters.FindAllString(signed, -1), letters.FindAllString(now, -1)
+	if !slices.Equal(was, is) || was == nil {
 		t.Errorf("the signed sheet had %s, and has %s", was, is)
 	}
 }
@@ -144,7 +148,8 @@ func TestStandInIsNamedUpToTheDayOfAnother(t *testing.T) {
 	s := newSmallSchool(t, true)
 	s.must(adminID, "POST /notes", `{"user_id":2,"first":"2027-01-13","last":"2027-01-15","code":"sick"}`)
 	s.want(s.nameBayu(adminID, `"first":"2027-01-15"`), http.StatusCreated, "")
-	wantParts(t, s.page(theHeadmistress, "/groups/1/stand-in"), `name="first" value="`+jan13, `name="last" value="`+jan14)
+	page := s.page(theHeadmistress, "/groups/1/stand-in")
+	wantParts(t, page, `name="first" value="`+jan13, `name="last" value="`+jan14)
 }
 
 func TestWiderRightsOfThePrincipal(t *testing.T) {

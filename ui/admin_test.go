@@ -73,12 +73,15 @@ func adminPages() map[string]any {
 	}
 	for _, s := range settings.All {
 		params.Settings = append(params.Settings, ui.Setting{
-			Name: s.Name, Section: string(s.Section), Kind: string(s.Kind), Quantity: ui.Quantity{Text: bad, Unit: "minute"},
+			Name: s.Name, Section: string(s.Section), Kind: string(s.Kind),
+			Quantity: ui.Quantity{Text: bad, Unit: "minute"},
 		})
 	}
 	changed := params
 	for _, name := range []string{"window", "skew", "deferral", "key_retention", "export_margin", "time_zone"} {
-		changed.Changes = append(changed.Changes, ui.Change{Name: name, Before: ui.Quantity{Text: "5", Unit: "minute"}, After: ui.Quantity{Text: bad}})
+		changed.Changes = append(changed.Changes, ui.Change{
+			Name: name, Before: ui.Quantity{Text: "5", Unit: "minute"}, After: ui.Quantity{Text: bad},
+		})
 	}
 	refused := params
 	refused.Form, refused.Same, refused.Stale = wrongIn("", "params_set"), true, true

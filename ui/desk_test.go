@@ -82,7 +82,7 @@ func deskPages() map[string]any {
 				Requests: []ui.LeaveRequest{{Note: permit, Name: bad, IsClosed: true}},
 				Classes: []ui.OwnClass{
 					{Card: ui.Card{Count: count, Name: bad}, Rows: pupils, MayCall: true}, {More: 1}, {},
-					{ByRoll: true, IsWanted: true, MayCall: true, StandIn: &ui.Covering{IsOwn: true, For: bad, By: bad}},
+					{ByRoll: true, IsWanted: true, MayCall: true, StandIn: &ui.Covering{IsOwn: true, For: bad}},
 					{Card: ui.Card{Count: count}, ByRoll: true, TakenAt: at, StandIn: &ui.Covering{Teacher: bad}},
 				},
 				School: &count, IsDesk: true, AtDesk: pupils, Doubtful: []ui.Link{{Name: bad}},
@@ -136,8 +136,10 @@ func deskPages() map[string]any {
 		"duties":    ui.Duties{Inputs: inputs, Teachers: choices, Coming: duties, Past: duties},
 		"stand-in": ui.StandIn{
 			Inputs: inputs, Class: bad, Away: bad, Kind: "sick", Note: 1, Approves: true, Named: duties,
-			Candidates: []ui.Candidate{{Choice: ui.Choice{ID: 1, Name: bad}, Letter: "present", Classes: []string{bad}}},
-			Others:     []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}}},
+			Candidates: []ui.Candidate{
+				{Choice: ui.Choice{ID: 1, Name: bad}, Letter: "present", Classes: []string{bad}},
+			},
+			Others: []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}}},
 		},
 		"no duty": ui.ErrorPage{Status: 403, Code: "forbidden", NoDuty: true},
 	}
@@ -166,7 +168,8 @@ func recapPages() map[string]any {
 			Close: ui.Close{Unfinished: true, MaxPeople: 100},
 		},
 		"month's end": ui.MonthEnd{
-			School: ui.SchoolRecap{Attendance: totals, Classes: 2, HasUnknown: true}, Warning: bad, Count: 4, Reviews: 1,
+			School: ui.SchoolRecap{Attendance: totals, Classes: 2, HasUnknown: true}, Warning: bad,
+			Count: 4, Reviews: 1,
 			Rolls: []ui.OpenThing{{Link: ui.Link{Name: bad, Href: "/"}}}, Gaps: []ui.OpenThing{{Link: totals.Link}},
 			Closed: 1, Waiting: 1, Changed: []ui.Link{{Name: bad, Href: "/"}}, NeedsReason: true, StoresAbsent: true,
 		},

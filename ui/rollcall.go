@@ -53,7 +53,8 @@ func (r RollForm) Asks() bool {
 
 // IsUntouched reports whether the teacher's first step is "all are present".
 func (r RollForm) IsUntouched() bool {
-	return r.OffersAll && !r.IsStarted && !r.Asks() && !slices.ContainsFunc(r.Seats, func(s Seat) bool { return s.IsTicked })
+	hasTick := slices.ContainsFunc(r.Seats, func(s Seat) bool { return s.IsTicked })
+	return r.OffersAll && !r.IsStarted && !r.Asks() && !hasTick
 }
 
 // BlankRoll returns the form that a phone fills with a class that it has kept. It has one row, for the member 0.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -257,9 +256,9 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
 		class.ByRoll, class.IsWanted = true, roll.IsWanted()
 		class.TakenAt = site(b.tx.Params().Zone).local(roll.TakenAt())
-		d.Untaken = slices.DeleteFunc(d.Untaken, func(u ui.Untaken) bool { // The card of the class asks.
-			return class.IsWanted && strings.HasPrefix(u.Href, rollCallPath(g.id, roll.Session().Day, roll.Session().Number))
-		})
+	}
+	if class.ByRoll || roll.TakenAt() != 0 { // The class has its own button.
+		d.Untaken = withoutRunning(d.Untaken, roll)
 	}
 
 	members := slices.Clone(roll.Members)

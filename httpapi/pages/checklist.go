@@ -82,7 +82,8 @@ func (s *Site) checklistRoutes() []auth.Route {
 		get(checklistPath, access.Admins, p.show),
 		post(checklistPath, access.Admins, p.form(setAside[ui.Checklists](checklistPath))),
 		post(checklistPath+"/gate", access.Admins, p.form(setSwitch[ui.Checklists](settings.Gate, checklistPath))),
-		post(checklistPath+"/staff", access.Admins, p.form(setSwitch[ui.Checklists](settings.StaffAttendance, checklistPath))),
+		post(checklistPath+"/staff", access.Admins,
+			p.form(setSwitch[ui.Checklists](settings.StaffAttendance, checklistPath))),
 	}
 }
 

@@ -64,6 +64,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
 			return err
 		}
+		if roll.TakenAt() != 0 { // A pupil who has joined since has a row of her own.
+			d.Untaken = withoutRunning(d.Untaken, roll)
+		}
 		told, err := s.Notices.TellingsOf(tx, roll)
 		if err != nil {
 			return err
@@ -130,7 +133,9 @@ func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) {
 	}
 	d.Hours = &uiHours([]attendance.Hours{session.Hours})[0]
 	d.MayCall = mayCall(tx, roll)
-	d.Called = site(tx.Params().Zone).local(roll.CalledAt)
+	if roll.CalledAt != 0 {
+		d.Called = site(tx.Params().Zone).local(roll.TakenAt())
+	}
 }
 
 // mayCall reports whether a group has a running session whose roll the caller may take.

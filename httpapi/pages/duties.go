@@ -58,11 +58,14 @@ func readTeachers(tx *access.Scope, d *ui.Duties) error {
 // readClassChoices reads the classes that a stand-in can get.
 func readClassChoices(tx *access.Scope, d *ui.Duties) error {
 	classes, err := people.Classes(tx)
+	if err != nil {
+		return err
+	}
 	for _, g := range classes {
 		isPicked := d.Values.Get("group_id") == fmt.Sprint(g.ID)
 		d.Classes = append(d.Classes, ui.Choice{ID: g.ID, Name: g.Name, Picked: isPicked})
 	}
-	return err
+	return nil
 }
 
 // readVacancies reads a field for each post that needs a teacher. It proposes the one whose duty ends.

@@ -72,8 +72,8 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 	return l
 }
 
-// followSubject gives a new lesson the subject of the teacher who is replaced, unless the subject was typed, and reports
-// whether that changes it. A substitute's form begins with the subject that he teaches in the class himself.
+// followSubject gives a new lesson the subject of the teacher who is replaced, unless the subject was typed, and
+// reports whether that changes it. A substitute's form begins with the subject that he teaches in the class himself.
 func followSubject(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
 	id, shown, err := askedLesson(r)
 	if err != nil || id != 0 || e.ForID == shown.ForID || e.Subject != shown.Title {

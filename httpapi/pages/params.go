@@ -160,7 +160,8 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 	}
 
 	for _, c := range before.Changes(after) {
-		d.Changes = append(d.Changes, ui.Change{Name: c.Name, Before: ui.Quantity(c.Before), After: ui.Quantity(c.After)})
+		change := ui.Change{Name: c.Name, Before: ui.Quantity(c.Before), After: ui.Quantity(c.After)}
+		d.Changes = append(d.Changes, change)
 	}
 	d.Loss = lossOf(before, after, attendance.MillisOf(r.Began))
 	status := http.StatusOK

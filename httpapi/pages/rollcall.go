@@ -189,8 +189,8 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 	}
 
 	t := register.Answers{
-		Day: day, Session: uint8(session), TakenAt: attendance.Millis(takenAt), Reason: v.Get("reason"), Rest: register.Away,
-		Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
+		Day: day, Session: uint8(session), TakenAt: attendance.Millis(takenAt), Reason: v.Get("reason"),
+		Rest: register.Away, Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
 	}
 	for name := range v {
 		field, id, isOfRow := strings.Cut(name, ".")

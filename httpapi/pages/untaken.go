@@ -137,6 +137,14 @@ func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown
 	return shown, err
 }
 
+// withoutRunning removes the running session of a class from some that are not taken.
+func withoutRunning(all []ui.Untaken, roll register.Roll) []ui.Untaken {
+	session := roll.Session()
+	return slices.DeleteFunc(all, func(u ui.Untaken) bool {
+		return u.Class == roll.Group.Name && u.Day.Equal(session.Day.Time()) && u.Session == session.Number
+	})
+}
+
 // untakenNow returns the classes whose running session is not taken. Each leads to its roll, or for a caller who may
 // not take that to its page. It judges nobody, because the rolls have the flag.
 func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error) {

@@ -78,7 +78,8 @@ type lessonsJSON struct {
 }
 
 func (a *API) getLessons(r *auth.Request) error {
-	q := r.FreshQuery(append([]string{"format", "lang", "spreadsheet", "view", "substitutes"}, lessons.ListParams...)...)
+	ofFiles := []string{"format", "lang", "spreadsheet", "view", "substitutes"}
+	q := r.FreshQuery(append(ofFiles, lessons.ListParams...)...)
 	if form, isFile := fileForm(r, q); isFile {
 		return a.sendJournal(r, q, form)
 	}

@@ -48,8 +48,8 @@ func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, er
 // EarliestDayOf returns the first day that a change of the caller about a user may have; 0 for no limit. It grants
 // nothing: the change also needs [Scope.ToChangeFor].
 //
-// On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil, unless
-// she has that pupil only in a department. The principal has no limit but for her own requests.
+// On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil,
+// unless she has that pupil only in a department. The principal has no limit but for her own requests.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	isOther := user != s.Viewer.ID || s.standings[administrator]
 	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)
@@ -115,7 +115,10 @@ func (s *Scope) mayAlways(what action) bool {
 func (s *Scope) SetsHours(days attendance.Period) (bool, error) {
 	s.MarkChecked()
 	g, err := s.resolveNight(s.granted(setHours, days), 0)
-	return g.always.hasAny(everyone), err
+	if err != nil {
+		return false, err
+	}
+	return g.always.hasAny(everyone), nil
 }
 
 // NeedNow is Need for a check-in or another action that affects only the running session of a user.
@@ -166,6 +169,9 @@ func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 	for _, night := range []attendance.Day{today - 1, today + 1} {
 		g = s.granted(what, night.Only())
 		may, err = s.includes(g.atNight, user)
+		if err != nil {
+			return may, err
+		}
 		if may || s.covers(g, user) {
 			may, err = s.IsRunning(night, user)
 		}

@@ -61,7 +61,8 @@ func (t Answers) approveReports(ctx context.Context, c *access.Caller, key strin
 		if report.Seq == 0 || report.Seq != t.Reports[seat.ID] {
 			continue
 		}
-		if err := facts.ChangeNote(ctx, c, fmt.Sprint(key, ".", report.ID), report.ID, report.Seq, approved); err != nil {
+		err := facts.ChangeNote(ctx, c, fmt.Sprint(key, ".", report.ID), report.ID, report.Seq, approved)
+		if err != nil {
 			return err
 		}
 	}

@@ -14,7 +14,8 @@ import (
 
 // The school has two classes. Bayu has none, and Sri is the principal.
 const (
-	dewi, yusuf, bayu, sri = "Dewi Anggraini", "Yusuf Hakim", "Bayu Prakoso", "Sri Wahyuni"
+	dewi, yusuf = "Dewi Anggraini", "Yusuf Hakim"
+	bayu, sri   = "Bayu Prakoso", "Sri Wahyuni"
 
 	fourthSize, fifthSize = 28, 6
 	newPupil              = "Murid Baru"
@@ -282,6 +283,7 @@ func (m *schoolMonth) admitPupil() {
 	m.openAddress(sri).wantText("#summary", "1 pupil is not taken")
 
 	p := m.openAddress(dewi)
+	p.await(`!document.querySelector("#untaken")`) // The class is taken.
 	p.follow(`.people a[href*="roll-call"]`)
 	p.click(p.seatOf(newPupil) + " .here")
 	p.click(".foot .save")
@@ -324,7 +326,8 @@ func (m *schoolMonth) closeMonth() {
 	p.follow("#close button")
 	p.wantText("main", "Revision 1")
 
-	const read = `[...document.querySelectorAll(".recap tbody tr")].map((row) => [...row.cells].map((c) => c.textContent))`
+	const read = `[...document.querySelectorAll(".recap tbody tr")].map((row) =>
+		[...row.cells].map((c) => c.textContent))`
 	rows, err := chromium.Eval[[][]string](p.Page, read)
 	p.check(err)
 	isLetter := regexp.MustCompile(`^[HTSIDA?]$`).MatchString
@@ -349,7 +352,9 @@ func (m *schoolMonth) wantRollTakersPresent() {
 		const get = async (path) => (await (await fetch("/api/v1/" + path)).json()).items;
 		const codes = {};
 		for (const { id, name } of await get("users?role=teacher")) {
-			for (const day of await get("days?from=%s&to=%s&user_id=" + id)) codes[name + " " + day.date] = day.sessions[0]?.code;
+			for (const day of await get("days?from=%s&to=%s&user_id=" + id)) {
+				codes[name + " " + day.date] = day.sessions[0]?.code;
+			}
 		}
 		return codes;
 	})()`

@@ -36,7 +36,10 @@ function reloadTomorrow(form: HTMLFormElement): void {
 }
 
 /** answerIn returns the answer in the row of a pupil. */
-const answerIn = (fields: Fields, id: string): string => (fields[`pick.${id}`] ? "present" : (fields[`why.${id}`] ?? ""));
+function answerIn(fields: Fields, id: string): string {
+  const [tick, reason] = ["pick", "why"].map((field) => fields[`${field}.${id}`]);
+  return tick ? "present" : (reason ?? "");
+}
 
 /** OutboxForm is the form on the page. */
 class OutboxForm {
