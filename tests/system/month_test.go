@@ -54,7 +54,7 @@ func TestSchoolWithoutAGateLivesAMonthByTheGuide(t *testing.T) {
 	}
 	m.startAt(first.AddDate(0, 1, 0).Add(6 * time.Hour))
 	m.closeMonth()
-	m.wantRollTakersPresent()
+	m.wantStaffPresent()
 }
 
 // schoolMonth is a school without a gate, with the phones of its staff.
@@ -64,8 +64,8 @@ type schoolMonth struct {
 	days   []time.Time       // with school
 	today  int               // index in days
 
-	truth  map[string]string // the letters of the school days so far, by pupil
-	takers []string          // who has taken a roll in class, as "name date"
+	truth    map[string]string // the letters of the school days so far, by pupil
+	atSchool []string          // the teachers who have taken a roll in class or checked in, as "name date"
 }
 
 // phone is the browser of a teacher.
@@ -179,6 +179,10 @@ func (m *schoolMonth) liveDay() {
 	m.at(7, 12)
 	m.openAddress(sri).wantText("#summary", "2 classes not taken yet")
 	m.phones[sri].wantNoGate()
+	m.checkIn(sri)
+	if m.today != illDay && m.today != illDay+1 {
+		m.checkIn(bayu)
+	}
 	if m.today != forgottenDay {
 		m.takeRoll(yusuf, "", "")
 	}
@@ -207,6 +211,13 @@ func (m *schoolMonth) liveDay() {
 		m.takeRoll(dewi, missing, "sick")
 	}
 	m.wantOverview()
+}
+
+// checkIn is the one tap of a teacher who has no roll to take.
+func (m *schoolMonth) checkIn(teacher string) {
+	m.t.Helper()
+	m.openAddress(teacher).follow(`form[action="/check-in"] button`)
+	m.atSchool = append(m.atSchool, teacher+" "+m.days[m.today].Format(time.DateOnly))
 }
 
 // note sets where a pupil really was today.
@@ -239,7 +250,7 @@ func (m *schoolMonth) tapRoll(teacher, missing, why string) {
 	if *p.clicks > maxRollTaps {
 		m.t.Errorf("the roll takes %d taps, want at most %d", *p.clicks, maxRollTaps)
 	}
-	m.takers = append(m.takers, teacher+" "+m.days[m.today].Format(time.DateOnly))
+	m.atSchool = append(m.atSchool, teacher+" "+m.days[m.today].Format(time.DateOnly))
 }
 
 // takeRollOffline has a classroom in which the phone reaches no server. It is opened again at noon.
@@ -320,7 +331,7 @@ func (m *schoolMonth) closeMonth() {
 	p.click(".foot [name=all]")
 	p.follow(".foot .save")
 
-	p.await(`document.querySelector("#close") && !document.querySelector("#open a[href*='/groups/']")`)
+	p.await(`document.querySelector("#close") && !document.querySelector("#open")?.innerText.includes("Kelas 5")`)
 	p.check(p.BeforeScripts("window.print = () => {}"))
 	p.onElement("#close", "el.open = true")
 	p.follow("#close button")
@@ -346,8 +357,8 @@ func (m *schoolMonth) closeMonth() {
 	}
 }
 
-// wantRollTakersPresent checks that each roll has made its teacher present, and that no teacher is absent.
-func (m *schoolMonth) wantRollTakersPresent() {
+// wantStaffPresent checks that each roll and each tap has made its teacher present.
+func (m *schoolMonth) wantStaffPresent() {
 	const read = `(async () => {
 		const get = async (path) => (await (await fetch("/api/v1/" + path)).json()).items;
 		const codes = {};
@@ -363,9 +374,9 @@ func (m *schoolMonth) wantRollTakersPresent() {
 	codes, err := chromium.Eval[map[string]string](m.admin.Page, fmt.Sprintf(read, from, to))
 	m.admin.check(err)
 
-	for _, taker := range m.takers {
-		if codes[taker] != "present" {
-			m.t.Errorf("%s took a roll, and is %q", taker, codes[taker])
+	for _, teacher := range m.atSchool {
+		if codes[teacher] != "present" {
+			m.t.Errorf("%s was at school, and is %q", teacher, codes[teacher])
 		}
 	}
 	if ill := dewi + " " + m.days[illDay].Format(time.DateOnly); codes[ill] != "sick" {
