@@ -124,8 +124,6 @@ func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	// November's letters of the staff stay, and are closed, so the page must show them.
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
 	s.wantWords(adminID, monthEnd, "3 things are still open", "Yusuf", "Timesheets")
-	s.setClock("2027-01-01", "07:10")
-	s.wantWords(adminID, "/month-end/2026-12/sheets", "X-1", "!Yusuf")
 
 	s.node.setUp(t, settings.WiderRights.Put(false))
 	s.wantWords(teacherID, "/dashboard", "!is over")
@@ -143,4 +141,13 @@ func TestHomeroomTeacherIsRemindedOfTheLastMonthUntilItIsClosed(t *testing.T) {
 	s.wantWords(teacherID, "/", hint, "!is over")
 	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
 	s.wantWords(teacherID, "/", "!before it is closed")
+}
+
+func TestMonthEndLeavesOutStaffWhoDidNotCountInThatMonth(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	s.node.setUp(t, settings.StaffAttendance.Put(false))
+	s.setClock("2027-01-01", "07:10")
+	s.token[adminID] = signToken(bytes.Repeat([]byte{7}, 32), adminID, 0, 0, s.clock.Now().AddDate(0, 0, 1))
+	s.wantWords(adminID, "/month-end/2026-12/sheets", "X-1", "!Yusuf")
 }

@@ -276,7 +276,7 @@ func (s *livedSchool) addRequests() {
 		}})
 	s.must(adminID, "POST /groups/promote", `{"from":3,"graduate":true,"on":"2026-12-21"}`)
 	joiner := s.pupils[2][len(s.pupils[2])-1] // The plan lacks her.
-	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d]}`, joiner))
+	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, joiner, livedToday))
 }
 
 // widenRights switches the wider rights on, gives X-2 a stand-in, and lets the teacher of X-1 request leave.

@@ -132,7 +132,7 @@ func TestHeadOfAClubRepairsSevenDaysAndNoSignedLetter(t *testing.T) {
 	s.must(adminID, "POST /closings", `{"month":"2026-12","group_id":1}`)
 	signed := string(s.must(adminID, "GET /recap?month=2026-12&group_id=1", "").body)
 	miss := `{"group_id":4,"date":"2026-12-0%d","marks":[{"user_id":3,"code":"absent"}]}`
-	s.want(s.send(theHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 2)), http.StatusConflict, "month_closed")
+	s.want(s.send(theHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 2)), http.StatusForbidden, "month_closed")
 	s.send(theHeadmistress, "POST /roll-calls", fmt.Sprintf(miss, 3))
 
 	letters := regexp.MustCompile(`"(codes|days|letters|fingerprint|revision)":("[^"]*"|\d+|\[[^\]]*\])`)

@@ -129,8 +129,8 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	s.node.setUp(t, attendance.PutFact{Content: anisLink})
 	mother := s.newParent()
 	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "has not taken your child’s attendance yet",
-		"Absent –", "20 days have a “?”", "Excused and absent –")
-	wantNone(t, wordsOf(page), "reached", "No arrival", "Excused –")
+		"Absent –", "20 days have a “?”")
+	wantNone(t, wordsOf(page), "Excused and absent", "reached", "No arrival", "Excused –")
 
 	// A roll that misses nobody has found Ani in the room, so her check-in is in doubt.
 	s.callRoll(1, tuesday)

@@ -8,6 +8,8 @@ type ComingClass struct {
 	Name   string
 	First  time.Time // zero while the school has yet to choose it
 	Pupils []string  // names
+
+	MayPractise bool
 }
 
 // Practice is the form of a roll call that stores nothing.

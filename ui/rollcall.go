@@ -57,10 +57,11 @@ func (r RollForm) IsUntouched() bool {
 	return r.OffersAll && !r.IsStarted && !r.Asks() && !hasTick
 }
 
-// BlankRoll returns the form that a phone fills with a class that it has kept. It has one row, for the member 0.
+// BlankRoll returns the form that a phone fills with a class that it has kept. It has one row, for the member 0,
+// whose name is @.
 func BlankRoll() RollCall {
 	row := Seat{IsUnknown: true, ByAll: true, Why: string(Absent)}
-	row.Name = "{0}"
+	row.Name = "@"
 	for _, code := range []Code{Sick, Excused, Absent, Late} {
 		row.Whys = append(row.Whys, string(code))
 	}

@@ -256,9 +256,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
 		class.ByRoll, class.IsWanted = true, roll.IsWanted()
 		class.TakenAt = site(b.tx.Params().Zone).local(roll.TakenAt())
-	}
-	if class.ByRoll || roll.TakenAt() != 0 { // The class has its own button.
-		d.Untaken = withoutRunning(d.Untaken, roll)
+		d.Untaken = withoutRunning(d.Untaken, roll) // The card of the class has its button.
 	}
 
 	members := slices.Clone(roll.Members)

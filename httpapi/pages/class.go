@@ -64,9 +64,6 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
 			return err
 		}
-		if roll.TakenAt() != 0 { // A pupil who has joined since has a row of her own.
-			d.Untaken = withoutRunning(d.Untaken, roll)
-		}
 		told, err := s.Notices.TellingsOf(tx, roll)
 		if err != nil {
 			return err

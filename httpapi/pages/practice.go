@@ -9,6 +9,8 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -40,6 +42,13 @@ func readPractice(r *request, d *ui.Practice) error {
 		if err != nil {
 			return err
 		}
+		may, err := mayPractise(tx, id)
+		if err != nil {
+			return err
+		}
+		if !may {
+			return problem.Forbidden("The roll is practised by those who will take it.")
+		}
 
 		d.Class, d.OffersAll = uiComing(class), true
 		d.Class.ID = id
@@ -57,6 +66,18 @@ func readPractice(r *request, d *ui.Practice) error {
 		d.IsStarted = isStarted(d.RollForm)
 		return nil
 	})
+}
+
+// mayPractise reports whether the caller may take the roll of a class, or is about to take charge of it.
+func mayPractise(tx *access.Scope, class uint64) (bool, error) {
+	charge, err := tx.Membership(class, store.Responsible, tx.Viewer.ID)
+	if err != nil {
+		return false, err
+	}
+	if charge.Periods.Overlaps(tx.Today().Onwards()) {
+		return true, nil
+	}
+	return tx.MayTakeRoll(class, tx.Today())
 }
 
 // addComingClasses adds the caller's classes whose first day is yet to come. They replace those without members.
@@ -78,7 +99,9 @@ func readComingClass(tx *access.Scope, id uint64) (ui.ComingClass, error) {
 	if err != nil {
 		return ui.ComingClass{}, err
 	}
-	return uiComing(class), nil
+	coming := uiComing(class)
+	coming.MayPractise, err = mayPractise(tx, id)
+	return coming, err
 }
 
 func uiComing(c people.Coming) ui.ComingClass {

@@ -8,15 +8,24 @@ import (
 	"golang.org/x/net/html"
 )
 
-// elements yields the elements below a node.
+// elements yields the elements below a node. Like a browser, it leaves out the content of a template.
 func elements(root *html.Node) iter.Seq[*html.Node] {
 	return func(yield func(*html.Node) bool) {
 		for n := range root.Descendants() {
-			if n.Type == html.ElementNode && !yield(n) {
+			if n.Type == html.ElementNode && !isInTemplate(n) && !yield(n) {
 				return
 			}
 		}
 	}
+}
+
+func isInTemplate(n *html.Node) bool {
+	for parent := range n.Ancestors() {
+		if parent.Data == "template" {
+			return true
+		}
+	}
+	return false
 }
 
 func has(n *html.Node, key string) bool {

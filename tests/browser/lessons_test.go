@@ -217,7 +217,15 @@ func (d lessonDay) signOutWithAnUnsentLesson(t *testing.T) {
 	d.p.open("/")
 	d.p.awaitText("#unsent", "Not sent yet: IPA · IV A")
 
-	d.p.signOut()
+	d.p.open("/me")
+	d.p.await(`document.readyState === "complete"`)
+	value[any](d.p, "window.confirm = (question) => !(window.asked = question), null")
+	d.p.click("[data-sign-out]")
+	d.p.await(`window.asked?.includes("IPA · IV A") && JSON.stringify(localStorage).includes("Bunyi")`)
+
+	value[any](d.p, "window.confirm = () => true, null")
+	d.p.click("[data-sign-out]")
+	d.p.await("document.querySelector('#login')")
 	if stored := value[string](d.p, "JSON.stringify(localStorage)"); strings.Contains(stored, "Bunyi") {
 		t.Errorf("after signing out, the phone keeps %s", stored)
 	}

@@ -42,7 +42,7 @@ func TestRollOfAClassTakesSixTapsAndOfAnEarlierDayToo(t *testing.T) {
 			tap(fmt.Sprintf("[name='pick.%d']", pupil))
 			tap(fmt.Sprintf("[name='why.%d'][value=%s]", pupil, reason))
 		}
-		tap(".roll button.main")
+		tap(".roll .save")
 		p.awaitText(".done", "is saved")
 
 		var days struct {

@@ -19,7 +19,7 @@ var lessonMutants = []mutant{
 	},
 	{
 		name: "teacher-changes-any-lesson", breaks: "a teacher enters lessons in the name of another",
-		edits: []edit{{"school/access/lessons.go", "if slot.TeacherID == s.Viewer.ID {", "if true {"}},
+		edits: []edit{{"school/access/lessons.go", "if l.TeacherID == s.Viewer.ID {", "if true {"}},
 		pkgs:  []string{"./httpapi"}, run: "TestRightsToLessons",
 	},
 	{

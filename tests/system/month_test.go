@@ -37,7 +37,10 @@ const (
 func TestSchoolWithoutAGateLivesAMonthByTheGuide(t *testing.T) {
 	slots.SkipUnlessLong(t)
 	t.Parallel()
-	m := &schoolMonth{schoolYear: newSchoolYear(t), phones: make(map[string]*phone), truth: make(map[string]string)}
+	m := &schoolMonth{
+		schoolYear: newSchoolYear(t), phones: make(map[string]*phone),
+		truth: make(map[string]string), staffTruth: make(map[string]string),
+	}
 
 	// The month lies ahead, so that the browser keeps its cookies.
 	first := time.Date(time.Now().Year()+2, time.February, 1, 0, 0, 0, 0, time.FixedZone("WIB", 7*3600))
@@ -54,7 +57,8 @@ func TestSchoolWithoutAGateLivesAMonthByTheGuide(t *testing.T) {
 	}
 	m.startAt(first.AddDate(0, 1, 0).Add(6 * time.Hour))
 	m.closeMonth()
-	m.wantStaffPresent()
+	m.wantStaffLetters()
+	m.wantNamesToLeave()
 }
 
 // schoolMonth is a school without a gate, with the phones of its staff.
@@ -64,8 +68,8 @@ type schoolMonth struct {
 	days   []time.Time       // with school
 	today  int               // index in days
 
-	truth    map[string]string // the letters of the school days so far, by pupil
-	atSchool []string          // the teachers who have taken a roll in class or checked in, as "name date"
+	truth      map[string]string // the letters of the school days so far, by pupil
+	staffTruth map[string]string // the codes of the teachers, by name and date
 }
 
 // phone is the browser of a teacher.
@@ -195,6 +199,7 @@ func (m *schoolMonth) liveDay() {
 		m.openAddress(dewi).wantText("main", bayu+" stands in for you today")
 		m.openAddress(bayu).wantText("main", "You stand in for "+dewi)
 		m.takeRoll(bayu, missing, "excused")
+		m.noteTeacher(dewi, "sick")
 	case illDay + 2:
 		m.openAddress(bayu).await(`!document.body.innerText.includes("Kelas 4")`)
 		m.takeRoll(dewi, missing, "absent")
@@ -217,7 +222,11 @@ func (m *schoolMonth) liveDay() {
 func (m *schoolMonth) checkIn(teacher string) {
 	m.t.Helper()
 	m.openAddress(teacher).follow(`form[action="/check-in"] button`)
-	m.atSchool = append(m.atSchool, teacher+" "+m.days[m.today].Format(time.DateOnly))
+	m.noteTeacher(teacher, "late") // School has begun at 07:00.
+}
+
+func (m *schoolMonth) noteTeacher(teacher, code string) {
+	m.staffTruth[teacher+" "+m.days[m.today].Format(time.DateOnly)] = code
 }
 
 // note sets where a pupil really was today.
@@ -250,7 +259,7 @@ func (m *schoolMonth) tapRoll(teacher, missing, why string) {
 	if *p.clicks > maxRollTaps {
 		m.t.Errorf("the roll takes %d taps, want at most %d", *p.clicks, maxRollTaps)
 	}
-	m.atSchool = append(m.atSchool, teacher+" "+m.days[m.today].Format(time.DateOnly))
+	m.noteTeacher(teacher, "present")
 }
 
 // takeRollOffline has a classroom in which the phone reaches no server. It is opened again at noon.
@@ -357,8 +366,8 @@ func (m *schoolMonth) closeMonth() {
 	}
 }
 
-// wantStaffPresent checks that each roll and each tap has made its teacher present.
-func (m *schoolMonth) wantStaffPresent() {
+// wantStaffLetters compares the letters of the teachers with the truth.
+func (m *schoolMonth) wantStaffLetters() {
 	const read = `(async () => {
 		const get = async (path) => (await (await fetch("/api/v1/" + path)).json()).items;
 		const codes = {};
@@ -374,14 +383,28 @@ func (m *schoolMonth) wantStaffPresent() {
 	codes, err := chromium.Eval[map[string]string](m.admin.Page, fmt.Sprintf(read, from, to))
 	m.admin.check(err)
 
-	for _, teacher := range m.atSchool {
-		if codes[teacher] != "present" {
-			m.t.Errorf("%s was at school, and is %q", teacher, codes[teacher])
+	for day, want := range m.staffTruth {
+		if codes[day] != want {
+			m.t.Errorf("%s is %q, want %s", day, codes[day], want)
 		}
 	}
-	if ill := dewi + " " + m.days[illDay].Format(time.DateOnly); codes[ill] != "sick" {
-		m.t.Errorf("%s is %q, want sick", ill, codes[ill])
-	}
+}
+
+// wantNamesToLeave checks that Dewi's phone drops her class after seven days, and Yusuf's when he signs out.
+func (m *schoolMonth) wantNamesToLeave() {
+	const hasNames = `JSON.stringify(localStorage).includes("Siswa")`
+	p := m.openAddress(yusuf)
+	p.await(hasNames)
+	p.open(m.base + "/me")
+	p.follow("[data-sign-out]")
+	p.await("!" + hasNames)
+
+	m.openAddress(dewi).await(hasNames)
+	m.phones[dewi].open("about:blank")
+	m.stop()
+	m.shift += 7*24*time.Hour + time.Minute
+	m.openAddress(dewi).wantText("main", "This phone has no roll for now")
+	m.phones[dewi].await("!" + hasNames)
 }
 
 // wantText waits until an element has some words.

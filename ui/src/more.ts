@@ -13,8 +13,8 @@ import { forgetUnsent, unsentTitles } from "./lib/unsent";
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
 
-// A page with data-prints follows a button that promises a print.
-if (document.querySelector("[data-prints]")) addEventListener("load", () => print());
+// A page with data-autoprint follows a button that promises a print.
+if (document.querySelector("[data-autoprint]")) addEventListener("load", () => print());
 
 const now = document.querySelector<HTMLElement>(".printed time, [data-differs][data-now]");
 if (now) {

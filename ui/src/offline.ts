@@ -16,7 +16,7 @@ function seatOf(blank: HTMLElement, pupil: Pupil): HTMLElement {
   }
 
   const reasons = find(".reasons", seat);
-  reasons.setAttribute("aria-label", reasons.getAttribute("aria-label")?.replace("{0}", () => pupil.name) ?? "");
+  reasons.setAttribute("aria-label", reasons.getAttribute("aria-label")?.replace("@", () => pupil.name) ?? "");
   find("strong", seat).textContent = pupil.name;
   Object.assign(find(".avatar", seat), { className: `avatar hue-${pupil.hue}`, textContent: pupil.initials });
   return seat;
@@ -32,7 +32,6 @@ function leaveRowsOpen(form: HTMLFormElement): void {
 function showForm(classes: Classes, roll: Roll): void {
   const template = find<HTMLTemplateElement>("#blank-roll");
   const form = document.importNode(find<HTMLFormElement>("form", template.content), true);
-  form.hidden = false;
   form.setAttribute("action", roll.url);
   Object.assign(form.dataset, { group: roll.group, day: roll.day });
   const fields = { key: ulid(Date.now()), date: roll.date, session: roll.session, is_today: "on" };
