@@ -147,6 +147,36 @@ func TestTeacherChangesHerRollWhileItsResponseIsLost(t *testing.T) {
 	s.wantClass(monday, "present, late, present")
 }
 
+func TestRowThatWasChangedWhileTheRollWaitedCountsFromThen(t *testing.T) {
+	t.Parallel()
+	s := newSchoolByRoll(t)
+	form := s.openRoll(teacherID, "/").all().takenAt("07:20")
+	changedAt := "@" + form.takenAt("10:00").values.Get("taken_at")
+
+	// No server has stored the first save, so Ani needs her tick although it equals the field was.
+	first := form.set(budiID, "sick").sure()
+	first.values.Del("all.3")
+	first.values.Set("was.3", "present"+changedAt)
+	first.values.Set("was.4", "present"+changedAt)
+	s.setClock(monday, "08:00")
+	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","marks":[{"user_id":4,"code":"present"}]}`)
+
+	s.setClock(monday, "13:00")
+	first.save()
+	if got := s.letters("user_id=4&date=" + monday); !strings.HasPrefix(got, "sick") {
+		t.Errorf("Budi is %q, want sick", got)
+	}
+	if got := s.letters("user_id=3&date=" + monday); strings.HasPrefix(got, "absent") {
+		t.Errorf("Ani is %q, although she was ticked", got)
+	}
+}
+
+func TestConfirmationSurvivesTheWayToAFirstPage(t *testing.T) {
+	t.Parallel()
+	s := newSchoolByRoll(t)
+	wantParts(t, s.get(adminID, "/?did=called&min_index=1").Header.Get("Location"), "did=called")
+}
+
 func TestBlankFormOverAStoredRollChangesOnlyItsAnswers(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -74,7 +75,7 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 	s.setIncomplete(0)
 	for range 2 {
 		papers := s.page(teacherID, s.form(teacherID, monthEnd, "", http.StatusSeeOther).Header.Get("Location"))
-		wantParts(t, papers, "data-prints")
+		wantParts(t, papers, "data-autoprint")
 		wantParts(t, wordsOf(papers), "Total 3 1 0 48 26 0 65")
 		wantAbsent(t, papers, "raft", "Revision 2")
 		for group, times := range map[int]int{1: 2, 2: 2, 3: 1} { // The summary names those of the classes.
@@ -105,7 +106,7 @@ func TestMonthEndShowsAMonthThatIsPartlyClosedAndChanged(t *testing.T) {
 	s.wantWords(teacherID, monthEnd, "2 things are still open", "Closed so far: 1 of 3",
 		"X-1 Changed since it was closed")
 
-	s.form(teacherID, monthEnd, "open=2", http.StatusSeeOther)
+	s.form(teacherID, monthEnd, "open=2&shown=9999", http.StatusSeeOther)
 	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "Draft: changed since revision 1")
 	s.wantWords(teacherID, monthEnd, "until an admin stores a new revision", "!Close and print all")
 
@@ -150,4 +151,25 @@ func TestMonthEndLeavesOutStaffWhoDidNotCountInThatMonth(t *testing.T) {
 	s.setClock("2027-01-01", "07:10")
 	s.token[adminID] = signToken(bytes.Repeat([]byte{7}, 32), adminID, 0, 0, s.clock.Now().AddDate(0, 0, 1))
 	s.wantWords(adminID, "/month-end/2026-12/sheets", "X-1", "!Yusuf")
+}
+
+func TestMonthEndClosesNothingOverARequestThatItHasNotShown(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	shown := regexp.MustCompile(`name="shown" value="(\d+)"`).FindStringSubmatch(s.page(adminID, monthEnd))[1]
+	s.callRolls(2, "2026-11-30", "2026-11-30")
+	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-26","code":"sick","state":"requested"}`)
+
+	s.form(adminID, monthEnd, "open=3&shown="+shown, http.StatusConflict)
+	s.wantWords(adminID, monthEnd, "3 things are still open")
+}
+
+func TestFormOfRelease040ClosesAllGroups(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	if to := s.form(adminID, "/recap?month=2026-11", "", http.StatusSeeOther).Header.Get("Location"); to != monthEnd {
+		t.Errorf("with a roll that is not taken, the form leads to %s", to)
+	}
+	s.form(adminID, "/recap?month=2026-11", "anyway=on", http.StatusSeeOther)
+	s.wantWords(adminID, monthEnd+"/sheets", "Revision 1", "!Draft")
 }

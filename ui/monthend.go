@@ -37,10 +37,12 @@ type MonthEnd struct {
 	MaxPeople       int    // 0 unless a group has more, and so stays open
 
 	Unfinished   bool
-	NeedsReason  bool // the form also stores revisions of Changed
-	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A
-	Asks         bool // the form was sent without the confirmation that it needs, and nothing was closed
-	TooLarge     bool // for one page or file
+	NeedsReason  bool   // the form also stores revisions of Changed
+	StoresAbsent bool   // the cluster is being upgraded, and would store each "?" as A
+	HasMoreOpen  bool   // than the form has shown, so nothing was closed
+	Seq          uint64 // the last event that the page includes
+	Asks         bool   // the form was sent without the confirmation that it needs, and nothing was closed
+	TooLarge     bool   // for one page or file
 }
 
 // Groups returns the number of groups that are closed, or can be.

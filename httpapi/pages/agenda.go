@@ -48,6 +48,9 @@ func (s *Site) firstPage(r *auth.Request) error {
 	}
 
 	keepLang(r)
+	if q := r.HTTP.URL.Query(); q.Has("did") { // The confirmation of a form must arrive, or a phone sends it again.
+		return r.Redirect(address(tabs[0].Href, "did", q.Get("did"), "min_index", q.Get("min_index")))
+	}
 	return r.Redirect(tabs[0].Href)
 }
 
@@ -272,7 +275,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 			continue
 		}
 		if len(class.Rows) == maxMissingRows {
-			class.More += oneIf(isMissing)
+			class.More += oneIf(isMissing || class.ByRoll)
 			continue
 		}
 

@@ -154,6 +154,7 @@ func describeClosing(m monthend.Month, mayRevise bool, d *ui.MonthEnd) {
 
 // readOpenThings adds a row for each open thing. Its button is for the first session, and returns to this page.
 func readOpenThings(tx *access.Scope, open monthend.Open, lang ui.Lang, d *ui.MonthEnd) error {
+	d.Seq = tx.Meta().Seq
 	d.Count, d.Reviews = open.Len(), open.Reviews
 	for _, roll := range open.Rolls {
 		first := roll.Sessions[0]
@@ -217,7 +218,7 @@ func (s *Site) readMonthQuestions(r *request, tx *access.Scope, month attendance
 
 // closeAll closes all groups, and leads to their papers. It asks first while check-ins may be missing, or if more is
 // open than the form has shown.
-func closeAll(r *request, in *form, _ *ui.MonthEnd) (next, error) {
+func closeAll(r *request, in *form, d *ui.MonthEnd) (next, error) {
 	month, err := pathMonth(r)
 	if err != nil {
 		return nil, err
@@ -226,12 +227,17 @@ func closeAll(r *request, in *form, _ *ui.MonthEnd) (next, error) {
 	if err != nil {
 		return nil, err
 	}
+	seq, err := in.number("shown", 63)
+	if err != nil {
+		return nil, err
+	}
 	if r.Incomplete() != 0 && in.text("anyway") == "" {
 		return stay(http.StatusConflict), nil
 	}
 
-	err = monthend.Close(r.Context(), r.Caller, month, int(accepted), in.text("reason"))
+	err = monthend.Close(r.Context(), r.Caller, month, monthend.Shown{Open: int(accepted), Seq: seq}, in.text("reason"))
 	if errors.Is(err, monthend.ErrMoreOpen) {
+		d.HasMoreOpen = true
 		return stay(http.StatusConflict), nil
 	}
 	return done(monthEndOf(month)+"/sheets", "closed", "print", "true"), err

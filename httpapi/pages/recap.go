@@ -241,7 +241,7 @@ func uiOpenRolls(s recap.Sheet) (rolls []ui.OpenRoll) {
 }
 
 // closeMonth closes the month of the group in the query. It asks first while check-ins may be missing, or a session is
-// not taken.
+// not taken. The form of release 0.4.0 names no group, and closes all.
 func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	q := r.query
 	for _, name := range recapParams {
@@ -250,25 +250,27 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 		}
 	}
 	sel := recap.ReadSelection(q, 0)
-	for _, name := range []string{"group_id", "month"} {
-		if q.Text(name) == "" {
-			q.Wrong(name, invalid.Missing)
-		}
+	if q.Text("month") == "" {
+		q.Wrong("month", invalid.Missing)
 	}
 	if err := q.Done(); err != nil {
 		return errorPage(err), nil
 	}
 
+	ask := stay(http.StatusConflict)
+	if sel.GroupID == 0 {
+		ask = goTo(monthEndOf(sel.Days))
+	}
 	closeSheets := recap.CloseIfTaken
 	switch {
 	case in.text("anyway") != "":
 		closeSheets = recap.Close
 	case r.Incomplete() != 0:
-		return stay(http.StatusConflict), nil
+		return ask, nil
 	}
 	_, err := closeSheets(r.Context(), r.Caller, sel, in.text("reason"))
 	if errors.Is(err, recap.ErrNotTaken) {
-		return stay(http.StatusConflict), nil
+		return ask, nil
 	}
 	return done(recapPath, "closed", paramsOf(sel)...), err
 }

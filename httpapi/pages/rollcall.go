@@ -135,6 +135,9 @@ func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll, i
 		IsTicked: answer == register.Present, Why: string(answer), HasRequest: hasRequest(seat.Member),
 		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),
 	}
+	if c.At != 0 {
+		row.Was = fmt.Sprintf("%s@%d", c.Was, c.At)
+	}
 	row.Whys = slices.Concat([]string{string(register.Sick), string(register.Excused)}, missed)
 	row.Whys = append(row.Whys, string(register.Late))
 	if c.Was == register.OnDuty {
@@ -228,16 +231,24 @@ func sentReport(v url.Values, id string) uint64 {
 	return seq
 }
 
-// sentChange reads one row. The change is zero if the teacher has left the row as it was shown.
+// sentChange reads one row. The change is zero if the teacher has left the row as it was shown. A row that she has
+// changed while her roll waited has the time of that in its field was, as in sick@1800000000000.
 func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
-	c := register.Change{Shown: v.Has("was." + id), Was: register.Answer(v.Get("was." + id))}
+	was, changedAt, isChanged := strings.Cut(v.Get("was."+id), "@")
+	at, err := strconv.ParseUint(cmp.Or(changedAt, "0"), 10, deviceTimeBits)
+	if err != nil {
+		return register.Change{}, false
+	}
+
+	c := register.Change{Shown: v.Has("was." + id), Was: register.Answer(was), At: attendance.Millis(at)}
 	name, wasTickedByAll := cmp.Or(v.Get("why."+id), string(register.Away)), v.Has("all."+id)
 	if v.Has("pick." + id) {
 		name, c.ByAll = string(register.Present), wasTickedByAll
 	}
 	// A row without evidence has "absent" chosen. Without a signal, that of a stored roll has nothing chosen.
 	isBlank := !v.Has("pick."+id) && !v.Has("why."+id)
-	if c.Shown && (isBlank || (!wasTickedByAll && name == string(cmp.Or(c.Was, register.Absent)))) {
+	isAsShown := !wasTickedByAll && !isChanged && name == string(cmp.Or(c.Was, register.Absent))
+	if c.Shown && (isBlank || isAsShown) {
 		return register.Change{}, true
 	}
 

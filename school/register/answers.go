@@ -43,6 +43,10 @@ type Change struct {
 	ByAll  bool   // the tick is that of "all are present"
 	Shown  bool   // the teacher has answered on a form
 	Was    Answer // what the seat had when that form was read
+
+	// At is set if the teacher has changed the row after [Answers.TakenAt], while her roll waited. Was is then her
+	// earlier answer, which may or may not be stored.
+	At attendance.Millis `json:",omitzero"`
 }
 
 // answerFor returns what a change means for a seat as it is now, or Unknown for nothing. The teacher has the last word

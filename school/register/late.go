@@ -1,6 +1,7 @@
 package register
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -22,7 +23,8 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	}
 
 	for i := range r.Seats {
-		if err := r.Seats[i].rewind(s.ReadTx, t.TakenAt); err != nil {
+		seat := &r.Seats[i]
+		if err := seat.rewind(s.ReadTx, cmp.Or(t.Changes[seat.ID].At, t.TakenAt)); err != nil {
 			return RollCall{}, err
 		}
 	}

@@ -53,9 +53,15 @@ func (m Month) IsTooLarge() bool {
 // ErrMoreOpen is the refusal of Close.
 var ErrMoreOpen = errors.New("more is open than the caller has accepted")
 
-// Close is [recap.Close] for all groups. accepted is the number of open things that the caller was shown. If there are
-// more now, it returns ErrMoreOpen and stores nothing.
-func Close(ctx context.Context, c *access.Caller, days attendance.Period, accepted int, reason string) error {
+// Shown describes the page on which the caller has seen what is open.
+type Shown struct {
+	Open int    // see [Open.Len]
+	Seq  uint64 // the last event that it included
+}
+
+// Close is [recap.Close] for all groups. If more is open than was shown, or a request is newer, it returns ErrMoreOpen
+// and stores nothing.
+func Close(ctx context.Context, c *access.Caller, days attendance.Period, shown Shown, reason string) error {
 	var open Open
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		m, err := Read(ctx, s, days)
@@ -67,7 +73,8 @@ func Close(ctx context.Context, c *access.Caller, days attendance.Period, accept
 	}); err != nil {
 		return err
 	}
-	if open.Len() > accepted {
+	isNewer := func(request attendance.Fact) bool { return request.Seq > shown.Seq }
+	if open.Len() > shown.Open || slices.ContainsFunc(open.Requests, isNewer) {
 		return ErrMoreOpen
 	}
 

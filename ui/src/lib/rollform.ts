@@ -104,14 +104,15 @@ class OutboxForm {
 
   /**
    * supersede prepares the change of a form that a server may have stored already. It needs another key, and each row of
-   * a roll that differs now begins from the answer that was sent.
+   * a roll that differs now begins from the answer that was sent, with the time of the change.
    */
   private supersede(): void {
     this.field("key").value = ulid(Date.now());
     const changed = read(this.form);
     for (const name of Object.keys(this.fields).filter((name) => this.isRoll && name.startsWith("was.") && name in changed)) {
       const id = name.slice("was.".length);
-      if (answerIn(changed, id) !== answerIn(this.fields, id)) this.field(name).value = answerIn(this.fields, id);
+      const sent = answerIn(this.fields, id);
+      if (answerIn(changed, id) !== sent) this.field(name).value = `${sent}@${Date.now() + this.sender.ahead}`;
     }
   }
 

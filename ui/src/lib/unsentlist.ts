@@ -48,7 +48,7 @@ export async function listUnsent(list: HTMLElement, texts: Texts, user: string, 
       throw new Error("another tab has the form");
     };
     const response = await deliver(url, fields, () => undefined);
-    if (isSignedOut(response)) return location.assign(response.url);
+    if (isSignedOut(response)) return; // It stays due.
     if (!isCurrent()) return location.reload();
 
     // The old key is bound to a refusal.
