@@ -130,7 +130,8 @@ func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 	for _, c := range commands {
 		ops = append(ops, c.Body.Op().String())
 	}
-	if got, want := strings.Join(ops, " "), "set_params put_user put_user put_user put_group put_fact put_fact rotate_secret"; got != want {
+	const want = "set_params put_user put_user put_user put_group put_fact put_fact put_item rotate_secret"
+	if got := strings.Join(ops, " "); got != want {
 		t.Fatalf("got %s, want %s", got, want)
 	}
 }

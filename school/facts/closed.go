@@ -14,6 +14,7 @@ import (
 
 var (
 	errClosed         = problem.New(problem.CodeMonthClosed, "Ask an administrator.")
+	errClosedLongAgo  = problem.Forbidden("The wider rights end when a month is closed. Ask an administrator.")
 	errClosedDeletion = problem.New(problem.CodeMonthClosed, "A deletion has no reason. Enter a correction instead.")
 )
 
@@ -71,6 +72,8 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	switch {
 	case err != nil || !isAffected:
 		return err
+	case s.Viewer.Role != attendance.Admin && needsWiderRights(s, old, changed):
+		return errClosedLongAgo
 	case s.Viewer.Role != attendance.Admin:
 		return errClosed
 	case changed == nil:
@@ -81,6 +84,14 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 		return problem.InvalidField("reason", invalid.Missing)
 	}
 	return nil
+}
+
+// needsWiderRights reports whether one of some facts begins over seven days ago. Without those rights, such a change is
+// forbidden before its month is looked at, and programs know that code. A fact may be nil.
+func needsWiderRights(s *access.Scope, all ...attendance.Content) bool {
+	return slices.ContainsFunc(all, func(c attendance.Content) bool {
+		return c != nil && c.Days().Since < s.Today()-attendance.NoteDaysBack
+	})
 }
 
 // differIn reports whether two notes about a user differ in what they say about a session of some months.

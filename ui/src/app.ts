@@ -1,5 +1,4 @@
 // The script of every page.
-import { forgetClasses } from "./lib/classes";
 import { clockOf } from "./lib/clock";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
@@ -57,9 +56,6 @@ document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => 
     form.querySelectorAll("button").forEach((button) => button.setAttribute("aria-busy", "true"));
   });
 });
-
-// The names of a class leave the phone with the session, also if another device has ended that.
-if (document.querySelector('[action="/sign-in"]')) forgetClasses();
 
 // A page from the back-forward cache has idempotency keys that were used already.
 addEventListener("pageshow", (event) => {

@@ -48,7 +48,7 @@ Alpine.data("checkin", () => ({
     const profile: Profile | undefined = online
       ? { user: Number(data["user"]), offset: Number(data["offset"]), ahead: Number(data["now"]) - Date.now(), locate: "locate" in data }
       : recall();
-    if (!profile) return this.$el.querySelector(".taps")?.remove();
+    if (!profile) return this.$el.querySelector(".taps")?.setAttribute("hidden", ""); // No user is known who could check in.
     if (online) remember(profile);
     const { user: owner } = profile;
     const clock = new Clock(Date.now() + profile.ahead, performance.now(), profile.offset, document.documentElement.lang);

@@ -4,11 +4,11 @@ import { clockOf } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { keepCutOff } from "./lib/hours";
-import { forget } from "./lib/profile";
+import { forget, recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 import { throttled } from "./lib/throttle";
-import { forgetUnsent, unsentTitles } from "./lib/unsent";
+import { forgetUnsent, unsent, unsentTitles } from "./lib/unsent";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
@@ -28,6 +28,20 @@ document.querySelectorAll<HTMLInputElement>('form:not(.roll) [name="device"]').f
 });
 
 keptClasses(); // It removes those that are too old.
+
+// An overview loads the script of the rolls only if this phone has one that is not sent.
+const list = document.querySelector<HTMLElement>("#unsent[data-script]")?.dataset;
+if (list && unsent(list["user"] ?? "").size > 0) {
+  document.head.append(Object.assign(document.createElement("script"), { type: "module", src: list["script"] }));
+}
+
+// Without a signal, the button "I'm here" opens the shell of the check-in page, which needs to know the user.
+const user = Number(document.querySelector<HTMLElement>("#unsent")?.dataset["user"]);
+if (now && user && document.querySelector('form[action="/check-in"]')) {
+  const ahead = Number(now.dataset["now"]) - Date.now();
+  if (recall()?.user !== user) remember({ user, offset: Number(now.dataset["offset"]), ahead });
+  void navigator.serviceWorker?.register("/sw.js").catch(() => undefined);
+}
 
 // Signing out removes the profile, the classes and the unsent forms from this phone. Waiting check-ins stay, under their
 // owner. The attribute data-sign-out has the question for a phone with unsent forms.

@@ -1,17 +1,13 @@
 // The script of the pages with a roll or a lesson, and of those that list the ones that are not sent.
 import { refreshClasses } from "./lib/classes";
-import { recall, remember } from "./lib/profile";
 import { start } from "./lib/rollform";
 
 const user = document.querySelector<HTMLElement>("#unsent")?.dataset["user"] ?? "";
-const time = document.querySelector<HTMLElement>(".printed time")?.dataset ?? {};
-const ahead = Number(time["now"] ?? Date.now()) - Date.now();
+const now = document.querySelector<HTMLElement>(".printed time")?.dataset["now"];
 
-start({ user, ahead });
+// The time of the page is from its response, and this script may have come seconds later.
+const [response] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+const receivedAt = Date.now() - Math.round(performance.now() - (response?.responseStart ?? 0));
+
+start({ user, ahead: now ? Number(now) - receivedAt : 0 });
 refreshClasses().catch((error: unknown) => console.warn("cannot keep the classes on this phone", error));
-
-// Without a signal, the button "I'm here" opens the shell of the check-in page, which needs to know the user.
-if (document.querySelector('form[action="/check-in"]')) {
-  if (recall()?.user !== Number(user)) remember({ user: Number(user), offset: Number(time["offset"]), ahead });
-  void navigator.serviceWorker?.register("/sw.js").catch(() => undefined);
-}
