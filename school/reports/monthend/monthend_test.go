@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -85,7 +86,7 @@ func (s *school) want(want Progress) {
 }
 
 func (s *school) close(accepted int) error {
-	return Close(s.T.Context(), s.Caller(s.admin), november, accepted, "")
+	return Close(s.T.Context(), s.Caller(s.admin), november, Shown{Open: accepted, Seq: math.MaxUint64}, "")
 }
 
 func TestMoreOpenThingsThanAcceptedCloseNothing(t *testing.T) {
