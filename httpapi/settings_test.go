@@ -43,7 +43,8 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 		t.Fatalf("%d changes are listed, and %q is on; want 3, and no effect yet", got, s.switchesOn())
 	}
 
-	confirmation, _, _ := strings.Cut(asked[strings.Index(asked, "card changes"):], "</form>")
+	_, confirmation, _ := strings.Cut(asked, "card changes")
+	confirmation, _, _ = strings.Cut(confirmation, "</form>")
 	confirmed := url.Values{"step": {"apply"}}
 	for _, m := range inputs.FindAllStringSubmatch(confirmation, -1) {
 		confirmed.Set(m[1], m[2])

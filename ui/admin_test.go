@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/export/report"
-	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -71,11 +70,15 @@ func adminPages() map[string]any {
 	params := ui.Params{
 		Inputs: ui.Inputs{Form: form}, Seen: "s", Zones: []string{"Asia/Makassar"}, Units: []string{"minute"}, Now: at,
 	}
-	for _, s := range settings.All {
-		params.Settings = append(params.Settings, ui.Setting{
-			Name: s.Name, Section: string(s.Section), Kind: string(s.Kind),
-			Quantity: ui.Quantity{Text: bad, Unit: "minute"},
-		})
+	for _, row := range [][3]string{
+		{"school_name", "general", "text"}, {"time_zone", "general", "zone"}, {"counts_from", "general", "date"},
+		{"gate", "rules", "box"}, {"keep_years", "retention", "number"}, {"export_margin", "advanced", "number"},
+		{"window", "advanced", "duration"}, {"skew", "advanced", "duration"}, {"deferral", "advanced", "duration"},
+		{"key_retention", "advanced", "duration"},
+	} {
+		value := ui.Quantity{Text: bad, Unit: "minute"}
+		setting := ui.Setting{Name: row[0], Section: row[1], Kind: row[2], Quantity: value}
+		params.Settings = append(params.Settings, setting)
 	}
 	changed := params
 	for _, name := range []string{"window", "skew", "deferral", "key_retention", "export_margin", "time_zone"} {
