@@ -80,6 +80,8 @@ func TestSubstituteEntersAnElectiveOnlyForItsTeacher(t *testing.T) {
 	const head = `{"users":[8],"as_teachers":true,"since":"2026-11-01"}`
 	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", elective), head)
 	query := fmt.Sprint("/lessons/new?date=2026-11-23&for_id=8&group_id=", elective)
+	s.want(s.do(subjectTeacherID, "GET", query, ""), http.StatusOK, "") // It may be the first lesson of the year.
+	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"counsellor","first":"2026-11-23"}`)
 	s.want(s.do(subjectTeacherID, "GET", query, ""), http.StatusForbidden, "")
 	wantAbsent(t, s.page(subjectTeacherID, "/teaching"), "Jerman")
 

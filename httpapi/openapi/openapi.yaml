@@ -2756,7 +2756,7 @@ paths:
       summary: Enter a lesson or an activity
       description: >-
         Teachers enter their own, in any class or in a department of their own, for today and the 7 days before. A substitute
-        names in for_id a head who has a lesson in that department within 60 days.
+        names in for_id a head of that department. A counsellor or a non-teaching head needs a lesson there within 60 days.
         The front desk enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
         Its lists store observations, which decide the letters of its session unless the month is closed.
       x-access: {teacher: group, admin: all}

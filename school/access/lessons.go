@@ -66,7 +66,8 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 	return errCannotTeach
 }
 
-// replacesTeachingHead reports whether a lesson is for a head of its group who has lately entered one there.
+// replacesTeachingHead reports whether a lesson is for a head of its group who teaches there. A counsellor or a
+// member of the non-teaching staff must have entered a lesson in it lately.
 func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 	people, err := s.PeopleDuring(l.GroupID, l.Days())
 	if err != nil || !slices.Contains(people[store.Responsible], l.ForID) {
@@ -78,7 +79,17 @@ func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 	for _, err := range s.LessonsOf([]uint64{l.GroupID}, days, isOfHead) {
 		return err == nil, err
 	}
-	return false, nil
+
+	head, err := s.User(l.ForID)
+	if err != nil {
+		return false, err
+	}
+	duties, err := dutiesOn(s.ReadTx, head, l.Day)
+	if err != nil {
+		return false, err
+	}
+	isCounselling := func(d attendance.Duty) bool { return d.Post == attendance.CounsellorDuty }
+	return !head.NonTeaching && !slices.ContainsFunc(duties, isCounselling), nil
 }
 
 // SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are

@@ -59,9 +59,10 @@ export async function refreshClasses(): Promise<void> {
   const classes = (await response.json()) as Classes;
   if (!classes.rolls) return forgetClasses();
 
-  remember(name, { ...classes, ahead: classes.now - Date.now() });
+  const ahead = classes.now - Date.now();
   await navigator.serviceWorker.register("/sw.js");
   await cacheShell(rollCache, rollShell, ...(classes.is_first ? [firstPath] : []));
+  remember(name, { ...classes, ahead });
 }
 
 /** openRolls returns the sessions of today that have opened. The first is the one that the teacher most likely wants. */
