@@ -72,7 +72,7 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	switch {
 	case err != nil || !isAffected:
 		return err
-	case s.Viewer.Role != attendance.Admin && needsWiderRights(s, old, changed):
+	case s.Viewer.Role != attendance.Admin && old == nil && needsWiderRights(s, changed):
 		return errClosedLongAgo
 	case s.Viewer.Role != attendance.Admin:
 		return errClosed
@@ -86,12 +86,10 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// needsWiderRights reports whether one of some facts begins over seven days ago. Without those rights, such a change is
-// forbidden before its month is looked at, and programs know that code. A fact may be nil.
-func needsWiderRights(s *access.Scope, all ...attendance.Content) bool {
-	return slices.ContainsFunc(all, func(c attendance.Content) bool {
-		return c != nil && c.Days().Since < s.Today()-attendance.NoteDaysBack
-	})
+// needsWiderRights reports whether a new fact begins over seven days ago. Without those rights it is forbidden before
+// its month is looked at, and programs know that code.
+func needsWiderRights(s *access.Scope, c attendance.Content) bool {
+	return c.Days().Since < s.Today()-attendance.NoteDaysBack
 }
 
 // differIn reports whether two notes about a user differ in what they say about a session of some months.
