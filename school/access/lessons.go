@@ -74,10 +74,9 @@ func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 		return false, err
 	}
 
-	days := attendance.Period{Since: l.Day - LessonLookBack, Until: l.Day + 1}
-	isOfHead := func(slot attendance.Slot) bool { return slot.TeacherID == l.ForID }
-	for _, err := range s.LessonsOf([]uint64{l.GroupID}, days, isOfHead) {
-		return err == nil, err
+	hasTaught, err := s.HasTaught(l.ForID, l.GroupID, l.Day)
+	if err != nil || hasTaught {
+		return hasTaught, err
 	}
 
 	head, err := s.User(l.ForID)
@@ -90,6 +89,16 @@ func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 	}
 	isCounselling := func(d attendance.Duty) bool { return d.Post == attendance.CounsellorDuty }
 	return !head.NonTeaching && !slices.ContainsFunc(duties, isCounselling), nil
+}
+
+// HasTaught reports whether a teacher has a lesson in a group, on a day or within LessonLookBack before it.
+func (s *Scope) HasTaught(teacher, group uint64, day attendance.Day) (bool, error) {
+	days := attendance.Period{Since: day - LessonLookBack, Until: day + 1}
+	isOfTeacher := func(slot attendance.Slot) bool { return slot.TeacherID == teacher }
+	for _, err := range s.LessonsOf([]uint64{group}, days, isOfTeacher) {
+		return err == nil, err
+	}
+	return false, nil
 }
 
 // SeesLessons returns a function that reports whether the caller may read a lesson with its marks. While lessons are

@@ -150,13 +150,22 @@ func Groups(s *access.Scope, day attendance.Day) ([]Offered, error) {
 	return append(classes, departments...), nil
 }
 
-// headToReplace returns the first head of a lesson's group for whom the caller may enter the lesson, or 0.
+// headToReplace returns the first head of a lesson's group for whom the caller may enter the lesson, or 0. It
+// leaves out a head who has not taught there, because most departments are no electives.
 func headToReplace(s *access.Scope, l attendance.Lesson) (uint64, error) {
 	people, err := s.PeopleDuring(l.GroupID, l.Days())
 	if err != nil {
 		return 0, err
 	}
 	for _, head := range people[store.Responsible] {
+		hasTaught, err := s.HasTaught(head, l.GroupID, l.Day)
+		if err != nil {
+			return 0, err
+		}
+		if !hasTaught {
+			continue
+		}
+
 		l.ForID = head
 		if may, err := mayEnter(s, l); may || err != nil {
 			return head, err
