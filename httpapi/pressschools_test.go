@@ -279,7 +279,7 @@ func (s *livedSchool) addRequests() {
 	s.must(adminID, "POST /groups/3/join", fmt.Sprintf(`{"users":[%d],"since":%q}`, joiner, livedToday))
 }
 
-// widenRights switches the wider rights on, gives X-2 a stand-in, and lets the teacher of X-1 request leave.
+// widenRights switches the wider rights on, names a stand-in for X-2, and lets the teacher of X-1 request leave.
 func (s *livedSchool) widenRights() {
 	s.node.setUp(s.t, settings.WiderRights.Put(true))
 	const duty = `{"user_id":%d,"kind":"stand_in","group_id":2,"first":%q,"last":%q}`

@@ -72,7 +72,7 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 	return l
 }
 
-// followSubject gives a new lesson the subject of the teacher who is replaced, unless the subject was typed, and
+// followSubject sets the subject of a new lesson to that of the replaced teacher, unless the subject was typed, and
 // reports whether that changes it. A substitute's form begins with the subject that he teaches in the class himself.
 func followSubject(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
 	id, shown, err := askedLesson(r)

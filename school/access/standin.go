@@ -160,7 +160,7 @@ func (s *Scope) covers(g grant, user uint64) bool {
 	return slices.ContainsFunc(s.duties.classesOn(g.covered), isMember)
 }
 
-// AdmitLateRoll gives a former stand-in the duty of one recent day back, in s and for as long as s is valid. It does
+// AdmitLateRoll restores the duty of a former stand-in for one recent day, in s and for as long as s is valid. It does
 // nothing for any other caller. Only the use case that saves the form of a roll call may use it, and must show nothing
 // that it reads.
 //

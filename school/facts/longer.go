@@ -85,7 +85,8 @@ func longerDays(s *access.Scope, special attendance.SpecialDay) (all LongerDays,
 		after.Entered = append(slices.Clip(before.Entered), attendance.Fact{Content: special})
 		for day := special.First; day <= special.Last; day++ {
 			longer, ok := lengthens(&before, &after, day)
-			if !ok || (len(longer.Before) == 0 && special.First == special.Last) { // One Saturday is no slip.
+			// School on a single free day, such as one Saturday, is intended.
+			if !ok || (len(longer.Before) == 0 && special.First == special.Last) {
 				continue
 			}
 			name, err := ownerOfHours(s, &before, special, day)

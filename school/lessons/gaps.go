@@ -151,7 +151,7 @@ func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen 
 }
 
 // fills reports whether an entry of today stands for a period: it covers half of it, or a part and has not ended. A
-// reading from 06:45 to 07:05 is no lesson in the period from 07:00 to 07:40.
+// reading from 06:45 to 07:05 leaves the period from 07:00 to 07:40 open.
 func (w watcher) fills(entry, period attendance.Slot) bool {
 	shared := min(entry.Until, period.Until) - max(entry.From, period.From)
 	return 2*shared >= period.Until-period.From || (shared > 0 && w.now < entry.Until)

@@ -54,7 +54,7 @@ func (r Roll) TakenAt() attendance.Millis {
 }
 
 // IsWanted reports whether a teacher has yet to take the roll. With a gate, it is wanted while a member is unknown.
-// Without one, it is wanted from the opening of the session, unless all have leave: a check-in by phone is no roll.
+// Without one, it is wanted from the opening of the session, unless all have leave, even after check-ins by phone.
 func (r Roll) IsWanted() bool { return r.WantedSession().Number != 0 }
 
 // WantedSession returns the session whose roll is wanted, or zero.

@@ -48,7 +48,7 @@ type Session struct {
 	Stays           []attendance.Span
 	Worked, Break   attendance.Minute // Worked is without Break
 
-	// Saved is what the person's own roll or lesson says in place of a check-in: Present, Unknown, or 0 for nothing.
+	// Saved is the code that follows from the person's own roll or lesson: Present, Unknown, or 0 for nothing.
 	Saved attendance.Code
 
 	Running, NoCheckOut bool
