@@ -30,13 +30,6 @@ type Endpoint struct {
 	isStrict bool
 }
 
-// Message is a text for one phone.
-type Message struct {
-	ID    string // the same in each attempt, so that a gateway can drop a repetition
-	Phone string // digits, with the country code
-	Text  string
-}
-
 // IDHeader is the header that has the id of a message.
 const IDHeader = "X-Hadir-Id"
 

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/url"
+	"reflect"
 	"strings"
 	"testing"
 	"time"
@@ -219,7 +220,7 @@ func TestOutcomeIsUnknownOnlyAfterAConnection(t *testing.T) {
 			t.Errorf("%s: %#v", fault, err)
 		}
 	}
-	if taken := s.Taken(); len(taken) != 1 || taken[0] != message {
+	if taken := s.Taken(); len(taken) != 1 || !reflect.DeepEqual(taken[0], message) {
 		t.Errorf("taken: %q", taken)
 	}
 }

@@ -85,11 +85,11 @@ func (w *watcher) expectsUrgent(now attendance.Millis) bool {
 	return w.next.Time().Sub(now.Time()) < gateway.Timeout || slices.ContainsFunc(w.open, isNear)
 }
 
-// bulletinText judges a reserved bulletin again. It returns its text, or "" if that would be wrong now.
-func (v *view) bulletinText(p plan, reserved store.Notice) (string, error) {
+// bulletinMessage judges a reserved bulletin again. It returns its message, or none if that would be wrong now.
+func (v *view) bulletinMessage(p plan, reserved store.Notice) (none gateway.Message, err error) {
 	i := slices.IndexFunc(p.bulletins, func(n store.Notice) bool { return n.Seq == reserved.Seq })
 	if i < 0 {
-		return "", nil
+		return none, nil
 	}
 	p.bulletins[i].State = attendance.NoticeWaiting
 
@@ -100,17 +100,19 @@ func (v *view) bulletinText(p plan, reserved store.Notice) (string, error) {
 	due, err := judge(p)
 	isSame := func(n store.Notice) bool { return n.ID == reserved.ID && n.Due == reserved.Due }
 	if err != nil || !p.isPupil() || !slices.ContainsFunc(due, isSame) {
-		return "", err
+		return none, err
 	}
 
 	c := Case{Name: p.user.Name, School: v.Params().School, Day: p.day, Zone: p.facts.Zone, Now: reserved.Due}
 	if c.Class, err = className(v.ReadTx, reserved.GroupID); err != nil {
-		return "", err
+		return none, err
 	}
-	if isPassage(reserved) {
-		return v.settings.passage(reserved.Topic, c), nil
+	if reserved.Topic == attendance.RequestTopic {
+		f, err := v.Fact(attendance.NoteFact, reserved.Number)
+		if err != nil {
+			return none, err
+		}
+		c.Request, _ = f.Content.(attendance.Note)
 	}
-	f, err := v.Fact(attendance.NoteFact, reserved.Number)
-	request, _ := f.Content.(attendance.Note)
-	return v.settings.confirmation(request, c), err
+	return v.settings.Message(kindOf(reserved.NoticeKey), c), nil
 }

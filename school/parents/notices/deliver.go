@@ -69,9 +69,8 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 			return err
 		}
 
-		m = gateway.Message{ID: messageID(reserved.NoticeKey), Phone: string(reserved.Phone)}
 		if reserved.IsBulletin() {
-			m.Text, err = v.bulletinText(p, reserved)
+			m, err = v.bulletinMessage(p, reserved)
 			return err
 		}
 
@@ -98,9 +97,10 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 		if c.Page, err = s.childPage(tx, reserved.UserID); err != nil {
 			return err
 		}
-		m.Text = text(v.settings, reserved.NoticeKey, c)
+		m = v.settings.Message(kindOf(reserved.NoticeKey), c)
 		return nil
 	})
+	m.ID, m.Phone = messageID(reserved.NoticeKey), string(reserved.Phone)
 	return m, err
 }
 
@@ -129,16 +129,6 @@ func className(tx *store.ReadTx, id uint64) (string, error) {
 		return "", nil
 	}
 	return g.Name, err
-}
-
-func text(settings Settings, key attendance.NoticeKey, c Case) string {
-	switch {
-	case key.Retracts:
-		return settings.Retraction(c)
-	case key.About == attendance.Late:
-		return settings.LateArrival(c)
-	}
-	return settings.Absence(c)
 }
 
 // messageID returns the id of a message for the gateway, which depends only on the key. The id of the notice would not

@@ -30,7 +30,7 @@
 //	backlog.go          failed notices appear in the administrator's list of what waits
 //	settings.go         the gateway and the school's own texts; trial.go tries the gateway
 //	choice.go           a guardian starts or stops the passages
-//	texts.go            the text of a message, also of one that a teacher sends by hand
+//	message.go          the message of each kind, from texts.go and phrases.go, and its template for WhatsApp
 //
 // # States
 //

@@ -11,5 +11,5 @@ var invitations = map[Language]string{
 
 // Invitation returns the text with which a teacher opens a chat about a pupil at risk.
 func (s Settings) Invitation(c Case) string {
-	return s.compose(invitations[cmp.Or(s.Language, Indonesian)], c)
+	return fill(invitations[cmp.Or(s.Language, Indonesian)], s.values("", c))
 }

@@ -239,7 +239,8 @@ func TestTextCountsOnlyKnownAbsences(t *testing.T) {
 	s.runUntil("32:01")
 	s.wantTaken("p1: 1", "p1: 2")
 
-	half := Settings{Texts: Texts{Absent: "{absences}"}}.Absence(Case{Zone: s.zone, Absences: 5})
+	own := Settings{Texts: Texts{Absent: "{absences}"}}
+	half := own.Message(gateway.Absence, Case{Zone: s.zone, Absences: 5}).Text
 	if half != "2,5" {
 		t.Errorf("five halves are %q", half)
 	}

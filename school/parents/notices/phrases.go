@@ -4,21 +4,25 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
 )
 
 // phrasebook has the words of the messages in one language.
+//
+// WhatsApp has approved the standard texts as templates of schools, so the placeholders of a text never change.
 type phrasebook struct {
 	Texts
 	school string // for a school without a name
 	status map[attendance.Code]string
 
-	trial, clock, arrival, session string   // formats
-	page                           string   // a format with the address of a pupil's page
-	weekdays, months               []string // from Monday and January
-	point                          string   // between the whole and the half of a day
+	clock, arrival, session string   // formats
+	page                    string   // the sentence with the address of a pupil's page
+	weekdays, months        []string // from Monday and January
+	point                   string   // between the whole and the half of a day
 
-	passages                         map[attendance.Topic]string
-	confirmation                     string // a format with the kind of leave and its days
+	fixed                            map[gateway.Kind]string // the texts that a school cannot replace
+	opening, closing                 string                  // of a template
+	samplePupil                      string                  // in a trial
 	sickLeave, otherLeave, someHours string
 }
 
@@ -31,8 +35,7 @@ var phrases = map[Language]*phrasebook{
 			Retraction: "Ralat pesan kami sebelumnya. Yth. Bapak/Ibu, pada {date}, {name} ({class}) {status}. " +
 				"Terima kasih.\n{school}",
 		},
-		trial:  "Pesan percobaan dari %s. Gateway berfungsi.",
-		page:   "Lapor sakit atau izin: %s",
+		page:   "Lapor sakit atau izin: {link}",
 		school: "Sekolah",
 		status: map[attendance.Code]string{
 			attendance.Present:  "tercatat hadir",
@@ -51,14 +54,23 @@ var phrases = map[Language]*phrasebook{
 			"Januari Februari Maret April Mei Juni Juli Agustus September Oktober November Desember"),
 		point: ",",
 
-		passages: map[attendance.Topic]string{
-			attendance.ArrivalTopic: "{name} ({class}) tercatat tiba di sekolah pada {date} pukul {time}.\n{school}",
-			attendance.DepartureTopic: "{name} ({class}) tercatat meninggalkan sekolah pada {date} pukul {time}.\n" +
-				"{school}",
+		fixed: map[gateway.Kind]string{
+			gateway.Arrival:   "{name} ({class}) tercatat tiba di sekolah pada {date} pukul {time}.\n{school}",
+			gateway.Departure: "{name} ({class}) tercatat meninggalkan sekolah pada {date} pukul {time}.\n{school}",
+			gateway.Confirmation: "Yth. Bapak/Ibu, kami menerima permohonan {status} untuk {name} ({class}) " +
+				"pada {date} melalui tautan orang tua. Jika bukan dari Bapak/Ibu, mohon hubungi wali kelas. " +
+				"Terima kasih.\n{school}",
+			gateway.SentHome: "Yth. Bapak/Ibu, {name} ({class}) dipulangkan karena sakit pada {date} pukul {time}. " +
+				"Mohon hubungi wali kelas. Terima kasih.\n{school}",
+			gateway.GuardianKey: "Yth. Bapak/Ibu, ini tautan yang diminta untuk membuka halaman anak Bapak/Ibu: " +
+				"{link}\nTautan berlaku 30 menit. Jangan teruskan kepada siapa pun. " +
+				"Jika Bapak/Ibu tidak memintanya, abaikan pesan ini.\n{school}",
+			gateway.Trial: "Ini pesan percobaan, dengan bentuk seperti pesan kepada orang tua tentang {name} " +
+				"({class}) pada {date} pukul {time}. Tidak perlu dibalas.\n{school}\n\nContoh tautan: {link}",
 		},
-		confirmation: "Yth. Bapak/Ibu, kami menerima permohonan %s untuk {name} ({class}) pada %s " +
-			"melalui tautan orang tua. Jika bukan dari Bapak/Ibu, mohon hubungi wali kelas. Terima kasih.\n{school}",
-		sickLeave: "izin sakit", otherLeave: "izin", someHours: " (beberapa jam)",
+		opening: "Informasi kehadiran siswa.", closing: "Pesan ini dikirim otomatis oleh sekolah.",
+		samplePupil: "Siswa Contoh",
+		sickLeave:   "izin sakit", otherLeave: "izin", someHours: " (beberapa jam)",
 	},
 	English: {
 		Texts: Texts{
@@ -67,8 +79,7 @@ var phrases = map[Language]*phrasebook{
 			Late:       "Dear parent, on {date}, {name} ({class}) {status}. Thank you.\n{school}",
 			Retraction: "We correct our last message: on {date}, {name} ({class}) {status}. Thank you.\n{school}",
 		},
-		trial:  "Trial message from %s. The gateway works.",
-		page:   "Report sickness or request leave: %s",
+		page:   "Report sickness or request leave: {link}",
 		school: "The school",
 		status: map[attendance.Code]string{
 			attendance.Present:  "is recorded as present",
@@ -87,12 +98,22 @@ var phrases = map[Language]*phrasebook{
 			"January February March April May June July August September October November December"),
 		point: ".",
 
-		passages: map[attendance.Topic]string{
-			attendance.ArrivalTopic:   "{name} ({class}) checked in at school on {date} at {time}.\n{school}",
-			attendance.DepartureTopic: "{name} ({class}) checked out of school on {date} at {time}.\n{school}",
+		fixed: map[gateway.Kind]string{
+			gateway.Arrival:   "{name} ({class}) checked in at school on {date} at {time}.\n{school}",
+			gateway.Departure: "{name} ({class}) checked out of school on {date} at {time}.\n{school}",
+			gateway.Confirmation: "Dear parent, a request for {status} for {name} ({class}) on {date} has come " +
+				"through the guardians' link. If it is not from you, please contact the homeroom teacher. " +
+				"Thank you.\n{school}",
+			gateway.SentHome: "Dear parent, {name} ({class}) was sent home ill on {date} at {time}. " +
+				"Please contact the homeroom teacher. Thank you.\n{school}",
+			gateway.GuardianKey: "Dear parent, here is the link that was requested to open your child's page: " +
+				"{link}\nIt lasts 30 minutes. Do not pass it on. " +
+				"If you did not ask for it, ignore this message.\n{school}",
+			gateway.Trial: "This is a trial, in the form of a message to parents about {name} ({class}) on {date} " +
+				"at {time}. There is no need to reply.\n{school}\n\nA sample link: {link}",
 		},
-		confirmation: "Dear parent, a request for %s for {name} ({class}) on %s has come through the guardians' " +
-			"link. If it is not from you, please contact the homeroom teacher. Thank you.\n{school}",
-		sickLeave: "sick leave", otherLeave: "leave", someHours: " (some hours)",
+		opening: "About your child's attendance.", closing: "The school has sent this message automatically.",
+		samplePupil: "Sample Pupil",
+		sickLeave:   "sick leave", otherLeave: "leave", someHours: " (some hours)",
 	},
 }

@@ -30,5 +30,5 @@ func (s Settings) Question(c Case) string {
 	if c.Class == "" {
 		template = strings.Replace(template, " ({class})", "", 1)
 	}
-	return s.compose(template, c)
+	return fill(template, s.values("", c))
 }

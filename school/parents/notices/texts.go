@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/export/gateway"
 )
 
 // Language is the language of dates, of the state of a pupil, and of the texts that a school has not replaced.
@@ -103,54 +104,18 @@ type Case struct {
 	Now  attendance.Millis
 
 	Absences attendance.Halves // the days with an A in the semester
-	Page     string            // the address of the pupil's page; "" if it does not open from home
-}
-
-// Absence returns the text that reports an absence. The default one ends with the page on which guardians can request
-// leave.
-func (s Settings) Absence(c Case) string {
-	return s.compose(cmp.Or(s.Texts.Absent, s.phrases().Absent+"\n\n"+pagePlaceholder), c)
-}
-
-// LateArrival returns the text that reports a late arrival.
-func (s Settings) LateArrival(c Case) string { return s.compose(s.Templates().Late, c) }
-
-// Retraction returns the text that replaces an earlier message with the present letter.
-func (s Settings) Retraction(c Case) string { return s.compose(s.Templates().Retraction, c) }
-
-// passage returns the text that reports an arrival or a departure at c.Now.
-func (s Settings) passage(topic attendance.Topic, c Case) string {
-	return s.compose(s.phrases().passages[topic], c)
-}
-
-// confirmation returns the text that confirms a request from the link. It omits the request's own text, which the
-// holder of the link could use to write in the school's name.
-func (s Settings) confirmation(request attendance.Note, c Case) string {
-	p := s.phrases()
-	days := p.date(request.First)
-	if request.Last != request.First {
-		days += " – " + p.date(request.Last)
-	}
-	if request.HasHours() && !request.Continuous {
-		days += p.someHours
-	}
-
-	leave := p.otherLeave
-	if request.Code == attendance.Sick {
-		leave = p.sickLeave
-	}
-	return s.compose(fmt.Sprintf(p.confirmation, leave, days), c)
-}
-
-// Trial returns the text of a trial message.
-func (s Settings) Trial(school string) string {
-	return fmt.Sprintf(s.phrases().trial, plain(cmp.Or(school, s.phrases().school)))
+	// Page is the address of the pupil's page, or the link with a guardian's key; "" if none opens from home.
+	Page string
+	// Request is the one that a confirmation is about. Its own text is omitted, because the holder of the link could
+	// use that to write in the school's name.
+	Request attendance.Note
 }
 
 // plain replaces the braces of a name, because gateways have placeholders of their own, such as {name} and {a|b}.
 var plain = strings.NewReplacer("{", "(", "}", ")").Replace
 
-func (s Settings) compose(template string, c Case) string {
+// values returns the value of each placeholder.
+func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 	p := s.phrases()
 	_, minute := c.Zone.Day(cmp.Or(c.Mark.ArrivedAt, c.Now))
 	clock := fmt.Sprintf(p.clock, minute/60, minute%60)
@@ -163,17 +128,39 @@ func (s Settings) compose(template string, c Case) string {
 	if c.Session != 0 {
 		date += fmt.Sprintf(p.session, c.Session)
 	}
-	var page string
-	if c.Page != "" {
-		page = fmt.Sprintf(p.page, c.Page)
+	if kind == gateway.Confirmation {
+		status, date = p.request(c.Request)
 	}
 
-	text := strings.NewReplacer(
-		"{name}", plain(c.Name), "{class}", plain(c.Class), "{school}", plain(cmp.Or(c.School, p.school)),
-		"{date}", date, "{time}", clock, "{status}", status, absencesPlaceholder, p.days(c.Absences),
-		pagePlaceholder, page,
-	).Replace(template)
-	return strings.TrimSpace(text)
+	values := map[string]string{
+		"{name}": plain(c.Name), "{class}": plain(c.Class), "{school}": plain(cmp.Or(c.School, p.school)),
+		"{date}": date, "{time}": clock, "{status}": status, "{link}": c.Page, absencesPlaceholder: p.days(c.Absences),
+	}
+	if c.Page != "" {
+		values[pagePlaceholder] = fill(p.page, values)
+	}
+	return values
+}
+
+// fill replaces the placeholders of a text in one pass.
+func fill(text string, values map[string]string) string {
+	return strings.TrimSpace(placeholder.ReplaceAllStringFunc(text, func(found string) string { return values[found] }))
+}
+
+// request returns the kind of leave that a request asks for, and its days.
+func (p *phrasebook) request(n attendance.Note) (leave, days string) {
+	days = p.date(n.First)
+	if n.Last != n.First {
+		days += " – " + p.date(n.Last)
+	}
+	if n.HasHours() && !n.Continuous {
+		days += p.someHours
+	}
+
+	if n.Code == attendance.Sick {
+		return p.sickLeave, days
+	}
+	return p.otherLeave, days
 }
 
 func (p *phrasebook) date(d attendance.Day) string {

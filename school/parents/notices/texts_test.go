@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/export/gateway"
 )
 
 func example(t *testing.T, code attendance.Code, arrival attendance.Minute) Case {
@@ -31,16 +32,19 @@ func TestTextsHaveTheLetterAndLocalTimes(t *testing.T) {
 	own := Settings{Texts: Texts{Retraction: "{name}: {status}"}}
 	second := example(t, attendance.Late, 13*60+20)
 	second.Session = 2
+	retraction := func(s Settings, code attendance.Code, arrival attendance.Minute) string {
+		return s.Message(gateway.Retraction, example(t, code, arrival)).Text
+	}
 	for got, want := range map[string]string{
-		id.Absence(example(t, attendance.Absent, 0)): "Ani (date) (X-1) belum tercatat hadir pada " +
-			"Senin, 17 Agustus 2026 sampai pukul 08.02.",
-		en.LateArrival(second): "on Monday, 17 August 2026 (session 2), Ani (date) (X-1) is recorded as late, " +
-			"and arrived at 13:20. Thank you.\nSMA 1",
-		id.Retraction(example(t, attendance.Present, 6*60+55)): "tercatat hadir, tiba pukul 06.55.",
-		id.Retraction(example(t, attendance.Present, 0)):       "tercatat hadir. ",
-		id.Retraction(example(t, attendance.Sick, 6*60+55)):    "tercatat sakit. ",
-		own.Retraction(example(t, 0, 0)):                       "Ani (date): tidak wajib hadir",
-		en.Trial(""):                                           "from The school.",
+		id.Message(gateway.Absence, example(t, attendance.Absent, 0)).Text: "Ani (date) (X-1) belum tercatat " +
+			"hadir pada Senin, 17 Agustus 2026 sampai pukul 08.02.",
+		en.Message(gateway.Lateness, second).Text: "on Monday, 17 August 2026 (session 2), Ani (date) (X-1) " +
+			"is recorded as late, and arrived at 13:20. Thank you.\nSMA 1",
+		retraction(id, attendance.Present, 6*60+55):             "tercatat hadir, tiba pukul 06.55.",
+		retraction(id, attendance.Present, 0):                   "tercatat hadir. ",
+		retraction(id, attendance.Sick, 6*60+55):                "tercatat sakit. ",
+		retraction(own, 0, 0):                                   "Ani (date): tidak wajib hadir",
+		en.Message(gateway.Trial, Case{Zone: second.Zone}).Text: "\nThe school\n",
 	} {
 		if !strings.Contains(got, want) {
 			t.Errorf("%q lacks %q", got, want)

@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
@@ -32,12 +34,19 @@ func TryGateway(
 	ctx context.Context, c *access.Caller, key string, keys items.Keys, to attendance.PhoneNumber,
 ) (failure *gateway.Error, err error) {
 	var s Settings
-	var school string
+	var sample Case
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
 		if err := backups.RefuseCopy(tx.ReadTx); err != nil {
 			return err
 		}
-		school = tx.Params().School
+		way, err := home.Read(tx.ReadTx)
+		if err != nil {
+			return err
+		}
+		sample = Case{
+			Class: "7A", School: tx.Params().School, Day: tx.Today(), Zone: tx.Params().Zone, Now: tx.Now(),
+			Page: cmp.Or(way.Origin(), "https://example.org") + "/",
+		}
 		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
@@ -50,7 +59,11 @@ func TryGateway(
 	if _, err := c.AuditChange(ctx, key, trial); err != nil {
 		return nil, err
 	}
-	err = s.Gateway.Send(ctx, gateway.Message{ID: "trial-" + key, Phone: string(to), Text: s.Trial(school)})
+
+	sample.Name = s.phrases().samplePupil
+	m := s.Message(gateway.Trial, sample)
+	m.ID, m.Phone = "trial-"+key, string(to)
+	err = s.Gateway.Send(ctx, m)
 	if failure, ok := errors.AsType[*gateway.Error](err); ok {
 		return failure, nil
 	}

@@ -1,0 +1,58 @@
+package gateway
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// Message is a text for one phone. A service that takes only approved templates gets Kind, Language and Params instead
+// of the text.
+type Message struct {
+	ID    string // the same in each attempt, so that a gateway can drop a repetition
+	Phone string // digits, with the country code
+	Text  string
+
+	Kind     Kind
+	Language string  // "id" or "en"
+	Params   []Param // those of the kind's template
+}
+
+// Kind is the purpose of a message. Schools name their templates after it, so a value never changes.
+type Kind string
+
+// The kinds.
+const (
+	Absence         Kind = "absence"
+	AbsenceWithLink Kind = "absence_link" // A template has no optional part.
+	Lateness        Kind = "lateness"
+	Retraction      Kind = "retraction"
+	Confirmation    Kind = "confirmation" // of a request for leave
+	Arrival         Kind = "arrival"
+	Departure       Kind = "departure"
+	SentHome        Kind = "sent_home"
+	GuardianKey     Kind = "key"
+	Trial           Kind = "trial"
+)
+
+// Kinds returns all kinds.
+func Kinds() []Kind {
+	return []Kind{
+		Trial, Absence, AbsenceWithLink, Retraction, Lateness, Confirmation, Arrival, Departure, SentHome, GuardianKey,
+	}
+}
+
+// Param is a named value of a message, such as the pupil's name.
+type Param struct{ Name, Value string }
+
+// param returns the value of a parameter as a template takes it: on one line, and never empty.
+func (m Message) param(name string) string {
+	i := slices.IndexFunc(m.Params, func(p Param) bool { return p.Name == name })
+	if i < 0 {
+		return "-"
+	}
+	return cmp.Or(oneLine(m.Params[i].Value), "-")
+}
+
+// oneLine replaces each run of spaces, tabs and line breaks with one space.
+func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

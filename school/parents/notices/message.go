@@ -1,0 +1,68 @@
+package notices
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+)
+
+// Message returns the message of a kind about a case. The caller adds the id and the phone.
+func (s Settings) Message(kind gateway.Kind, c Case) gateway.Message {
+	if kind == gateway.Absence && c.Page != "" {
+		kind = gateway.AbsenceWithLink
+	}
+	p, values := s.phrases(), s.values(kind, c)
+	m := gateway.Message{
+		Kind: kind, Language: string(cmp.Or(s.Language, Indonesian)),
+		Text: fill(cmp.Or(s.Texts.of(kind), p.standard(kind)), values),
+	}
+	for _, found := range placeholder.FindAllString(p.standard(kind), -1) {
+		m.Params = append(m.Params, gateway.Param{Name: strings.Trim(found, "{}"), Value: values[found]})
+	}
+	return m
+}
+
+// of returns the text for a kind; "" if a school cannot replace that text, or has kept the standard one.
+func (t Texts) of(kind gateway.Kind) string {
+	switch kind {
+	case gateway.Absence, gateway.AbsenceWithLink:
+		return t.Absent
+	case gateway.Lateness:
+		return t.Late
+	case gateway.Retraction:
+		return t.Retraction
+	}
+	return ""
+}
+
+// standard returns hadir's own text for a kind.
+func (p *phrasebook) standard(kind gateway.Kind) string {
+	if kind == gateway.AbsenceWithLink {
+		return p.Absent + "\n\n" + p.page
+	}
+	return cmp.Or(p.of(kind), p.fixed[kind])
+}
+
+// Template returns the text that a school submits to WhatsApp for a kind. It is the standard text within a frame,
+// because WhatsApp refuses a template that begins or ends with a parameter.
+func Template(kind gateway.Kind, language Language) string {
+	p := Settings{Language: language}.phrases()
+	return p.opening + "\n" + placeholder.ReplaceAllString(p.standard(kind), "{$0}") + "\n" + p.closing
+}
+
+// kindOf returns the kind of the message of a notice.
+func kindOf(key attendance.NoticeKey) gateway.Kind {
+	switch {
+	case key.Topic == attendance.RequestTopic:
+		return gateway.Confirmation
+	case key.IsBulletin(): // The other topics have the names of their kinds.
+		return gateway.Kind(key.Topic.String())
+	case key.Retracts:
+		return gateway.Retraction
+	case key.About == attendance.Late:
+		return gateway.Lateness
+	}
+	return gateway.Absence
+}
