@@ -8,6 +8,12 @@ import (
 // BulletinLevel is the lowest command level with bulletins, announced notes and a guardian's choice.
 const BulletinLevel = 15
 
+// Lowest command levels of the later topics.
+const (
+	SentHomeLevel = 16
+	KeyLevel      = 16 // also of NoticeUsed
+)
+
 // Topic is what a bulletin reports. A bulletin is a [Notice] that reports something other than a letter, and so has no
 // hold and no retraction. The values are append-only, and 0 stands for a notice about a letter.
 type Topic uint8
@@ -17,12 +23,17 @@ const (
 	RequestTopic   Topic = 1 // a request for leave has come through the guardians' link
 	ArrivalTopic   Topic = 2
 	DepartureTopic Topic = 3
+	SentHomeTopic  Topic = 4 // the pupil was sent home ill
+	KeyTopic       Topic = 5 // a guardian has asked for a link that opens the guardians' pages once
 )
 
 // String returns the name used in the API.
 func (t Topic) String() string { return nameOf(topicNames, t) }
 
-var topicNames = map[Topic]string{RequestTopic: "request", ArrivalTopic: "arrival", DepartureTopic: "departure"}
+var topicNames = map[Topic]string{
+	RequestTopic: "request", ArrivalTopic: "arrival", DepartureTopic: "departure", SentHomeTopic: "sent_home",
+	KeyTopic: "key",
+}
 
 // IsBulletin reports whether the key is that of a bulletin.
 func (k NoticeKey) IsBulletin() bool { return k.Topic != 0 }
@@ -32,7 +43,7 @@ func (n Notice) checkBulletin() error {
 		return errors.New("a bulletin has a number, and reports no letter")
 	}
 	return cmp.Or(
-		checkRange("topic", n.Topic, RequestTopic, DepartureTopic), checkRange("session", n.Session, 0, MaxSessions),
+		checkRange("topic", n.Topic, RequestTopic, KeyTopic), checkRange("session", n.Session, 0, MaxSessions),
 	)
 }
 

@@ -25,6 +25,7 @@ const (
 	NoticeDiscarded NoticeState = 6 // by a person
 	NoticeExpired   NoticeState = 7
 	NoticeTold      NoticeState = 8 // a person has told the guardians instead
+	NoticeUsed      NoticeState = 9 // a phone has used the key that the message had; only for KeyTopic
 )
 
 // String returns the name used in the API.
@@ -33,6 +34,7 @@ func (s NoticeState) String() string { return nameOf(noticeStateNames, s) }
 var noticeStateNames = map[NoticeState]string{
 	NoticeWaiting: "waiting", NoticeSending: "sending", NoticeSent: "sent", NoticeFailed: "failed",
 	NoticeWithdrawn: "withdrawn", NoticeDiscarded: "discarded", NoticeExpired: "expired", NoticeTold: "told",
+	NoticeUsed: "used",
 }
 
 // IsOpen reports whether the message is still to be sent.
@@ -54,7 +56,7 @@ type NoticeKey struct {
 
 	// A bulletin has these instead of About and Retracts.
 	Topic  Topic
-	Number uint64 // the id of the request, or the count of the day's arrivals and departures that the phone was told
+	Number uint64 // the id of the note, or the count of the day's passages or keys that the phone was sent
 }
 
 // Retraction returns the key of the notice that retracts this one.
@@ -124,6 +126,11 @@ func (n Notice) MayHaveArrived() bool {
 	return n.State == NoticeSent || n.State == NoticeSending || n.Unsure > 0
 }
 
+// MayBecome reports whether a stored notice may change to a state. A sent one stays as it is, but a key is used once.
+func (n Notice) MayBecome(next NoticeState) bool {
+	return n.State != NoticeUsed && (n.State != NoticeSent || next == NoticeUsed)
+}
+
 func (n Notice) erase() Content {
 	n.Phone = ""
 	return n
@@ -138,10 +145,12 @@ func (n Notice) check() error {
 		return errors.New("a notice needs a pupil and a phone number")
 	case n.At != 0:
 		return errors.New("the state machine sets the time of a notice")
+	case n.State == NoticeUsed && n.Topic != KeyTopic:
+		return errors.New("only a key can be used")
 	}
 	return cmp.Or(
 		CheckDay("date", n.Day), n.checkContent(),
-		checkRange("code", n.Code, 0, NoSchool), checkRange("state", n.State, NoticeWaiting, NoticeTold),
+		checkRange("code", n.Code, 0, NoSchool), checkRange("state", n.State, NoticeWaiting, NoticeUsed),
 		checkRange("due", n.Due, 0, MaxMillis), checkRange("expires", n.Expires, 0, MaxMillis),
 		CheckText("fault", n.Fault, maxFault),
 	)
@@ -159,6 +168,10 @@ func (n Notice) checkContent() error {
 
 func (n Notice) level() uint32 {
 	switch {
+	case n.Topic == KeyTopic:
+		return KeyLevel
+	case n.Topic == SentHomeTopic:
+		return SentHomeLevel
 	case n.hasLayout3():
 		return BulletinLevel
 	case n.State == NoticeTold || (n.UserID != 0 && n.Phone == ""):

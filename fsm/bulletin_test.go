@@ -88,3 +88,32 @@ func TestBulletinsAreApartAndFewAreKept(t *testing.T) {
 	c.done(attendance.EraseUser{UserID: 2})
 	wantStored(0)
 }
+
+func TestKeyIsUsedOnce(t *testing.T) {
+	c, day := newClass(t)
+	key := attendance.NoticeKey{UserID: 2, Day: day, Phone: mothersPhone, Topic: attendance.KeyTopic, Number: 1}
+	change := func(state attendance.NoticeState) attendance.PutFact {
+		n := store.Notice{Notice: attendance.Notice{NoticeKey: key}}
+		view(t, c.Machine, func(tx *store.ReadTx) {
+			all, err := tx.Bulletins(2)
+			if err != nil {
+				t.Error(err)
+			}
+			if len(all) > 0 {
+				n = all[0]
+			}
+		})
+		n.State = state
+		return n.Put()
+	}
+	if level := (attendance.Command{Body: change(attendance.NoticeSending)}).Level(); level != attendance.KeyLevel {
+		t.Errorf("a key needs the level %d", level)
+	}
+
+	c.done(change(attendance.NoticeSending))
+	c.done(change(attendance.NoticeSent))
+	c.refused(change(attendance.NoticeWaiting), attendance.FactChanged)
+	c.done(change(attendance.NoticeUsed))
+	c.refused(change(attendance.NoticeUsed), attendance.FactChanged)
+	c.refused(change(attendance.NoticeSent), attendance.FactChanged)
+}

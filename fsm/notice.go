@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// putNotice creates the only notice with its key, or changes one that is not sent yet.
+// putNotice creates the only notice with its key, or changes one; see [attendance.Notice.MayBecome].
 func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.Outcome, error) {
 	if _, reason, err := a.changeableUser(n.UserID); err != nil || reason != attendance.NoReason {
 		return a.refuseOrFail(reason, f.ID, err)
@@ -24,7 +24,7 @@ func (a *applier) putNotice(f attendance.Fact, n attendance.Notice) (attendance.
 	}
 
 	switch old := find(n.NoticeKey); {
-	case old.ID != f.ID || old.Seq != f.Seq || old.State == attendance.NoticeSent:
+	case old.ID != f.ID || old.Seq != f.Seq || !old.MayBecome(n.State):
 		return a.refuse(attendance.FactChanged, f.ID)
 	case n.Retracts && !find(n.Original()).MayHaveArrived():
 		return a.refuse(attendance.UnknownFact, f.ID)

@@ -59,7 +59,7 @@ func (r *ReadTx) Bulletins(pupil uint64) (all []Notice, err error) {
 	return all, err
 }
 
-// DropPassages deletes the bulletins about a pupil's arrivals and departures before a day.
+// DropPassages deletes the bulletins about a pupil before a day, except for the confirmations of requests.
 func (t *Tx) DropPassages(pupil uint64, before attendance.Day) error {
 	all, err := t.Bulletins(pupil)
 	for _, n := range all {

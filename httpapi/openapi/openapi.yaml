@@ -5486,9 +5486,9 @@ components:
         seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
         user_id: {type: integer, examples: [3], description: 'Pupil.'}
         date: {$ref: '#/components/schemas/Date', description: 'Day of the session, or of the first attempt.'}
-        topic: {enum: [request, arrival, departure], examples: [arrival], description: 'What it reports.'}
+        topic: {enum: [request, arrival, departure, sent_home, key], examples: [arrival], description: 'What it reports.'}
         note_id: {type: integer, examples: [7], description: 'The request that it confirms.'}
-        state: {enum: [sending, sent, waiting, failed], examples: [sent], description: 'State of its last attempt.'}
+        state: {enum: [sending, sent, waiting, failed, used], examples: [sent], description: 'State of its last attempt. A key is used once.'}
         fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
     NoticesDecided:
       type: object
