@@ -80,12 +80,14 @@ func (n *fakeNode) Applied() uint64 {
 }
 
 func (n *fakeNode) Propose(ctx context.Context, req cluster.Request) (cluster.Result, error) {
-	if req.Command.Body.Op() != attendance.OpListSession {
+	note, _ := req.Command.Body.(attendance.Audit)
+	isSignIn := req.Command.Body.Op() == attendance.OpListSession || note.Action == access.SignInAction
+	if !isSignIn {
 		n.arrive(&n.lag.proposals, &n.lag.onLeader)
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if req.Command.Body.Op() == attendance.OpListSession && !n.listSessions {
+	if isSignIn && !n.listSessions {
 		return cluster.Result{}, nil
 	}
 	n.proposed++

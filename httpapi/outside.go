@@ -3,6 +3,7 @@ package httpapi
 import (
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/cluster"
@@ -14,6 +15,10 @@ import (
 // refusedBodyTimeout replaces Config.BodyTimeout for a request beyond the share. The server reads its body before it
 // responds, so one visitor could hold all connections with bodies that never arrive.
 const refusedBodyTimeout = 20 * time.Millisecond
+
+// strictTransport makes a browser use only HTTPS for a year. It omits the subdomains, which may be other sites of the
+// school. The ordinary listener never sends it: a phone that lacks the school's authority could not go on.
+const strictTransport = "max-age=31536000"
 
 // ServeOutside is the http.HandlerFunc of the listener at which a tunnel points. Each of its requests is from outside,
 // and reaches only the routes that are open there.
@@ -31,12 +36,30 @@ func (a *API) handleOutside(r *auth.Request) error {
 		if err != nil {
 			return err
 		}
+		if r.IsForwardedPlain() && r.Home.Address != "" {
+			return redirectToPublic(r)
+		}
+		if r.Secure() {
+			r.Header().Set("Strict-Transport-Security", strictTransport)
+		}
 		return a.handle(a.router, r)
 	})
 	if errors.Is(err, auth.ErrOverShare) && r.HTTP.ContentLength != 0 {
 		r.ReadWithin(refusedBodyTimeout)
 	}
 	return err
+}
+
+// redirectToPublic sends a client to the same path at the public address, without reading the body. No part of the
+// request can change the host. The status keeps the method, so that a program never takes a page for its answer.
+func redirectToPublic(r *auth.Request) error {
+	to := r.Home.Address + "/" + strings.TrimLeft(r.HTTP.URL.EscapedPath(), "/")
+	if query := r.HTTP.URL.RawQuery; query != "" {
+		to += "?" + query
+	}
+	r.Header().Set("Location", to)
+	r.Writer().WriteHeader(http.StatusPermanentRedirect)
+	return nil
 }
 
 // isCrossOrigin reports whether a page of another site has made a browser send a change.

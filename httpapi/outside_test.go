@@ -42,7 +42,7 @@ func TestCookiesOutsideAreSecureUnderAPublicHTTPSAddress(t *testing.T) {
 	for _, tc := range []struct {
 		address, proto string
 		want           bool
-	}{{publicOrigin, "", true}, {publicOrigin, "http", true}, {"", "https", true}, {"", "", false}} {
+	}{{publicOrigin, "", true}, {"", "https", true}, {"", "", false}} {
 		out := w.outside(home.Settings{IsOpen: true, AdmitsMembers: true, Address: tc.address})
 		cookies := out.signIn(emails[aniID], testPassword, "X-Forwarded-Proto", tc.proto).Cookies()
 		if len(cookies) != 2 || cookies[0].Secure != tc.want || cookies[1].Secure != tc.want {

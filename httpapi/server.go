@@ -56,7 +56,7 @@ func (a *API) ServeMachine(w http.ResponseWriter, r *http.Request) {
 }
 
 func (a *API) serve(w http.ResponseWriter, r *http.Request, handle func(*auth.Request) error) {
-	req := &auth.Request{}
+	req := a.auth.NewRequest()
 	applied := a.Node.Applied() // all reads of this request see at least this much
 	req.Request = a.web.NewRequest(w, r, func(status int) error { return beforeResponse(req, status, applied) })
 	defer a.finish(req)
@@ -66,9 +66,12 @@ func (a *API) serve(w http.ResponseWriter, r *http.Request, handle func(*auth.Re
 	}
 }
 
-// beforeResponse refuses a response without a consulted scope, and sets the headers that
+// beforeResponse refuses a response without a consulted scope, and a file without its record. It sets the headers that
 // depend on what the cluster has done.
 func beforeResponse(r *auth.Request, status int, applied uint64) error {
+	if err := r.CheckAttached(); err != nil && status < http.StatusBadRequest {
+		return err
+	}
 	if r.Caller != nil {
 		if status < http.StatusBadRequest && r.Problem == "" { // a problem may redirect to the sign-in page
 			if err := r.Cleared(); err != nil {

@@ -6,14 +6,27 @@ import "time"
 type AccountPage struct {
 	Inputs
 	Person    Person
-	Temporary bool // the password must be changed
+	Temporary bool // another user has set the password
+	Guessable bool // it is made of the user's or the school's names
 	Sessions  []Session
+	Uses      []Use
+}
+
+// MustChange reports whether the password must be changed before any other page opens.
+func (p AccountPage) MustChange() bool { return p.Temporary || p.Guessable }
+
+// Use is a sign-in or a download from home.
+type Use struct {
+	Action string // of its event
+	What   string // the browser or the file; "" if it is unknown
+	At     time.Time
 }
 
 // Session is a browser or a program that is signed in.
 type Session struct {
-	ID      string
-	Device  string // "" if it is unknown
-	Since   time.Time
-	Current bool
+	ID       string
+	Device   string // "" if it is unknown
+	Since    time.Time
+	Current  bool
+	FromHome bool
 }

@@ -7,6 +7,7 @@ type Audit struct {
 	Inputs
 	List
 	Person, Type, Node string // filter, as entered
+	FromHome           bool   // only sign-ins and downloads from home
 	Types, Nodes       []string
 	People             []Link // people that match Person, if there are several
 	Rows               []Event
@@ -24,6 +25,7 @@ type Event struct {
 	At        time.Time
 	Node      string
 	Person    string // name of the person that it concerns; "" for none
+	What      string // the browser or the file of a use from home
 	User      uint64 // id of that person
 	Principal string // caller, such as user:7
 	Via       string // name of the API token that acted for the caller; "" for none

@@ -21,7 +21,8 @@ type source struct {
 	owner   uint64
 	network netip.Prefix
 	known   bool // the browser has signed in before
-	outside bool
+	outside bool // at the outside listener
+	exposed bool // see home.MayBeStranger
 }
 
 // attempt identifies the attempts of one source on one account.
@@ -30,6 +31,10 @@ type attempt struct {
 	user    uint64
 	login   string               // folded; only if no user has it
 	browser attendance.SessionID // only for the account's own browsers
+
+	// These are set only for a stranger.
+	epoch  uint64 // of the user's sessions, so that a new password starts with new counts
+	wasOwn bool   // the browser was the account's own in an earlier epoch
 }
 
 // Limits of failed sign-ins. Each failure counts for its attempt, and for its source. When the source has reached its
@@ -40,7 +45,7 @@ var (
 	reserve    = limit{burst: 3, every: 10 * time.Minute}
 )
 
-// Limits of failed sign-ins from outside, where addresses are plenty. A visitor has perVisitor in the place of
+// Limits of failed sign-ins from the internet, where addresses are plenty. A visitor has perVisitor in the place of
 // perAttempt, and all new browsers together have perAccount. That is five times as much, so one visitor cannot use it
 // up. The account's own browsers and the school's network never count there.
 var (
@@ -62,12 +67,14 @@ func (at attempt) buckets() (own, shared, reserved bucket) {
 	return own, bucket{perSource, attempt{source: at.source}}, bucket{reserve, at}
 }
 
-// isStranger reports whether an attempt comes from outside, and from a browser other than the account's own.
-func (at attempt) isStranger() bool { return at.outside && at.owner == 0 }
+// isStranger reports whether an attempt may come from the internet, and comes from a browser other than the account's
+// own.
+func (at attempt) isStranger() bool { return at.exposed && at.owner == 0 }
 
-// accountBucket has the failures of all strangers on the account of an attempt.
+// accountBucket has the failures of all strangers on the account of an attempt. The former browsers of the account
+// have their own, so that guessing cannot keep a person out after a reset of the password.
 func (at attempt) accountBucket() bucket {
-	return bucket{perAccount, attempt{user: at.user, login: at.login}}
+	return bucket{perAccount, attempt{user: at.user, login: at.login, epoch: at.epoch, wasOwn: at.wasOwn}}
 }
 
 // failures counts failed sign-ins.
@@ -151,11 +158,13 @@ const waitingOutside = 32
 
 // hashers bounds the passwords that are hashed at a time: one for equal attempts, half of all for a source. So a flood
 // waits behind itself, and delays other requests by a few hashes. The whole outside gets a quarter, with pauses.
+// On a public server the strangers wait apart, so that they cannot fill the queue of an account's own browser.
 type hashers struct {
 	clock     clock.Clock
 	byAttempt *password.Limiters[attempt]
 	bySource  *password.Limiters[source]
 	outside   *password.Limiter
+	strangers *password.Limiter
 	all       *password.Limiter
 }
 
@@ -166,6 +175,7 @@ func newHashers(n int, c clock.Clock) hashers {
 		byAttempt: password.NewLimiters[attempt](1, waitingPerHasher),
 		bySource:  password.NewLimiters[source](half, waitingPerHasher*half),
 		outside:   password.NewLimiter(max(1, n/4), waitingOutside),
+		strangers: password.NewLimiter(n, waitingPerHasher*n),
 		all:       password.NewLimiter(n, waitingPerHasher*n),
 	}
 }
@@ -177,6 +187,9 @@ func (h hashers) do(ctx context.Context, at attempt, f func() error) error {
 		return h.bySource.Do(ctx, at.source, func() error {
 			if at.outside {
 				return h.outside.Do(ctx, func() error { return h.withPause(ctx, inAll) })
+			}
+			if at.isStranger() {
+				return h.strangers.Do(ctx, inAll)
 			}
 			return inAll()
 		})

@@ -14,7 +14,9 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -80,52 +82,84 @@ const MaxLogin = 512
 // ErrWrongPassword is the problem of a failed sign-in. It does not reveal what is wrong.
 var ErrWrongPassword = problem.New(problem.CodeUnauthenticated, "The login or the password is wrong.")
 
-// account is what signing in needs of the state.
+// account is what signing in needs of the state, for one request with one password.
 type account struct {
 	user      attendance.User // zero for an unknown login
-	hash      string          // "" if the user cannot sign in
-	temporary bool            // the password
+	hash      string          // "" if the password cannot be right
+	temporary bool            // the stored password
+	guessable bool            // the password of the request
+	refused   bool            // it counts as wrong for that reason
+	exposed   bool            // see home.MayBeStranger
 	secret    attendance.Secret
 	global    uint64 // epoch of all sessions
 }
 
-// readAccount returns the account of the user whom find returns.
+// readAccount returns the account of the user whom find returns, for a request with a password. With store.ErrNotFound
+// it returns an account without a user.
 func (a *Authenticator) readAccount(
-	ctx context.Context, how cluster.Read, find func(*store.ReadTx) (attendance.User, error),
+	ctx context.Context, r *web.Request, text string, how cluster.Read,
+	find func(*store.ReadTx) (attendance.User, error),
 ) (acc account, err error) {
 	_, err = a.Node.Read(ctx, how, func(tx *store.ReadTx) (err error) {
 		if acc.secret, err = access.SessionSecret(tx); err != nil {
 			return err
 		}
 		acc.global = tx.Meta().SessionEpoch
-		acc.user, err = find(tx)
-		if acc.user.Active {
-			acc.hash = tx.PasswordHash(acc.user.ID)
-			acc.temporary = tx.HasTemporaryPassword(acc.user.ID)
+		if acc.exposed, err = home.MayBeStranger(tx, r.IsOutside); err != nil {
+			return err
 		}
-		return err
+		if acc.user, err = find(tx); err != nil {
+			return err
+		}
+		return acc.readPassword(tx, r, text)
 	})
 	return acc, err
+}
+
+// readPassword sets what concerns the password. A refused one gets no hash, so it fails and counts like a wrong one.
+func (acc *account) readPassword(tx *store.ReadTx, r *web.Request, text string) error {
+	own, err := people.OwnNames(tx, acc.user)
+	if err != nil {
+		return err
+	}
+	refuses, err := home.RefusesGuessable(tx, r.IsOutside)
+	if err != nil {
+		return err
+	}
+
+	acc.guessable = own.Guess(text)
+	acc.refused = refuses && acc.guessable
+	acc.temporary = tx.HasTemporaryPassword(acc.user.ID)
+	if acc.user.Active && !acc.refused {
+		acc.hash = tx.PasswordHash(acc.user.ID)
+	}
+	return nil
 }
 
 // attemptBy returns the attempt of a request on the account. earlier is the last session of its client, or zero. A
 // browser is the account's own until all sessions of the user end.
 func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
-	user, known := acc.user.ID, earlier.User != 0
-	if known && earlier.User == user && earlier.Epoch >= acc.user.SessionEpoch {
-		return attempt{source: source{owner: user, outside: r.IsOutside}, user: user, browser: earlier.ID}
+	at := attempt{source: source{outside: r.IsOutside, exposed: acc.exposed}, user: acc.user.ID}
+	wasOwn := earlier.User != 0 && earlier.User == at.user
+	if wasOwn && earlier.Epoch >= acc.user.SessionEpoch {
+		at.owner, at.browser = at.user, earlier.ID
+		return at
 	}
-	return attempt{source: source{network: networkOf(r.Address()), known: known, outside: r.IsOutside}, user: user}
+
+	at.network, at.known = networkOf(r.Address()), earlier.User != 0
+	if at.exposed {
+		at.epoch, at.wasOwn = acc.user.SessionEpoch, wasOwn
+	}
+	return at
 }
 
 // SignIn checks a password and starts a session, which it also stores in the browser. login is any identifier that
 // signs in. An unknown one gets the response of a wrong password, in the same time.
 func (a *Authenticator) SignIn(r *web.Request, login, password string) (Session, error) {
 	name := attendance.ParseLogin(login)
+	find := func(tx *store.ReadTx) (attendance.User, error) { return tx.Holder(name) }
 	acc, err := a.verify(r, password, func() (account, attempt, error) {
-		acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
-			return tx.Holder(name)
-		})
+		acc, err := a.readAccount(r.Context(), r, password, cluster.Read{}, find)
 		known := err == nil
 		if !known && !errors.Is(err, store.ErrNotFound) {
 			return acc, attempt{}, err

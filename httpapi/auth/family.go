@@ -84,7 +84,7 @@ type linkUse struct {
 
 // VisitOf returns the request as a visit to the link with a code. All visitors without an address are one network.
 func (r *Request) VisitOf(code string) link.Visit {
-	if !r.IsOutside {
+	if !r.MayBeStranger() {
 		return link.Visit{Code: code}
 	}
 	return link.Visit{Code: code, Outside: networkOf(r.Address()).String()}

@@ -6,8 +6,11 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 // Opening is for whom a route is open at the outside listener.
@@ -52,6 +55,19 @@ func (r *Route) IsOpenTo(req *web.Request) bool {
 func admitsUser(r *web.Request, u attendance.User, hasTemporaryPassword bool) bool {
 	isMember := u.Role == attendance.Student || u.Role == attendance.Teacher
 	return !r.IsOutside || r.Home.IsOpenToMembers() && isMember && !hasTemporaryPassword
+}
+
+// MayBeStranger is home.MayBeStranger for the request. Without a readable state, every client may be one.
+func (r *Request) MayBeStranger() (mayBe bool) {
+	_, err := r.auth.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		mayBe, err = home.MayBeStranger(tx, r.IsOutside)
+		return err
+	})
+	if err != nil {
+		r.auth.Log.Debug("cannot read whether the server is public", "request", r.ID, "error", err)
+		return true
+	}
+	return mayBe
 }
 
 // visitor is a client as the limits count it. An address outside shares no count with the same address at school.

@@ -39,7 +39,7 @@ func TestManyVisitorsDisplaceNoCountOfAnAccount(t *testing.T) {
 	f, now := newFailures(), time.Unix(1_800_000_000, 0)
 	from := func(n int) source {
 		address := netip.AddrFrom4([4]byte{198, 18, byte(n >> 8), byte(n)})
-		return source{network: networkOf(address), outside: true}
+		return source{network: networkOf(address), outside: true, exposed: true}
 	}
 	for n := range perAccount.burst {
 		f.add(now, attempt{source: from(n), user: 1})

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
@@ -38,6 +39,9 @@ func (a *Authenticator) SetPassword(r *Request, key string, change people.Passwo
 			return Session{}, err
 		}
 	}
+	if err := a.checkOwnChange(r, change); err != nil {
+		return Session{}, err
+	}
 	hash, err := a.Hash(r.Context(), change.Password)
 	if err != nil {
 		return Session{}, err
@@ -46,13 +50,34 @@ func (a *Authenticator) SetPassword(r *Request, key string, change people.Passwo
 	if err != nil || change.User != r.User.ID {
 		return Session{}, err
 	}
-	s, err := a.renew(r, result)
+	s, err := a.renew(r, change.Password, result)
 	if err != nil {
 		a.Log.Warn("password was set without a new session", "request", r.ID, "error", err)
 		DropCookie(r.Request)
 		return Session{}, nil
 	}
 	return s, nil
+}
+
+// checkOwnChange refuses a new password that would lock its own caller out, because it counts as wrong.
+func (a *Authenticator) checkOwnChange(r *Request, change people.PasswordChange) error {
+	if change.User != r.User.ID {
+		return nil
+	}
+	acc, err := a.accountOf(r, change.User, change.Password)
+	if err != nil {
+		return err
+	}
+	if acc.refused {
+		return problem.InvalidField("password", invalid.Common)
+	}
+	return nil
+}
+
+// accountOf is readAccount for the user with an id.
+func (a *Authenticator) accountOf(r *Request, id uint64, text string) (account, error) {
+	find := func(tx *store.ReadTx) (attendance.User, error) { return tx.User(id) }
+	return a.readAccount(r.Context(), r.Request, text, cluster.Read{}, find)
 }
 
 // ConfirmPassword checks the password of the caller again, before an action that a stolen session must not allow.
@@ -66,9 +91,7 @@ func (a *Authenticator) ConfirmPassword(r *Request, text string) error {
 // confirm checks the present password of a user. Attempts are limited as at sign-in.
 func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 	_, err := a.verify(r.Request, text, func() (account, attempt, error) {
-		acc, err := a.readAccount(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (attendance.User, error) {
-			return tx.User(id)
-		})
+		acc, err := a.accountOf(r, id, text)
 		if err != nil {
 			return acc, attempt{}, err
 		}
@@ -83,10 +106,11 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 
 // renew starts a session of the epoch that a change of password began. A later change that
 // ends the sessions ends this one too.
-func (a *Authenticator) renew(r *Request, result cluster.Result) (Session, error) {
+func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (Session, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 	defer cancel()
-	acc, err := a.readAccount(ctx, cluster.Read{MinIndex: result.Index}, func(tx *store.ReadTx) (attendance.User, error) {
+	how := cluster.Read{MinIndex: result.Index}
+	acc, err := a.readAccount(ctx, r.Request, text, how, func(tx *store.ReadTx) (attendance.User, error) {
 		e, err := tx.Event(result.Outcome.Seq)
 		if err != nil {
 			return attendance.User{}, err

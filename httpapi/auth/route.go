@@ -68,7 +68,13 @@ type Request struct {
 	*web.Request
 	*access.Caller        // nil for a guest
 	Route          *Route // nil if no route matches
+
+	auth       *Authenticator
+	isAttached bool
 }
+
+// NewRequest returns a request without a caller. Its web.Request has yet to be set.
+func (a *Authenticator) NewRequest() *Request { return &Request{auth: a} }
 
 // Read is Caller.Read in the context of the request.
 func (r *Request) Read(how cluster.Read, f func(*access.Scope) error) (cluster.Freshness, error) {

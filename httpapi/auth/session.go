@@ -1,15 +1,17 @@
 package auth
 
 import (
-	"encoding/binary"
 	"errors"
 	"net/http"
 	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
 )
 
 const cookieName = "hadir_session"
@@ -82,13 +84,25 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	if err != nil {
 		return nil, err
 	}
-	if r.IsOutside && (c.APIToken != 0 || !admitsUser(r, c.User, c.MustChangePassword)) {
+	if r.IsOutside && (c.APIToken != 0 || !admitsUser(r, c.User, c.HasTemporaryPassword)) {
 		return nil, access.ErrNoSession
 	}
 	if inCookie && (c.APIToken != 0 || c.Device != nil && !c.Device.Scope.NeedsPairing()) {
 		return nil, access.ErrNoSession
 	}
+	if err := a.checkSession(r, c); err != nil {
+		return nil, err
+	}
 	return c, nil
+}
+
+// checkSession is home.CheckSession. Most sessions need no read.
+func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
+	if !c.MayBeGuessed() {
+		return nil
+	}
+	_, err := a.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error { return home.CheckSession(tx, c) })
+	return err
 }
 
 // Session is a new session.
@@ -102,16 +116,17 @@ type Session struct {
 
 // startSession returns a new session, and stores it in the browser.
 func (a *Authenticator) startSession(r *web.Request, acc account) (Session, error) {
-	id, err := access.RandomBytes(a.Rand, 8)
+	id, err := access.NewSessionID(a.Rand, access.Marks{IsGuessable: acc.guessable, FromOutside: r.IsOutside})
 	if err != nil {
 		return Session{}, err
 	}
 	now := a.Clock.Now()
 	c := access.Claims{
 		User: acc.user.ID, Epoch: acc.user.SessionEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
-		Expires: attendance.MillisOf(now.Add(access.SessionLife(acc.user))), ID: attendance.SessionID(binary.BigEndian.Uint64(id)),
+		Expires: attendance.MillisOf(now.Add(access.SessionLife(acc.user))), ID: id,
 	}
-	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires, MustChangePassword: acc.temporary}
+	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
+	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
 	if a.admitToQueue(c.User, attendance.OpListSession) {

@@ -21,6 +21,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -76,6 +77,9 @@ func (l *Live) Subscribe(r *auth.Request) error {
 		if topics.Has(topic) && rights.Reach[kind] == access.None {
 			return problem.Forbidden("The topic " + topic.String() + " needs another role.")
 		}
+	}
+	if r.IsOutside { // The servers are closed there. The other topics of the client go on.
+		topics = topics.Without(stream.Cluster)
 	}
 	if topics.Has(stream.Attendance) && kind != access.Admin {
 		topics = topics.With(stream.Totals) // administrators see all events and can count
@@ -200,13 +204,13 @@ func (l *Live) recheck(c *access.Caller) func(context.Context) (stream.Audience,
 	}
 }
 
-// checkWayIn returns access.ErrNoSession for a caller outside whom the school no longer admits.
+// checkWayIn returns access.ErrNoSession for a caller from the internet whom the school no longer admits.
 func checkWayIn(c *access.Caller, s *access.Scope) error {
-	if !c.ThroughTunnel() {
-		return nil
+	if err := home.CheckSession(s.ReadTx, c); err != nil || !c.ThroughTunnel() {
+		return err
 	}
-	settings, err := home.Read(s.ReadTx)
-	if err == nil && !settings.IsOpenToMembers() {
+	way, err := home.Read(s.ReadTx)
+	if err == nil && !way.IsOpenToMembers() {
 		return access.ErrNoSession
 	}
 	return err
@@ -299,7 +303,7 @@ func rights(e attendance.Event) stream.Rights {
 			return stream.Rights{Users: []uint64{d.Owner}}
 		}
 	case attendance.AuditNote:
-		return stream.Rights{Everyone: d.Subject == home.Item.Name()}
+		return stream.Rights{Everyone: d.Subject == home.Item.Name() || d.Subject == settings.GuardPasswords.Item()}
 	case attendance.SecretChange:
 		return stream.Rights{Everyone: d.Name == access.SecretName}
 	case attendance.GroupChange, attendance.MembershipChange, attendance.Promotion:

@@ -6814,7 +6814,7 @@ components:
         user: {$ref: '#/components/schemas/User', description: User who is signed in.}
         must_change_password:
           type: boolean
-          description: Present while the user has a password that another user has set. Ask for a new one, as the pages do.
+          description: Present while the user has a password that another user has set, or one of the user's or the school's own names and numbers. Ask for a new one, as the pages do.
           examples: [true]
     ListedSession:
       type: object
@@ -6826,6 +6826,7 @@ components:
         created_at: {$ref: '#/components/schemas/Time', description: Time of the sign-in.}
         expires_at: {$ref: '#/components/schemas/Time', description: Time at which the session ends.}
         current: {type: boolean, description: The request belongs to this session., examples: [true]}
+        from_outside: {type: boolean, description: Present if the sign-in has come through a tunnel., examples: [true]}
     SessionEnd:
       type: object
       additionalProperties: false

@@ -3,6 +3,7 @@ package pages
 import (
 	"net/http"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
@@ -14,7 +15,7 @@ const accountPath = "/account"
 
 // accountRoutes returns forms without a key: they are safe to repeat, and a second attempt may have another password.
 func (s *Site) accountRoutes() []auth.Route {
-	p, self := newPage(s, "account", readAccount), access.SignedIn.About(access.Self)
+	p, self := newPage(s, "account", s.readAccount), access.SignedIn.About(access.Self)
 	return []auth.Route{
 		get(accountPath, self, p.show).FromHome(),
 		post(accountPath+"/password", self, p.form(s.changePassword)).ForRescue().FromHome(),
@@ -29,11 +30,11 @@ func needsOwnPassword(route auth.Route) bool {
 	return forUsers && route.Method == http.MethodGet && !route.Part && route.Path != accountPath
 }
 
-// withOwnPassword sends a user with a temporary password to the form that changes it. The change needs a leader, so
-// without one the user may check in first.
+// withOwnPassword sends a user with a temporary or guessable password to the form that changes it. The change needs a
+// leader, so without one the user may check in first.
 func (s *Site) withOwnPassword(next handler) handler {
 	return func(r *auth.Request) error {
-		if r.Caller == nil || !r.MustChangePassword || s.Node.Status().Leader == "" {
+		if r.Caller == nil || !r.MustChangePassword() || s.Node.Status().Leader == "" {
 			return next(r)
 		}
 		if err := r.Need(r.Context(), r.User.ID); err != nil { // every response must consult the scope
@@ -44,15 +45,25 @@ func (s *Site) withOwnPassword(next handler) handler {
 	}
 }
 
-func readAccount(r *request, d *ui.AccountPage) error {
+func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 	d.Person = uiPerson(r.User)
 	return r.readState(func(tx *access.Scope) error {
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
+		d.Guessable = access.MarksOf(r.Claims().ID).IsGuessable
 		zone := site(tx.Params().Zone)
+		uses, err := s.uses.Own(tx)
+		if err != nil {
+			return err
+		}
+		for _, u := range uses {
+			d.Uses = append(d.Uses, ui.Use{Action: u.Action, What: u.Note, At: zone.local(u.At)})
+		}
+
 		sessions, err := r.Sessions(tx, r.User.ID)
 		for _, one := range sessions {
 			d.Sessions = append(d.Sessions, ui.Session{
 				ID: one.ID.String(), Device: one.Device, Since: zone.local(one.Issued), Current: one.Current,
+				FromHome: access.MarksOf(one.ID).FromOutside,
 			})
 		}
 		return err
@@ -68,8 +79,29 @@ func (s *Site) changePassword(r *request, in *form, _ *ui.AccountPage) (next, er
 	if err != nil {
 		return nil, err
 	}
+	if err := refuseGuessable(r, change.Password, attendance.PutUser{UserID: r.User.ID}); err != nil {
+		return nil, err
+	}
 	_, err = s.Auth.SetPassword(r.Request, in.key, change)
 	return done(accountPath, "password_changed"), err
+}
+
+// refuseGuessable returns an invalid.Field for a new password of the own names of a user. of is the command that
+// creates the user, or has only the id. The API accepts such a password, and the pages then ask for another one.
+func refuseGuessable(r *request, text string, of attendance.PutUser) error {
+	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
+		u := of.Apply(attendance.User{})
+		if of.UserID != 0 {
+			if u, err = tx.User(of.UserID); err != nil {
+				return err
+			}
+		}
+		own, err := people.OwnNames(tx.ReadTx, u)
+		if err != nil {
+			return err
+		}
+		return own.Check(text)
+	})
 }
 
 func endOwnSession(r *request, in *form, _ *ui.AccountPage) (next, error) {

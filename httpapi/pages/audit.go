@@ -29,7 +29,7 @@ const (
 )
 
 func (s *Site) auditRoutes() []auth.Route {
-	audit := newPage(s, "admin", s.readAudit, "who", "event_type", "node_id", "before", "at")
+	audit := newPage(s, "admin", s.readAudit, "who", "event_type", "node_id", "from_home", "before", "at")
 	return []auth.Route{
 		get(auditPath, access.Admins, audit.show),
 		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "cursor").show),
@@ -47,7 +47,8 @@ var tones = map[attendance.EventType]string{
 func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	q := r.query
 	events, who := register.ReadEvents(q), strings.TrimSpace(q.Text("who"))
-	events.Omit = attendance.ObservationFact
+	d.FromHome = q.Flag("from_home")
+	events.Omit, events.FromHome = attendance.ObservationFact, d.FromHome
 	d.At, d.Person = q.Number("at", 1, input.MaxID-1, 0), who
 	d.Type, d.Types = q.Text("event_type"), eventTypes()
 	d.Node, d.Nodes = q.Text("node_id"), s.nodeNames(q.Text("node_id"))
@@ -55,7 +56,8 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 		return r.refuseQuery(err)
 	}
 
-	filter := []string{"who", who, "event_type", d.Type, "node_id", d.Node}
+	others := []string{"event_type", d.Type, "node_id", d.Node, "from_home", q.Text("from_home")}
+	filter := append([]string{"who", who}, others...)
 	if d.At != 0 {
 		events.Before = d.At + 1
 	}
@@ -78,7 +80,7 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 				for _, u := range found {
 					d.People = append(d.People, ui.Link{
 						Name: u.Name + " · " + people.Mention(u),
-						Href: address(auditPath, "who", fmt.Sprint("#", u.ID), "event_type", d.Type, "node_id", d.Node),
+						Href: address(auditPath, append([]string{"who", fmt.Sprint("#", u.ID)}, others...)...),
 					})
 				}
 				return nil
@@ -120,6 +122,9 @@ func auditRow(tx *store.ReadTx, e attendance.Event, names func(uint64) (string, 
 		if err := describeNote(tx, note, &row); err != nil {
 			return row, err
 		}
+	}
+	if note, isUse := access.UseFromHome(e); isUse {
+		row.Type, row.What = note.Action, note.Note
 	}
 	if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoticeFact {
 		row.Type = "notice"

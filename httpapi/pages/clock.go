@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -134,6 +135,9 @@ func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 func problemKey(p *problem.Problem) string {
 	if errors.Is(p, cluster.ErrTimeUnknown) {
 		return "time_unknown"
+	}
+	if errors.Is(p, home.ErrOwnPassword) {
+		return "own_password"
 	}
 	return string(p.Code)
 }

@@ -3,7 +3,6 @@ package pages
 import (
 	"io"
 	"maps"
-	"mime"
 	"net/http"
 	"net/url"
 	"strconv"
@@ -300,10 +299,12 @@ type attachment struct {
 // send is the next of an action that responds with the file. If the content fails, it breaks the connection, so that
 // the browser keeps no part of the file.
 func (a attachment) send(r *request) error {
+	if err := r.Attach(a.name); err != nil {
+		return err
+	}
 	h := r.Header()
 	h.Set("Content-Type", a.mediaType)
 	h.Set("Content-Length", strconv.FormatInt(a.size, 10))
-	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": a.name}))
 	r.Writer().WriteHeader(http.StatusOK)
 
 	if _, err := io.Copy(steadyWriter{r.Request.Request}, a.content); err != nil {

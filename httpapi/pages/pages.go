@@ -77,6 +77,7 @@ type Site struct {
 	Config
 	ui        *ui.Pages
 	oldDrafts recap.OldDrafts
+	uses      home.Uses
 }
 
 // templates are parsed once for all sites of a process.

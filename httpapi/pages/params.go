@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -181,11 +182,22 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 // changeSettings stores the changes. A switch that is turned is offered no more.
 func changeSettings(r *request, key string, before, after settings.Values) error {
 	for _, c := range before.Changes(after) {
+		if err := checkTurn(r, c.Switch, c.After.IsYes()); err != nil {
+			return err
+		}
 		if err := endOffer(r, c.Switch); err != nil {
 			return err
 		}
 	}
 	return admin.ChangeSettings(r.Context(), r.Caller, key, before, after)
+}
+
+// checkTurn returns the problem of a switch that the caller may not turn yet.
+func checkTurn(r *request, s settings.Switch, on bool) error {
+	if s != settings.GuardPasswords || !on {
+		return nil
+	}
+	return home.CheckGuard(r.Context(), r.Caller)
 }
 
 func endOffer(r *request, s settings.Switch) error {
@@ -203,6 +215,9 @@ func setSwitch[T any](s settings.Switch, path string) action[T] {
 		if answer != "yes" && answer != "no" {
 			return nil, invalid.New(s.Name, invalid.Choice, "yes, no")
 		}
+		if err := checkTurn(r, s, answer == "yes"); err != nil {
+			return nil, err
+		}
 		if _, err := r.Step(r.Context(), s.Put(answer == "yes")); err != nil {
 			return nil, err
 		}
@@ -216,7 +231,14 @@ func readOffers(tx *access.Scope, d *ui.AdminHome) error {
 	if err != nil {
 		return err
 	}
+	way, err := home.Read(tx.ReadTx)
+	if err != nil {
+		return err
+	}
 	for _, s := range settings.Offered {
+		if s == settings.GuardPasswords && way.Way() == home.Closed { // It turns on when the school opens.
+			continue
+		}
 		if !s.IsOn(tx.ReadTx) && !slices.Contains(answered, s.Name) {
 			d.Offers = append(d.Offers, ui.Link{Name: s.Name, Href: switchPath(s)})
 		}

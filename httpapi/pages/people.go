@@ -66,6 +66,9 @@ func (s *Site) createUser(r *request, in *form, d *ui.People) (next, error) {
 	if err := in.Done(); err != nil {
 		return nil, err
 	}
+	if err := refuseGuessable(r, password, b); err != nil {
+		return nil, err
+	}
 	u, replayed, err := s.People.CreateUser(r.Context(), r.Caller, in.key, b, password)
 	if replayed && password != "" { // The user has the password of the earlier request.
 		return done(userPath(u.ID), "created_before"), err
@@ -239,6 +242,9 @@ func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error)
 		return nil, err
 	}
 	if err := r.Need(r.Context(), id); err != nil {
+		return nil, err
+	}
+	if err := refuseGuessable(r, change.Password, attendance.PutUser{UserID: id}); err != nil {
 		return nil, err
 	}
 

@@ -74,18 +74,16 @@ func setFreshness(r *auth.Request, fresh cluster.Freshness) {
 	r.Header().Set("X-Hadir-Stale", strconv.FormatBool(fresh.Stale))
 }
 
-func setFilename(r *auth.Request, name string) {
-	r.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
-}
-
 // sendTables sends the tables of a report as a file.
 func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Freshness, tables ...sheet.Table) error {
 	file, err := sheet.Encode(form, tables...)
 	if err != nil {
 		return fmt.Errorf("cannot write %s: %w", name, err)
 	}
+	if err := r.Attach(name); err != nil {
+		return err
+	}
 	setFreshness(r, fresh)
-	setFilename(r, name)
 	return r.Send(http.StatusOK, fileTypes[form.Extension()], file)
 }
 
@@ -116,8 +114,10 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 			panic(http.ErrAbortHandler)
 		}
 		if first {
+			if err := r.Attach(l.Filename(form)); err != nil {
+				return err
+			}
 			r.Header().Set("Content-Type", fileTypes[form.Extension()])
-			setFilename(r, l.Filename(form))
 			setFreshness(r, fresh)
 			if !next.IsZero() { // otherwise this part is the whole file
 				if file, hit := a.results.get(r.Context(), key); hit {

@@ -198,7 +198,9 @@ func (a *API) sendJobFile(r *auth.Request, job jobs.Job, body []byte) error {
 	}
 
 	r.Header().Set("X-Hadir-Seq", strconv.FormatUint(file.Seq, 10))
-	setFilename(r, spec.name)
+	if err := r.Attach(spec.name); err != nil {
+		return err
+	}
 	return r.Send(http.StatusOK, fileTypes[spec.form.Extension()], file.Body)
 }
 

@@ -42,7 +42,7 @@ func (a *API) postSession(r *auth.Request) error {
 }
 
 func (a *API) getSession(r *auth.Request) error {
-	s := auth.Session{User: r.User, Expires: r.Expires, MustChangePassword: r.MustChangePassword}
+	s := auth.Session{User: r.User, Expires: r.Expires, MustChangePassword: r.MustChangePassword()}
 	return r.SendJSON(http.StatusOK, jsonSession(s))
 }
 
@@ -75,6 +75,8 @@ type listedSessionJSON struct {
 	CreatedAt web.Time `json:"created_at"`
 	ExpiresAt web.Time `json:"expires_at"`
 	Current   bool     `json:"current"`
+
+	FromOutside bool `json:"from_outside,omitempty"`
 }
 
 func (a *API) getUserSessions(r *auth.Request) error {
@@ -85,8 +87,10 @@ func (a *API) getUserSessions(r *auth.Request) error {
 	return sendList(r, r.FreshQuery(), func(scope *access.Scope, page *web.List[listedSessionJSON]) (string, error) {
 		sessions, err := r.Sessions(scope, user)
 		for _, s := range sessions {
-			item := listedSessionJSON{s.ID.String(), s.Device, web.Time(s.Issued), web.Time(s.Expires), s.Current}
-			page.Items = append(page.Items, item)
+			page.Items = append(page.Items, listedSessionJSON{
+				ID: s.ID.String(), Device: s.Device, CreatedAt: web.Time(s.Issued), ExpiresAt: web.Time(s.Expires),
+				Current: s.Current, FromOutside: access.MarksOf(s.ID).FromOutside,
+			})
 		}
 		return "", err
 	})

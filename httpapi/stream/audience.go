@@ -51,6 +51,9 @@ type Topics uint8
 // With returns the set with one more topic.
 func (s Topics) With(t Topic) Topics { return s | 1<<t }
 
+// Without returns the set without a topic.
+func (s Topics) Without(t Topic) Topics { return s &^ (1 << t) }
+
 // Has reports whether a topic is in the set.
 func (s Topics) Has(t Topic) bool { return s&(1<<t) != 0 }
 

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"encoding/json"
 	"net/netip"
 	"slices"
 	"strings"
@@ -64,11 +65,28 @@ var proxyHeaders = []string{"Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-
 // Secure reports whether the client's connection is encrypted. Outside, the header can only add protection to the
 // cookies of its own sender.
 func (r *Request) Secure() bool {
-	isForwardedTLS := r.HTTP.Header.Get("X-Forwarded-Proto") == "https"
 	if r.IsOutside {
-		return isForwardedTLS || strings.HasPrefix(r.Home.Address, "https://")
+		return r.visitorScheme() == "https" || strings.HasPrefix(r.Home.Address, "https://")
 	}
+	isForwardedTLS := r.HTTP.Header.Get("X-Forwarded-Proto") == "https"
 	return r.HTTP.TLS != nil || (isForwardedTLS && r.config.trusts(r.peer()))
+}
+
+// IsForwardedPlain reports whether a tunnel declares that its visitor has used plain HTTP.
+func (r *Request) IsForwardedPlain() bool {
+	scheme := r.visitorScheme()
+	return scheme == "http" || scheme == "ws"
+}
+
+// visitorScheme returns the scheme between the visitor and the first proxy, or "". Cloudflare's header comes first,
+// because a second proxy behind it replaces X-Forwarded-Proto.
+func (r *Request) visitorScheme() string {
+	var visitor struct{ Scheme string }
+	if json.Unmarshal([]byte(r.HTTP.Header.Get("Cf-Visitor")), &visitor) == nil && visitor.Scheme != "" {
+		return strings.ToLower(visitor.Scheme)
+	}
+	first, _, _ := strings.Cut(r.HTTP.Header.Get("X-Forwarded-Proto"), ",")
+	return strings.ToLower(strings.TrimSpace(first))
 }
 
 // ServesHost reports whether the request is for a host: the one that it names, the one that a trusted proxy was

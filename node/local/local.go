@@ -25,11 +25,14 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
 
 const (
 	fileName    = "local.token" // address and token, with a space between them
+	namesPath   = "/names"
 	timeout     = 10 * time.Second
 	maxResponse = 64 << 10 // bytes
 )
@@ -68,6 +71,10 @@ func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "wrong token: check --data-dir", http.StatusUnauthorized)
 		return
 	}
+	if r.URL.Path == namesPath && r.Method == http.MethodGet {
+		h.sendRefusedNames(w, r)
+		return
+	}
 	if r.Method == http.MethodGet {
 		h.sendAdmins(w, r)
 		return
@@ -100,6 +107,25 @@ func (h handler) sendAdmins(w http.ResponseWriter, r *http.Request) {
 	fmt.Fprintln(w, strings.Join(logins, ", "))
 }
 
+// sendRefusedNames sends the own names of the user with a login, one in a line, if a password of them counts as wrong
+// from the internet. An unknown login has none, and setHash reports it.
+func (h handler) sendRefusedNames(w http.ResponseWriter, r *http.Request) {
+	var own password.Names
+	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
+		user, err := tx.Holder(attendance.ParseLogin(r.FormValue("login")))
+		if err != nil || !settings.GuardPasswords.IsOn(tx) {
+			return err
+		}
+		own, err = people.OwnNames(tx, user)
+		return err
+	})
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		http.Error(w, err.Error(), http.StatusInternalServerError)
+		return
+	}
+	fmt.Fprintln(w, strings.Join(own, "\n"))
+}
+
 func (h handler) setHash(ctx context.Context, login, hash string) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -123,16 +149,25 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 }
 
 // SetPassword sets the password of a user through the node that runs on a data directory. It needs a quorum. Only the
-// hash is sent: after a crash of the node, another program may have its port.
+// hash is sent: after a crash of the node, another program may have its port. It refuses a password that would count
+// as wrong from the internet, so it always lets the administrator of a public server in again.
 func SetPassword(ctx context.Context, dir, login, text string) error {
 	if err := password.Check(text); err != nil {
 		return err
 	}
+	own, err := call(ctx, dir, http.MethodGet, namesPath+"?"+url.Values{"login": {login}}.Encode(), nil)
+	if err != nil {
+		return fmt.Errorf("cannot set the password: %w", err)
+	}
+	if password.Names(strings.Split(own, "\n")).Guess(text) {
+		return errors.New("password is made of the person's or the school's names and numbers: choose another one")
+	}
+
 	hash, err := password.Hash(rand.Reader, text)
 	if err != nil {
 		return err
 	}
-	_, err = call(ctx, dir, http.MethodPost, url.Values{"login": {login}, "hash": {hash}})
+	_, err = call(ctx, dir, http.MethodPost, "/", url.Values{"login": {login}, "hash": {hash}})
 	if err != nil {
 		return fmt.Errorf("cannot set the password: %w", err)
 	}
@@ -141,7 +176,7 @@ func SetPassword(ctx context.Context, dir, login, text string) error {
 
 // Admins returns the logins of the active administrators, separated by commas.
 func Admins(ctx context.Context, dir string) (string, error) {
-	logins, err := call(ctx, dir, http.MethodGet, nil)
+	logins, err := call(ctx, dir, http.MethodGet, "/", nil)
 	if err != nil {
 		return "", fmt.Errorf("cannot list the administrators: %w", err)
 	}
@@ -149,13 +184,13 @@ func Admins(ctx context.Context, dir string) (string, error) {
 }
 
 // call sends a request to the node that runs on a data directory, and returns the text of its response.
-func call(ctx context.Context, dir, method string, form url.Values) (string, error) {
+func call(ctx context.Context, dir, method, path string, form url.Values) (string, error) {
 	file, err := os.ReadFile(filepath.Join(dir, fileName))
 	if err != nil {
 		return "", fmt.Errorf("cannot find a running node in --data-dir: %w", err)
 	}
 	addr, token, _ := strings.Cut(string(file), " ")
-	req, err := http.NewRequestWithContext(ctx, method, "http://"+addr, strings.NewReader(form.Encode()))
+	req, err := http.NewRequestWithContext(ctx, method, "http://"+addr+path, strings.NewReader(form.Encode()))
 	if err != nil {
 		return "", err
 	}

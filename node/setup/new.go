@@ -62,7 +62,8 @@ func readSchool(form url.Values) (f choices.Founding, wrong []string) {
 	check("zone", isZone(f.TimeZone))
 	check("name", isAdmin(f.AdminName, "admin@school.example"))
 	check("email", f.AdminEmail != "" && isAdmin("Administrator", f.AdminEmail))
-	check("password", password.Check(form.Get("password")) == nil)
+	own := password.Names{f.School, f.AdminName, f.AdminEmail}
+	check("password", password.Check(form.Get("password")) == nil && !own.Guess(form.Get("password")))
 	check("again", form.Get("again") == form.Get("password"))
 	return f, wrong
 }

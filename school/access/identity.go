@@ -19,8 +19,8 @@ type identity struct {
 	Child    uint64            // of a guardian, whose User is zero; else 0
 	APIToken uint64            // id of the token that acts for User; 0 for a session
 	Expires  attendance.Millis // end of the session
-	// MustChangePassword is set while the user has a temporary password.
-	MustChangePassword bool
+	// HasTemporaryPassword is set while the user has a password that another user has set.
+	HasTemporaryPassword bool
 
 	claims     Claims            // of the session
 	secret     uint64            // id of the secret of sessions
@@ -104,6 +104,11 @@ func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now at
 
 // Token returns the secret that the caller has presented.
 func (c *Caller) Token() string { return c.token }
+
+// MustChangePassword reports whether the password of the caller's session is temporary or guessable.
+func (c *Caller) MustChangePassword() bool {
+	return c.HasTemporaryPassword || MarksOf(c.claims.ID).IsGuessable
+}
 
 // ThroughTunnel reports whether the request of a user has come from outside.
 func (c *Caller) ThroughTunnel() bool { return c.isOutside }

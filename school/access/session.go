@@ -137,7 +137,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	// A token of a later epoch may come from a change of the password that this node lacks.
 	temporary := s.Epoch == user.SessionEpoch && tx.HasTemporaryPassword(user.ID)
 	return identity{
-		User: user, Expires: expires, MustChangePassword: temporary,
+		User: user, Expires: expires, HasTemporaryPassword: temporary,
 		claims: s, secret: secret.ID, principals: tx.Principals(),
 	}, nil
 }

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	// maxQueued is the maximum number of queued commands. It covers 1 500 sign-ins during a loss of quorum.
-	maxQueued  = 2_000
+	// maxQueued is the maximum number of queued commands. It covers 1 500 sign-ins from home during a loss of quorum.
+	maxQueued  = 4_000
 	retryPause = time.Second
 )
 
@@ -44,21 +44,25 @@ func (q *SessionQueue) Close() {
 	q.running.Wait()
 }
 
-// ListSession adds a new session to the list of its user, later. It does not block.
+// ListSession adds a new session to the list of its user, later. A sign-in through a tunnel also enters the audit
+// trail. It does not block.
 func (q *SessionQueue) ListSession(s attendance.Session) {
-	q.add(q.signIns, s.UserID, attendance.ListSession(s))
+	if MarksOf(s.ID).FromOutside {
+		q.add(q.signIns, s.UserID, "sign-in-"+s.ID.String(), useOf(SignInAction, s.UserID, s.Device))
+	}
+	q.add(q.signIns, s.UserID, "", attendance.ListSession(s))
 }
 
 // EndSession ends a session, later. It does not block.
 func (q *SessionQueue) EndSession(s attendance.Session) {
-	q.add(q.signOuts, s.UserID, attendance.EndSession(s))
+	q.add(q.signOuts, s.UserID, "", attendance.EndSession(s))
 }
 
-// add queues a command of a user, or drops it if too many wait. The command must be safe to repeat.
-func (q *SessionQueue) add(commands chan<- attendance.Command, user uint64, body attendance.Body) {
+// add queues a command of a user, or drops it if too many wait. Without a key it must be safe to repeat.
+func (q *SessionQueue) add(commands chan<- attendance.Command, user uint64, key string, body attendance.Body) {
 	by := attendance.Principal{Kind: attendance.UserPrincipal, ID: user}
 	select {
-	case commands <- attendance.Command{Principal: by, Node: q.cluster.Node.Name(), Body: body}:
+	case commands <- attendance.Command{Principal: by, Key: key, Node: q.cluster.Node.Name(), Body: body}:
 	default:
 		q.log.Warn("cannot replicate a sign-in or sign-out: too many wait for a quorum",
 			"command", body.Op(), "user", user)

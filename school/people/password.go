@@ -2,6 +2,9 @@ package people
 
 import (
 	"context"
+	"regexp"
+	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -9,6 +12,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/site/letterhead"
+	"github.com/hadir-school/hadir/store"
 )
 
 // PasswordChange sets a user's password.
@@ -31,7 +36,7 @@ func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (Password
 	if user == c.User.ID {
 		in.Require("current_password", hasCurrent)
 	}
-	if ok && c.MustChangePassword && text == current {
+	if ok && c.HasTemporaryPassword && text == current {
 		in.Wrong("password", invalid.NoChange)
 	}
 	return change, in.Done()
@@ -40,4 +45,19 @@ func ReadPasswordChange(in *input.Body, c *access.Caller, user uint64) (Password
 // SetPassword stores the hash of a user's password, and so ends all their sessions. Check PasswordChange.Current first.
 func SetPassword(ctx context.Context, c *access.Caller, key string, user uint64, hash string) (cluster.Result, error) {
 	return c.Change(ctx, key, attendance.SetPassword{UserID: user, PasswordHash: hash})
+}
+
+// npsnPattern matches the national number of a school, which has no field of its own and stands in the letterhead.
+var npsnPattern = regexp.MustCompile(`[0-9]{7,}`)
+
+// OwnNames returns the names and numbers of a user and of the school, of which no password may be made.
+func OwnNames(tx *store.ReadTx, u attendance.User) (password.Names, error) {
+	l, err := letterhead.Get(tx)
+	if err != nil {
+		return nil, err
+	}
+
+	own := password.Names{u.Name, u.Email, u.Login, u.NIS, u.NISN, u.NIP, u.Card, tx.Params().School, l.Phone, l.NIP}
+	lines := strings.Join(slices.Concat(l.Above, l.Address), " ")
+	return append(own, npsnPattern.FindAllString(lines, -1)...), nil
 }

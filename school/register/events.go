@@ -4,6 +4,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/eventjson"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/store"
 )
@@ -19,7 +20,8 @@ type Events struct {
 	Node          string
 	Limit         int
 
-	Omit attendance.FactKind // 0 for none
+	Omit     attendance.FactKind // 0 for none
+	FromHome bool                // only sign-ins and downloads through a tunnel
 }
 
 // EventParams are the parameters that ReadEvents reads.
@@ -47,12 +49,19 @@ func (q Events) keeps(e attendance.Event) bool {
 	if f, isFact := e.Detail.(attendance.Fact); isFact && f.Kind() == q.Omit {
 		return false
 	}
+	if _, isUse := access.UseFromHome(e); q.FromHome && !isUse {
+		return false
+	}
 	return (q.Type == 0 || e.Type == q.Type) && (q.Node == "" || e.Node == q.Node) &&
 		(q.User == 0 || UserOf(e) == q.User)
 }
 
-// UserOf returns the user whom an event is about, or 0. That includes the one whose link or card was shown.
+// UserOf returns the user whom an event is about, or 0. That includes the one whose link or card was shown, and the
+// one who has come from home.
 func UserOf(e attendance.Event) uint64 {
+	if _, isUse := access.UseFromHome(e); isUse {
+		return e.Principal.ID
+	}
 	if note, ok := e.Detail.(attendance.AuditNote); ok {
 		return note.Holders().User
 	}

@@ -23,6 +23,7 @@ var All = []Setting{
 	CheckOut.row(),
 	StaffAttendance.row(),
 	WiderRights.row(),
+	GuardPasswords.row(),
 	{Name: "no_requests", Section: Rules, Kind: Box, get: getNoRequests, set: setNoRequests},
 
 	{
@@ -45,7 +46,7 @@ var All = []Setting{
 }
 
 // Offered has the switches that a new school starts with, and that an existing one is asked about.
-var Offered = []Switch{WiderRights}
+var Offered = []Switch{WiderRights, GuardPasswords}
 
 // Setting is a row of [All].
 type Setting struct {

@@ -21,6 +21,10 @@ var (
 	// WiderRights lets the principal take any roll, name stand-ins and close a month. It also lets homeroom teachers
 	// repair this month and the last. A new school starts with it.
 	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
+
+	// GuardPasswords lets a password of the person's or the school's own names count as wrong from the internet. It
+	// turns on when a school opens its way from home.
+	GuardPasswords = Switch{Name: "guard_passwords", item: "guard-passwords"}
 )
 
 // Switch is a setting that is on or off. Its item exists while it differs from its default.
@@ -33,6 +37,9 @@ type Switch struct {
 
 // IsOn reports whether the switch is on.
 func (s Switch) IsOn(tx *store.ReadTx) bool { return s.Default == (tx.ItemVersion(s.item) == 0) }
+
+// Item returns the name of the item that stores the switch.
+func (s Switch) Item() string { return s.item }
 
 // Put returns the command that turns the switch on or off.
 func (s Switch) Put(on bool) attendance.PutItem {

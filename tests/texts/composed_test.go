@@ -67,7 +67,7 @@ func ofOutcomes(s *source) map[string]values {
 	const indirect = "checked_in received retried dismissed export_empty export_kept export_retired " +
 		"notices_discarded notices_released notices_told notices_unchanged"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
-	const problems = "changed_meanwhile import_away import_gone nothing_picked time_unknown unclear who_is_meant"
+	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password time_unknown unclear who_is_meant"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
@@ -191,6 +191,7 @@ func ofAdmins(s *source) map[string]values {
 	fields := s.from(lists, "New()", "change()", "guardiansField").but(ofRequest)
 	reviews := s.from("school/checkin", "tapReview", "claimReview")
 	events := s.from(rules, "eventNames").and(s.among(pages, "notice server_added"))
+	uses := s.among("school/access", "home.signed_in home.downloaded")
 	secrets := s.from(rules, "printedSecretNames")
 	return map[string]values{
 		"nav.*":   s.from(pages, "NavItem.Key").but("records reviews weeks pupils"),
@@ -215,7 +216,7 @@ func ofAdmins(s *source) map[string]values {
 		"import.table.*": roles.but("admin"),
 		"phoneowner.*":   s.from(rules, "relationNames").and(s.among(lists, "pupil")),
 
-		"event.*":          events.and(secrets.joined(values{"shown", "replaced"})),
+		"event.*":          events.and(secrets.joined(values{"shown", "replaced"}), uses),
 		"replaceall.*":     secrets,
 		"replaceeffect.*":  secrets,
 		"reviews.*":        reviews,

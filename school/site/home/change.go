@@ -36,6 +36,9 @@ func Choose(ctx context.Context, c *access.Caller, way Way, admitsMembers bool) 
 		return err
 	}
 
+	if err := guardPasswords(ctx, c, way, admitsMembers); err != nil {
+		return err
+	}
 	return Item.Update(ctx, w, func(s *Settings) error {
 		s.NeedsCheck = s.Address != "" && (s.NeedsCheck || way != s.Way())
 		s.IsOpen, s.IsDirect = way == Tunnel, way == Direct

@@ -68,7 +68,7 @@ func (s Settings) Origin() string {
 
 // MembersOrigin is Origin for teachers and pupils.
 func (s Settings) MembersOrigin() string {
-	if !s.IsDirect && !s.IsOpenToMembers() {
+	if !s.takesPasswords() {
 		return ""
 	}
 	return s.Origin()

@@ -1,0 +1,142 @@
+package password
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+)
+
+// Names are the names and numbers of a person and of the school, as they were entered. Strangers may know them all.
+type Names []string
+
+// Check returns an invalid.Field if a text is guessable.
+func (n Names) Check(text string) error {
+	if n.Guess(text) {
+		return invalid.New("password", invalid.Common)
+	}
+	return nil
+}
+
+// Guess reports whether a text is guessable: it is made of the names, with a few other characters at most. Case,
+// accents, spaces and signs do not matter, and neither do words such as guru or 123.
+//
+// For Siti Aminah with the NIP 198503122010012015, "Siti.Aminah123", "bu siti 1985" and "12-03-1985" are guessable.
+// "siti suka kopi tubruk" is not.
+func (n Names) Guess(text string) bool {
+	var own []string
+	for _, name := range n {
+		own = append(own, piecesOf(name)...)
+	}
+	return isMadeOf(bare(text), own) || isMadeOf(bare(signsAsLetters.Replace(text)), own)
+}
+
+var signsAsLetters = strings.NewReplacer("@", "a", "$", "s", "!", "i")
+
+// bare returns the letters and digits of a text, small and without accents.
+func bare(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return r
+		}
+		return -1
+	}, names.Key(text))
+}
+
+// The shortest pieces that count, in bytes. Shorter ones occur in any text.
+const (
+	minWord   = 3
+	minDigits = 6 // of a part of a number
+)
+
+var wordPattern = regexp.MustCompile(`\pL+|[0-9]+`)
+
+// piecesOf returns what a person may take from a name: all of it, its words, and the parts of a number. The domain of
+// an email address has no words.
+func piecesOf(name string) []string {
+	local, _, _ := strings.Cut(name, "@")
+	pieces := append(wordPattern.FindAllString(names.Key(local), -1), bare(local), bare(name))
+
+	if number := bare(name); strings.Trim(number, "0123456789") == "" {
+		for from := range len(number) {
+			for until := from + minDigits; until <= len(number); until++ {
+				pieces = append(pieces, number[from:until])
+			}
+		}
+		pieces = append(pieces, birthDates(number)...)
+	}
+	return slices.DeleteFunc(pieces, func(piece string) bool { return len(piece) < minWord })
+}
+
+// birthDates returns the spellings of the date with which a NIP begins, or nil for another number.
+func birthDates(number string) (all []string) {
+	const nipLen, layout = 18, "20060102"
+	if len(number) != nipLen {
+		return nil
+	}
+	born, err := time.Parse(layout, number[:len(layout)])
+	if err != nil {
+		return nil
+	}
+
+	for _, spelling := range []string{"02012006", "020106", "01022006", "0201", "2006"} {
+		all = append(all, born.Format(spelling))
+	}
+	month := monthNames[born.Month()-1]
+	for _, day := range []string{born.Format("2"), born.Format("02")} {
+		all = append(all, day+born.Format("12006"), day+month, day+month[:3], day+bare(born.Format("January")))
+	}
+	return all
+}
+
+var monthNames = strings.Fields(
+	"januari februari maret april mei juni juli agustus september oktober november desember")
+
+// usualPieces stand beside a name without making it harder to guess.
+var usualPieces = append(strings.Fields("123 1234 12345 123456 12345678 bapak ibu pak nip nis nisn npsn"), localWords...)
+
+// What the other characters of a text cost an attacker. maxCost allows three letters, or four digits such as a year.
+const (
+	letterCost = 4
+	digitCost  = 3
+	maxCost    = 12
+)
+
+// isMadeOf reports whether a text is a row of own and usual pieces, with at least one own piece, and with other
+// characters up to maxCost.
+func isMadeOf(text string, own []string) bool {
+	// The least cost of the first i bytes is in before[i] without an own piece, and in after[i] with one.
+	before := slices.Repeat([]int{maxCost + 1}, len(text)+1)
+	after := slices.Clone(before)
+	before[0] = 0
+
+	for i := range len(text) {
+		if min(before[i], after[i]) > maxCost {
+			continue
+		}
+		skip := func(n, cost int) {
+			before[i+n] = min(before[i+n], before[i]+cost)
+			after[i+n] = min(after[i+n], after[i]+cost)
+		}
+
+		if unicode.IsDigit(rune(text[i])) {
+			skip(1, digitCost)
+		}
+		skip(1, letterCost)
+		for _, piece := range usualPieces {
+			if startsLike(text[i:], piece) {
+				skip(len(piece), 0)
+			}
+		}
+		for _, piece := range own {
+			if startsLike(text[i:], piece) {
+				after[i+len(piece)] = min(after[i+len(piece)], before[i], after[i])
+			}
+		}
+	}
+	return after[len(text)] <= maxCost
+}

@@ -1,0 +1,90 @@
+package home
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+)
+
+// A person sees the newest maxUses sign-ins and as many downloads, of the time that a session lasts.
+const (
+	maxUses  = 20
+	usesSpan = 30 * attendance.DayMillis
+)
+
+// Use is a sign-in or a download through a tunnel.
+type Use struct {
+	attendance.AuditNote
+	At attendance.Millis
+
+	seq uint64
+}
+
+// Uses is an index of the recent uses of each person. The zero value is ready for use, and its methods may be called
+// concurrently.
+type Uses struct {
+	mu     sync.Mutex
+	events store.EventFollower
+	byKind map[useKind][]Use // oldest first
+}
+
+// useKind keeps the actions apart, so that downloads displace no sign-in.
+type useKind struct {
+	user   uint64
+	action string
+}
+
+// Own returns the uses of the caller, newest first.
+func (x *Uses) Own(s *access.Scope) ([]Use, error) {
+	if s.ItemVersion(Item.Name()) == 0 { // The school has never been open.
+		return nil, nil
+	}
+	since := s.Now() - usesSpan
+
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	rebuild := func(tx *store.ReadTx) (uint64, error) {
+		x.byKind = make(map[useKind][]Use)
+		return lastBefore(tx, since)
+	}
+	if err := x.events.Follow(s.ReadTx, store.Indexer{Rebuild: rebuild, Apply: x.apply}); err != nil {
+		return nil, err
+	}
+
+	user := s.Viewer.ID
+	all := slices.Concat(x.byKind[useKind{user, access.SignInAction}], x.byKind[useKind{user, access.DownloadAction}])
+	slices.SortFunc(all, func(a, b Use) int { return cmp.Compare(b.seq, a.seq) })
+	return slices.DeleteFunc(all, func(u Use) bool { return u.At < since }), nil
+}
+
+// lastBefore returns the seq of the newest event before a time, or that before the oldest event.
+func lastBefore(tx *store.ReadTx, t attendance.Millis) (uint64, error) {
+	m := tx.Meta()
+	low, high := max(m.FirstSeq, 1)-1, m.Seq
+	for low < high {
+		middle := high - (high-low)/2
+		e, err := tx.Event(middle)
+		if err != nil {
+			return 0, err
+		}
+		if e.At < t {
+			low = middle
+		} else {
+			high = middle - 1
+		}
+	}
+	return low, nil
+}
+
+func (x *Uses) apply(_ *store.ReadTx, e attendance.Event) error {
+	if note, ok := access.UseFromHome(e); ok {
+		kind := useKind{e.Principal.ID, note.Action}
+		all := append(x.byKind[kind], Use{AuditNote: note, At: e.At, seq: e.Seq})
+		x.byKind[kind] = all[max(0, len(all)-maxUses):]
+	}
+	return nil
+}
