@@ -252,3 +252,13 @@ func TestFirstSignInWorksOnceAndOverHTTPS(t *testing.T) {
 		t.Errorf("got %q, want %q", signIns, want)
 	}
 }
+
+func TestFirstPasswordIsNotMadeOfOwnNames(t *testing.T) {
+	for _, text := range []string{"SMP Contoh 2026", "busri123", "sri@sekolah.example"} {
+		form := schoolForm()
+		form["password"], form["again"] = []string{text}, []string{text}
+		if _, wrong := readSchool(form); !slices.Equal(wrong, []string{"password"}) {
+			t.Errorf("%q: marked are %q", text, wrong)
+		}
+	}
+}
