@@ -71,7 +71,8 @@ func TestOnlyTheOutsideListenerRedirectsPlainHTTP(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	out := w.outside(forMembers)
-	const proto, visitor, strict = "X-Forwarded-Proto", "CF-Visitor", "Strict-Transport-Security"
+	const proto, visitor = "X-Forwarded-Proto", "CF-Visitor"
+	const strict = "Strict-Transport-Security"
 	form := "login=" + emails[aniID] + "&password=" + testPassword
 
 	for _, header := range [][]string{

@@ -67,7 +67,8 @@ func ofOutcomes(s *source) map[string]values {
 	const indirect = "checked_in received retried dismissed export_empty export_kept export_retired " +
 		"notices_discarded notices_released notices_told notices_unchanged"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
-	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password time_unknown unclear who_is_meant"
+	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
+		"time_unknown unclear who_is_meant"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")

@@ -97,7 +97,8 @@ var monthNames = strings.Fields(
 	"januari februari maret april mei juni juli agustus september oktober november desember")
 
 // usualPieces stand beside a name without making it harder to guess.
-var usualPieces = append(strings.Fields("123 1234 12345 123456 12345678 bapak ibu pak nip nis nisn npsn"), localWords...)
+var usualPieces = slices.Concat(localWords,
+	strings.Fields("123 1234 12345 123456 12345678 bapak ibu pak nip nis nisn npsn"))
 
 // What the other characters of a text cost an attacker. maxCost allows three letters, or four digits such as a year.
 const (
