@@ -239,7 +239,8 @@ func TestActionsOnBackupsAreAudited(t *testing.T) {
 	download := func() {
 		t.Helper()
 		r := w.englishForm(backupsPage+"/file", "node=n2&file="+backupName)
-		if string(r.body) != "HADIRBK2" || r.Header.Get("Content-Disposition") != "attachment; filename="+backupName {
+		disposition := `attachment; filename="` + backupName + `"`
+		if string(r.body) != "HADIRBK2" || r.Header.Get("Content-Disposition") != disposition {
 			t.Errorf("download: %v %s", r.Header, r.body)
 		}
 	}

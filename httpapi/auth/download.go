@@ -2,13 +2,13 @@ package auth
 
 import (
 	"errors"
-	"mime"
 	"net/http"
-	"strings"
 )
 
-// Attach makes the response a file with a name. It first records a download through the outside listener, which needs
-// a quorum, and counts for the caller's rate like any other event. After an error the file must not be sent.
+// Attach makes the response a file. The name is plain ASCII without quotation marks. After an error the file must not
+// be sent.
+//
+// A download through the outside listener is recorded first. That needs a quorum, and counts for the caller's rate.
 func (r *Request) Attach(name string) error {
 	if r.IsOutside && r.HTTP.Method != http.MethodHead {
 		if wait := r.auth.rates.take(r.Began, r.Principal(), rates[r.Kind()]); wait > 0 {
@@ -20,18 +20,8 @@ func (r *Request) Attach(name string) error {
 	}
 
 	r.isAttached = true
-	r.Header().Set("Content-Disposition", disposition(name))
+	r.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
 	return nil
-}
-
-// disposition returns the header for a file. The name is always quoted, because simple clients expect that.
-func disposition(name string) string {
-	const prefix = "attachment; filename="
-	header := mime.FormatMediaType("attachment", map[string]string{"filename": name})
-	if token, _ := strings.CutPrefix(header, prefix); token == name {
-		return prefix + `"` + name + `"`
-	}
-	return header
 }
 
 // errUnattached is an error in a handler.
