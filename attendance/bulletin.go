@@ -25,6 +25,7 @@ const (
 	DepartureTopic Topic = 3
 	SentHomeTopic  Topic = 4 // the pupil was sent home ill
 	KeyTopic       Topic = 5 // a guardian has asked for a link that opens the guardians' pages once
+	StayedTopic    Topic = 6 // the entry that SentHomeTopic has reported was taken back
 )
 
 // String returns the name used in the API.
@@ -32,7 +33,7 @@ func (t Topic) String() string { return nameOf(topicNames, t) }
 
 var topicNames = map[Topic]string{
 	RequestTopic: "request", ArrivalTopic: "arrival", DepartureTopic: "departure", SentHomeTopic: "sent_home",
-	KeyTopic: "key",
+	KeyTopic: "key", StayedTopic: "sent_home_retracted",
 }
 
 // IsBulletin reports whether the key is that of a bulletin.
@@ -43,7 +44,7 @@ func (n Notice) checkBulletin() error {
 		return errors.New("a bulletin has a number, and reports no letter")
 	}
 	return cmp.Or(
-		checkRange("topic", n.Topic, RequestTopic, KeyTopic), checkRange("session", n.Session, 0, MaxSessions),
+		checkRange("topic", n.Topic, RequestTopic, StayedTopic), checkRange("session", n.Session, 0, MaxSessions),
 	)
 }
 

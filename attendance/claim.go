@@ -11,6 +11,8 @@ type Claim struct {
 	Kind      Kind
 	At        Millis // by the phone's clock
 	Delivered Millis
+
+	Remoteness Remoteness
 }
 
 // MaxClaimAge is how long after its time a claim may reach a node.
@@ -112,5 +114,6 @@ func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
 
 // with returns a copy of seen with a claim at a time.
 func with(seen []Sighting, c Claim, at Millis) []Sighting {
-	return append(slices.Clip(seen), Sighting{Seq: c.Seq, Kind: c.Kind, At: at, Offline: true})
+	x := Sighting{Seq: c.Seq, Kind: c.Kind, At: at, Offline: true, Remoteness: c.Remoteness}
+	return append(slices.Clip(seen), x)
 }

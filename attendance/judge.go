@@ -31,6 +31,8 @@ type Sighting struct {
 	At      Millis
 	Kind    Kind
 	Offline bool
+
+	Remoteness Remoteness
 }
 
 // Judge returns the letters of a person on a day; docs/school/letters.md and docs/integrate/rules.md have the rules.

@@ -288,6 +288,32 @@ func (j *judge) isSentHome(l *Leave, fix *Standing, arrived Millis) bool {
 	return fix.Code == 0 || (fix.Code <= Late && l.home.rank > fix.codeAfter)
 }
 
+// Illness is when a person was sent home ill. The zero value means never.
+type Illness struct {
+	At         Millis
+	Session    uint8 // the first that it has ended
+	ByGuardian bool  // a guardian has requested it
+}
+
+// SentHomeIll returns when the person was sent home ill on a day. marks are those of the day: after a correction to H,
+// the note no longer counts.
+func (f *Facts) SentHomeIll(day Day, marks []Mark) Illness {
+	for _, fact := range slices.Backward(f.Entered) {
+		n, ok := fact.Content.(Note)
+		if !ok || n.Reason != SentHome || n.Code != Sick || n.State != Approved || n.First != day {
+			continue
+		}
+		for i, m := range marks {
+			number := uint8(i + 1)
+			part, covers := f.NoteOn(n, day, number)
+			if covers && m.Code == Sick && part.From.At < f.Sessions(day)[i].End {
+				return Illness{f.Zone.At(day, part.From.At), number, n.ByGuardian}
+			}
+		}
+	}
+	return Illness{}
+}
+
 // wayOut is how long after a recorded departure a check-in may be the card of a person who is leaving. A gate takes
 // every card for an arrival until school ends.
 const wayOut Minute = 10

@@ -57,9 +57,11 @@ const (
 	ExpectAway                       // by leave, a request, a correction, a check-out or a miss
 )
 
-// Expect returns what is known about the person at a look. Like the evacuation list, it asks [Facts.Presence].
+// Expect returns what is known about the person at a look. Like the evacuation list, it asks [Facts.Presence]. A
+// remote arrival shows nothing, so the teacher has to answer.
 func (f *Facts) Expect(l Look) Expectation {
 	s, then := l.Session, f.until(l.At)
+	then = then.WithoutRemote(In)
 	j, i := newSessionJudge(&then, s)
 	seen, _ := j.admitClaims(nil)
 	steps := j.sequence(seen, nil)

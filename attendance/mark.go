@@ -1,6 +1,9 @@
 package attendance
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // stay is what a sequence says about one session. Sightings are zero for none.
 type stay struct {
@@ -11,6 +14,7 @@ type stay struct {
 
 func (s stay) mark(code Code) Mark {
 	m := Mark{Code: code, ArrivedAt: s.in.At, LeftAt: s.out.At}
+	m.Remote = RemoteTimes{In: s.in.Remoteness, Out: s.out.Remoteness}
 	if s.in.Offline || s.out.Offline {
 		m.Flags = Offline
 	}
@@ -22,7 +26,11 @@ func (j *judge) marks(seen []Sighting) []Mark {
 	var buffer [usualSteps]step
 	steps := j.sequence(seen, buffer[:0])
 	if len(j.today) == 0 {
-		return []Mark{visit(steps).mark(NoSchool)}
+		m := visit(steps).mark(NoSchool)
+		m.Remote.IsUnconfirmed = m.Remote.In != 0 && !slices.ContainsFunc(steps, func(x step) bool {
+			return x.isArrivalAtSchool() && x.At > m.ArrivedAt && x.minute < DayMinutes
+		})
+		return []Mark{m}
 	}
 	marks := make([]Mark, len(j.today))
 	for i := range marks {
@@ -87,6 +95,7 @@ func (j *judge) mark(i int, steps []step) Mark {
 	h, fix := &j.near[i].Hours, &j.near[i].fix
 	s := j.stay(i, steps)
 	m := s.mark(0)
+	m.Remote.IsUnconfirmed = m.Remote.In != 0 && !j.isConfirmed(i, steps)
 	leave := j.leave(i - j.first)
 	m.Leave = leave.Between(h.Start, h.End)
 	if m.Leave != 0 {

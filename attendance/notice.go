@@ -56,7 +56,7 @@ type NoticeKey struct {
 
 	// A bulletin has these instead of About and Retracts.
 	Topic  Topic
-	Number uint64 // the id of the note, or the count of the day's passages or keys that the phone was sent
+	Number uint64 // the id of the request, or the count of the day's bulletins of its kind to the phone
 }
 
 // Retraction returns the key of the notice that retracts this one.
@@ -170,7 +170,7 @@ func (n Notice) level() uint32 {
 	switch {
 	case n.Topic == KeyTopic:
 		return KeyLevel
-	case n.Topic == SentHomeTopic:
+	case n.Topic == SentHomeTopic || n.Topic == StayedTopic:
 		return SentHomeLevel
 	case n.hasLayout3():
 		return BulletinLevel

@@ -76,6 +76,7 @@ func (f Flags) Names() []string {
 // Mark is the result for one session.
 type Mark struct {
 	Code              Code
+	Remote            RemoteTimes
 	Flags             Flags
 	Late              Minute // counted from the start, without leave; 0 unless the code is Late
 	LeftEarly         Minute // counted to the end, without leave

@@ -73,11 +73,11 @@ func TestGatewayIsSetAndTriedThroughTheAPI(t *testing.T) {
 	s.must(adminID, "PUT /gateway", fmt.Sprintf(`{"preset":"fonnte","url":%q,"headers":"A: {token}","token":"s3cret",
 		"body":"target={phone}&message={text}","private":true,"enabled":true,"lateness":true,"pause_seconds":0,
 		"language":"en","absent_text":"{name}?","late_text":"{name}!","retraction_text":"{name}:\n{status}",
-		"arrivals":true}`,
+		"arrivals":true,"sent_home":true}`,
 		server.Endpoint.URL))
 	got := string(s.must(adminID, "GET /gateway", "").body)
 	wantParts(t, got, `"enabled":true`, `"pause_seconds":0`, `"retraction_text":"{name}:\n{status}"`)
-	wantParts(t, got, `"arrivals":true`)
+	wantParts(t, got, `"arrivals":true`, `"sent_home":true`)
 	wantAbsent(t, got, "s3cret")
 
 	const to = `{"phone":"0812 3456 7890"}`

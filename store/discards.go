@@ -26,7 +26,10 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.Facts) (all []attendance.Sighti
 				}
 				tap, _ := e.Detail.(attendance.Tap)
 				if e.Type.IsDuplicate() && !r.WasShifted(e) {
-					all = append(all, attendance.Sighting{Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline})
+					all = append(all, attendance.Sighting{
+						Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline,
+						Remoteness: e.Evidence().Remoteness(),
+					})
 				}
 			}
 		}

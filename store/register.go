@@ -10,7 +10,7 @@ import (
 
 // Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
 type Register struct {
-	// LettersOnly skips the events of records. Codes and minutes late stay the same.
+	// LettersOnly skips the events of check-ins, and so their remoteness. Codes and minutes late stay the same.
 	LettersOnly bool
 
 	tx     *ReadTx
@@ -192,7 +192,7 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	}
 
 	from, until := f.Zone.Bounds(f.Reach(g.period))
-	if f.Claims, err = g.tx.Claims(u.ID, from, until); err != nil {
+	if f.Claims, err = g.claims(u.ID, from, until); err != nil {
 		return f, err
 	}
 	if f.Records, err = g.sightings(u.ID, from, until); err != nil {
@@ -244,9 +244,50 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 		if day, _ := r.params.Zone.Day(record.At - r.params.Window); record.FirstSeenAt < r.params.Zone.Start(day) {
 			record.FirstSeenAt = record.At
 		}
+		remoteness, err := r.remoteness(record)
+		if err != nil {
+			return nil, err
+		}
 		all = append(all, attendance.Sighting{
-			Seq: row.seq, Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline,
+			Seq: row.seq, Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline, Remoteness: remoteness,
 		})
+	}
+	return all, nil
+}
+
+// remoteness returns that of a record, unless one of its duplicates has none. A pupil who checks in over the internet
+// at 06:50, and taps a card at 06:52, is at school.
+func (r *ReadTx) remoteness(record attendance.Record) (attendance.Remoteness, error) {
+	remoteness := record.Evidence.Remoteness()
+	if remoteness == 0 {
+		return 0, nil
+	}
+
+	for _, seq := range r.Trail(record.ID, 0, MaxPage) {
+		e, err := r.Event(seq)
+		if err != nil {
+			return 0, err
+		}
+		if e.Type.IsDuplicate() && e.Evidence().Remoteness() == 0 {
+			return 0, nil
+		}
+	}
+	return remoteness, nil
+}
+
+// claims is ReadTx.Claims with the remoteness of each.
+func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attendance.Claim, error) {
+	all, err := g.tx.Claims(user, from, until)
+	if err != nil || g.LettersOnly {
+		return all, err
+	}
+
+	for i, c := range all {
+		e, err := g.tx.Event(c.Seq)
+		if err != nil {
+			return nil, err
+		}
+		all[i].Remoteness = e.Evidence().Remoteness()
 	}
 	return all, nil
 }

@@ -17,6 +17,8 @@ type AdminHome struct {
 	WithoutCard int     // number of pupils
 	Lapses      []Lapse // one for each kind of duty
 
+	AsksAboutCheckIns bool // members can check in from home, and no administrator has chosen that
+
 	Checklist   Checklist  // empty unless one is due
 	EarliestDay time.Time  // that the page offers as the first day that counts; zero if that is decided
 	Classes     ClassTable // empty unless a checklist is due
@@ -34,5 +36,5 @@ type DraftMonth struct {
 // HasWaiting reports whether the page has a row about something that waits.
 func (h AdminHome) HasWaiting() bool {
 	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses) + len(h.Staff)
-	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More
+	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More || h.AsksAboutCheckIns
 }

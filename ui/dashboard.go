@@ -160,6 +160,9 @@ type Member struct {
 	Late    int       // minutes
 	Flags   []string  // as in the API
 
+	RemoteIn, RemoteOut Label // what suggests that In or Out was away from school; "" for nothing
+	IsUnconfirmed       bool  // only remote check-ins show that the person has come
+
 	NotInClass time.Time      // of the roll call; zero without that flag
 	Evidence   Evidence       // of the arrival; zero hides it
 	Contact    *ContactButton // nil for no button

@@ -1,6 +1,9 @@
 package ui
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // Evidence is what shows that a person was present at a check-in.
 type Evidence struct {
@@ -22,6 +25,13 @@ func (e Evidence) IsZero() bool { return e.By == "" && len(e.Labels) == 0 }
 
 // IsEmpty reports whether there is nothing to show to the person.
 func (e Evidence) IsEmpty() bool { return e.IsZero() || slices.Contains(e.Labels, "none") }
+
+// Remote is a check-in that may have been made away from school. The zero value shows nothing.
+type Remote struct {
+	Kind string // in or out
+	At   time.Time
+	Why  Label // remote or outside
+}
 
 // Doubts is the page of what looks like cheating today.
 type Doubts struct {

@@ -29,6 +29,7 @@ type FamilyChild struct {
 	Marks      []Member  // one for each session of that day
 	Incomplete bool      // check-ins may be missing
 	Unsure     bool      // so a mark is NotYet instead of Absent
+	SentHome   time.Time // when the child was sent home ill; zero for never
 	Waiting    bool      // a request for that day awaits a decision
 
 	Month     *Month

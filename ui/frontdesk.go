@@ -67,4 +67,5 @@ type Sought struct {
 	Name, Class string
 	LastTick    Seen      // zero if a check-in is newer
 	NotInClass  time.Time // when a teacher has missed the person; zero for never
+	Remote      Remote    // the check-in on which the place in the list rests
 }

@@ -19,6 +19,9 @@ type Home struct {
 	Today   Today
 	HasArea bool // the school has drawn its area, so the page asks for the location
 
+	NeedsProof  bool // a check-in needs a gate code or a place inside the area
+	HasGateCode bool // a gate screen shows codes for the user; it is read only with NeedsProof
+
 	// HasAuthority is for the page without a connection, which a phone also shows after the authority was replaced.
 	HasAuthority bool
 }

@@ -138,8 +138,10 @@ paths:
       description: >-
         A check-in is decided once, even if it is sent several times or to several nodes. Repeat the request under the
         same key while the response is 503. 201, 409, 422 and a 202 with the status review are final. After a 202 with
-        the status queued, read the decision from status_url.
+        the status queued, read the decision from status_url. Through a tunnel, a school may require a gate code or a
+        location inside its area. Without one, the response is 403 unproven_place, which is final.
       x-access: {student: own, teacher: group, admin: all, device: all}
+      x-problems: [unproven_place]
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - name: Hadir-Gate-Code
@@ -1602,6 +1604,7 @@ paths:
                 pause_seconds: {type: integer, minimum: 0, maximum: 60, description: Defaults to 5.}
                 lateness: {type: boolean, description: Defaults to false.}
                 arrivals: {type: boolean, description: Defaults to false.}
+                sent_home: {type: boolean, description: Defaults to false.}
                 language: {enum: [id, en], description: Defaults to id.}
                 absent_text: {type: string, description: 'Needs {name}.'}
                 late_text: {type: string, description: 'Needs {name}.'}
@@ -5220,6 +5223,7 @@ components:
         pause_seconds: {type: integer, description: Least time between two messages. It varies by up to a half., examples: [5]}
         lateness: {type: boolean, description: Late arrivals are reported., examples: [false]}
         arrivals: {type: boolean, description: Guardians may choose a message at each arrival and departure., examples: [false]}
+        sent_home: {type: boolean, description: Guardians get a message when a pupil is sent home ill., examples: [false]}
         language: {enum: [id, en], description: 'Of dates, states and default texts.', examples: [id]}
         absent_text:
           type: string
@@ -5486,7 +5490,7 @@ components:
         seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
         user_id: {type: integer, examples: [3], description: 'Pupil.'}
         date: {$ref: '#/components/schemas/Date', description: 'Day of the session, or of the first attempt.'}
-        topic: {enum: [request, arrival, departure, sent_home, key], examples: [arrival], description: 'What it reports.'}
+        topic: {enum: [request, arrival, departure, sent_home, sent_home_retracted, key], examples: [arrival], description: 'What it reports.'}
         note_id: {type: integer, examples: [7], description: 'The request that it confirms.'}
         state: {enum: [sending, sent, waiting, failed, used], examples: [sent], description: 'State of its last attempt. A key is used once.'}
         fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
@@ -5782,6 +5786,19 @@ components:
                 type: string
                 enum: ['', in, out]
                 description: 'What it counts as, against its stored type; empty if it lies outside all stays.'
+        remote:
+          type: array
+          description: The times above whose check-ins may have been made away from school. They count. Omitted if empty.
+          items:
+            type: object
+            additionalProperties: false
+            required: [at, why]
+            properties:
+              at: {type: string, format: date-time, description: 'Time of the check-in.'}
+              why:
+                type: string
+                enum: [remote, outside]
+                description: 'remote: through the tunnel, without a gate code or a place inside. outside: the place is outside.'
     WorkTotals:
       type: object
       additionalProperties: false
@@ -5806,6 +5823,7 @@ components:
         break_minutes: {type: integer, description: 'Minutes that were deducted as breaks.'}
         no_check_outs: {type: integer, description: 'Sessions without a check-out.'}
         doubtful: {type: integer, description: 'Sessions with a doubtful check-in, except those that are running.'}
+        remote: {type: integer, description: 'The entries of remote in all sessions. Omitted if 0.'}
     DayTotals:
       type: object
       additionalProperties: false

@@ -69,22 +69,24 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	err := r.readState(func(tx *access.Scope) error {
 		duties, errDuties := access.DutiesAt(tx.ReadTx, r.User, tx.Now())
 		reviews, _, errReviews := checkin.Reviews(tx, 0, store.MaxPage, false)
-		doubtful, errDoubts := s.Suspects.Doubtful(tx.ToView(tx.Today().Only()))
+		doubtful, err := s.Suspects.Doubtful(tx.ToView(tx.Today().Only()))
+		if err := errors.Join(errDuties, errReviews, err); err != nil {
+			return err
+		}
 
 		people := make(map[uint64]bool)
-		for _, record := range slices.Concat(doubtful.Flagged, doubtful.Early) {
+		for _, record := range slices.Concat(doubtful.Flagged, doubtful.Early, doubtful.Remote) {
 			people[record.UserID] = true
 		}
 		d.Reviews, d.Doubts = len(reviews), len(people)
 		d.Counsels = duties.Has(attendance.CounsellorDuty)
-		var err error
 		if d.MonthHints, err = readMonthHints(r, tx); err != nil {
 			return err
 		}
 		if d.Counsels {
 			d.Truants, err = readTruants(tx)
 		}
-		return errors.Join(errDuties, errReviews, errDoubts, err)
+		return err
 	})
 	if err != nil || !d.Counsels {
 		return err
@@ -239,6 +241,7 @@ const (
 // addOwnClass adds a group with its missing members, those who were absent longest first. A member whose request waits
 // above has no second row. One who was just excused keeps the row for a while, so that a wrong tap can be undone.
 // Those with the letter ? share one row. Without a gate, the rows are the result of the roll, so all excused ones stay.
+// Those who have only checked in remotely come last.
 func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard) error {
 	roll, err := s.Rolls.Of(b.tx, g.id)
 	if err != nil {
@@ -263,14 +266,16 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	}
 
 	members := slices.Clone(roll.Members)
-	slices.SortStableFunc(members, func(a, b register.Member) int { return absentDays[b.ID] - absentDays[a.ID] })
+	slices.SortStableFunc(members, func(a, b register.Member) int {
+		return cmp.Or(oneIf(a.IsUnconfirmed())-oneIf(b.IsUnconfirmed()), absentDays[b.ID]-absentDays[a.ID])
+	})
 	for _, m := range members {
 		isAbove := slices.ContainsFunc(m.Notes, func(note attendance.Fact) bool {
 			return slices.ContainsFunc(d.Requests, func(x ui.LeaveRequest) bool {
 				return x.ID == note.ID && x.State != attendance.Refused.String()
 			})
 		})
-		isMissing := (m.Missing() && !isUnknown(m)) || m.Skipping()
+		isMissing := (m.Missing() && !isUnknown(m)) || m.Skipping() || m.IsUnconfirmed()
 		if isAbove || !isMissing && (!m.Excused() || isOnlyInBatch(m)) {
 			continue
 		}

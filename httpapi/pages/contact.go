@@ -26,14 +26,23 @@ func (b rows) isOverdue(m register.Member) bool {
 	return b.awaits(m) && b.tx.Now() >= b.tx.Params().Zone.At(m.Session.Day, m.Session.Start)
 }
 
-// question returns the text with which a chat about a member opens; "" unless the school awaits the member.
+// needsContact reports whether the school awaits a member, or has sent the pupil home ill.
+func (b rows) needsContact(m register.Member) bool {
+	return b.awaits(m) || (m.Role == attendance.Student && m.SentHomeAt != 0)
+}
+
+// question returns the text with which a chat about a member opens; "" if the member needs no contact.
 func (b rows) question(m register.Member, class string) string {
-	if !b.awaits(m) {
+	if !b.needsContact(m) {
 		return ""
 	}
 	c := notices.Case{
 		Name: m.Name, Class: class, School: b.tx.Params().School, Day: m.Session.Day, Mark: m.Mark,
 		Zone: b.tx.Params().Zone, Now: b.tx.Now(),
+	}
+	if !b.awaits(m) {
+		c.Now = m.SentHomeAt
+		return b.messages.SentHomeText(c)
 	}
 	if m.Session.Number > 1 {
 		c.Session = m.Session.Number
@@ -43,7 +52,7 @@ func (b rows) question(m register.Member, class string) string {
 
 // contact returns the button that contacts the guardians of a member, or nil if the row has none.
 func (b rows) contact(m register.Member, class string) (*ui.ContactButton, error) {
-	if !b.awaits(m) {
+	if !b.needsContact(m) {
 		return nil, nil
 	}
 	if sees, err := b.tx.SeesGuardians(m.ID); !sees {

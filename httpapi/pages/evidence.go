@@ -47,6 +47,15 @@ func uiEvidence(names func(uint64) (string, error), user uint64, e attendance.Ev
 	return out, err
 }
 
+// uiRemote returns a remote check-in; zero for the zero value.
+func uiRemote(tx *access.Scope, x attendance.Sighting) ui.Remote {
+	if x.Remoteness == 0 {
+		return ui.Remote{}
+	}
+	zone := site(tx.Params().Zone)
+	return ui.Remote{Kind: x.Kind.String(), At: zone.local(x.At), Why: ui.Label(x.Remoteness.String())}
+}
+
 // evidenceAt returns the evidence of the check-in in an event; zero for the seq 0.
 func evidenceAt(tx *store.ReadTx, seq uint64) (ui.Evidence, error) {
 	if seq == 0 {

@@ -110,6 +110,7 @@ func readChild(tx *access.Scope, day attendance.Day, report *notices.Report, d *
 	d.Name = child.Name
 	d.Class, d.Teachers = child.Class, child.Teachers
 	d.Day, d.Unsure = child.Session.Day.Time(), child.Unsure
+	d.SentHome = site(tx.Params().Zone).local(child.SentHomeAt)
 	for _, m := range child.Marks {
 		d.Marks = append(d.Marks, uiMember(tx, "", m))
 	}

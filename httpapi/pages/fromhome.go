@@ -36,6 +36,10 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 		}
 
 		d.Way, d.AdmitsMembers = string(way.Way()), way.AdmitsMembers
+		d.CheckIns = string(home.AtSchool)
+		if way.AdmitsRemoteCheckIns() {
+			d.CheckIns = string(home.Anywhere)
+		}
 		d.Origin, d.Last = way.Origin(), way.Address
 		d.Fault = string(fault)
 		if !d.Values.Has("public_address") {
@@ -46,8 +50,21 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 }
 
 func chooseWay(r *request, in *form, _ *ui.FromHome) (next, error) {
-	way := home.Way(in.text("way"))
-	return done(fromHomePath, "changed"), home.Choose(r.Context(), r.Caller, way, in.text("members") != "")
+	choice := home.Choice{
+		Way: home.Way(in.text("way")), AdmitsMembers: in.text("members") != "",
+		CheckIns: home.CheckIns(in.text("check_ins")),
+	}
+	return done(fromHomePath, "changed"), home.Choose(r.Context(), r.Caller, choice)
+}
+
+// askAboutCheckIns reads whether the administrator has yet to choose where members may check in.
+func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
+	way, err := home.Read(tx.ReadTx)
+	if err != nil {
+		return err
+	}
+	d.AsksAboutCheckIns = way.AsksAboutCheckIns()
+	return nil
 }
 
 func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, error) {

@@ -323,8 +323,10 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 		for _, roll := range slices.Concat(classes, others, []register.Roll{rest}) {
 			room := ui.Room{Name: roll.Group.Name}
 			for _, m := range roll.Members {
-				isInside := m.Inside(b.queued[m.ID])
-				if listed[m.ID] || !isInside && !m.IsUnknown() {
+				isInside, remote := m.Inside(b.queued[m.ID]), m.RemoteCheckIn(b.queued[m.ID])
+				// A check-out over the internet does not show that the person has left the building.
+				mayHaveStayed := remote.Kind == attendance.Out && remote.Remoteness == attendance.OverInternet
+				if listed[m.ID] || !isInside && !m.IsUnknown() && !mayHaveStayed {
 					continue
 				}
 
@@ -335,11 +337,12 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 				}
 				missedAt := site(tx.Params().Zone).local(m.Lessons.Flag(m.Mark).NotInClassAt)
 				person := ui.Sought{Name: m.Name, Class: room.Name, LastTick: uiSeen(tx, seen), NotInClass: missedAt}
+				person.Remote = uiRemote(tx, remote)
 				switch {
+				case mayHaveStayed || m.MayHaveLeft(b.queued[m.ID]):
+					d.Unsure = append(d.Unsure, person)
 				case !isInside:
 					d.Unknown = append(d.Unknown, person)
-				case m.MayHaveLeft(b.queued[m.ID]):
-					d.Unsure = append(d.Unsure, person)
 				default:
 					room.People = append(room.People, person)
 				}

@@ -72,7 +72,7 @@ func gatewayValues(s notices.Settings) url.Values {
 		"url": {e.URL}, "headers": {e.Headers}, "body": {e.Body}, "private": {strconv.FormatBool(e.Private)},
 		"enabled": {strconv.FormatBool(s.Enabled)}, "lateness": {strconv.FormatBool(s.Lateness)},
 		"pause_seconds": {strconv.Itoa(int(s.Pause / time.Second))}, "language": {string(s.Language)},
-		"arrivals":    {strconv.FormatBool(s.Arrivals)},
+		"arrivals": {strconv.FormatBool(s.Arrivals)}, "sent_home": {strconv.FormatBool(s.SentHome)},
 		"absent_text": {texts.Absent}, "late_text": {texts.Late}, "retraction_text": {texts.Retraction},
 	}
 }
@@ -88,8 +88,8 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 			Private: in.text("private") == "true",
 		},
 		Enabled: in.text("enabled") == "true", Lateness: in.text("lateness") == "true",
-		Arrivals: in.text("arrivals") == "true",
-		Pause:    time.Duration(seconds) * time.Second, Language: notices.Language(in.text("language")),
+		Arrivals: in.text("arrivals") == "true", SentHome: in.text("sent_home") == "true",
+		Pause: time.Duration(seconds) * time.Second, Language: notices.Language(in.text("language")),
 		Texts: notices.Texts{
 			Absent: in.text("absent_text"), Late: in.text("late_text"), Retraction: in.text("retraction_text"),
 		},

@@ -60,6 +60,14 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) (err error) {
 		d.HasArea = len(tx.Places()) > 0
+		if d.NeedsProof, err = checkin.NeedsProof(tx.ReadTx, r.Caller); err != nil {
+			return err
+		}
+		if d.NeedsProof {
+			if d.HasGateCode, err = checkin.HasGateCode(tx); err != nil {
+				return err
+			}
+		}
 		d.Classes, err = classesOf(tx.ReadTx, tx.Viewer.ID)
 		return err
 	})

@@ -204,6 +204,9 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 		id := fmt.Sprint(seat.ID)
 		row := lessonSeat(seat)
 		row.Seen = uiSeen(tx, seat.Seen)
+		if seat.Session.Remote.IsUnconfirmed {
+			row.Member, row.HasEvidence = uiMember(tx, seat.Name, seat.Session), true
+		}
 		answer := cmp.Or(sentAnswer(d.Values, id), formAnswers[seat.Answer])
 		if d.Values.Has("was." + id) {
 			row.Was = d.Values.Get("was." + id)

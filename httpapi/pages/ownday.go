@@ -29,6 +29,9 @@ func readOwnDay(r *request, d *ui.OwnDay) error {
 			return err
 		}
 		offerCheckIn(today, d)
+		if d.NeedsEvidence, err = checkin.NeedsProof(tx.ReadTx, r.Caller); err != nil || d.NeedsEvidence {
+			return err
+		}
 		d.NeedsEvidence, err = checkin.ExpectsEvidence(tx)
 		return err
 	})

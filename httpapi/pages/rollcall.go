@@ -115,7 +115,8 @@ func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll, i
 		c.Was = seat.Answer
 	}
 	answer, isUnknown := cmp.Or(c.Answer, seat.Answer), seat.Expected == attendance.ExpectUnknown
-	if ticksAll && isUnknown && (answer == register.Unknown || answer == register.Absent) {
+	isRemote := answer == register.Away && seat.IsUnconfirmed()
+	if ticksAll && isUnknown && (answer == register.Unknown || answer == register.Absent || isRemote) {
 		c = register.Change{Was: seat.Answer, ByAll: true}
 		answer = register.Present
 	}

@@ -246,6 +246,7 @@ func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
 	add(t.Early > 0, "plain", lang.Decimal(float64(t.Early)), "sheet.staff.column.early")
 	add(t.NoCheckOuts > 0, "plain", lang.Decimal(float64(t.NoCheckOuts)), "sheet.staff.column.no_check_out")
 	add(t.Doubtful > 0, "warn", lang.Decimal(float64(t.Doubtful)), "sheet.staff.column.doubtful")
+	add(t.Remote > 0, "warn", lang.Decimal(float64(t.Remote)), "sheet.staff.column.remote")
 	return chips
 }
 

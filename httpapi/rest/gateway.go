@@ -33,6 +33,7 @@ type gatewayJSON struct {
 	Pause      int64            `json:"pause_seconds"`
 	Lateness   bool             `json:"lateness"`
 	Arrivals   bool             `json:"arrivals"`
+	SentHome   bool             `json:"sent_home"`
 	Language   notices.Language `json:"language"`
 	Absent     string           `json:"absent_text"`
 	Late       string           `json:"late_text"`
@@ -62,7 +63,7 @@ func (a *API) getGateway(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, gatewayJSON{
 		Enabled: s.Enabled, URL: e.URL, Headers: e.Headers, Body: e.Body, Private: e.Private,
 		Pause: int64(s.Pause / time.Second), Lateness: s.Lateness, Arrivals: s.Arrivals, Language: s.Language,
-		Absent: texts.Absent, Late: texts.Late, Retraction: texts.Retraction,
+		SentHome: s.SentHome, Absent: texts.Absent, Late: texts.Late, Retraction: texts.Retraction,
 	})
 }
 

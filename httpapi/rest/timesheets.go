@@ -63,6 +63,12 @@ type workJSON struct {
 	Corrected  bool              `json:"corrected"`
 	Stays      []stayJSON        `json:"stays"`
 	Doubtful   []doubtfulJSON    `json:"doubtful"`
+	Remote     []remoteJSON      `json:"remote,omitempty"`
+}
+
+type remoteJSON struct {
+	At  web.Time `json:"at"`
+	Why string   `json:"why"`
 }
 
 type stayJSON struct {
@@ -93,6 +99,7 @@ type workTotalsJSON struct {
 	Break           attendance.Minute `json:"break_minutes"`
 	NoCheckOuts     int               `json:"no_check_outs"`
 	Doubtful        int               `json:"doubtful"`
+	Remote          int               `json:"remote,omitempty"`
 }
 
 // jsonWorkTotals counts an unknown letter as absent and as a work day, as the codes do.
@@ -105,7 +112,7 @@ func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 		OfficialTravel: days(timesheet.OfficialTravel), OnDuty: days(timesheet.OnDuty),
 		Absent: days(timesheet.Absent) + unknown, NotTaken: unknown,
 		LateMinutes: t.Late, EarlyMinutes: t.Early, Worked: t.Worked, WorkedOnDaysOff: t.WorkedOnDaysOff,
-		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful, Break: t.Break,
+		NoCheckOuts: t.NoCheckOuts, Doubtful: t.Doubtful, Remote: t.Remote, Break: t.Break,
 	}
 }
 
@@ -134,6 +141,9 @@ func jsonWork(s timesheet.Session) workJSON {
 	}
 	for _, x := range s.Uncounted {
 		out.Doubtful = append(out.Doubtful, doubtfulJSON{At: web.Time(x.At)})
+	}
+	for _, x := range s.Remote {
+		out.Remote = append(out.Remote, remoteJSON{web.Time(x.At), x.Remoteness.String()})
 	}
 	return out
 }

@@ -131,7 +131,7 @@ func shownTo(c *access.Caller, sender attendance.Principal, out attendance.Outco
 }
 
 // withEvidence returns the check-in of a request with what supports its place and its time. Evidence that cannot be
-// read is left out, because it must never cause a refusal.
+// read is left out.
 func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Request) attendance.CheckIn {
 	received := attendance.MillisOf(req.Received)
 	b, err := withProofs(ctx, c, received, req.Key, req.Body, req.Proofs)
@@ -227,6 +227,9 @@ func checkCard(ctx context.Context, c *access.Caller, badge attendance.Identifie
 }
 
 func (svc *Service) decide(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
+	if err := svc.checkPlace(ctx, c, key, b); err != nil {
+		return queue.Answer{}, err
+	}
 	command, err := c.Command(key, b)
 	if err != nil {
 		return queue.Answer{}, err
@@ -286,7 +289,8 @@ func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (ma
 			return nil, err
 		}
 		if at := queuedAt(e, b); user != 0 && max(from, latest[user].At) <= at && at < until {
-			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline}
+			remoteness := evidenceOf(e.Command.Principal, b).Remoteness()
+			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline, Remoteness: remoteness}
 		}
 	}
 	return latest, err

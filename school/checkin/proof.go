@@ -46,6 +46,11 @@ func ExpectsEvidence(s *access.Scope) (bool, error) {
 	if len(s.Places()) > 0 {
 		return true, nil
 	}
+	return HasGateCode(s)
+}
+
+// HasGateCode reports whether the school has a gate screen whose codes count for the caller.
+func HasGateCode(s *access.Scope) (bool, error) {
 	for id := uint64(1); id < s.Meta().NextToken; id++ {
 		key, err := keyOfScreen(s, id)
 		if err != nil || key != nil {

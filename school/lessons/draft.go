@@ -66,6 +66,7 @@ type Seat struct {
 
 	Expected attendance.Expectation // ExpectAway for a row that the stored lesson has
 	Seen     register.Seen          // by another teacher
+	Session  attendance.Mark        // of the session that has the lesson
 }
 
 // NewDraft returns the form of a new lesson, or a problem unless the caller may enter it. l needs a group, and may have
@@ -206,7 +207,7 @@ func (d *Draft) readSeats(s *access.Scope, stored Marked, course []attendance.Le
 	listed := stored.Pupils()
 
 	marker, allMissing := NewMarker(s, d.Lesson.Days()), d.Lesson
-	allMissing.At = s.Now()
+	marker.expects, allMissing.At = true, s.Now()
 	for _, id := range attendance.Union(members, listed) {
 		p, err := marker.read(id, d.Day)
 		if err != nil {
@@ -229,7 +230,7 @@ func (d *Draft) readSeats(s *access.Scope, stored Marked, course []attendance.Le
 			return err
 		}
 
-		seat := Seat{ID: p.ID, Name: p.Name, Letter: ofDay.Letter(), Mark: mark.LessonMark}
+		seat := Seat{ID: p.ID, Name: p.Name, Letter: ofDay.Letter(), Mark: mark.LessonMark, Session: ofDay}
 		if err := seat.expect(s, p.facts, d.Slot, stored); err != nil {
 			return err
 		}

@@ -62,6 +62,7 @@ func Counted(all []Marked) map[uint64][]Mark {
 type Marker struct {
 	tx       *store.ReadTx
 	turnouts *store.Turnouts
+	expects  bool // the facts serve attendance.Facts.Expect, which needs the remoteness of check-ins
 
 	day      attendance.Day
 	register *store.Register
@@ -157,7 +158,7 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 		if m.register, err = m.tx.Register(day.Only()); err != nil {
 			return p, err
 		}
-		m.register.LettersOnly = true
+		m.register.LettersOnly = !m.expects
 		m.day, m.pupils = day, make(map[uint64]pupil)
 	}
 

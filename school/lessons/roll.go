@@ -43,6 +43,7 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 	}
 
 	marker, expected := NewMarker(s, m.Days()), make(map[attendance.Expectation]int)
+	marker.expects = true
 	var session attendance.DatedSession
 	for _, id := range members {
 		p, err := marker.read(id, m.Day)

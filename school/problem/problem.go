@@ -28,6 +28,7 @@ const (
 	CodeForbidden       Code = "forbidden"
 	CodeCrossOrigin     Code = "cross_origin"
 	CodeSchoolOnly      Code = "school_only"
+	CodeUnprovenPlace   Code = "unproven_place"
 	CodeNotFound        Code = "not_found"
 	CodeMethod          Code = "method_not_allowed"
 	CodeTimeout         Code = "body_timeout"
@@ -91,6 +92,7 @@ var meanings = map[Code]meaning{
 	CodeForbidden:       {status: 403, title: "Not allowed for this account"},
 	CodeCrossOrigin:     {status: 403, title: "Requests from other sites are not accepted"},
 	CodeSchoolOnly:      {status: 403, title: "This works only on the school's network"},
+	CodeUnprovenPlace:   {status: 403, title: "A check-in from outside needs a gate code or a place at school"},
 	CodeNotFound:        {status: 404, title: "Not found"},
 	CodeMethod:          {status: 405, title: "Method not allowed"},
 	CodeTimeout:         {status: 408, title: "The request body took too long"},

@@ -196,6 +196,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		}
 
 		isMissing := !seat.Answer.isThere() || seat.Skipping()
+		if t.Shown == nil && seat.IsUnconfirmed() { // No form has shown the row without its tick.
+			isMissing = seat.Skipping() || seat.Expected == attendance.ExpectAway
+		}
 		if answer := change.answerFor(seat); answer != Unknown {
 			isMissing = !answer.isThere()
 			seat.enter(&roll, answer)

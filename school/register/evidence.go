@@ -24,7 +24,7 @@ func Sender(r attendance.Record) any {
 type Doubts struct {
 	Flagged []attendance.Record // by their evidence
 	Early   []attendance.Record // arrivals long before the session, with nothing to show that the person was there
-	Remote  []attendance.Record // arrivals from the internet, likewise with nothing
+	Remote  []attendance.Record // arrivals and departures; see attendance.Evidence.IsRemote
 }
 
 // maxEarly is how long before the start of its session an arrival is plausible without evidence.
@@ -57,7 +57,7 @@ func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 		if row.Evidence.IsDoubtful() {
 			d.Flagged = append(d.Flagged, row)
 		}
-		if row.Evidence.FromOutside && isUnproven(row) {
+		if row.Evidence.IsRemote() {
 			d.Remote = append(d.Remote, row)
 		}
 		if early, err := isEarly(hours, row); err != nil {

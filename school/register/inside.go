@@ -51,6 +51,39 @@ func (m Member) MayHaveLeft(queued attendance.Sighting) bool {
 	return m.presence.MayHaveLeft && queued.At <= m.presence.Since
 }
 
+// RemoteCheckIn returns the remote check-in on which the result of Inside rests, or zero. See Inside for queued.
+func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
+	if queued.At <= m.presence.Since {
+		return m.remote
+	}
+
+	isInsideOtherwise := m.Inside(attendance.Sighting{}) != (m.remote.At != 0)
+	if queued.Remoteness == 0 || m.Inside(queued) == isInsideOtherwise {
+		return attendance.Sighting{}
+	}
+	return queued
+}
+
+// decidingRemote returns the last remote check-in up to now, if the presence would be another without all of them.
+func decidingRemote(
+	f *attendance.Facts, day attendance.Day, now attendance.Millis, p attendance.Presence,
+) (last attendance.Sighting) {
+	for _, x := range f.RemoteCheckIns() {
+		if last.At < x.At && x.At <= p.Since {
+			last = x
+		}
+	}
+	if last.At == 0 {
+		return last
+	}
+
+	rest := f.WithoutRemote(attendance.In, attendance.Out)
+	if other := rest.Presence(day, now); (other.AtSchool || other.MayHaveLeft) == (p.AtSchool || p.MayHaveLeft) {
+		return attendance.Sighting{}
+	}
+	return last
+}
+
 // LastTick returns the tick that shows the person at school, if that is newer than any check-in; otherwise zero.
 func (m Member) LastTick() attendance.Observation { return m.presence.Tick }
 

@@ -79,6 +79,7 @@ type Member struct {
 	Session attendance.DatedSession
 
 	Arrival    uint64            // event of the check-in at ArrivedAt; 0 for none
+	SentHomeAt attendance.Millis // when the person was sent home ill on the day of the session; 0 for never
 	NextChange attendance.Millis // when the mark or the presence may change without an event; 0 for never
 	Notes      []attendance.Fact // about the session, ascending by seq
 	Lessons    InLessons         // zero in a roll call, and while lessons are off
@@ -87,7 +88,8 @@ type Member struct {
 	IsLater            bool // the session has not opened yet: at 09:00, one from 13:00 that opens at 11:30
 
 	presence attendance.Presence
-	steady   attendance.Span // in which only an event changes the member
+	remote   attendance.Sighting // see RemoteCheckIn
+	steady   attendance.Span     // in which only an event changes the member
 
 	lostSince  attendance.Millis   // see attendance.Facts.LostSince
 	absence    *attendance.Absence // nil unless the code is Absent
@@ -102,6 +104,9 @@ type Member struct {
 func (m Member) Arrived() bool {
 	return m.Code == attendance.Present || m.IsLate() || (m.Code == attendance.NoSchool && m.ArrivedAt != 0)
 }
+
+// IsUnconfirmed reports whether the person counts as arrived only by remote check-ins.
+func (m Member) IsUnconfirmed() bool { return m.Arrived() && m.Remote.IsUnconfirmed }
 
 // IsLate reports whether the person has arrived late.
 func (m Member) IsLate() bool { return m.Code == attendance.Late }
@@ -244,6 +249,7 @@ func (all attendees) member(a Attendee) Member {
 	if seen := a.Facts.Observations.In(day, m.Session.Number); len(seen) > 0 {
 		m.observedAt = seen[0].At
 	}
+	m.SentHomeAt = a.Facts.SentHomeIll(day, v.Marks).At
 	m.Arrival = a.Facts.ArrivalAt(m.ArrivedAt)
 	for _, f := range a.Facts.Entered {
 		n, isNote := f.Content.(attendance.Note)
@@ -253,6 +259,7 @@ func (all attendees) member(a Attendee) Member {
 	}
 	m.HasCorrectedLetter = a.Facts.Standing(day, m.Session.Number).Code != 0
 	m.presence = a.Facts.Presence(day, all.at)
+	m.remote = decidingRemote(&a.Facts, day, all.at, m.presence)
 	if at := m.presence.NextChange; at != 0 && (m.NextChange == 0 || at < m.NextChange) {
 		m.NextChange = at
 	}

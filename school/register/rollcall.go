@@ -262,7 +262,7 @@ func (r *RollCall) answerOf(s Seat) Answer {
 		return Absent
 	case !s.Arrived():
 		return Unknown
-	case !r.IsOver && (s.Skipping() || s.Expected != attendance.ExpectInside):
+	case s.IsUnconfirmed(), !r.IsOver && (s.Skipping() || s.Expected != attendance.ExpectInside):
 		return Away
 	case s.IsLate() && (s.HasCorrectedLetter || s.hasOwn(attendance.Late)):
 		return Late

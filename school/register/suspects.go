@@ -83,7 +83,8 @@ func (x *Suspects) apply(_ *store.ReadTx, e attendance.Event) error {
 func (x *Suspects) add(e attendance.Event) {
 	tap, _ := e.Detail.(attendance.Tap)
 	mayCount := tap.UserID != 0 && tap.ReviewOf == 0 && e.Type != attendance.TapRejected
-	if row := RowOf(e); mayCount && tap.At >= x.start && (row.Evidence.IsDoubtful() || isUnproven(row)) {
+	row := RowOf(e)
+	if mayCount && tap.At >= x.start && (row.Evidence.IsDoubtful() || row.Evidence.IsRemote() || isUnproven(row)) {
 		x.byUser[tap.UserID] = append(x.byUser[tap.UserID], e.Seq)
 	}
 }

@@ -82,7 +82,8 @@ Alpine.data("checkin", () => ({
       const letter: Letter = document.querySelector<HTMLElement>("[data-next]")?.dataset ?? {};
       const now = broken && current.state === "waiting" ? "refused" : lookOf(current, sending, letter);
       let detail = `checkin.${now}.text`;
-      if (d.reason === "claim_exists" || d.reason === "claim_expired") detail = `checkin.${d.reason}`;
+      const why = d.reason ?? d.code;
+      if (why === "claim_exists" || why === "claim_expired" || why === "unproven_place") detail = `checkin.${why}`;
       if (codeOf(current, letter) === "present") detail = "checkin.on_time";
       if (now === "late" && data["role"] === "student") detail = "checkin.late.pupil";
       look(current.body.type ?? "in", now, detail, clock.short(Date.parse(at)), letter.late ?? "");
@@ -205,7 +206,7 @@ Alpine.data("checkin", () => ({
       },
       connected: (node) => {
         connected = node !== undefined;
-        if (!connected) return;
+        if (!connected || (!online && this.failed)) return; // a new page would hide the refusal
         if (!online) return location.replace("/check-in");
         lastResponse = performance.now();
         void outbox.drain();

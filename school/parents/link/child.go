@@ -24,6 +24,8 @@ type Child struct {
 	// instead.
 	Unsure bool
 
+	SentHomeAt attendance.Millis // when the child was sent home ill on that day; 0 for never
+
 	Days     attendance.Period // from the start of the school year to the end of this month
 	Semester attendance.Period
 	Totals   attendance.Totals // of the semester so far
@@ -44,6 +46,7 @@ func ReadChild(s *access.Scope, incomplete bool, report *notices.Report) (c Chil
 		Days:     attendance.Period{Since: today.FirstOfSchoolYear(), Until: today.Month().Until},
 		Semester: recap.Semester(today),
 	}
+	c.SentHomeAt = running.Facts.SentHomeIll(c.Session.Day, c.Marks).At
 	if len(c.Marks) == 1 {
 		c.Marks[0] = running.Mark()
 	}

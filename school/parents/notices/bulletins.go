@@ -17,9 +17,15 @@ func (v *view) dueBulletins(p plan) ([]store.Notice, error) {
 		return nil, nil
 	}
 
-	all, err := v.passages(p)
-	if err != nil || p.day != v.today { // A pupil may have a plan for several days.
-		return all, err
+	passages, errPassages := v.passages(p)
+	illnesses, err := v.illnesses(p)
+	if err := cmp.Or(errPassages, err); err != nil {
+		return nil, err
+	}
+
+	all := slices.Concat(passages, illnesses)
+	if p.day != v.today { // A pupil may have a plan for several days.
+		return all, nil
 	}
 	confirmations, err := v.confirmations(p)
 	return append(all, confirmations...), err
@@ -69,7 +75,7 @@ func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]sto
 // isDue reports whether the time of a bulletin has come, and has not passed. After a restore at 07:10, the old server
 // may have reported the arrival of 07:00.
 func (w *watcher) isDue(n store.Notice, now attendance.Millis) bool {
-	if isPassage(n) {
+	if isPassage(n) || isAboutIllness(n) {
 		return n.Due+passageWait <= now && now < n.Expires && n.Due > w.restored
 	}
 	return n.Due <= now
@@ -96,6 +102,8 @@ func (v *view) bulletinMessage(p plan, reserved store.Notice) (none gateway.Mess
 	judge := v.confirmations
 	if isPassage(reserved) {
 		judge = v.passages
+	} else if isAboutIllness(reserved) {
+		judge = v.illnesses
 	}
 	due, err := judge(p)
 	isSame := func(n store.Notice) bool { return n.ID == reserved.ID && n.Due == reserved.Due }
@@ -106,6 +114,12 @@ func (v *view) bulletinMessage(p plan, reserved store.Notice) (none gateway.Mess
 	c := Case{Name: p.user.Name, School: v.Params().School, Day: p.day, Zone: p.facts.Zone, Now: reserved.Due}
 	if c.Class, err = className(v.ReadTx, reserved.GroupID); err != nil {
 		return none, err
+	}
+	if reserved.Topic == attendance.SentHomeTopic {
+		c.Now = p.facts.SentHomeIll(p.day, p.Marks).At
+	}
+	if reserved.Topic == attendance.StayedTopic {
+		c.Mark = p.reported(reserved.Session)
 	}
 	if reserved.Topic == attendance.RequestTopic {
 		f, err := v.Fact(attendance.NoteFact, reserved.Number)

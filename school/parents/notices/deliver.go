@@ -74,7 +74,7 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 			return err
 		}
 
-		mark := p.mark(reserved.Session)
+		mark := p.reported(reserved.Session)
 		isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && p.code(reserved.Session) == reserved.Code
 		if !isCurrent || !p.callsFor(reserved.NoticeKey) || v.now >= p.expires(reserved.NoticeKey) {
 			return nil

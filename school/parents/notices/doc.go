@@ -5,8 +5,8 @@
 // A retraction is a notice that corrects an earlier message. A hold is a reason to delay a message, mostly because a
 // check-in may still be on its way. A reservation is a leader's right to make one attempt: the state "sending".
 //
-// A bulletin is a notice that reports no letter: the confirmation of a request from the guardians' link, or a passage,
-// which is an arrival or a departure. It is stored apart, so it has no hold, no retraction and no open item.
+// A bulletin is a notice that reports no letter: the confirmation of a request from the guardians' link, an illness
+// at school, or a passage, which is an arrival or a departure. It is stored apart, so it has no hold and no open item.
 //
 // The examples in this package have a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00 and ends
 // at 14:00. A pupil who is missing at the cut-off has A, or an unknown absence; see [attendance.Absence].
@@ -18,7 +18,7 @@
 //	watch.go            follow the events, and find the pupils whose letters may have changed
 //	plan.go             compare their letters with their notices; put.go proposes the changes
 //	hold.go             examine the holds, from tally.go, gates.go and usage.go; report.go publishes them to all nodes
-//	bulletins.go        find the bulletins that are due: those of confirm.go and of passage.go
+//	bulletins.go        find the bulletins that are due: those of confirm.go, senthome.go and passage.go
 //	night.go, pace.go   find the time of the next attempt
 //	deliver.go          reserve one notice, pass its message to the gateway, and record the result
 //
@@ -59,6 +59,7 @@
 //   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
 //     It waits longer only for the morning, and for a clock that may have stood still.
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.
+//   - No message reports an arrival or a departure from a remote check-in; see [attendance.Remoteness].
 //   - A passage waits while another notice is ready, and its pause binds only passages.
 //   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and
 //     holds the messages of the sessions that have opened by then.

@@ -57,6 +57,8 @@ func kindOf(key attendance.NoticeKey) gateway.Kind {
 	switch {
 	case key.Topic == attendance.RequestTopic:
 		return gateway.Confirmation
+	case key.Topic == attendance.StayedTopic:
+		return gateway.Retraction
 	case key.IsBulletin(): // The other topics have the names of their kinds.
 		return gateway.Kind(key.Topic.String())
 	case key.Retracts:

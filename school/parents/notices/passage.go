@@ -88,11 +88,13 @@ func (l letters) lastAttended() (session uint8) {
 // The topic is 0 for none.
 //
 // A pupil comes at 06:50, leaves at 09:00, returns at 10:30, and leaves at 14:00: each of them is news. A second
-// check-out at 14:20 is none. Neither is "in" at 14:05 instead of "out", or at 12:05 between two sessions.
+// check-out at 14:20 is none. Neither is "in" at 14:05 instead of "out", or at 12:05 between two sessions. A
+// remote check-in is never news.
 func (p plan) news(key attendance.NoticeKey, last store.Notice) (attendance.Topic, attendance.Millis) {
-	m, h := p.mark(key.Session), p.hours[key.Session-1]
+	seen := p.atSchool()
+	m, h := seen.mark(key.Session), p.hours[key.Session-1]
 	came := m.ArrivedAt
-	for _, r := range p.facts.Records {
+	for _, r := range seen.facts.Records {
 		if r.Kind == attendance.In && r.At <= p.at(h.End) && (m.LeftAt == 0 || r.At < m.LeftAt) {
 			came = max(came, r.At)
 		}
@@ -105,7 +107,7 @@ func (p plan) news(key attendance.NoticeKey, last store.Notice) (attendance.Topi
 	case hasLeft:
 		return attendance.DepartureTopic, m.LeftAt
 	case last.Session != key.Session && last.Due < m.ArrivedAt:
-		if !p.hasStayed(key.Session) && !p.isToldOtherwise(key) {
+		if !seen.hasStayed(key.Session) && !p.isToldOtherwise(key) {
 			return attendance.ArrivalTopic, m.ArrivedAt
 		}
 	case isToldGone && last.Due < came && m.LeftAt == 0:

@@ -56,7 +56,6 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 		if err != nil {
 			return nil, err
 		}
-		g.LettersOnly = true
 		v.registers[day] = g
 	}
 	return v.registers[day], nil
@@ -113,6 +112,32 @@ func (l letters) mark(session uint8) attendance.Mark {
 		return attendance.Mark{Code: attendance.NoSchool}
 	}
 	return attendance.Mark{}
+}
+
+// atSchool returns the letters as they would be without the remote check-ins. Only their times may be reported.
+func (l letters) atSchool() letters {
+	if len(l.facts.RemoteCheckIns()) > 0 {
+		l.facts = l.facts.WithoutRemote(attendance.In, attendance.Out)
+		l.Verdict = attendance.Judge(l.facts, l.day, 0)
+	}
+	return l
+}
+
+// reported returns the mark of a session as a message may name it: with the time of an arrival at school or with none,
+// and as unknown while only a remote check-in shows the pupil.
+func (l letters) reported(session uint8) attendance.Mark {
+	if l.isUnconfirmed(session) {
+		return attendance.Mark{Code: attendance.Absent, Flags: attendance.NotTaken}
+	}
+	m := l.mark(session)
+	m.ArrivedAt = l.atSchool().mark(session).ArrivedAt
+	return m
+}
+
+// isUnconfirmed reports whether the pupil is present or late only by a remote check-in.
+func (l letters) isUnconfirmed(session uint8) bool {
+	m := l.mark(session)
+	return m.Remote.IsUnconfirmed && (m.Code == attendance.Present || m.Code == attendance.Late)
 }
 
 func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
@@ -236,8 +261,13 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 // stands in its way. An unknown absence needs none. A message needs a retraction if it may have arrived and the letter
 // has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20. If the letter has only become
 // unknown, that holds until the session closes: days later, such a retraction would help no one.
+//
+// A remote check-in at 08:20 calls for nothing until a gate or a teacher has seen the pupil.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
 	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
+		return false
+	}
+	if p.isUnconfirmed(key.Session) {
 		return false
 	}
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
 )
 
 // questions has the texts with which a teacher asks about a missing pupil, by language and letter. They state what is
@@ -26,7 +27,16 @@ var questions = map[Language]map[attendance.Code]string{
 
 // Question returns the text that a teacher sends by hand about a missing pupil; "" for any other letter.
 func (s Settings) Question(c Case) string {
-	template := questions[cmp.Or(s.Language, Indonesian)][c.Mark.Code]
+	return s.byHand(questions[cmp.Or(s.Language, Indonesian)][c.Mark.Code], c)
+}
+
+// SentHomeText returns the text that a teacher sends by hand about a pupil who was sent home ill at c.Now.
+func (s Settings) SentHomeText(c Case) string {
+	c.Mark = attendance.Mark{}
+	return s.byHand(s.phrases().standard(gateway.SentHome), c)
+}
+
+func (s Settings) byHand(template string, c Case) string {
 	if c.Class == "" {
 		template = strings.Replace(template, " ({class})", "", 1)
 	}

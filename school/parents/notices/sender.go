@@ -271,16 +271,16 @@ func readStrong(ctx context.Context, c *access.Cluster, f func(*store.ReadTx) er
 	return err
 }
 
-// order compares notices for sending: retractions go first, then confirmations, because they make absences needless,
-// then absences, then late arrivals. While the gateway fails, the notice with the fewest tries goes before all those,
-// because the cause may lie in one message only.
+// order compares notices for sending: retractions and illnesses go first, then confirmations, because they make
+// absences needless, then absences, then late arrivals. While the gateway fails, the notice with the fewest tries goes
+// before all those, because the cause may lie in one message only.
 func (t *tenure) order(a, b store.Notice) int {
 	rank := func(n store.Notice) (tries uint32, kind int) {
 		if t.failures > 0 {
 			tries = n.Tries
 		}
 		switch {
-		case n.Retracts:
+		case n.Retracts || isAboutIllness(n):
 			return tries, 0
 		case n.Topic == attendance.RequestTopic:
 			return tries, 1

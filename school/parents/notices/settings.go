@@ -28,6 +28,8 @@ type Settings struct {
 	Pause time.Duration `json:"pause"`
 	// Lateness means that a late arrival is reported, too.
 	Lateness bool `json:"lateness"`
+	// SentHome means that a pupil who is sent home ill is reported.
+	SentHome bool `json:"sent_home,omitempty"`
 	// Arrivals means that guardians may choose a message at each arrival and departure.
 	Arrivals bool     `json:"arrivals,omitempty"`
 	Language Language `json:"language"`
@@ -103,7 +105,8 @@ func ReadSettings(in *input.Body) (Settings, error) {
 	s := Settings{
 		Enabled: in.Flag("enabled"), Gateway: e, Pause: DefaultPause, Lateness: in.Flag("lateness"),
 		Arrivals: in.Flag("arrivals"), Language: cmp.Or(Language(text("language")), Indonesian),
-		Texts: Texts{text("absent_text"), text("late_text"), text("retraction_text")},
+		SentHome: in.Flag("sent_home"),
+		Texts:    Texts{text("absent_text"), text("late_text"), text("retraction_text")},
 	}
 	if seconds, ok := in.Int("pause_seconds", 0, int(MaxPause/time.Second)); ok {
 		s.Pause = time.Duration(seconds) * time.Second
@@ -145,12 +148,18 @@ func isSameRequest(a, b gateway.Endpoint) bool {
 
 // checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.
 func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
-	if !s.Arrivals && !s.Texts.has(absencesPlaceholder) && !s.Texts.has(pagePlaceholder) {
+	var level uint32
+	switch {
+	case s.SentHome:
+		level = attendance.SentHomeLevel
+	case s.Arrivals || s.Texts.has(absencesPlaceholder) || s.Texts.has(pagePlaceholder):
+		level = attendance.BulletinLevel
+	default:
 		return nil
 	}
 
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
-		if tx.Meta().Level < attendance.BulletinLevel {
+		if tx.Meta().Level < level {
 			return cluster.ErrUpgrading
 		}
 		return nil

@@ -87,6 +87,7 @@ type Entry struct {
 	Held      int            // its periods, without those that an earlier entry has counted
 	Counted   []lessons.Mark // its marks, without those that count in another entry about the same time
 	EnteredOn attendance.Day // if that is later than the lesson; otherwise 0
+	IsInLeave bool           // it was held, although its teacher has approved leave for its time
 }
 
 // Held returns the number of periods that were held.
@@ -140,6 +141,9 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 	}
 
 	if err := j.readNames(s); err != nil {
+		return j, err
+	}
+	if err := j.readLeave(s); err != nil {
 		return j, err
 	}
 	err = j.readSigners(s, last)
@@ -210,6 +214,27 @@ func (j *Journal) readNames(s *access.Scope) error {
 			return err
 		}
 		j.Groups[id] = g.Name
+	}
+	return nil
+}
+
+// readLeave sets Entry.IsInLeave. It needs the names.
+func (j *Journal) readLeave(s *access.Scope) error {
+	teachers := make(map[uint64]attendance.Facts)
+	for i, e := range j.Entries {
+		f, isRead := teachers[e.TeacherID]
+		if !isRead {
+			var err error
+			if f, err = s.ScheduleOf(j.Users[e.TeacherID], j.Days); err != nil {
+				return err
+			}
+			teachers[e.TeacherID] = f
+		}
+
+		session, _ := f.SessionOf(e.Slot)
+		leave := f.Leave(session)
+		isAway := leave.Excuse.Code != 0 || leave.Between(e.From, e.Until) == e.Until-e.From
+		j.Entries[i].IsInLeave = isAway && e.State == attendance.LessonHeld
 	}
 	return nil
 }

@@ -175,6 +175,7 @@ func (j Journal) Remarks(e Entry, l sheet.Language) string {
 	add(e.State == attendance.LessonCancelled, l.Text("teachingsheet.cancelled"))
 	add(e.ForID != 0, l.Text("teachingsheet.for", j.Users[e.ForID].Name))
 	add(isShared || len(e.Counted) < len(e.Marks), l.Text("teachingsheet.shared"))
+	add(e.IsInLeave, l.Text("teachingsheet.in_leave"))
 	add(e.EnteredOn != 0, l.Text("teachingsheet.entered", shortDate(e.EnteredOn)))
 	return strings.Join(all, " · ")
 }

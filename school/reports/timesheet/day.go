@@ -55,6 +55,8 @@ type Session struct {
 	// Inferred and Uncounted are the doubtful check-ins; see attendance.Work. The latter leave out the arrival and the
 	// departure, which a sheet shows anyway.
 	Inferred, Uncounted []attendance.Sighting
+	// Remote has the remote check-ins among those that the sheet names.
+	Remote []attendance.Sighting
 	// Leave has the approved notes that explain no letter, such as those for some hours.
 	Leave []attendance.Note
 }
@@ -86,6 +88,7 @@ func (d Day) Totals() (t Totals) {
 		t.Early += s.LeftEarly
 		t.Worked += s.Worked
 		t.Break += s.Break
+		t.Remote += len(s.Remote)
 		if s.Code == attendance.NoSchool {
 			t.WorkedOnDaysOff += s.Worked
 		}
@@ -107,6 +110,7 @@ type Totals struct {
 	Break               attendance.Minute // deducted from Worked
 	NoCheckOuts         int
 	Doubtful            int // sessions that are over, and have a doubtful check-in
+	Remote              int // check-ins; see Session.Remote
 }
 
 // WorkDays returns the days whose letter is decided.
@@ -136,6 +140,7 @@ func (t *Totals) add(other Totals) {
 	t.WorkedOnDaysOff += other.WorkedOnDaysOff
 	t.NoCheckOuts += other.NoCheckOuts
 	t.Doubtful += other.Doubtful
+	t.Remote += other.Remote
 }
 
 // minutes returns those that a revision stores.
@@ -160,6 +165,7 @@ func dayOf(f attendance.Facts, verdict attendance.Verdict, date attendance.Day, 
 		}
 		if date <= today {
 			s.addWork(work)
+			s.addRemote(f.RemoteCheckIns())
 		}
 		d.Sessions = append(d.Sessions, s)
 	}
@@ -197,4 +203,17 @@ func (s *Session) addWork(w attendance.Work) {
 
 	isShown := func(x attendance.Sighting) bool { return x.At == s.ArrivedAt || x.At == s.LeftAt }
 	s.Inferred, s.Uncounted = w.Inferred, slices.DeleteFunc(w.Uncounted, isShown)
+}
+
+// addRemote keeps those of some remote check-ins whose times the session has.
+func (s *Session) addRemote(all []attendance.Sighting) {
+	for _, x := range all {
+		isBound := func(stay attendance.Span) bool { return x.At == stay.From || x.At == stay.Until }
+		isSame := func(other attendance.Sighting) bool { return x.At == other.At }
+		isShown := x.At == s.ArrivedAt || x.At == s.LeftAt
+		if isShown || slices.ContainsFunc(s.Stays, isBound) || slices.ContainsFunc(s.Uncounted, isSame) {
+			s.Remote = append(s.Remote, x)
+		}
+	}
+	slices.SortFunc(s.Remote, func(a, b attendance.Sighting) int { return cmp.Compare(a.At, b.At) })
 }

@@ -122,6 +122,11 @@ func (l layout) sums(last Kind) []sheet.Column {
 	return append(all, l.sum("summed", l.label("no_check_out"), noCheckOuts))
 }
 
+// remote returns the column that counts the remote check-ins.
+func (l layout) remote() sheet.Column {
+	return l.sum("summed", l.label("remote"), func(t Totals) sheet.Cell { return l.number(float64(t.Remote)) })
+}
+
 // times returns the columns of a day's letters, and of the arrival and the departure in each session.
 func (l layout) times() []sheet.Column {
 	sessions := 1
@@ -193,7 +198,7 @@ func (l layout) remarksOn(date attendance.Day, s Session) (all []string) {
 	return all
 }
 
-// remarksOnTimes names the check-ins that the arrival and the departure leave unexplained.
+// remarksOnTimes names the remote check-ins, and those that the arrival and the departure leave unexplained.
 func (l layout) remarksOnTimes(date attendance.Day, s Session) (all []string) {
 	text := func(at attendance.Millis) string { return l.time(date, at).Text }
 	for i, stay := range s.Stays {
@@ -206,6 +211,10 @@ func (l layout) remarksOnTimes(date attendance.Day, s Session) (all []string) {
 
 	for _, x := range s.Inferred {
 		all = append(all, l.Text("sheet.staff.inferred."+x.Kind.String(), text(x.At)))
+	}
+
+	for _, x := range s.Remote {
+		all = append(all, text(x.At)+" "+l.Text("evidence."+x.Remoteness.String()))
 	}
 
 	var times []string
@@ -278,7 +287,7 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 }
 
 // Reservations returns the notes that qualify the figures of some sheets. They name the days that are not taken, and
-// minutes that are not those of a revision: because that has none, or has others.
+// minutes that are not those of a revision: because that has none, or has others. They explain remote check-ins.
 func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
 	var unknown recap.NotTaken
 	for _, s := range sheets {
@@ -290,6 +299,9 @@ func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
 		notes = append(notes, unknown.Note(l))
 	}
 
+	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.Totals.Remote > 0 }) {
+		notes = append(notes, l.Text("sheet.staff.remote"))
+	}
 	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.IsComputed }) {
 		notes = append(notes, l.Text("sheet.staff.computed"))
 	}
@@ -366,6 +378,9 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 	}
 	if r.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))
+	}
+	if r.Totals.Remote > 0 {
+		t.Columns = append(t.Columns, l.remote())
 	}
 	t.Notes = append(t.Notes, Reservations(lang, r.Sheets...)...)
 	if r.GroupID != 0 || r.IsPartial {

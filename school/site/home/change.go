@@ -1,9 +1,11 @@
 package home
 
 import (
+	"cmp"
 	"context"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -16,13 +18,24 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Choose sets the way, and whether teachers and pupils may use a tunnel. Another way needs a new check.
+// Choice is what an administrator sets on the page From home.
+type Choice struct {
+	Way           Way
+	AdmitsMembers bool
+	CheckIns      CheckIns // "" keeps the choice of a tunnel that stays open to members, and is otherwise AtSchool
+}
+
+// Choose stores a choice. Another way needs a new check.
 //
 // Below attendance.OutsideLevel a tunnel returns cluster.ErrUpgrading: its check-ins would look like those at school,
 // and its wrong digits would lock a link at school.
-func Choose(ctx context.Context, c *access.Caller, way Way, admitsMembers bool) error {
+func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
+	way := choice.Way
 	if way != Closed && way != Tunnel && way != Direct {
 		return invalid.New("way", invalid.Unknown)
+	}
+	if !slices.Contains([]CheckIns{"", AtSchool, Anywhere}, choice.CheckIns) {
+		return invalid.New("check_ins", invalid.Unknown)
 	}
 
 	w := items.For(c)
@@ -36,15 +49,32 @@ func Choose(ctx context.Context, c *access.Caller, way Way, admitsMembers bool) 
 		return err
 	}
 
-	if err := guardPasswords(ctx, c, way, admitsMembers); err != nil {
+	if err := guardPasswords(ctx, c, way, choice.AdmitsMembers); err != nil {
 		return err
 	}
 	return Item.Update(ctx, w, func(s *Settings) error {
-		s.NeedsCheck = s.Address != "" && (s.NeedsCheck || way != s.Way())
-		s.IsOpen, s.IsDirect = way == Tunnel, way == Direct
-		s.AdmitsMembers = admitsMembers
+		*s = s.with(choice)
 		return nil
 	})
+}
+
+// with returns the settings after a choice. Remote check-ins end when the tunnel closes to members, so a school that
+// opens it again has to choose them again.
+func (s Settings) with(c Choice) Settings {
+	next := s
+	next.NeedsCheck = s.Address != "" && (s.NeedsCheck || c.Way != s.Way())
+	next.IsOpen, next.IsDirect = c.Way == Tunnel, c.Way == Direct
+	next.AdmitsMembers = c.AdmitsMembers
+
+	switch {
+	case !next.IsOpenToMembers():
+		next.CheckIns = AtSchool
+	case s.IsOpenToMembers():
+		next.CheckIns = cmp.Or(c.CheckIns, s.CheckIns)
+	default:
+		next.CheckIns = cmp.Or(c.CheckIns, AtSchool)
+	}
+	return next
 }
 
 var errOtherWay = problem.New(problem.CodeNotNow, "The way from home is closed, or was changed during the check.")

@@ -20,3 +20,38 @@ func TestTypedAddressBecomesAnOrigin(t *testing.T) {
 		}
 	}
 }
+
+func TestRemoteCheckInsNeedAChoiceUnlessTheyWereOpen(t *testing.T) {
+	var (
+		old, oldGuardians = Settings{IsOpen: true, AdmitsMembers: true}, Settings{IsOpen: true}
+		oldClosed         = Settings{AdmitsMembers: true}
+		members           = Choice{Way: Tunnel, AdmitsMembers: true}
+		anywhere          = Choice{Tunnel, true, Anywhere}
+	)
+	for name, c := range map[string]struct {
+		from         Settings
+		choices      []Choice
+		admits, asks bool
+	}{
+		"a new tunnel":                 {Settings{}, []Choice{members}, false, false},
+		"a new tunnel with the choice": {Settings{}, []Choice{anywhere}, true, false},
+		"a form without the field":     {Settings{}, []Choice{anywhere, members}, true, false},
+		"open before the choice":       {old, nil, true, true},
+		"saved by an older form":       {old, []Choice{members}, true, true},
+		"kept":                         {old, []Choice{anywhere}, true, false},
+		"ended":                        {old, []Choice{{Tunnel, true, AtSchool}}, false, false},
+		"closed and opened again":      {old, []Choice{{Closed, true, Anywhere}, members}, false, false},
+		"guardians for a while":        {old, []Choice{{Tunnel, false, Anywhere}, members}, false, false},
+		"only guardians":               {oldGuardians, nil, false, false},
+		"members later":                {oldGuardians, []Choice{members}, false, false},
+		"closed before the choice":     {oldClosed, []Choice{members}, false, false},
+	} {
+		s := c.from
+		for _, choice := range c.choices {
+			s = s.with(choice)
+		}
+		if s.AdmitsRemoteCheckIns() != c.admits || s.AsksAboutCheckIns() != c.asks {
+			t.Errorf("%s: admits %t and asks %t", name, s.AdmitsRemoteCheckIns(), s.AsksAboutCheckIns())
+		}
+	}
+}

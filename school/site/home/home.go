@@ -18,6 +18,8 @@ type Settings struct {
 	IsOpen bool `json:"open,omitempty"`
 	// AdmitsMembers means that teachers and pupils may come in there, too.
 	AdmitsMembers bool `json:"members,omitempty"`
+	// CheckIns is empty in the settings of a school that has never chosen; see AdmitsRemoteCheckIns.
+	CheckIns CheckIns `json:"check_ins,omitempty"`
 	// IsDirect means that the ordinary port is public on purpose, as on a rented server. It excludes IsOpen.
 	IsDirect bool `json:"direct,omitempty"`
 
@@ -57,6 +59,22 @@ func (s Settings) Way() Way {
 
 // IsOpenToMembers reports whether teachers and pupils may come in.
 func (s Settings) IsOpenToMembers() bool { return s.IsOpen && s.AdmitsMembers }
+
+// CheckIns is where teachers and pupils may check in and out through the tunnel.
+type CheckIns string
+
+// The choices.
+const (
+	AtSchool CheckIns = "at_school" // with a gate code, or a place inside the school's area
+	Anywhere CheckIns = "anywhere"
+)
+
+// AdmitsRemoteCheckIns reports whether a check-in through the tunnel needs no proof of its place. A school that has
+// opened the tunnel to its members before the choice existed keeps that.
+func (s Settings) AdmitsRemoteCheckIns() bool { return s.IsOpenToMembers() && s.CheckIns != AtSchool }
+
+// AsksAboutCheckIns reports whether remote check-ins are admitted although no administrator has chosen that.
+func (s Settings) AsksAboutCheckIns() bool { return s.IsOpenToMembers() && s.CheckIns == "" }
 
 // Origin returns the address at which guardians reach the school from home, or "" if there is none.
 func (s Settings) Origin() string {

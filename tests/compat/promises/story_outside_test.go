@@ -10,10 +10,11 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-// openTunnel opens the outside listeners, also to teachers and pupils.
+// openTunnel opens the outside listeners, also to teachers and pupils, and to their check-ins.
 func (s *school) openTunnel() {
 	if since(s.release, "0.4.0") {
-		s.submit(fromHomePath, s.browsers["admin"], url.Values{"way": {"tunnel"}, "members": {"on"}})
+		form := url.Values{"way": {"tunnel"}, "members": {"on"}, "check_ins": {"anywhere"}}
+		s.submit(fromHomePath, s.browsers["admin"], form)
 	}
 }
 

@@ -5,6 +5,7 @@ import type { CheckIn } from "./outbox";
 export interface Decision {
   status?: string;
   reason?: string;
+  code?: string; // of a refusal
   received_at?: string;
   attendance?: { timestamp: string; first_seen_at: string; seq: number };
   sync?: { index: number; seq: number };

@@ -1,0 +1,58 @@
+package checkin
+
+import (
+	"context"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/store"
+)
+
+var errUnprovenPlace = problem.New(problem.CodeUnprovenPlace,
+	"Nothing was recorded. Scan the gate code, send a location inside the school's area, or use the school's Wi-Fi.")
+
+// NeedsProof reports whether the caller's check-ins need a gate code or a place inside the school's area.
+func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
+	if !c.ThroughTunnel() {
+		return false, nil
+	}
+	way, err := home.Read(tx)
+	if err != nil {
+		return false, err
+	}
+	return !way.AdmitsRemoteCheckIns(), nil
+}
+
+// checkPlace returns a problem if a new check-in lacks the proof that the school requires. It needs no quorum.
+//
+// A retry passes, and gets its decision. A check-in with a gate code is accepted at 06:50, and its response is lost.
+// When the phone sends it again at 06:53, the code has expired.
+func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string, b attendance.CheckIn) error {
+	if !evidenceOf(c.Principal(), b).IsRemote() {
+		return nil
+	}
+	var needsProof bool
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
+		needsProof, err = NeedsProof(s.ReadTx, c)
+		return err
+	})
+	if err != nil || !needsProof {
+		return err
+	}
+
+	_, _, err = svc.Decision(ctx, c, cluster.Read{}, c.Principal(), key)
+	if problem.IsCode(err, problem.CodeNotFound) {
+		return errUnprovenPlace
+	}
+	return err
+}
+
+// evidenceOf returns what a check-in shows of its place before it is decided.
+func evidenceOf(sender attendance.Principal, b attendance.CheckIn) attendance.Evidence {
+	return attendance.Evidence{
+		Place: b.Place, Proof: attendance.Proof{GateCode: b.GateCode}, By: sender, FromOutside: b.FromOutside,
+	}
+}

@@ -1,0 +1,105 @@
+package notices
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
+)
+
+const (
+	// maxSentHome bounds the bulletins to one phone about the illness of one day: two entries, each with a retraction.
+	maxSentHome = 4
+	// stayedLife is how much longer than its message a retraction may be sent.
+	stayedLife = 4 * hour
+)
+
+func isAboutIllness(n store.Notice) bool {
+	return n.Topic == attendance.SentHomeTopic || n.Topic == attendance.StayedTopic
+}
+
+// illnesses returns the bulletins about a pupil who was sent home ill, or whose entry was taken back.
+func (v *view) illnesses(p plan) (all []store.Notice, err error) {
+	if !v.settings.SentHome {
+		return nil, nil
+	}
+
+	for _, phone := range p.phones {
+		n := p.illness(phone)
+		if n.State != attendance.NoticeWaiting || v.now >= n.Expires {
+			continue
+		}
+		if !n.MayHaveArrived() { // The wait for a wrong button counts from the last entry.
+			entered, err := v.lastEntry(p.letters)
+			if err != nil {
+				return nil, err
+			}
+			n.Due = max(n.Due, entered)
+		}
+		all = append(all, n)
+	}
+	return all, nil
+}
+
+// illness returns the bulletin that a phone needs, given the last one that may have reached it; zero for none.
+//
+// A pupil is sent home at 10:15. The message may leave until the session ends at 14:00, so an entry of the evening has
+// none. If the entry is withdrawn at 10:30, the message is retracted. If a sick note replaces it, the message stands.
+func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
+	var last store.Notice
+	for _, n := range p.bulletinsTo(phone) {
+		if isAboutIllness(n) && n.Day == p.day && n.MayHaveArrived() && n.Number > last.Number {
+			last = n
+		}
+	}
+
+	home := p.facts.SentHomeIll(p.day, p.Marks)
+	next := p.newBulletin(attendance.NoticeKey{Phone: phone, Number: last.Number + 1})
+	switch {
+	case home.At != 0 && !home.ByGuardian:
+		next.Topic, next.Session = attendance.SentHomeTopic, home.Session
+		next.Due, next.Expires = home.At, max(p.at(p.hours[home.Session-1].End), home.At+hour)
+	case last.ID != 0 && p.code(last.Session) != attendance.Sick:
+		next.Topic, next.Session = attendance.StayedTopic, last.Session
+		next.Due, next.Expires = last.At, last.Expires+stayedLife
+	default:
+		return store.Notice{}
+	}
+
+	switch {
+	case next.Topic == last.Topic && last.State == attendance.NoticeSending: // Its leader has until the lease ends.
+		last.Due = last.At + lease
+		return afterAttempt(last, &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer})
+	case next.Topic == last.Topic:
+		return last
+	case next.Number > maxSentHome:
+		return store.Notice{}
+	}
+
+	if i := slices.IndexFunc(p.bulletins, func(n store.Notice) bool { return n.NoticeKey == next.NoticeKey }); i >= 0 {
+		stored := p.bulletins[i] // The gateway was unavailable, or has refused it.
+		stored.Due, stored.Expires = next.Due, next.Expires
+		return stored
+	}
+	return next
+}
+
+// lastEntry returns the time of the last change of a pupil's notes and corrections around a day; 0 for none.
+func (v *view) lastEntry(l letters) (attendance.Millis, error) {
+	for _, f := range slices.Backward(l.facts.Entered) {
+		if f.Kind() != attendance.NoteFact && f.Kind() != attendance.CorrectionFact {
+			continue
+		}
+		e, err := v.Event(f.Seq)
+		if errors.Is(err, store.ErrNotFound) { // the event may be pruned
+			return 0, nil
+		}
+		if err != nil {
+			return 0, err
+		}
+		return e.At, nil
+	}
+	return 0, nil
+}
