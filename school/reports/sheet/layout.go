@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 )
 
 // Layout is how a table lies on a worksheet.
@@ -127,6 +128,9 @@ func withoutEmpty(texts []string) []string {
 	return slices.DeleteFunc(slices.Clone(texts), func(s string) bool { return s == "" })
 }
 
+// reservedNames are the name of Excel's own worksheet of tracked changes, and its Indonesian translation.
+var reservedNames = []string{"History", "Riwayat"}
+
 // worksheetName returns a name that Excel permits, and that differs from the names before it.
 func (t Table) worksheetName(before []string) string {
 	if t.Layout != Paper {
@@ -135,12 +139,14 @@ func (t Table) worksheetName(before []string) string {
 
 	const maxBytes, maxStart = 31, 20 // The rest after the start is for the id.
 	name := strings.Map(func(r rune) rune {
-		if strings.ContainsRune(`:\/?*[]'#`, r) {
+		if strings.ContainsRune(`:\/?*[]'#`, r) || unicode.IsControl(r) {
 			return '-'
 		}
 		return r
 	}, t.Name)
-	isTaken := slices.ContainsFunc(before, func(other string) bool { return strings.EqualFold(other, name) })
+	name = strings.TrimSpace(escapeLike.ReplaceAllStringFunc(name, func(code string) string { return "-" + code[1:] }))
+	isSame := func(other string) bool { return strings.EqualFold(other, name) }
+	isTaken := slices.ContainsFunc(before, isSame) || slices.ContainsFunc(reservedNames, isSame)
 	if name == "" || len(name) > maxBytes || isTaken {
 		return fmt.Sprint(strings.ToValidUTF8(name[:min(len(name), maxStart)], ""), "#", t.ID)
 	}

@@ -181,6 +181,16 @@ func TestWorksheetsHaveNamesThatExcelPermits(t *testing.T) {
 	b.equal("names", []string{"x-1", "X-1#2", "#3", long[:19] + "#4", `-<A> & "B"`, "x-1-2"}, b.GetSheetList())
 }
 
+func TestWorksheetsAvoidWhatExcelReserves(t *testing.T) {
+	var tables []Table
+	for i, name := range []string{"History", "hiSTORY ", "Riwayat", "History 2", " ", "a\tb\x00", "a_x003A_"} {
+		tables = append(tables, Table{Layout: Paper, Name: name, ID: uint64(i + 1), Columns: []Column{{}}})
+	}
+	b := open(t, encode(t, XLSX, tables...))
+	want := []string{"History#1", "hiSTORY#2", "Riwayat#3", "History 2", "#5", "a-b-", "a-x003A_"}
+	b.equal("names", want, b.GetSheetList())
+}
+
 func TestListContinuesOnTheNextWorksheet(t *testing.T) {
 	var file bytes.Buffer
 	w, titles := newWorkbook(&file, 3), []string{"a", "b", "c"}
