@@ -24,6 +24,7 @@ trap 'rm -rf "$stage"' EXIT
 mkdir "$stage/out"
 SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
 export SOURCE_DATE_EPOCH CGO_ENABLED=0
+source_date=$(git log -1 --format=%cs 2>/dev/null || true)
 
 # licenses prints hadir's license, and those of the libraries in the programs for some targets.
 licenses() {
@@ -46,7 +47,7 @@ licenses() {
 # package writes the .deb of a program.
 package() { # program, processor
 	cp "$1" "$stage/hadir"
-	cp deploy/deb/* "$stage/"
+	cp -r deploy/deb/* deploy/tunnel "$stage/"
 	sed 's|/usr/local/bin/hadir|/usr/bin/hadir|' deploy/systemd/hadir.service >"$stage/hadir.service"
 	gzip -9n <CHANGELOG.md >"$stage/CHANGELOG.md.gz"
 	printf 'hadir (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md.gz.\n\n -- %s  %s\n' \
@@ -63,7 +64,8 @@ for target; do
 	[ "$system" != windows ] || program+=.exe
 	echo "building $target"
 	GOOS=$system GOARCH=$processor \
-		go build -trimpath -buildvcs=false -ldflags "-s -w -X main.commit=$commit" -o "$program" ./cmd/hadir
+		go build -trimpath -buildvcs=false -ldflags "-s -w -X main.commit=$commit -X main.date=$source_date" \
+		-o "$program" ./cmd/hadir
 	[ "$system" != linux ] || package "$program" "$processor"
 done
 

@@ -19,6 +19,11 @@ contents:
   - {src: hadir.service, dst: /lib/systemd/system/hadir.service, file_info: {mode: 0644}}
   - {src: usb.rules, dst: /lib/udev/rules.d/90-hadir.rules, file_info: {mode: 0644}}
   - {src: sleep.conf, dst: /usr/lib/systemd/sleep.conf.d/hadir.conf, file_info: {mode: 0644}}
+  - {src: tunnel/Caddyfile, dst: /usr/share/hadir/deploy/tunnel/Caddyfile, file_info: {mode: 0644}}
+  - {src: tunnel/cloudflared.conf, dst: /usr/share/hadir/deploy/tunnel/cloudflared.conf, file_info: {mode: 0644}}
+  - {src: tunnel/hadir-tunnel.service, dst: /usr/share/hadir/deploy/tunnel/hadir-tunnel.service, file_info: {mode: 0644}}
+  - {src: tunnel/nginx.conf, dst: /usr/share/hadir/deploy/tunnel/nginx.conf, file_info: {mode: 0644}}
+  - {src: tunnel/sshd.conf, dst: /usr/share/hadir/deploy/tunnel/sshd.conf, file_info: {mode: 0644}}
   - {src: copyright, dst: /usr/share/doc/hadir/copyright, file_info: {mode: 0644}}
   - {src: changelog.gz, dst: /usr/share/doc/hadir/changelog.gz, file_info: {mode: 0644}}
   - {src: CHANGELOG.md.gz, dst: /usr/share/doc/hadir/CHANGELOG.md.gz, file_info: {mode: 0644}}

@@ -45,8 +45,9 @@ fi
 # help if a desktop has mounted it for its own user.
 disk=/dev/disk/by-label/HADIR
 mount_disk() {
-	! findmnt --source $disk >/dev/null && udevadm control --reload &&
-		udevadm trigger --action=change --subsystem-match=block --property-match=ID_FS_LABEL=HADIR
+	! findmnt --source $disk >/dev/null || return 1
+	udevadm control --reload || return 1
+	udevadm trigger --action=change --subsystem-match=block --property-match=ID_FS_LABEL=HADIR || return 1
 }
 if [ -e $disk ] && ! mountpoint -q /media/hadir && ! mount_disk; then
 	echo "Cabut disk USB HADIR dengan aman, lalu colokkan lagi agar hadir dapat memakainya."

@@ -111,6 +111,11 @@ func TestPackageKeepsTheDataFromUpgradeToPurge(t *testing.T) {
 	const node = schoolAddress + ":8088"
 	awaitAdmin(t, node)
 
+	shipped, err := filepath.Glob("../../deploy/tunnel/*")
+	must(t, err)
+	for _, path := range shipped {
+		m.run("test -s /usr/share/hadir/deploy/tunnel/" + filepath.Base(path))
+	}
 	wantText(t, m.run("systemd-analyze cat-config systemd/sleep.conf"), "\nAllowSuspend=no\n")
 
 	before := m.run("cat /run/hadir.pid")
