@@ -32,6 +32,7 @@ PINS := github.com/hashicorp/raft@v1.8.0 github.com/hashicorp/raft-boltdb/v2@v2.
 MODULE  := github.com/hadir-school/hadir
 COMMIT  := $(shell git rev-parse -q --verify HEAD 2>/dev/null)
 STAMP   := $(COMMIT)$(if $(shell git status --porcelain 2>/dev/null),-dirty)
+SOURCE_DATE := $(shell git log -1 --format=%cs 2>/dev/null)
 VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/release.go)
 
 # Each commit gives the tests another seed: a number from its hash, or 1 outside git.
@@ -78,7 +79,7 @@ endif
 
 .PHONY: build
 build: assets ## bin/hadir
-	go build -ldflags '-X main.commit=$(STAMP)' -o bin/hadir ./cmd/hadir
+	go build -ldflags '-X main.commit=$(STAMP) -X main.date=$(SOURCE_DATE)' -o bin/hadir ./cmd/hadir
 
 # What is handed out or installed must have its scripts: a kiosk does nothing without them.
 .PHONY: scripts
@@ -121,7 +122,9 @@ test: assets $(if $(PKG),,test-ui) ## the packages that start no server and no b
 		$(if $(PKG),-parallel $(if $(RACE),2,4),-p 3 -parallel $(if $(RACE),2,8)) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./...)'
 
 # The tests of upgrades need other programs. Compiling those beside a browser would starve it.
+# Without a date the program never warns of its age, so the tests pass in any year.
 .PHONY: programs
+programs: SOURCE_DATE := unknown
 programs: build
 	@go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/released
 
@@ -380,7 +383,8 @@ COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docke
 
 .PHONY: docker
 docker: ## the image IMAGE (hadir:dev; DOCKER_FLAGS: more for docker build)
-	DOCKER_BUILDKIT=1 docker build -t $(IMAGE) --build-arg VERSION=$(VERSION) --build-arg COMMIT=$(STAMP) $(DOCKER_FLAGS) .
+	DOCKER_BUILDKIT=1 docker build -t $(IMAGE) --build-arg VERSION=$(VERSION) --build-arg COMMIT=$(STAMP) \
+		--build-arg SOURCE_DATE=$(SOURCE_DATE) $(DOCKER_FLAGS) .
 
 .PHONY: secrets
 secrets: ## once, for Compose: keys, passwords, certificate (HOSTS="absen.lan 192.168.1.10") into secrets/

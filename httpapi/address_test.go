@@ -188,3 +188,61 @@ func TestPairingInstructionsHaveACompleteAddress(t *testing.T) {
 		wantParts(t, string(r.body), want+"/kiosk")
 	}
 }
+
+func TestLostPortIsInTheVerdict(t *testing.T) {
+	t.Parallel()
+	s, serve := newServingSchool(t)
+	for harm, want := range map[domain.Harm]string{
+		domain.Harmless:  "ok\n",
+		domain.NoRenewal: "warning: The domain's certificate may not renew.",
+		domain.NoAddress: "error: The school's domain does not open hadir without a port number. This server cannot",
+	} {
+		served := managedNode
+		served.Ports = []domain.PortFault{{Port: 443, Harm: harm}}
+		serve(served)
+		got := s.page(adminID, "/health")
+		if !strings.Contains(got, want) || strings.Contains(got, "port 443") == (harm == domain.Harmless) ||
+			strings.HasPrefix(got, "ok\n") == (harm == domain.NoAddress) {
+			t.Errorf("harm %d: %q, want %q", harm, got, want)
+		}
+	}
+
+	s.form(adminID, "/admin/address", "method=http&domain=a.sch.id&keeps_port=on", http.StatusSeeOther)
+	wantParts(t, s.page(adminID, "/admin/address"), `name="keeps_port" value="on" checked`)
+}
+
+func TestPagesBehindAProxyHaveItsAddressAndNoOwnCertificate(t *testing.T) {
+	t.Parallel()
+	s, serve := newServingSchool(t)
+	served := managedNode
+	served.Proxy = "https://smp1.yayasan.test"
+	serve(served)
+	for _, path := range []string{"/admin/address", "/admin/address/authority", "/admin/checklist", "/certificate"} {
+		wantNone(t, s.page(adminID, path), "192.168.1.5", `href="/certificate"`, "hadir.crt", `name="domain"`,
+			"AB CD", "K7Q2ZD", "need no certificate")
+	}
+	wantParts(t, s.page(adminID, "/admin/address"), `href="`+served.Proxy+`"`, "A proxy in front of this server")
+	r := s.do(adminID, "POST", "/admin/tokens", "name=Gerbang&scope="+attendance.KioskScope.String(),
+		"Content-Type", formMedia)
+	wantParts(t, string(r.body), served.Proxy+"/kiosk")
+
+	// A domain of earlier days can still be removed.
+	s.form(adminID, "/admin/address", "method=http&domain=a.sch.id", http.StatusSeeOther)
+	served.Domain, served.DomainURL = "a.sch.id", "https://a.sch.id:8080"
+	serve(served)
+	page := s.page(adminID, "/admin/address")
+	wantParts(t, page, `href="`+served.Proxy+`"`, `action="/admin/address/delete"`)
+	wantNone(t, page, served.DomainURL, `href="/certificate`)
+}
+
+func TestLinkBehindAProxyHasItsAddress(t *testing.T) {
+	t.Parallel()
+	served := managedNode
+	served.Proxy = "https://smp1.yayasan.test"
+	s, _ := newFamily(t, func(c *httpapi.Config) { c.Address.Report = func() domain.Served { return served } })
+	want := served.Proxy + "/family?k=" + anisLink.Code()
+	if got := s.must(teacherID, "GET /users/3/guardian-link", "").at("url"); got != want {
+		t.Errorf("the link is %s, want %s", got, want)
+	}
+	wantParts(t, s.page(teacherID, "/groups/1/links"), want)
+}

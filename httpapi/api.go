@@ -90,6 +90,8 @@ type Config struct {
 	ItemKeys items.Keys
 	// Address has the domain and the certificates. Optional: the node serves plain HTTP.
 	Address domain.Service
+	// SourceDate is the date of the program. Optional: its age is unknown.
+	SourceDate time.Time
 	// Outside reports the state of the listener that serves ServeOutside. Optional.
 	Outside home.ListenerFunc
 	// SelfCheck requests the school's own public address. Optional: selfcheck.NewClient.
@@ -237,7 +239,7 @@ func New(c Config) (*API, error) {
 		Devices: a.devices,
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
-			Outside: c.Outside,
+			Outside: c.Outside, SourceDate: c.SourceDate,
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),

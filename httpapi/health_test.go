@@ -154,3 +154,16 @@ func TestDamageIsReported(t *testing.T) {
 	_, page = getPage(w, b, "/cluster?lang=en")
 	wantParts(t, page, ">Server n1 has damaged data.<", "> damaged data<", "Check its disk")
 }
+
+func TestOldProgramIsAWarningThatChangesNoStatus(t *testing.T) {
+	t.Parallel()
+	w := school{newWorld(t, func(c *httpapi.Config) { c.SourceDate = c.Clock.Now().AddDate(-1, 0, -2) })}
+	text := w.page(adminID, "/health")
+	wantParts(t, text, "ok\n", "\nwarning: This version of hadir is more than a year old.", "#the-program-is-old")
+	wantNone(t, text, "error:")
+	wantParts(t, w.page(adminID, "/admin"), `data-warning="old_program"`)
+	wantParts(t, w.page(adminID, "/guide/trouble"), `id="the-program-is-old"`)
+	for _, path := range []string{"/healthz", "/readyz", "/readyz?decide"} {
+		w.want(w.get(0, path), http.StatusOK, "")
+	}
+}

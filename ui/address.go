@@ -8,6 +8,8 @@ type Address struct {
 	Managed bool // the node gets its certificates itself
 	Secure  bool // the page has come over HTTPS
 	URL     string
+	// IsProxied means that URL is that of a proxy. The page then has only a domain that was stored earlier.
+	IsProxied bool
 
 	Domain    string    // of the settings
 	DomainURL string    // "" until a certificate has come
@@ -39,6 +41,7 @@ type Astray struct {
 type PortFault struct {
 	Port   int
 	Denied bool
+	Grave  bool
 }
 
 // Certificate is the page that installs the school's own authority on a phone.

@@ -49,7 +49,7 @@ func isServiceLog(out io.Writer) bool {
 func (c *serveCmd) Run(proc *process) error {
 	p := serve.Process{
 		Version: build().Version(), Stderr: proc.stderr, Signals: proc.signals, Exit: proc.exit,
-		Guard: proc.guard, Faults: os.Getenv(demo.FaultsEnv),
+		Guard: proc.guard, Faults: os.Getenv(demo.FaultsEnv), SourceDate: sourceDate(),
 	}
 	if !isServiceLog(proc.stdout) {
 		p.Terminal = proc.stdout

@@ -5,18 +5,25 @@ import (
 	"fmt"
 	"runtime"
 	"runtime/debug"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/internal/release"
 )
 
-// commit is set by the linker in builds in which the go command does not record it: -X main.commit=…
-var commit string
+// The linker sets the commit and its date in builds in which the go command does not record them: -X main.commit=…
+var commit, date string
 
 // build returns the source of this binary.
 func build() release.Build {
 	info, _ := debug.ReadBuildInfo() // nil if there is none
 	return release.BuildOf(commit, info)
+}
+
+// sourceDate returns the date of this binary's source; zero if it is unknown.
+func sourceDate() time.Time {
+	info, _ := debug.ReadBuildInfo() // nil if there is none
+	return release.DateOf(date, info)
 }
 
 // versionCmd prints the version of this binary.

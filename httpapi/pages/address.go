@@ -36,7 +36,8 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 	served, zone := s.Address.Served(), site(tx.Params().Zone)
 	d.Managed, d.Secure = served.Managed, r.Secure()
 	d.URL, d.DomainURL = served.URL, served.DomainURL
-	if !served.Managed {
+	d.IsProxied = served.Proxy != ""
+	if !served.OffersAuthority() {
 		d.URL = s.printedURL(r)
 	}
 	for _, valid := range []domain.Validity{served.File, served.Ordered} {
@@ -46,7 +47,7 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 		}
 	}
 	for _, p := range served.Ports {
-		d.Ports = append(d.Ports, ui.PortFault(p))
+		d.Ports = append(d.Ports, ui.PortFault{Port: p.Port, Denied: p.Denied, Grave: p.Harm == domain.NoAddress})
 	}
 	d.Astray = (*ui.Astray)(served.Astray)
 
@@ -72,6 +73,9 @@ func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) erro
 			"key_name": {settings.KeyName}, "algorithm": {settings.Algorithm},
 			"directory": {settings.Directory}, "root": {settings.Root},
 		}
+		if settings.KeepsPort {
+			d.Values.Set("keeps_port", "on")
+		}
 	}
 	return nil
 }
@@ -80,7 +84,7 @@ func (s *Site) setDomain(r *request, in *form, _ *ui.Address) (next, error) {
 	return done(addressPath, "changed"), s.Address.Set(r.Context(), r.Caller, in.key, domain.Settings{
 		Domain: in.text("domain"), Method: domain.Method(in.text("method")), Secret: in.text("secret"),
 		Server: in.text("dns_server"), KeyName: in.text("key_name"), Algorithm: in.text("algorithm"),
-		Directory: in.text("directory"), Root: in.text("root"),
+		Directory: in.text("directory"), Root: in.text("root"), KeepsPort: in.text("keeps_port") != "",
 	})
 }
 
@@ -90,11 +94,20 @@ func (s *Site) removeDomain(r *request, in *form, _ *ui.Address) (next, error) {
 
 // printedURL returns the address of the school for slips and instructions, with its scheme.
 func (s *Site) printedURL(r *auth.Request) string {
-	if served := s.Address.Served(); served.DomainURL != "" && served.Astray == nil {
-		return served.DomainURL
+	served := s.Address.Served()
+	if served.Astray != nil { // The reader opens the address now.
+		served.DomainURL = ""
 	}
-	if r.Secure() || s.Address.Served().Managed {
-		return "https://" + reachableHost(r, s.Address.Served())
+	return schoolURL(r, served)
+}
+
+// schoolURL returns the address of the school on its own network. The host of the request comes last.
+func schoolURL(r *auth.Request, served domain.Served) string {
+	if origin := served.Origin(); origin != "" {
+		return origin
+	}
+	if r.Secure() || served.Managed {
+		return "https://" + reachableHost(r, served)
 	}
 	return "http://" + r.HTTP.Host
 }
@@ -112,5 +125,5 @@ func reachableHost(r *auth.Request, served domain.Served) string {
 // domainProgress is the step of the checklist. It is done unless phones need the school's own authority.
 func (s *Site) domainProgress(checklist.School) (checklist.Progress, error) {
 	served := s.Address.Served()
-	return checklist.Progress{Done: !served.Managed || served.Domain != ""}, nil
+	return checklist.Progress{Done: !served.OffersAuthority() || served.Domain != ""}, nil
 }

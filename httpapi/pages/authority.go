@@ -19,6 +19,9 @@ func (s *Site) authorityRoutes() []auth.Route {
 func (s *Site) readAuthority(r *request, d *ui.Authority) error {
 	return r.readState(func(*access.Scope) error {
 		served := s.Address.Served()
+		if !served.OffersAuthority() && !served.HasRootKey { // Such a key is a danger to phones of earlier years.
+			return nil
+		}
 		d.Name, d.Version = served.Name, served.Version
 		d.HasRootKey = served.HasRootKey
 		d.PageURL = "http://" + ownHost(r.Request, served) + certificatePath

@@ -33,6 +33,9 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 		URL: "https://" + host, PageURL: "http://" + host + certificatePath,
 		Name: served.Name, HasRootKey: served.HasRootKey,
 	}
+	if !served.OffersAuthority() {
+		d.Fingerprint, d.DomainURL = "", ""
+	}
 	var err error
 	if d.Code, err = drawQR(d.PageURL, qr.Medium); err != nil {
 		return problem.NotFound("The name of the host is too long.")

@@ -29,7 +29,7 @@ func (s *Site) fileRoutes() []auth.Route {
 // offline is the check-in page that a phone keeps for times without a connection. It is the same
 // for all users, without personal data.
 func (s *Site) offline(r *auth.Request) error {
-	d := ui.Home{Taps: tapsFor(""), HasAuthority: s.Address.Served().Managed && !r.IsOutside}
+	d := ui.Home{Taps: tapsFor(""), HasAuthority: s.Address.Served().OffersAuthority() && !r.IsOutside}
 	return s.send(r, http.StatusOK, "offline", ui.Frame{Lang: langOf(r)}, d)
 }
 

@@ -49,14 +49,9 @@ func linkAt(origin string, link attendance.Link) string {
 }
 
 // originOf returns the origin of the links. A slip lasts for years and is used at home, so it has the public address,
-// or else the school's domain. The host of the request comes last.
+// or else the school's.
 func originOf(r *auth.Request, served domain.Served, way home.Settings) string {
-	host := reachableHost(r, served)
-	own := "https://" + host
-	if !r.Secure() && host == r.HTTP.Host {
-		own = "http://" + host
-	}
-	return cmp.Or(way.Origin(), served.DomainURL, own)
+	return cmp.Or(way.Origin(), schoolURL(r, served))
 }
 
 // readLinks reads the selected slips. Each group begins a sheet.

@@ -2,6 +2,7 @@ package web
 
 import (
 	"encoding/json"
+	"net/http"
 	"net/netip"
 	"slices"
 	"strings"
@@ -12,6 +13,12 @@ type Proxies []netip.Prefix
 
 func (p Proxies) trusts(at netip.Addr) bool {
 	return slices.ContainsFunc(p, func(network netip.Prefix) bool { return network.Contains(at) })
+}
+
+// ForwardsTLS reports whether one of the proxies has received a request over HTTPS.
+func (p Proxies) ForwardsTLS(r *http.Request) bool {
+	peer, err := netip.ParseAddrPort(r.RemoteAddr)
+	return err == nil && r.Header.Get("X-Forwarded-Proto") == "https" && p.trusts(peer.Addr().Unmap().WithZone(""))
 }
 
 // peer returns the address of the connection; invalid if it has none. That of a tunnel is in no network, so it lends
@@ -68,8 +75,7 @@ func (r *Request) Secure() bool {
 	if r.IsOutside {
 		return r.visitorScheme() == "https" || strings.HasPrefix(r.Home.Address, "https://")
 	}
-	isForwardedTLS := r.HTTP.Header.Get("X-Forwarded-Proto") == "https"
-	return r.HTTP.TLS != nil || (isForwardedTLS && r.config.trusts(r.peer()))
+	return r.HTTP.TLS != nil || r.config.ForwardsTLS(r.HTTP)
 }
 
 // IsForwardedPlain reports whether a tunnel declares that its visitor has used plain HTTP.

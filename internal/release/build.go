@@ -1,9 +1,11 @@
 package release
 
 import (
+	"cmp"
 	"regexp"
 	"runtime/debug"
 	"strings"
+	"time"
 )
 
 // Build identifies the source of a program.
@@ -16,8 +18,8 @@ type Build struct {
 const dirty = "-dirty"
 
 // pseudoVersion matches the version that Go gives to a commit without a tag, such as
-// v0.0.0-20261229214316-1a2b3c4d5e6f. Its group is the start of the commit.
-var pseudoVersion = regexp.MustCompile(`[-.]\d{14}-([0-9a-f]{12})$`)
+// v0.0.0-20261229214316-1a2b3c4d5e6f. Its groups are the time and the start of the commit.
+var pseudoVersion = regexp.MustCompile(`[-.](\d{14})-([0-9a-f]{12})$`)
 
 // BuildOf returns the build of a program. stamp is the commit that the linker has set, perhaps with the suffix -dirty.
 // Without one, BuildOf reads what the go command has recorded in info, which may be nil. Outside a clone, go install
@@ -30,7 +32,7 @@ func BuildOf(stamp string, info *debug.BuildInfo) Build {
 	}
 
 	if m := pseudoVersion.FindStringSubmatch(info.Main.Version); m != nil {
-		b.Commit = m[1]
+		b.Commit = m[2]
 	}
 	for _, s := range info.Settings {
 		switch s.Key {
@@ -41,6 +43,31 @@ func BuildOf(stamp string, info *debug.BuildInfo) Build {
 		}
 	}
 	return b
+}
+
+// DateOf returns the date of a program's source, or the zero time if it is unknown. stamp is what the linker has set: a
+// date as YYYY-MM-DD, or another word for none. Without a stamp, the date is that of the release, or else that of the
+// commit in info, which may be nil.
+func DateOf(stamp string, info *debug.BuildInfo) time.Time { return dateOf(cmp.Or(stamp, Date), info) }
+
+func dateOf(text string, info *debug.BuildInfo) time.Time {
+	layout := time.DateOnly
+	if text == "" && info != nil {
+		if m := pseudoVersion.FindStringSubmatch(info.Main.Version); m != nil {
+			layout, text = "20060102150405", m[1]
+		}
+		for _, s := range info.Settings {
+			if s.Key == "vcs.time" {
+				layout, text = time.RFC3339, s.Value
+			}
+		}
+	}
+
+	date, err := time.Parse(layout, text)
+	if err != nil {
+		return time.Time{}
+	}
+	return date
 }
 
 // Version returns [Current]. Many commits share a version with -dev, so it adds the commit to those as build metadata

@@ -40,5 +40,8 @@ var All = []Release{
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
 const Current = "0.5.0-dev"
 
+// Date is the day on which Current was released, as in the changelog. It is empty between two releases.
+const Date = ""
+
 // Newest returns the latest release.
 func Newest() Release { return All[len(All)-1] }

@@ -1,11 +1,13 @@
 package release
 
 import (
+	"os"
 	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 )
 
 func TestVersionOfEveryKindOfBuild(t *testing.T) {
@@ -48,6 +50,45 @@ func TestCommitIsReadFromTheVersionOfTheModule(t *testing.T) {
 		if got := BuildOf(c.stamp, info).Commit; got != c.want {
 			t.Errorf("stamp %q, version %s: commit %q, want %q", c.stamp, c.version, got, c.want)
 		}
+	}
+}
+
+func TestDateOfEveryKindOfBuild(t *testing.T) {
+	module := func(version string) *debug.BuildInfo { return &debug.BuildInfo{Main: debug.Module{Version: version}} }
+	clone := &debug.BuildInfo{Settings: []debug.BuildSetting{{Key: "vcs.time", Value: "2026-12-28T10:00:00Z"}}}
+	const unknown = "0001-01-01"
+	for _, c := range []struct {
+		name, stated string
+		info         *debug.BuildInfo
+		want         string
+	}{
+		{"package", "2026-12-27", nil, "2026-12-27"},
+		{"go install of a release", "2026-12-27", module("v0.5.0"), "2026-12-27"},
+		{"go install in a clone", "", clone, "2026-12-28"},
+		{"go install of a commit", "", module("v0.4.1-0.20261229214316-1a2b3c4d5e6f"), "2026-12-29"},
+		{"source without git", "", module("(devel)"), unknown},
+		{"no information", "", nil, unknown},
+		{"tests", "unknown", clone, unknown},
+	} {
+		if got := dateOf(c.stated, c.info).Format(time.DateOnly); got != c.want {
+			t.Errorf("%s: %s, want %s", c.name, got, c.want)
+		}
+	}
+}
+
+func TestReleaseHasTheDateOfTheChangelog(t *testing.T) {
+	changelog, err := os.ReadFile("../../CHANGELOG.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if strings.HasSuffix(Current, "-dev") {
+		if Date != "" {
+			t.Errorf("%s has the date %s of a release", Current, Date)
+		}
+		return
+	}
+	if heading := "\n## " + Current + " (" + Date + ")\n"; !strings.Contains(string(changelog), heading) {
+		t.Errorf("the changelog has no heading %q", heading)
 	}
 }
 

@@ -18,6 +18,8 @@ var ErrNoPass = errors.New("no setup is waiting")
 type Pass struct {
 	Addr   string `json:"addr"` // at which the setup listens
 	Secret string `json:"secret"`
+	// Proxy is the origin at which people reach the setup through a proxy; "" without one.
+	Proxy string `json:"proxy,omitempty"`
 }
 
 // LoadPass reads the pass of a data directory. The error is ErrNoPass if it has none.
@@ -50,8 +52,14 @@ func RemovePass(dir string) error {
 	return fsync.Dir(dir)
 }
 
-// URLs returns the link for each present address of this machine, the most useful one first.
+// URLs returns the link for each present address of this machine, the most useful one first. Behind a proxy it
+// returns only the link there.
 func (p Pass) URLs() ([]string, error) {
+	path := "/setup?" + url.Values{"key": {p.Secret}}.Encode()
+	if p.Proxy != "" {
+		return []string{p.Proxy + path}, nil
+	}
+
 	host, port, err := net.SplitHostPort(p.Addr)
 	if err != nil {
 		return nil, err
@@ -67,9 +75,8 @@ func (p Pass) URLs() ([]string, error) {
 	}
 	var urls []string
 	for _, host := range hosts {
-		query := url.Values{"key": {p.Secret}}
-		u := url.URL{Scheme: "http", Host: net.JoinHostPort(host, port), Path: "/setup", RawQuery: query.Encode()}
-		urls = append(urls, u.String())
+		origin := url.URL{Scheme: "http", Host: net.JoinHostPort(host, port)}
+		urls = append(urls, origin.String()+path)
 	}
 	return urls, nil
 }

@@ -81,7 +81,8 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 		return none, &UsageError{fmt.Sprintf("--node-id %q needs 1 … 32 of a-z A-Z 0-9 . _ -", o.NodeID)}
 	}
 	o.keyComes = true
-	if _, err := o.resolve(hostname); err != nil {
+	p, err := o.resolve(hostname)
+	if err != nil {
 		return none, err
 	}
 	log, err := logs.New(proc.Stderr, o.LogFormat, o.LogLevel)
@@ -89,7 +90,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 		return none, &UsageError{err.Error()}
 	}
 	server, err := setup.Listen(setup.Config{
-		Dir: o.DataDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log,
+		Dir: o.DataDir, MinFree: uint64(o.MinFreeMiB) << 20, Log: log, Front: p.front(),
 		Given: choices.Choices{
 			Node: o.ifGiven("node-id", o.NodeID), HTTPAddr: o.ifGiven("http-addr", o.HTTPAddr),
 			PeerAddr: o.ifGiven("peer-addr", o.PeerAddr), GossipAddr: o.ifGiven("gossip-addr", o.GossipAddr),
@@ -135,7 +136,11 @@ func awaitStop(ctx context.Context, signals <-chan os.Signal) bool {
 
 // announce prints the link to the setup. The log never gets the secret.
 func announce(pass choices.Pass, dir string, terminal io.Writer, log *slog.Logger) {
-	log.Info("waiting for the setup: hadir setup-link prints its link", "addr", pass.Addr, "data", dir)
+	where := []any{"addr", pass.Addr, "data", dir}
+	if pass.Proxy != "" {
+		where = append(where, "url", pass.Proxy)
+	}
+	log.Info("waiting for the setup: hadir setup-link prints its link", where...)
 	if terminal == nil {
 		return
 	}
@@ -205,11 +210,11 @@ func (o *Options) founding() *choices.Founding {
 func (o *Options) joinedByToken() bool { return o.Chosen != nil && len(o.Chosen.Join) > 0 }
 
 // listen opens the port of the pages, or takes it over from the setup.
-func (p *settings) listen() (net.Listener, error) {
-	if p.setup.Listener != nil {
-		return p.setup.Listener, nil
+func (n *running) listen() (net.Listener, error) {
+	if n.setup.Listener != nil {
+		return n.setup.Listener, nil
 	}
-	return net.Listen("tcp", p.HTTPAddr)
+	return n.open(n.HTTPAddr)
 }
 
 // completeFounding waits until the school of the setup exists, and removes the request to found it. This precedes the
@@ -250,6 +255,6 @@ func (n *running) welcome(node http.Handler) (http.Handler, error) {
 	}
 	return setup.Welcome{
 		Node: node, Secure: n.tls != nil, Joined: n.joinedByToken(), First: n.setup.First, Log: n.log,
-		Restored: n.restored,
+		Restored: n.restored, Front: n.front(),
 	}.Handler()
 }

@@ -13,24 +13,54 @@ import (
 
 	"github.com/hadir-school/hadir/node/certs/https"
 	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/setup"
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
 func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.Chosen != nil }
 
+// front returns the proxies in front of the node. A proxy makes the school's TLS if one is trusted, and the advertised
+// URL has HTTPS at another port than the node's. In a cluster that flags define, each node advertises only itself.
+func (p *settings) front() setup.Front {
+	f := setup.Front{Trusted: p.proxies}
+	u, err := url.Parse(p.HTTPAdvertise)
+	if err != nil || u.Scheme != "https" || strings.Trim(u.Path, "/") != "" {
+		return f
+	}
+
+	isOwnPort := strings.HasSuffix(p.HTTPAddr, ":"+cmp.Or(u.Port(), "443"))
+	isOneOfMany := p.Chosen == nil && len(p.Join) > 0
+	if len(p.proxies) > 0 && !isOwnPort && !isOneOfMany {
+		f.Origin = "https://" + u.Host
+	}
+	return f
+}
+
+// open listens on the address of a flag. Another program may have the port at any address but the school's.
+func (n *running) open(addr string) (net.Listener, error) {
+	school, err := cmp.Or(n.Chosen, &choices.Choices{}).Advertise(":0")
+	if err != nil {
+		n.log.Debug("cannot read the address of this machine", "error", err)
+		return net.Listen("tcp", addr)
+	}
+	return https.Open(addr, []string{hostOf("//" + school)}, n.log)
+}
+
 // newAddress returns what the pages know about the certificates. It creates the manager of a node that needs one.
 func (n *running) newAddress() (s domain.Service, err error) {
 	s.Keys = n.items.Keys
+	proxy := n.front().Origin
+	s.Report = func() domain.Served { return domain.Served{Proxy: proxy} }
 	if n.TLSCert != "" {
 		s.Report = func() domain.Served {
 			leaf := n.cert.Load().Leaf
-			return domain.Served{File: domain.Validity{From: leaf.NotBefore, Until: leaf.NotAfter}}
+			return domain.Served{File: domain.Validity{From: leaf.NotBefore, Until: leaf.NotAfter}, Proxy: proxy}
 		}
 	} else if n.Chosen != nil {
 		n.certs, err = https.New(https.Config{
 			Items: n.items, Log: n.log, Dir: n.DataDir, Addr: n.boundAddr(), Ports: cmp.Or(n.webPorts, https.Standard),
-			Hosts: n.ownHosts, Members: n.memberHosts, Serve: n.serveAlso,
+			Hosts: n.ownHosts, Members: n.memberHosts, Serve: n.serveAlso, Proxy: proxy,
 			Guard: n.proc.Guard, Lookup: n.proc.Guard.Lookup,
 		})
 		if err != nil {
@@ -52,7 +82,9 @@ func (n *running) redirect(next http.Handler) http.Handler {
 	if n.Chosen == nil {
 		return next
 	}
-	return https.Redirect{Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Manager: n.certs}
+	return https.Redirect{
+		Next: next, Port: n.boundAddr().Port, Proxies: n.proxies, Proxy: n.front().Origin, Manager: n.certs,
+	}
 }
 
 // keepCertificates keeps the certificates of a node that has a manager, until stopCerts is called.

@@ -49,7 +49,9 @@ import (
 // Process is what a node needs from its process.
 type Process struct {
 	Version string
-	Stderr  io.Writer
+	// SourceDate is the date of the program; zero if it is unknown.
+	SourceDate time.Time
+	Stderr     io.Writer
 	// Terminal gets the link to the setup; nil if the output is the log of a service.
 	Terminal io.Writer
 	// Signals receives the signals to shut down. The second one ends the process at once.
@@ -281,6 +283,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 		Incomplete:   n.incomplete.Reasons,
 		ItemKeys:     n.items.Keys,
+		SourceDate:   n.proc.SourceDate,
 		Outside:      n.outside.update,
 		DevicesFile:  filepath.Join(n.DataDir, "devices.json"),
 	}
@@ -344,7 +347,7 @@ func (n *running) startMachines() error {
 	if n.MachineAddr == "" {
 		return nil
 	}
-	l, err := net.Listen("tcp", n.MachineAddr)
+	l, err := n.open(n.MachineAddr)
 	if err != nil {
 		return fmt.Errorf("--machine-addr %s: %w", n.MachineAddr, err)
 	}

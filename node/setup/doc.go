@@ -17,5 +17,5 @@
 // # Trade-offs
 //
 // The setup speaks plain HTTP. A certificate that no browser knows would begin the installation with a warning, and
-// would not prove more than the link does.
+// would not prove more than the link does. Behind a proxy with HTTPS, the link leads there: see [Front].
 package setup

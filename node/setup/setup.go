@@ -30,6 +30,7 @@ type Config struct {
 	// MinFree is how many bytes the node needs on the disk to accept changes.
 	MinFree uint64
 	Log     *slog.Logger
+	Front   Front
 }
 
 // Server is a setup that waits for its answers.
@@ -59,7 +60,7 @@ type Result struct {
 
 // Listen opens the port of a setup and stores its link. The link of an earlier start stays valid.
 func Listen(c Config) (*Server, error) {
-	site, err := newSite(c.Log)
+	site, err := newSite(c.Log, c.Front)
 	if err != nil {
 		return nil, err
 	}
@@ -74,6 +75,7 @@ func Listen(c Config) (*Server, error) {
 	} else if err != nil {
 		return nil, err
 	}
+	s.pass.Proxy = c.Front.Origin
 	if err := s.bind(); err != nil {
 		return nil, err
 	}

@@ -18,15 +18,22 @@ const (
 	maxForm     = 16 << 10 // bytes
 )
 
+// Front describes the proxies in front of a node. The zero value means none.
+type Front struct {
+	Trusted web.Proxies
+	Origin  string // the school's address, if a proxy makes its TLS
+}
+
 // site has what the pages before and after the end of the setup share.
 type site struct {
 	web   web.Config
 	pages pages.Plain
 }
 
-func newSite(log *slog.Logger) (*site, error) {
+func newSite(log *slog.Logger, front Front) (*site, error) {
 	plain, err := pages.NewPlain()
 	config := web.Config{Node: "setup", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: bodyTimeout}
+	config.Proxies = front.Trusted
 	return &site{web: config, pages: plain}, err
 }
 

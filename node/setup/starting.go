@@ -21,7 +21,7 @@ type Starting struct {
 
 // NewStarting returns the handler of a node that does not run yet.
 func NewStarting(log *slog.Logger) *Starting {
-	site := sync.OnceValues(func() (*site, error) { return newSite(log) })
+	site := sync.OnceValues(func() (*site, error) { return newSite(log, Front{}) })
 	return &Starting{site: site, log: log, ended: make(chan struct{})}
 }
 

@@ -1,6 +1,7 @@
 package setup
 
 import (
+	"cmp"
 	"crypto/rand"
 	"io"
 	"log/slog"
@@ -88,13 +89,14 @@ type Welcome struct {
 	Joined bool         // the node was added to a school
 	First  *FirstSignIn // optional
 	Log    *slog.Logger
+	Front  Front
 
 	Restored Restored // optional
 }
 
 // Handler returns the handler for all paths.
 func (c Welcome) Handler() (http.Handler, error) {
-	site, err := newSite(c.Log)
+	site, err := newSite(c.Log, c.Front)
 	return &welcome{Welcome: c, site: site}, err
 }
 
@@ -109,7 +111,8 @@ func (h *welcome) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		h.Node.ServeHTTP(w, r)
 		return
 	}
-	if r.URL.Path == enterPath && h.Secure == (r.TLS != nil) {
+	isSecure := r.TLS != nil || h.Front.Trusted.ForwardsTLS(r)
+	if r.URL.Path == enterPath && (isSecure || !h.Secure) {
 		if in := h.First.redeem(r); in != nil {
 			if r.URL.Query().Has(sheetParam) {
 				w = toSheet{w}
@@ -131,8 +134,8 @@ func (h *welcome) route(r *web.Request) error {
 			base.Scheme = "https"
 		}
 		return h.pages.Send(r, http.StatusOK, ui.SetupDone{
-			URL: base.String(), Late: path == latePath, Warning: h.Secure && r.HTTP.TLS == nil,
-			Joined:   h.Joined,
+			URL: cmp.Or(h.Front.Origin, base.String()), Late: path == latePath, Joined: h.Joined,
+			Warning:  h.Secure && !r.Secure() && h.Front.Origin == "",
 			Restored: h.Restored.At, NewKey: h.Restored.NewKey, Sheet: h.First.isHeldBy(r.HTTP),
 		})
 	case isRead(r), h.First.isHeldBy(r.HTTP):

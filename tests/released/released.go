@@ -141,7 +141,7 @@ func build(t *testing.T, tree, program, overlay, linkerFlags string) {
 	t.Helper()
 	// With -trimpath all copies of a source share the build cache.
 	must(t, run(t.Context(), tree, "go", "build", "-trimpath", "-buildvcs=false", "-overlay", overlay,
-		"-ldflags", "-w "+linkerFlags, "-o", program, "./cmd/hadir"))
+		"-ldflags", "-w "+harness.Undated+" "+linkerFlags, "-o", program, "./cmd/hadir"))
 }
 
 func must(t *testing.T, err error) {

@@ -33,6 +33,8 @@ var All = []Slot{
 	long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
 		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer").
 		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers"),
+	long("proxy", "./node/serve", "TestSetupBehindNginxHasOnlyTheAdvertisedAddress").
+		checks("node/setup node/serve/https.go httpapi/pages/address.go httpapi/web/proxy.go"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
 	long("month", "./tests/system", "TestSchoolWithoutAGateLivesAMonthByTheGuide").

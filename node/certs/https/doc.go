@@ -21,4 +21,6 @@
 //   - No response has Strict-Transport-Security. It would close /certificate, and the way past a browser's warning.
 //   - Redirects are temporary: a browser must reach the plain setup of a machine that starts anew.
 //   - The ports 80 and 443 are opened only for a domain. A school's PC often has another program that needs them.
+//   - A port that another program has on some addresses is served on the others: see [Open].
+//   - Behind a proxy the node still has its certificates, because the proxy and the commands may connect with TLS.
 package https

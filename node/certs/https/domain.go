@@ -4,10 +4,7 @@ import (
 	"context"
 	"crypto/tls"
 	"errors"
-	"net"
-	"os"
 	"slices"
-	"strconv"
 	"time"
 
 	"github.com/hadir-school/hadir/internal/clock"
@@ -191,10 +188,7 @@ func (m *Manager) refreshDomain(ctx context.Context, s *state) error {
 	if err != nil {
 		return err
 	}
-	s.Ports, s.port = m.setPorts(d.settings.Domain != ""), m.Addr.Port
-	if m.extra[m.Ports.HTTPS] != nil {
-		s.port = m.Ports.HTTPS
-	}
+	m.refreshPorts(d.settings, s)
 	if d.settings.Domain == "" || d.certificate.PEM == nil {
 		s.ordered, s.Ordered = nil, domain.Validity{}
 		s.Domain, s.DomainURL = "", ""
@@ -208,26 +202,6 @@ func (m *Manager) refreshDomain(ctx context.Context, s *state) error {
 	s.ordered, s.Ordered = pair, d.certificate.Validity
 	s.Domain, s.DomainURL = d.certificate.Domain, "https://"+withPort(d.certificate.Domain, s.port)
 	return nil
-}
-
-// setPorts opens or closes the ports of a domain, and returns those that it cannot open.
-func (m *Manager) setPorts(open bool) (faults []domain.PortFault) {
-	for _, port := range []int{m.Ports.HTTP, m.Ports.HTTPS} {
-		switch l := m.extra[port]; {
-		case l != nil && !open:
-			l.Close() //nolint:errcheck // the server closes it at a shutdown, too
-			delete(m.extra, port)
-		case l == nil && open && port != m.Addr.Port:
-			l, err := net.Listen("tcp", net.JoinHostPort(m.Addr.IP.String(), strconv.Itoa(port)))
-			if err != nil {
-				faults = append(faults, domain.PortFault{Port: port, Denied: errors.Is(err, os.ErrPermission)})
-				continue
-			}
-			m.extra[port] = Listen(l, m.TLS())
-			go m.Serve(m.extra[port])
-		}
-	}
-	return faults
 }
 
 // TLS returns the configuration of the node's listeners.

@@ -82,7 +82,7 @@ func (s *school) node(host, dir string) *Manager {
 	})
 	s.check(err)
 	m.order = s.order
-	s.t.Cleanup(func() { m.setPorts(false) })
+	s.t.Cleanup(func() { m.setPorts(false, nil) })
 	return m
 }
 
@@ -268,7 +268,7 @@ func TestTakenPortAndStrayNameAreReported(t *testing.T) {
 	s.found = []string{"203.0.113.1"}
 	s.setDomain(name)
 	s.step(a)
-	if got := a.Served(); !slices.Equal(got.Ports, []domain.PortFault{{Port: a.Ports.HTTPS}}) ||
+	if got := a.Served(); !slices.Equal(got.Ports, []domain.PortFault{{Port: a.Ports.HTTPS, Harm: domain.NoAddress}}) ||
 		got.DomainURL != "https://"+name+":8080" || fmt.Sprint(got.Astray) != "&{[203.0.113.1] 10.0.0.1 true}" {
 		t.Errorf("%v, %s, %v", got.Ports, got.DomainURL, got.Astray)
 	}
@@ -367,6 +367,19 @@ func TestPlainRequestsAreRedirected(t *testing.T) {
 		Redirect{Next: http.NotFoundHandler(), Port: tt.port, Proxies: proxies}.ServeHTTP(w, r)
 		if got := w.Header().Get("Location"); got != tt.want || (w.Code == http.StatusNotFound) != (tt.want == "") {
 			t.Errorf("%+v: %d to %q", tt, w.Code, got)
+		}
+	}
+}
+
+func TestPlainRequestThroughAProxyLeadsToItsAddress(t *testing.T) {
+	const proxy = "https://smp1.yayasan.test"
+	for from, want := range map[string]string{
+		"http://smp1.yayasan.test/a?b": proxy + "/a?b", "http://localhost:8080/a": "https://localhost:8080/a",
+	} {
+		w := httptest.NewRecorder()
+		Redirect{Port: 8080, Proxy: proxy}.ServeHTTP(w, httptest.NewRequest(http.MethodGet, from, nil))
+		if got := w.Header().Get("Location"); got != want {
+			t.Errorf("%s leads to %s, want %s", from, got, want)
 		}
 	}
 }

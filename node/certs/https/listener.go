@@ -16,8 +16,10 @@ const (
 )
 
 // Listen returns a listener for both TLS and plain HTTP, for http.Server.Serve.
-func Listen(inner net.Listener, config *tls.Config) net.Listener {
-	l := &listener{Listener: inner, config: config.Clone(), accepted: make(chan accepted), closed: make(chan struct{})}
+func Listen(inner net.Listener, config *tls.Config) net.Listener { return newListener(inner, config) }
+
+func newListener(inner net.Listener, config *tls.Config) *listener {
+	l := &listener{Listener: inner, config: config.Clone(), backlog: newBacklog()}
 	l.config.NextProtos = []string{"h2", "http/1.1"}
 	go l.run()
 	return l
@@ -25,10 +27,20 @@ func Listen(inner net.Listener, config *tls.Config) net.Listener {
 
 type listener struct {
 	net.Listener
-	config   *tls.Config
+	config  *tls.Config
+	backlog *backlog
+}
+
+// backlog passes connections from several goroutines to Accept.
+type backlog struct {
 	accepted chan accepted
 	closed   chan struct{}
-	close    sync.Once
+	end      func() // closes closed, once
+}
+
+func newBacklog() *backlog {
+	closed := make(chan struct{})
+	return &backlog{accepted: make(chan accepted), closed: closed, end: sync.OnceFunc(func() { close(closed) })}
 }
 
 type accepted struct {
@@ -42,7 +54,7 @@ func (l *listener) run() {
 		conn, err := l.Listener.Accept()
 		if err == nil {
 			go l.tellApart(conn)
-		} else if !l.deliver(accepted{err: err}) { // the server decides whether to go on
+		} else if !l.backlog.deliver(accepted{err: err}) { // the server decides whether to go on
 			return
 		}
 	}
@@ -55,7 +67,7 @@ func (l *listener) tellApart(raw net.Conn) {
 		if conn.first[0] == handshakeRecord {
 			next = tls.Server(conn, l.config)
 		}
-		if l.deliver(accepted{conn: next}) {
+		if l.backlog.deliver(accepted{conn: next}) {
 			return
 		}
 	}
@@ -63,26 +75,28 @@ func (l *listener) tellApart(raw net.Conn) {
 }
 
 // deliver reports false if the listener is closed.
-func (l *listener) deliver(a accepted) bool {
+func (b *backlog) deliver(a accepted) bool {
 	select {
-	case l.accepted <- a:
+	case b.accepted <- a:
 		return true
-	case <-l.closed:
+	case <-b.closed:
 		return false
 	}
 }
 
-func (l *listener) Accept() (net.Conn, error) {
+func (b *backlog) Accept() (net.Conn, error) {
 	select {
-	case a := <-l.accepted:
+	case a := <-b.accepted:
 		return a.conn, a.err
-	case <-l.closed:
+	case <-b.closed:
 		return nil, net.ErrClosed
 	}
 }
 
+func (l *listener) Accept() (net.Conn, error) { return l.backlog.Accept() }
+
 func (l *listener) Close() error {
-	l.close.Do(func() { close(l.closed) })
+	l.backlog.end()
 	return l.Listener.Close()
 }
 

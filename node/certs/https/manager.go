@@ -6,6 +6,7 @@ import (
 	"errors"
 	"log/slog"
 	"net"
+	"net/netip"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -24,13 +25,14 @@ type Ports struct{ HTTP, HTTPS int }
 // Standard are the ports that browsers and authorities assume.
 var Standard = Ports{HTTP: 80, HTTPS: 443}
 
-// Config is what a Manager needs. All fields are required.
+// Config is what a Manager needs. All fields but Proxy are required.
 type Config struct {
 	Items *items.System
 	Log   *slog.Logger
 	Dir   string       // the data directory
 	Addr  *net.TCPAddr // of the pages
 	Ports Ports
+	Proxy string // see [domain.Served]
 	// Hosts returns the present names and addresses of this machine. People are told the first.
 	Hosts func() ([]string, error)
 	// Members returns the hosts of the running nodes, and whether this one leads.
@@ -61,15 +63,16 @@ type Manager struct {
 	isReady func()
 	wake    [2]chan struct{} // of the loops of Run
 
-	// These are orderByACME and pointDuckDNS, except in tests.
+	// These are orderByACME, pointDuckDNS and machineAddresses, except in tests.
 	order func(context.Context, domain.Settings) ([]byte, error)
 	point func(ctx context.Context, s domain.Settings, ip string) error
+	local func() ([]netip.Addr, error)
 
 	// mu lets one call of publish run at a time, and guards the fields below.
 	mu           sync.Mutex
 	school       cached[*authority.School]
 	certificate  cached[*tls.Certificate]
-	extra        map[int]net.Listener // by port
+	extra        map[int]*listener // by port
 	hasSavedNode bool
 }
 
@@ -77,7 +80,8 @@ type Manager struct {
 type state struct {
 	domain.Served
 	own, ordered *tls.Certificate
-	port         int // for HTTPS: 443 if the node has that
+	port         int      // for HTTPS: 443 if the node has that
+	hosts        []string // the last result of Hosts
 }
 
 // cached is the parsed value of an item.
@@ -88,13 +92,17 @@ type cached[T any] struct {
 
 // New returns a manager with a first certificate: the stored one, or else one that no phone trusts.
 func New(c Config) (*Manager, error) {
-	m := &Manager{Config: c, ready: make(chan struct{}), extra: make(map[int]net.Listener)}
+	m := &Manager{Config: c, ready: make(chan struct{}), extra: make(map[int]*listener)}
 	m.isReady = sync.OnceFunc(func() { close(m.ready) })
 	m.wake = [2]chan struct{}{make(chan struct{}, 1), make(chan struct{}, 1)}
 	m.order, m.point = m.orderByACME, m.pointDuckDNS
+	m.local = machineAddresses
 	own, err := m.firstCertificate()
-	m.current.Store(&state{Served: domain.Served{Managed: true}, own: own, port: c.Addr.Port})
-	return m, err
+	if err != nil {
+		return nil, err
+	}
+	m.current.Store(&state{Served: domain.Served{Managed: true, Proxy: c.Proxy}, own: own, port: c.Addr.Port})
+	return m, nil
 }
 
 // GetCertificate implements tls.Config.GetCertificate.
@@ -138,7 +146,7 @@ func (m *Manager) Run(ctx context.Context) {
 	wg.Go(func() { m.repeat(ctx, m.wake[0], refreshFailure, m.refresh) })
 	wg.Go(func() { m.repeat(ctx, m.wake[1], "cannot update the shared certificates", m.maintain) })
 	wg.Wait()
-	m.setPorts(false)
+	m.setPorts(false, nil)
 }
 
 // repeat runs a step until ctx ends. It logs an error only if the step before had another one.

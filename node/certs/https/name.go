@@ -27,6 +27,7 @@ type finding struct {
 	settings uint64 // their version
 	isCopy   bool
 	at       time.Time
+	found    []string // the addresses of the domain
 	astray   *domain.Astray
 }
 
@@ -98,7 +99,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 	}
 	f := &finding{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
 	defer m.astray.Store(f)
-	if s := d.settings; s.Domain == "" || s.Method == domain.HTTP || s.IsReserved() {
+	if s := d.settings; s.Domain == "" || s.IsReserved() {
 		return nil
 	}
 
@@ -107,6 +108,10 @@ func (m *Manager) checkName(ctx context.Context) error {
 	history, err := m.readNameHistory(ctx)
 	if err := errors.Join(errOwn, errLookup, err); err != nil {
 		return err
+	}
+	f.found = found
+	if d.settings.Method == domain.HTTP { // The authority checks where the name leads.
+		return nil
 	}
 
 	members, leads := m.Members()

@@ -64,7 +64,7 @@ func (m *Manager) createAuthority(ctx context.Context) error {
 	defer m.Changed()
 	_, err = m.Items.Write(ctx, put.IfVersion(0))
 	if err == nil {
-		m.Log.Info("created the school's authority: phones get it from the page /certificate")
+		m.Log.Info("created the school's authority")
 	} else if !errors.Is(err, items.ErrChanged) && !errors.Is(err, cluster.ErrNotMember) {
 		return fmt.Errorf("cannot create the school's authority: %w", err)
 	}
@@ -151,6 +151,7 @@ func (m *Manager) refreshOwn(ctx context.Context, s *state) error {
 	if err != nil {
 		return err
 	}
+	s.hosts = all
 	s.URL = "https://" + net.JoinHostPort(all[0], strconv.Itoa(m.Addr.Port))
 	school, version, err := m.readAuthority(ctx)
 	if err != nil || school == nil {

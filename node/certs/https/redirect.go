@@ -3,13 +3,13 @@ package https
 import (
 	"net"
 	"net/http"
-	"net/netip"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/hadir-school/hadir/httpapi/selfcheck"
+	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/node/certs/acme"
 	"github.com/hadir-school/hadir/school/site/domain"
 )
@@ -17,9 +17,10 @@ import (
 // Redirect serves requests over HTTPS with Next, and sends others there.
 type Redirect struct {
 	Next    http.Handler
-	Port    int            // of the pages, which speaks both protocols
-	Proxies []netip.Prefix // whose X-Forwarded-Proto counts
-	Manager *Manager       // nil with --tls-cert
+	Port    int         // of the pages, which speaks both protocols
+	Proxies web.Proxies // whose X-Forwarded-Proto counts
+	Proxy   string      // see [domain.Served]
+	Manager *Manager    // nil with --tls-cert
 }
 
 // plainPaths are also served without TLS: what a phone needs to get the authority, and the probes. None takes or
@@ -41,7 +42,7 @@ func (h Redirect) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case h.Manager != nil && strings.HasPrefix(r.URL.Path, acme.ChallengePath):
 		h.Manager.answer(w, r)
-	case r.TLS != nil || isPlain(r) || h.isProxied(r):
+	case r.TLS != nil || isPlain(r) || h.Proxies.ForwardsTLS(r):
 		h.Next.ServeHTTP(w, r)
 	case r.Host == "":
 		http.Error(w, "this server speaks HTTPS", http.StatusBadRequest)
@@ -52,17 +53,13 @@ func (h Redirect) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// isProxied reports whether a trusted proxy has received the request over HTTPS.
-func (h Redirect) isProxied(r *http.Request) bool {
-	peer, err := netip.ParseAddrPort(r.RemoteAddr)
-	return err == nil && r.Header.Get("X-Forwarded-Proto") == "https" &&
-		slices.ContainsFunc(h.Proxies, func(p netip.Prefix) bool { return p.Contains(peer.Addr().Unmap()) })
-}
-
 // secureHost returns the host of a request with a port that speaks HTTPS. A port that the client has named does.
 func (h Redirect) secureHost(r *http.Request) string {
 	if _, _, err := net.SplitHostPort(r.Host); err == nil {
 		return r.Host
+	}
+	if h.Proxy != "" {
+		return strings.TrimPrefix(h.Proxy, "https://")
 	}
 	port := h.Port
 	if h.Manager != nil {

@@ -3,6 +3,7 @@
 package domain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -71,6 +72,8 @@ func (v Validity) EndsSoon(now time.Time) bool {
 // Served is what one node serves now. The zero value is a node with plain HTTP.
 type Served struct {
 	File Validity // of --tls-cert
+	// Proxy is the origin of a proxy that makes the school's TLS, such as https://absen.sman1.sch.id; "" without one.
+	Proxy string
 
 	// Managed means that the node makes and orders its certificates itself. Only then are the other fields set.
 	Managed     bool
@@ -88,11 +91,28 @@ type Served struct {
 	Astray    *Astray     // nil unless the domain leads to no server
 }
 
-// PortFault is a port that a node cannot open.
+// Origin returns the school's address if it has a name with a certificate, and else "".
+func (s Served) Origin() string { return cmp.Or(s.Proxy, s.DomainURL) }
+
+// OffersAuthority reports whether phones may see a certificate of the school's own authority.
+func (s Served) OffersAuthority() bool { return s.Managed && s.Proxy == "" }
+
+// PortFault is a port that a node cannot open at the school's address.
 type PortFault struct {
 	Port   int
 	Denied bool // else another program has it
+	Harm   Harm
 }
+
+// Harm is what the school loses with a port.
+type Harm uint8
+
+// The harms.
+const (
+	Harmless  Harm = iota
+	NoRenewal      // the authority cannot check the domain
+	NoAddress      // the domain does not open the school
+)
 
 // Astray describes a domain that leads to no running server of the school.
 type Astray struct {

@@ -41,6 +41,9 @@ type Settings struct {
 
 	Directory string `json:"directory,omitempty"` // URL of an ACME authority; "" for Let's Encrypt
 	Root      string `json:"root,omitempty"`      // PEM that proves Directory; "" for the system's authorities
+
+	// KeepsPort means that the address has the port of the pages. The ports 80 and 443 stay free for another program.
+	KeepsPort bool `json:"keeps_port,omitempty"`
 }
 
 var (

@@ -13,6 +13,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -80,11 +81,12 @@ type Queue interface{ Usable() error }
 // Checker computes the verdict. Its methods may be called concurrently.
 type Checker struct {
 	access.Cluster
-	Queue   Queue
-	Backups *backups.Backups
-	Address domain.Service
-	Devices Devices
-	Outside home.ListenerFunc
+	Queue      Queue
+	Backups    *backups.Backups
+	Address    domain.Service
+	Devices    Devices
+	Outside    home.ListenerFunc
+	SourceDate time.Time // of the program; zero if it is unknown
 
 	heard heardCache
 }
@@ -109,5 +111,7 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	if l := c.Outside.State(ctx); l.Err != nil {
 		v.add("outside_port", Warning, l.Addr)
 	}
+	v.addPorts(c.Address.Served())
+	v.addAge(c.SourceDate, now, c.Node.Status().Time)
 	return v.sorted(), err
 }

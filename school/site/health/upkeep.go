@@ -3,10 +3,12 @@ package health
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/checklist"
@@ -86,6 +88,26 @@ func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now t
 		return nil
 	}
 	return err
+}
+
+func (v *Verdict) addPorts(served domain.Served) {
+	for _, p := range served.Ports {
+		switch p.Harm {
+		case domain.NoAddress:
+			v.add("port_lost", Grave, strconv.Itoa(p.Port))
+		case domain.NoRenewal:
+			v.add("port_renewal", Warning, strconv.Itoa(p.Port))
+		case domain.Harmless:
+		}
+	}
+}
+
+// addAge warns of a program whose source is more than a year old. That needs its date, and a time that is settled.
+func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
+	isKnown := !date.IsZero() && t.Doubt == "" && !t.Jumped
+	if isKnown && now.After(date.AddDate(1, 0, 0)) {
+		v.add("old_program", Warning, attendance.MillisOf(date))
+	}
 }
 
 func (v *Verdict) addHome(tx *store.ReadTx) error {

@@ -337,6 +337,9 @@ func Race() bool {
 	return info != nil && slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"})
 }
 
+// Undated is the flag of the linker for a program that never warns of its age. Tests then pass in any year.
+const Undated = "-X main.date=unknown"
+
 // Build returns the program that HADIR_BIN names. Without one, it builds the hadir command into dir and returns its
 // path. With -trimpath all copies of the source share the build cache.
 func Build(ctx context.Context, dir string, race bool) (string, error) {
@@ -348,7 +351,7 @@ func Build(ctx context.Context, dir string, race bool) (string, error) {
 		return "", err
 	}
 	bin := filepath.Join(dir, "hadir")
-	args := []string{"build", "-trimpath", "-o", bin}
+	args := []string{"build", "-trimpath", "-ldflags", Undated, "-o", bin}
 	if race {
 		args = append(args, "-race")
 	}
