@@ -60,7 +60,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   refusals.delete(id);
   show();
   const response = await send({
-    post: () => fetch(action, { method: "POST", body, redirect: "manual", signal: abortAfter(timeout) }),
+    post: () => fetch(action, { method: "POST", body, signal: abortAfter(timeout) }),
     waiting: () => {
       waiting.add(id);
       show();
@@ -70,7 +70,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   });
   unanswered.delete(id);
   waiting.delete(id);
-  if (response.type === "opaqueredirect") return location.assign("/"); // the session has ended
+  if (response.redirected) return location.assign("/"); // the session has ended
   if (!response.ok) {
     const page = new DOMParser().parseFromString(await response.text(), "text/html");
     const reason = page.querySelector("[data-reason]") ?? page.querySelector("h1");

@@ -123,7 +123,7 @@ function failed(error: unknown): void {
   if (current && (element("result").dataset["look"] ?? "stored") === "stored") showResult({ look: "desk" });
 }
 
-/** send keeps a card waiting unless the card itself is invalid: a proxy or a lost pairing must not end it. */
+/** send keeps a card waiting unless the card itself is invalid: a lost pairing must not end it. */
 async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
   const reply = await deps.send(checkIn);
   broken = false;

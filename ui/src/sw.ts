@@ -1,6 +1,7 @@
 // The service worker. It caches the assets and an empty check-in page for a phone without
 // a connection, and never a page with personal data. A kiosk and a gate screen have workers of their own.
 // The pages of a teacher add an empty roll.
+import { isFromNode } from "./lib/node";
 import { cacheShell, firstPath, rollCache, rollShell } from "./lib/shell";
 
 interface Extendable extends Event {
@@ -32,12 +33,18 @@ async function rollFor(path: string): Promise<Response | undefined> {
   return undefined;
 }
 
-/** open returns a page, or a shell without a connection. A device and the roll also prefer it to the error of a server. */
+/**
+ * open returns a page, or a shell without a connection. A device, the roll and the check-in also prefer it to an error.
+ * A phone is shown the other pages of a proxy, because its user may have to answer them.
+ */
 async function open(request: Request): Promise<Response> {
   const page = fetch(request).catch(() => Response.error());
-  const roll = await rollFor(new URL(request.url).pathname).catch(() => undefined);
+  const { pathname } = new URL(request.url);
+  const roll = await rollFor(pathname).catch(() => undefined);
   const response = await (roll ? Promise.race([page, new Promise<Response>((done) => setTimeout(done, rollTimeout, roll))]) : page);
-  const failed = response.type === "error" || ((device !== "" || roll !== undefined) && response.status >= 500);
+  const isProxy = !isFromNode(response);
+  const hasShell = device !== "" || roll !== undefined || (isProxy && [firstPath, "/check-in"].includes(pathname));
+  const failed = response.type === "error" || (hasShell && response.status >= (isProxy && device ? 400 : 500));
   return (failed && (roll ?? (await caches.match(shell)))) || response;
 }
 

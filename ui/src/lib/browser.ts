@@ -1,5 +1,6 @@
 // What an outbox needs of the browser.
 import { disk } from "./disk";
+import { isFromNode } from "./node";
 import type { CheckIn, Deps } from "./outbox";
 import { abortAfter } from "./timeout";
 
@@ -21,7 +22,7 @@ export function browser(path: string, timeout: number, headers?: (checkIn: Check
         signal: abortAfter(timeout),
       });
       const response = await fetch(request).catch(unlessOffline);
-      if (!response) return undefined;
+      if (!response || !isFromNode(response)) return undefined;
       const answer: unknown = await response.json().catch(() => undefined);
       return { status: response.status, retryAfter: Math.min(30, Number(response.headers.get("Retry-After")) || 0), answer };
     },

@@ -7,12 +7,7 @@ const timeout = 15_000; // of one attempt
 
 /** deliver returns the decision. Each attempt has the fields of that moment, and is left out if fields throws. */
 export function deliver(url: string, fields: () => Fields, waiting: () => void): Promise<Response> {
-  const post = async (): Promise<Response> => {
-    const response = await fetch(url, { method: "POST", body: encode(fields()), signal: abortAfter(timeout) });
-    if (!response.headers.has("X-Hadir-Node")) throw new Error("a proxy has responded in place of a server");
-    if (response.status >= 500) throw new Error("the server has failed");
-    return response;
-  };
+  const post = async (): Promise<Response> => fetch(url, { method: "POST", body: encode(fields()), signal: abortAfter(timeout) });
   return send({ post, waiting, sleep: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random });
 }
 

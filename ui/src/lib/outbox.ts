@@ -53,7 +53,7 @@ export interface Reply {
 
 export interface Deps {
   store: Store;
-  send(checkIn: CheckIn): Promise<Reply | undefined>; // undefined without a response
+  send(checkIn: CheckIn): Promise<Reply | undefined>; // undefined unless a node has responded
   now(): number;
   random(): number;
   exclusive<T>(work: () => Promise<T>): Promise<T | undefined>; // undefined if another page has the lock

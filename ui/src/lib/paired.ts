@@ -1,6 +1,7 @@
 // A paired browser that also works without a connection. It stores its state, and follows the clock of the nodes.
 import { keepAwake } from "./awake";
 import { Clock } from "./clock";
+import { isFromNode } from "./node";
 import { recall, remember } from "./storage";
 import { abortAfter } from "./timeout";
 
@@ -45,9 +46,10 @@ export class Paired<S extends State, M = object> {
   /** refresh reads the state, and returns it if it is new. Without a connection the last state stays. */
   async refresh(query = ""): Promise<S | undefined> {
     const response = await fetch(`/${this.name}/state${query}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
-    if (response?.status === 401 || response?.status === 403) return void location.replace(`/${this.name}`); // the pairing form
     this.isTimeUnknown = response?.headers.get("X-Hadir-Time") === "unknown";
-    const state = response?.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
+    if (!response || !isFromNode(response)) return undefined;
+    if (response.status === 401 || response.status === 403) return void location.replace(`/${this.name}`); // the pairing form
+    const state = response.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
     if (!state) return undefined;
     Object.assign(this.memory, { state, ahead: state.now - Date.now() });
     this.started = state.now - performance.now();

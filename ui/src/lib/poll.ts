@@ -1,6 +1,7 @@
 // Refreshes parts of a page: the content of each element with data-poll is fetched from
 // that URL, where the server renders it. Only elements that differ are changed.
 import morphdom from "morphdom";
+import { isFromNode } from "./node";
 import { abortAfter } from "./timeout";
 
 const maxFactor = 4; // of the interval, after failures
@@ -36,6 +37,7 @@ export function poll(part: HTMLElement): void {
     const requestedAt = performance.now();
     const address = index ? `${url}${url.includes("?") ? "&" : "?"}min_index=${index}` : url;
     const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(3000) });
+    if (!isFromNode(response) && !url.startsWith("/demo/")) throw new Error("a proxy has responded");
     if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
     const refused = response.status === 403; // the right has ended: the response is a page that says so
     if (!response.ok && !refused) throw new Error(String(response.status));

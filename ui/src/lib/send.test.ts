@@ -1,11 +1,13 @@
 import { expect, test } from "vitest";
 import { send } from "./send";
 
+/** Each is the status of a node's response, the negative one of a proxy's, or 0 for no connection. */
 test.each([
   [[204], 0],
   [[409], 0],
-  [[0, 503, 429, 204], 3],
+  [[0, 500, 503, 429, 204], 4],
   [[502, 403], 1],
+  [[-530, -521, -403, -404, -429, -413, -200, -302, 422], 8],
 ])("after the statuses %j a change has waited %i times", async (statuses, want) => {
   const left = [...statuses];
   let waited = 0;
@@ -13,7 +15,7 @@ test.each([
     post: async () => {
       const status = left.shift();
       if (!status) throw new Error("no connection");
-      return { status } as Response;
+      return new Response(null, { status: Math.abs(status), headers: status > 0 ? { "X-Hadir-Node": "n1" } : {} });
     },
     waiting: () => waited++,
     sleep: async () => {},

@@ -1,8 +1,9 @@
 // Sends a change until a server has decided it. Each attempt has the same idempotency key, so it takes effect once.
 import { wait } from "./backoff";
+import { isFromNode } from "./node";
 
 export interface Deps {
-  /** post rejects if no server answers. */
+  /** post rejects if no server answers. It follows redirects, because only their end shows who has answered. */
   post(): Promise<Response>;
   /** waiting is called before each retry. */
   waiting(): void;
@@ -16,7 +17,7 @@ const maxWait = 3000;
 export async function send(deps: Deps): Promise<Response> {
   for (let failed = 0; ; failed++) {
     const response = await deps.post().catch(() => undefined);
-    if (response && ![429, 502, 503, 504].includes(response.status)) return response;
+    if (response && isFromNode(response) && response.status !== 429 && response.status < 500) return response;
     deps.waiting();
     await deps.sleep(wait(failed, maxWait, deps.random()));
   }

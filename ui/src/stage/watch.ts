@@ -1,5 +1,6 @@
 // Requests the view of every node through the front that serves the page, so that a failed node is one that does not
 // respond. Without a front it derives all views from that of one node.
+import { isFromNode } from "../lib/node";
 import { abortAfter } from "../lib/timeout";
 import { type Poll, type View, viewsFromOne } from "./summary";
 
@@ -60,7 +61,7 @@ export class Watch {
       try {
         const response = await fetch(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
         // A node itself answers 204, and one of an earlier release 404: there is no front.
-        if (id && [204, 404].includes(response.status) && response.headers.has("X-Hadir-Node")) this.hasFront = false;
+        if (id && [204, 404].includes(response.status) && isFromNode(response)) this.hasFront = false;
         const view = response.status === 200 ? ((await response.json()) as View) : undefined;
         return !id || view?.node_id === id ? view : undefined; // Another node may respond under this name.
       } catch {
