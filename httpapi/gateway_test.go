@@ -4,10 +4,16 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"regexp"
+	"strings"
 	"testing"
 
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/store"
 )
 
 // gatewayForm sets a gateway on loopback that is not marked as private, so no request can reach it.
@@ -51,7 +57,7 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 	wantParts(t, try(http.StatusOK), "address is not public")
 
 	s.form(adminID, path, settings("private", "true"), http.StatusSeeOther) // keeps the token
-	try(http.StatusSeeOther)
+	wantParts(t, try(http.StatusOK), "Apakah pesannya sampai?")
 	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.NoQuota })
 	wantParts(t, try(http.StatusOK), "insufficient quota")
 	if got := server.Taken(); len(got) != 1 || got[0].Phone != "6281234567890" || server.Attempts() != 2 {
@@ -63,6 +69,42 @@ func TestGatewayIsSetAndTriedOnItsPage(t *testing.T) {
 
 	s.form(adminID, path+"/delete", "delete=gateway", http.StatusSeeOther)
 	try(http.StatusConflict)
+}
+
+func TestGatewayLearnsItsSuccessFromAConfirmedTrial(t *testing.T) {
+	t.Parallel()
+	s, server := newSchool(t), gatewaytest.New(t)
+	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.Mumble })
+	const path, request = "/admin/gateway", "Confirm a trial message"
+	set := func(url string) {
+		s.must(adminID, "PUT /gateway",
+			fmt.Sprintf(`{"url":%q,"body":%q,"private":true,"enabled":true}`, url, server.Endpoint.Body))
+	}
+	wantTrial := func(want string) {
+		t.Helper()
+		wantParts(t, string(s.must(adminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).body), want)
+	}
+
+	set(server.Endpoint.URL)
+	wantTrial(`"sent":false,"fault":"unconfirmed"`)
+	question := s.form(adminID, path+"/trial", "phone=081234567890", http.StatusOK).body
+	shape := regexp.MustCompile(`name="shape" value="(\w+)"`).FindSubmatch(question)
+	if text := server.Taken()[0].Text; shape == nil || !strings.Contains(text, "\n") || !strings.Contains(text, "://") {
+		t.Fatalf("the trial %q has led to %s", text, question)
+	}
+	answer := "shape=" + string(shape[1]) + "&arrived="
+	wantParts(t, string(s.form(adminID, path+"/arrived", answer+"no", http.StatusOK).body), "tidak sampai")
+	wantParts(t, s.page(adminID, "/admin"), request)
+
+	s.form(adminID, path+"/arrived", answer+"yes", http.StatusSeeOther)
+	set(server.Endpoint.URL)
+	wantAbsent(t, s.page(adminID, "/admin"), request)
+	wantTrial(`{"sent":true}`)
+
+	set(server.Endpoint.URL + "/other")
+	s.form(adminID, path+"/arrived", answer+"yes", http.StatusConflict)
+	wantParts(t, s.page(adminID, "/admin"), request)
+	wantTrial(`"fault":"unconfirmed"`)
 }
 
 func TestGatewayIsSetAndTriedThroughTheAPI(t *testing.T) {
@@ -87,4 +129,38 @@ func TestGatewayIsSetAndTriedThroughTheAPI(t *testing.T) {
 
 	s.must(adminID, "DELETE /gateway", "")
 	s.want(s.send(adminID, "GET /gateway", ""), http.StatusNotFound, "not_found")
+}
+
+func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
+	t.Parallel()
+	s, server := newSchool(t), gatewaytest.New(t)
+	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.Mumble })
+	put, err := notices.SettingsItem(itemKeys).Put(notices.Settings{Enabled: true, Gateway: server.Endpoint})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := s.node.apply(cluster.Request{Command: attendance.SystemCommand("n1", "", put)}); err != nil {
+		t.Fatal(err)
+	}
+	wantParts(t, s.page(adminID, "/admin"), "Confirm a trial message")
+
+	for _, step := range [][2]string{{"", `"sent":true`}, {"&kind={kind}", `"sent":false`}, {"", `"sent":false`}} {
+		s.must(adminID, "PUT /gateway",
+			fmt.Sprintf(`{"url":%q,"body":%q,"private":true}`, server.Endpoint.URL, server.Endpoint.Body+step[0]))
+		wantParts(t, string(s.must(adminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).body), step[1])
+	}
+}
+
+func TestNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
+		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.BulletinLevel })
+		return nil
+	}); err != nil {
+		t.Fatal(err)
+	}
+
+	const settings = `{"preset":"whatsapp","url":"http://127.0.0.1:1/1/messages","token":"x"}`
+	s.want(s.send(adminID, "PUT /gateway", settings), http.StatusServiceUnavailable, "upgrading")
 }

@@ -15,6 +15,7 @@ type AdminHome struct {
 	Reviews     HubItem
 	Untold      Untold
 	WithoutCard int     // number of pupils
+	NeedsTrial  bool    // of the gateway
 	Lapses      []Lapse // one for each kind of duty
 
 	AsksAboutCheckIns bool // members can check in from home, and no administrator has chosen that
@@ -36,5 +37,5 @@ type DraftMonth struct {
 // HasWaiting reports whether the page has a row about something that waits.
 func (h AdminHome) HasWaiting() bool {
 	waiting := h.Untold.Pupils + h.Asks.Classless + h.WithoutCard + len(h.Lapses) + len(h.Staff)
-	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More || h.AsksAboutCheckIns
+	return waiting > 0 || h.Asks.HasMore || h.Reviews.Count > 0 || h.Reviews.More || h.AsksAboutCheckIns || h.NeedsTrial
 }

@@ -3,15 +3,17 @@ package ui
 // Gateway is the page of the gateway for messages to guardians.
 type Gateway struct {
 	Inputs
-	Origin   string // of the stored gateway; "" for none
-	Enabled  bool
-	HasToken bool
-	Sealed   bool   // the settings belong to another cluster key
-	DemoURL  string // of the page with the messages, if the gateway is that of a demo
+	Origin     string // of the stored gateway; "" for none
+	Enabled    bool
+	HasToken   bool
+	NeedsTrial bool   // to learn how the gateway reports a success
+	Sealed     bool   // the settings belong to another cluster key
+	DemoURL    string // of the page with the messages, if the gateway is that of a demo
 
-	Presets      []string // keys
-	Preset       string   // the key that has filled the form, or ""
-	Placeholders []string // of the texts
+	Presets       []string // keys
+	Preset        string   // the key that has filled the form, or ""
+	Placeholders  []string // of the texts
+	SendsTemplate bool     // so the texts are unused
 
 	// The arrivals of one morning: for the numbers that have chosen them, and if all did.
 	Chosen, All Messages
@@ -20,6 +22,9 @@ type Gateway struct {
 	Phone  string
 	Fault  string // selects the text gatewayfault.FAULT
 	Detail string
+
+	Shape  string // of the answer to a trial whose arrival the page asks about
+	IsLost bool   // that trial has not arrived
 }
 
 // Messages is a number of messages, and about how long they take.

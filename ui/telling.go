@@ -8,6 +8,7 @@ type Told struct {
 	At     time.Time // when the parents were told; zero if they were not
 	IsOpen bool      // it needs a person
 
+	IsUnsure bool // the message has failed, but may have arrived
 }
 
 // Untold are the open items about parents who have not been told.

@@ -13,12 +13,13 @@ import (
 // GatewayToken is the token of the demo's gateway.
 const GatewayToken = "hadir-demo-gateway"
 
-// Messages returns the settings for the demo's gateway.
+// Messages returns the settings for the demo's gateway. It answers as Fonnte does, so it needs no trial.
 func (s *School) Messages() notices.Settings {
 	return notices.Settings{
 		Enabled: true, Pause: time.Second, Language: notices.Indonesian,
 		Gateway: gateway.Endpoint{
-			URL: s.GatewayURL, Headers: "Authorization: {token}", Body: "target={phone}&message={text}",
+			URL: s.GatewayURL, Headers: "Authorization: {token}",
+			Body:  "target={phone}&message={text}&countryCode=0",
 			Token: GatewayToken, Private: true,
 		},
 	}

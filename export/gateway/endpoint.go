@@ -15,7 +15,7 @@ import (
 )
 
 // Endpoint describes the POST request that sends a message. Its templates may have the placeholders {token} and {id};
-// URL and Body also {phone} and {text}.
+// URL and Body also those of the message, such as {phone} and {text}.
 type Endpoint struct {
 	URL string `json:"url"`
 	// Headers has one "Name: value" in each line. Without a Content-Type, the form of Body decides it.
@@ -25,6 +25,11 @@ type Endpoint struct {
 	Token string `json:"token"`
 	// Private allows an address of this machine or of a private network.
 	Private bool `json:"private"`
+
+	// NeedsSign is false in an endpoint that was stored by 0.4.0 or earlier, and has kept its request.
+	NeedsSign bool `json:"needs_sign,omitempty"`
+	// Shape is that of a trial which a person has confirmed. It is void once the request changes.
+	Shape string `json:"shape,omitempty"`
 
 	// isStrict refuses malformed JSON inside a value. Only Check sets it, so a template of 0.3.0 keeps sending.
 	isStrict bool
@@ -43,15 +48,17 @@ const (
 var (
 	// placeholder also matches {{phone}} and {Phone}, so that Check can refuse them.
 	placeholder = regexp.MustCompile(`\{+[A-Za-z_]+\}`)
-	headerName  = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
+	// content matches the placeholders of which a request needs one to differ from message to message.
+	content    = regexp.MustCompile(`\{(text|line|name|parameters)}`)
+	headerName = regexp.MustCompile(`^[A-Za-z0-9_-]+$`)
 )
 
 // Check returns an invalid.Field if the endpoint cannot send every message.
 func (e Endpoint) Check() error {
 	if err := cmp.Or(
-		checkTemplate("url", e.URL, "{token}", "{id}", "{phone}", "{text}"),
-		checkTemplate("headers", e.Headers, "{token}", "{id}"),
-		checkTemplate("body", e.Body, "{token}", "{id}", "{phone}", "{text}"),
+		checkTemplate("url", e.URL, urlPlaceholders...),
+		checkTemplate("headers", e.Headers, headerPlaceholders...),
+		checkTemplate("body", withoutParameters(e.Body), urlPlaceholders...),
 		checkTemplate("token", e.Token),
 	); err != nil {
 		return err
@@ -59,7 +66,7 @@ func (e Endpoint) Check() error {
 	switch all := e.URL + e.Headers + e.Body; {
 	case e.URL == "":
 		return invalid.New("url", invalid.Missing)
-	case !strings.Contains(all, "{phone}") || !strings.Contains(all, "{text}"):
+	case !strings.Contains(all, "{phone}") || !content.MatchString(all):
 		return invalid.New("body", invalid.Requires, "{phone} and {text}")
 	case e.Token == "" && strings.Contains(all, "{token}"):
 		return invalid.New("token", invalid.Missing)
@@ -68,8 +75,18 @@ func (e Endpoint) Check() error {
 	}
 
 	e.isStrict = true
-	_, err := e.request(Message{ID: "a-1", Phone: "6281200000000", Text: "\"a\" & b\n"})
+	_, err := e.request(Message{ID: "a-1", Phone: "6281200000000", Text: "\"a\" & b\n", Kind: Trial})
 	return err
+}
+
+// withoutParameters removes {parameters} from the places in a body that may have it.
+func withoutParameters(body string) string {
+	if !isJSON(body) {
+		return body
+	}
+	return jsonPart.ReplaceAllStringFunc(body, func(part string) string {
+		return strings.TrimPrefix(part, parametersPlaceholder)
+	})
 }
 
 func checkTemplate(field, text string, known ...string) error {

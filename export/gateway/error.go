@@ -32,9 +32,11 @@ const (
 	Disconnected  Fault = "disconnected" // from the school's WhatsApp account
 	RateLimited   Fault = "limit"
 	WrongNumber   Fault = "number"
-	Restricted    Fault = "restricted" // WhatsApp bars the school's account from new chats
-	Unclear       Fault = "unclear"    // an error that may have followed the delivery
-	Other         Fault = "other"      // a refusal for an unknown reason
+	Restricted    Fault = "restricted"  // WhatsApp bars the school's account from new chats
+	WrongTemplate Fault = "template"    // WhatsApp lacks the template, or has it with other parameters
+	Unconfirmed   Fault = "unconfirmed" // an answer with neither a refusal nor the sign of a success
+	Unclear       Fault = "unclear"     // an error that may have followed the delivery
+	Other         Fault = "other"       // a refusal for an unknown reason
 )
 
 // Error is a failed attempt.
@@ -65,6 +67,7 @@ const maxDetail = 160 // bytes
 
 var (
 	phoneLike = regexp.MustCompile(`\d{7,}`)
+	linkLike  = regexp.MustCompile(`https?(://|%3A)\S+`) // A link may have a guardian's key, or a part of it.
 	tokenWord = regexp.MustCompile(`[A-Za-z0-9]{4,}`)
 )
 
@@ -72,8 +75,14 @@ var (
 func (e Endpoint) redacted(m Message, failure *Error) error {
 	const gap = "…"
 	// Wablas has two secrets, which a dot joins. The words of a token look alike in every encoding.
-	secrets := []string{m.Text, e.Token, escapeURL(e.Token)}
+	secrets := []string{m.Text, oneLine(m.Text), e.Token, escapeURL(e.Token)}
 	secrets = slices.Concat(secrets, strings.Split(e.Token, "."), tokenWord.FindAllString(e.Token, -1))
+	secrets = append(secrets, linkLike.FindAllString(failure.Detail, -1)...)
+	for _, p := range m.Params {
+		if p.Name == "name" || p.Name == "link" {
+			secrets = append(append(secrets, p.Value), tokenWord.FindAllString(p.Value, -1)...)
+		}
+	}
 
 	// One pass takes the longest first, because a short secret within a long one would leave the rest of that.
 	slices.SortStableFunc(secrets, func(a, b string) int { return len(b) - len(a) })

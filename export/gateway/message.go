@@ -54,5 +54,26 @@ func (m Message) param(name string) string {
 	return cmp.Or(oneLine(m.Params[i].Value), "-")
 }
 
+// echoLength is the number of bytes by which the start of a text is recognised.
+const echoLength = 20
+
+// withoutEcho removes from a value of an answer what it repeats of the message. A gateway may have shortened the text,
+// or have changed its line breaks, so all that follows the start of such a text is removed.
+func (m Message) withoutEcho(value string) string {
+	if m.Text == "" {
+		return value
+	}
+	// A class may be named 1 or 5, like a status.
+	if slices.ContainsFunc(m.Params, func(p Param) bool { return p.Value == value && p.Name != "class" }) {
+		return ""
+	}
+
+	value = strings.NewReplacer(m.Text, "", oneLine(m.Text), "").Replace(value)
+	if first, _, _ := strings.Cut(m.Text, "\n"); len(first) >= echoLength/2 {
+		value, _, _ = strings.Cut(value, first[:min(len(first), echoLength)])
+	}
+	return strings.TrimSpace(value)
+}
+
 // oneLine replaces each run of spaces, tabs and line breaks with one space.
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }

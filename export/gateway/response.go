@@ -1,50 +1,37 @@
 package gateway
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"net/http"
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 )
 
 const maxRetryAfter = time.Hour
 
-var webPage = regexp.MustCompile(`(?i)^<(!doctype )?html`)
+var (
+	failedFlag = words(`^(status|success|ok)=(false|error|fail|failed|failure)$|^error=true$`)
+	anyFlag    = words(`^(status|success|ok)=`)
+	errorText  = words(`^error=`)
+	// later matches the promise to send a message when the gateway can.
+	later = words(`queue|pending|schedul|retry|antr[ie]`)
+	// noSuchNumber matches Evolution API's result of looking a number up.
+	noSuchNumber = words(`(^|\.)exists=false$`)
+)
 
-// verdict has the fields in which gateways report the outcome. The case of their names does not matter: Fonnte
-// reports a wrong token as "Status".
-type verdict struct {
-	Status, Success, OK    any
-	Reason, Message, Error any
-	Exception              struct{ Message any }
-}
-
-// failures are the values of a status that mean "not sent".
-var failures = []string{"false", "error", "fail", "failed", "failure"}
-
-func (v verdict) failed() bool {
-	isFailure := func(value any) bool {
-		text, _ := value.(string)
-		return value == false || slices.Contains(failures, strings.ToLower(text))
-	}
-	if isFailure(v.Status) || isFailure(v.Success) || isFailure(v.OK) {
+// isRefusal reports whether an answer with the status 2xx states that the message was not sent.
+//
+// A known cause is enough if nothing contradicts it. With "status": 200 or "queued" beside it, the gateway may still
+// send the message, and each retry would add a copy.
+func (a answer) isRefusal() bool {
+	if a.has(failedFlag) || (a.has(errorText) && !a.has(noError) && !a.has(anyFlag)) {
 		return true
 	}
-	text, _ := v.Error.(string)
-	return v.Error == true || text != "" && v.Status == nil && v.Success == nil && v.OK == nil
-}
-
-func (v verdict) reason() string {
-	text := func(value any) string {
-		s, _ := value.(string)
-		return s
-	}
-	return cmp.Or(text(v.Reason), text(v.Message), text(v.Exception.Message), text(v.Error))
+	fault := faultIn(a.cause(), knownReasons)
+	isContradicted := later.MatchString(a.cause()) || slices.ContainsFunc(a.own(statusPath), field.isGood)
+	return fault != "" && fault != Unclear && !isContradicted
 }
 
 // knownReasons are the words with which gateways say what has become of a message. They prove more than a status.
@@ -58,6 +45,8 @@ var knownReasons = []reason{
 	{words(`token invalid|invalid token`), WrongToken},
 	{words(`(insufficient|not enough) quota|quota (is )?not enough|kuota habis`), NoQuota},
 	{words(`(device|session) (is )?(disconnected|not connected|expired)|disconnected device`), Disconnected},
+	// Evolution API passes on the error of its library. A longer sentence may be about a browser that has crashed.
+	{words(`^(error: )?connection closed$|instance (is )?not (started|connected)`), Disconnected},
 }
 
 // hints suggest the cause of a refusal. They prove nothing about an error of the server, whose text may name any part
@@ -76,8 +65,6 @@ type reason struct {
 	fault Fault
 }
 
-func words(pattern string) *regexp.Regexp { return regexp.MustCompile("(?i)" + pattern) }
-
 // faultIn returns the fault of the first reason that matches a text; "" for none.
 func faultIn(text string, reasons []reason) Fault {
 	for _, r := range reasons {
@@ -88,46 +75,40 @@ func faultIn(text string, reasons []reason) Fault {
 	return ""
 }
 
-// responseError returns the error that a response reports, or nil.
-func responseError(resp *http.Response, body []byte) *Error {
-	var v verdict
-	body = bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff")))
-	_ = json.Unmarshal(body, &v) // a response need not be JSON: its status then decides
-
-	status := resp.StatusCode
+// judge returns the error that an answer stands for, or nil for a success.
+func (e Endpoint) judge(a answer) *Error {
+	fault, class := a.proxyFault()
 	switch {
-	case status/100 == 2 && webPage.Match(body):
-		// Usually this is the page of a hotspot, or the gateway's site instead of its API. But it may also be the
-		// response of a script that has sent the message.
-		return &Error{Class: ErrUnknown, Fault: WrongURL, Status: status, Detail: "the response is a web page"}
-	case status/100 == 2 && !v.failed():
+	case fault != "":
+		return a.failure(fault, class)
+	case a.status/100 != 2 || a.isRefusal():
+		return a.failure(e.classify(a))
+	case e.hasSign(a) || e.isTrusted():
 		return nil
 	}
+	return a.failure(Unconfirmed, ErrUnknown)
+}
 
-	failure := &Error{Status: status, Detail: v.reason()}
-	failure.Fault, failure.Class = classify(status, failure.Detail)
-	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 31); err == nil {
+func (a answer) failure(fault Fault, class error) *Error {
+	failure := &Error{Class: class, Fault: fault, Status: a.status, Detail: a.detail()}
+	if seconds, err := strconv.ParseUint(a.header.Get("Retry-After"), 10, 31); err == nil {
 		failure.RetryAfter = min(time.Duration(seconds)*time.Second, maxRetryAfter)
 	}
 	return failure
 }
 
-// classify returns the fault and the class of an unsuccessful response.
-func classify(status int, text string) (_ Fault, class error) {
-	switch status {
-	case http.StatusBadGateway, http.StatusGatewayTimeout: // A proxy may have passed the request on.
-		return NoAnswer, ErrUnknown
-	case http.StatusFound, http.StatusSeeOther: // A script may redirect after its work.
-		return WrongURL, ErrUnknown
-	case http.StatusRequestTimeout, http.StatusTooEarly, http.StatusServiceUnavailable:
-		return Unreachable, ErrUnavailable
+// classify returns the fault and the class of a gateway's refusal or error.
+func (e Endpoint) classify(a answer) (_ Fault, class error) {
+	fault := cmp.Or(e.cloudFault(a), faultIn(a.cause(), knownReasons), faultOfStatus(a.status))
+	if fault == "" && a.has(noSuchNumber) {
+		fault = WrongNumber
 	}
 
-	fault := cmp.Or(faultIn(text, knownReasons), faultOfStatus(status), faultIn(text, hints), Other)
-	switch fault {
+	switch fault = cmp.Or(fault, faultIn(a.cause(), hints), Other); fault {
 	case Unclear:
 		return fault, ErrUnknown
-	case WrongNumber, Restricted, Other: // A restricted account can still write in the chats that it has.
+	// A restricted account can still write in the chats that it has, and each kind of message has its own template.
+	case WrongNumber, Restricted, WrongTemplate, Other:
 		return fault, ErrRefused
 	}
 	return fault, ErrUnavailable

@@ -17,9 +17,33 @@ const Timeout = 20 * time.Second
 
 // Send makes one attempt to send a message. Its error is an *Error.
 func (e Endpoint) Send(ctx context.Context, m Message) error {
+	_, err := e.Try(ctx, m)
+	return err
+}
+
+// Try is Send for a trial. It also returns the shape of the answer, if a person should confirm that the message has
+// arrived: after the fault Unconfirmed, and after a success of a gateway without a preset.
+func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) {
+	a, failure := e.post(ctx, m)
+	if failure == nil {
+		failure = e.judge(a)
+	}
+
+	switch {
+	case failure == nil && e.presetSign() != nil:
+		return "", nil
+	case failure == nil:
+		return e.shapeOf(a), nil
+	case failure.Fault == Unconfirmed:
+		shape = e.shapeOf(a)
+	}
+	return shape, e.redacted(m, failure)
+}
+
+func (e Endpoint) post(ctx context.Context, m Message) (none answer, failure *Error) {
 	r, err := e.request(m)
 	if err != nil {
-		return &Error{Class: ErrUnavailable, Fault: Misconfigured, Detail: err.Error()}
+		return none, &Error{Class: ErrUnavailable, Fault: Misconfigured, Detail: err.Error()}
 	}
 	var connected atomic.Bool
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
@@ -30,17 +54,14 @@ func (e Endpoint) Send(ctx context.Context, m Message) error {
 	}
 	resp, err := outbound.NewClient(reach, Timeout).Do(r.WithContext(httptrace.WithClientTrace(ctx, trace)))
 	if err != nil {
-		return e.redacted(m, transportError(outbound.WithoutURL(err), connected.Load()))
+		return none, transportError(outbound.WithoutURL(err), connected.Load())
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(resp.Body, outbound.MaxAnswer))
 	if err != nil && resp.StatusCode/100 == 2 { // the body may have had a refusal
-		return e.redacted(m, transportError(err, true))
+		return none, transportError(err, true)
 	}
-	if failure := responseError(resp, body); failure != nil {
-		return e.redacted(m, failure)
-	}
-	return nil
+	return readAnswer(resp, body, m), nil
 }
 
 // transportError returns the error of an attempt without a whole response.

@@ -42,10 +42,10 @@ func TestPresetsSendWhatTheirGatewaysDocument(t *testing.T) {
 		"wablas": {"/api/send-message", "Authorization", form, "phone", message.Phone, "message"},
 		"waha":   {"/api/sendText", "X-Api-Key", "application/json", "chatId", message.Phone + "@c.us", "text"},
 	}
-	for _, p := range gateway.Presets() {
-		t.Run(p.Key, func(t *testing.T) {
-			w, calls := want[p.Key], make(chan bool, 1)
-			e := served(t, p.Endpoint, func(_ http.ResponseWriter, r *http.Request) {
+	for key, w := range want {
+		t.Run(key, func(t *testing.T) {
+			calls := make(chan bool, 1)
+			e := served(t, preset(t, key), func(reply http.ResponseWriter, r *http.Request) {
 				calls <- true
 				fields := fieldsOf(t, r)
 				if r.Method != http.MethodPost || r.URL.Path != w.path || r.Header.Get("Content-Type") != w.media ||
@@ -53,6 +53,7 @@ func TestPresetsSendWhatTheirGatewaysDocument(t *testing.T) {
 					fields[w.phoneField] != w.phone || fields[w.textField] != message.Text {
 					t.Errorf("%s %s\n%v\n%q", r.Method, r.URL, r.Header, fields)
 				}
+				_, _ = io.WriteString(reply, `{"status":true,"id":"A1"}`)
 			})
 			if err := errors.Join(e.Check(), e.Send(t.Context(), message)); err != nil || len(calls) != 1 {
 				t.Errorf("%d requests: %v", len(calls), err)
@@ -129,6 +130,12 @@ func waha(message string) string {
 	return `{"statusCode":500,"exception":{"message":"` + message + `","name":"Error"}}`
 }
 
+// evolution returns the body with which Evolution API reports an error.
+func evolution(message string) string {
+	return `{"error":"Bad Request","response":{"message":` + message + `}}`
+}
+
+// The endpoint is one of 0.4.0, which needs no sign of success.
 func TestResponsesAreClassified(t *testing.T) {
 	down, refused, unknown := gateway.ErrUnavailable, gateway.ErrRefused, gateway.ErrUnknown
 	for _, tc := range []struct {
@@ -180,10 +187,50 @@ func TestResponsesAreClassified(t *testing.T) {
 		{500, `{"success":false,"error":"Evaluation failed: TypeError"}`, unknown, gateway.Unclear},
 		{502, `<html>`, unknown, gateway.NoAnswer},
 		{503, `{"message":"queue timeout"}`, down, gateway.Unreachable},
-		{524, ``, unknown, gateway.Unclear},
 		{504, ``, unknown, gateway.NoAnswer},
+		// Cloudflare's manual on its 5xx errors
+		{520, `error code: 520`, unknown, gateway.NoAnswer},
+		{521, `error code: 521`, down, gateway.Unreachable},
+		{522, `{"title":"Error 522","detail":"Connection timed out"}`, down, gateway.Unreachable},
+		{523, ``, down, gateway.Unreachable},
+		{524, ``, unknown, gateway.NoAnswer},
+		{525, ``, down, gateway.Unreachable},
+		{526, ``, down, gateway.Unreachable},
+		{530, `error code: 1033`, down, gateway.Unreachable},
+		{403, `error code: 1020`, down, gateway.Unreachable},
+		// nginx, ngrok and Envoy. Issue 1628 of ngrok's manual reports 8012 with the status 400.
+		{400, `<html><head><title>400 Bad Request</title></head></html>`, down, gateway.Unreachable},
+		{413, `<html><h1>413</h1></html>`, down, gateway.Unreachable},
+		{404, `<html><h1>phone not found</h1></html>`, down, gateway.WrongURL},
+		{500, `<html><h1>token invalid</h1></html>`, unknown, gateway.Unclear},
+		{404, "offline\nERR_NGROK_3200", down, gateway.Unreachable},
+		{400, "ERR_NGROK_8012", down, gateway.Unreachable},
+		{502, "<html>ERR_NGROK_8012</html>", down, gateway.Unreachable},
+		{200, "<html>ERR_NGROK_6024</html>", down, gateway.Unreachable},
+		{503, "ERR_NGROK_3004", unknown, gateway.NoAnswer},
+		{503, "reset reason: connection termination", unknown, gateway.NoAnswer},
+		{502, "dial tcp: connection refused", down, gateway.Unreachable},
+		{500, "database: connection refused", unknown, gateway.Unclear},
+		{511, "", down, gateway.Unreachable},
+		// Pages are no success, however they begin.
+		{200, `<!-- portal --> <HTML>OK</HTML>`, unknown, gateway.WrongURL},
+		{200, `<?xml version="1.0"?><!DOCTYPE html><p>success`, unknown, gateway.WrongURL},
+		{200, `<script>location="/login"</script>`, unknown, gateway.WrongURL},
+		{200, `<meta http-equiv="refresh" content="0">`, unknown, gateway.WrongURL},
+		{201, `<Message><Body>a</Body><Status>queued</Status></Message>`, nil, ""},
+		// Evolution API's issues 1286 and 2229
+		{400, evolution(`["Error: Connection Closed"]`), down, gateway.Disconnected},
+		{500, evolution(`"Connection Closed"`), down, gateway.Disconnected},
+		{400, evolution(`["Error: Timed Out"]`), unknown, gateway.Unclear},
+		{400, evolution(`[{"exists":false,"number":"628"}]`), refused, gateway.WrongNumber},
+		{400, `{"errors":[{"detail":"insufficient quota"}]}`, down, gateway.NoQuota},
+		{200, `[{"success":false,"data":{"reason":"target invalid"}}]`, refused, gateway.WrongNumber},
+		{200, `{"status":"1005","message":"WhatsApp Instance Not Started"}`, down, gateway.Disconnected},
+		// A retry would add a copy to the gateway's queue.
+		{200, `{"message":"device disconnected, message queued"}`, nil, ""},
+		{200, `{"error":"0","id":"A1"}`, nil, ""},
 	} {
-		e := served(t, gateway.Presets()[0].Endpoint, func(w http.ResponseWriter, _ *http.Request) {
+		e := served(t, plain, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Location", "/send")
 			w.WriteHeader(tc.status)
 			_, _ = io.WriteString(w, tc.body)
@@ -253,8 +300,11 @@ func TestCheckNamesTheField(t *testing.T) {
 		"headers choice":      {{URL: "https://h/", Headers: "Content-Type: text/xml", Body: form}},
 		"body requires":       {{URL: "https://h/", Body: "to={phone}"}},
 		"body placeholder": {
-			{URL: "https://h/", Body: form + "&x={name}"}, {URL: "https://h/", Body: "to={{phone}}&text={text}"},
+			{URL: "https://h/", Body: form + "&x={nama}"}, {URL: "https://h/", Body: "to={{phone}}&text={text}"},
+			{URL: "https://h/", Body: form + "&x={parameters}"},
+			{URL: "https://h/", Body: `{"to":"{phone}","x":"{parameters}"}`},
 		},
+		"url placeholder": {preset(t, "whatsapp")},
 		"body not_body": {
 			{URL: "https://h/", Body: `{"to":"{phone}","text":{text}}`},
 			{URL: "https://h/", Body: `data={"to":"{phone}","text":{text}}`},

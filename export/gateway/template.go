@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -14,11 +15,38 @@ var (
 	jsonPart = regexp.MustCompile(`"(?:[^"\\]|\\.)*"|\{[a-z]+\}`)
 )
 
+// parametersPlaceholder stands for a JSON list, so only a JSON body may have it, outside of its strings.
+const parametersPlaceholder = "{parameters}"
+
+var (
+	headerPlaceholders = []string{"{token}", "{id}"}
+	// oldPlaceholders are those that 0.4.0 knows.
+	oldPlaceholders = []string{"{token}", "{id}", "{phone}", "{text}"}
+	// paramNames are the parameters that are placeholders, too.
+	paramNames      = []string{"{name}", "{class}", "{school}", "{date}", "{time}", "{status}", "{link}"}
+	urlPlaceholders = slices.Concat(oldPlaceholders, []string{"{line}", "{kind}", "{language}"}, paramNames)
+)
+
+// HasNewPlaceholder reports whether a server of 0.4.0 would send a placeholder of the request as it is.
+func (e Endpoint) HasNewPlaceholder() bool {
+	isNew := func(found string) bool { return !slices.Contains(oldPlaceholders, found) }
+	return slices.ContainsFunc(placeholder.FindAllString(e.URL+e.Body, -1), isNew)
+}
+
 // fill replaces the placeholders of a template in one pass.
 func (e Endpoint) fill(template string, m Message, escape func(string) string) string {
-	return strings.NewReplacer(
-		"{token}", escape(e.Token), "{id}", escape(m.ID), "{phone}", escape(m.Phone), "{text}", escape(m.Text),
-	).Replace(template)
+	text := m.Text
+	if cloudTemplate.MatchString(e.Body) { // WhatsApp refuses a parameter with a line break.
+		text = oneLine(text)
+	}
+	pairs := []string{
+		"{token}", escape(e.Token), "{id}", escape(m.ID), "{phone}", escape(m.Phone), "{text}", escape(text),
+		"{line}", escape(oneLine(text)), "{kind}", escape(string(m.Kind)), "{language}", escape(m.Language),
+	}
+	for _, name := range paramNames {
+		pairs = append(pairs, name, escape(m.param(strings.Trim(name, "{}"))))
+	}
+	return strings.NewReplacer(pairs...).Replace(template)
 }
 
 // fillValue is fill for one value of a form or of JSON, which the gateway decodes to plain. If that is JSON itself, as
@@ -65,6 +93,9 @@ func (e Endpoint) fillURL(m Message) (address string, ok bool) {
 func (e Endpoint) fillJSON(template string, m Message) (body string, ok bool) {
 	ok = true
 	body = jsonPart.ReplaceAllStringFunc(template, func(part string) string {
+		if part == parametersPlaceholder {
+			return m.cloudParameters()
+		}
 		var plain string
 		if err := json.Unmarshal([]byte(part), &plain); err != nil { // The part is a placeholder.
 			return e.fill(part, m, escapeJSON)

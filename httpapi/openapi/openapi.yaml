@@ -1593,8 +1593,8 @@ paths:
               additionalProperties: false
               properties:
                 preset:
-                  enum: [fonnte, wablas, waha]
-                  description: Has the defaults of url, headers, body and private.
+                  enum: [fonnte, wablas, waha, whatsapp]
+                  description: Has the defaults of url, headers, body and private. whatsapp needs its url.
                 token: {type: string, description: 'Defaults to the stored one, if url, headers and body stay the same.'}
                 enabled: {type: boolean, description: Defaults to false.}
                 url: {type: string, description: Required without a preset.}

@@ -27,6 +27,7 @@ func (s *Site) gatewayRoutes() []auth.Route {
 		post(gatewayPath, access.Admins, p.form(s.setGateway)),
 		post(gatewayPath+"/delete", access.Admins, p.form(s.removeGateway)),
 		post(gatewayPath+"/trial", access.Admins, p.form(s.tryGateway)),
+		post(gatewayPath+"/arrived", access.Admins, p.form(s.answerTrial)),
 	}
 }
 
@@ -46,7 +47,7 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 		return err
 	}
 	d.Enabled, d.Origin = settings.Enabled, settings.Gateway.Origin()
-	d.HasToken = settings.Gateway.Token != ""
+	d.HasToken, d.NeedsTrial = settings.Gateway.Token != "", settings.Gateway.NeedsTrial()
 	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, "/demo/gateway") {
 		d.DemoURL = settings.Gateway.URL
 	}
@@ -60,6 +61,7 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 	if d.Preset != "" { // a key without a preset yields the empty form
 		settings.Gateway, _ = gateway.PresetOf(d.Preset)
 	}
+	d.SendsTemplate = settings.Gateway.SendsTemplate()
 	if d.Values == nil {
 		d.Values = gatewayValues(settings)
 	}
@@ -110,10 +112,33 @@ func (s *Site) tryGateway(r *request, in *form, d *ui.Gateway) (next, error) {
 	}
 
 	r.WriteWithin(gateway.Timeout + web.ResponseTimeout)
-	failure, err := notices.TryGateway(r.Context(), r.Caller, in.keyFor("trial"), s.ItemKeys, to)
-	if err == nil && failure != nil {
-		d.Fault, d.Detail = string(failure.Fault), failure.Error()
+	trial, err := notices.TryGateway(r.Context(), r.Caller, in.keyFor("trial"), s.ItemKeys, to)
+	switch {
+	case err != nil:
+		return nil, err
+	case trial.Shape != "":
+		d.Shape = trial.Shape
+	case trial.Failure != nil:
+		d.Fault, d.Detail = string(trial.Failure.Fault), trial.Failure.Error()
+	default:
+		return done(gatewayPath, "trial_sent"), nil
+	}
+	return stay(http.StatusOK), nil
+}
+
+// answerTrial takes the answer to "Did it arrive?".
+func (s *Site) answerTrial(r *request, in *form, d *ui.Gateway) (next, error) {
+	d.Values = nil
+	if in.text("arrived") != "yes" {
+		d.IsLost = true
 		return stay(http.StatusOK), nil
 	}
-	return done(gatewayPath, "trial_sent"), err
+	err := notices.ConfirmTrial(r.Context(), r.Caller, s.ItemKeys, in.text("shape"))
+	return done(gatewayPath, "trial_confirmed"), err
+}
+
+// readTrialOffer asks for a trial on the administrator's first page.
+func (s *Site) readTrialOffer(tx *access.Scope, d *ui.AdminHome) (err error) {
+	d.NeedsTrial, err = notices.NeedsTrial(tx.ReadTx, s.ItemKeys)
+	return err
 }

@@ -97,6 +97,7 @@ func (t *tellings) annotate(lists ...[]ui.Pupil) {
 func (t *tellings) told(one notices.Telling) ui.Told {
 	return ui.Told{
 		Status: string(one.Status), At: t.zone.local(one.ToldAt), IsOpen: one.Status.IsOpen(),
+		IsUnsure: one.Status == notices.StatusFailed && one.Message().Unsure > 0,
 	}
 }
 

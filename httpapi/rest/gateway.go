@@ -94,11 +94,11 @@ func (a *API) postGatewayTrial(r *auth.Request) error {
 		return err
 	}
 	r.WriteWithin(gateway.Timeout + web.ResponseTimeout)
-	failure, err := notices.TryGateway(r.Context(), r.Caller, key, a.ItemKeys, to)
+	trial, err := notices.TryGateway(r.Context(), r.Caller, key, a.ItemKeys, to)
 	if err != nil {
 		return err
 	}
-	if failure != nil {
+	if failure := trial.Failure; failure != nil {
 		return r.SendJSON(http.StatusOK, trialJSON{Fault: failure.Fault, Detail: failure.Error()})
 	}
 	return r.SendJSON(http.StatusOK, trialJSON{Sent: true})

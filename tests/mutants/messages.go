@@ -30,7 +30,7 @@ var messageMutants = []mutant{
 	messageMutant("error-is-no-delivery", "an error after the delivery repeats the message without end", "TestMornings",
 		edit{"export/gateway/response.go", "return fault, ErrUnknown", "return fault, ErrUnavailable"}),
 	messageMutant("fourth-copy", "a tap that is undone sends a message again after three unclear tries", "TestUnclear",
-		edit{notices + "plan.go", "if n.Unsure < maxUnsure {", "if true {"}),
+		edit{notices + "plan.go", "if !hasUsedItsTries(n) {", "if true {"}),
 	messageMutant("number-is-outage", "one bad number makes the gateway look down", "TestUnclear",
 		edit{notices + "pace.go", "if p.failures > 0 || (", "if true || ("}),
 	messageMutant("stranger-written-to", "a number that was removed gets a retraction", "TestRemovedNumber",

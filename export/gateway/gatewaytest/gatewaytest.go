@@ -22,6 +22,7 @@ const (
 	NoQuota        // status 200 with a refusal, as Fonnte
 	Refuse         // the same for a wrong number
 	Lose           // takes the message, and closes the connection without a response
+	Mumble         // takes the message, and answers with a code of its own
 )
 
 // Server is a gateway that keeps the messages that it takes.
@@ -73,7 +74,7 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 	s.mu.Unlock()
 
 	answer := decide(m)
-	if answer == Take || answer == Lose {
+	if answer == Take || answer == Lose || answer == Mumble {
 		s.mu.Lock()
 		s.taken = append(s.taken, m)
 		s.mu.Unlock()
@@ -89,6 +90,8 @@ func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
 		body = `{"status":false,"reason":"insufficient quota"}`
 	case Refuse:
 		body = `{"status":false,"reason":"target invalid"}`
+	case Mumble:
+		body = `{"code":7}`
 	case Lose:
 		panic(http.ErrAbortHandler)
 	}

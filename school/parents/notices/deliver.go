@@ -174,10 +174,16 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	if isUnsure {
 		n.Unsure++
 	}
-	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && (n.Unsure >= maxUnsure || isPassage(n))) {
+	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && (hasUsedItsTries(n) || isPassage(n))) {
 		n.State = attendance.NoticeFailed
 	}
 	return n
+}
+
+// hasUsedItsTries reports whether only a person may start another attempt. One answer without a sign of success is
+// enough: a gateway that has only changed the form of its answers sends every copy.
+func hasUsedItsTries(n store.Notice) bool {
+	return n.Unsure >= maxUnsure || n.Fault == string(gateway.Unconfirmed)
 }
 
 // record stores the result of the last attempt, also if this node no longer leads.

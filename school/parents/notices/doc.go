@@ -30,7 +30,7 @@
 //	backlog.go          failed notices appear in the administrator's list of what waits
 //	settings.go         the gateway and the school's own texts; trial.go tries the gateway
 //	choice.go           a guardian starts or stops the passages
-//	message.go          the message of each kind, from texts.go and phrases.go, and its template for WhatsApp
+//	message.go          the message of each kind, from texts.go and phrases.go
 //
 // # States
 //
@@ -48,7 +48,8 @@
 //   - A notice is reserved in the log before each attempt. Between reservation and attempt, a strong read judges the
 //     letter again, and the node checks that it still leads.
 //   - A reservation without a result, or with an unclear one, counts as perhaps sent. The message is repeated under the
-//     same id, or retracted. After three such attempts, only a person starts another.
+//     same id, or retracted. After three such attempts, or one whose answer lacks the sign of a success, only a
+//     person starts another.
 //   - A message goes only to a number that a guardian has now, and at night only while its session is running.
 //   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
 //     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.

@@ -45,13 +45,6 @@ func (p *phrasebook) standard(kind gateway.Kind) string {
 	return cmp.Or(p.of(kind), p.fixed[kind])
 }
 
-// Template returns the text that a school submits to WhatsApp for a kind. It is the standard text within a frame,
-// because WhatsApp refuses a template that begins or ends with a parameter.
-func Template(kind gateway.Kind, language Language) string {
-	p := Settings{Language: language}.phrases()
-	return p.opening + "\n" + placeholder.ReplaceAllString(p.standard(kind), "{$0}") + "\n" + p.closing
-}
-
 // kindOf returns the kind of the message of a notice.
 func kindOf(key attendance.NoticeKey) gateway.Kind {
 	switch {

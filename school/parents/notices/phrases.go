@@ -21,7 +21,6 @@ type phrasebook struct {
 	point                   string   // between the whole and the half of a day
 
 	fixed                            map[gateway.Kind]string // the texts that a school cannot replace
-	opening, closing                 string                  // of a template
 	samplePupil                      string                  // in a trial
 	sickLeave, otherLeave, someHours string
 }
@@ -68,7 +67,6 @@ var phrases = map[Language]*phrasebook{
 			gateway.Trial: "Ini pesan percobaan, dengan bentuk seperti pesan kepada orang tua tentang {name} " +
 				"({class}) pada {date} pukul {time}. Tidak perlu dibalas.\n{school}\n\nContoh tautan: {link}",
 		},
-		opening: "Informasi kehadiran siswa.", closing: "Pesan ini dikirim otomatis oleh sekolah.",
 		samplePupil: "Siswa Contoh",
 		sickLeave:   "izin sakit", otherLeave: "izin", someHours: " (beberapa jam)",
 	},
@@ -112,7 +110,6 @@ var phrases = map[Language]*phrasebook{
 			gateway.Trial: "This is a trial, in the form of a message to parents about {name} ({class}) on {date} " +
 				"at {time}. There is no need to reply.\n{school}\n\nA sample link: {link}",
 		},
-		opening: "About your child's attendance.", closing: "The school has sent this message automatically.",
 		samplePupil: "Sample Pupil",
 		sickLeave:   "sick leave", otherLeave: "leave", someHours: " (some hours)",
 	},

@@ -412,7 +412,7 @@ func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 // sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a person.
 func (p plan) opened(n store.Notice) store.Notice {
 	n.State, n.Released = attendance.NoticeFailed, false
-	if n.Unsure < maxUnsure { // A reason that ends and returns brings no further tries.
+	if !hasUsedItsTries(n) { // A reason that ends and returns brings no further tries.
 		n.State, n.Fault = attendance.NoticeWaiting, ""
 	}
 

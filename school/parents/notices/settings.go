@@ -116,16 +116,20 @@ func ReadSettings(in *input.Body) (Settings, error) {
 
 // SetSettings stores the settings. An empty token keeps the stored one only for the same request: another URL, header
 // or body could put it into a message, or send it where the caller can read it.
+//
+// What hadir knows of the gateway's answers also lasts only as long as the request.
 func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
-	if next.Gateway.Token == "" {
-		old, _, err := SettingsItem(keys).Read(ctx, items.For(c))
-		if err != nil && !errors.Is(err, items.ErrSealed) {
-			return err
-		}
-		if isSameRequest(old.Gateway, next.Gateway) {
-			next.Gateway.Token = old.Gateway.Token
-		}
+	old, _, err := SettingsItem(keys).Read(ctx, items.For(c))
+	if err != nil && !errors.Is(err, items.ErrSealed) {
+		return err
 	}
+	e := &next.Gateway
+	e.NeedsSign, e.Shape = true, ""
+	if e.SameRequest(old.Gateway) {
+		e.Token = cmp.Or(e.Token, old.Gateway.Token)
+		e.NeedsSign, e.Shape = old.Gateway.NeedsSign, old.Gateway.Shape
+	}
+
 	next.Texts = next.Texts.withoutDefaults()
 	if err := next.check(); err != nil {
 		return err
@@ -141,15 +145,15 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 	return err
 }
 
-// isSameRequest ignores the line ends, which a browser changes.
-func isSameRequest(a, b gateway.Endpoint) bool {
-	return a.URL == b.URL && lines(a.Headers) == lines(b.Headers) && lines(a.Body) == lines(b.Body)
-}
+// templateLevel is the lowest command level at which each leader fills {kind}, {name} and the like in a request.
+const templateLevel = 16
 
 // checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.
 func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
 	var level uint32
 	switch {
+	case s.Gateway.HasNewPlaceholder():
+		level = templateLevel
 	case s.SentHome:
 		level = attendance.SentHomeLevel
 	case s.Arrivals || s.Texts.has(absencesPlaceholder) || s.Texts.has(pagePlaceholder):

@@ -15,9 +15,19 @@ import (
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
 )
 
-var errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
+var (
+	errNoGateway = problem.New(problem.CodeNotNow, "No gateway is set.")
+	errOldTrial  = problem.New(problem.CodeNotNow, "The gateway has changed since the trial. Send another one.")
+)
+
+// Trial is the outcome of a trial message.
+type Trial struct {
+	Failure *gateway.Error // nil if the gateway has taken the message
+	Shape   string         // for ConfirmTrial; "" if there is nothing to confirm
+}
 
 // ReadRecipient reads the number for a trial message from a request.
 func ReadRecipient(in *input.Body) (attendance.PhoneNumber, error) {
@@ -28,11 +38,11 @@ func ReadRecipient(in *input.Body) (attendance.PhoneNumber, error) {
 	return number, in.Done()
 }
 
-// TryGateway sends a trial message from this node, also while messages are switched off. failure is nil if the gateway
-// has taken it. A repeated request sends it again, under the same id.
+// TryGateway sends a trial message from this node, also while messages are switched off. A repeated request sends it
+// again, under the same id.
 func TryGateway(
 	ctx context.Context, c *access.Caller, key string, keys items.Keys, to attendance.PhoneNumber,
-) (failure *gateway.Error, err error) {
+) (t Trial, err error) {
 	var s Settings
 	var sample Case
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
@@ -50,22 +60,46 @@ func TryGateway(
 		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
-		return nil, err
+		return t, err
 	}
 	if !s.IsSet() {
-		return nil, errNoGateway
+		return t, errNoGateway
 	}
 	trial := attendance.Audit{Action: "gateway.trial", Subject: s.Gateway.Origin()}
 	if _, err := c.AuditChange(ctx, key, trial); err != nil {
-		return nil, err
+		return t, err
 	}
 
 	sample.Name = s.phrases().samplePupil
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
-	err = s.Gateway.Send(ctx, m)
-	if failure, ok := errors.AsType[*gateway.Error](err); ok {
-		return failure, nil
+	t.Shape, err = s.Gateway.Try(ctx, m)
+	if errors.As(err, &t.Failure) {
+		return t, nil
 	}
-	return nil, err
+	return t, err
+}
+
+// ConfirmTrial records that a trial has arrived. From then on, only an answer with its shape counts as a success.
+func ConfirmTrial(ctx context.Context, c *access.Caller, keys items.Keys, shape string) error {
+	err := SettingsItem(keys).Update(ctx, items.For(c), func(s *Settings) error {
+		if !s.Gateway.Fits(shape) {
+			return errOldTrial
+		}
+		s.Gateway.Shape = shape
+		return nil
+	})
+	if errors.Is(err, items.ErrSealed) {
+		return errOldTrial
+	}
+	return err
+}
+
+// NeedsTrial reports whether messages go through a gateway whose sign of a success is unknown.
+func NeedsTrial(tx *store.ReadTx, keys items.Keys) (bool, error) {
+	s, err := settingsInForce(tx, keys)
+	if err != nil {
+		return false, err
+	}
+	return s.Enabled && s.Gateway.NeedsTrial(), nil
 }

@@ -1,0 +1,137 @@
+package gateway
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+const (
+	goodWords = `\b(ok|true|success\w*|sent|submitted|accepted|delivered|queued?|pending|processing|scheduled|` +
+		`sukses|berhasil|terkirim|dikirim|diproses|antr[ie]an)\b`
+	badWords = `\b(no|not|cannot|unable|false|err|\w*error|fail\w*|invalid|expired|denied|rejected|blocked|` +
+		`held\w*|paused|offline|disconnected|insufficient|exceeded|tidak|belum|gagal|habis)\b|n't\b`
+)
+
+var (
+	good = words(goodWords)
+	bad  = words(badWords)
+	// noError matches the fields with which gateways deny an error.
+	noError = words(`(^|\.)error(_?code)?=(false|0|none|null|ok|no error)$`)
+	// goodCode matches a number or a flag that has only one meaning. A status of 0 or 1 has both.
+	goodCode = words(`=20[012]$|(^|\.)(success|ok|sent)=1$`)
+
+	idPath = words(`(^|\.)(s?id|(message|msg)_?id)$`)
+	// steady matches a word without digits, and a code of up to four characters. Other words are ids or times.
+	steady = words(`^(\pL+|-?\w{1,4})$`)
+	word   = words(`-?[\pL\d]+`)
+	// codeInText matches the code of a text such as "1701|62812" or "<status>5</status>".
+	codeInText = words(`(^|(status|code|result|error)\W{1,4})-?\d{1,4}($|[^\w:./-])`)
+)
+
+// hasSign reports whether an answer with the status 2xx proves that the gateway has taken the message.
+func (e Endpoint) hasSign(a answer) bool {
+	sign := e.presetSign()
+	switch {
+	case e.Shape == e.shapeOf(a):
+		return true
+	case sign != nil:
+		return a.has(sign) && !slices.ContainsFunc(a.own(statusPath), field.isBad)
+	case e.isConfirmed():
+		return false
+	}
+	return a.claimsSuccess()
+}
+
+// isTrusted reports whether any answer without a refusal counts as a success, as it did up to 0.4.0.
+func (e Endpoint) isTrusted() bool { return !e.NeedsSign && e.NeedsTrial() }
+
+// NeedsTrial reports whether hadir has yet to learn how the gateway reports a success.
+func (e Endpoint) NeedsTrial() bool { return e.URL != "" && e.presetSign() == nil && !e.isConfirmed() }
+
+func (e Endpoint) isConfirmed() bool { return e.Fits(e.Shape) }
+
+// Fits reports whether a shape comes from a trial with the endpoint's present request.
+func (e Endpoint) Fits(shape string) bool {
+	return len(shape) == 2*digestLength && strings.HasPrefix(shape, e.requestDigest())
+}
+
+// SameRequest reports whether two endpoints have the same URL, headers and body.
+func (e Endpoint) SameRequest(other Endpoint) bool { return e.requestDigest() == other.requestDigest() }
+
+// requestDigest ignores the line ends, which a browser changes.
+func (e Endpoint) requestDigest() string {
+	lines := func(s string) string { return strings.TrimSpace(strings.ReplaceAll(s, "\r\n", "\n")) }
+	return digest(e.URL, lines(e.Headers), lines(e.Body))
+}
+
+const digestLength = 2 * sha256.Size
+
+func digest(parts ...string) string {
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q", parts)))
+}
+
+func (f field) isBad() bool { return bad.MatchString(f.value) && !noError.MatchString(f.String()) }
+
+func (f field) isGood() bool {
+	return noError.MatchString(f.String()) || goodCode.MatchString(f.String()) ||
+		(good.MatchString(f.value) && !f.isBad())
+}
+
+// claimsSuccess reports whether an answer names a success in common words, and has nothing that contradicts them. It
+// stands in for the shape until a trial is confirmed.
+func (a answer) claimsSuccess() bool {
+	statuses, causes := a.own(statusPath), a.own(causePath)
+	isDoubtful := func(f field) bool { return !f.isGood() }
+	return slices.ContainsFunc(slices.Concat(statuses, causes), field.isGood) &&
+		!slices.ContainsFunc(statuses, isDoubtful) && !slices.ContainsFunc(causes, field.isBad)
+}
+
+// shapeOf returns a digest of the request, and one of the parts of an answer that are the same for each success: its
+// statuses, the gist of its words, and the places of its ids. An answer without any of these has the names of its
+// fields instead.
+//
+// So {"code": 200, "id": "A1", "info": "Sent to Ani"} has the shape of {"code": 200, "id": "B2", "info": "Sent to
+// Budi"}. The shape differs with the code 1005, with an empty id, or with "Not sent".
+func (e Endpoint) shapeOf(a answer) string {
+	var marks []string
+	mark := func(f field, gist string) { marks = append(marks, steadyWords(f.path)+"="+gist) }
+
+	for _, f := range a.own(statusPath) {
+		mark(f, steadyWords(f.value))
+	}
+	for _, f := range a.own(causePath) {
+		mark(f, f.gist())
+	}
+	for _, f := range a.own(idPath) {
+		mark(f, strconv.FormatBool(slices.Contains([]string{"0", "-1", "false"}, f.value)))
+	}
+	if len(marks) == 0 {
+		for _, f := range a.fields {
+			top, _, _ := strings.Cut(f.path, ".")
+			mark(field{path: top}, "")
+		}
+	}
+
+	slices.Sort(marks)
+	return e.requestDigest() + digest(append(slices.Compact(marks), strconv.Itoa(a.status))...)
+}
+
+// gist returns the words of a sentence without its numbers. All sentences that name a success have one gist, because
+// they may name the recipient, too.
+func (f field) gist() string {
+	if good.MatchString(f.value) && !f.isBad() {
+		return "+"
+	}
+	hasDigit := func(w string) bool { return strings.ContainsAny(w, "0123456789") }
+	letters := slices.DeleteFunc(word.FindAllString(f.value, -1), hasDigit)
+	return codeInText.FindString(f.value) + strings.Join(letters, " ")
+}
+
+// steadyWords returns a status or a path without ids and times.
+func steadyWords(text string) string {
+	varies := func(w string) bool { return !steady.MatchString(w) }
+	return strings.Join(slices.DeleteFunc(word.FindAllString(strings.ToLower(text), -1), varies), " ")
+}

@@ -1,0 +1,56 @@
+package gateway
+
+import (
+	"encoding/json"
+	"strings"
+)
+
+// cloudTemplate matches the body with which WhatsApp's Cloud API sends a template. A plain text is no such body: the
+// API answers 200, and drops it unless the guardian has written in the last 24 hours.
+var cloudTemplate = words(`(?s)"messaging_product".*"template"\s*:|"template"\s*:.*"messaging_product"`)
+
+// SendsTemplate reports whether WhatsApp has the wording of the messages, so that the school's own texts are unused.
+func (e Endpoint) SendsTemplate() bool { return strings.Contains(e.Body, parametersPlaceholder) }
+
+// cloudParameters returns the parameters of a message as the Cloud API takes them: a JSON list.
+func (m Message) cloudParameters() string {
+	all := make([]map[string]string, len(m.Params))
+	for i, p := range m.Params {
+		all[i] = map[string]string{"type": "text", "parameter_name": p.Name, "text": m.param(p.Name)}
+	}
+	list, _ := json.Marshal(all) // Strings always encode.
+	return string(list)
+}
+
+// cloudErrors maps the error codes of the Cloud API to faults. Meta asks clients to go by these, and not by the status
+// or the words. Any other code is judged by its status alone.
+var cloudErrors = []reason{
+	{words(`^error\.code=(0|3|10|190|2\d\d|131005)$`), WrongToken},
+	{words(`^error\.error_subcode=33$`), WrongURL}, // The id of the phone number is wrong.
+	{words(`^error\.code=(4|80007|130429|131056)$`), RateLimited},
+	{words(`^error\.code=131042$`), NoQuota},
+	{words(`^error\.code=(131037|131045|133010)$`), Disconnected}, // The school's number is not registered.
+	{words(`^error\.code=(131016|131057|133004)$`), Unreachable},
+	{words(`^error\.code=(368|130497|131031|131048)$`), Restricted},
+	{words(`^error\.code=(131021|131026|131030)$`), WrongNumber},
+	{words(`^error\.code=(131047|1320\d\d)$`), WrongTemplate},
+	{words(`^error\.code=(1|2|131000)$`), Unclear},
+}
+
+var cloudError = words(`^error\.code=\d+$`)
+
+// cloudFault returns the fault in an error of the Cloud API; "" for any other answer.
+func (e Endpoint) cloudFault(a answer) Fault {
+	if !strings.Contains(e.Body, `"messaging_product"`) || !a.has(cloudError) {
+		return ""
+	}
+	for _, r := range cloudErrors {
+		if a.has(r.words) {
+			return r.fault
+		}
+	}
+	if fault := faultOfStatus(a.status); fault != "" {
+		return fault
+	}
+	return Other
+}
