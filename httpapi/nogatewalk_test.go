@@ -23,6 +23,8 @@ var (
 		`\b0 (of|dari) \d+ (have|here|pupils|staff|sudah|hadir|siswa|guru)|<h1><strong>0<|` +
 		`belum datang|belum ada (guru )?yang datang|guru tidak hadir`)
 	shares = regexp.MustCompile(`class="share">\d+%|\d+ % (of the pupils|siswa)`)
+	// reports are the pages that sum up a period. They leave out what is not taken.
+	reports = regexp.MustCompile(`^/(recap|weeks|month-end)`)
 )
 
 // reader is a site that changes nothing, and keeps the pages that it serves in one language.
@@ -121,8 +123,7 @@ func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
 				if strings.Contains(page, "<html") && !strings.Contains(page, `<html lang="`+lang) {
 					t.Errorf("%s reads %s in another language than %s", role, address, lang)
 				}
-				isReport := strings.HasPrefix(address, "/recap") || strings.HasPrefix(address, "/weeks")
-				wantNothingAssumed(t, role+" reads "+address, page, isReport)
+				wantNothingAssumed(t, role+" reads "+address, page, reports.MatchString(address))
 			}
 		}
 	}
