@@ -166,6 +166,7 @@ type API struct {
 	pages    *pages.Site
 	origin   *http.CrossOriginProtection
 	share    *auth.Share // of the outside
+	turns    *auth.Turns
 	router   router
 	iclock   router // of the listener for machines
 	// trace receives each request at its end. The tests compare it with the description of
@@ -185,7 +186,7 @@ func New(c Config) (*API, error) {
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},
 	}
-	a.share = auth.NewShare()
+	a.share, a.turns = auth.NewShare(), auth.NewTurns(max(1, runtime.GOMAXPROCS(0)/2), c.Clock)
 	a.devices = activity.OpenDevices(c.Node, c.Log, c.DevicesFile)
 	var err error
 	a.auth, err = auth.New(auth.Config{
@@ -204,7 +205,8 @@ func New(c Config) (*API, error) {
 	uploads := machines.New(machines.Config{Cluster: node, CheckIns: checkIns, Jobs: c.Jobs, Peers: c.Node, Log: c.Log})
 	a.importer, a.machines = importer, uploads
 	a.notices = notices.New(notices.Config{
-		Cluster: node, Peers: c.Node, Devices: a.devices, Keys: c.ItemKeys, Log: c.Log, ChildPath: auth.ChildPath,
+		Cluster: node, Peers: c.Node, Devices: a.devices, Keys: c.ItemKeys, Log: c.Log,
+		ChildPath: auth.ChildPath,
 	})
 	a.home = &home.Checker{Cluster: node, Keys: c.ItemKeys, Probe: selfcheck.Probe(c.SelfCheck), Log: c.Log}
 	day := &register.Day{Cluster: node}

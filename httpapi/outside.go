@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -42,7 +43,10 @@ func (a *API) handleOutside(r *auth.Request) error {
 		if r.Secure() {
 			r.Header().Set("Strict-Transport-Security", strictTransport)
 		}
-		return a.handle(a.router, r)
+		if !isComputed(r.HTTP) {
+			return a.handle(a.router, r)
+		}
+		return a.turns.Do(r.Context(), func() error { return a.handle(a.router, r) })
 	})
 	if errors.Is(err, auth.ErrOverShare) && r.HTTP.ContentLength != 0 {
 		r.ReadWithin(refusedBodyTimeout)
@@ -60,6 +64,12 @@ func redirectToPublic(r *auth.Request) error {
 	r.Header().Set("Location", to)
 	r.Writer().WriteHeader(http.StatusPermanentRedirect)
 	return nil
+}
+
+// isComputed reports whether a request spends its time on the processor. A change waits for its decision, and a stream
+// for events; both have limits of their own.
+func isComputed(r *http.Request) bool {
+	return (r.Method == http.MethodGet || r.Method == http.MethodHead) && r.URL.Path != web.Prefix+"/stream"
 }
 
 // isCrossOrigin reports whether a page of another site has made a browser send a change.

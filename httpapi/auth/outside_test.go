@@ -78,3 +78,31 @@ func TestOutsideHashesForAThirdOfTheTime(t *testing.T) {
 		}
 	})
 }
+
+func TestPagesFromOutsideTakeTurns(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		turns := NewTurns(1, clock.System{})
+		// flood sends requests at once, and returns how many were served, and when the last one ended.
+		flood := func(requests int, each time.Duration) (served int, took time.Duration) {
+			began, results := time.Now(), make(chan error, requests)
+			for range requests {
+				go func() {
+					results <- turns.Do(t.Context(), func() error { return clock.Sleep(t.Context(), turns.clock, each, nil) })
+				}()
+			}
+			for range requests {
+				if err := <-results; !errors.Is(err, ErrOverShare) {
+					served++
+				}
+			}
+			return served, time.Since(began)
+		}
+
+		if served, took := flood(200, 30*time.Millisecond); served != 67 || took != 67*30*time.Millisecond {
+			t.Errorf("%d dear pages were served in %s", served, took)
+		}
+		if served, took := flood(3, time.Minute); served != 3 || took != time.Minute+2*turnLength {
+			t.Errorf("%d slow downloads were served in %s", served, took)
+		}
+	})
+}

@@ -1,0 +1,45 @@
+package auth
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/hadir-school/hadir/internal/clock"
+)
+
+const (
+	// turnLength is how long a request keeps its turn. One that takes longer is probably waiting, for its client or for
+	// the leader, and goes on beside the next one.
+	turnLength = 100 * time.Millisecond
+	// maxTurnWait is how long a request waits for its turn.
+	maxTurnWait = 2 * time.Second
+)
+
+// Turns bounds the cores that pages from outside use. A [Share] counts requests, but a guardian's page with a year of
+// letters costs a hundred times as much as a refusal. Its methods may be called concurrently.
+type Turns struct {
+	clock clock.Clock
+	taken chan struct{}
+}
+
+// NewTurns returns turns for some requests at a time.
+func NewTurns(n int, c clock.Clock) *Turns { return &Turns{clock: c, taken: make(chan struct{}, n)} }
+
+// Do waits for a turn, and calls serve. It returns ErrOverShare if the wait is too long, or ctx ends.
+func (t *Turns) Do(ctx context.Context, serve func() error) error {
+	isLate, stopWait := clock.After(t.clock, maxTurnWait)
+	defer stopWait()
+	select {
+	case t.taken <- struct{}{}:
+	case <-isLate:
+		return ErrOverShare
+	case <-ctx.Done():
+		return ErrOverShare
+	}
+
+	end := sync.OnceFunc(func() { <-t.taken })
+	defer end()
+	defer t.clock.AfterFunc(turnLength, end)()
+	return serve()
+}
