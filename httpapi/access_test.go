@@ -254,6 +254,7 @@ var probes = map[string]probe{
 	"POST /admin/checklist/gate":         button("", "gate=no"),
 	"POST /admin/params/check-out":       button("", "check_out=no"),
 	"POST /admin/params/guard-passwords": button("", "guard_passwords=no"),
+	"POST /admin/params/guardian-keys":   button("", "guardian_keys=no"),
 	"POST /admin/params/wider-rights":    button("", "wider_rights=no"),
 	"POST /admin/params/gate":            button("", "gate=no"),
 	"POST /admin/checklist/staff":        button("", "staff_attendance=no"),
@@ -313,6 +314,15 @@ var probes = map[string]probe{
 	"GET /family":      {path: "/family?k=" + anisLink.Code(), want: []int{http.StatusSeeOther}},
 	"POST /family":     {body: "digits=7890&k=" + anisLink.Code(), media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /family/{id}": {path: "/family/{user}"},
+	"POST /family/ask": {body: "phone=081234567890", media: formMedia, want: []int{http.StatusConflict}},
+	"GET /family/key":  {want: []int{http.StatusNotFound, http.StatusSeeOther, http.StatusTooManyRequests}},
+	"POST /family/key": {body: "k=1-a", media: formMedia, want: []int{http.StatusNotFound, http.StatusSeeOther}},
+
+	"GET /family/{id}/report": {path: "/family/{user}/report"},
+	"POST /family/{id}/report": {
+		path: "/family/{user}/report", body: "code=sick&when=" + monday, media: formMedia,
+		want: []int{http.StatusSeeOther},
+	},
 	"POST /family/{id}": {
 		path: "/family/{user}", body: "code=sick&first=" + monday, media: formMedia, want: []int{http.StatusSeeOther},
 	},
@@ -722,7 +732,7 @@ func TestAuthorizationMatrix(t *testing.T) {
 				if column.maxReach != "" && reach == "all" {
 					reach = column.maxReach
 				}
-				if column.user == scriptID && !route.AdmitsAPITokens() && route.Path != auth.FamilyPath {
+				if column.user == scriptID && !route.AdmitsAPITokens() && (!route.IsFamily() || about) {
 					reach = "none"
 				}
 				may := reaches(reach, s.to)

@@ -206,7 +206,7 @@ func New(c Config) (*API, error) {
 	a.importer, a.machines = importer, uploads
 	a.notices = notices.New(notices.Config{
 		Cluster: node, Peers: c.Node, Devices: a.devices, Keys: c.ItemKeys, Log: c.Log,
-		ChildPath: auth.ChildPath,
+		ChildPath: auth.ChildPath, KeyPath: auth.KeyPath,
 	})
 	a.home = &home.Checker{Cluster: node, Keys: c.ItemKeys, Probe: selfcheck.Probe(c.SelfCheck), Log: c.Log}
 	day := &register.Day{Cluster: node}

@@ -244,11 +244,11 @@ func TestGuessedAndEndedLinksLookAlike(t *testing.T) {
 	mother.open(guess, http.StatusNotFound)
 }
 
-func TestAnotherPhoneIsAskedToScanTheSlip(t *testing.T) {
+func TestAnotherPhoneLearnsTheWaysIn(t *testing.T) {
 	t.Parallel()
 	s, _ := newFamily(t)
 	father := s.newParent()
-	page := father.open(anisPage, http.StatusNotFound, "Scan the school's slip first")
+	page := father.open(anisPage, http.StatusNotFound, "Do you have a slip from the school?")
 	if other := father.open("/family/999", http.StatusNotFound); other != page {
 		t.Errorf("an unknown pupil differs:\n%s", other)
 	}
@@ -281,8 +281,11 @@ func TestOnePhoneKeepsSeveralChildrenApart(t *testing.T) {
 	mother.try(code, "7890", http.StatusConflict, "The school does not have your phone number.")
 	s.addGuardian(citraID, anisPhone)
 	mother.open("/family/5", http.StatusNotFound)
-	wantNone(t, mother.try(code, "7890", http.StatusOK, "Citra X-2"), "Ani")
-	wantNone(t, mother.open(anisPage, http.StatusOK, "Ani X-1"), "Citra", "Budi")
+	wantNone(t, mother.try(code, "7890", http.StatusOK, "Citra X-2", "Your other children Ani"), "X-1")
+	page := mother.open(anisPage, http.StatusOK, "Ani X-1")
+	wantNone(t, page, "X-2", "Budi")
+	wantParts(t, page, "<title>Ani", `href="/family/5"`)
+	wantNone(t, mother.open("/family?fbclid=x", http.StatusOK, "Ani X-1", "Citra X-2"), "Budi")
 }
 
 func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
@@ -302,7 +305,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	wantNone(t, page, "internal", "<script", "Wagiyem", "7890")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")
 	for _, target := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
-		if !regexp.MustCompile(`^(/family/3\b|/assets/|tel:|#leave$)`).MatchString(target[1]) {
+		if !regexp.MustCompile(`^(/family$|/family/3\b|/assets/|tel:)`).MatchString(target[1]) {
 			t.Errorf("the page leads to %s", target[1])
 		}
 	}

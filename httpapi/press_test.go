@@ -23,6 +23,9 @@ var notOffered = map[string]string{
 	"GET /offline/classes":         "only a script asks for it",
 	"POST /admin/params/gate":      "a form of release 0.4.0",
 	"POST /admin/params/check-out": "a form of release 0.4.0",
+	"POST /family/ask":             "it needs a leader that answers",
+	"GET /family/key":              "only a message has its address",
+	"POST /family/key":             "only a message leads to its form",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
 }

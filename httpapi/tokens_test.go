@@ -134,7 +134,7 @@ func TestDeviceRoutes(t *testing.T) {
 		r := w.do(0, route.Method, path, "", "Authorization", gate)
 		// A guardian's pages do not exist for any other caller.
 		refused := r.StatusCode == http.StatusForbidden ||
-			r.StatusCode == http.StatusNotFound && strings.HasPrefix(path, "/family/")
+			r.StatusCode == http.StatusNotFound && strings.HasPrefix(path, "/family/1")
 		if refused != (route.Reach["device"] == "none") {
 			t.Errorf("%s %s: %d, but the reach is %s", route.Method, path, r.StatusCode, route.Reach["device"])
 		}

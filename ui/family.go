@@ -9,28 +9,112 @@ type FamilyEntry struct {
 	TriesLeft int
 
 	Locked, NoPhone bool
+	OffersKey       bool // see FamilyAsk
 }
 
 // FamilyProblem is the page of an error for a guardian.
 type FamilyProblem struct {
 	Status     int
 	IsUnopened bool // the device requests the page of a child, and has never opened its link
+	OffersKey  bool // see FamilyAsk
 }
 
-// FamilyChild is the page of a guardian about one child.
-type FamilyChild struct {
+// FamilyAsk is the page of a phone that knows no child yet.
+type FamilyAsk struct {
 	Inputs
-	Live        Live
+	OffersKey  bool   // the school sends a link to a guardian's number
+	IsKeyEnded bool   // the phone has come with a key that is spent, old or wrong
+	SentTo     string // the number for which a key has just been requested, as it was typed
+}
+
+// FamilyKey is the page with the button that spends a key. It has nothing about the children.
+type FamilyKey struct {
+	Inputs
+	Code string
+}
+
+// FamilyLive describes the state from which a page of guardians was read.
+type FamilyLive struct {
+	Live       Live
+	Incomplete bool // check-ins may be missing
+}
+
+// FamilyToday is a child on the day of the running session.
+type FamilyToday struct {
 	Path        string
 	Name, Class string
 	Teachers    []string
 
-	Day        time.Time // of the running session
-	Marks      []Member  // one for each session of that day
-	Incomplete bool      // check-ins may be missing
-	Unsure     bool      // so a mark is NotYet instead of Absent
-	SentHome   time.Time // when the child was sent home ill; zero for never
-	Waiting    bool      // a request for that day awaits a decision
+	Day      time.Time
+	Marks    []Member  // one for each session of that day
+	Unsure   bool      // check-ins may be missing, so a mark is NotYet instead of Absent
+	Reported Code      // of a request for that day that awaits a decision
+	SentHome time.Time // when the child was sent home ill; zero for never
+}
+
+// FamilyHome is the page with the children that a phone knows.
+type FamilyHome struct {
+	Inputs
+	FamilyLive
+	Cards     []FamilyCard
+	Report    *FamilyReport // nil unless its sheet is open
+	OffersKey bool          // see FamilyAsk
+}
+
+// FamilyCard is a child on FamilyHome.
+type FamilyCard struct {
+	FamilyToday
+	Week     []FamilyDay     // the last school days
+	Requests []FamilyRequest // about today or later
+
+	Coming []ComingDay // the next school days
+	Chosen int         // the index of the one that a report is most likely about
+	// Continued is the code of the request that ends just before the chosen day. One button then adds that day.
+	Continued Code
+}
+
+// Next returns the chosen day.
+func (c FamilyCard) Next() ComingDay { return c.Coming[c.Chosen] }
+
+// Near returns the two days that a report offers at once. The chosen one is among them.
+func (c FamilyCard) Near() []ComingDay { return c.Coming[max(0, c.Chosen-1):][:2] }
+
+// Ends returns the days on which a report from the chosen day on may end.
+func (c FamilyCard) Ends() []ComingDay { return c.Coming[c.Chosen+1 : min(len(c.Coming), c.Chosen+5)] }
+
+// FamilyDay is a school day with the code of each session.
+type FamilyDay struct {
+	Date  time.Time
+	Codes []Code
+}
+
+// ComingDay is a school day that can be reported.
+type ComingDay struct {
+	Date      time.Time
+	FromToday int // in days
+}
+
+// Value returns the day as a form sends it.
+func (d ComingDay) Value() string { return d.Date.Format(time.DateOnly) }
+
+// FamilyRequest is a guardian's request for leave.
+type FamilyRequest struct {
+	Note
+	SentAt time.Time // of an open one; zero if that is unknown
+}
+
+// FamilyReport is the sheet that reports a child sick, or requests leave.
+type FamilyReport struct {
+	FamilyCard
+	Code Code
+}
+
+// FamilyChild is the page of a guardian with the history of one child.
+type FamilyChild struct {
+	Inputs
+	FamilyLive
+	FamilyToday
+	Siblings []Link // the other children that the phone knows
 
 	Month     *Month
 	Semester  Dates

@@ -133,6 +133,9 @@ var sections = map[string]string{
 	"GuardianLinks": "parents#the-guardians-link",
 	"ReplaceAll":    "parents#replace-all-links-or-cards",
 	"FamilyEntry":   "parents#the-guardians-link",
+	"FamilyAsk":     "parents#without-a-slip",
+	"FamilyKey":     "parents#without-a-slip",
+	"FamilyHome":    "parents#reporting-a-child-sick",
 	"FamilyChild":   "parents#the-guardians-link",
 	"FamilyProblem": "parents#the-guardians-link",
 

@@ -76,6 +76,7 @@ var icons = map[string]string{
 	"clock":    dial,
 	"download": "M12 4v11M7.5 11l4.5 4.5 4.5-4.5M5 20h14",
 	"upload":   "M12 16V5M7.5 9L12 4.5 16.5 9M5 20h14",
+	"fever":    "M10 14V5a2 2 0 0 1 4 0v9a4 4 0 1 1-4 0zM12 17v-6",
 	"find":     "M10.5 17a6.5 6.5 0 1 0 0-13 6.5 6.5 0 0 0 0 13M15.5 15.5L20 20",
 	"globe":    "M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18zM3 12h18M12 3c-5 5-5 13 0 18 5-5 5-13 0-18",
 	"grid":     "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z",

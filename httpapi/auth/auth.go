@@ -49,6 +49,7 @@ type Authenticator struct {
 	callers  access.Callers
 	noUser   string // hash that is checked for an unknown user, to take as long
 
+	keyRequests  *rateLimiter[visitor]
 	sessionQueue *access.SessionQueue
 	queueUses    *rateLimiter[queueUse]
 }
@@ -65,7 +66,7 @@ func New(c Config) (*Authenticator, error) {
 		rates: newRateLimiter[attendance.Principal](), pairings: newRateLimiter[string](),
 		tickets: &tickets{byName: make(map[string]ticket)}, noUser: noUser,
 		failures: newFailures(), outside: newFailures(), rescues: newRateLimiter[attendance.SessionID](),
-		guesses: newRateLimiter[visitor](), tries: newRateLimiter[linkUse](),
+		guesses: newRateLimiter[visitor](), tries: newRateLimiter[linkUse](), keyRequests: newRateLimiter[visitor](),
 		sessionQueue: access.StartSessionQueue(c.Cluster, c.Log), queueUses: newRateLimiter[queueUse](),
 	}
 	c.Peers.Answer(questionTicket, a.answerTicket)

@@ -1,9 +1,13 @@
 package auth
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/cluster"
@@ -22,7 +26,15 @@ const FamilyCode = "k"
 // ChildPath returns the page of a child. It has no secret, so a browser may keep it.
 func ChildPath(pupil uint64) string { return fmt.Sprint(FamilyPath, "/", pupil) }
 
+// FamilyKeyPath is the page that a key from a message opens. Its code is the parameter FamilyCode.
+const FamilyKeyPath = FamilyPath + "/key"
+
+// KeyPath returns the page of a key.
+func KeyPath(code string) string { return FamilyKeyPath + "?" + FamilyCode + "=" + code }
+
 var (
+	// keysPerAddress limits the requests for a key, whatever their numbers.
+	keysPerAddress = limit{burst: 10, every: 6 * time.Second}
 	// guessesPerAddress limits only codes that are not valid, so parents behind the same address are never refused.
 	guessesPerAddress = limit{burst: 10, every: 6 * time.Second}
 	// triesPerLink bounds the tries that are in flight when a link locks. Each of them leaves an event.
@@ -30,7 +42,12 @@ var (
 )
 
 // familyCookie returns the name of the cookie for one child, so that a phone can have several.
-func familyCookie(pupil uint64) string { return fmt.Sprint("hadir_family_", pupil) }
+func familyCookie(pupil uint64) string { return fmt.Sprint(familyCookiePrefix, pupil) }
+
+const familyCookiePrefix = "hadir_family_"
+
+// maxFamilyCookies bounds the cookies that Guardians examines. A phone keeps those of children who have left.
+const maxFamilyCookies = 2 * link.MaxChildren
 
 // LacksFamilyCookie reports whether the path names a child for whom the browser has no cookie. It reads no state, so
 // it reveals nothing about the child.
@@ -76,6 +93,75 @@ func (a *Authenticator) guardian(r *web.Request, route *Route, pupil uint64) (*a
 	return c, err
 }
 
+// Guardians returns a caller for each child that the browser knows, by id. That of the request is among them.
+func (a *Authenticator) Guardians(r *Request) (known []*access.Caller, err error) {
+	var pupils []uint64
+	for _, cookie := range r.HTTP.Cookies() {
+		id, isFamily := strings.CutPrefix(cookie.Name, familyCookiePrefix)
+		pupil, err := strconv.ParseUint(id, 10, 63)
+		if err == nil && isFamily && (r.Caller == nil || r.Child != pupil) {
+			pupils = append(pupils, pupil)
+		}
+	}
+	slices.Sort(pupils)
+	pupils = slices.Compact(pupils)
+
+	if r.Caller != nil {
+		known = append(known, r.Caller)
+	}
+	for _, pupil := range pupils[max(0, len(pupils)-maxFamilyCookies):] {
+		c, err := a.guardian(r.Request, r.Route, pupil)
+		if errors.Is(err, access.ErrNoLink) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if known = append(known, c); len(known) == link.MaxChildren {
+			break
+		}
+	}
+	slices.SortFunc(known, func(a, b *access.Caller) int { return cmp.Compare(a.Child, b.Child) })
+	return known, nil
+}
+
+// AdmitKeyRequest counts a request for a key against its address.
+func (a *Authenticator) AdmitKeyRequest(r *Request) error {
+	if wait := a.keyRequests.take(r.Began, visitorOf(r.Request), keysPerAddress); wait > 0 {
+		return tooManyAttempts(wait)
+	}
+	return nil
+}
+
+// UseKey spends a key, and stores the tokens of its children in the browser. press is the key of the form.
+func (a *Authenticator) UseKey(r *Request, code, press string) error {
+	tokens, err := link.UseKey(r.Context(), &a.Cluster, code, press)
+	if err != nil {
+		return err
+	}
+	for pupil, token := range tokens {
+		setCookie(r.Request, familyCookie(pupil), token, FamilyPath, maxCookieLife)
+	}
+	return nil
+}
+
+// CheckGuess runs find, which looks up the code of a link or a key in this node's state. After access.ErrNoLink it
+// counts a guess against the address of the request, and runs find again, because the code may be new.
+func (a *Authenticator) CheckGuess(r *Request, find func() error) error {
+	a.Node.AwaitAcknowledged(r.Context())
+	err := find()
+	if !errors.Is(err, access.ErrNoLink) {
+		return err
+	}
+	if wait := a.guesses.take(r.Began, visitorOf(r.Request), guessesPerAddress); wait > 0 {
+		return tooManyAttempts(wait)
+	}
+	if a.Node.CatchUp(r.Context()) != nil {
+		return err
+	}
+	return find()
+}
+
 // linkUse is the tries on the link of a pupil: those at school, or those of one network outside.
 type linkUse struct {
 	pupil   uint64
@@ -93,17 +179,10 @@ func (r *Request) VisitOf(code string) link.Visit {
 // FindLink returns the entrance of a link, and whether the browser has opened it before. A code that is not valid
 // counts against the address of the request.
 func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOpen bool, err error) {
-	a.Node.AwaitAcknowledged(r.Context())
-	e, err = link.Find(r.Context(), &a.Cluster, r.VisitOf(code), cluster.Read{})
-	if errors.Is(err, access.ErrNoLink) {
-		if wait := a.guesses.take(r.Began, visitorOf(r.Request), guessesPerAddress); wait > 0 {
-			return e, false, tooManyAttempts(wait)
-		}
-		if a.Node.CatchUp(r.Context()) == nil { // the link may be new
-			e, err = link.Find(r.Context(), &a.Cluster, r.VisitOf(code), cluster.Read{})
-		}
-	}
-	if err != nil {
+	if err := a.CheckGuess(r, func() (err error) {
+		e, err = link.Find(r.Context(), &a.Cluster, r.VisitOf(code), cluster.Read{})
+		return err
+	}); err != nil {
 		return e, false, err
 	}
 

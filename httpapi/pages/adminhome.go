@@ -50,7 +50,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		}
 		return errors.Join(
 			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnTellings(tx, t),
-			s.readNewRules(r, tx, d), readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
+			s.readNewRules(r, tx, d), s.readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
 		)
 	})
 

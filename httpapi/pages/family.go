@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
 	"net/url"
@@ -16,22 +15,25 @@ import (
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/risk"
 	"github.com/hadir-school/hadir/ui"
 )
 
 const childPath = auth.FamilyPath + "/{id}"
 
+// linkHolders may use the pages of guardians that need no child.
+var linkHolders = access.Anyone.And(access.Guardian)
+
 func (s *Site) familyRoutes() []auth.Route {
-	holders, child := access.Anyone.And(access.Guardian), newPage(s, "", s.readChildPage, "date")
-	return []auth.Route{
-		get(auth.FamilyPath, holders, newPage(s, "", s.readEntrance, auth.FamilyCode).show).FromAnywhere(),
-		post(auth.FamilyPath, holders, newPage[ui.FamilyEntry](s, "", nil).form(s.openLink)).FromAnywhere(),
+	child := newPage(s, "", s.readChildPage, "date", "code")
+	return slices.Concat(s.familyKeyRoutes(), s.familyHomeRoutes(), []auth.Route{
+		post(auth.FamilyPath, linkHolders, newPage[ui.FamilyEntry](s, "", nil).form(s.openLink)).FromAnywhere(),
 		get(childPath, access.Guardians, child.show).FromAnywhere(),
 		post(childPath, access.Guardians, child.form(requestChildsLeave)).FromAnywhere(),
 		post(childPath+"/withdraw", access.Guardians, child.form(withdrawRequest)).FromAnywhere(),
 		post(childPath+"/arrivals", access.Guardians, child.form(s.chooseArrivals)).FromAnywhere(),
-	}
+	})
 }
 
 // readEntrance asks a new device for the digits. It ignores other parameters, because chat programs add their own.
@@ -44,13 +46,14 @@ func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
 	case isOpen:
 		return r.Redirect(auth.ChildPath(e.Pupil))
 	}
-	describeEntrance(code, e, d)
-	return nil
+	return s.describeEntrance(r, code, e, d)
 }
 
-func describeEntrance(code string, e link.Entrance, d *ui.FamilyEntry) {
+func (s *Site) describeEntrance(r *request, code string, e link.Entrance, d *ui.FamilyEntry) (err error) {
 	d.Code, d.TriesLeft = code, e.TriesLeft
 	d.Locked, d.NoPhone = errors.Is(e.Closed, link.ErrLocked), errors.Is(e.Closed, link.ErrNoPhone)
+	d.OffersKey, err = s.offersKeys(r.Request)
+	return err
 }
 
 func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
@@ -73,78 +76,136 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 	if errors.Is(why, link.ErrLocked) || errors.Is(why, link.ErrNoPhone) { // this node may not know it yet
 		e.Closed = why
 	}
-	describeEntrance(code, e, d)
+	if err := s.describeEntrance(r, code, e, d); err != nil {
+		return errorPage(err), nil
+	}
 	return nil, why
 }
 
-// readChildPage reads the page of a guardian. A date outside the school year selects the present month.
-func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
-	day, _ := r.query.Day("date")
-	in, report := d.Inputs, s.Notices.LeadersReport(r.Context())
-	read := func(incomplete bool) error {
-		*d = ui.FamilyChild{Inputs: in, Path: auth.ChildPath(r.Child), Incomplete: incomplete}
-		return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error {
-			offer, err := notices.ReadOffer(tx, r.Caller, s.ItemKeys)
+// readChild runs f with the child of a guardian, and describes the state in l. days returns the days that f needs.
+func (s *Site) readChild(
+	r *request, guardian *access.Caller, days func(today attendance.Day) attendance.Period, l *ui.FamilyLive,
+	f func(*access.Scope, link.Child) error,
+) error {
+	if err := r.query.Done(); err != nil {
+		return err
+	}
+	as := &auth.Request{Request: r.Request.Request, Caller: guardian, Route: r.Route}
+	how := cluster.Read{MinIndex: max(guardian.Trace().Index, r.minIndex)}
+	report := s.Notices.LeadersReport(r.Context())
+	read := func() error {
+		return readToday(as, how, &l.Live, func(tx *access.Scope, today attendance.Day) error {
+			child, err := link.ReadChild(tx, days(today), l.Incomplete, report)
 			if err != nil {
 				return err
 			}
-			d.OffersArrivals, d.GetsArrivals = offer.IsOpen, offer.IsChosen
-			return readChild(tx, day, report, d)
+			return f(tx, child)
 		})
 	}
 
-	err := read(r.Incomplete() != 0)
-	if err == nil && d.Live.Stale && !d.Incomplete { // only the read itself reports that it is stale
-		return read(true)
-	}
-	return err
-}
-
-func readChild(tx *access.Scope, day attendance.Day, report *notices.Report, d *ui.FamilyChild) error {
-	child, errChild := link.ReadChild(tx, d.Incomplete, report)
-	limits, err := risk.ReadLimits(tx.ReadTx)
-	if err := cmp.Or(errChild, err); err != nil {
+	l.Incomplete = l.Incomplete || s.Incomplete() != 0
+	if err := read(); err != nil || !l.Live.Stale || l.Incomplete {
 		return err
 	}
-	today := tx.Today()
-	d.Name = child.Name
-	d.Class, d.Teachers = child.Class, child.Teachers
-	d.Day, d.Unsure = child.Session.Day.Time(), child.Unsure
-	d.SentHome = site(tx.Params().Zone).local(child.SentHomeAt)
+	l.Incomplete = true // Only the read itself reports that it is stale.
+	return read()
+}
+
+// familyToday returns the running day of a child with some requests.
+func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui.FamilyToday {
+	d := ui.FamilyToday{
+		Path: auth.ChildPath(tx.Viewer.ID), Name: child.Name, Class: child.Class, Teachers: child.Teachers,
+		Day: child.Session.Day.Time(), Unsure: child.Unsure, SentHome: site(tx.Params().Zone).local(child.SentHomeAt),
+	}
 	for _, m := range child.Marks {
 		d.Marks = append(d.Marks, uiMember(tx, "", m))
 	}
+	for _, n := range requests {
+		if n.State == attendance.Requested && n.Days().Has(child.Session.Day) {
+			d.Reported = ui.Code(n.Code.String())
+		}
+	}
+	return d
+}
 
+func familyNote(n link.Request) ui.Note { return plainNote(attendance.Fact{ID: n.ID, Content: n.Note}) }
+
+// readChildPage reads the history of one child. A date outside the school year selects the present month.
+func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
+	day, _ := r.query.Day("date")
+	if err := s.readChild(r, r.Caller, link.Year, &d.FamilyLive, func(tx *access.Scope, child link.Child) error {
+		offer, err := notices.ReadOffer(tx, r.Caller, s.ItemKeys)
+		if err != nil {
+			return err
+		}
+		d.OffersArrivals, d.GetsArrivals = offer.IsOpen, offer.IsChosen
+		return readChildsYear(tx, child, day, d)
+	}); err != nil {
+		return err
+	}
+	if code := r.query.Text("code"); code != "" { // The sheet of a report has led to the long form.
+		d.Values.Set("code", code)
+	}
+	return s.readSiblings(r, d)
+}
+
+// readSiblings reads the other children that the phone knows.
+func (s *Site) readSiblings(r *request, d *ui.FamilyChild) error {
+	known, err := s.Auth.Guardians(r.Request)
+	if err != nil {
+		return err
+	}
+	for _, guardian := range slices.DeleteFunc(known, func(c *access.Caller) bool { return c == r.Caller }) {
+		if _, err := guardian.Read(r.Context(), cluster.Read{}, func(tx *access.Scope) error {
+			d.Siblings = append(d.Siblings, ui.Link{Name: tx.Viewer.Name, Href: auth.ChildPath(tx.Viewer.ID)})
+			return nil
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readChildsYear reads the month of a day, and the semester.
+func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *ui.FamilyChild) error {
+	limits, err := risk.ReadLimits(tx.ReadTx)
+	if err != nil {
+		return err
+	}
+	today := tx.Today()
 	if !child.Days.Has(day) {
 		day = today
 	}
-	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
-	d.Month = drawMonth(tx, child.Verdict, attendance.Periods{child.Days}, day, href, false)
-	d.Semester = uiDates(attendance.Dates{First: child.Semester.Since, Last: child.Semester.Until - 1})
-	d.Standings = standingsOf(child.Totals, limits)
-	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(child.Totals[attendance.Unknown])}
-
-	// A lesson that is skipped on Monday shows from Tuesday on, so that the school has the day to add a permit.
-	ended := attendance.Period{Since: child.Semester.Since, Until: min(today, child.Session.Day)}
-	if d.Skipped, err = readSkipped(tx, tx.Viewer.ID, ended); err != nil {
+	first, shown := link.FirstDays(today), day.Month()
+	if shown.Has(today) {
+		shown = min(shown.Since, first.First).Onwards()
+	}
+	requests, err := link.Requests(tx, shown)
+	if err != nil {
 		return err
 	}
+	d.FamilyToday, d.Requests = familyToday(tx, child, requests), nil
+	for _, n := range requests {
+		d.Requests = append(d.Requests, familyNote(n))
+	}
 
-	first := link.FirstDays(today)
 	d.Earliest, d.Latest = first.First.String(), first.Last.String()
 	d.MaxDays = link.MaxLeaveDays
 	if d.Values == nil {
 		d.Values = url.Values{"first": {child.Session.Day.String()}}
 	}
-	shown := day.Month()
-	if shown.Has(today) {
-		shown = min(shown.Since, first.First).Onwards()
-	}
-	requests, err := link.Requests(tx, shown)
-	for _, n := range requests {
-		d.Requests = append(d.Requests, plainNote(attendance.Fact{ID: n.ID, Content: n.Note}))
-		d.Waiting = d.Waiting || (n.State == attendance.Requested && n.Days().Has(child.Session.Day))
-	}
+
+	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
+	d.Month = drawMonth(tx, child.Verdict, attendance.Periods{child.Days}, day, href, false)
+	semester := recap.Semester(today)
+	totals := child.Totals(attendance.Period{Since: semester.Since, Until: today + 1})
+	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
+	d.Standings = standingsOf(totals, limits)
+	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(totals[attendance.Unknown])}
+
+	// A lesson that is skipped on Monday shows from Tuesday on, so that the school has the day to add a permit.
+	ended := attendance.Period{Since: semester.Since, Until: min(today, child.Session.Day)}
+	d.Skipped, err = readSkipped(tx, tx.Viewer.ID, ended)
 	return err
 }
 
@@ -184,7 +245,7 @@ func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {
 	if err != nil {
 		return nil, invalid.New("delete", invalid.NotID)
 	}
-	return done(childPath, "withdrawn"), link.Withdraw(r.Context(), r.Caller, id)
+	return in.orReturn("withdrawn", done(childPath, "withdrawn")), link.Withdraw(r.Context(), r.Caller, id)
 }
 
 func (s *Site) chooseArrivals(r *request, in *form, _ *ui.FamilyChild) (next, error) {
@@ -204,6 +265,12 @@ func (s *Site) sendFamilyProblem(r *auth.Request, p *problem.Problem) {
 		p = access.ErrNoLink
 	}
 	page := ui.FamilyProblem{Status: p.Status(), IsUnopened: r.LacksFamilyCookie()}
+	if page.Status == http.StatusNotFound {
+		var err error
+		if page.OffersKey, err = s.offersKeys(r); err != nil {
+			s.Log.Debug("cannot read whether keys are offered", "request", r.ID, "error", err)
+		}
+	}
 	if err := s.screen(r, p.Status(), "", page); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
@@ -226,7 +227,7 @@ func setSwitch[T any](s settings.Switch, path string) action[T] {
 }
 
 // readOffers reads the switches that the school has not been asked about.
-func readOffers(tx *access.Scope, d *ui.AdminHome) error {
+func (s *Site) readOffers(tx *access.Scope, d *ui.AdminHome) error {
 	answered, err := checklist.Aside(tx.ReadTx)
 	if err != nil {
 		return err
@@ -235,12 +236,18 @@ func readOffers(tx *access.Scope, d *ui.AdminHome) error {
 	if err != nil {
 		return err
 	}
-	for _, s := range settings.Offered {
-		if s == settings.GuardPasswords && way.Way() == home.Closed { // It turns on when the school opens.
-			continue
-		}
-		if !s.IsOn(tx.ReadTx) && !slices.Contains(answered, s.Name) {
-			d.Offers = append(d.Offers, ui.Link{Name: s.Name, Href: switchPath(s)})
+	canSendKeys, err := notices.CanSendKeys(tx.ReadTx, s.ItemKeys)
+	if err != nil {
+		return err
+	}
+
+	hasNoEffect := map[settings.Switch]bool{
+		settings.GuardPasswords: way.Way() == home.Closed, // It turns on when the school opens.
+		settings.GuardianKeys:   !canSendKeys,
+	}
+	for _, offered := range settings.Offered {
+		if !hasNoEffect[offered] && !offered.IsOn(tx.ReadTx) && !slices.Contains(answered, offered.Name) {
+			d.Offers = append(d.Offers, ui.Link{Name: offered.Name, Href: switchPath(offered)})
 		}
 	}
 	return nil

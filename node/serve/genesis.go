@@ -87,6 +87,7 @@ func (g *genesis) commands(level uint32) ([]cluster.Dated, error) {
 	}
 	if level >= attendance.ItemLevel && (g.school == nil || !g.school.Restore) {
 		out = g.add(out, "wider-rights", switches.WiderRights.Put(true))
+		out = g.add(out, "guardian-keys", switches.GuardianKeys.Put(true))
 	}
 	if g.school != nil && g.school.NoGate && level >= attendance.ItemLevel {
 		out = g.add(out, "gate", switches.Gate.Put(false))

@@ -24,6 +24,7 @@ var All = []Setting{
 	StaffAttendance.row(),
 	WiderRights.row(),
 	GuardPasswords.row(),
+	GuardianKeys.row(),
 	{Name: "no_requests", Section: Rules, Kind: Box, get: getNoRequests, set: setNoRequests},
 
 	{
@@ -46,7 +47,7 @@ var All = []Setting{
 }
 
 // Offered has the switches that a new school starts with, and that an existing one is asked about.
-var Offered = []Switch{WiderRights, GuardPasswords}
+var Offered = []Switch{WiderRights, GuardPasswords, GuardianKeys}
 
 // Setting is a row of [All].
 type Setting struct {

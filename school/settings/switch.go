@@ -25,6 +25,9 @@ var (
 	// GuardPasswords lets a password of the person's or the school's own names count as wrong from the internet. It
 	// turns on when a school opens its way from home.
 	GuardPasswords = Switch{Name: "guard_passwords", item: "guard-passwords"}
+
+	// GuardianKeys lets guardians request a link by message, so that they need no slip. A new school starts with it.
+	GuardianKeys = Switch{Name: "guardian_keys", item: "guardian-keys"}
 )
 
 // Switch is a setting that is on or off. Its item exists while it differs from its default.

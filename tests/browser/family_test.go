@@ -75,8 +75,11 @@ func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
 	mother.checkAccessibility(requireAxe(t), "the entrance of a link")
 	try(mother, "7890", "Wulan Tautan")
 	mother.checkAccessibility(requireAxe(t), "the page of a child")
-	mother.click(".foot .main")
-	mother.await("document.querySelector('#leave').checkVisibility()")
+	mother.click(".foot a")
+	mother.await("document.querySelector('.report')")
+	mother.checkAccessibility(requireAxe(t), "the sheet of a report")
+	mother.click(".report a.quiet")
+	mother.await("document.querySelector('#leave')?.checkVisibility()")
 	mother.checkAccessibility(requireAxe(t), "a request for leave")
 
 	stranger := newDevice(t, b, chromium.Phone)

@@ -43,7 +43,7 @@ var All = []Slot{
 		checks("school/parents/notices school/incomplete export/gateway"),
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
 		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
-			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go"),
+			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
 	long("press", "./httpapi", "TestEveryOfferOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRoll").
 		checks("httpapi/pages httpapi/presstest ui/templates school/access"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").

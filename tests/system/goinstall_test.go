@@ -123,11 +123,9 @@ func takeCheckInAndRoll(t *testing.T, program string) {
 	p := onLoopback(t, program).openSetup()
 	wantText(t, p.proc.Stderr.String(), "built without scripts", "kiosk", "live pages", "offline", "make", "Node")
 
-	// In this zone it is about noon.
-	west := time.Now().UTC().Hour() - 12
-	today := time.Now().UTC().Add(time.Duration(-west) * time.Hour).Format(time.DateOnly)
+	today := time.Now().In(noonZone()).Format(time.DateOnly)
 	p.want(p.sendForm("/setup/new", "/setup/new", "school", "SMP Contoh", "zone", ui.OtherZone,
-		"other_zone", fmt.Sprintf("Etc/GMT%+d", west), "name", "Admin", "email", pcLogin,
+		"other_zone", noonZone().String(), "name", "Admin", "email", pcLogin,
 		"password", pcPassword, "again", pcPassword,
 	), "The server is running")
 	admin := p.signIn()

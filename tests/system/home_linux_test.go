@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -81,7 +82,7 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	runTunnelRecipe(t, "apt-get install -y nginx", key)
 
 	admin := newPC(t, []string{"env", "SSL_CERT_FILE=" + publicCert, bin}).openSetup()
-	admin.foundSchool()
+	admin.foundSchoolAtNoon()
 	teacher, class := admin.addClassWithAGuardian()
 	slips := admin.submit(class + "/links")
 	admin.want(slips, "Opens only on the school&#39;s Wi-Fi")
@@ -115,6 +116,8 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	teacher.want(teacher.open(class), "from a guardian")
 	teacher.want(teacher.open(class), "Demam")
 
+	fathersKey := admin.fatherReportsWithoutASlip()
+
 	closed := regexp.MustCompile(`only on the school|school_only|not_found`)
 	for _, path := range []string{"/admin", "/admin/home", "/setup", "/metrics"} {
 		if page := parent.open(path); !closed.MatchString(page) {
@@ -136,7 +139,8 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	admin.awaitCheck(`data-fault="unchecked"`)
 	admin.want(admin.open("/admin"), `data-warning="home_unchecked"`)
 
-	wantLogsWithoutTheKey(t, slip)
+	_, slipsKey, _ := strings.Cut(slip, "?k=")
+	wantLogsWithoutKeys(t, admin.proc.Stderr.String(), slipsKey, fathersKey)
 }
 
 // runTunnelRecipe runs the block of one machine, and returns its output.
@@ -194,21 +198,22 @@ func wantNoShell(t *testing.T) {
 	}
 }
 
-func wantLogsWithoutTheKey(t *testing.T, slip string) {
+// wantLogsWithoutKeys checks the log of the node, and those of nginx.
+func wantLogsWithoutKeys(t *testing.T, nodesLog string, keys ...string) {
 	t.Helper()
 	paths, err := filepath.Glob("/var/log/nginx/*")
 	must(t, err)
-	var logs []byte
+	logs := []byte(nodesLog)
 	for _, path := range paths {
 		log, err := os.ReadFile(path)
 		must(t, err)
 		logs = append(logs, log...)
 	}
 
-	_, key, _ := strings.Cut(slip, "?k=")
+	hasKey := func(key string) bool { return strings.Contains(string(logs), key) }
 	const visit = parentAddress + ` GET "/family" 502`
-	if text := string(logs); strings.Contains(text, key) || !strings.Contains(text, visit) {
-		t.Errorf("the logs of nginx must have the visit of the parent, without the key:\n%s", text)
+	if text := string(logs); slices.ContainsFunc(keys, hasKey) || !strings.Contains(text, visit) {
+		t.Errorf("the logs must have the visit of the parent, without a key:\n%s", text)
 	}
 }
 

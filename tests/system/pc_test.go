@@ -15,12 +15,14 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // patience bounds each wait of a school, on a busy machine.
@@ -193,6 +195,20 @@ func (p *pc) foundSchool() {
 	p.t.Helper()
 	p.want(p.submit("/setup/new", "school", "SMAN 1 Contoh", "zone", "Asia/Jakarta", "name", "Admin",
 		"email", pcLogin, "password", pcPassword, "again", pcPassword,
+	), "The server is running")
+}
+
+// noonZone returns a zone in which it was about noon when the first test asked for it.
+var noonZone = sync.OnceValue(func() *time.Location {
+	west := time.Now().UTC().Hour() - 12
+	return time.FixedZone(fmt.Sprintf("Etc/GMT%+d", west), -west*3600)
+})
+
+// foundSchoolAtNoon is foundSchool in noonZone, for a test that needs a running session.
+func (p *pc) foundSchoolAtNoon() {
+	p.t.Helper()
+	p.want(p.submit("/setup/new", "school", "SMAN 1 Contoh", "zone", ui.OtherZone, "other_zone", noonZone().String(),
+		"name", "Admin", "email", pcLogin, "password", pcPassword, "again", pcPassword,
 	), "The server is running")
 }
 

@@ -8,7 +8,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -26,25 +25,22 @@ type Child struct {
 
 	SentHomeAt attendance.Millis // when the child was sent home ill on that day; 0 for never
 
-	Days     attendance.Period // from the start of the school year to the end of this month
-	Semester attendance.Period
-	Totals   attendance.Totals // of the semester so far
+	Days attendance.Period // that have a Verdict
 
-	person register.Person
+	hasEnded bool // the day has no further session
+	person   register.Person
 }
 
-// ReadChild returns the child of the caller, who must be a guardian. incomplete means that check-ins may be missing
-// from the state. The report is from [notices.Sender.LeadersReport].
-func ReadChild(s *access.Scope, incomplete bool, report *notices.Report) (c Child, err error) {
+// ReadChild returns the child of the caller, who must be a guardian, with some days around today. incomplete means that
+// check-ins may be missing from the state. The report is from [notices.Sender.LeadersReport].
+func ReadChild(s *access.Scope, days attendance.Period, incomplete bool, report *notices.Report) (c Child, err error) {
 	running, err := register.ReadAttendee(s, s.Viewer.ID, s.Now())
 	if err != nil {
 		return c, err
 	}
-	today := s.Today()
 	c = Child{
 		Name: s.Viewer.Name, Session: running.Session, Marks: running.Verdict(running.Session.Day).Marks,
-		Days:     attendance.Period{Since: today.FirstOfSchoolYear(), Until: today.Month().Until},
-		Semester: recap.Semester(today),
+		Days: days,
 	}
 	c.SentHomeAt = running.Facts.SentHomeIll(c.Session.Day, c.Marks).At
 	if len(c.Marks) == 1 {
@@ -67,8 +63,8 @@ func ReadChild(s *access.Scope, incomplete bool, report *notices.Report) (c Chil
 		return c, err
 	}
 	c.person = c.person.AsShown(s.ReadTx)
-	for day := c.Semester.Since; day <= today; day++ {
-		c.Totals.Add(c.Verdict(day).Letters())
+	if hours := running.Facts.Sessions(c.Session.Day); len(hours) > 0 {
+		c.hasEnded = s.Now() >= s.Params().Zone.At(c.Session.Day, hours[len(hours)-1].End)
 	}
 	return c, c.readClass(s)
 }
@@ -79,6 +75,14 @@ func (c Child) Verdict(day attendance.Day) attendance.Verdict {
 		return attendance.Verdict{Marks: c.Marks}
 	}
 	return c.person.Verdict(day)
+}
+
+// Totals returns the totals of some of the child's Days.
+func (c Child) Totals(days attendance.Period) (t attendance.Totals) {
+	for day := days.Since; day < days.Until; day++ {
+		t.Add(c.Verdict(day).Letters())
+	}
+	return t
 }
 
 // readClass reads the present class of the child, and its teachers.

@@ -143,6 +143,12 @@ func Withdraw(ctx context.Context, c *access.Caller, id uint64) error {
 type Request struct {
 	ID, Seq uint64
 	attendance.Note
+	Changed attendance.Millis // 0 if its event is pruned
+}
+
+// Covers reports whether the request is for the whole of a day, and is open or approved.
+func (r Request) Covers(day attendance.Day) bool {
+	return r.Days().Has(day) && !r.HasHours() && (r.State == attendance.Requested || r.State == attendance.Approved)
 }
 
 // requestsOf returns the requests of the viewer's guardians that have a day of a period, the newest first.
@@ -150,7 +156,7 @@ func requestsOf(s *access.Scope, days attendance.Period) (all []Request, err err
 	facts, err := s.FactsAbout(s.Viewer.ID, days)
 	for _, f := range facts {
 		if n, _ := f.Content.(attendance.Note); n.ByGuardian {
-			all = append(all, Request{f.ID, f.Seq, n})
+			all = append(all, Request{ID: f.ID, Seq: f.Seq, Note: n})
 		}
 	}
 	slices.SortFunc(all, func(a, b Request) int { return cmp.Compare(b.ID, a.ID) })
@@ -169,6 +175,7 @@ func Requests(s *access.Scope, days attendance.Period) ([]Request, error) {
 		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
 			return nil, err
 		}
+		all[i].Changed = change.At
 		if change.Principal.Kind != attendance.GuardianPrincipal || r.State != attendance.Requested {
 			all[i].Text = ""
 		}

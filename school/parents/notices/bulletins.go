@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/store"
 )
@@ -42,8 +43,8 @@ func (p plan) newBulletin(key attendance.NoticeKey) store.Notice {
 	return store.Notice{Notice: attendance.Notice{NoticeKey: key, GroupID: p.class(), State: attendance.NoticeWaiting}}
 }
 
-// withBulletins adds the bulletins that may be sent now to the other notices that are ready. An arrival or a departure
-// gets its turn only if there is nothing else to send, and nothing urgent is near.
+// withBulletins adds the bulletins that may be sent now to the other notices that are ready. A key, and after it an
+// arrival or a departure, gets its turn only if there is nothing else to send, and nothing urgent is near.
 func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]store.Notice, error) {
 	t := s.tenure
 	now := attendance.MillisOf(s.cfg.Clock.Now())
@@ -68,6 +69,17 @@ func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]sto
 	ready = append(ready, slices.DeleteFunc(slices.Clone(due), isPassage)...)
 	if len(ready) > 0 || t.expectsUrgent(now) {
 		return ready, nil
+	}
+
+	var key store.Notice
+	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		key, err = s.nextKey(s.view(tx))
+		return err
+	}); err != nil {
+		return nil, err
+	}
+	if key.IsBulletin() {
+		return []store.Notice{key}, nil
 	}
 	return due[:min(len(due), 1)], nil
 }

@@ -69,6 +69,10 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 			return err
 		}
 
+		if reserved.Topic == attendance.KeyTopic {
+			m, err = s.keyMessage(v, reserved)
+			return err
+		}
 		if reserved.IsBulletin() {
 			m, err = v.bulletinMessage(p, reserved)
 			return err
@@ -112,12 +116,16 @@ func (s *Sender) childPage(tx *store.ReadTx, pupil uint64) (string, error) {
 		return "", err
 	}
 
-	_, _, err = tx.Link(pupil)
-	if errors.Is(err, store.ErrNotFound) { // Without a slip, the page opens on no phone.
-		return "", nil
-	}
+	offersKeys, err := OffersKeys(tx, s.cfg.Keys)
 	if err != nil {
 		return "", err
+	}
+	link, _, err := tx.Link(pupil)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return "", err
+	}
+	if !link.IsIssued() && !offersKeys { // The page would open on no phone.
+		return "", nil
 	}
 	return way.Origin() + s.cfg.ChildPath(pupil), nil
 }
@@ -174,7 +182,8 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	if isUnsure {
 		n.Unsure++
 	}
-	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && (hasUsedItsTries(n) || isPassage(n))) {
+	isSentOnce := isPassage(n) || n.Topic == attendance.KeyTopic
+	if errors.Is(failure, gateway.ErrRefused) || (isUnsure && (hasUsedItsTries(n) || isSentOnce)) {
 		n.State = attendance.NoticeFailed
 	}
 	return n
@@ -205,7 +214,7 @@ func (s *Sender) record(ctx context.Context) error {
 
 		next := last.result
 		next.Seq = stored.Seq
-		isLateSuccess := next.State == attendance.NoticeSent && stored.State != attendance.NoticeSent
+		isLateSuccess := next.State == attendance.NoticeSent && stored.MayBecome(next.State)
 		if stored.NoticeKey == next.NoticeKey && (stored.Seq == last.reservation || isLateSuccess) {
 			result, err := put(ctx, &s.cfg.Cluster, next)
 			if err != nil {

@@ -19,6 +19,7 @@
 //	plan.go             compare their letters with their notices; put.go proposes the changes
 //	hold.go             examine the holds, from tally.go, gates.go and usage.go; report.go publishes them to all nodes
 //	bulletins.go        find the bulletins that are due: those of confirm.go, senthome.go and passage.go
+//	keys.go             answer the requests for a key, which opens the guardians' pages without a slip
 //	night.go, pace.go   find the time of the next attempt
 //	deliver.go          reserve one notice, pass its message to the gateway, and record the result
 //

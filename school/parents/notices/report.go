@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -54,16 +55,12 @@ func (s *Sender) Report() *Report { return s.report.Load() }
 
 // LeadersReport asks the leader. It returns nil if that is unknown, does not answer or has no report yet.
 func (s *Sender) LeadersReport(ctx context.Context) (r *Report) {
-	leader := s.cfg.Node.Status().Leader
-	switch leader {
-	case "":
-		return nil
-	case s.cfg.Node.Name():
+	if s.cfg.Node.Status().Leader == s.cfg.Node.Name() {
 		return s.Report()
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	raw, err := s.cfg.Peers.Ask(ctx, leader, questionReport, nil)
+	raw, err := s.askLeader(ctx, questionReport, nil, s.answerReport)
 	if err == nil {
 		err = json.Unmarshal(raw, &r)
 	}
@@ -72,6 +69,22 @@ func (s *Sender) LeadersReport(ctx context.Context) (r *Report) {
 		return nil
 	}
 	return r
+}
+
+func (s *Sender) answerReport(context.Context, []byte) ([]byte, error) {
+	return json.Marshal(s.Report())
+}
+
+// askLeader returns the leader's answer to a question. If this node leads, own answers it.
+func (s *Sender) askLeader(ctx context.Context, question string, body []byte, own cluster.Answerer) ([]byte, error) {
+	leader := s.cfg.Node.Status().Leader
+	switch leader {
+	case "":
+		return nil, cluster.ErrNoLeader
+	case s.cfg.Node.Name():
+		return own(ctx, body)
+	}
+	return s.cfg.Peers.Ask(ctx, leader, question, body)
 }
 
 // holder returns a function that returns the holds of a notice. The report may be nil.

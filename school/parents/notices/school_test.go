@@ -165,6 +165,7 @@ func (n *node) restart() {
 		},
 		Peers: n, Devices: n.devices, Keys: keys, Log: slog.New(slog.NewTextHandler(&n.log, nil)), Send: n.receive,
 		ChildPath: func(pupil uint64) string { return fmt.Sprint("/family/", pupil) },
+		KeyPath:   func(code string) string { return "/family/key?k=" + code },
 	})
 }
 

@@ -47,6 +47,8 @@ type Config struct {
 	Log     *slog.Logger
 	// ChildPath returns the path of the page on which guardians see a pupil.
 	ChildPath func(pupil uint64) string
+	// KeyPath returns the path that a key with a code opens.
+	KeyPath func(code string) string
 	// Send makes one attempt. Optional: gateway.Endpoint.Send.
 	Send func(context.Context, gateway.Endpoint, gateway.Message) error
 }
@@ -56,7 +58,8 @@ type Sender struct {
 	cfg    Config
 	report atomic.Pointer[Report] // nil unless this node leads
 
-	suspects suspects
+	suspects    suspects
+	keyRequests keyRequests
 
 	// Only Run uses these.
 	tenure     *tenure
@@ -86,7 +89,8 @@ func New(c Config) *Sender {
 	}
 	s := &Sender{cfg: c}
 	c.Peers.Answer(questionGates, func(context.Context, []byte) ([]byte, error) { return json.Marshal(s.ownSigns()) })
-	c.Peers.Answer(questionReport, func(context.Context, []byte) ([]byte, error) { return json.Marshal(s.Report()) })
+	c.Peers.Answer(questionReport, s.answerReport)
+	c.Peers.Answer(questionKey, s.answerKeyRequest)
 	return s
 }
 

@@ -46,6 +46,7 @@ type watcher struct {
 	usage     usage
 	open      []store.Notice
 	bulletins map[pupilDay][]store.Notice // that are due; see dueBulletins
+	keyDays   map[uint64]attendance.Day   // of the recent bulletins with a key, by id
 }
 
 // follow reads the events up to those of a state.
@@ -77,7 +78,7 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
 		touches: make(touches), joined: make(map[uint64]attendance.Millis),
 		stated: make(map[pupilDay]bool), unknown: make(map[pupilDay]bool),
-		bulletins: make(map[pupilDay][]store.Notice),
+		bulletins: make(map[pupilDay][]store.Notice), keyDays: make(map[uint64]attendance.Day),
 	}
 	return seq, nil
 }
@@ -165,6 +166,9 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 	zone := v.Params().Zone
 	switch c := f.Content.(type) {
 	case attendance.Notice:
+		if c.Topic == attendance.KeyTopic {
+			w.keyDays[f.ID] = c.Day
+		}
 		if w.provesDrained(c) {
 			w.drained = max(w.drained, e.At-reserveDelay)
 		}
@@ -294,6 +298,7 @@ func (w *watcher) beginSurvey(v *view) {
 	isOld := func(d pupilDay, _ bool) bool { return d.day < v.today-2 }
 	maps.DeleteFunc(w.stated, isOld)
 	maps.DeleteFunc(w.unknown, isOld)
+	maps.DeleteFunc(w.keyDays, func(_ uint64, day attendance.Day) bool { return day < v.today })
 }
 
 type pupilDay struct {

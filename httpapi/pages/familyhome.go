@@ -1,0 +1,133 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/link"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const (
+	reportPath = childPath + "/report"
+
+	cardDays   = 5 // letters on the card of a child
+	reportDays = 6 // school days that a report offers
+)
+
+// familyHomeRoutes are the list of the children that a phone knows, and the short report about one of them.
+func (s *Site) familyHomeRoutes() []auth.Route {
+	list, slip := newPage(s, "", s.readFamily, "code"), newPage(s, "", s.readEntrance, auth.FamilyCode)
+	show := func(r *auth.Request) error {
+		if r.HTTP.URL.Query().Has(auth.FamilyCode) {
+			return slip.show(r)
+		}
+		return list.show(r)
+	}
+	return []auth.Route{
+		get(auth.FamilyPath, linkHolders, show).FromAnywhere(),
+		get(reportPath, access.Guardians, list.show).FromAnywhere(),
+		post(reportPath, access.Guardians, list.form(reportChild)).FromAnywhere(),
+	}
+}
+
+// readFamily reads a card for each child. If the path names one, the sheet for a report lies over them.
+func (s *Site) readFamily(r *request, d *ui.FamilyHome) error {
+	known, err := s.Auth.Guardians(r.Request)
+	if err != nil {
+		return err
+	}
+	if len(known) == 0 {
+		return s.askKeyPage().with(http.StatusOK, ui.FamilyAsk{})(r)
+	}
+	if d.OffersKey, err = s.offersKeys(r.Request); err != nil {
+		return err
+	}
+
+	code := ui.Code(cmp.Or(d.Values.Get("code"), r.query.Text("code")))
+	if code != ui.Excused {
+		code = ui.Sick
+	}
+	for _, guardian := range known {
+		var card ui.FamilyCard
+		if err := s.readChild(r, guardian, link.Weeks, &d.FamilyLive, func(tx *access.Scope, c link.Child) (err error) {
+			card, err = readCard(tx, c)
+			return err
+		}); err != nil {
+			return err
+		}
+		d.Cards = append(d.Cards, card)
+		if guardian == r.Caller {
+			d.Report = &ui.FamilyReport{FamilyCard: card, Code: code}
+		}
+	}
+	return nil
+}
+
+func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error) {
+	requests, err := link.Requests(tx, child.Session.Day.Onwards())
+	if err != nil {
+		return card, err
+	}
+	requests = slices.DeleteFunc(requests, func(n link.Request) bool { return n.State == attendance.Withdrawn })
+	slices.Reverse(requests)
+
+	card.FamilyToday = familyToday(tx, child, requests)
+	for _, day := range child.PastDays(cardDays) {
+		past := ui.FamilyDay{Date: day.Time()}
+		for _, m := range child.Verdict(day).Marks {
+			past.Codes = append(past.Codes, codeOf(m))
+		}
+		card.Week = append(card.Week, past)
+	}
+	zone := site(tx.Params().Zone)
+	for _, n := range requests {
+		card.Requests = append(card.Requests, ui.FamilyRequest{Note: familyNote(n), SentAt: zone.local(n.Changed)})
+	}
+	offerDays(tx.Today(), child, requests, &card)
+	return card, nil
+}
+
+// offerDays sets the days that a report offers, and chooses the first one that is neither over nor reported.
+func offerDays(today attendance.Day, child link.Child, requests []link.Request, card *ui.FamilyCard) {
+	days := child.ComingDays(reportDays)
+	for _, day := range days {
+		card.Coming = append(card.Coming, ui.ComingDay{Date: day.Time(), FromToday: int(day - today)})
+	}
+
+	for i, day := range days {
+		covers := func(n link.Request) bool { return n.Covers(day) }
+		if j := slices.IndexFunc(requests, covers); j >= 0 {
+			card.Continued = ui.Code(requests[j].Code.String())
+			continue
+		}
+		if day != child.Session.Day || child.MayMissToday() {
+			card.Chosen = i
+			return
+		}
+	}
+	card.Continued = ""
+}
+
+// reportChild requests leave for whole days. The field when has one day, or "span" for the days from first to last.
+func reportChild(r *request, in *form, _ *ui.FamilyHome) (next, error) {
+	fields := in.fact("code", "text", "first", "last")
+	when := in.text("when")
+	if when == "" {
+		return nil, invalid.New("when", invalid.Missing)
+	}
+	if when != "span" {
+		fields["first"], fields["last"] = when, when
+	}
+	n, err := fields.Note()
+	if err != nil {
+		return nil, err
+	}
+	leave := link.Leave{Dates: n.Dates, Code: n.Code, Text: n.Text}
+	return done(auth.FamilyPath, "requested"), link.RequestLeave(r.Context(), r.Caller, in.key, leave)
+}

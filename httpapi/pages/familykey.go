@@ -1,0 +1,96 @@
+package pages
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/phonenumber"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/link"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const askKeyPath = auth.FamilyPath + "/ask"
+
+// familyKeyRoutes are the ways in for a phone without a slip.
+func (s *Site) familyKeyRoutes() []auth.Route {
+	ask, key := s.askKeyPage(), newPage(s, "", s.readKey, auth.FamilyCode)
+	return []auth.Route{
+		get(askKeyPath, linkHolders, ask.show).FromAnywhere(),
+		post(askKeyPath, linkHolders, ask.form(s.requestKey)).FromAnywhere(),
+		get(auth.FamilyKeyPath, linkHolders, key.show).FromAnywhere(),
+		post(auth.FamilyKeyPath, linkHolders, newPage[ui.FamilyKey](s, "", nil).form(s.useKey)).FromAnywhere(),
+	}
+}
+
+func (s *Site) askKeyPage() page[ui.FamilyAsk] {
+	return newPage(s, "", func(r *request, d *ui.FamilyAsk) (err error) {
+		d.OffersKey, err = s.offersKeys(r.Request)
+		return err
+	})
+}
+
+func (s *Site) offersKeys(r *auth.Request) (isOffered bool, err error) {
+	_, err = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		isOffered, err = notices.OffersKeys(tx, s.ItemKeys)
+		return err
+	})
+	return isOffered, err
+}
+
+// requestKey has the same response for every mobile number.
+func (s *Site) requestKey(r *request, in *form, d *ui.FamilyAsk) (next, error) {
+	phone, err := phonenumber.Parse("phone", in.text("phone"))
+	if err != nil {
+		return nil, err
+	}
+	if !phone.IsMobile() {
+		return nil, invalid.New("phone", invalid.NotPhone)
+	}
+	if err := s.Auth.AdmitKeyRequest(r.Request); err != nil {
+		return nil, err
+	}
+	if err := s.Notices.RequestKey(r.Context(), phone); err != nil {
+		return nil, err
+	}
+	d.SentTo = in.text("phone")
+	return stay(http.StatusOK), nil
+}
+
+// readKey shows the button that spends a key. Chat programs fetch a link for its preview, so the page changes nothing,
+// and names no child.
+func (s *Site) readKey(r *request, d *ui.FamilyKey) error {
+	d.Code = r.query.Text(auth.FamilyCode)
+	err := s.Auth.CheckGuess(r.Request, func() error { return link.CheckKey(r.Context(), &s.Cluster, d.Code) })
+	if errors.Is(err, access.ErrNoLink) {
+		return s.afterEndedKey(r)
+	}
+	return err
+}
+
+func (s *Site) useKey(r *request, in *form, d *ui.FamilyKey) (next, error) {
+	d.Code = in.text(auth.FamilyCode)
+	err := s.Auth.UseKey(r.Request, d.Code, in.key)
+	if errors.Is(err, access.ErrNoLink) {
+		return s.afterEndedKey, nil
+	}
+	return goTo(auth.FamilyPath), err
+}
+
+// afterEndedKey responds to a key that is spent, old or wrong. Guardians return to the message that once let them in,
+// so a phone that knows a child gets its page.
+func (s *Site) afterEndedKey(r *request) error {
+	known, err := s.Auth.Guardians(r.Request)
+	if err != nil {
+		return err
+	}
+	if len(known) > 0 {
+		return r.Redirect(auth.FamilyPath)
+	}
+	return s.askKeyPage().with(http.StatusNotFound, ui.FamilyAsk{IsKeyEnded: true})(r)
+}

@@ -1,0 +1,57 @@
+package link
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// Year returns the days that a guardian can look up: from the start of the school year to the end of this month.
+func Year(today attendance.Day) attendance.Period {
+	return attendance.Period{Since: today.FirstOfSchoolYear(), Until: today.Month().Until}
+}
+
+// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. They reach over a holiday of two weeks.
+func Weeks(today attendance.Day) attendance.Period { return today.Only().Widen(21) }
+
+// PastDays returns the last n school days up to that of the running session, the earliest first.
+func (c Child) PastDays(n int) (days []attendance.Day) {
+	for day := c.Session.Day; c.Days.Has(day) && len(days) < n; day-- {
+		if c.hasSchool(day) {
+			days = append(days, day)
+		}
+	}
+	slices.Reverse(days)
+	return days
+}
+
+// ComingDays returns the next n school days from that of the running session on. Where the school's hours end, the
+// calendar's days follow.
+func (c Child) ComingDays(n int) (days []attendance.Day) {
+	next := c.Session.Day
+	for day := next; c.Days.Has(day) && len(days) < n; day++ {
+		if c.hasSchool(day) {
+			days, next = append(days, day), day+1
+		}
+	}
+	for ; len(days) < n; next++ {
+		days = append(days, next)
+	}
+	return days
+}
+
+func (c Child) hasSchool(day attendance.Day) bool {
+	return slices.ContainsFunc(c.Verdict(day).Marks, func(m attendance.Mark) bool { return m.Code != attendance.NoSchool })
+}
+
+// MayMissToday reports whether a report is likely to be about the day of the running session.
+//
+// It is for a child who has not come by 07:30 or has only checked in from home, and for one with an A, also at 20:00.
+// It is not for a child who has come, or whose leave is approved. At 20:00 on a day that no teacher has taken, a fever
+// concerns the next day.
+func (c Child) MayMissToday() bool {
+	return slices.ContainsFunc(c.Marks, func(m attendance.Mark) bool {
+		isOpen := m.Code == attendance.NotYet || m.Letter() == attendance.Unknown || m.Remote.IsUnconfirmed
+		return m.Letter() == attendance.Absent || (isOpen && (c.Unsure || !c.hasEnded))
+	})
+}

@@ -1,0 +1,181 @@
+package link
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
+)
+
+// MaxChildren bounds the children that one key opens. Each gets a cookie, and proxies refuse long headers.
+const MaxChildren = 12
+
+// CheckKey returns access.ErrNoLink unless a code is that of a key that can be used. It changes nothing.
+func CheckKey(ctx context.Context, n *access.Cluster, code string) error {
+	return view(ctx, n, cluster.Read{}, func(tx *store.ReadTx) error {
+		key, err := readKey(tx, code, attendance.MillisOf(n.Clock.Now()))
+		if err == nil && key.State == attendance.NoticeUsed {
+			return access.ErrNoLink
+		}
+		return err
+	})
+}
+
+// readKey returns the bulletin of a key that has not expired, or access.ErrNoLink.
+func readKey(tx *store.ReadTx, code string, now attendance.Millis) (none store.Notice, err error) {
+	digits, _, _ := strings.Cut(code, "-")
+	id, err := strconv.ParseUint(digits, 10, 63)
+	if err != nil {
+		return none, access.ErrNoLink
+	}
+	key, err := tx.Notice(id)
+	if errors.Is(err, store.ErrNotFound) {
+		return none, access.ErrNoLink
+	}
+	if err != nil {
+		return none, err
+	}
+
+	want, err := notices.KeyCode(tx, key)
+	if err != nil {
+		return none, err
+	}
+	isKey := key.Topic == attendance.KeyTopic && hmac.Equal([]byte(code), []byte(want))
+	if !isKey || now >= key.Expires || !settings.GuardianKeys.IsOn(tx) {
+		return none, access.ErrNoLink
+	}
+	return key, nil
+}
+
+// UseKey spends a key, and returns the token of each pupil who has its number now. It needs a quorum. A pupil without
+// a link gets one, and a lock does not matter, because the key proves more than the digits.
+//
+// press is the idempotency key of the form. A second tap on the same button gets the tokens again, because the browser
+// has discarded the first response.
+func UseKey(ctx context.Context, n *access.Cluster, code, press string) (tokens map[uint64]string, err error) {
+	sum := sha256.Sum256([]byte(press))
+	use := keyUse{cluster: n, code: code, prefix: fmt.Sprintf("%x-", sum[:12])}
+	for tokens == nil {
+		var next attendance.Command
+		if err := view(ctx, n, access.Strong, func(tx *store.ReadTx) (err error) {
+			tokens, next, err = use.read(tx)
+			return err
+		}); err != nil {
+			return nil, err
+		}
+		if tokens == nil {
+			if err := use.submit(ctx, next); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return tokens, nil
+}
+
+// keyUse is one press of the button that spends a key.
+type keyUse struct {
+	cluster *access.Cluster
+	code    string
+	prefix  string // of the idempotency key of the command that spends it
+}
+
+// read returns the tokens, or else the next command on the way to them. The missing links come first, so that a
+// failure leaves the key unspent.
+func (u keyUse) read(tx *store.ReadTx) (tokens map[uint64]string, next attendance.Command, err error) {
+	key, err := readKey(tx, u.code, attendance.MillisOf(u.cluster.Clock.Now()))
+	if err != nil {
+		return nil, next, err
+	}
+	if err := u.checkUnspent(tx, key); err != nil {
+		return nil, next, err
+	}
+	byNumber, err := notices.PupilsByNumber(tx)
+	if err != nil {
+		return nil, next, err
+	}
+	pupils := byNumber[key.Phone]
+	if len(pupils) == 0 {
+		return nil, next, access.ErrNoLink
+	}
+	secret, err := access.SessionSecret(tx)
+	if err != nil {
+		return nil, next, err
+	}
+
+	tokens = make(map[uint64]string)
+	for _, pupil := range pupils[:min(len(pupils), MaxChildren)] {
+		link, _, err := tx.Link(pupil)
+		if errors.Is(err, store.ErrNotFound) {
+			next, err = u.issue(pupil)
+			return nil, next, err
+		}
+		if err != nil {
+			return nil, next, err
+		}
+		tokens[pupil] = access.GuardianToken(secret, pupil, link.Session(key.Phone))
+	}
+	if key.State == attendance.NoticeUsed {
+		return tokens, next, nil
+	}
+	key.State = attendance.NoticeUsed
+	return nil, attendance.SystemCommand(u.cluster.Node.Name(), fmt.Sprint(u.prefix, key.Seq), key.Put()), nil
+}
+
+// checkUnspent returns access.ErrNoLink if another press has spent a key.
+func (u keyUse) checkUnspent(tx *store.ReadTx, key store.Notice) error {
+	if key.State != attendance.NoticeUsed {
+		return nil
+	}
+	spent, err := tx.Event(key.Seq)
+	if err != nil {
+		return err
+	}
+	if !strings.HasPrefix(spent.Key, u.prefix) {
+		return access.ErrNoLink
+	}
+	return nil
+}
+
+// issue returns the command that creates the link of a pupil.
+func (u keyUse) issue(pupil uint64) (none attendance.Command, err error) {
+	secret, err := attendance.NewLinkSecret(u.cluster.Rand)
+	if err != nil {
+		return none, err
+	}
+	key, err := access.NewKey(u.cluster.Rand)
+	if err != nil {
+		return none, err
+	}
+	link := attendance.Link{UserID: pupil, Change: attendance.LinkIssued, Secret: secret}
+	return attendance.SystemCommand(u.cluster.Node.Name(), key, attendance.PutFact{Content: link}), nil
+}
+
+// submit waits for the decision of a command. It ignores that another change has come first: the next read shows it.
+func (u keyUse) submit(ctx context.Context, command attendance.Command) error {
+	result, err := u.cluster.Submit(ctx, command)
+	if err != nil {
+		return access.Uncertain(err)
+	}
+	if result.Outcome.Status != attendance.DoneStatus && result.Outcome.Reason != attendance.FactChanged {
+		return access.ErrNoLink
+	}
+	return nil
+}
+
+// view runs f on the state within the budget of a read.
+func view(ctx context.Context, n *access.Cluster, how cluster.Read, f func(*store.ReadTx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, n.Budget)
+	defer cancel()
+	_, err := n.Node.Read(ctx, how, f)
+	return err
+}
