@@ -40,7 +40,7 @@ func main() {
 	flag.IntVar(&o.dearest, "dearest", 10, "how many of the dearest addresses are measured")
 	flag.DurationVar(&o.phase, "phase", 10*time.Second, "length of each phase of the rush")
 	programs := flag.String("hadir", "bin/hadir", "programs, separated by commas")
-	parts := flag.String("only", "addresses,rush,refreshes,recaps,lessons", "parts to measure, separated by commas")
+	parts := flag.String("only", "addresses,rush,refreshes,recaps,lessons,flood", "parts to measure, separated by commas")
 	flag.Parse()
 	o.programs, o.parts = strings.Split(*programs, ","), strings.Split(*parts, ",")
 
@@ -93,6 +93,7 @@ type measurement func(*site, context.Context) error
 // measurements are the parts by name, but for that of the addresses.
 var measurements = map[string]measurement{
 	"rush": (*site).rush, "refreshes": (*site).refreshes, "recaps": (*site).recaps, "lessons": (*site).lessonRush,
+	"flood": (*site).floods,
 }
 
 const addresses = "addresses"

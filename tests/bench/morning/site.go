@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -23,6 +24,7 @@ type site struct {
 	options
 	report func(row string, value float64)
 
+	outside  string // address of the first node's outside listener
 	gates    []api.Client
 	teachers []api.Client // of the first classes, each at one of the nodes
 	viewers  []viewer     // one of each role
@@ -35,6 +37,13 @@ type site struct {
 
 // open starts the nodes with the school.
 func (s *site) open(ctx context.Context, backup string) error {
+	port, err := ports.Free(1)
+	if err != nil {
+		return err
+	}
+	s.outside = ports.Loopback(port)
+	s.Nodes[0].SetArgs(append(s.Nodes[0].Args(), "--outside-addr", s.outside))
+
 	file, err := os.Open(backup)
 	if err != nil {
 		return err
