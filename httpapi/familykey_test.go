@@ -72,7 +72,13 @@ func TestKeyIsSpentByItsButtonAndNotByAPreview(t *testing.T) {
 	stranger := s.newParent()
 	stranger.open(path, http.StatusNotFound, "has been used", "Send the link to my WhatsApp")
 	stranger.post("/family/key", "k="+code+"&key="+key2, http.StatusNotFound, "has been used")
+	for range 20 { // The return to a message is not a guess.
+		father.open(path, http.StatusOK, "Ani X-1")
+	}
+	unused := s.sendKey(2)
+	s.clock.Advance(time.Hour)
 	father.open(path, http.StatusOK, "Ani X-1")
+	father.open("/family/key?k="+unused, http.StatusNotFound, "older than 30 minutes")
 
 	events := string(s.must(adminID, "GET /logs?limit=200", "").body)
 	wantParts(t, events, `"topic":"key","state":"used"`)
@@ -209,7 +215,7 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 	father.post(report, "code=sick&first="+monday, http.StatusBadRequest, "Ani is sick")
 	father.post(report, "code=sick&when=2026-01-05", http.StatusBadRequest, "Ani is sick")
 	father.post(report, "code=sick&when="+monday+"&first="+monday+"&last=2026-11-26", http.StatusOK,
-		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Tomorrow, too")
+		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Tomorrow: still sick")
 	father.post("/family/5/report", "code=excused&when=span&first="+monday+"&last=2026-11-26&text=Nikah", http.StatusOK,
 		"Citra X-2 Leave requested")
 	wantParts(t, string(s.must(adminID, "GET /notes?user_id=3", "").body), `"first":"2026-11-23","last":"2026-11-23"`)
@@ -217,6 +223,20 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 
 	s.must(adminID, "PATCH /notes/2", `{"state":"refused"}`)
 	page := father.post(anisPage+"/withdraw", "delete=1&return=/family", http.StatusOK, "Refused. Please contact")
-	wantNone(t, page, "Reported sick", "Leave requested", ", too")
+	wantNone(t, page, "Reported sick", "Leave requested", "still sick")
 	s.newParent().post(report, "code=sick&when="+monday, http.StatusNotFound)
+}
+
+func TestCardClaimsNoMoreThanIsKnown(t *testing.T) {
+	t.Parallel()
+	s, mother := newFamily(t)
+	s.letGateWork()
+	mother.post(anisPage, "code=excused&from=11:00&until=12:00&first="+monday, http.StatusOK, "No arrival is recorded.")
+	wantNone(t, mother.open("/family", http.StatusOK, "Ani X-1 Absent"), "Leave requested")
+
+	s.node.setUp(t, attendance.CheckIn{UserID: aniID, Kind: attendance.In, FromOutside: true})
+	page := mother.open(anisPage+"/report", http.StatusOK, "Ani X-1 Not known yet", "Not seen at school yet", "Mon ?")
+	if got := chosenDay.FindStringSubmatch(page); got == nil || got[1] != monday {
+		t.Errorf("for a child in bed, the chosen day is %q", got)
+	}
 }

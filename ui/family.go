@@ -48,7 +48,7 @@ type FamilyToday struct {
 	Day      time.Time
 	Marks    []Member  // one for each session of that day
 	Unsure   bool      // check-ins may be missing, so a mark is NotYet instead of Absent
-	Reported Code      // of a request for that day that awaits a decision
+	Reported Code      // of a request for the whole day that awaits a decision
 	SentHome time.Time // when the child was sent home ill; zero for never
 }
 

@@ -133,8 +133,16 @@ func (a *Authenticator) AdmitKeyRequest(r *Request) error {
 	return nil
 }
 
+// CheckKey is link.CheckKey within the limit on guesses.
+func (a *Authenticator) CheckKey(r *Request, code string) error {
+	return a.checkGuess(r, func() error { return link.CheckKey(r.Context(), &a.Cluster, code) })
+}
+
 // UseKey spends a key, and stores the tokens of its children in the browser. press is the key of the form.
 func (a *Authenticator) UseKey(r *Request, code, press string) error {
+	if err := a.CheckKey(r, code); err != nil && !errors.Is(err, link.ErrKeyUsed) { // This press may have used it.
+		return err
+	}
 	tokens, err := link.UseKey(r.Context(), &a.Cluster, code, press)
 	if err != nil {
 		return err
@@ -145,9 +153,9 @@ func (a *Authenticator) UseKey(r *Request, code, press string) error {
 	return nil
 }
 
-// CheckGuess runs find, which looks up the code of a link or a key in this node's state. After access.ErrNoLink it
+// checkGuess runs find, which looks up the code of a link or a key in this node's state. After access.ErrNoLink it
 // counts a guess against the address of the request, and runs find again, because the code may be new.
-func (a *Authenticator) CheckGuess(r *Request, find func() error) error {
+func (a *Authenticator) checkGuess(r *Request, find func() error) error {
 	a.Node.AwaitAcknowledged(r.Context())
 	err := find()
 	if !errors.Is(err, access.ErrNoLink) {
@@ -179,7 +187,7 @@ func (r *Request) VisitOf(code string) link.Visit {
 // FindLink returns the entrance of a link, and whether the browser has opened it before. A code that is not valid
 // counts against the address of the request.
 func (a *Authenticator) FindLink(r *Request, code string) (e link.Entrance, isOpen bool, err error) {
-	if err := a.CheckGuess(r, func() (err error) {
+	if err := a.checkGuess(r, func() (err error) {
 		e, err = link.Find(r.Context(), &a.Cluster, r.VisitOf(code), cluster.Read{})
 		return err
 	}); err != nil {

@@ -121,7 +121,7 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 		d.Marks = append(d.Marks, uiMember(tx, "", m))
 	}
 	for _, n := range requests {
-		if n.State == attendance.Requested && n.Days().Has(child.Session.Day) {
+		if n.State == attendance.Requested && n.Covers(child.Session.Day) {
 			d.Reported = ui.Code(n.Code.String())
 		}
 	}

@@ -16,8 +16,8 @@ import (
 const (
 	reportPath = childPath + "/report"
 
-	cardDays   = 5 // letters on the card of a child
-	reportDays = 6 // school days that a report offers
+	cardDays   = 5  // letters on the card of a child
+	reportDays = 15 // school days among which a report finds the first free one
 )
 
 // familyHomeRoutes are the list of the children that a phone knows, and the short report about one of them.
@@ -81,7 +81,11 @@ func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error
 	for _, day := range child.PastDays(cardDays) {
 		past := ui.FamilyDay{Date: day.Time()}
 		for _, m := range child.Verdict(day).Marks {
-			past.Codes = append(past.Codes, codeOf(m))
+			code := codeOf(m)
+			if isUnconfirmed(m) && day == child.Session.Day { // The chip above it has the same answer.
+				code = ui.Unknown
+			}
+			past.Codes = append(past.Codes, code)
 		}
 		card.Week = append(card.Week, past)
 	}
@@ -91,6 +95,11 @@ func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error
 	}
 	offerDays(tx.Today(), child, requests, &card)
 	return card, nil
+}
+
+// isUnconfirmed reports whether a mark has the child as come, by remote check-ins alone.
+func isUnconfirmed(m attendance.Mark) bool {
+	return m.Remote.IsUnconfirmed && (m.Code == attendance.Present || m.Code == attendance.Late)
 }
 
 // offerDays sets the days that a report offers, and chooses the first one that is neither over nor reported.

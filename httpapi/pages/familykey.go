@@ -8,9 +8,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/phonenumber"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
-	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -66,9 +66,9 @@ func (s *Site) requestKey(r *request, in *form, d *ui.FamilyAsk) (next, error) {
 // and names no child.
 func (s *Site) readKey(r *request, d *ui.FamilyKey) error {
 	d.Code = r.query.Text(auth.FamilyCode)
-	err := s.Auth.CheckGuess(r.Request, func() error { return link.CheckKey(r.Context(), &s.Cluster, d.Code) })
-	if errors.Is(err, access.ErrNoLink) {
-		return s.afterEndedKey(r)
+	err := s.Auth.CheckKey(r.Request, d.Code)
+	if problem.IsCode(err, problem.CodeNotFound) {
+		return s.afterEndedKey(err)(r)
 	}
 	return err
 }
@@ -76,21 +76,23 @@ func (s *Site) readKey(r *request, d *ui.FamilyKey) error {
 func (s *Site) useKey(r *request, in *form, d *ui.FamilyKey) (next, error) {
 	d.Code = in.text(auth.FamilyCode)
 	err := s.Auth.UseKey(r.Request, d.Code, in.key)
-	if errors.Is(err, access.ErrNoLink) {
-		return s.afterEndedKey, nil
+	if problem.IsCode(err, problem.CodeNotFound) {
+		return s.afterEndedKey(err), nil
 	}
 	return goTo(auth.FamilyPath), err
 }
 
 // afterEndedKey responds to a key that is spent, old or wrong. Guardians return to the message that once let them in,
-// so a phone that knows a child gets its page.
-func (s *Site) afterEndedKey(r *request) error {
-	known, err := s.Auth.Guardians(r.Request)
-	if err != nil {
-		return err
+// so a phone that knows a child gets its page, unless the key has expired unused.
+func (s *Site) afterEndedKey(why error) next {
+	return func(r *request) error {
+		known, err := s.Auth.Guardians(r.Request)
+		if err != nil {
+			return err
+		}
+		if len(known) > 0 && !errors.Is(why, link.ErrKeyExpired) {
+			return r.Redirect(auth.FamilyPath)
+		}
+		return s.askKeyPage().with(http.StatusNotFound, ui.FamilyAsk{IsKeyEnded: true})(r)
 	}
-	if len(known) > 0 {
-		return r.Redirect(auth.FamilyPath)
-	}
-	return s.askKeyPage().with(http.StatusNotFound, ui.FamilyAsk{IsKeyEnded: true})(r)
 }

@@ -28,7 +28,7 @@ func GuardianToken(secret attendance.Secret, pupil uint64, session attendance.Se
 }
 
 // Guardian returns the guardian of a pupil who holds a token, or ErrNoLink. It reads this node's state, and catches up
-// once before it refuses a token.
+// once before it refuses a token that the school has signed. A made-up one costs no round trip.
 func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Purpose) (*Caller, error) {
 	id, _, _ := strings.Cut(token, ".")
 	session, err := strconv.ParseUint(id, 16, 64)
@@ -37,12 +37,14 @@ func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Pu
 	}
 	c := &Caller{cluster: n, access: p.Access, route: p.Name, request: p.Request}
 	c.Child, c.claims.ID = pupil, attendance.SessionID(session)
+	var isSigned bool
 	check := func(tx *store.ReadTx) error {
 		secret, err := SessionSecret(tx)
 		if err != nil {
 			return err
 		}
-		if !hmac.Equal([]byte(token), []byte(GuardianToken(secret, pupil, c.claims.ID))) {
+		isSigned = hmac.Equal([]byte(token), []byte(GuardianToken(secret, pupil, c.claims.ID)))
+		if !isSigned {
 			return ErrNoLink
 		}
 		c.secret = secret.ID
@@ -50,7 +52,7 @@ func (n *Cluster) Guardian(ctx context.Context, pupil uint64, token string, p Pu
 	}
 
 	_, err = c.read(ctx, cluster.Read{}, check)
-	if errors.Is(err, ErrNoLink) && c.CatchUp(ctx) == nil {
+	if errors.Is(err, ErrNoLink) && isSigned && c.CatchUp(ctx) == nil {
 		_, err = c.read(ctx, cluster.Read{}, check)
 	}
 	if err != nil {

@@ -549,8 +549,9 @@ func TestStreamTicketsAreNotLogged(t *testing.T) {
 	lb.handleAll(breakConnection)
 	lb.send(t, "GET", "/api/v1/stream?ticket=OPENSESAME", "")
 	lb.send(t, "GET", "/family?k=OPENSESAME", "")
+	lb.send(t, "GET", "/family/key?k=OPENSESAME", "")
 	lb.send(t, "GET", "/", "") // this failure is in the error log
-	lines := lb.lines(t, 4)
+	lines := lb.lines(t, 5)
 	if l := lines[0]; l["path"] != "/api/v1/stream" || l["status"] != 101.0 || strings.Contains(fmt.Sprint(lines), "OPENSESAME") {
 		t.Errorf("access log: %v", lines)
 	}

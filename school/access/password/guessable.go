@@ -28,12 +28,21 @@ func (n Names) Check(text string) error {
 // For Siti Aminah with the NIP 198503122010012015, "Siti.Aminah123", "bu siti 1985" and "12-03-1985" are guessable.
 // "siti suka kopi tubruk" is not.
 func (n Names) Guess(text string) bool {
+	if len(text) > maxGuessLen {
+		return false
+	}
+
 	var own []string
+	free := slices.Clone(usualPieces)
 	for _, name := range n {
 		own = append(own, piecesOf(name)...)
+		free = append(free, shortWordsOf(name)...)
 	}
-	return isMadeOf(bare(text), own) || isMadeOf(bare(signsAsLetters.Replace(text)), own)
+	return isMadeOf(bare(text), own, free) || isMadeOf(bare(signsAsLetters.Replace(text)), own, free)
 }
+
+// maxGuessLen bounds the time of Guess, which would reveal that a login exists. No longer text is a first guess.
+const maxGuessLen = 100
 
 var signsAsLetters = strings.NewReplacer("@", "a", "$", "s", "!", "i")
 
@@ -72,6 +81,12 @@ func piecesOf(name string) []string {
 	return slices.DeleteFunc(pieces, func(piece string) bool { return len(piece) < minWord })
 }
 
+// shortWordsOf returns the words of a name that are too short for piecesOf, such as SD and 12 in "SD Negeri 12".
+func shortWordsOf(name string) []string {
+	words := wordPattern.FindAllString(names.Key(name), -1)
+	return slices.DeleteFunc(words, func(word string) bool { return len(word) >= minWord })
+}
+
 // birthDates returns the spellings of the date with which a NIP begins, or nil for another number.
 func birthDates(number string) (all []string) {
 	const nipLen, layout = 18, "20060102"
@@ -107,9 +122,9 @@ const (
 	maxCost    = 12
 )
 
-// isMadeOf reports whether a text is a row of own and usual pieces, with at least one own piece, and with other
+// isMadeOf reports whether a text is a row of own and free pieces, with at least one own piece, and with other
 // characters up to maxCost.
-func isMadeOf(text string, own []string) bool {
+func isMadeOf(text string, own, free []string) bool {
 	// The least cost of the first i bytes is in before[i] without an own piece, and in after[i] with one.
 	before := slices.Repeat([]int{maxCost + 1}, len(text)+1)
 	after := slices.Clone(before)
@@ -128,7 +143,7 @@ func isMadeOf(text string, own []string) bool {
 			skip(1, digitCost)
 		}
 		skip(1, letterCost)
-		for _, piece := range usualPieces {
+		for _, piece := range free {
 			if startsLike(text[i:], piece) {
 				skip(len(piece), 0)
 			}

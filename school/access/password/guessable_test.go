@@ -20,9 +20,20 @@ func TestPasswordOfOwnNamesIsGuessable(t *testing.T) {
 		"SitiAminah", "siti.aminah123", "Aminah Siti", "bu siti 1985", "sitiaminah2026", "S1t1@m1nah", "Sítí Amínah",
 		"aminah123456", "sitisitisiti", "ibusiti01", "wakakur1", "Waka.Kur#99", "s.aminah85@sekolah.sch.id",
 		"SMA Negeri 12 Cimahi", "sman12cimahi", "smanegeri12cimahi2026", "gurucimahi", "20224113", "npsn20224113",
+		"sman12cimahi2026", "SitiAminahMPd2026",
 	} {
 		if !siti.Guess(text) || siti.Check(text) == nil {
 			t.Errorf("%q passes", text)
+		}
+	}
+}
+
+func TestShortWordsOfASchoolsNameHideNothing(t *testing.T) {
+	for school, text := range map[string]string{
+		"SD Negeri 12 Cimahi": "SDNegeri12", "SD Al Azhar 15": "alazhar15", "SMA Negeri 1 Bandung": "sman1bandung2025",
+	} {
+		if !(password.Names{school}).Guess(text) {
+			t.Errorf("%q passes at %s", text, school)
 		}
 	}
 }

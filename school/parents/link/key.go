@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 )
@@ -20,18 +21,27 @@ import (
 // MaxChildren bounds the children that one key opens. Each gets a cookie, and proxies refuse long headers.
 const MaxChildren = 12
 
-// CheckKey returns access.ErrNoLink unless a code is that of a key that can be used. It changes nothing.
+// The problems of a key that the school has sent. Any other code gets access.ErrNoLink.
+var (
+	ErrKeyUsed    = problem.NotFound("This link has been used.")
+	ErrKeyExpired = problem.NotFound("This link has expired.")
+)
+
+// CheckKey returns nil if a code is that of a key that can be used. It changes nothing.
 func CheckKey(ctx context.Context, n *access.Cluster, code string) error {
 	return view(ctx, n, cluster.Read{}, func(tx *store.ReadTx) error {
 		key, err := readKey(tx, code, attendance.MillisOf(n.Clock.Now()))
-		if err == nil && key.State == attendance.NoticeUsed {
-			return access.ErrNoLink
+		if err != nil {
+			return err
 		}
-		return err
+		if key.State == attendance.NoticeUsed {
+			return ErrKeyUsed
+		}
+		return nil
 	})
 }
 
-// readKey returns the bulletin of a key that has not expired, or access.ErrNoLink.
+// readKey returns the bulletin of a key that has not expired. It may be spent.
 func readKey(tx *store.ReadTx, code string, now attendance.Millis) (none store.Notice, err error) {
 	digits, _, _ := strings.Cut(code, "-")
 	id, err := strconv.ParseUint(digits, 10, 63)
@@ -50,11 +60,17 @@ func readKey(tx *store.ReadTx, code string, now attendance.Millis) (none store.N
 	if err != nil {
 		return none, err
 	}
-	isKey := key.Topic == attendance.KeyTopic && hmac.Equal([]byte(code), []byte(want))
-	if !isKey || now >= key.Expires || !settings.GuardianKeys.IsOn(tx) {
+	if key.Topic != attendance.KeyTopic || !hmac.Equal([]byte(code), []byte(want)) {
 		return none, access.ErrNoLink
 	}
-	return key, nil
+
+	if now < key.Expires && settings.GuardianKeys.IsOn(tx) {
+		return key, nil
+	}
+	if key.State == attendance.NoticeUsed {
+		return none, ErrKeyUsed
+	}
+	return none, ErrKeyExpired
 }
 
 // UseKey spends a key, and returns the token of each pupil who has its number now. It needs a quorum. A pupil without
@@ -131,7 +147,7 @@ func (u keyUse) read(tx *store.ReadTx) (tokens map[uint64]string, next attendanc
 	return nil, attendance.SystemCommand(u.cluster.Node.Name(), fmt.Sprint(u.prefix, key.Seq), key.Put()), nil
 }
 
-// checkUnspent returns access.ErrNoLink if another press has spent a key.
+// checkUnspent returns ErrKeyUsed if another press has spent a key.
 func (u keyUse) checkUnspent(tx *store.ReadTx, key store.Notice) error {
 	if key.State != attendance.NoticeUsed {
 		return nil
@@ -141,7 +157,7 @@ func (u keyUse) checkUnspent(tx *store.ReadTx, key store.Notice) error {
 		return err
 	}
 	if !strings.HasPrefix(spent.Key, u.prefix) {
-		return access.ErrNoLink
+		return ErrKeyUsed
 	}
 	return nil
 }

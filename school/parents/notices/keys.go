@@ -25,8 +25,10 @@ import (
 // number. The request waits in the leader's memory, and the leader looks the number up later. So neither the response
 // nor its time shows whether the school knows the number, and an unknown number leaves nothing in the log.
 const (
-	// keyLife is how long a key lasts after its attempt, and how long a request waits for that attempt.
+	// keyLife is how long a key lasts after its attempt.
 	keyLife = 30 * minute
+	// keyWait is how long a request waits for that attempt. It outlasts the absences of a morning.
+	keyWait = 2 * hour
 	// keyPause joins the requests of an impatient guardian: the key of 07:00:05 also answers a request at 07:00:40.
 	keyPause = minute
 
@@ -190,7 +192,7 @@ func (w *watcher) keysOn(day attendance.Day) (count int) {
 func (v *view) keyFor(
 	phone attendance.PhoneNumber, requested attendance.Millis, pupils []uint64,
 ) (none store.Notice, err error) {
-	if len(pupils) == 0 || v.now >= requested+keyLife {
+	if len(pupils) == 0 || v.now >= requested+keyWait {
 		return none, nil
 	}
 	last, today, err := v.lastKey(phone, pupils)

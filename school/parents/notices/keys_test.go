@@ -151,9 +151,12 @@ func TestKeyOutlastsAnOutageAndIsNeverSentTwice(t *testing.T) {
 
 	failWith(gateway.ErrUnavailable)
 	s.requestKey(phoneOf(1))
-	s.runFor(20 * time.Minute)
+	s.runFor(time.Minute)
+	s.jump("07:00")
+	s.arrive(allBut()...)
 	s.requestKey(phoneOf(2))
-	s.runFor(15 * time.Minute)
+	s.runFor(time.Minute)
+	s.jump("08:01")
 	s.answer = nil
 	s.runFor(time.Minute)
 	s.wantKeys(2) // The first guardian has stopped waiting.

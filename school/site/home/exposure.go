@@ -3,6 +3,7 @@ package home
 import (
 	"context"
 
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
@@ -49,29 +50,39 @@ func CheckSession(tx *store.ReadTx, c *access.Caller) error {
 var ErrOwnPassword = problem.New(problem.CodeNotNow,
 	"This could lock you out. Sign out and in again, and change your password if you are asked to.")
 
-// CheckGuard returns ErrOwnPassword if the caller may not turn settings.GuardPasswords on yet.
+// guardLevel is the lowest command level with settings.GuardPasswords. An older node accepts a guessable password, and
+// opens sessions that the others would end.
+const guardLevel = 16
+
+// CheckGuard returns ErrOwnPassword or cluster.ErrUpgrading if the caller may not turn settings.GuardPasswords on yet.
 func CheckGuard(ctx context.Context, c *access.Caller) error {
-	s, _, err := Item.Read(ctx, items.For(c))
-	if err != nil {
-		return err
-	}
-	if s.IsDirect && c.MayBeGuessed() {
-		return ErrOwnPassword
-	}
-	return nil
+	return items.For(c).View(ctx, func(tx *store.ReadTx) error {
+		if tx.Meta().Level < guardLevel {
+			return cluster.ErrUpgrading
+		}
+		s, err := Read(tx)
+		if err != nil {
+			return err
+		}
+		if s.IsDirect && c.MayBeGuessed() {
+			return ErrOwnPassword
+		}
+		return nil
+	})
 }
 
 // guardPasswords prepares the choice of a way. It turns settings.GuardPasswords on if the choice opens the school, or
-// is the first to admit passwords from the internet.
+// is the first to admit passwords from the internet. A school that opens during an upgrade is asked later.
 func guardPasswords(ctx context.Context, c *access.Caller, way Way, admitsMembers bool) error {
 	var before Settings
-	var isOn bool
+	var isOn, isUpgrading bool
 	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
 		isOn = settings.GuardPasswords.IsOn(tx)
+		isUpgrading = tx.Meta().Level < guardLevel
 		before, err = Read(tx)
 		return err
 	})
-	if err != nil || way == Closed {
+	if err != nil || way == Closed || isUpgrading {
 		return err
 	}
 
