@@ -92,6 +92,7 @@ func TestRemotePupilIsMarkedUntilSheIsSeen(t *testing.T) {
 	wantParts(t, s.page(teacherID, "/doubts"), `id="remote-3"`, `id="remote-5"`)
 	s.wantWords(teacherID, "/desk/inside", "Ani Checked in at 09:00, over the internet",
 		"May still be at school (1)", "Citra X-1 Checked out at 09:10, over the internet")
+	wantParts(t, s.page(teacherID, "/desk?q=Ani"), `action="/people/3/check-in"`)
 	page := mother.open("/family/3", http.StatusOK, "Checked in at 09:00, over the internet", "Not seen at school yet")
 	wantNone(t, page, "Arrived at")
 

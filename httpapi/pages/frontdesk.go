@@ -267,7 +267,7 @@ func (b rows) search(d *ui.DeskBoard) error {
 			return err
 		}
 		inside := m.Inside(b.queued[m.ID])
-		p.MayCheckIn = !inside && !p.MayReturn
+		p.MayCheckIn = (!inside || m.IsUnconfirmed()) && !p.MayReturn
 		p.MaySendHome = inside && m.Arrived() && !p.MayReturn && m.Role == attendance.Student &&
 			m.Session.Number != 0 && mayExcuse(b.tx, m.ID, m.Session.Day)
 		d.Found = append(d.Found, p)

@@ -58,7 +58,7 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 	home := p.facts.SentHomeIll(p.day, p.Marks)
 	next := p.newBulletin(attendance.NoticeKey{Phone: phone, Number: last.Number + 1})
 	switch {
-	case home.At != 0 && !home.ByGuardian:
+	case home.At != 0 && !p.isRequested(home):
 		next.Topic, next.Session = attendance.SentHomeTopic, home.Session
 		next.Due, next.Expires = home.At, max(p.at(p.hours[home.Session-1].End), home.At+hour)
 	case last.ID != 0 && p.code(last.Session) != attendance.Sick:
@@ -84,6 +84,16 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 		return stored
 	}
 	return next
+}
+
+// isRequested reports whether a guardian has asked for the leave. The mother reports her child sick from 10:00, and the
+// desk sends the child home when she comes at 10:15.
+func (l letters) isRequested(home attendance.Illness) bool {
+	return home.ByGuardian || slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
+		n, _ := f.Content.(attendance.Note)
+		stands := n.State == attendance.Requested || n.State == attendance.Approved
+		return n.ByGuardian && n.Code == attendance.Sick && stands && l.facts.Spans(n, l.day, home.Session, home.At)
+	})
 }
 
 // lastEntry returns the time of the last change of a pupil's notes and corrections around a day; 0 for none.

@@ -69,6 +69,10 @@ func TestIllnessHasNoMessage(t *testing.T) {
 			s.configure(func(*Settings) {})
 			s.sendHome(0)
 		},
+		"reported by the mother": func(s *school) {
+			s.requestFromLink()
+			s.sendHome(0)
+		},
 		"undone at once":   func(s *school) { s.remove(attendance.NoteFact, s.sendHome(10*time.Second)) },
 		"not ill":          with(func(n *attendance.Note) { n.Code = attendance.Excused }),
 		"only requested":   with(func(n *attendance.Note) { n.State = attendance.Requested }),
@@ -116,4 +120,16 @@ func TestIllnessWaitsForTheGateway(t *testing.T) {
 	s.answer = nil
 	s.runFor(5 * time.Minute)
 	s.wantTaken(sentHome)
+}
+
+func TestUnclearIllnessIsRepeatedUnderOneID(t *testing.T) {
+	s := newCaringSchool(t)
+	s.answer = func(gateway.Message) error { return &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.NoAnswer} }
+	s.sendHome(10 * time.Minute)
+	taken := s.wantTaken(sentHome, sentHome, sentHome)
+	for _, m := range taken {
+		if m.ID != taken[0].ID {
+			t.Errorf("the ids %s and %s differ", m.ID, taken[0].ID)
+		}
+	}
 }
