@@ -57,3 +57,26 @@ describe.each([200, 201, 302, 401, 403, 404, 409, 413, 422, 429, 502, 530])("aft
     await expect(cacheShell("hadir", "/offline")).rejects.toThrow(`/offline: ${status}`);
   });
 });
+
+test.each([
+  ["/kiosk", "/kiosk", 403, true],
+  ["/kiosk", "/kiosk", 530, true],
+  ["/", "/check-in", 530, true],
+  ["/", "/", 502, true],
+  ["/", "/", 403, false], // The user may have to answer a challenge.
+  ["/", "/recap", 530, false],
+])("the worker of %s opens %s after a proxy's %i with its shell: %s", async (scope, path, status, opensShell) => {
+  const origin = "http://school.test";
+  const shell = new Response();
+  const listeners = new Map<string, (event: unknown) => void>();
+  vi.stubGlobal("self", { registration: { scope: origin + scope }, addEventListener: listeners.set.bind(listeners) });
+  vi.stubGlobal("location", { origin });
+  vi.stubGlobal("caches", { match: async (name: string) => (name.endsWith("/offline") ? shell : undefined) });
+  respond(new Response("", { status }));
+  vi.resetModules();
+  await import("../sw");
+
+  const request = { url: origin + path, method: "GET", mode: "navigate" };
+  const page = await new Promise((respondWith) => listeners.get("fetch")?.({ request, respondWith }));
+  expect(page === shell).toBe(opensShell);
+});
