@@ -117,7 +117,8 @@ func (a *Authenticator) Guardians(r *Request) (known []*access.Caller, err error
 		if err != nil {
 			return nil, err
 		}
-		if known = append(known, c); len(known) == link.MaxChildren {
+		known = append(known, c)
+		if len(known) == link.MaxChildren {
 			break
 		}
 	}

@@ -86,9 +86,8 @@ func TestPagesFromOutsideTakeTurns(t *testing.T) {
 		flood := func(requests int, each time.Duration) (served int, took time.Duration) {
 			began, results := time.Now(), make(chan error, requests)
 			for range requests {
-				go func() {
-					results <- turns.Do(t.Context(), func() error { return clock.Sleep(t.Context(), turns.clock, each, nil) })
-				}()
+				serve := func() error { return clock.Sleep(t.Context(), turns.clock, each, nil) }
+				go func() { results <- turns.Do(t.Context(), serve) }()
 			}
 			for range requests {
 				if err := <-results; !errors.Is(err, ErrOverShare) {

@@ -35,7 +35,8 @@ func (p *pc) fatherReportsWithoutASlip() (key string) {
 		t.Helper()
 		must(t, api.Await(within(t, 2*time.Minute), func() error {
 			for _, m := range gateway.Taken() {
-				if link = regexp.MustCompile(publicOrigin + pattern).FindString(m.Text); link != "" && m.Phone == fathersNumber {
+				link = regexp.MustCompile(publicOrigin + pattern).FindString(m.Text)
+				if link != "" && m.Phone == fathersNumber {
 					return nil
 				}
 			}

@@ -41,7 +41,8 @@ func (c Child) ComingDays(n int) (days []attendance.Day) {
 }
 
 func (c Child) hasSchool(day attendance.Day) bool {
-	return slices.ContainsFunc(c.Verdict(day).Marks, func(m attendance.Mark) bool { return m.Code != attendance.NoSchool })
+	isSession := func(m attendance.Mark) bool { return m.Code != attendance.NoSchool }
+	return slices.ContainsFunc(c.Verdict(day).Marks, isSession)
 }
 
 // MayMissToday reports whether a report is likely to be about the day of the running session.

@@ -121,7 +121,8 @@ func TestSchoolHasACapOfKeys(t *testing.T) {
 		key := attendance.NoticeKey{
 			UserID: 1 + i%20, Day: s.monday, Phone: phoneOf(100 + i), Topic: attendance.KeyTopic, Number: 1,
 		}
-		sent = append(sent, attendance.PutFact{Content: attendance.Notice{NoticeKey: key, State: attendance.NoticeSent}})
+		n := attendance.Notice{NoticeKey: key, State: attendance.NoticeSent}
+		sent = append(sent, attendance.PutFact{Content: n})
 	}
 	s.Do(sent...)
 

@@ -47,8 +47,9 @@ func (s *site) floods(ctx context.Context) error {
 		}
 
 		slices.Sort(took)
-		s.report(fmt.Sprintf("flood of %d visitors: p99 of a card, ms", visitors), harness.Millis(took[len(took)*99/100]))
-		s.report(fmt.Sprintf("  pages for %d visitors, a second", visitors), float64(f.statuses[http.StatusOK])/s.phase.Seconds())
+		name := fmt.Sprintf("flood of %d visitors: ", visitors)
+		s.report(name+"p99 of a card, ms", harness.Millis(took[len(took)*99/100]))
+		s.report(name+"pages a second", float64(f.statuses[http.StatusOK])/s.phase.Seconds())
 	}
 	return nil
 }

@@ -40,7 +40,7 @@ func main() {
 	flag.IntVar(&o.dearest, "dearest", 10, "how many of the dearest addresses are measured")
 	flag.DurationVar(&o.phase, "phase", 10*time.Second, "length of each phase of the rush")
 	programs := flag.String("hadir", "bin/hadir", "programs, separated by commas")
-	parts := flag.String("only", "addresses,rush,refreshes,recaps,lessons,flood", "parts to measure, separated by commas")
+	parts := flag.String("only", "addresses,rush,refreshes,recaps,lessons,flood", "parts, separated by commas")
 	flag.Parse()
 	o.programs, o.parts = strings.Split(*programs, ","), strings.Split(*parts, ",")
 
