@@ -193,9 +193,10 @@ func TestLostPortIsInTheVerdict(t *testing.T) {
 	t.Parallel()
 	s, serve := newServingSchool(t)
 	for harm, want := range map[domain.Harm]string{
-		domain.Harmless:  "ok\n",
-		domain.NoRenewal: "warning: The domain's certificate may not renew.",
-		domain.NoAddress: "error: The school's domain does not open hadir without a port number. This server cannot",
+		domain.Harmless:     "ok\n",
+		domain.NoPermission: "warning: The school's domain opens hadir only with a port number",
+		domain.NoRenewal:    "warning: The domain's certificate may not renew.",
+		domain.NoAddress:    "error: The school's domain does not open hadir without a port number. This server cannot",
 	} {
 		served := managedNode
 		served.Ports = []domain.PortFault{{Port: 443, Harm: harm}}

@@ -76,9 +76,9 @@ func TestGatewayLearnsItsSuccessFromAConfirmedTrial(t *testing.T) {
 	s, server := newSchool(t), gatewaytest.New(t)
 	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.Mumble })
 	const path, request = "/admin/gateway", "Confirm a trial message"
-	set := func(url string) {
-		s.must(adminID, "PUT /gateway",
-			fmt.Sprintf(`{"url":%q,"body":%q,"private":true,"enabled":true}`, url, server.Endpoint.Body))
+	set := func(address string) {
+		request := url.Values{"url": {address}, "body": {server.Endpoint.Body}}.Encode()
+		s.form(adminID, path, request+"&private=true&enabled=true&pause_seconds=5&language=id", http.StatusSeeOther)
 	}
 	wantTrial := func(want string) {
 		t.Helper()
@@ -144,23 +144,57 @@ func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
 	}
 	wantParts(t, s.page(adminID, "/admin"), "Confirm a trial message")
 
-	for _, step := range [][2]string{{"", `"sent":true`}, {"&kind={kind}", `"sent":false`}, {"", `"sent":false`}} {
-		s.must(adminID, "PUT /gateway",
-			fmt.Sprintf(`{"url":%q,"body":%q,"private":true}`, server.Endpoint.URL, server.Endpoint.Body+step[0]))
-		wantParts(t, string(s.must(adminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).body), step[1])
+	const form = "&private=true&pause_seconds=5&language=id"
+	request := func(more string) string {
+		return url.Values{"url": {server.Endpoint.URL}, "body": {server.Endpoint.Body + more}}.Encode()
 	}
+	wantTrial := func(want string) {
+		t.Helper()
+		wantParts(t, string(s.must(adminID, "POST /gateway/trial", `{"phone":"0812 3456 7890"}`).body), want)
+	}
+	for _, step := range [][2]string{{"", `"sent":true`}, {"&kind={kind}", `"sent":false`}, {"", `"sent":false`}} {
+		s.form(adminID, "/admin/gateway", request(step[0])+form, http.StatusSeeOther)
+		wantTrial(step[1])
+	}
+
+	// A program cannot confirm a trial.
+	s.must(adminID, "PUT /gateway",
+		fmt.Sprintf(`{"url":"%s/a","body":%q,"private":true,"enabled":true}`, server.Endpoint.URL,
+			server.Endpoint.Body))
+	wantTrial(`{"sent":true}`)
+	wantParts(t, s.page(adminID, "/admin"), "Confirm a trial message")
 }
 
-func TestNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
+func TestGatewayPageWarnsOfAPlainTextToTheCloudAPI(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
+	s.must(adminID, "PUT /gateway", fmt.Sprintf(`{"url":"http://127.0.0.1:1/","body":%q}`,
+		`{"messaging_product":"whatsapp","to":"{phone}","text":{"body":"{text}"}}`))
+	wantParts(t, s.page(adminID, "/admin/gateway"), "WhatsApp drops a plain text")
+}
+
+func TestTrialAndNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
+	t.Parallel()
+	s, server := newSchool(t), gatewaytest.New(t)
+	s.must(adminID, "PUT /gateway",
+		fmt.Sprintf(`{"url":%q,"body":%q,"private":true,"enabled":true}`, server.Endpoint.URL, server.Endpoint.Body))
+	const levelOf040 = 15
 	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.BulletinLevel })
+		tx.SetMeta(func(m *store.Meta) { m.Level = levelOf040 })
 		return nil
 	}); err != nil {
 		t.Fatal(err)
 	}
 
-	const settings = `{"preset":"whatsapp","url":"http://127.0.0.1:1/1/messages","token":"x"}`
-	s.want(s.send(adminID, "PUT /gateway", settings), http.StatusServiceUnavailable, "upgrading")
+	wantAbsent(t, s.page(adminID, "/admin")+s.page(adminID, "/admin/gateway"), "Confirm a trial", "Send a trial, and")
+	s.form(adminID, "/admin/gateway/trial", "phone=081234567890", http.StatusSeeOther) // It asks nothing.
+	s.form(adminID, "/admin/gateway/arrived", "shape=a&arrived=yes", http.StatusServiceUnavailable)
+
+	for _, settings := range []string{
+		`{"preset":"whatsapp","url":"http://127.0.0.1:1/1/messages","token":"x"}`,
+		`{"url":"http://127.0.0.1:1/","body":"to={phone}&text={line}"}`,
+		`{"url":"http://127.0.0.1:1/{kind}","body":"to={phone}&text={text}"}`,
+	} {
+		s.want(s.send(adminID, "PUT /gateway", settings), http.StatusServiceUnavailable, "upgrading")
+	}
 }

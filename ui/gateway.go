@@ -10,6 +10,8 @@ type Gateway struct {
 	Sealed     bool   // the settings belong to another cluster key
 	DemoURL    string // of the page with the messages, if the gateway is that of a demo
 
+	SendsPlainText bool // to the Cloud API, which usually drops it
+
 	Presets       []string // keys
 	Preset        string   // the key that has filled the form, or ""
 	Placeholders  []string // of the texts

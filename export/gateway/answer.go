@@ -26,16 +26,19 @@ type answer struct {
 type field struct{ path, value string }
 
 var (
-	// webPage also matches the short form of Cloudflare's pages. XML may have a body within it, and PHP may put
+	// wholePage matches what counts as a page with the status 2xx. A script may print other markup after its work.
+	wholePage = words(`\A<(!doctype )?html`)
+	// markup also matches the short form of Cloudflare's pages. XML may have a body within it, and PHP may put
 	// warnings with <br> and <b> before a success.
-	webPage = words(`(?s)^(<.*)?<(!doctype html|html|head|title|script|meta|form|h1|div|center|iframe)\b|^<body\b|` +
+	markup = words(`(?s)^(<.*)?<(!doctype html|html|head|title|script|meta|form|h1|div|center|iframe)\b|^<body\b|` +
 		`^error code: 1\d{3}$`)
 
 	// statusPath and causePath match the fields in which gateways report an outcome, and explain it.
 	statusPath = words(`(^|\.)(success|ok|sent|result|state|ack|rc|process|error|exists|` +
 		`(message_?)?status|((status|error|response|result)_?)?code)$`)
-	causePath = words(`(^|\.)(reason|(error_?|status_?)?(messages?|msg)|errors?|details?|description|info|response|` +
-		`pesan|keterangan)$|^errors\.`)
+	// A description in any other place belongs to the preview of a link.
+	causePath = words(`(^|\.)(reason|(error_?|status_?)?(messages?|msg)|errors?|details?|info|response|pesan|` +
+		`keterangan)$|^errors\.|(^|^data\.|(error|status|result|response)\.)description$`)
 )
 
 func words(pattern string) *regexp.Regexp { return regexp.MustCompile("(?im)" + pattern) }
@@ -80,7 +83,12 @@ func (a *answer) add(path string, value any) {
 	}
 }
 
-func (a answer) isPage() bool { return webPage.MatchString(a.text) }
+func (a answer) isPage() bool {
+	if a.status/100 == 2 {
+		return wholePage.MatchString(a.text)
+	}
+	return markup.MatchString(a.text)
+}
 
 // has reports whether a field matches a pattern for path=value.
 func (a answer) has(pattern *regexp.Regexp) bool {
@@ -114,7 +122,7 @@ func (a answer) cause() string {
 
 // detail returns the cause for a person. It may have echoes, which [Endpoint.redacted] removes with the secrets.
 func (a answer) detail() string {
-	if a.isPage() {
+	if markup.MatchString(a.text) {
 		return "the response is a web page"
 	}
 	var parts []string

@@ -23,6 +23,7 @@
 // # Trade-offs
 //
 //   - Success means that the gateway has queued the message. Its delivery to the phone is not followed.
-//   - An endpoint of 0.4.0 without a preset needs no sign until its trial is confirmed, so an upgrade stops nothing.
+//   - An endpoint from 0.4.0 or from the API needs no sign until its trial is confirmed, unless it has the host of a
+//     preset. So an upgrade stops nothing.
 //   - Each message has its own connection. A reused one may be closed just then, and the outcome would be unknown.
 package gateway

@@ -26,7 +26,8 @@ type Endpoint struct {
 	// Private allows an address of this machine or of a private network.
 	Private bool `json:"private"`
 
-	// NeedsSign is false in an endpoint that was stored by 0.4.0 or earlier, and has kept its request.
+	// NeedsSign is true if the request was entered on the page, where a person can confirm a trial. It is false for one
+	// from the API or from 0.4.0.
 	NeedsSign bool `json:"needs_sign,omitempty"`
 	// Shape is that of a trial which a person has confirmed. It is void once the request changes.
 	Shape string `json:"shape,omitempty"`

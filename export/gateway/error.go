@@ -35,9 +35,13 @@ const (
 	Restricted    Fault = "restricted"  // WhatsApp bars the school's account from new chats
 	WrongTemplate Fault = "template"    // WhatsApp lacks the template, or has it with other parameters
 	Unconfirmed   Fault = "unconfirmed" // an answer with neither a refusal nor the sign of a success
+	PlainText     Fault = "plain_text"  // the Cloud API has taken a text that it usually drops
 	Unclear       Fault = "unclear"     // an error that may have followed the delivery
 	Other         Fault = "other"       // a refusal for an unknown reason
 )
+
+// IsAccepted reports whether the gateway has answered with 2xx and no refusal. It works, and a retry may add a copy.
+func (f Fault) IsAccepted() bool { return f == Unconfirmed || f == PlainText }
 
 // Error is a failed attempt.
 type Error struct {

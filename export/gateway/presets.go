@@ -3,6 +3,7 @@ package gateway
 import (
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // Preset is the endpoint of a known gateway, without the token.
@@ -59,12 +60,20 @@ func PresetOf(key string) (e Endpoint, ok bool) {
 	return Endpoint{}, false
 }
 
-// presetSign returns the sign of the preset that the endpoint was made from; nil for none.
+// presetSign returns the sign of the preset that the endpoint was made from; nil for none. Another gateway may
+// have the same request, so an endpoint that needs no sign also has to have the preset's host.
 func (e Endpoint) presetSign() *regexp.Regexp {
 	for _, p := range presets {
-		if p.request.MatchString(e.URL + "\n" + e.Body) {
+		if p.request.MatchString(e.URL+"\n"+e.Body) && (e.NeedsSign || p.hosts(e)) {
 			return p.sign
 		}
 	}
 	return nil
+}
+
+// hosts reports whether an endpoint is at the preset's host, or at a subdomain of it.
+func (p Preset) hosts(e Endpoint) bool {
+	_, own, _ := strings.Cut(p.Origin(), "://")
+	_, host, _ := strings.Cut(strings.ToLower(e.Origin()), "://")
+	return strings.HasSuffix("."+host, "."+own)
 }

@@ -16,22 +16,29 @@ var (
 	anyFlag    = words(`^(status|success|ok)=`)
 	errorText  = words(`^error=`)
 	// later matches the promise to send a message when the gateway can.
-	later = words(`queue|pending|schedul|retry|antr[ie]`)
+	later = words(`queue|pending|schedul|retry|antr[ie]|will be (sent|delivered)|akan (di|ter)kirim`)
+	// maybeGood matches the codes that are a success at some gateways.
+	maybeGood = words(`=(10*|2\d\d)$`)
 	// noSuchNumber matches Evolution API's result of looking a number up.
 	noSuchNumber = words(`(^|\.)exists=false$`)
 )
 
 // isRefusal reports whether an answer with the status 2xx states that the message was not sent.
 //
-// A known cause is enough if nothing contradicts it. With "status": 200 or "queued" beside it, the gateway may still
-// send the message, and each retry would add a copy.
+// A known cause is enough if nothing contradicts it. With "status": 1 beside it, the gateway may still send the
+// message, and each retry would add a copy.
 func (a answer) isRefusal() bool {
 	if a.has(failedFlag) || (a.has(errorText) && !a.has(noError) && !a.has(anyFlag)) {
 		return true
 	}
+	isPositive := func(f field) bool { return f.isGood() || maybeGood.MatchString(f.String()) }
+	return a.namesFault() && !slices.ContainsFunc(a.own(statusPath), isPositive)
+}
+
+// namesFault reports whether an answer has a known cause of a refusal, and no promise to send the message later.
+func (a answer) namesFault() bool {
 	fault := faultIn(a.cause(), knownReasons)
-	isContradicted := later.MatchString(a.cause()) || slices.ContainsFunc(a.own(statusPath), field.isGood)
-	return fault != "" && fault != Unclear && !isContradicted
+	return fault != "" && fault != Unclear && !later.MatchString(a.cause())
 }
 
 // knownReasons are the words with which gateways say what has become of a message. They prove more than a status.
@@ -83,7 +90,9 @@ func (e Endpoint) judge(a answer) *Error {
 		return a.failure(fault, class)
 	case a.status/100 != 2 || a.isRefusal():
 		return a.failure(e.classify(a))
-	case e.hasSign(a) || e.isTrusted():
+	case e.SendsPlainText():
+		return a.failure(PlainText, ErrUnknown)
+	case e.hasSign(a):
 		return nil
 	}
 	return a.failure(Unconfirmed, ErrUnknown)

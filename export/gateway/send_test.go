@@ -212,11 +212,14 @@ func TestResponsesAreClassified(t *testing.T) {
 		{502, "dial tcp: connection refused", down, gateway.Unreachable},
 		{500, "database: connection refused", unknown, gateway.Unclear},
 		{511, "", down, gateway.Unreachable},
-		// Pages are no success, however they begin.
-		{200, `<!-- portal --> <HTML>OK</HTML>`, unknown, gateway.WrongURL},
-		{200, `<?xml version="1.0"?><!DOCTYPE html><p>success`, unknown, gateway.WrongURL},
-		{200, `<script>location="/login"</script>`, unknown, gateway.WrongURL},
-		{200, `<meta http-equiv="refresh" content="0">`, unknown, gateway.WrongURL},
+		// Markup that does not begin as a page needs a sign.
+		{200, `<HTML>OK</HTML>`, unknown, gateway.WrongURL},
+		{200, `<div>Pesan terkirim</div>`, nil, ""},
+		{200, `<div>Pesan tidak terkirim</div>`, unknown, gateway.Unconfirmed},
+		{200, "<!-- portal -->\n<HTML>Welcome</HTML>", unknown, gateway.Unconfirmed},
+		{200, `<?xml version="1.0"?><!DOCTYPE html><p>Sign in`, unknown, gateway.Unconfirmed},
+		{200, `<script>location="/login"</script>`, unknown, gateway.Unconfirmed},
+		{200, `<meta http-equiv="refresh" content="0">`, unknown, gateway.Unconfirmed},
 		{201, `<Message><Body>a</Body><Status>queued</Status></Message>`, nil, ""},
 		// Evolution API's issues 1286 and 2229
 		{400, evolution(`["Error: Connection Closed"]`), down, gateway.Disconnected},
@@ -228,7 +231,14 @@ func TestResponsesAreClassified(t *testing.T) {
 		{200, `{"status":"1005","message":"WhatsApp Instance Not Started"}`, down, gateway.Disconnected},
 		// A retry would add a copy to the gateway's queue.
 		{200, `{"message":"device disconnected, message queued"}`, nil, ""},
+		{200, `{"status":1,"message":"device disconnected, will be sent on reconnect"}`, nil, ""},
+		{200, `{"status":1,"message":"device disconnected"}`, unknown, gateway.Unconfirmed},
+		{200, `{"status":0,"message":"device disconnected"}`, down, gateway.Disconnected},
 		{200, `{"error":"0","id":"A1"}`, nil, ""},
+		// A sign of a failure counts.
+		{200, `{"status":"1005"}`, unknown, gateway.Unconfirmed},
+		{200, `{"id":"A1","delivery_status":"failed"}`, unknown, gateway.Unconfirmed},
+		{200, `{"isSuccess":false}`, unknown, gateway.Unconfirmed},
 	} {
 		e := served(t, plain, func(w http.ResponseWriter, _ *http.Request) {
 			w.Header().Set("Location", "/send")

@@ -22,6 +22,17 @@ var (
 	noError = words(`(^|\.)error(_?code)?=(false|0|none|null|ok|no error)$`)
 	// goodCode matches a number or a flag that has only one meaning. A status of 0 or 1 has both.
 	goodCode = words(`=20[012]$|(^|\.)(success|ok|sent)=1$`)
+	// failedSign matches a status that names a failure, or has one of the usual codes for that.
+	failedSign = words(`(status|state|result|ack)=(fail\w*|\w*error|rejected)$|success=false$|` +
+		`^(status|code)=([45]\d\d|100[1-9])$`)
+
+	// outcomePath also matches names such as isSuccess. Only a trial shows which of their values is the good one.
+	outcomePath = words(statusPath.String() + `|(status|success|sent|error|failed)$`)
+	// outerFlag matches a boolean about the request. Deeper ones may be about a link in the text.
+	outerFlag = words(`^((data|result|response)\.)?[^.=]+=(true|false)$`)
+	// counter matches a number or a time that may grow with each message, unless it is a usualCode.
+	counter   = words(`(result|success)=\d+$|sent=.*\d`)
+	usualCode = words(`=(-?\d|10+|[245]0\d|100\d)$`)
 
 	idPath = words(`(^|\.)(s?id|(message|msg)_?id)$`)
 	// steady matches a word without digits, and a code of up to four characters. Other words are ids or times.
@@ -31,7 +42,7 @@ var (
 	codeInText = words(`(^|(status|code|result|error)\W{1,4})-?\d{1,4}($|[^\w:./-])`)
 )
 
-// hasSign reports whether an answer with the status 2xx proves that the gateway has taken the message.
+// hasSign reports whether an answer with the status 2xx counts as a success.
 func (e Endpoint) hasSign(a answer) bool {
 	sign := e.presetSign()
 	switch {
@@ -42,11 +53,9 @@ func (e Endpoint) hasSign(a answer) bool {
 	case e.isConfirmed():
 		return false
 	}
-	return a.claimsSuccess()
+	isTrusted := !e.NeedsSign && !markup.MatchString(a.text)
+	return (isTrusted || a.claimsSuccess()) && !a.has(failedSign) && !a.namesFault()
 }
-
-// isTrusted reports whether any answer without a refusal counts as a success, as it did up to 0.4.0.
-func (e Endpoint) isTrusted() bool { return !e.NeedsSign && e.NeedsTrial() }
 
 // NeedsTrial reports whether hadir has yet to learn how the gateway reports a success.
 func (e Endpoint) NeedsTrial() bool { return e.URL != "" && e.presetSign() == nil && !e.isConfirmed() }
@@ -76,9 +85,10 @@ func digest(parts ...string) string {
 func (f field) isBad() bool { return bad.MatchString(f.value) && !noError.MatchString(f.String()) }
 
 func (f field) isGood() bool {
-	return noError.MatchString(f.String()) || goodCode.MatchString(f.String()) ||
-		(good.MatchString(f.value) && !f.isBad())
+	return noError.MatchString(f.String()) || goodCode.MatchString(f.String()) || f.namesSuccess()
 }
+
+func (f field) namesSuccess() bool { return good.MatchString(f.value) && !f.isBad() }
 
 // claimsSuccess reports whether an answer names a success in common words, and has nothing that contradicts them. It
 // stands in for the shape until a trial is confirmed.
@@ -91,7 +101,7 @@ func (a answer) claimsSuccess() bool {
 
 // shapeOf returns a digest of the request, and one of the parts of an answer that are the same for each success: its
 // statuses, the gist of its words, and the places of its ids. An answer without any of these has the names of its
-// fields instead.
+// fields instead. Booleans keep their values.
 //
 // So {"code": 200, "id": "A1", "info": "Sent to Ani"} has the shape of {"code": 200, "id": "B2", "info": "Sent to
 // Budi"}. The shape differs with the code 1005, with an empty id, or with "Not sent".
@@ -99,8 +109,8 @@ func (e Endpoint) shapeOf(a answer) string {
 	var marks []string
 	mark := func(f field, gist string) { marks = append(marks, steadyWords(f.path)+"="+gist) }
 
-	for _, f := range a.own(statusPath) {
-		mark(f, steadyWords(f.value))
+	for _, f := range a.own(outcomePath) {
+		mark(f, f.outcome())
 	}
 	for _, f := range a.own(causePath) {
 		mark(f, f.gist())
@@ -108,8 +118,12 @@ func (e Endpoint) shapeOf(a answer) string {
 	for _, f := range a.own(idPath) {
 		mark(f, strconv.FormatBool(slices.Contains([]string{"0", "-1", "false"}, f.value)))
 	}
-	if len(marks) == 0 {
-		for _, f := range a.fields {
+	isBare := len(marks) == 0
+	for _, f := range a.fields {
+		switch {
+		case outerFlag.MatchString(f.String()), isBare && (f.value == "true" || f.value == "false"):
+			mark(f, f.outcome())
+		case isBare:
 			top, _, _ := strings.Cut(f.path, ".")
 			mark(field{path: top}, "")
 		}
@@ -119,10 +133,21 @@ func (e Endpoint) shapeOf(a answer) string {
 	return e.requestDigest() + digest(append(slices.Compact(marks), strconv.Itoa(a.status))...)
 }
 
+// outcome returns what is the same in a status for each success. A gateway may answer "sent" now and "queued" later.
+func (f field) outcome() string {
+	switch {
+	case f.namesSuccess():
+		return "+"
+	case counter.MatchString(f.String()) && !usualCode.MatchString(f.String()):
+		return ""
+	}
+	return steadyWords(f.value)
+}
+
 // gist returns the words of a sentence without its numbers. All sentences that name a success have one gist, because
 // they may name the recipient, too.
 func (f field) gist() string {
-	if good.MatchString(f.value) && !f.isBad() {
+	if f.namesSuccess() {
 		return "+"
 	}
 	hasDigit := func(w string) bool { return strings.ContainsAny(w, "0123456789") }

@@ -145,6 +145,28 @@ func TestConfirmedTrialTeachesTheShape(t *testing.T) {
 			[]string{`{"data":{"PHONE":{"result":"77bc03f1aa","state":"Q"}}}`},
 			[]string{`{"data":{"PHONE":{"result":"77bc03f1aa","state":"F"}}}`},
 		},
+		{`{"isSuccess":true}`, []string{`{"isSuccess":true}`}, []string{`{"isSuccess":false}`}},
+		{`{"data":true}`, []string{`{"data":true}`}, []string{`{"data":false}`}},
+		{`{"id":1,"data":true}`, []string{`{"id":2,"data":true}`}, []string{`{"id":2,"data":false}`}},
+		{`{"a":{"b":true}}`, []string{`{"a":{"b":true}}`}, []string{`{"a":{"b":false}}`}},
+		{`{"id":1,"n_failed":0}`, []string{`{"id":2,"n_failed":0}`}, []string{`{"id":2,"n_failed":1}`}},
+		{
+			`{"id":1,"delivery_status":"sent","date_sent":"Mon, 17 Aug 2026"}`,
+			[]string{`{"id":2,"delivery_status":"queued","date_sent":"Tue, 18 Aug 2026"}`},
+			[]string{`{"id":2,"delivery_status":"failed","date_sent":"Tue, 18 Aug 2026"}`},
+		},
+		{
+			`{"result":4711}`,
+			[]string{`{"result":4712}`, `{"result":10023}`},
+			[]string{`{"result":0}`, `{"result":-12}`, `{"result":401}`},
+		},
+		{`{"result":1000}`, []string{`{"result":1000}`}, []string{`{"result":1005}`, `{"result":2310}`}},
+		{
+			`{"key":{"id":"A"},"message":{"conversation":"TEXT"}}`,
+			[]string{`{"key":{"id":"B"},"message":{"preview":{"description":"Session expired","isLarge":false}}}`},
+			[]string{`{"key":{"id":"B"},"description":"No credit"}`},
+		},
+		{`<div>Selesai</div>`, []string{`<div>Selesai</div>`}, []string{`<div>Masuk dahulu</div>`}},
 		{`{"ref":"x1"}`, []string{`{"ref":"y2"}`}, []string{`{"ref":""}`, `{"problem":"x1"}`}},
 		{`Enviada 08:00 #88120`, []string{`Enviada 11:31 #9`}, []string{`Erro 11:31`}},
 		{`1701|PHONE|a81f03`, []string{`1701|PHONE|b9e2`}, []string{`1702|PHONE|b9e2`}},
@@ -158,6 +180,36 @@ func TestConfirmedTrialTeachesTheShape(t *testing.T) {
 		}
 		s.want(http.StatusOK, tc.successes, tc.others)
 		s.want(http.StatusAccepted, nil, tc.successes)
+	}
+}
+
+func TestStoredLookalikeOfAPresetKeepsSending(t *testing.T) {
+	for _, key := range []string{"fonnte", "wablas", "waha"} {
+		s := script(t, preset(t, key))
+		s.NeedsSign = false
+		s.want(http.StatusOK, []string{`OK`, ``}, []string{`{"status":"1005"}`})
+		if shape, _ := s.try(trial, http.StatusOK, `OK`); !s.NeedsTrial() || !s.Fits(shape) {
+			t.Errorf("%s has no trial", key)
+		}
+	}
+
+	for host, want := range map[string]bool{"wablas.com": false, "solo.wablas.com": false, "nowablas.com": true} {
+		e := preset(t, "wablas")
+		e.URL = "https://" + host + "/api/send-message"
+		if e.NeedsTrial() != want {
+			t.Errorf("%s: NeedsTrial is not %t", host, want)
+		}
+	}
+}
+
+func TestPlainTextOfTheCloudAPIIsNeverASuccess(t *testing.T) {
+	const body = `{"messaging_product":"whatsapp","to":"{phone}","type":"text","text":{"body":"{text}"}}`
+	s := script(t, gateway.Endpoint{URL: "https://h/", Body: body})
+	for _, s.NeedsSign = range []bool{true, false} {
+		shape, failure := s.try(trial, http.StatusOK, `{"messages":[{"id":"wamid.1","message_status":"accepted"}]}`)
+		if shape != "" || failure.Fault != gateway.PlainText || !errors.Is(&failure, gateway.ErrUnknown) {
+			t.Errorf("shape %q, %#v", shape, failure)
+		}
 	}
 }
 

@@ -9,6 +9,11 @@ import (
 // API answers 200, and drops it unless the guardian has written in the last 24 hours.
 var cloudTemplate = words(`(?s)"messaging_product".*"template"\s*:|"template"\s*:.*"messaging_product"`)
 
+// SendsPlainText reports whether the Cloud API gets no template. Then no answer and no trial proves a delivery.
+func (e Endpoint) SendsPlainText() bool {
+	return strings.Contains(e.Body, "messaging_product") && !strings.Contains(e.Body, "template")
+}
+
 // SendsTemplate reports whether WhatsApp has the wording of the messages, so that the school's own texts are unused.
 func (e Endpoint) SendsTemplate() bool { return strings.Contains(e.Body, parametersPlaceholder) }
 

@@ -40,14 +40,18 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 			return err
 		}
 		settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
-		return err
+		if err != nil {
+			return err
+		}
+		d.NeedsTrial = settings.NeedsTrial(tx.ReadTx)
+		return nil
 	})
 	d.Sealed = errors.Is(err, items.ErrSealed)
 	if err != nil && !d.Sealed {
 		return err
 	}
 	d.Enabled, d.Origin = settings.Enabled, settings.Gateway.Origin()
-	d.HasToken, d.NeedsTrial = settings.Gateway.Token != "", settings.Gateway.NeedsTrial()
+	d.HasToken, d.SendsPlainText = settings.Gateway.Token != "", settings.Gateway.SendsPlainText()
 	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, "/demo/gateway") {
 		d.DemoURL = settings.Gateway.URL
 	}
@@ -87,7 +91,7 @@ func (s *Site) setGateway(r *request, in *form, _ *ui.Gateway) (next, error) {
 	err = notices.SetSettings(r.Context(), r.Caller, in.key, s.ItemKeys, notices.Settings{
 		Gateway: gateway.Endpoint{
 			URL: in.text("url"), Headers: in.text("headers"), Body: in.text("body"), Token: in.text("token"),
-			Private: in.text("private") == "true",
+			Private: in.text("private") == "true", NeedsSign: true,
 		},
 		Enabled: in.text("enabled") == "true", Lateness: in.text("lateness") == "true",
 		Arrivals: in.text("arrivals") == "true", SentHome: in.text("sent_home") == "true",

@@ -24,7 +24,7 @@ var remedies = map[string]string{
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
 	"certificate_ends": addressPath, "certificate_ended": addressPath, "no_certificate": addressPath,
-	"port_lost": addressPath, "port_renewal": addressPath, "old_program": ageHelp,
+	"port_lost": addressPath, "port_denied": addressPath, "port_renewal": addressPath, "old_program": ageHelp,
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,
 	"outside_port": fromHomePath, "old_authority": authorityPath, "restored": restoredPath,
 	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath,

@@ -22,7 +22,7 @@ func (m *Manager) refreshPorts(settings domain.Settings, s *state) {
 		if f.Port == m.Ports.HTTPS {
 			s.port = m.Addr.Port
 		}
-		faults[i].Harm = m.harmWithout(f.Port, settings)
+		faults[i].Harm = m.harmOf(f, settings)
 		if !slices.Contains(s.Ports, faults[i]) {
 			m.logFault(faults[i])
 		}
@@ -45,11 +45,13 @@ func (m *Manager) schoolAddresses(s *state) (all []string) {
 	return all
 }
 
-func (m *Manager) harmWithout(port int, s domain.Settings) domain.Harm {
+func (m *Manager) harmOf(f domain.PortFault, s domain.Settings) domain.Harm {
 	switch {
 	case m.Proxy != "":
 		return domain.Harmless
-	case port == m.Ports.HTTPS:
+	case f.Port == m.Ports.HTTPS && f.Denied:
+		return domain.NoPermission
+	case f.Port == m.Ports.HTTPS:
 		return domain.NoAddress
 	case s.Method == domain.HTTP:
 		return domain.NoRenewal
@@ -59,11 +61,11 @@ func (m *Manager) harmWithout(port int, s domain.Settings) domain.Harm {
 
 func (m *Manager) logFault(f domain.PortFault) {
 	log, cause := m.Log.Error, "another program has it"
+	if f.Denied {
+		log, cause = m.Log.Warn, "permission denied"
+	}
 	if f.Harm == domain.Harmless {
 		log = m.Log.Info
-	}
-	if f.Denied {
-		cause = "permission denied"
 	}
 	log("cannot open a port of the domain: see the page /admin/address", "port", f.Port, "error", cause)
 }

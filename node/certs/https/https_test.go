@@ -281,6 +281,15 @@ func TestTakenPortAndStrayNameAreReported(t *testing.T) {
 	}
 }
 
+func TestDeniedPortDoesLessHarmThanATakenOne(t *testing.T) {
+	a := newSchool(t).node("10.0.0.1", t.TempDir())
+	for isDenied, want := range map[bool]domain.Harm{true: domain.NoPermission, false: domain.NoAddress} {
+		if got := a.harmOf(domain.PortFault{Port: a.Ports.HTTPS, Denied: isDenied}, domain.Settings{}); got != want {
+			t.Errorf("denied %t: harm %d, want %d", isDenied, got, want)
+		}
+	}
+}
+
 func TestCopyLeavesTheDomainAloneUntilItIsConfirmed(t *testing.T) {
 	s := newSchool(t)
 	write := func(put attendance.PutItem, err error) {

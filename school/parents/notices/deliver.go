@@ -192,7 +192,7 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 // hasUsedItsTries reports whether only a person may start another attempt. One answer without a sign of success is
 // enough: a gateway that has only changed the form of its answers sends every copy.
 func hasUsedItsTries(n store.Notice) bool {
-	return n.Unsure >= maxUnsure || n.Fault == string(gateway.Unconfirmed)
+	return n.Unsure >= maxUnsure || gateway.Fault(n.Fault).IsAccepted()
 }
 
 // record stores the result of the last attempt, also if this node no longer leads.

@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 // frames surround the standard texts, because WhatsApp refuses a template that begins or ends with a parameter.
@@ -64,12 +66,29 @@ func TestEachNoticeHasAKindWithATemplate(t *testing.T) {
 }
 
 func TestAnswerWithoutASignIsNeitherToldNorRepeated(t *testing.T) {
-	s := newSchool(t)
-	s.answer = always(&gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Unconfirmed})
-	s.morning(1, 11)
-	s.runUntil("08:20")
-	s.wantStates("1 absent failed", "11 absent failed")
-	if len(s.taken) != 2 {
-		t.Errorf("the gateway took %v", s.taken)
+	for _, fault := range []gateway.Fault{gateway.Unconfirmed, gateway.PlainText} {
+		s := newSchool(t)
+		s.answer = always(&gateway.Error{Class: gateway.ErrUnknown, Fault: fault})
+		s.morning(1, 11)
+		s.runUntil("08:20")
+		s.wantStates("1 absent failed", "11 absent failed")
+		if len(s.taken) != 2 {
+			t.Errorf("%s: the gateway took %v", fault, s.taken)
+		}
+	}
+}
+
+func TestAnswerWithoutASignStartsNoBackoff(t *testing.T) {
+	var p pace
+	var now time.Time
+	failure := &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Unconfirmed}
+	for _, phone := range []attendance.PhoneNumber{"6281200000001", "6281200000002", "6281200000003"} {
+		var n store.Notice
+		n.Phone = phone
+		p.note(n, failure, now)
+		p.pause(n, 0, failure, now)
+		if turn := p.turnOf(n); turn.After(now) {
+			t.Errorf("%s: a pause of %v", phone, turn.Sub(now))
+		}
 	}
 }

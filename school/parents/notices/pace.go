@@ -59,7 +59,7 @@ func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
 	switch {
 	case failure == nil:
 		p.failures, p.takenAt = 0, now
-	case errors.Is(failure, gateway.ErrRefused):
+	case errors.Is(failure, gateway.ErrRefused), failure.Fault.IsAccepted():
 		p.failures = 0
 	case errors.Is(failure, gateway.ErrUnknown):
 		p.unclear = n.Phone

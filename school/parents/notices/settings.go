@@ -124,7 +124,7 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 		return err
 	}
 	e := &next.Gateway
-	e.NeedsSign, e.Shape = true, ""
+	e.Shape = ""
 	if e.SameRequest(old.Gateway) {
 		e.Token = cmp.Or(e.Token, old.Gateway.Token)
 		e.NeedsSign, e.Shape = old.Gateway.NeedsSign, old.Gateway.Shape
@@ -145,23 +145,24 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 	return err
 }
 
-// templateLevel is the lowest command level at which each leader fills {kind}, {name} and the like in a request.
-const templateLevel = 16
+// gatewayLevel is the lowest command level at which each leader fills {kind}, {name} and the like in a request, and
+// goes by the shape of a trial.
+const gatewayLevel = 16
 
 // checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.
 func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
-	var level uint32
 	switch {
 	case s.Gateway.HasNewPlaceholder():
-		level = templateLevel
+		return requireLevel(ctx, c, gatewayLevel)
 	case s.SentHome:
-		level = attendance.SentHomeLevel
+		return requireLevel(ctx, c, attendance.SentHomeLevel)
 	case s.Arrivals || s.Texts.has(absencesPlaceholder) || s.Texts.has(pagePlaceholder):
-		level = attendance.BulletinLevel
-	default:
-		return nil
+		return requireLevel(ctx, c, attendance.BulletinLevel)
 	}
+	return nil
+}
 
+func requireLevel(ctx context.Context, c *access.Caller, level uint32) error {
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
 		if tx.Meta().Level < level {
 			return cluster.ErrUpgrading

@@ -45,6 +45,7 @@ func TryGateway(
 ) (t Trial, err error) {
 	var s Settings
 	var sample Case
+	var canConfirm bool
 	if _, err := c.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
 		if err := backups.RefuseCopy(tx.ReadTx); err != nil {
 			return err
@@ -57,6 +58,7 @@ func TryGateway(
 			Class: "7A", School: tx.Params().School, Day: tx.Today(), Zone: tx.Params().Zone, Now: tx.Now(),
 			Page: cmp.Or(way.Origin(), "https://example.org") + "/",
 		}
+		canConfirm = tx.Meta().Level >= gatewayLevel
 		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
@@ -74,6 +76,9 @@ func TryGateway(
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
 	t.Shape, err = s.Gateway.Try(ctx, m)
+	if !canConfirm {
+		t.Shape = ""
+	}
 	if errors.As(err, &t.Failure) {
 		return t, nil
 	}
@@ -82,6 +87,10 @@ func TryGateway(
 
 // ConfirmTrial records that a trial has arrived. From then on, only an answer with its shape counts as a success.
 func ConfirmTrial(ctx context.Context, c *access.Caller, keys items.Keys, shape string) error {
+	if err := requireLevel(ctx, c, gatewayLevel); err != nil {
+		return err
+	}
+
 	err := SettingsItem(keys).Update(ctx, items.For(c), func(s *Settings) error {
 		if !s.Gateway.Fits(shape) {
 			return errOldTrial
@@ -101,5 +110,10 @@ func NeedsTrial(tx *store.ReadTx, keys items.Keys) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return s.Enabled && s.Gateway.NeedsTrial(), nil
+	return s.Enabled && s.NeedsTrial(tx), nil
+}
+
+// NeedsTrial reports whether the gateway's sign of a success is unknown, and a trial can be confirmed.
+func (s Settings) NeedsTrial(tx *store.ReadTx) bool {
+	return s.Gateway.NeedsTrial() && tx.Meta().Level >= gatewayLevel
 }

@@ -109,9 +109,10 @@ type Harm uint8
 
 // The harms.
 const (
-	Harmless  Harm = iota
-	NoRenewal      // the authority cannot check the domain
-	NoAddress      // the domain does not open the school
+	Harmless     Harm = iota
+	NoRenewal         // the authority cannot check the domain
+	NoAddress         // the domain does not open the school
+	NoPermission      // the domain opens only with the node's port, as it always has for a program without that right
 )
 
 // Astray describes a domain that leads to no running server of the school.

@@ -95,6 +95,8 @@ func (v *Verdict) addPorts(served domain.Served) {
 		switch p.Harm {
 		case domain.NoAddress:
 			v.add("port_lost", Grave, strconv.Itoa(p.Port))
+		case domain.NoPermission:
+			v.add("port_denied", Warning, strconv.Itoa(p.Port))
 		case domain.NoRenewal:
 			v.add("port_renewal", Warning, strconv.Itoa(p.Port))
 		case domain.Harmless:

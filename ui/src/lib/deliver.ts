@@ -1,6 +1,6 @@
 // Sends the form of a roll or a lesson until a server has decided.
 import { encode, type Fields } from "./fields";
-import { send } from "./send";
+import { isUndecided, send } from "./send";
 import { abortAfter } from "./timeout";
 
 const timeout = 15_000; // of one attempt
@@ -8,7 +8,7 @@ const timeout = 15_000; // of one attempt
 /** deliver returns the decision. Each attempt has the fields of that moment, and is left out if fields throws. */
 export function deliver(url: string, fields: () => Fields, waiting: () => void): Promise<Response> {
   const post = async (): Promise<Response> => fetch(url, { method: "POST", body: encode(fields()), signal: abortAfter(timeout) });
-  return send({ post, waiting, sleep: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random });
+  return send({ post, waiting, sleep: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random }, isUndecided);
 }
 
 const leadsTo = (response: Response, parameter: string): boolean =>

@@ -13,11 +13,16 @@ export interface Deps {
 
 const maxWait = 3000;
 
-/** send returns the first response that another attempt cannot change. */
-export async function send(deps: Deps): Promise<Response> {
+const isBusy = (status: number): boolean => [429, 502, 503, 504].includes(status);
+
+/** isUndecided also covers a node's own error. It is for a form that has to be kept until it is stored. */
+export const isUndecided = (status: number): boolean => status === 429 || status >= 500;
+
+/** send returns the first response of a node whose status calls for no retry. */
+export async function send(deps: Deps, needsRetry = isBusy): Promise<Response> {
   for (let failed = 0; ; failed++) {
     const response = await deps.post().catch(() => undefined);
-    if (response && isFromNode(response) && response.status !== 429 && response.status < 500) return response;
+    if (response && isFromNode(response) && !needsRetry(response.status)) return response;
     deps.waiting();
     await deps.sleep(wait(failed, maxWait, deps.random()));
   }
