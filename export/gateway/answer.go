@@ -27,7 +27,7 @@ type field struct{ path, value string }
 
 var (
 	// wholePage matches what counts as a page with the status 2xx. A script may print other markup after its work.
-	wholePage = words(`\A<(!doctype )?html`)
+	wholePage = words(`(?s)\A(<!--.*?-->\s*|<\?xml.*?>\s*)*<(!doctype )?html`)
 	// markup also matches the short form of Cloudflare's pages. XML may have a body within it, and PHP may put
 	// warnings with <br> and <b> before a success.
 	markup = words(`(?s)^(<.*)?<(!doctype html|html|head|title|script|meta|form|h1|div|center|iframe)\b|^<body\b|` +

@@ -212,12 +212,12 @@ func TestResponsesAreClassified(t *testing.T) {
 		{502, "dial tcp: connection refused", down, gateway.Unreachable},
 		{500, "database: connection refused", unknown, gateway.Unclear},
 		{511, "", down, gateway.Unreachable},
-		// Markup that does not begin as a page needs a sign.
+		// A page is never a success. Other markup needs a sign.
 		{200, `<HTML>OK</HTML>`, unknown, gateway.WrongURL},
 		{200, `<div>Pesan terkirim</div>`, nil, ""},
 		{200, `<div>Pesan tidak terkirim</div>`, unknown, gateway.Unconfirmed},
-		{200, "<!-- portal -->\n<HTML>Welcome</HTML>", unknown, gateway.Unconfirmed},
-		{200, `<?xml version="1.0"?><!DOCTYPE html><p>Sign in`, unknown, gateway.Unconfirmed},
+		{200, "<!-- portal -->\n<HTML>OK</HTML>", unknown, gateway.WrongURL},
+		{200, `<?xml version="1.0"?><!DOCTYPE html><p>success`, unknown, gateway.WrongURL},
 		{200, `<script>location="/login"</script>`, unknown, gateway.Unconfirmed},
 		{200, `<meta http-equiv="refresh" content="0">`, unknown, gateway.Unconfirmed},
 		{201, `<Message><Body>a</Body><Status>queued</Status></Message>`, nil, ""},
