@@ -13,6 +13,7 @@ type Claim struct {
 	Delivered Millis
 
 	Remoteness Remoteness
+	IsBare     bool // see [Evidence.IsBare]
 }
 
 // MaxClaimAge is how long after its time a claim may reach a node.
@@ -114,6 +115,9 @@ func (j *judge) isHarmless(c Claim, seen []Sighting) bool {
 
 // with returns a copy of seen with a claim at a time.
 func with(seen []Sighting, c Claim, at Millis) []Sighting {
-	x := Sighting{Seq: c.Seq, Kind: c.Kind, At: at, Offline: true, Remoteness: c.Remoteness}
-	return append(slices.Clip(seen), x)
+	return append(slices.Clip(seen), c.sighting(at))
+}
+
+func (c Claim) sighting(at Millis) Sighting {
+	return Sighting{Seq: c.Seq, Kind: c.Kind, At: at, Offline: true, Remoteness: c.Remoteness, IsBare: c.IsBare}
 }

@@ -33,6 +33,7 @@ type Sighting struct {
 	Offline bool
 
 	Remoteness Remoteness
+	IsBare     bool // see [Evidence.IsBare]
 }
 
 // Judge returns the letters of a person on a day; docs/school/letters.md and docs/integrate/rules.md have the rules.

@@ -28,7 +28,7 @@ func (j *judge) marks(seen []Sighting) []Mark {
 	if len(j.today) == 0 {
 		m := visit(steps).mark(NoSchool)
 		m.Remote.IsUnconfirmed = m.Remote.In != 0 && !slices.ContainsFunc(steps, func(x step) bool {
-			return x.isArrivalAtSchool() && x.At > m.ArrivedAt && x.minute < DayMinutes
+			return x.Refutes(m.Remote.In) && x.At > m.ArrivedAt && x.minute < DayMinutes
 		})
 		return []Mark{m}
 	}
@@ -95,7 +95,7 @@ func (j *judge) mark(i int, steps []step) Mark {
 	h, fix := &j.near[i].Hours, &j.near[i].fix
 	s := j.stay(i, steps)
 	m := s.mark(0)
-	m.Remote.IsUnconfirmed = m.Remote.In != 0 && !j.isConfirmed(i, steps)
+	m.Remote.IsUnconfirmed = m.Remote.In != 0 && !j.isConfirmed(i, m.Remote.In, steps)
 	leave := j.leave(i - j.first)
 	m.Leave = leave.Between(h.Start, h.End)
 	if m.Leave != 0 {

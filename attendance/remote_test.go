@@ -14,7 +14,7 @@ func TestRemoteness(t *testing.T) {
 		"far from the area":        {Evidence{By: user, FromOutside: true, Place: Outside}, OverInternet},
 		"in the area":              {Evidence{By: user, FromOutside: true, Place: Inside}, 0},
 		"with the code":            {Evidence{By: user, FromOutside: true, Proof: code}, 0},
-		"with a forwarded code":    {Evidence{By: user, FromOutside: true, Proof: code, Place: Outside}, OutsideArea},
+		"with the code, misplaced": {Evidence{By: user, FromOutside: true, Proof: code, Place: Outside}, 0},
 		"far from a public server": {Evidence{By: user, Place: Outside}, OutsideArea},
 		"a reader on a trip":       {Evidence{By: Principal{Kind: DevicePrincipal}, Place: Outside}, 0},
 	} {

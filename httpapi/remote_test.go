@@ -8,6 +8,7 @@ import (
 
 	"github.com/google/uuid"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 )
@@ -111,6 +112,62 @@ func TestRemotePupilIsMarkedUntilSheIsSeen(t *testing.T) {
 	wantNone(t, mother.open("/family/3", http.StatusOK, "over the internet"), "Not seen")
 }
 
+func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
+	t.Parallel()
+	for _, hasWaited := range []bool{false, true} {
+		s := newRollSchool(t)
+		out := school{s.outside(forMembers)}
+		form := s.openRoll(teacherID, rollOfClass).set(aniID, "sick").set(citraID, "sick")
+		if hasWaited {
+			form = form.takenAt("07:20")
+		}
+		s.setClock(monday, "07:22")
+		for _, pupil := range []int{aniID, budiID, citraID} {
+			out.must(pupil, "POST /checkins", arrive)
+		}
+		s.checkInAt("07:40", citraID, "in")
+		form.sure().save()
+		s.openRoll(teacherID, rollOfClass).wantAnswers("sick away ticked")
+
+		// Budi's row was not touched. It stores a miss and no correction, so he can still come.
+		wantNone(t, string(s.must(teacherID, "GET /days?user_id=4", "").body), "corrected")
+	}
+}
+
+func TestRollOfLevel15HasFoundARemotePupil(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	out := school{s.outside(forMembers)}
+	out.must(aniID, "POST /checkins", arrive)
+	out.must(budiID, "POST /checkins", arrive)
+	s.setClock(monday, "07:25")
+	call := attendance.RollCall{GroupID: 1, Day: mustDay(t, monday), Session: 1, Missing: []uint64{budiID}}
+	s.node.setUp(t, attendance.PutFact{Content: call})
+	s.setClock(monday, "07:30")
+	out.must(citraID, "POST /checkins", arrive)
+
+	for range 2 {
+		form := s.openRoll(teacherID, rollOfClass)
+		form.wantAnswers("ticked away away")
+		form.sure().save()
+	}
+	wantNone(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), "not_in_class")
+}
+
+func TestCheckInsAreChosenOnlyAfterTheUpgrade(t *testing.T) {
+	t.Parallel()
+	const question, choice = `id="remote-check-ins"`, `name="check_ins"`
+	s := newSchool(t)
+	s.setLevel(attendance.OutsideLevel)
+	s.form(adminID, fromHomePath, "way=tunnel&members=on&check_ins=at_school", http.StatusServiceUnavailable)
+	s.form(adminID, fromHomePath, "way=tunnel&members=on", http.StatusSeeOther)
+	wantNone(t, s.page(adminID, fromHomePath)+s.page(adminID, "/admin"), question, choice)
+
+	s.setLevel(attendance.Level)
+	wantParts(t, s.page(adminID, "/admin"), question)
+	wantParts(t, s.page(adminID, fromHomePath), choice+` value="anywhere" checked`)
+}
+
 func TestLessonDoesNotTickARemotePupil(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
@@ -119,6 +176,18 @@ func TestLessonDoesNotTickARemotePupil(t *testing.T) {
 
 	page := s.page(teacherID, "/lessons/new?group_id=1")
 	wantParts(t, page, `name="pick.4" value="on">`, `name="pick.3" value="on" checked>`, "<mark>over the internet")
+}
+
+func TestRemoteCheckInTicksNoRowOfAnOpenLesson(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	form := s.openLesson(teacherID, "/lessons/new?group_id=1").with("subject=Matematika&title=Matematika&anyway=on")
+	s.setClock(monday, "09:05")
+	school{s.outside(forMembers)}.must(budiID, "POST /checkins", arrive)
+	s.setClock(monday, "09:10")
+	form.answer(budiID, "sick").saved()
+	wantParts(t, string(s.must(teacherID, "GET /lessons", "").body), `"missing":[4]`)
+	wantParts(t, string(s.must(teacherID, "GET /notes?user_id=4", "").body), `"code":"sick"`)
 }
 
 func TestTimesheetMarksEachRemoteCheckIn(t *testing.T) {
@@ -149,9 +218,23 @@ func TestPagesShowWhenAPupilWasSentHome(t *testing.T) {
 	mother.open("/family/3", http.StatusOK, "Sent home ill at 10:15")
 	wantParts(t, s.page(teacherID, "/desk"), "wa.me/", "dipulangkan%20karena%20sakit", "pukul%2010.15")
 
+	const untold, day = "The parents have not been told", "/people/3/days/" + monday
+	wantNone(t, s.page(teacherID, "/desk")+s.page(teacherID, day), untold)
+	now := attendance.MillisOf(s.clock.Now())
+	key := attendance.NoticeKey{
+		UserID: aniID, Day: mustDay(t, monday), Session: 1, Phone: anisPhone,
+		Topic: attendance.SentHomeTopic, Number: 1,
+	}
+	s.node.setUp(t, attendance.PutFact{Content: attendance.Notice{
+		NoticeKey: key, State: attendance.NoticeFailed, Fault: "other", Due: now, Expires: now + attendance.HourMillis,
+	}})
+	s.wantWords(teacherID, "/desk", untold)
+	s.wantWords(teacherID, day, untold)
+
 	fix := fmt.Sprintf(`{"user_id":3,"date":%q,"code":"present","reason":"stayed"}`, monday)
 	s.must(teacherID, "POST /corrections", fix)
 	wantNone(t, mother.open("/family/3", http.StatusOK), "Sent home")
+	wantNone(t, s.page(teacherID, day), untold)
 	wantNone(t, s.page(teacherID, "/desk?q=Ani"), "dipulangkan%20karena")
 }
 

@@ -26,10 +26,8 @@ func (r *ReadTx) repeatsOfDiscarded(f attendance.Facts) (all []attendance.Sighti
 				}
 				tap, _ := e.Detail.(attendance.Tap)
 				if e.Type.IsDuplicate() && !r.WasShifted(e) {
-					all = append(all, attendance.Sighting{
-						Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline,
-						Remoteness: e.Evidence().Remoteness(),
-					})
+					x := attendance.Sighting{Seq: seq, Kind: tap.Kind, At: tap.At, Offline: tap.Offline}
+					all = append(all, x.With(e.Evidence(), tap.UserID))
 				}
 			}
 		}

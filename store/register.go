@@ -244,35 +244,35 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 		if day, _ := r.params.Zone.Day(record.At - r.params.Window); record.FirstSeenAt < r.params.Zone.Start(day) {
 			record.FirstSeenAt = record.At
 		}
-		remoteness, err := r.remoteness(record)
-		if err != nil {
-			return nil, err
+
+		x := attendance.Sighting{Seq: row.seq, Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline}
+		all = append(all, x.With(record.Evidence, user))
+	}
+
+	hasRemote := slices.ContainsFunc(all, func(x attendance.Sighting) bool { return x.Remoteness != 0 })
+	for i, x := range all {
+		if x.Remoteness != 0 || (x.IsBare && hasRemote) {
+			if all[i], err = r.withDuplicates(x, user); err != nil {
+				return nil, err
+			}
 		}
-		all = append(all, attendance.Sighting{
-			Seq: row.seq, Kind: record.Kind, At: record.FirstSeenAt, Offline: record.Offline, Remoteness: remoteness,
-		})
 	}
 	return all, nil
 }
 
-// remoteness returns that of a record, unless one of its duplicates has none. A pupil who checks in over the internet
-// at 06:50, and taps a card at 06:52, is at school.
-func (r *ReadTx) remoteness(record attendance.Record) (attendance.Remoteness, error) {
-	remoteness := record.Evidence.Remoteness()
-	if remoteness == 0 {
-		return 0, nil
-	}
-
-	for _, seq := range r.Trail(record.ID, 0, MaxPage) {
+// withDuplicates returns the sighting of a record with the evidence of a duplicate that proves more. A pupil who checks
+// in over the internet at 06:50, and taps a card at 06:52, is at school.
+func (r *ReadTx) withDuplicates(x attendance.Sighting, user uint64) (attendance.Sighting, error) {
+	for _, seq := range r.Trail(x.Seq, 0, MaxPage) {
 		e, err := r.Event(seq)
 		if err != nil {
-			return 0, err
+			return x, err
 		}
-		if e.Type.IsDuplicate() && e.Evidence().Remoteness() == 0 {
-			return 0, nil
+		if better := x.With(e.Evidence(), user); e.Type.IsDuplicate() && better.Refutes(x.Remoteness) {
+			x = better
 		}
 	}
-	return remoteness, nil
+	return x, nil
 }
 
 // claims is ReadTx.Claims with the remoteness of each.
@@ -287,7 +287,7 @@ func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attenda
 		if err != nil {
 			return nil, err
 		}
-		all[i].Remoteness = e.Evidence().Remoteness()
+		all[i].Remoteness, all[i].IsBare = e.Evidence().Remoteness(), e.Evidence().IsBare(user)
 	}
 	return all, nil
 }

@@ -5,7 +5,7 @@ type FromHome struct {
 	Inputs
 	Way           string // selects the text homeway.WAY
 	AdmitsMembers bool
-	CheckIns      string // selects the text homecheckins.CHOICE
+	CheckIns      string // selects the text homecheckins.CHOICE; "" hides the choice
 
 	Local       string // the URL at which a tunnel points
 	IsPortTaken bool

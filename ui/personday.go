@@ -20,14 +20,15 @@ type LateSlip struct {
 type PersonDay struct {
 	Inputs
 	Subject
-	Name, Class string
-	Day         time.Time
-	Marks       []Member   // one for each session, named by its number
-	Sightings   []Sighting // in the order of the day
-	Notes       []Note
-	Corrections []Correction // latest first
-	Fixes       []FixForm    // one for each session; none if the user may not correct
-	Month       *Month       // nil if the user may see only this day
+	Name, Class  string
+	Day          time.Time
+	Marks        []Member   // one for each session, named by its number
+	IsHomeUntold bool       // the message that the pupil was sent home ill has failed
+	Sightings    []Sighting // in the order of the day
+	Notes        []Note
+	Corrections  []Correction // latest first
+	Fixes        []FixForm    // one for each session; none if the user may not correct
+	Month        *Month       // nil if the user may see only this day
 
 	Lessons []PupilLesson
 	Skipped []PupilLesson // in the semester, the latest first

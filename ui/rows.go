@@ -14,13 +14,14 @@ type Subject struct {
 type Pupil struct {
 	Member
 	Subject
-	Class      string    // set only in lists of several classes
-	Request    *Note     // waits for a decision
-	Excuse     *Note     // was approved today, and can be undone
-	Reason     string    // of a late arrival
-	AbsentDays int       // in a row, before today
-	Queued     time.Time // of a check-in that waits for its decision; zero for none
-	Told       Told
+	IsHomeUntold bool      // the message that the pupil was sent home ill has failed
+	Class        string    // set only in lists of several classes
+	Request      *Note     // waits for a decision
+	Excuse       *Note     // was approved today, and can be undone
+	Reason       string    // of a late arrival
+	AbsentDays   int       // in a row, before today
+	Queued       time.Time // of a check-in that waits for its decision; zero for none
+	Told         Told
 
 	Leave []Note // approved, for some hours of the session
 

@@ -36,9 +36,11 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 		}
 
 		d.Way, d.AdmitsMembers = string(way.Way()), way.AdmitsMembers
-		d.CheckIns = string(home.AtSchool)
-		if way.AdmitsRemoteCheckIns() {
-			d.CheckIns = string(home.Anywhere)
+		if home.OffersCheckIns(tx.ReadTx) {
+			d.CheckIns = string(home.AtSchool)
+			if way.AdmitsRemoteCheckIns() {
+				d.CheckIns = string(home.Anywhere)
+			}
 		}
 		d.Origin, d.Last = way.Origin(), way.Address
 		d.Fault = string(fault)
@@ -63,7 +65,7 @@ func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
 	if err != nil {
 		return err
 	}
-	d.AsksAboutCheckIns = way.AsksAboutCheckIns()
+	d.AsksAboutCheckIns = way.AsksAboutCheckIns() && home.OffersCheckIns(tx.ReadTx)
 	return nil
 }
 

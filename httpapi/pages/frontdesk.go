@@ -193,7 +193,7 @@ func (b rows) section(key string, members []listed, minRows int) (ui.DeskSection
 		switch {
 		case err != nil:
 			return section, err
-		case hasRequest(m) || p.MayReturn || m.Skipping() || isMissingTeacher(m) && !m.Excused():
+		case hasRequest(m) || p.MayReturn || p.IsHomeUntold || m.Skipping() || isMissingTeacher(m) && !m.Excused():
 			section.Rows = append(section.Rows, p)
 		case len(section.Rows) < minRows, recent < maxRecentRows && b.tx.Now()-row.changed < recentFor:
 			section.Rows = append(section.Rows, p)

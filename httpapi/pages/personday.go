@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/ui"
@@ -144,6 +145,11 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 				return err
 			}
 			d.Marks = append(d.Marks, mark)
+		}
+		if p.facts.SentHomeIll(p.day, p.marks).At != 0 {
+			if d.IsHomeUntold, err = notices.HasFailedSentHome(tx.ReadTx, user, p.day); err != nil {
+				return err
+			}
 		}
 		d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
 		d.MayExcuse = mayExcuse(tx, user, p.day)

@@ -57,6 +57,11 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	if p.Evidence, err = evidenceAt(b.tx.ReadTx, m.Arrival); err != nil {
 		return p, err
 	}
+	if m.SentHomeAt != 0 {
+		if p.IsHomeUntold, err = notices.HasFailedSentHome(b.tx.ReadTx, m.ID, day); err != nil {
+			return p, err
+		}
+	}
 	if number > 1 { // a leave that begins with the day lasts for all of it
 		p.Session = number
 	}

@@ -54,7 +54,7 @@ type Change struct {
 //
 //   - The tick of "all are present" gives way to anything.
 //   - Absent gives way to leave and to lateness. It replaces a tick of this roll, and is Away after that of a lesson.
-//   - Absent, sick and excused give way to a check-in.
+//   - Absent, sick and excused give way to a check-in, but not to a remote one.
 //
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
 // both as absent at 07:20, Ani stays late and Budi stays sick.
@@ -67,7 +67,7 @@ func (c Change) answerFor(s Seat) Answer {
 	}
 
 	isUnseen := c.Shown && c.Was != s.Answer
-	hasCome := isUnseen && s.Arrived() && s.ArrivedAt != 0 && !c.Was.isThere() && c.Was != Away
+	hasCome := isUnseen && s.Arrived() && s.checkedInAt != 0 && !c.Was.isThere() && c.Was != Away
 	applies := true
 	switch {
 	case c.ByAll && c.Shown:
@@ -205,6 +205,9 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		} else if isMissing && seat.lacksMiss() {
 			seat.enter(&roll, Away)
 		}
+		if !isMissing && roll.Call.IsObserved && seat.oldTick.IsTick() {
+			roll.Observations.Added = append(roll.Observations.Added, seat.oldTick)
+		}
 		if isMissing {
 			roll.Call.Missing = append(roll.Call.Missing, seat.ID)
 		} else if roll.Call.IsObserved && len(roll.Call.Present) < attendance.MaxMissing {
@@ -213,7 +216,7 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 		seated = append(seated, seat.ID)
 	}
 
-	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.missing, seated))
+	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, seated))
 	slices.Sort(roll.Withdrawn)
 	slices.Sort(roll.Observations.Deleted)
 	err = facts.ObserveCaller(s, &roll.Observations, r.Session.Slot(t.GroupID), t.TakenAt)

@@ -41,7 +41,7 @@ func (s *Seat) rewind(tx *store.ReadTx, at attendance.Millis) (err error) {
 
 	isLaterTick := func(o attendance.Observed) bool { return o.IsTick() && !o.Afterwards && o.At > at }
 	observed := f.Observations.In(s.Session.Day, s.Session.Number)
-	s.hasComeSince = s.ArrivedAt > at || slices.ContainsFunc(observed, isLaterTick)
+	s.hasComeSince = s.checkedInAt > at || slices.ContainsFunc(observed, isLaterTick)
 
 	s.isAnsweredSince, err = isAfter(tx, s.lastAnswer(), at)
 	if err != nil {

@@ -44,7 +44,7 @@ type RollCall struct {
 	IsOver   bool     // the session has ended for all members
 	Obstacle Obstacle // why the caller cannot save it; "" for none
 
-	missing []uint64 // of the stored roll call
+	stored attendance.RollCall // zero unless IsTaken
 }
 
 // OffersAll reports whether the form has the button "all are present".
@@ -64,12 +64,15 @@ type Seat struct {
 	Seen     Seen            // by another teacher
 	Report   attendance.Fact // a guardian's request that saving can approve; zero for none
 
-	IsVouchedFor bool // a check-in or another teacher's tick shows that the member has come
+	IsVouchedFor bool // a check-in at school or another teacher's tick shows that the member has come
 
 	look    attendance.Look
 	own     attendance.Observations // that this roll has stored
 	onLeave bool                    // for some hours, which are running
 	person  Person
+
+	checkedInAt attendance.Millis      // the first check-in that is not remote; 0 for none
+	oldTick     attendance.Observation // see [RollCall.impliesTick]; zero for none
 
 	// These are set only for a roll that arrives late.
 	hasComeSince    bool // by a check-in or a tick
@@ -150,8 +153,7 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return r, err
 	}
-	call, isTaken := stored.Content.(attendance.RollCall)
-	r.missing, r.IsTaken = call.Missing, isTaken
+	r.stored, r.IsTaken = stored.Content.(attendance.RollCall)
 
 	if err := r.readSeats(all, mine, attendance.Minus(users, []uint64{s.Viewer.ID})); err != nil {
 		return r, err
@@ -228,8 +230,15 @@ func (r *RollCall) readSeat(all attendees, a Attendee) (s Seat, err error) {
 		return s, nil
 	}
 
-	s.look = a.Facts.LookAtRoll(a.Session, a.now)
-	s.Expected, s.IsVouchedFor = a.Facts.Expect(s.look), s.ArrivedAt != 0
+	if r.impliesTick(s.Member) {
+		s.oldTick = a.Facts.LookAtRoll(a.Session, r.stored.At).Observation(s.ID, r.Group.ID, attendance.Present)
+		added := attendance.ObservationChanges{Added: []attendance.Observation{s.oldTick}}
+		a.Facts.Observations = added.Apply(s.ID, a.Facts.Observations)
+		s.person, s.Remote.IsUnconfirmed = a.Person, false
+	}
+
+	s.look, s.checkedInAt = a.Facts.LookAtRoll(a.Session, a.now), a.checkedInAt(s.Mark)
+	s.Expected, s.IsVouchedFor = a.Facts.Expect(s.look), s.checkedInAt != 0
 	isOwn := func(o attendance.Observed) bool { return o.IsOfRoll() && o.GroupID == r.Group.ID }
 	for _, o := range a.Facts.Observations.In(a.Session.Day, a.Session.Number) {
 		if isOwn(o) && o.ID != 0 {
@@ -253,12 +262,33 @@ func (r *RollCall) readSeat(all attendees, a Attendee) (s Seat, err error) {
 	return s, nil
 }
 
+// impliesTick reports whether a roll from below attendance.ObservationLevel has found a member who had checked in
+// remotely. Such a roll stores no tick for one who has checked in, so the next save stores it.
+func (r *RollCall) impliesTick(m Member) bool {
+	hasFound := r.IsTaken && !r.stored.IsObserved && !slices.Contains(r.stored.Missing, m.ID)
+	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At
+}
+
+// checkedInAt returns the time of the first check-in that shows at school a person with a mark; 0 for none. After a
+// remote arrival, that may be a check-out.
+func (a Attendee) checkedInAt(m attendance.Mark) attendance.Millis {
+	if m.Remote.In == 0 {
+		return m.ArrivedAt
+	}
+	if m.Remote.IsUnconfirmed {
+		return 0
+	}
+	rest := a.Facts.WithoutRemote(attendance.In, attendance.Out)
+	m = attendance.Judge(rest, a.Session.Day, a.now).Marks[a.Session.Number-1]
+	return cmp.Or(m.ArrivedAt, m.LeftAt)
+}
+
 // answerOf returns the answer with which a row begins.
 func (r *RollCall) answerOf(s Seat) Answer {
 	switch {
 	case s.Excused():
 		return Answer(s.Code.String())
-	case s.Missing() && (s.HasCorrectedLetter || slices.Contains(r.missing, s.ID)):
+	case s.Missing() && (s.HasCorrectedLetter || slices.Contains(r.stored.Missing, s.ID)):
 		return Absent
 	case !s.Arrived():
 		return Unknown

@@ -48,7 +48,8 @@ func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attend
 }
 
 // SeenByOthers returns the last observation up to a look, for a row of a form. isOwn selects those that the form's own
-// roll or lesson has stored. The first check-in outdates what came before it. It checks no rights.
+// roll or lesson has stored. The first check-in at school outdates what came before it. It checks no
+// rights.
 func SeenByOthers(
 	tx *store.ReadTx, f attendance.Facts, look attendance.Look, isOwn func(attendance.Observed) bool,
 ) (Seen, error) {
@@ -56,7 +57,7 @@ func SeenByOthers(
 		if o.At > look.At || o.Saw == 0 || isOwn(o) {
 			continue
 		}
-		came := attendance.Judge(f, o.Day, look.At).Marks[o.Session-1].ArrivedAt
+		came := attendance.Judge(f.WithoutRemote(attendance.In), o.Day, look.At).Marks[o.Session-1].ArrivedAt
 		if o.At < came && came <= look.At {
 			break
 		}

@@ -103,11 +103,17 @@ func (w *watcher) expectsUrgent(now attendance.Millis) bool {
 	return w.next.Time().Sub(now.Time()) < gateway.Timeout || slices.ContainsFunc(w.open, isNear)
 }
 
-// bulletinMessage judges a reserved bulletin again. It returns its message, or none if that would be wrong now.
-func (v *view) bulletinMessage(p plan, reserved store.Notice) (none gateway.Message, err error) {
+// haveFailed reports whether one of the bulletins about a matter has a fault, and none was sent.
+func haveFailed(all []store.Notice) bool {
+	return slices.ContainsFunc(all, func(n store.Notice) bool { return n.Fault != "" }) &&
+		!slices.ContainsFunc(all, func(n store.Notice) bool { return n.State == attendance.NoticeSent })
+}
+
+// isBulletinRight judges a reserved bulletin again, and reports whether its message would still be right.
+func (v *view) isBulletinRight(p plan, reserved store.Notice) (bool, error) {
 	i := slices.IndexFunc(p.bulletins, func(n store.Notice) bool { return n.Seq == reserved.Seq })
 	if i < 0 {
-		return none, nil
+		return false, nil
 	}
 	p.bulletins[i].State = attendance.NoticeWaiting
 
@@ -118,27 +124,9 @@ func (v *view) bulletinMessage(p plan, reserved store.Notice) (none gateway.Mess
 		judge = v.illnesses
 	}
 	due, err := judge(p)
+	if err != nil {
+		return false, err
+	}
 	isSame := func(n store.Notice) bool { return n.ID == reserved.ID && n.Due == reserved.Due }
-	if err != nil || !p.isPupil() || !slices.ContainsFunc(due, isSame) {
-		return none, err
-	}
-
-	c := Case{Name: p.user.Name, School: v.Params().School, Day: p.day, Zone: p.facts.Zone, Now: reserved.Due}
-	if c.Class, err = className(v.ReadTx, reserved.GroupID); err != nil {
-		return none, err
-	}
-	if reserved.Topic == attendance.SentHomeTopic {
-		c.Now = p.facts.SentHomeIll(p.day, p.Marks).At
-	}
-	if reserved.Topic == attendance.StayedTopic {
-		c.Mark = p.reported(reserved.Session)
-	}
-	if reserved.Topic == attendance.RequestTopic {
-		f, err := v.Fact(attendance.NoteFact, reserved.Number)
-		if err != nil {
-			return none, err
-		}
-		c.Request, _ = f.Content.(attendance.Note)
-	}
-	return v.settings.Message(kindOf(reserved.NoticeKey), c), nil
+	return p.isPupil() && slices.ContainsFunc(due, isSame), nil
 }

@@ -101,13 +101,10 @@ func (p plan) isAskedFor(key attendance.NoticeKey) bool {
 
 // HasFailedConfirmation reports whether the confirmation of a pupil's request has failed, and no phone was sent one.
 // The teacher who decides the request must then call the guardians.
-func HasFailedConfirmation(tx *store.ReadTx, pupil, request uint64) (hasFailed bool, err error) {
+func HasFailedConfirmation(tx *store.ReadTx, pupil, request uint64) (bool, error) {
 	all, err := tx.Bulletins(pupil)
-	for _, n := range all {
-		if confirms(n, request) && n.State == attendance.NoticeSent {
-			return false, err
-		}
-		hasFailed = hasFailed || (confirms(n, request) && n.Fault != "")
+	if err != nil {
+		return false, err
 	}
-	return hasFailed, err
+	return haveFailed(slices.DeleteFunc(all, func(n store.Notice) bool { return !confirms(n, request) })), nil
 }

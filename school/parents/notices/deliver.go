@@ -73,32 +73,12 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 			m, err = s.keyMessage(v, reserved)
 			return err
 		}
-		if reserved.IsBulletin() {
-			m, err = v.bulletinMessage(p, reserved)
+		isRight, err := v.isRight(p, reserved)
+		if err != nil || !isRight {
 			return err
 		}
-
-		mark := p.reported(reserved.Session)
-		isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && p.code(reserved.Session) == reserved.Code
-		if !isCurrent || !p.callsFor(reserved.NoticeKey) || v.now >= p.expires(reserved.NoticeKey) {
-			return nil
-		}
-
-		class, err := className(tx, reserved.GroupID)
+		c, err := s.caseOf(v, p, reserved)
 		if err != nil {
-			return err
-		}
-		c := Case{
-			Name: p.user.Name, Class: class, School: tx.Params().School, Day: reserved.Day, Mark: mark,
-			Zone: p.facts.Zone, Now: v.now,
-		}
-		if len(p.hours) > 1 || reserved.Session > 1 {
-			c.Session = reserved.Session
-		}
-		if c.Absences, err = v.absences(reserved.UserID, reserved.Day); err != nil {
-			return err
-		}
-		if c.Page, err = s.childPage(tx, reserved.UserID); err != nil {
 			return err
 		}
 		m = v.settings.Message(kindOf(reserved.NoticeKey), c)
@@ -106,6 +86,44 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 	})
 	m.ID, m.Phone = messageID(reserved.NoticeKey), string(reserved.Phone)
 	return m, err
+}
+
+// isRight reports whether the message of a reserved notice would still be right.
+func (v *view) isRight(p plan, reserved store.Notice) (bool, error) {
+	if reserved.IsBulletin() {
+		return v.isBulletinRight(p, reserved)
+	}
+	isCurrent := p.find(reserved.NoticeKey).Seq == reserved.Seq && p.code(reserved.Session) == reserved.Code
+	return isCurrent && p.callsFor(reserved.NoticeKey) && v.now < p.expires(reserved.NoticeKey), nil
+}
+
+// caseOf returns the values for the text of a notice.
+func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
+	c = Case{Name: p.user.Name, School: v.Params().School, Day: n.Day, Zone: p.facts.Zone, Now: n.Due}
+	if c.Class, err = className(v.ReadTx, n.GroupID); err != nil {
+		return c, err
+	}
+
+	switch {
+	case n.Topic == attendance.SentHomeTopic:
+		c.Now = p.facts.SentHomeIll(p.day, p.Marks).At
+	case n.Topic == attendance.RequestTopic:
+		f, err := v.Fact(attendance.NoteFact, n.Number)
+		if err != nil {
+			return c, err
+		}
+		c.Request, _ = f.Content.(attendance.Note)
+	case !isPassage(n): // The message reports a letter, in a text that the school may have written.
+		c.Mark, c.Now = p.reported(n.Session), v.now
+		if len(p.hours) > 1 || n.Session > 1 {
+			c.Session = n.Session
+		}
+		if c.Absences, err = v.absences(n.UserID, n.Day); err != nil {
+			return c, err
+		}
+		c.Page, err = s.childPage(v.ReadTx, n.UserID)
+	}
+	return c, err
 }
 
 // childPage returns the address at which guardians see a pupil from home, or "". It omits the code of the link,

@@ -30,7 +30,7 @@ func TestPassageNeedsACheckInAtSchool(t *testing.T) {
 		"outside":                 {attendance.CheckIn{FromOutside: true}, false},
 		"outside, near the area":  {attendance.CheckIn{FromOutside: true, Place: attendance.Uncertain}, false},
 		"far away":                {attendance.CheckIn{Place: attendance.Outside}, false},
-		"far away, with the code": {attendance.CheckIn{Place: attendance.Outside, GateCode: true}, false},
+		"far away, with the code": {attendance.CheckIn{Place: attendance.Outside, GateCode: true}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := newFollowedSchool(t, []uint64{1})
@@ -87,4 +87,28 @@ func TestRemoteCheckInIsNoLateArrival(t *testing.T) {
 	s.arrive(allBut(1)...)
 	s.tapAt("07:20", remoteIn)
 	s.wantTaken()
+}
+
+func TestCheckOutAtTheGateRetractsAnAbsence(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1)
+	s.runUntil("08:02")
+	s.wantTaken("p1 absent")
+	s.tapAt("08:20", remoteIn)
+	s.wantTaken()
+	s.tapAt("14:00", attendance.CheckIn{Kind: attendance.Out, GateCode: true})
+	s.wantTaken("p1 is recorded as late")
+}
+
+func TestOnlyProofRefutesAFarLocation(t *testing.T) {
+	for clock, want := range map[string]string{"06:32": "p1 in 06:30", "06:50": "p1 in 06:50"} {
+		s := newFollowedSchool(t, []uint64{1})
+		s.arrive(allBut(1)...)
+		s.tapAt("06:30", attendance.CheckIn{Kind: attendance.In, Place: attendance.Outside})
+		s.tapAt(clock, attendance.CheckIn{Kind: attendance.In})
+		s.wantPassages()
+		s.arrive(1)
+		s.runFor(2 * time.Minute)
+		s.wantPassages(want)
+	}
 }

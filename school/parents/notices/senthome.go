@@ -20,6 +20,27 @@ func isAboutIllness(n store.Notice) bool {
 	return n.Topic == attendance.SentHomeTopic || n.Topic == attendance.StayedTopic
 }
 
+// HasFailedSentHome reports whether the message that a pupil was sent home ill on a day has failed, and no phone was
+// sent one. A message that was retracted does not count.
+func HasFailedSentHome(tx *store.ReadTx, pupil uint64, day attendance.Day) (bool, error) {
+	all, err := tx.Bulletins(pupil)
+	if err != nil {
+		return false, err
+	}
+
+	var standing []store.Notice
+	for _, n := range all {
+		retracts := func(x store.Notice) bool {
+			isLater := x.Day == day && x.Phone == n.Phone && x.Number > n.Number
+			return x.Topic == attendance.StayedTopic && isLater && x.MayHaveArrived()
+		}
+		if n.Topic == attendance.SentHomeTopic && n.Day == day && !slices.ContainsFunc(all, retracts) {
+			standing = append(standing, n)
+		}
+	}
+	return haveFailed(standing), nil
+}
+
 // illnesses returns the bulletins about a pupil who was sent home ill, or whose entry was taken back.
 func (v *view) illnesses(p plan) (all []store.Notice, err error) {
 	if !v.settings.SentHome {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/store"
 )
 
 const (
@@ -132,4 +133,39 @@ func TestUnclearIllnessIsRepeatedUnderOneID(t *testing.T) {
 			t.Errorf("the ids %s and %s differ", m.ID, taken[0].ID)
 		}
 	}
+}
+
+func TestIllnessIsRetractedWithTheValuesOfAnyRetraction(t *testing.T) {
+	s := newCaringSchool(t)
+	s.configure(func(c *Settings) { c.SentHome, c.Texts.Retraction = true, "{name} {absences}" })
+	s.Put(attendance.Correction{UserID: 1, Day: s.monday - 3, Session: 1, Code: attendance.Absent, Reason: "paper"})
+	s.remove(attendance.NoteFact, s.sendHome(time.Minute))
+	s.runFor(2 * time.Minute)
+	s.wantTaken(sentHome, "p1 1")
+}
+
+func TestFailedIllnessIsKnownUntilOneIsSent(t *testing.T) {
+	s := newCaringSchool(t)
+	wantFailed := func(want bool) {
+		t.Helper()
+		s.Must(s.State.View(func(tx *store.ReadTx) error {
+			got, err := HasFailedSentHome(tx, 1, s.monday)
+			if err == nil && got != want {
+				t.Errorf("the message has failed: %t, want %t", got, want)
+			}
+			return err
+		}))
+	}
+	s.remove(attendance.NoteFact, s.sendHome(time.Minute))
+	s.runFor(2 * time.Minute)
+	wantFailed(false)
+
+	s.answer = func(gateway.Message) error {
+		return &gateway.Error{Class: gateway.ErrUnavailable, Fault: gateway.Other}
+	}
+	s.sendHome(2 * time.Minute)
+	wantFailed(true)
+	s.answer = nil
+	s.runFor(5 * time.Minute)
+	wantFailed(false)
 }

@@ -25,10 +25,17 @@ type Choice struct {
 	CheckIns      CheckIns // "" keeps the choice of a tunnel that stays open to members, and is otherwise AtSchool
 }
 
+// checkInsLevel is the lowest command level with AtSchool. An older node admits every check-in.
+const checkInsLevel = 16
+
+// OffersCheckIns reports whether an administrator can choose where members may check in.
+func OffersCheckIns(tx *store.ReadTx) bool { return tx.Meta().Level >= checkInsLevel }
+
 // Choose stores a choice. Another way needs a new check.
 //
 // Below attendance.OutsideLevel a tunnel returns cluster.ErrUpgrading: its check-ins would look like those at school,
-// and its wrong digits would lock a link at school.
+// and its wrong digits would lock a link at school. So does AtSchool until [OffersCheckIns]. A tunnel that opens before
+// that admits remote check-ins, and the administrator is asked after the upgrade.
 func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	way := choice.Way
 	if way != Closed && way != Tunnel && way != Direct {
@@ -39,8 +46,11 @@ func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	}
 
 	w := items.For(c)
+	var isOffered bool
 	err := w.View(ctx, func(tx *store.ReadTx) error {
-		if way == Tunnel && tx.Meta().Level < attendance.OutsideLevel {
+		isOffered = OffersCheckIns(tx)
+		needsOffer := choice.AdmitsMembers && choice.CheckIns == AtSchool
+		if way == Tunnel && (tx.Meta().Level < attendance.OutsideLevel || (needsOffer && !isOffered)) {
 			return cluster.ErrUpgrading
 		}
 		return nil
@@ -54,6 +64,9 @@ func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	}
 	return Item.Update(ctx, w, func(s *Settings) error {
 		*s = s.with(choice)
+		if !isOffered {
+			s.CheckIns = ""
+		}
 		return nil
 	})
 }
