@@ -234,7 +234,7 @@ func TestCardClaimsNoMoreThanIsKnown(t *testing.T) {
 	mother.post(anisPage, "code=excused&from=11:00&until=12:00&first="+monday, http.StatusOK, "No arrival is recorded.")
 	wantNone(t, mother.open("/family", http.StatusOK, "Ani X-1 Absent"), "Leave requested")
 
-	s.node.setUp(t, attendance.CheckIn{UserID: aniID, Kind: attendance.In, FromOutside: true})
+	school{s.outside(forMembers)}.must(aniID, "POST /checkins", arrive)
 	page := mother.open(anisPage+"/report", http.StatusOK, "Ani X-1 Not known yet", "Not seen at school yet", "Mon ?")
 	if got := chosenDay.FindStringSubmatch(page); got == nil || got[1] != monday {
 		t.Errorf("for a child in bed, the chosen day is %q", got)
