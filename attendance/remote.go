@@ -57,6 +57,11 @@ type RemoteTimes struct {
 	IsUnconfirmed bool
 }
 
+// IsUnconfirmed reports whether the person is present or late by remote check-ins alone.
+func (m Mark) IsUnconfirmed() bool {
+	return m.Remote.IsUnconfirmed && (m.Code == Present || m.Code == Late)
+}
+
 // isConfirmed reports whether more than remote check-ins speak about session i, whose arrival has a remoteness.
 func (j *judge) isConfirmed(i int, r Remoteness, steps []step) bool {
 	isAtSchool := func(x step) bool { return x.of.has(i) && x.Refutes(r) }

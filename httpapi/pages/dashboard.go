@@ -300,7 +300,7 @@ func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
 		Name: name, Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
 		Flags: (m.Flags &^ attendance.NotTaken).Names(), NotInClass: z.local(m.NotInClassAt),
 		RemoteIn: ui.Label(m.Remote.In.String()), RemoteOut: ui.Label(m.Remote.Out.String()),
-		IsUnconfirmed: m.Remote.IsUnconfirmed,
+		IsUnconfirmed: m.IsUnconfirmed(),
 	}
 	if m.Code != 0 {
 		member.Code = codeOf(m)

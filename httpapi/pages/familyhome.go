@@ -82,7 +82,7 @@ func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error
 		past := ui.FamilyDay{Date: day.Time()}
 		for _, m := range child.Verdict(day).Marks {
 			code := codeOf(m)
-			if isUnconfirmed(m) && day == child.Session.Day { // The chip above it has the same answer.
+			if m.IsUnconfirmed() && day == child.Session.Day { // The chip above it has the same answer.
 				code = ui.Unknown
 			}
 			past.Codes = append(past.Codes, code)
@@ -95,11 +95,6 @@ func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error
 	}
 	offerDays(tx.Today(), child, requests, &card)
 	return card, nil
-}
-
-// isUnconfirmed reports whether a mark has the child as come, by remote check-ins alone.
-func isUnconfirmed(m attendance.Mark) bool {
-	return m.Remote.IsUnconfirmed && (m.Code == attendance.Present || m.Code == attendance.Late)
 }
 
 // offerDays sets the days that a report offers, and chooses the first one that is neither over nor reported.

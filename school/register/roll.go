@@ -105,9 +105,6 @@ func (m Member) Arrived() bool {
 	return m.Code == attendance.Present || m.IsLate() || (m.Code == attendance.NoSchool && m.ArrivedAt != 0)
 }
 
-// IsUnconfirmed reports whether the person counts as arrived only by remote check-ins.
-func (m Member) IsUnconfirmed() bool { return m.Arrived() && m.Remote.IsUnconfirmed }
-
 // IsLate reports whether the person has arrived late.
 func (m Member) IsLate() bool { return m.Code == attendance.Late }
 

@@ -52,7 +52,7 @@ func (c Child) hasSchool(day attendance.Day) bool {
 // concerns the next day.
 func (c Child) MayMissToday() bool {
 	return slices.ContainsFunc(c.Marks, func(m attendance.Mark) bool {
-		isOpen := m.Code == attendance.NotYet || m.Letter() == attendance.Unknown || m.Remote.IsUnconfirmed
+		isOpen := m.Code == attendance.NotYet || m.Letter() == attendance.Unknown || m.IsUnconfirmed()
 		return m.Letter() == attendance.Absent || (isOpen && (c.Unsure || !c.hasEnded))
 	})
 }

@@ -21,9 +21,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A key is a link that opens the guardians' pages once, on a phone that has no slip. Anybody may request one for any
-// number. The request waits in the leader's memory, and the leader looks the number up later. So neither the response
-// nor its time shows whether the school knows the number, and an unknown number leaves nothing in the log.
+// A key is a link that opens the guardians' pages once, on a phone that has no slip. A visitor may request one for
+// any number. The request waits in the leader's memory, and the leader looks the number up later. So neither the
+// response nor its time shows whether the school knows the number, and an unknown number leaves nothing in the log.
 const (
 	// keyLife is how long a key lasts after its attempt.
 	keyLife = 30 * minute

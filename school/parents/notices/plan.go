@@ -126,18 +126,12 @@ func (l letters) atSchool() letters {
 // reported returns the mark of a session as a message may name it: with the time of an arrival at school or with none,
 // and as unknown while only a remote check-in shows the pupil.
 func (l letters) reported(session uint8) attendance.Mark {
-	if l.isUnconfirmed(session) {
+	if l.mark(session).IsUnconfirmed() {
 		return attendance.Mark{Code: attendance.Absent, Flags: attendance.NotTaken}
 	}
 	m := l.mark(session)
 	m.ArrivedAt = l.atSchool().mark(session).ArrivedAt
 	return m
-}
-
-// isUnconfirmed reports whether the pupil is present or late only by a remote check-in.
-func (l letters) isUnconfirmed(session uint8) bool {
-	m := l.mark(session)
-	return m.Remote.IsUnconfirmed && (m.Code == attendance.Present || m.Code == attendance.Late)
 }
 
 func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone.At(l.day, m) }
@@ -267,7 +261,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
 		return false
 	}
-	if p.isUnconfirmed(key.Session) {
+	if p.mark(key.Session).IsUnconfirmed() {
 		return false
 	}
 
