@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// cloudTemplate matches the body with which WhatsApp's Cloud API sends a template. A plain text is no such body: the
-// API answers 200, and drops it unless the guardian has written in the last 24 hours.
+// cloudTemplate matches the body with which WhatsApp's Cloud API sends a template. It answers a plain text with
+// 200, too, but drops that unless the guardian has written in the last 24 hours.
 var cloudTemplate = words(`(?s)"messaging_product".*"template"\s*:|"template"\s*:.*"messaging_product"`)
 
 // SendsPlainText reports whether the Cloud API gets no template. Then no answer and no trial proves a delivery.

@@ -130,7 +130,7 @@ func TestGenesisCreatesTheSamplePeople(t *testing.T) {
 	for _, c := range commands {
 		ops = append(ops, c.Body.Op().String())
 	}
-	const want = "set_params put_user put_user put_user put_group put_fact put_fact put_item rotate_secret"
+	const want = "set_params put_user put_user put_user put_group put_fact put_fact put_item put_item rotate_secret"
 	if got := strings.Join(ops, " "); got != want {
 		t.Fatalf("got %s, want %s", got, want)
 	}

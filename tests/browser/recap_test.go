@@ -41,11 +41,14 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 
 	p := newTab(t, newDevice(t, b, chromium.Desktop), s.node(0))
 	p.signIn(s.account(t, "admin"))
+	// The closed month prints itself after its load, which must not overlap the print of this test.
+	must(t, p.BeforeScripts("window.print = () => { window.hasPrinted = true }"))
 	p.open("/month-end/" + month + "?lang=en")
 	p.click("#close summary") // No roll was taken in that month.
 	p.checkAccessibility(requireAxe(t), "the month's end")
 	p.click("#close button")
 	p.awaitText(".of-school", "Revision 1")
+	p.await("window.hasPrinted")
 	if all := printedPages(t, p); len(all) != 3 || !strings.Contains(all[0], "Whole school") {
 		t.Errorf("the month's print has %d pages: %q", len(all), all)
 	}

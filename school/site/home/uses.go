@@ -83,7 +83,8 @@ func lastBefore(tx *store.ReadTx, t attendance.Millis) (uint64, error) {
 func (x *Uses) apply(_ *store.ReadTx, e attendance.Event) error {
 	if note, ok := access.UseFromHome(e); ok {
 		kind := useKind{e.Principal.ID, note.Action}
-		all := append(x.byKind[kind], Use{AuditNote: note, At: e.At, seq: e.Seq})
+		all := x.byKind[kind]
+		all = append(all, Use{AuditNote: note, At: e.At, seq: e.Seq})
 		x.byKind[kind] = all[max(0, len(all)-maxUses):]
 	}
 	return nil
