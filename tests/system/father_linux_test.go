@@ -91,7 +91,8 @@ func (p *pc) addAbsentPupil(admin api.Client, gateway *gatewaytest.Server) (pupi
 	type object = map[string]any
 
 	e := gateway.Endpoint
-	call("PUT /gateway", object{"enabled": true, "url": e.URL, "body": e.Body, "private": true, "pause_seconds": 1})
+	settings := object{"enabled": true, "url": e.URL, "body": e.Body, "private": true, "pause_seconds": 1}
+	must(p.t, admin.Call(p.t.Context(), "PUT", "/api/v1/gateway", api.NewKey(), settings, nil))
 	pupil = call("POST /users", object{"name": "Raka Pradana", "role": "student", "email": "raka@sekolah.example"})
 	class := call("POST /groups", object{"name": "VII B", "kind": "class", "members": []uint64{pupil}})
 	call("POST /guardians", object{"user_id": pupil, "name": "Ayah", "phone": "+" + fathersNumber})
@@ -101,9 +102,19 @@ func (p *pc) addAbsentPupil(admin api.Client, gateway *gatewaytest.Server) (pupi
 	hours := []object{{"start": "07:00", "absent_from": "08:00", "end": "15:00"}}
 	call("POST /special-days", object{"name": "Ujian", "first": today, "kind": "hours", "sessions": hours})
 	call("POST /roll-calls", object{"group_id": class, "date": today, "session": 1, "missing": []uint64{pupil}})
-	must(p.t, api.Await(within(p.t, time.Minute), func() error { // A pupil who is new today has a hold.
-		answer := object{"user_id": pupil, "date": today, "session": 1, "act": "send"}
-		return admin.Call(p.t.Context(), "POST", "/api/v1/notices/answer", api.NewKey(), answer, nil)
+
+	// The message about a pupil who is new today waits for a person.
+	var held struct{ Items []struct{ ID uint64 } }
+	must(p.t, api.Await(within(p.t, time.Minute), func() error {
+		if err := admin.Get(p.t.Context(), "/api/v1/notices", &held); err != nil {
+			return err
+		}
+		if len(held.Items) != 1 {
+			return fmt.Errorf("%d notices, want 1", len(held.Items))
+		}
+		return nil
 	}))
+	release := object{"ids": []uint64{held.Items[0].ID}}
+	must(p.t, admin.Call(p.t.Context(), "POST", "/api/v1/notices/send", api.NewKey(), release, nil))
 	return pupil
 }
