@@ -106,6 +106,7 @@ func (f *flood) run(ctx context.Context, length time.Duration) {
 	began := time.Now()
 	for n := 0; time.Since(began) < length; n++ {
 		next <- n
+		// The sleep keeps the rate, and waits for no condition.
 		time.Sleep(time.Until(began.Add(time.Duration(n) * time.Second / floodRate)))
 	}
 	close(next)
