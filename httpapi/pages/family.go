@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
@@ -52,7 +53,9 @@ func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
 func (s *Site) describeEntrance(r *request, code string, e link.Entrance, d *ui.FamilyEntry) (err error) {
 	d.Code, d.TriesLeft = code, e.TriesLeft
 	d.Locked, d.NoPhone = errors.Is(e.Closed, link.ErrLocked), errors.Is(e.Closed, link.ErrNoPhone)
-	d.OffersKey, err = s.offersKeys(r.Request)
+	if d.Locked {
+		d.OffersKey, err = s.offersKeys(r.Request)
+	}
 	return err
 }
 
@@ -82,33 +85,40 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 	return nil, why
 }
 
-// readChild runs f with the child of a guardian, and describes the state in l. days returns the days that f needs.
-func (s *Site) readChild(
-	r *request, guardian *access.Caller, days func(today attendance.Day) attendance.Period, l *ui.FamilyLive,
-	f func(*access.Scope, link.Child) error,
+// readChildren runs f with the child of each of some guardians, and describes the state in l. days returns the days
+// that f needs. f may run twice for a child.
+func (s *Site) readChildren(
+	r *request, guardians []*access.Caller, days func(today attendance.Day) attendance.Period, l *ui.FamilyLive,
+	f func(i int, tx *access.Scope, child link.Child) error,
 ) error {
 	if err := r.query.Done(); err != nil {
 		return err
 	}
-	as := &auth.Request{Request: r.Request.Request, Caller: guardian, Route: r.Route}
-	how := cluster.Read{MinIndex: max(guardian.Trace().Index, r.minIndex)}
 	report := s.Notices.LeadersReport(r.Context())
-	read := func() error {
+	read := func(i int) error {
+		as := &auth.Request{Request: r.Request.Request, Caller: guardians[i], Route: r.Route}
+		how := cluster.Read{MinIndex: max(as.Trace().Index, r.minIndex)}
 		return readToday(as, how, &l.Live, func(tx *access.Scope, today attendance.Day) error {
 			child, err := link.ReadChild(tx, days(today), l.Incomplete, report)
 			if err != nil {
 				return err
 			}
-			return f(tx, child)
+			return f(i, tx, child)
 		})
 	}
 
-	l.Incomplete = l.Incomplete || s.Incomplete() != 0
-	if err := read(); err != nil || !l.Live.Stale || l.Incomplete {
-		return err
+	l.Incomplete = s.Incomplete() != 0
+	for i := range guardians {
+		err := read(i)
+		if err == nil && l.Live.Stale && !l.Incomplete { // Only the read itself reports that it is stale.
+			l.Incomplete = true
+			err = read(i)
+		}
+		if err != nil {
+			return err
+		}
 	}
-	l.Incomplete = true // Only the read itself reports that it is stale.
-	return read()
+	return nil
 }
 
 // familyToday returns the running day of a child with some requests.
@@ -133,7 +143,8 @@ func familyNote(n link.Request) ui.Note { return plainNote(attendance.Fact{ID: n
 // readChildPage reads the history of one child. A date outside the school year selects the present month.
 func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 	day, _ := r.query.Day("date")
-	if err := s.readChild(r, r.Caller, link.Year, &d.FamilyLive, func(tx *access.Scope, child link.Child) error {
+	own := []*access.Caller{r.Caller}
+	if err := s.readChildren(r, own, link.Year, &d.FamilyLive, func(_ int, tx *access.Scope, child link.Child) error {
 		offer, err := notices.ReadOffer(tx, r.Caller, s.ItemKeys)
 		if err != nil {
 			return err
@@ -230,14 +241,19 @@ func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
 }
 
 func requestChildsLeave(r *request, in *form, _ *ui.FamilyChild) (next, error) {
-	n, err := in.note("code").Note()
+	return done(childPath, "requested"), requestAsGuardian(r, in.key, in.note("code"))
+}
+
+// requestAsGuardian requests the leave that the fields of a note describe.
+func requestAsGuardian(r *request, key string, fields facts.Form) error {
+	n, err := fields.Note()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	leave := link.Leave{
 		Dates: n.Dates, Code: n.Code, Text: n.Text, From: n.From, Until: n.Until, Continuous: n.Continuous,
 	}
-	return done(childPath, "requested"), link.RequestLeave(r.Context(), r.Caller, in.key, leave)
+	return link.RequestLeave(r.Context(), r.Caller, key, leave)
 }
 
 func withdrawRequest(r *request, in *form, _ *ui.FamilyChild) (next, error) {

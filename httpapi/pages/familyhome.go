@@ -49,21 +49,19 @@ func (s *Site) readFamily(r *request, d *ui.FamilyHome) error {
 		return err
 	}
 
-	code := ui.Code(cmp.Or(d.Values.Get("code"), r.query.Text("code")))
-	if code != ui.Excused {
-		code = ui.Sick
+	d.Cards = make([]ui.FamilyCard, len(known))
+	read := func(i int, tx *access.Scope, child link.Child) (err error) {
+		d.Cards[i], err = readCard(tx, child)
+		return err
 	}
-	for _, guardian := range known {
-		var card ui.FamilyCard
-		if err := s.readChild(r, guardian, link.Weeks, &d.FamilyLive, func(tx *access.Scope, c link.Child) (err error) {
-			card, err = readCard(tx, c)
-			return err
-		}); err != nil {
-			return err
-		}
-		d.Cards = append(d.Cards, card)
-		if guardian == r.Caller {
-			d.Report = &ui.FamilyReport{FamilyCard: card, Code: code}
+	if err := s.readChildren(r, known, link.Weeks, &d.FamilyLive, read); err != nil {
+		return err
+	}
+
+	if i := slices.Index(known, r.Caller); i >= 0 {
+		d.Report = &ui.FamilyReport{FamilyCard: d.Cards[i], Code: ui.Sick}
+		if ui.Code(cmp.Or(d.Values.Get("code"), r.query.Text("code"))) == ui.Excused {
+			d.Report.Code = ui.Excused
 		}
 	}
 	return nil
@@ -128,10 +126,5 @@ func reportChild(r *request, in *form, _ *ui.FamilyHome) (next, error) {
 	if when != "span" {
 		fields["first"], fields["last"] = when, when
 	}
-	n, err := fields.Note()
-	if err != nil {
-		return nil, err
-	}
-	leave := link.Leave{Dates: n.Dates, Code: n.Code, Text: n.Text}
-	return done(auth.FamilyPath, "requested"), link.RequestLeave(r.Context(), r.Caller, in.key, leave)
+	return done(auth.FamilyPath, "requested"), requestAsGuardian(r, in.key, fields)
 }

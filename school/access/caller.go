@@ -287,6 +287,14 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	return command, nil
 }
 
+// View runs f on the state within the budget of a read. It checks no rights.
+func (n *Cluster) View(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) error {
+	ctx, cancel := context.WithTimeout(ctx, n.Budget)
+	defer cancel()
+	_, err := n.Node.Read(ctx, how, f)
+	return err
+}
+
 // Submit proposes a command and waits for the decision within the budget.
 func (n *Cluster) Submit(ctx context.Context, command attendance.Command) (cluster.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, n.Budget)

@@ -29,7 +29,7 @@ var (
 
 // CheckKey returns nil if a code is that of a key that can be used. It changes nothing.
 func CheckKey(ctx context.Context, n *access.Cluster, code string) error {
-	return view(ctx, n, cluster.Read{}, func(tx *store.ReadTx) error {
+	return n.View(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		key, err := readKey(tx, code, attendance.MillisOf(n.Clock.Now()))
 		if err != nil {
 			return err
@@ -83,7 +83,7 @@ func UseKey(ctx context.Context, n *access.Cluster, code, press string) (tokens 
 	use := keyUse{cluster: n, code: code, prefix: fmt.Sprintf("%x-", sum[:12])}
 	for tokens == nil {
 		var next attendance.Command
-		if err := view(ctx, n, access.Strong, func(tx *store.ReadTx) (err error) {
+		if err := n.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 			tokens, next, err = use.read(tx)
 			return err
 		}); err != nil {
@@ -186,12 +186,4 @@ func (u keyUse) submit(ctx context.Context, command attendance.Command) error {
 		return access.ErrNoLink
 	}
 	return nil
-}
-
-// view runs f on the state within the budget of a read.
-func view(ctx context.Context, n *access.Cluster, how cluster.Read, f func(*store.ReadTx) error) error {
-	ctx, cancel := context.WithTimeout(ctx, n.Budget)
-	defer cancel()
-	_, err := n.Node.Read(ctx, how, f)
-	return err
 }

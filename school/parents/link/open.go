@@ -45,7 +45,7 @@ type Entrance struct {
 
 // Find returns the entrance of the link of a visit, or access.ErrNoLink. It changes nothing.
 func Find(ctx context.Context, n *access.Cluster, v Visit, how cluster.Read) (e Entrance, err error) {
-	err = view(ctx, n, how, func(tx *store.ReadTx) (err error) {
+	err = n.View(ctx, how, func(tx *store.ReadTx) (err error) {
 		today, _ := tx.Params().Zone.Day(attendance.MillisOf(n.Clock.Now()))
 		e, err = readEntrance(tx, v, today)
 		return err

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -62,7 +63,7 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 // compose judges the letter again. It returns the message of a reserved notice, without a text if that message would
 // be wrong now.
 func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.Message, err error) {
-	err = readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
+	err = s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) error {
 		v := s.view(tx)
 		p, err := v.plan(reserved.UserID, reserved.Day)
 		if err != nil || tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) != s.tenure.version {
@@ -222,7 +223,7 @@ func (s *Sender) record(ctx context.Context) error {
 	for s.unrecorded != nil {
 		last := s.unrecorded
 		var stored store.Notice
-		err := readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) (err error) {
+		err := s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 			stored, err = tx.Notice(last.result.ID)
 			return err
 		})

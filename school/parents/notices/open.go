@@ -25,7 +25,7 @@ var keptSince = items.Plain[uint64]("open_notices")
 // beginKeeping stores keptSince, unless it exists.
 func (s *Sender) beginKeeping(ctx context.Context) error {
 	var seq, version uint64
-	err := readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) error {
+	err := s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) error {
 		seq, version = tx.Meta().Seq, tx.ItemVersion(keptSince.Name())
 		return nil
 	})

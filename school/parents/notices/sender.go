@@ -248,7 +248,7 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 	heard, away := s.gatherSigns(ctx)
 	reasons := s.cfg.Incomplete()
-	return readStrong(ctx, &s.cfg.Cluster, func(tx *store.ReadTx) (err error) {
+	return s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
 		in := inspection{view: s.view(tx), watcher: &s.tenure.watcher, reasons: reasons, away: away}
 		if err := s.tenure.follow(in.view); err != nil {
 			return err
@@ -266,13 +266,6 @@ func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 		}
 		return nil
 	})
-}
-
-func readStrong(ctx context.Context, c *access.Cluster, f func(*store.ReadTx) error) error {
-	ctx, cancel := context.WithTimeout(ctx, c.Budget)
-	defer cancel()
-	_, err := c.Node.Read(ctx, access.Strong, f)
-	return err
 }
 
 // order compares notices for sending: retractions and illnesses go first, then confirmations, because they make

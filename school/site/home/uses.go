@@ -49,7 +49,11 @@ func (x *Uses) Own(s *access.Scope) ([]Use, error) {
 	defer x.mu.Unlock()
 	rebuild := func(tx *store.ReadTx) (uint64, error) {
 		x.byKind = make(map[useKind][]Use)
-		return lastBefore(tx, since)
+		first, err := tx.FirstSince(since)
+		if err != nil {
+			return 0, err
+		}
+		return max(first, 1) - 1, nil
 	}
 	if err := x.events.Follow(s.ReadTx, store.Indexer{Rebuild: rebuild, Apply: x.apply}); err != nil {
 		return nil, err
@@ -59,25 +63,6 @@ func (x *Uses) Own(s *access.Scope) ([]Use, error) {
 	all := slices.Concat(x.byKind[useKind{user, access.SignInAction}], x.byKind[useKind{user, access.DownloadAction}])
 	slices.SortFunc(all, func(a, b Use) int { return cmp.Compare(b.seq, a.seq) })
 	return slices.DeleteFunc(all, func(u Use) bool { return u.At < since }), nil
-}
-
-// lastBefore returns the seq of the newest event before a time, or that before the oldest event.
-func lastBefore(tx *store.ReadTx, t attendance.Millis) (uint64, error) {
-	m := tx.Meta()
-	low, high := max(m.FirstSeq, 1)-1, m.Seq
-	for low < high {
-		middle := high - (high-low)/2
-		e, err := tx.Event(middle)
-		if err != nil {
-			return 0, err
-		}
-		if e.At < t {
-			low = middle
-		} else {
-			high = middle - 1
-		}
-	}
-	return low, nil
 }
 
 func (x *Uses) apply(_ *store.ReadTx, e attendance.Event) error {
