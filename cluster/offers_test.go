@@ -77,18 +77,19 @@ func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 type tomorrow struct {
 	*group
 	faults *faults.Faults
+	day    attendance.Day
 }
 
 func newTomorrow(t *testing.T) tomorrow {
 	g, f := newAlone(t)
-	return tomorrow{g, f}
+	// The node's first start must lie on an earlier day, also if midnight passes before its first restart.
+	today, _ := attendance.DefaultParams().Zone.Day(attendance.MillisOf(time.Now().Add(time.Hour)))
+	return tomorrow{g, f, today + 1}
 }
 
 // offset returns the error of a clock that shows a time of tomorrow. 30:00 is 06:00 on the day after.
-func (tomorrow) offset(hours, minutes attendance.Minute) time.Duration {
-	zone := attendance.DefaultParams().Zone
-	today, _ := zone.Day(attendance.MillisOf(processStart))
-	return time.Until(zone.At(today+1, hours*60+minutes).Time())
+func (n tomorrow) offset(hours, minutes attendance.Minute) time.Duration {
+	return time.Until(attendance.DefaultParams().Zone.At(n.day, hours*60+minutes).Time())
 }
 
 func (n tomorrow) startAt(hours, minutes attendance.Minute) {
