@@ -16,7 +16,10 @@ for (const name of await readdir(out)) {
 const entries = (await readdir(new URL("src/", import.meta.url)))
   .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts") && !name.endsWith(".d.ts"))
   .map((name) => `src/${name}`);
-const sheets = ["app.css", "more.css", "desk.css", "kiosk.css", "wall.css", "printed.css", "family.css", "cluster.css", "dashboard.css", "docs.css", "papers.css"];
+const sheets = [
+  "app.css", "more.css", "desk.css", "office.css", "kiosk.css", "wall.css", "printed.css", "family.css", "cluster.css", "dashboard.css", "docs.css",
+  "papers.css",
+];
 
 await build({
   absWorkingDir: new URL(".", import.meta.url).pathname,

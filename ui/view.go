@@ -3,11 +3,12 @@ package ui
 // view is the data of a template: the frame and the content.
 type view struct {
 	Frame
-	Page  any
-	Title string // "" for a part of a page
-	Desk  bool
-	Lean  bool
-	Help  string // address of the page's section in the guide
+	Page   any
+	Title  string // "" for a part of a page
+	Desk   bool
+	Office bool
+	Lean   bool
+	Help   string // address of the page's section in the guide
 
 	Heading    string // stands in the header instead of Title; "" for none
 	Above      string // the line above the heading; "" for the name of the way back, or else the date
@@ -27,6 +28,11 @@ var viewFuncs = map[string]any{
 	// desk is titled for a page with the style sheet of the desks.
 	"desk": func(v view, title string) view {
 		v.Title, v.Desk = title, true
+		return v
+	},
+	// office is titled for a page with the administrator's style sheet.
+	"office": func(v view, title string) view {
+		v.Title, v.Office = title, true
 		return v
 	},
 	// lean is titled for a page that needs only the first style sheet.
