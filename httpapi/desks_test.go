@@ -202,7 +202,7 @@ func TestMyClassListsRequestsFirstAndUndoesEachTap(t *testing.T) {
 	s.form(citraID, "/history", "code=sick&text=demam&first="+monday, http.StatusSeeOther)
 	const class = "/groups/1"
 	before := []string{
-		"person-5: Citra requests sick leave 07:05 · demam – Approve",
+		"person-5: Citra reported sick 07:05 · demam – Approve",
 		"person-4: Budi absent 2 days in a row – S I", // Sunday is no school day
 		"person-3: Ani Not here yet – S I",
 	}
@@ -305,7 +305,7 @@ func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 	s.must(citraID, "POST /notes", `{"first":"2026-11-23","last":"2026-11-24","code":"sick"}`)
 	s.press(teacherID, "/desk", "approved")
 	s.wantRows(teacherID, "/desk",
-		"leave-5: Citra X-2 · requests sick leave 23 Nov 2026 – 24 Nov 2026 – S I", "leave-4: Budi X-2 · Excused I Undo")
+		"leave-5: Citra X-2 · reported sick 23 Nov 2026 – 24 Nov 2026 – S I", "leave-4: Budi X-2 · Excused I Undo")
 }
 
 func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {

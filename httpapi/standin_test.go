@@ -218,7 +218,7 @@ func TestStandInHasNothingElse(t *testing.T) {
 		t.Errorf("the overview has another class: %s", wordsOf(page))
 	}
 	wantParts(t, string(s.must(theSubstitute, "GET /days?group_id=1&date="+jan13, "").body), `"user_id":3`)
-	s.wantRequests(theSubstitute, "/", "request-1: Ani requests sick leave 07:20 Approve")
+	s.wantRequests(theSubstitute, "/", "request-1: Ani reported sick 07:20 Approve")
 	s.must(theSubstitute, "POST /checkins", `{"user_id":4,"type":"in"}`)
 	for _, path := range []string{
 		"/groups/2", "/groups/2/roll-call", "/desk", "/people/3/days/" + jan12, "/people/3/guardians",
