@@ -376,6 +376,10 @@ func (b PutUser) canon(c codec) {
 	for _, id := range b.Identifiers {
 		c.fields((*uint8)(&id.Kind), &id.Value)
 	}
+	if b.Nickname != nil {
+		c.w.Uint(0) // no kind of identifier
+		c.fields(b.Nickname)
+	}
 	if b.NonTeaching != nil { // One byte is shorter than any identifier.
 		c.fields(b.NonTeaching)
 	}
@@ -473,8 +477,8 @@ func (u *User) canon(c codec) {
 	needed := func() bool {
 		return u.Sex != 0 || cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Card, u.MachinePIN, u.Dapodik) != ""
 	}
-	version := c.layout(needed(), u.Erased, u.PrintedCard != "", u.NonTeaching)
-	u.Erased, u.NonTeaching = version == 3, version == 5
+	version := c.layout(needed(), u.Erased, u.PrintedCard != "", u.NonTeaching, u.Nickname != "")
+	u.Erased = version == 3
 	c.fields(&u.ID)
 	c.personalFields(&u.Name, &u.Email)
 	c.fields((*uint8)(&u.Role), &u.Active, &u.SessionEpoch, &u.CreatedAt, &u.UpdatedAt)
@@ -489,6 +493,11 @@ func (u *User) canon(c codec) {
 		c.requireExtension(u.PrintedCard != "" || c.erased())
 	case 5:
 		c.personalFields(&u.PrintedCard)
+		u.NonTeaching = true
+	case 6:
+		c.personalFields(&u.PrintedCard, &u.Nickname)
+		c.fields(&u.NonTeaching)
+		c.requireExtension(u.Nickname != "" || c.erased())
 	}
 }
 

@@ -296,9 +296,13 @@ func examples() []example {
 	}
 	clerk := identifiedUser
 	clerk.Role, clerk.NonTeaching = Teacher, true
+	called := clerk
+	called.Nickname = "Bu Dewi"
 	return append(out,
 		example{"user who does not teach", clerk},
 		example{"body put_user who does not teach", PutUser{UserID: 8, NonTeaching: new(true)}},
+		example{"user with a nickname", called},
+		example{"body put_user with a nickname", PutUser{UserID: 8, Nickname: &called.Nickname}},
 	)
 }
 

@@ -30,14 +30,16 @@ func checkIDs(ids []uint64) error {
 
 // CheckName returns an invalid.Field named name unless s can be the name of a user, a group or
 // a token.
-func CheckName(s string) error {
+func CheckName(s string) error { return checkName("name", s) }
+
+func checkName(field, s string) error {
 	if s == "" {
-		return invalid.New("name", invalid.Missing)
+		return invalid.New(field, invalid.Missing)
 	}
 	if s[0] == ' ' || s[len(s)-1] == ' ' {
-		return invalid.New("name", invalid.Spaces)
+		return invalid.New(field, invalid.Spaces)
 	}
-	return CheckText("name", s, MaxName)
+	return CheckText(field, s, MaxName)
 }
 
 // CheckText returns an invalid.Field unless s is one line of UTF-8 with at most maxBytes bytes.

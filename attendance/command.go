@@ -247,6 +247,9 @@ func levelOf(body Body) uint32 {
 	case Join, UndoPromotion, BeginDay:
 		return PeopleLevel
 	case PutUser:
+		if b.Nickname != nil {
+			return NicknameLevel
+		}
 		if b.NonTeaching != nil {
 			return NonTeachingLevel
 		}

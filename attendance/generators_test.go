@@ -100,6 +100,9 @@ func anyUser(t *rapid.T) User {
 		u.PrintedCard = anyText(t)
 	}
 	u.NonTeaching = anyBool(t)
+	if anyBool(t) {
+		u.Nickname = anyText(t)
+	}
 	return u
 }
 
@@ -444,6 +447,9 @@ func validBody(t *rapid.T, op Op) Body {
 		}
 		if anyBool(t) {
 			b.NonTeaching = new(anyBool(t))
+		}
+		if anyBool(t) {
+			b.Nickname = new(rapid.SampledFrom([]string{"", validName(t)}).Draw(t, "nickname"))
 		}
 		return b
 	case OpDeactivateUser:

@@ -8,8 +8,14 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// NonTeachingLevel is the lowest command level with PutUser.NonTeaching.
-const NonTeachingLevel = 16
+// The lowest command levels with PutUser.NonTeaching and PutUser.Nickname.
+const (
+	NonTeachingLevel = 16
+	NicknameLevel    = 16
+)
+
+// CalledName returns the name to address the user by: the nickname, or else the name.
+func (u User) CalledName() string { return cmp.Or(u.Nickname, u.Name) }
 
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that
 // two concurrent changes both take effect.
@@ -23,6 +29,7 @@ type PutUser struct {
 	Sex          Sex
 	Identifiers  []Identifier // to set, by kind; an empty value removes one
 	NonTeaching  *bool        // a user with another role than Teacher loses the mark
+	Nickname     *string      // "" removes it
 }
 
 // SetIdentifier adds the change of an identifier to the command. An empty value removes the identifier.
@@ -48,6 +55,9 @@ func (b PutUser) Apply(u User) User {
 		u.NonTeaching = *b.NonTeaching
 	}
 	u.NonTeaching = u.NonTeaching && u.Role == Teacher
+	if b.Nickname != nil {
+		u.Nickname = *b.Nickname
+	}
 
 	for _, id := range b.Identifiers {
 		// A printed card stays until it is removed. Else two administrators who print at once would void a sheet.
@@ -65,7 +75,9 @@ func (b PutUser) IsEmpty() bool {
 }
 
 // extended reports whether the command has fields of PeopleLevel or a later one.
-func (b PutUser) extended() bool { return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil }
+func (b PutUser) extended() bool {
+	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil
+}
 
 // DeactivateUser ends the rights and sessions of a user. Earlier records stay.
 type DeactivateUser struct{ UserID uint64 }
@@ -113,6 +125,11 @@ func (b PutUser) check() error {
 			return errors.New("kinds of identifiers need to be known, ascending and different")
 		}
 		if err := id.check(); err != nil && id.Value != "" {
+			return err
+		}
+	}
+	if b.Nickname != nil && *b.Nickname != "" {
+		if err := checkName("nickname", *b.Nickname); err != nil {
 			return err
 		}
 	}

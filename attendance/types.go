@@ -172,6 +172,7 @@ var sexNames = map[Sex]string{0: "", Male: "male", Female: "female"}
 type User struct {
 	ID           uint64
 	Name         string
+	Nickname     string // such as "Bu Dewi"; "" for none. See [User.CalledName].
 	Sex          Sex
 	Role         Role
 	Active       bool

@@ -271,7 +271,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 		}
 		b := PutUser{
 			UserID: m.UserId, Name: m.Name, Email: m.Email, Role: Role(m.Role), PasswordHash: m.PasswordHash,
-			Sex: Sex(m.Sex), NonTeaching: m.NonTeaching,
+			Sex: Sex(m.Sex), NonTeaching: m.NonTeaching, Nickname: m.Nickname,
 		}
 		for i, kind := range m.IdentifierKinds {
 			b.Identifiers = append(b.Identifiers, Identifier{IdentifierKind(kind), m.IdentifierValues[i]})
@@ -467,7 +467,7 @@ func (b PutUser) wire() message {
 	m := &pb.PutUser{
 		UserId: b.UserID, Name: b.Name, Email: b.Email, Role: uint32(b.Role), PasswordHash: b.PasswordHash,
 		Active: b.Active != nil && *b.Active, KeepActive: b.Active == nil, Sex: uint32(b.Sex),
-		NonTeaching: b.NonTeaching,
+		NonTeaching: b.NonTeaching, Nickname: b.Nickname,
 	}
 	for _, id := range b.Identifiers {
 		m.IdentifierKinds = append(m.IdentifierKinds, byte(id.Kind))

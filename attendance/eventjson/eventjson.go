@@ -238,6 +238,9 @@ func (w *writer) user(u attendance.User) {
 	w.flag("erased", u.Erased)
 	w.time("created_at", u.CreatedAt)
 	w.time("updated_at", u.UpdatedAt)
+	if u.Nickname != "" {
+		w.string("nickname", u.Nickname)
+	}
 	if u.Sex != 0 {
 		w.string("sex", u.Sex.String())
 	}

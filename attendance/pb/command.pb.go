@@ -641,7 +641,8 @@ type PutUser struct {
 	IdentifierKinds  []byte   `protobuf:"bytes,9,opt,name=identifier_kinds,json=identifierKinds,proto3" json:"identifier_kinds,omitempty"`     // one byte for each value
 	IdentifierValues []string `protobuf:"bytes,10,rep,name=identifier_values,json=identifierValues,proto3" json:"identifier_values,omitempty"` // empty removes
 	// Since level 16:
-	NonTeaching   *bool `protobuf:"varint,11,opt,name=non_teaching,json=nonTeaching,proto3,oneof" json:"non_teaching,omitempty"`
+	NonTeaching   *bool   `protobuf:"varint,11,opt,name=non_teaching,json=nonTeaching,proto3,oneof" json:"non_teaching,omitempty"`
+	Nickname      *string `protobuf:"bytes,12,opt,name=nickname,proto3,oneof" json:"nickname,omitempty"` // empty removes
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -751,6 +752,13 @@ func (x *PutUser) GetNonTeaching() bool {
 		return *x.NonTeaching
 	}
 	return false
+}
+
+func (x *PutUser) GetNickname() string {
+	if x != nil && x.Nickname != nil {
+		return *x.Nickname
+	}
+	return ""
 }
 
 type DeactivateUser struct {
@@ -2907,7 +2915,7 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"bySchedule\x12\x1b\n" +
 	"\tcard_kind\x18\x18 \x01(\rR\bcardKind\x12!\n" +
 	"\ffrom_outside\x18\x19 \x01(\bR\vfromOutside\x12\x19\n" +
-	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\xe1\x02\n" +
+	"\bin_doubt\x18\x1a \x01(\bR\ainDoubt\"\x8f\x03\n" +
 	"\aPutUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x14\n" +
@@ -2921,8 +2929,10 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x10identifier_kinds\x18\t \x01(\fR\x0fidentifierKinds\x12+\n" +
 	"\x11identifier_values\x18\n" +
 	" \x03(\tR\x10identifierValues\x12&\n" +
-	"\fnon_teaching\x18\v \x01(\bH\x00R\vnonTeaching\x88\x01\x01B\x0f\n" +
-	"\r_non_teaching\")\n" +
+	"\fnon_teaching\x18\v \x01(\bH\x00R\vnonTeaching\x88\x01\x01\x12\x1f\n" +
+	"\bnickname\x18\f \x01(\tH\x01R\bnickname\x88\x01\x01B\x0f\n" +
+	"\r_non_teachingB\v\n" +
+	"\t_nickname\")\n" +
 	"\x0eDeactivateUser\x12\x17\n" +
 	"\auser_id\x18\x01 \x01(\x04R\x06userId\"K\n" +
 	"\vSetPassword\x12\x17\n" +
