@@ -123,7 +123,7 @@ func TestPupilsWhoOnlyCheckInAreNotMarked(t *testing.T) {
 	s.wantWords(teacherID, day, "!no check-out")
 	s.wantWords(aniID, "/", "!I'm leaving")
 	s.wantWords(teacherID, "/check-in", "I'm leaving")
-	wantParts(t, s.page(adminID, "/admin/data"), `href="/admin/cards"`)
+	wantParts(t, s.page(adminID, "/admin/data"), `href="/admin/people"`)
 
 	s.form(adminID, "/admin/params/check-out", "check_out=yes", http.StatusSeeOther)
 	s.wantWords(teacherID, day, "no check-out")

@@ -20,7 +20,7 @@ func TestSchoolWithoutAGateIsNotAskedForCardsKiosksOrCheckOuts(t *testing.T) {
 	}{
 		{adminID, "/admin/checklist", `id="step-cards"`},
 		{adminID, "/admin/checklist", `id="step-kiosk"`},
-		{adminID, "/admin/data", `href="/admin/cards"`},
+		{adminID, "/records", `href="/doubts"`},
 		{adminID, "/admin/restored", `href="/admin/cards"`},
 		{teacherID, "/groups/1", "no check-out"},
 		{teacherID, "/groups?show=all", "no check-out"},

@@ -46,12 +46,9 @@ func adminPages() map[string]any {
 	gone := ui.Person{ID: 4, Name: "Gone", Login: "gone@b", Role: "teacher"}
 	edit := map[string]string{"name": bad, "role": "student", "nis": bad}
 	people := []ui.Person{ani, gone}
-	tabs := ui.Tabs{Current: "records", Items: []ui.NavItem{
-		{Key: "records", Href: "/records"}, {Key: "reviews", Href: "/reviews"},
-	}}
 	rows := []ui.Row{{Name: bad, Kind: "in", At: at, Seen: at.Add(-time.Minute), Node: "n1", ID: 7, User: 3, Offline: true}, {Name: "Budi", Kind: "out", At: at}}
 	hub := ui.MenuGroup{Key: "today"}
-	const keys = "records reviews cluster people groups import audit journal params tokens export"
+	const keys = "records reviews cluster people groups time audit profile tokens export"
 	for key := range strings.FieldsSeq(keys) {
 		item := ui.HubItem{Key: key, Href: "/x", Count: 3, Icon: "list", Urgent: key == "reviews"}
 		hub.Items = append(hub.Items, item)
@@ -97,7 +94,7 @@ func adminPages() map[string]any {
 	}
 	reviews := ui.Reviews{
 		Inputs: ui.Inputs{Form: ui.Form{Key: "k", Problem: "too_old", Wrong: []string{"note"}}, Stale: true},
-		Tabs:   tabs, Decide: true, At: 7, Note: bad, List: list,
+		Decide: true, At: 7, Note: bad, List: list,
 	}
 	reviews.Outages = []ui.Outage{{First: at, Last: at, Others: 2, Seqs: []uint64{8, 9}, Names: []string{bad, "Budi"}}}
 	for _, reason := range []string{"", "too_old", "clock_suspect", "of_tomorrow"} {
@@ -152,7 +149,7 @@ func adminPages() map[string]any {
 	}
 	unavailable := ui.Inputs{Form: ui.Form{Problem: "target_unavailable"}}
 	records := ui.Records{
-		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, Tabs: tabs, List: list,
+		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, List: list,
 		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", User: 3},
 		Person: bad, Days: []ui.Day{{Rows: rows}}, Sparse: true,
 	}
@@ -164,9 +161,9 @@ func adminPages() map[string]any {
 		"menu":       ui.AdminMenu{Key: "admin", Groups: []ui.MenuGroup{hub}},
 		"me":         ui.Me{Groups: []ui.MenuGroup{hub}},
 		"records":    records,
-		"no records": ui.Records{Tabs: ui.Tabs{Items: tabs.Items}},
+		"no records": ui.Records{},
 		"bad records": ui.Records{
-			Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}}, Tabs: tabs,
+			Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
 		},
 		"people": ui.People{
 			Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Rows: people, Total: 2, List: list,
@@ -245,7 +242,7 @@ func adminPages() map[string]any {
 			People: []ui.Link{{Name: bad, Href: "/admin/audit?who=3"}}, Types: eventTypes,
 		},
 		"reviews":    reviews,
-		"no reviews": ui.Reviews{Inputs: ui.Inputs{Form: other}, Tabs: tabs},
+		"no reviews": ui.Reviews{Inputs: ui.Inputs{Form: other}},
 		"journal":    journal,
 		"schedule":   ui.Schedule{Inputs: ui.Inputs{Form: wrong}, ID: 1, Simplifies: true, Versions: make([]ui.Version, 2)},
 		"calendar":   ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Past: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}}},

@@ -1,34 +1,6 @@
 package ui
 
-import (
-	"slices"
-	"strings"
-	"time"
-)
-
-// ServerTab is a tab of the page of the servers. Its key selects the text servertab.KEY.
-type ServerTab struct {
-	Key, Href    string
-	IsForTeacher bool
-}
-
-// serverTabs are in the order of the header.
-var serverTabs = []ServerTab{
-	{Key: "live", Href: "/cluster", IsForTeacher: true},
-	{Key: "queue", Href: "/admin/queue"},
-	{Key: "online", Href: "/online", IsForTeacher: true},
-	{Key: "clock", Href: "/admin/clock"},
-}
-
-// IsServerTab reports whether a path is that of a tab of the servers, or of one of its forms.
-func IsServerTab(path string) bool {
-	return slices.ContainsFunc(serverTabs, func(t ServerTab) bool { return strings.HasPrefix(path+"/", t.Href+"/") })
-}
-
-// ServerTabs returns the tabs of the servers that the user may open at school.
-func (f Frame) ServerTabs() []ServerTab {
-	return slices.DeleteFunc(slices.Clone(serverTabs), func(t ServerTab) bool { return !t.IsForTeacher && !f.Admin() })
-}
+import "time"
 
 // Cluster is the page about the cluster.
 type Cluster struct {

@@ -9,6 +9,9 @@ type Frame struct {
 	Nav    []NavItem
 	Tab    NavItem // to which the page belongs; zero for none
 	Below  bool    // the page is not that of Tab itself, and leads back to it
+	Parent NavItem // of which the page is a part, and to which it leads back; its key selects the text hub.KEY
+	Tabs   Tabs    // in the header; zero for none
+	TabsOf string  // the page that has Tabs, as the end of the key of the text hub.KEY
 	Here   string  // URL for the language links; "" for that of the first page
 	Pulse  Pulse
 	School string    // "" if it has no name yet

@@ -11,7 +11,7 @@ type List struct {
 // Link is a hyperlink to another page. The secret address of a guardian is in GuardianLinks.
 type Link struct{ Name, Href string }
 
-// Tabs links the lists for teachers and admins.
+// Tabs link the views of one page.
 type Tabs struct {
 	Items   []NavItem
 	Current string // key of the current item

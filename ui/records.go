@@ -6,7 +6,6 @@ type Records struct {
 	List
 	Downloads // of the whole list
 
-	Tabs   Tabs
 	Filter RecordFilter
 	Person string // name of the only person; "" for all people
 	Days   []Day

@@ -6,7 +6,6 @@ import "time"
 type Reviews struct {
 	Inputs
 	List
-	Tabs     Tabs
 	Decide   bool   // the user may decide
 	At       uint64 // review whose form was sent; 0 for none, or that of an outage
 	Note     string // note in that form

@@ -15,7 +15,6 @@ type view struct {
 	Back       Link   // replaces the way back to the page's tab; zero for none
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
-	ServerTab  string // which of the tabs of the servers the page is; "" for none
 }
 
 // viewFuncs describe a page to its frame, as in: titled . .Page.Name | back "/admin/people" (t "hub.people").
@@ -58,12 +57,6 @@ var viewFuncs = map[string]any{
 	},
 	"ownheading": func(v view) view {
 		v.OwnHeading = true
-		return v
-	},
-	// servertab makes the page a tab of the servers. Their name stands in the header, and the content has the h1.
-	"servertab": func(tab string, v view) view {
-		v.ServerTab, v.OwnHeading = tab, true
-		v.Heading = v.Lang.Text(v.ServersKey())
 		return v
 	},
 }

@@ -24,24 +24,20 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 	}
 }
 
-// adminHomeMenu returns the pages about today and the past.
-func adminHomeMenu(hasLessons bool) []ui.MenuGroup {
-	reports := []ui.HubItem{riskItem, {Key: "timesheets", Href: timesheetsPath, Icon: "clock"}}
-	if hasLessons {
-		reports = append(reports, journalItem)
+// adminHomeMenu returns the pages about today and the past. The journal is for a school with lessons.
+func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
+	groups := menuOf(tx.ReadTx, adminTab, false)
+	for i, g := range groups {
+		groups[i].Items = slices.DeleteFunc(g.Items, func(x ui.HubItem) bool { return x == journalItem && !tx.HasLessons() })
 	}
-	return []ui.MenuGroup{
-		{Key: "today", Items: []ui.HubItem{dashboardItem, {Key: "desk", Href: deskPath, Icon: "desk"}}},
-		{Key: "reports", Items: append(reports, recordsItem, doubtsItem)},
-	}
+	return groups
 }
 
 // readAdminHome reads what waits for the administrator, the checklist that is due, and today's attendance.
 func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	t := s.newTellings(r)
 	err := r.readState(func(tx *access.Scope) (err error) {
-		d.Menu = adminHomeMenu(tx.HasLessons())
-		dropUnoffered(tx.ReadTx, d.Menu)
+		d.Menu = adminHomeMenu(tx)
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
 			return err
 		}

@@ -69,7 +69,7 @@ func workWithoutTab(work []ui.NavItem) (items []ui.HubItem) {
 		}
 	}
 	if slices.ContainsFunc(work, func(w ui.NavItem) bool { return w != todayTab && w != journalTab }) {
-		items = append(items, dashboardItem, riskItem, reviewsItem, doubtsItem)
+		items = append(items, dashboardItem, riskItem, reviewsItem)
 	}
 
 	tabs := tabsOf(work)

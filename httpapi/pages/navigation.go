@@ -96,7 +96,8 @@ func tabOf(f ui.Frame, key, path string) ui.NavItem {
 	case key == riskTab.Key && f.Nav[0] == dashboardTab: // The overview leads to the pupils at risk.
 		return dashboardTab
 	case f.Admin() && !slices.Contains([]string{"me", "home", "history", "account"}, key):
-		return adminTabOf(path)
+		menu, _ := locate(path)
+		return menu
 	}
 	return meTab
 }

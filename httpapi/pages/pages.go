@@ -166,8 +166,9 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 func (s *Site) screen(r *auth.Request, status int, active string, page any) error {
 	f := s.frame(r)
 	s.addVerdict(r, &f)
+	var hidden []string
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		f.School = tx.Params().School
+		f.School, hidden = tx.Params().School, unoffered(tx)
 		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
 		var errCopy, errLetterhead, errNav error
 		f.IsCopy, errCopy = backups.IsCopy(tx)
@@ -185,6 +186,9 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	path := r.HTTP.URL.Path
 	f.Tab = tabOf(f, active, path)
 	f.Below = f.Tab.Href != "" && f.Tab.Href != path
+	if active != "" {
+		placeIn(&f, path, hidden)
+	}
 	switch page.(type) {
 	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
 		f.Snapshot = f.Here != ""

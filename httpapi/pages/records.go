@@ -33,7 +33,6 @@ func (s *Site) recordRoutes() []auth.Route {
 func (s *Site) readRecords(r *request, d *ui.Records) error {
 	q := r.query
 	l := register.ReadList(q)
-	d.Tabs = tabs("records")
 	d.Filter = ui.RecordFilter{
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"),
 		Node: q.Text("node_id"), User: l.UserID,
@@ -71,13 +70,6 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		d.Days = byDay(rows)
 		return err
 	})
-}
-
-// tabs link the lists for teachers and administrators.
-func tabs(current string) ui.Tabs {
-	return ui.Tabs{Current: current, Items: []ui.NavItem{
-		{Key: "records", Href: recordsPath}, {Key: "reviews", Href: reviewsPath},
-	}}
 }
 
 // nodeNames returns the names of all nodes, and one that was asked for, which may have left.

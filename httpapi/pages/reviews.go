@@ -30,7 +30,7 @@ func (s *Site) reviewRoutes() []auth.Route {
 
 // readReviews lists what must be decided, oldest first. Administrators decide, and one form may have been sent.
 func (s *Site) readReviews(r *request, d *ui.Reviews) error {
-	d.Tabs, d.Decide = tabs("reviews"), r.Kind() == access.Admin
+	d.Decide = r.Kind() == access.Admin
 	err := r.readList(&d.List, reviewsPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
 		page, next, err := checkin.Reviews(tx, after, input.DefaultLimit, false)
 		if err == nil {

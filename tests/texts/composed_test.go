@@ -195,14 +195,15 @@ func ofAdmins(s *source) map[string]values {
 	uses := s.among("school/access", "home.signed_in home.downloaded")
 	secrets := s.from(rules, "printedSecretNames")
 	return map[string]values{
-		"nav.*":   s.from(pages, "NavItem.Key").but("records reviews weeks pupils"),
-		"menu.*":  s.from(pages, "MenuGroup.Key"),
+		"nav.*":   s.from(pages, "NavItem.Key").but("weeks pupils"),
+		"menu.*":  s.from(pages, "MenuGroup.Key", "menuSection.key"),
 		"hub.*":   menu.and(s.among(pages, "weeks pupils")),
 		"about.*": menu,
 		"step.*":  steps,
 		"todo.*":  steps,
 		"sofar.*": steps.but("hours principal front_desk duties address backup sheet"),
 
+		"pagetab.*":   s.from(pages, "pageTab.key"),
 		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("demo/sample", "subject_teacher")).but("stand_in"),
 		"duty.*":      s.from(rules, "dutyNames"),
 		"role.*":      roles,
@@ -265,7 +266,6 @@ func ofServers(s *source) map[string]values {
 		"joinstop.*":   s.from("cluster/join", "Error.Code"),
 		"meaning.*":    s.from("school/site/servers", "Outlook"),
 		"outlook.*":    s.from("school/site/servers", "Outlook"),
-		"servertab.*":  s.from("ui", "ServerTab.Key"),
 		"serverrole.*": s.from("ui", "Role"),
 
 		"pc.backup.*":     s.among(pages, "made old undated none gone failing unknown"),
