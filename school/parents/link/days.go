@@ -11,8 +11,11 @@ func Year(today attendance.Day) attendance.Period {
 	return attendance.Period{Since: today.FirstOfSchoolYear(), Until: today.Month().Until}
 }
 
-// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. They reach over a holiday of two weeks.
-func Weeks(today attendance.Day) attendance.Period { return today.Only().Widen(21) }
+// Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. The coming ones reach over the longest
+// holiday, such as Ramadan with Lebaran next to the end of a school year.
+func Weeks(today attendance.Day) attendance.Period {
+	return attendance.Period{Since: today - 21, Until: today + 100}
+}
 
 // PastDays returns the last n school days up to that of the running session, the earliest first.
 func (c Child) PastDays(n int) (days []attendance.Day) {
