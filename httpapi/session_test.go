@@ -213,3 +213,52 @@ func TestStorageErrors(t *testing.T) {
 	w.want(w.get(0, "/healthz"), http.StatusOK, "")
 	w.want(w.get(0, "/api/v1/cluster/health"), http.StatusOK, "")
 }
+
+func TestDailyUserStaysSignedIn(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	for name, tc := range map[string]struct {
+		user     int
+		after    time.Duration
+		header   string
+		isEnded  bool
+		isLonger bool
+	}{
+		"a pupil after 16 days":   {user: aniID, after: 16 * day, isLonger: true},
+		"a teacher after 29 days": {user: teacherID, after: 29 * day, isLonger: true},
+		"after 14 days":           {user: aniID, after: 14 * day},
+		"after 31 days":           {user: aniID, after: 31 * day},
+		"an administrator":        {user: adminID, after: 11 * time.Hour},
+		"a program":               {user: aniID, after: 16 * day, header: "Authorization"},
+		"an ended session":        {user: aniID, after: 16 * day, isEnded: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t)
+			start, old := w.clock.Now(), w.tokenOf(tc.user)
+			if tc.isEnded {
+				w.want(w.do(tc.user, "DELETE", "/api/v1/session", ""), http.StatusNoContent, "")
+			}
+			header := []string{"Cookie", "hadir_session=" + old}
+			if tc.header != "" {
+				header = []string{tc.header, "Bearer " + old}
+			}
+
+			w.clock.Set(start.Add(tc.after))
+			token := old
+			for _, cookie := range w.do(0, "GET", "/", "", header...).Cookies() {
+				if cookie.Name == "hadir_session" {
+					token = cookie.Value
+				}
+			}
+			if (token != old) != tc.isLonger {
+				t.Fatalf("the browser has a new session: %t", token != old)
+			}
+
+			w.clock.Set(start.Add(40 * day))
+			if w.isValid(old) || w.isValid(token) != tc.isLonger {
+				t.Errorf("after 40 days, the old session is valid: %t; the last one: %t", w.isValid(old), w.isValid(token))
+			}
+		})
+	}
+}

@@ -29,6 +29,11 @@ func (s *Site) agendaRoutes() []auth.Route {
 
 // firstPage opens the caller's first tab, or for a guest the sign-in page.
 func (s *Site) firstPage(r *auth.Request) error {
+	if s.Incomplete() == 0 { // Otherwise the page would wait for the leader in vain.
+		if err := s.Auth.Extend(r); err != nil {
+			s.Log.Info("cannot extend a session", "request", r.ID, "error", err)
+		}
+	}
 	if r.Caller == nil || r.User.Role == attendance.Student {
 		return s.home(r)
 	}
