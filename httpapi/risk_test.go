@@ -117,7 +117,7 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	s.wantPage(s.get(teacherID, "/at-risk?from=2026-12-05&to=2026-12-01"), http.StatusBadRequest, `id="wrong-from"`)
 
 	wantParts(t, wordsOf(s.page(teacherID, "/weeks")), "61.3% attended", "23 Nov 2026 50 9 30 Nov",
-		"X-1 92% attended latest week 50%", "X-2 0% attended")
+		"X-2 · 0% attended latest week 0% X-1 · 92% attended latest week 50%")
 
 	s.wantRows(teacherID, "/pupils?q=cit", "pupil-5: Citra X-2 Summons")
 	s.wantRows(teacherID, "/pupils?q=guru")

@@ -36,6 +36,9 @@ type Class struct {
 	Coming ComingClass // without pupils from the first day on
 }
 
+// OtherRows returns how many rows of Open are not among the missing, whom its heading counts.
+func (c Class) OtherRows() int { return max(0, len(c.Open)-c.Missing()) }
+
 // OffersAllPresent reports whether the page offers the roll call with all members ticked. It does while the roll is not
 // taken and most members have no arrival, as in a school without a gate.
 func (c Class) OffersAllPresent() bool {

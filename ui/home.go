@@ -1,6 +1,9 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // SignIn is the sign-in page.
 type SignIn struct {
@@ -43,6 +46,14 @@ type Today struct {
 	Mark     *Member   // of the present session; nil without a group or a schedule
 	Hours    []Hours   // that session; empty on a day off
 	LateFrom time.Time // zero after the arrival, and after the session
+}
+
+// HasMoreThanMark reports whether a row has something that the mark does not show.
+func (t Today) HasMoreThanMark() bool {
+	return slices.ContainsFunc(t.Rows, func(r Row) bool {
+		isInMark := t.Mark != nil && (r.At.Equal(t.Mark.In) || r.At.Equal(t.Mark.Out))
+		return !isInMark || !r.Seen.IsZero() || r.Offline || !r.Evidence.IsEmpty()
+	})
 }
 
 // Row is one attendance record, or an open claim.

@@ -137,15 +137,15 @@ type Weeks struct {
 	Survey
 	Attended string // in percent; "" without a school day
 	Chart    WeekChart
-	ByClass  []ClassWeeks
-	Partial  bool // days are missing that the user may not see
+	ByClass  []ClassWeeks // the lowest share first
+	Partial  bool         // days are missing that the user may not see
 }
 
 // ClassWeeks is a row of Weeks.
 type ClassWeeks struct {
 	Link
-	Attended string
-	Chart    WeekChart
+	Attended, Latest string // in percent: of all weeks, and of the last one
+	Missed           int    // per mille
 }
 
 // FindPupil is the search for a pupil.

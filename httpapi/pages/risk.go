@@ -225,18 +225,27 @@ func readWeeks(r *request, d *ui.Weeks) error {
 	firstWeek := firstWithSchool(w.Total)
 	d.Chart = ui.WeekChart{Weeks: uiWeeks(&w.Survey, w.Total, firstWeek, lang)}
 
-	for _, c := range w.ByClass {
-		href := address(weeksPath, datesOf(w.Days, "group_id", web.Cursor(c.Class.ID))...)
-		row := ui.ClassWeeks{
-			Link: ui.Link{Name: c.Class.Name, Href: href}, Attended: attended(risk.Sum(c.Weeks...), lang),
-			Chart: ui.WeekChart{Weeks: uiWeeks(&w.Survey, c.Weeks, firstWeek, lang), IsCompact: true},
-		}
-		if row.Attended != "" {
-			d.ByClass = append(d.ByClass, row)
-		}
-	}
+	d.ByClass = uiClassWeeks(w, lang)
 	d.Partial = slices.ContainsFunc(w.ByClass, func(c risk.ClassWeeks) bool { return c.IsPartial })
 	return r.refuseQuery(err)
+}
+
+// uiClassWeeks returns the classes that had school, first the one that has missed the largest share.
+func uiClassWeeks(w *risk.Weeks, lang ui.Lang) (rows []ui.ClassWeeks) {
+	for _, c := range w.ByClass {
+		total := risk.Sum(c.Weeks...)
+		if total.SchoolDays() == 0 {
+			continue
+		}
+		href := address(weeksPath, datesOf(w.Days, "group_id", web.Cursor(c.Class.ID))...)
+		latest := ui.WeekChart{Weeks: uiWeeks(&w.Survey, c.Weeks, 0, lang)}.Latest()
+		rows = append(rows, ui.ClassWeeks{
+			Link: ui.Link{Name: c.Class.Name, Href: href}, Attended: attended(total, lang), Latest: latest.Attended,
+			Missed: total.Rate(1000),
+		})
+	}
+	slices.SortStableFunc(rows, func(a, b ui.ClassWeeks) int { return b.Missed - a.Missed })
+	return rows
 }
 
 // readFoundPupils lists the pupils whom a name or a number fits, each with a link to the present month.
