@@ -407,6 +407,8 @@ var probes = map[string]probe{
 
 	"GET /api/v1/timesheets": {path: "/api/v1/timesheets?user_id={user}"},
 	"GET /timesheets":        {path: "/timesheets?user_id={user}"},
+	"GET /admin/hours":       {want: []int{http.StatusSeeOther}},
+	"GET /admin/calendar":    {want: []int{http.StatusSeeOther}},
 	"GET /admin/hours/own":   {path: "/admin/hours/own?group_id=1"},
 	"POST /admin/hours/own":  button("/admin/hours/own?group_id=1", "usual_from=2099-07-12"),
 

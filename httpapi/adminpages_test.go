@@ -82,6 +82,7 @@ func wantAbsent(t *testing.T, page string, parts ...string) {
 // adminPages are the pages for administrators.
 var adminPages = []string{
 	"/admin/checklist", "/admin/letterhead", "/admin/gateway", "/admin/home", "/admin/bells",
+	"/admin/time", "/admin/calendar/new", "/admin/calendar/import",
 	"/admin/backups", "/admin/backups/sheet", "/admin/restored", "/admin/address/authority",
 	"/admin", "/admin/people", "/admin/people/3", "/admin/people/import", "/admin/groups", "/admin/groups/1", "/admin/audit",
 	"/admin/journal", "/admin/params", "/admin/tokens", "/admin/promotion",

@@ -50,7 +50,7 @@ func TestSpecialHoursNameWhoKeepsTheirOwn(t *testing.T) {
 	s.assignHours(`"user_id":2`, "22:00", "30:00")
 	s.assignHours(fmt.Sprint(`"group_id":`, s.addDepartment("Pramuka", "5")), "15:00", "17:00")
 	const names = "These keep their own hours: X-1, Guru."
-	wantParts(t, s.page(adminID, "/admin/calendar"), names)
+	wantParts(t, s.page(adminID, "/admin/calendar/new"), names)
 
 	s.form(adminID, "/admin/calendar", "name=Ramadan&first=2026-11-16&last=2026-12-16&kind=hours&start=08:00&"+
 		"tolerance=10&absent_from=09:00&end=12:00&end.4=11:00&keep_days_off=on", http.StatusSeeOther)
@@ -85,7 +85,7 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	s.form(adminID, "/admin/calendar", form+"2026-11-19&replaces_class=on", http.StatusSeeOther)
 	s.wantAni("2026-11-18", unknown)
 	s.wantAni("2026-11-19", "no_school")
-	wantParts(t, s.page(adminID, "/admin/calendar"), "the class week stays", "replaces the class week")
+	wantParts(t, s.page(adminID, "/admin/time"), "the class week stays", "replaces the class week")
 
 	s.must(adminID, "POST /special-days", strings.Replace(off, lastFriday+`"`, `2026-11-17","replaces_class":true`, 1))
 	s.wantAni("2026-11-17", "no_school")
@@ -104,7 +104,7 @@ func TestClubOfAnOlderLevelKeepsItsEffect(t *testing.T) {
 	club := s.addDepartment("PKL", "3")
 	off := fmt.Sprintf(`{"name":"Libur","first":%q,"kind":"off","groups":[%v]}`, lastFriday, club)
 	s.setLevel(attendance.ClaimLevel)
-	wantAbsent(t, s.page(adminID, "/admin/calendar"), "replaces_class")
+	wantAbsent(t, s.page(adminID, "/admin/calendar/new"), "replaces_class")
 	first := s.must(adminID, "POST /special-days", off, "Idempotency-Key", key1)
 	s.setLevel(attendance.HoursLevel)
 	retry := s.must(adminID, "POST /special-days", off, "Idempotency-Key", key1)

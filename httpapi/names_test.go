@@ -63,7 +63,7 @@ func TestEveryListHasOneOrderOfNames(t *testing.T) {
 		s.must(adminID, "POST /groups", fmt.Sprintf(`{"name":%q,"kind":"class","members":%s}`, name, members))
 	}
 	for _, path := range []string{
-		"/admin/groups", "/admin/tokens", "/admin/calendar", "/admin/promotion", "/api/v1/recap",
+		"/admin/groups", "/admin/tokens", "/admin/calendar/new", "/admin/promotion", "/api/v1/recap",
 	} {
 		wantOrder(t, path, s.page(adminID, path), classes...)
 	}

@@ -49,9 +49,9 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	s.form(adminID, anisHours, nights, http.StatusSeeOther)
 	s.wantCount("assignments", 4)
 	s.wantCount("schedules", 3)
-	wantParts(t, wordsOf(s.page(adminID, "/admin/hours?q=citra")),
-		"X-1 class From 24 Nov 2026 Monday–Thursday 07:00–12:00", "Friday 07:00–11:00", "; 13:00–16:00",
-		"Ani person From 25 Nov 2026 through 26 Nov 2026 Monday–Friday 22:00–06:00", "Citra X-2")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/time?q=citra")),
+		"X-1, X-2 From 24 Nov 2026: Monday–Thursday 07:00–12:00, 13:00–16:00; Friday 07:00–11:00, 13:00–16:00",
+		"Ani From 25 Nov 2026: Monday–Friday 22:00–06:00 From 27 Nov 2026: the usual hours", "Citra X-2")
 
 	s.setClock("2026-11-26", "12:00")
 	wantParts(t, s.page(adminID, classHours),
@@ -62,7 +62,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	if got := s.letters("user_id=3&from=" + monday + "&to=2026-11-30"); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	wantParts(t, wordsOf(s.page(adminID, "/admin/hours")), "to set its hours. X-1 Hours for one person")
+	wantParts(t, wordsOf(s.timeCard("others", "")), "to set its hours. X-1 X-2 Monday–Thursday")
 }
 
 func TestHoursChangePastLettersOnlyAfterAConfirmation(t *testing.T) {

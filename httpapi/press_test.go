@@ -19,6 +19,8 @@ import (
 // notOffered has the routes of pages that the test cannot reach, each with its reason.
 var notOffered = map[string]string{
 	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
+	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",
+	"GET /admin/calendar":          "an address of release 0.4.0, kept for bookmarks",
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
 	"GET /offline/classes":         "only a script asks for it",
 	"POST /admin/params/gate":      "a form of release 0.4.0",

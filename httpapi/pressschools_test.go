@@ -187,6 +187,7 @@ func (s *livedSchool) setUpSite(t *testing.T) {
 	} else {
 		s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
 	}
+	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom("2027-07-12", splitDay)+`}`) // So a version can be deleted.
 	s.must(adminID, "POST /places", campus)
 	s.setHome(forMembers)
 	put, err := notices.SettingsItem(itemKeys).Put(notices.Settings{

@@ -25,7 +25,8 @@ func TestFourAnswersGiveAnUpgradedSiteItsLetters(t *testing.T) {
 	s.wantPage(s.get(adminID, "/dashboard"), http.StatusOK, "Atur jam sekolah", `<i class="present"></i><i class="not_yet">`)
 	s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK, "belum diatur", `value="07:00"`)
 	for range 2 {
-		page := s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm+"&key="+key1), "/admin/schedule", "fact_saved")
+		s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm+"&key="+key1), "/admin/time", "fact_saved")
+		page := s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK)
 		wantParts(t, page, "Senin–Selasa 06.30–14.15 · terlambat mulai 06.46 · alpa mulai 07.30", `name="end.4" value="11:00"`)
 		wantAbsent(t, page, "lebih rinci", "Hapus")
 	}
@@ -46,10 +47,10 @@ func TestSchedulePageKeepsEarlierDaysAndInvalidInput(t *testing.T) {
 		form := strings.ReplaceAll(weekForm, change[0], change[1]) + "&end.6=12:34"
 		s.wantPage(s.postForm(adminID, "/admin/schedule", form), http.StatusBadRequest, `id="wrong-`+field+`"`, `value="12:34"`)
 	}
-	s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm), "/admin/schedule", "fact_saved")
+	s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm), "/admin/time", "fact_saved")
 	s.wantAni("2026-11-20", "present")
 	s.wantAni(monday, "late 25")
-	s.wantDone(s.postForm(adminID, "/admin/schedule/1/delete", "delete="+monday), "/admin/schedule", "fact_deleted")
+	s.wantDone(s.postForm(adminID, "/admin/schedule/1/delete", "delete="+monday), "/admin/time", "fact_deleted")
 	s.wantAni(monday, "present")
 	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, splitDay)+`}`)
 	s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK, "lebih rinci")
@@ -60,15 +61,17 @@ func TestSpecialHoursKeepWeekendsAndHolidaysFree(t *testing.T) {
 	s := newSchool(t)
 	gate("in", monday, "06:55")(s)
 	const hours = "name=Ramadan&first=2026-11-23&kind=hours&start=06:30&tolerance=5&absent_from=08:00&end=12:00&keep_days_off=on&pick.1=on"
-	s.wantDone(s.postForm(adminID, "/admin/calendar", "name=Nyepi&kind=off&first="+tuesday), "/admin/calendar", "fact_saved")
+	added := s.postForm(adminID, "/admin/calendar", "name=Nyepi&kind=off&first="+tuesday)
+	s.wantDone(added, "/admin/time", "fact_saved")
 	s.wantPage(s.postForm(adminID, "/admin/calendar", hours+"&last=2026-11-01"), http.StatusBadRequest, "wrong-last", "Ramadan")
 	_, confirmed := s.askedLonger(adminID, "/admin/calendar", hours+"&last="+sunday)
 	saved := s.postForm(adminID, "/admin/calendar", hours+"&last="+sunday+confirmed)
-	wantParts(t, s.wantDone(saved, "/admin/calendar", "fact_saved"), "hanya X-1")
+	wantParts(t, s.wantDone(saved, "/admin/time", "fact_saved"), "hanya X-1")
 	s.wantAni(monday, "late 25")
 	s.wantAni(tuesday, "no_school")
 	s.wantAni(sunday, "no_school")
-	wantAbsent(t, s.wantDone(s.postForm(adminID, "/admin/calendar/delete", "delete=1"), "/admin/calendar", "fact_deleted"), "Nyepi")
+	deleted := s.postForm(adminID, "/admin/calendar/delete", "delete=1")
+	wantAbsent(t, s.wantDone(deleted, "/admin/time", "fact_deleted"), "Nyepi")
 	s.wantAni(tuesday, "not_yet")
 }
 
@@ -101,7 +104,7 @@ func TestInterruptedCalendarImportAddsEachTickedDayOnce(t *testing.T) {
 	})
 	s.wantPage(s.postForm(adminID, "/admin/calendar/import", form.Encode()), http.StatusServiceUnavailable, "Baru sebagian", `Pilkada" checked`)
 	s.node.set(func(n *fakeNode) { n.proposeErr = nil })
-	s.wantDone(s.postForm(adminID, "/admin/calendar/import", form.Encode()), "/admin/calendar", "days_imported")
+	s.wantDone(s.postForm(adminID, "/admin/calendar/import", form.Encode()), "/admin/time", "days_imported")
 	if got := ids(s.must(aniID, "GET /special-days", ""), "name"); fmt.Sprint(got) != "[Libur Guru Libur Pilkada]" {
 		t.Errorf("calendar: %v", got)
 	}

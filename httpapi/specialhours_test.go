@@ -30,7 +30,7 @@ func TestSpecialHoursAskBeforeTheyLengthenFriday(t *testing.T) {
 	refused := s.form(adminID, "/admin/calendar", ramadanForm+"&end.4=07:00", http.StatusBadRequest)
 	wantParts(t, string(refused.body), `id="wrong-end-4"`)
 	s.form(adminID, "/admin/calendar", ramadanForm+"&end.4=10.30&end.5=12:30", http.StatusSeeOther)
-	wantParts(t, s.page(adminID, "/admin/calendar"), "Friday until 10:30")
+	wantParts(t, s.page(adminID, "/admin/time"), "Friday until 10:30")
 	gate("in", lastFriday, "07:20")(s)
 	gate("out", lastFriday, "10:35")(s)
 	wantAbsent(t, string(s.must(adminID, "GET /days?user_id=3&date="+lastFriday, "").body), `"left_early"`)

@@ -241,11 +241,18 @@ func adminPages() map[string]any {
 			Inputs: ui.Inputs{Form: ui.Form{Problem: "who_is_meant"}},
 			People: []ui.Link{{Name: bad, Href: "/admin/audit?who=3"}}, Types: eventTypes,
 		},
-		"reviews":    reviews,
-		"no reviews": ui.Reviews{Inputs: ui.Inputs{Form: other}},
-		"journal":    journal,
-		"schedule":   ui.Schedule{Inputs: ui.Inputs{Form: wrong}, ID: 1, Simplifies: true, Versions: make([]ui.Version, 2)},
-		"calendar":   ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Past: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}}},
+		"reviews":       reviews,
+		"no reviews":    ui.Reviews{Inputs: ui.Inputs{Form: other}},
+		"journal":       journal,
+		"schedule":      ui.Schedule{Inputs: ui.Inputs{Form: wrong}, ID: 1, Simplifies: true, Versions: make([]ui.Version, 2)},
+		"calendar":      ui.Calendar{Inputs: ui.Inputs{Form: wrong}, Groups: []ui.Choice{{Name: bad}}},
+		"calendar file": ui.CalendarFile{Inputs: ui.Inputs{Form: wrong}, FileError: ui.Remark{Code: "upload"}},
+		"school time": ui.SchoolTime{
+			Others: ui.OtherHours{Query: bad, Usual: []ui.Link{{Name: bad}}},
+			Days: ui.SchoolMonth{
+				Earlier: []ui.SpecialDay{{Name: bad, Groups: []string{bad}, Hours: make([]ui.Hours, 2)}},
+			},
+		},
 		"holidays": ui.CalendarPreview{
 			Notes: []ui.Remark{{Code: "ignored", Args: []string{bad}}}, Unlisted: 2,
 			Order:   &ui.DateOrder{Assumed: "day", Example: bad, IsOpen: true, Copy: bad},

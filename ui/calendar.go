@@ -2,15 +2,19 @@ package ui
 
 import "time"
 
-// Calendar is the page with the special days.
+// Calendar is the form that adds a special day.
 type Calendar struct {
 	Inputs
-	Groups       []Choice
-	Coming, Past []SpecialDay // nearest first
-	OwnHours     []string     // who would keep their hours
-	MayReplace   bool         // the form offers to replace the week of a class
-	FileError    Remark       // why an uploaded file is refused
-	Longer       Longer
+	Groups     []Choice
+	OwnHours   []string // who would keep their hours
+	MayReplace bool     // the form offers to replace the week of a class
+	Longer     Longer
+}
+
+// CalendarFile is the form that uploads a calendar.
+type CalendarFile struct {
+	Inputs
+	FileError Remark // why an uploaded file is refused
 }
 
 // Longer is the question whether special hours may lengthen some days. The zero value asks nothing.

@@ -70,11 +70,12 @@ var sections = map[string]string{
 	"Slips":      "people#password-slips",
 	"Promotion":  "school-year#a-new-school-year",
 
+	"SchoolTime":      "hours#school-time",
 	"Schedule":        "hours#school-hours",
 	"Calendar":        "hours#days-off-and-special-hours",
+	"CalendarFile":    "hours#import-days-off",
 	"CalendarPreview": "hours#import-days-off",
 	"Duties":          "hours#duties",
-	"HoursList":       "hours#other-schedules",
 	"OwnHours":        "hours#other-schedules",
 
 	"Timesheets": "staff#the-timesheet",

@@ -9,23 +9,10 @@ import (
 	"time"
 )
 
-// HoursList shows who follows which hours.
-type HoursList struct {
-	Inputs
-	Site  []Weekdays
-	Usual []Link       // groups that follow the site today
-	Own   []HoursOwner // groups, and then people
-
-	Query     string
-	Found     []FoundOwner
-	MoreFound bool
-}
-
-// HoursOwner is a group or a person with the hours from today on.
+// HoursOwner is a group or a person that can have hours of its own.
 type HoursOwner struct {
 	Link
-	Kind    string // class, department or person
-	Entries []HoursEntry
+	Kind string // class, department or person
 }
 
 // FoundOwner is a person whom a search has found.
@@ -46,7 +33,8 @@ type HoursEntry struct {
 type OwnHours struct {
 	Inputs
 	HoursOwner
-	Impact *Impact // of the form that was sent; nil unless it needs a confirmation
+	Entries []HoursEntry // latest first
+	Impact  *Impact      // of the form that was sent; nil unless it needs a confirmation
 
 	MayEnd     bool // some hours apply from today on
 	MayReplace bool // the hours can replace the week of a class

@@ -8,6 +8,9 @@ import (
 // Hours are the times of a session. Their date has no meaning.
 type Hours struct{ Start, LateFrom, AbsentFrom, End time.Time }
 
+// EndsNextDay reports whether the session lasts until midnight or longer.
+func (h Hours) EndsNextDay() bool { return h.End.Day() != h.Start.Day() }
+
 // LateAfterCutOff reports whether the tolerance lasts beyond the time "absent from".
 func (h Hours) LateAfterCutOff() bool { return h.LateFrom.After(h.AbsentFrom) }
 

@@ -103,7 +103,7 @@ func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 	}
 
 	key := in.keyFor(fmt.Sprint(nonTeaching))
-	return done(bellsPath, "teaching_set"), people.SetNonTeaching(r.Context(), r.Caller, key, users, nonTeaching)
+	return done(timePath, "teaching_set"), people.SetNonTeaching(r.Context(), r.Caller, key, users, nonTeaching)
 }
 
 // usualPlan returns the fields with which the plan begins: those of the first weekday that has periods. Without one,
@@ -156,7 +156,7 @@ func planBells(r *request, in *form, _ *ui.Bells) (next, error) {
 			*day = periods
 		}
 	}
-	return done(bellsPath, "bells_saved"), lessons.SetBells(r.Context(), r.Caller, in.keyFor("plan"), bells)
+	return done(timePath, "bells_saved"), lessons.SetBells(r.Context(), r.Caller, in.keyFor("plan"), bells)
 }
 
 // sentPlan returns the periods that follow from a start, a length, a count and the breaks.
@@ -214,7 +214,7 @@ func editBells(r *request, in *form, d *ui.Bells) (next, error) {
 	if problem.IsCode(err, problem.CodeInvalidBody) {
 		err = atPeriodsField(problem.Of(err).Fields[0], len(bells.Week))
 	}
-	return done(bellsPath, "bells_saved"), err
+	return done(timePath, "bells_saved"), err
 }
 
 // atPeriodsField moves the mistake in a field such as "week[4][2].from" to the field of that day.
@@ -229,7 +229,7 @@ func atPeriodsField(f invalid.Field, special int) error {
 }
 
 func deleteBells(r *request, in *form, _ *ui.Bells) (next, error) {
-	return done(bellsPath, "bells_deleted"), lessons.DeleteBells(r.Context(), r.Caller, in.keyFor("delete"))
+	return done(timePath, "bells_deleted"), lessons.DeleteBells(r.Context(), r.Caller, in.keyFor("delete"))
 }
 
 // outsideHours returns the question about a lesson whose periods are not during school; nil for none.

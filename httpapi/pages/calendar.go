@@ -16,17 +16,20 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const calendarPath = "/admin/calendar"
+const (
+	calendarPath       = "/admin/calendar"
+	calendarImportPath = calendarPath + "/import"
+)
 
 func (s *Site) calendarRoutes() []auth.Route {
 	p, picked := newPage(s, "admin", readCalendarPage), newPage(s, "admin", readPicked)
-	remove := p.deleteFact(attendance.SpecialDayFact, done(calendarPath, "fact_deleted"))
+	file := newPage(s, "admin", func(r *request, _ *ui.CalendarFile) error { return r.query.Done() })
 	return []auth.Route{
-		get(calendarPath, access.Admins, p.show),
+		get(calendarPath+"/new", access.Admins, p.show),
 		post(calendarPath, access.Admins, p.form(addSpecialDay)),
-		post(calendarPath+"/delete", access.Admins, remove),
-		upload(calendarPath+"/preview", maxCalendarUpload, p.upload(s.previewCalendar)),
-		upload(calendarPath+"/import", calendar.MaxBytes, picked.form(importCalendar)),
+		get(calendarImportPath, access.Admins, file.show),
+		upload(calendarPath+"/preview", maxCalendarUpload, file.upload(s.previewCalendar)),
+		upload(calendarImportPath, calendar.MaxBytes, picked.form(importCalendar)),
 	}
 }
 
@@ -36,9 +39,8 @@ func readCalendarPage(r *request, d *ui.Calendar) error {
 
 func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	groups, errGroups := tx.AllGroups()
-	archived, errArchived := tx.ArchivedGroups()
 	site, err := tx.SiteFacts(attendance.Always())
-	if err := errors.Join(errGroups, errArchived, err); err != nil {
+	if err := errors.Join(errGroups, err); err != nil {
 		return err
 	}
 	today := tx.Today()
@@ -59,7 +61,19 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	for _, g := range groups {
 		d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: d.Values.Has(fmt.Sprint("pick.", g.ID))})
 	}
+	return nil
+}
+
+// listSpecialDays adds all entries of the calendar to a month.
+func listSpecialDays(tx *access.Scope, site *attendance.Facts, month attendance.Period, d *ui.SchoolMonth) error {
+	groups, errGroups := tx.AllGroups()
+	archived, errArchived := tx.ArchivedGroups()
+	if err := errors.Join(errGroups, errArchived); err != nil {
+		return err
+	}
+	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	groups = append(groups, archived...)
+
 	byFirst := func(a, b attendance.Fact) int { return cmp.Compare(a.Days().Since, b.Days().Since) }
 	for _, f := range slices.SortedStableFunc(slices.Values(site.Entered), byFirst) {
 		day, ok := f.Content.(attendance.SpecialDay)
@@ -70,14 +84,17 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 		if err != nil {
 			return err
 		}
-		row.MayDelete = true
-		if day.Last < today {
-			d.Past = append(d.Past, row)
-		} else {
-			d.Coming = append(d.Coming, row)
+		d.HasComing = d.HasComing || day.Last >= tx.Today()
+		switch {
+		case day.Last < month.Since:
+			d.Earlier = append(d.Earlier, row)
+		case day.First >= month.Until:
+			d.Later = append(d.Later, row)
+		default:
+			d.Entries = append(d.Entries, row)
 		}
 	}
-	slices.Reverse(d.Past)
+	slices.Reverse(d.Earlier)
 	return nil
 }
 
@@ -140,7 +157,14 @@ func addSpecialDay(r *request, in *form, d *ui.Calendar) (next, error) {
 	}
 
 	err := facts.AddSpecialDay(r.Context(), r.Caller, in.key, day, in.text("confirmed"))
-	return askIfLonger(&d.Longer, done(calendarPath, "fact_saved"), err)
+	toItsMonth := func(r *request) error {
+		first, err := attendance.ParseDay(in.text("first"))
+		if err != nil {
+			return err
+		}
+		return done(timePath, "fact_saved", "month", monthParam(first))(r)
+	}
+	return askIfLonger(&d.Longer, toItsMonth, err)
 }
 
 // sentEnds returns the ends of the weekdays as the API spells them. A text that is not understood stays, for the reader

@@ -24,7 +24,7 @@ const maxCalendarUpload = 2 * calendar.MaxBytes
 
 // previewCalendar shows the entries of a file. The page has them in its form, so any node can apply them. If the order
 // of day and month is open, the page has a copy of the file, too, and sends it again with the choice.
-func (s *Site) previewCalendar(r *request, _ *form, d *ui.Calendar) (next, error) {
+func (s *Site) previewCalendar(r *request, _ *form, d *ui.CalendarFile) (next, error) {
 	file, order, err := readCalendarUpload(r)
 	if err != nil {
 		return nil, refuseCalendar(err, d)
@@ -69,7 +69,7 @@ func readCalendarUpload(r *request) (file []byte, order calendar.Order, err erro
 }
 
 // refuseCalendar puts on the page why a file cannot be read, and returns the problem of its field.
-func refuseCalendar(why error, d *ui.Calendar) error {
+func refuseCalendar(why error, d *ui.CalendarFile) error {
 	d.FileError = ui.Remark{Code: "upload"}
 	if n, ok := errors.AsType[calendar.Note](why); ok {
 		d.FileError = uiRemark(n)
@@ -141,5 +141,5 @@ func importCalendar(r *request, in *form, _ *ui.CalendarPreview) (next, error) {
 		}
 		days = append(days, attendance.SpecialDay{Name: e.Name, Dates: e.Dates})
 	}
-	return done(calendarPath, "days_imported"), facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
+	return done(timePath, "days_imported"), facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
 }

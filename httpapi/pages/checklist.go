@@ -50,7 +50,7 @@ func (s *Site) setupSteps() []step {
 		{key: "principal", path: dutiesPath, progress: checklist.Principal},
 		{key: "front_desk", path: dutiesPath, progress: checklist.FrontDesk},
 		guardiansStep,
-		{key: "calendar", path: calendarPath, progress: checklist.Calendar},
+		{key: "calendar", path: calendarImportPath, progress: checklist.Calendar},
 		cardsStep,
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", forGate: true, progress: checklist.Kiosk},
 		{key: "address", path: addressPath, progress: s.domainProgress},
@@ -71,7 +71,7 @@ var yearSteps = []step{
 	cardsStep,
 	homeroomsStep,
 	guardiansStep,
-	{key: "holidays", path: calendarPath, progress: checklist.Holidays},
+	{key: "holidays", path: calendarImportPath, progress: checklist.Holidays},
 	{key: "duties", path: dutiesPath, progress: checklist.Duties},
 	{key: "graduates", path: promotionPath, progress: checklist.Graduates},
 }

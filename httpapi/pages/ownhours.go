@@ -29,17 +29,14 @@ const (
 func (s *Site) hoursRoutes() []auth.Route {
 	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{
-		get(hoursPath, access.Admins, newPage(s, "admin", readHoursList, "q").show),
 		get(ownHoursPath, access.Admins, own.show),
 		post(ownHoursPath, access.Admins, own.form(changeOwnHours)),
 	}
 }
 
-func ownerParams(o facts.Owner) []string {
-	return []string{"group_id", web.Cursor(o.GroupID), "user_id", web.Cursor(o.UserID)}
+func ownHoursOf(o facts.Owner) string {
+	return address(ownHoursPath, "group_id", web.Cursor(o.GroupID), "user_id", web.Cursor(o.UserID))
 }
-
-func ownHoursOf(o facts.Owner) string { return address(ownHoursPath, ownerParams(o)...) }
 
 // readOwner reads whose hours a request is about.
 func readOwner(q *input.Query) facts.Owner {
@@ -53,75 +50,66 @@ func readOwner(q *input.Query) facts.Owner {
 	return o
 }
 
-// maxFoundOwners bounds the people that a search on the list of hours shows.
+// maxFoundOwners bounds the people that a search shows.
 const maxFoundOwners = 20
 
-// readHoursList reads who follows which hours from today on.
-func readHoursList(r *request, d *ui.HoursList) error {
-	filter := people.ReadUserFilter(r.query)
-	d.Query, filter.Active = r.query.Text("q"), new(true)
-	return r.readState(func(tx *access.Scope) error {
-		entries, errEntries := facts.ReadEntries(tx)
-		_, site, errSite := facts.SiteSchedule(tx, tx.Today())
-		if err := cmp.Or(errEntries, errSite); err != nil {
-			return err
-		}
-		if v := site.On(tx.Today()); v != nil {
-			d.Site = spansOf(*v)
-		}
-		err := cmp.Or(listGroupHours(tx, entries, d), listPeopleHours(tx, entries, d))
-		if err != nil || d.Query == "" {
-			return err
-		}
-		return findOwners(tx, filter, d)
-	})
-}
+// readOtherHours reads who follows which hours from today on.
+func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) error {
+	entries, errEntries := facts.ReadEntries(tx)
+	groups, errGroups := tx.AllGroups()
+	if err := cmp.Or(errEntries, errGroups); err != nil {
+		return err
+	}
+	users, err := usersWithHours(tx, entries)
+	if err != nil {
+		return err
+	}
 
-func listGroupHours(tx *access.Scope, entries facts.Entries, d *ui.HoursList) error {
-	groups, err := tx.AllGroups()
+	add := func(o facts.Owner, name, kind string) (ui.Link, []facts.Term) {
+		link, terms := ui.Link{Name: name, Href: ownHoursOf(o)}, entries.Of(o).Terms(tx.Today())
+		if terms[0].IsSet || len(terms) > 1 {
+			d.Add(ui.HoursOwner{Link: link, Kind: kind}, uiTerms(terms, tx.Today()))
+		}
+		return link, terms
+	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	for _, g := range groups {
-		owner := facts.Owner{GroupID: g.ID}
-		row := ownerRow(tx, owner, g.Name, g.Kind.String(), entries)
-		if len(row.Entries) > 0 {
-			d.Own = append(d.Own, row)
-		}
-		if _, hasOwn := entries.Of(owner).On(tx.Today()); !hasOwn {
-			d.Usual = append(d.Usual, row.Link)
+		if link, terms := add(facts.Owner{GroupID: g.ID}, g.Name, g.Kind.String()); !terms[0].IsSet {
+			d.Usual = append(d.Usual, link)
 		}
 	}
-	return err
+	for _, u := range users {
+		add(facts.Owner{UserID: u.ID}, u.Name, attendance.ToPerson.String())
+	}
+
+	if d.Query == "" {
+		return nil
+	}
+	return findOwners(tx, filter, d)
 }
 
-func listPeopleHours(tx *access.Scope, entries facts.Entries, d *ui.HoursList) error {
+// usersWithHours returns the active users who have an entry that lasts until today or longer, by name.
+func usersWithHours(tx *access.Scope, entries facts.Entries) (users []attendance.User, _ error) {
 	var ids []uint64
 	for _, e := range entries {
 		if e.UserID != 0 && e.Until > tx.Today() {
 			ids = attendance.Union(ids, []uint64{e.UserID})
 		}
 	}
-	var rows []ui.HoursOwner
 	for _, id := range ids {
 		u, err := tx.User(id)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if u.Active {
-			rows = append(rows, ownerRow(tx, facts.Owner{UserID: id}, u.Name, attendance.ToPerson.String(), entries))
+			users = append(users, u)
 		}
 	}
-	names.Sort(rows, func(row ui.HoursOwner) string { return row.Name })
-	d.Own = append(d.Own, rows...)
-	return nil
+	names.Sort(users, func(u attendance.User) string { return u.Name })
+	return users, nil
 }
 
-func ownerRow(tx *access.Scope, o facts.Owner, name, kind string, all facts.Entries) ui.HoursOwner {
-	row := ui.HoursOwner{Link: ui.Link{Name: name, Href: ownHoursOf(o)}, Kind: kind}
-	row.Entries = uiEntries(all.Of(o).From(tx.Today()), tx.Today())
-	return row
-}
-
-func findOwners(tx *access.Scope, filter people.UserFilter, d *ui.HoursList) error {
+func findOwners(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) error {
 	found, next, err := people.UsersByName(tx, filter, 0, maxFoundOwners)
 	d.MoreFound = next != 0
 	for _, u := range found {
@@ -228,7 +216,7 @@ func changeOwnHours(r *request, in *form, d *ui.OwnHours) (next, error) {
 		d.Impact.Repeat(in.values)
 		return stay(http.StatusConflict), nil
 	}
-	return done(ownHoursPath, "hours_saved", ownerParams(owner)...), err
+	return done(timePath, "hours_saved"), err
 }
 
 func applyOwnHours(r *request, in *form, owner facts.Owner) error {

@@ -85,6 +85,7 @@ func (s *Site) Routes() []auth.Route {
 		s.groupRoutes(),
 		s.dutiesRoutes(),
 		s.promotionRoutes(),
+		s.timeRoutes(),
 		s.scheduleRoutes(),
 		s.hoursRoutes(),
 		s.bellRoutes(),

@@ -64,7 +64,7 @@ func setWeek(r *request, in *form, _ *ui.Schedule) (next, error) {
 	}
 
 	version := attendance.Version{Since: since, Week: week, Breaks: breaks}
-	return done(schedulePath, "fact_saved"), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
+	return done(timePath, "fact_saved"), facts.SetSiteWeek(r.Context(), r.Caller, in.key, version)
 }
 
 func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
@@ -75,7 +75,7 @@ func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
 	}
 	ref := facts.Ref{Kind: attendance.ScheduleFact, ID: id}
 	err = facts.Delete(r.Context(), r.Caller, in.keyFor(since.String()), ref, since)
-	return done(schedulePath, "fact_deleted"), err
+	return done(timePath, "fact_deleted"), err
 }
 
 // hoursValues returns the fields of a form for a session.

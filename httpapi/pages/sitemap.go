@@ -51,8 +51,8 @@ var siteMap = []menuSection{
 	}},
 	{menu: dataTab, key: "year", pages: []menuPage{
 		{
-			item:  ui.HubItem{Key: "time", Href: schedulePath, Icon: "clock"},
-			parts: []string{hoursPath, bellsPath, calendarPath},
+			item:  ui.HubItem{Key: "time", Href: timePath, Icon: "clock"},
+			parts: []string{schedulePath, hoursPath, bellsPath, calendarPath},
 		},
 		{item: ui.HubItem{Key: "promotion", Href: promotionPath, Icon: "stairs"}},
 	}},

@@ -77,14 +77,22 @@ func (all Entries) Of(o Owner) Entries {
 	return slices.DeleteFunc(slices.Clone(all), func(e Entry) bool { return e.Owner() != o })
 }
 
-// On returns the entry that applies on a day, among those of one owner.
-func (all Entries) On(day attendance.Day) (e Entry, ok bool) {
+// facts returns the entries of one owner as the facts of a person who follows them.
+func (all Entries) facts() *attendance.Facts {
 	f := attendance.Facts{Groups: make(map[uint64]attendance.Periods)}
 	for _, e := range all {
 		f.Groups[e.GroupID] = attendance.Periods{attendance.Always()}
 		f.Entered = append(f.Entered, e.facts()...)
 	}
-	best := f.Assignment(day)
+	return &f
+}
+
+// Terms is [Terms] for the entries of one owner.
+func (all Entries) Terms(from attendance.Day) []Term { return Terms(all.facts(), from) }
+
+// On returns the entry that applies on a day, among those of one owner.
+func (all Entries) On(day attendance.Day) (e Entry, ok bool) {
+	best := all.facts().Assignment(day)
 	for _, e := range slices.Backward(all) {
 		if e.Assignment == best {
 			return e, true

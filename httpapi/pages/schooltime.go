@@ -1,0 +1,150 @@
+package pages
+
+import (
+	"cmp"
+	"net/url"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const timePath = "/admin/time"
+
+func (s *Site) timeRoutes() []auth.Route {
+	p := newPage(s, "admin", readSchoolTime, "month", "q")
+	deleted := func(r *request) error { return done(timePath, "fact_deleted", "month", r.query.Text("month"))(r) }
+	return []auth.Route{
+		get(timePath, access.Admins, p.show),
+		get(hoursPath, access.Admins, toTimeSection("others")),
+		get(calendarPath, access.Admins, toTimeSection("days")),
+		post(calendarPath+"/delete", access.Admins, p.deleteFact(attendance.SpecialDayFact, deleted)),
+	}
+}
+
+// toTimeSection returns the handler of a former page that is now a section. The parameters stay.
+func toTimeSection(id string) handler {
+	return func(r *auth.Request) error {
+		to := url.URL{Path: timePath, RawQuery: r.HTTP.URL.RawQuery, Fragment: id}
+		return r.Redirect(to.String())
+	}
+}
+
+// timeLine returns the menu's line about the school's hours and the next day off.
+func timeLine(tx *access.Scope, lang ui.Lang) (line string, isUnset bool, err error) {
+	site, err := tx.SiteFacts(attendance.Always())
+	if err != nil {
+		return "", false, err
+	}
+
+	hours := schoolHours(&site, tx.Today())
+	var off ui.DayOff
+	if day, ok := facts.NextDayOff(&site, tx.Today()); ok {
+		off = ui.DayOff{Date: day.Time(), IsToday: day == tx.Today()}
+	}
+	return hours.Line(lang, off), !hours.IsSet && len(hours.Later) == 0, nil
+}
+
+func readSchoolTime(r *request, d *ui.SchoolTime) error {
+	month, hasMonth := attendance.ParseMonth(r.query.Text("month"))
+	if r.query.Text("month") != "" && (!hasMonth || monthParam(month.Since) == "") {
+		r.query.Wrong("month", invalid.Malformed)
+	}
+	filter := people.ReadUserFilter(r.query)
+	d.Others.Query, filter.Active = r.query.Text("q"), new(true)
+
+	return r.readState(func(tx *access.Scope) error {
+		site, errSite := tx.SiteFacts(attendance.Always())
+		bells, errBells := lessons.ReadBells(tx.ReadTx)
+		if err := cmp.Or(errSite, errBells); err != nil {
+			return err
+		}
+		if !hasMonth {
+			month = tx.Today().Month()
+		}
+
+		d.Hours, d.Bells = schoolHours(&site, tx.Today()), bellChart(bells, site.Version(tx.Today()))
+		d.Days = drawDays(&site, month, tx.Today())
+		return cmp.Or(listSpecialDays(tx, &site, month, &d.Days), readOtherHours(tx, filter, &d.Others))
+	})
+}
+
+func schoolHours(site *attendance.Facts, today attendance.Day) ui.SchoolHours {
+	terms := facts.Terms(site, today)
+	usual := terms[0].UsualDay()
+	var open, others attendance.Week
+	for i, sessions := range terms[0].Week {
+		if len(sessions) > 0 {
+			open[i] = usual
+		}
+		if !slices.Equal(sessions, usual) {
+			others[i] = sessions
+		}
+	}
+
+	h := ui.SchoolHours{
+		IsSet: terms[0].IsSet, Since: terms[0].Since.Time(), Usual: uiHours(usual), Later: uiTerms(terms[1:], today),
+		Days: spansOf(attendance.Version{Week: open}), Others: spansOf(attendance.Version{Week: others}),
+	}
+	sessions, isSpecial := site.Planned(today)
+	h.Today, h.IsTodaySpecial = uiHours(sessions), isSpecial
+	return h
+}
+
+func uiTerms(terms []facts.Term, today attendance.Day) (all []ui.Term) {
+	for _, t := range terms {
+		term := ui.Term{IsSet: t.IsSet, ReplacesClass: t.ReplacesClass, Spans: spansOf(t.Version)}
+		if t.Since > today {
+			term.Since = t.Since.Time()
+		}
+		all = append(all, term)
+	}
+	return all
+}
+
+// bellChart returns a row for each day with periods, and for each school day without. It has none if lessons are off.
+func bellChart(bells lessons.Bells, hours *attendance.Version) ui.BellChart {
+	var rows []ui.BellRow
+	for i, periods := range bellDays(&bells) {
+		row := ui.BellRow{Weekday: i, IsSpecial: periods == &bells.Special}
+		for _, p := range *periods {
+			row.Periods = append(row.Periods, ui.BellPeriod{Number: p.Number, Extent: ui.Extent{
+				Start: wallTime(p.From), End: wallTime(p.Until),
+			}})
+		}
+		isSchoolDay := !row.IsSpecial && hours != nil && len(hours.Week[i]) > 0
+		if isSchoolDay || len(row.Periods) > 0 {
+			rows = append(rows, row)
+		}
+	}
+	return ui.NewBellChart(rows)
+}
+
+// monthParam returns the parameter for the month of a day; "" if the calendar does not reach that far.
+func monthParam(day attendance.Day) string {
+	if attendance.CheckDay("month", day) != nil {
+		return ""
+	}
+	return day.Time().Format(attendance.MonthLayout)
+}
+
+func drawDays(site *attendance.Facts, month attendance.Period, today attendance.Day) ui.SchoolMonth {
+	m := ui.SchoolMonth{First: month.Since.Time(), Previous: monthParam(month.Since - 1), Next: monthParam(month.Until)}
+	for day := month.Since; day < month.Until; day++ {
+		if day == month.Since || day.Weekday() == 0 {
+			m.Weeks = append(m.Weeks, [7]*ui.SchoolDay{})
+		}
+		sessions, isSpecial := site.Planned(day)
+		m.Weeks[len(m.Weeks)-1][day.Weekday()] = &ui.SchoolDay{
+			Number: day.Time().Day(), IsToday: day == today, IsSpecial: isSpecial,
+			IsOff: len(sessions) == 0 && (isSpecial || site.Version(day) != nil), IsForSome: facts.IsForSome(site, day),
+		}
+	}
+	return m
+}

@@ -1,0 +1,65 @@
+package ui
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// BellChart has the periods of each day as bars on one axis of time. It has no rows if lessons are off.
+type BellChart struct {
+	Rows []BellRow
+	axis Extent // in whole hours
+}
+
+// BellRow has the periods of a weekday, or of the days with special hours.
+type BellRow struct {
+	Weekday   int // 0 is Monday
+	IsSpecial bool
+	Periods   []BellPeriod
+}
+
+// BellPeriod is the time between two bells.
+type BellPeriod struct {
+	Extent
+	Number uint8
+}
+
+// Extent returns the time from the first bell to the last. The row must have a period.
+func (r BellRow) Extent() Extent { return Extent{r.Periods[0].Start, r.Periods[len(r.Periods)-1].End} }
+
+// NewBellChart returns the chart of some rows.
+func NewBellChart(rows []BellRow) BellChart {
+	var bells []time.Time
+	for _, row := range rows {
+		for _, p := range row.Periods {
+			bells = append(bells, p.Start, p.End)
+		}
+	}
+	if len(bells) == 0 {
+		return BellChart{}
+	}
+
+	first, last := slices.MinFunc(bells, time.Time.Compare), slices.MaxFunc(bells, time.Time.Compare)
+	return BellChart{rows, Extent{first.Truncate(time.Hour), last.Add(time.Hour - time.Minute).Truncate(time.Hour)}}
+}
+
+// maxBellTicks is how many times fit the axis on a phone.
+const maxBellTicks = 5
+
+// Ticks returns the hours that the axis names.
+func (c BellChart) Ticks() (ticks []time.Time) {
+	step := (c.axis.End.Sub(c.axis.Start)/time.Hour/maxBellTicks + 1) * time.Hour
+	for t := c.axis.Start; !t.After(c.axis.End); t = t.Add(step) {
+		ticks = append(ticks, t)
+	}
+	return ticks
+}
+
+// X returns the position of a time on the axis, as a percentage.
+func (c BellChart) X(t time.Time) string { return c.Width(Extent{c.axis.Start, t}) }
+
+// Width returns the share of the axis that a time takes, as a percentage.
+func (c BellChart) Width(e Extent) string {
+	return fmt.Sprintf("%.1f%%", 100*e.End.Sub(e.Start).Minutes()/c.axis.End.Sub(c.axis.Start).Minutes())
+}

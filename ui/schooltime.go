@@ -1,0 +1,143 @@
+package ui
+
+import (
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// SchoolTime is the page with the hours, the bell times and the calendar that apply.
+type SchoolTime struct {
+	Inputs
+	Hours  SchoolHours
+	Bells  BellChart
+	Others OtherHours
+	Days   SchoolMonth
+}
+
+// SchoolHours is the present week of the site.
+type SchoolHours struct {
+	IsSet  bool
+	Since  time.Time
+	Usual  []Hours    // the sessions of most days
+	Days   []Weekdays // with school
+	Others []Weekdays // that differ from Usual
+	Later  []Term
+
+	Today          []Hours
+	IsTodaySpecial bool // the calendar sets Today
+}
+
+// SessionNumber returns the number of the session at an index of Usual.
+func (SchoolHours) SessionNumber(i int) int { return i + 1 }
+
+// OtherEnd returns the end of some weekdays if that is their only difference from the usual day, and otherwise nil.
+func (h SchoolHours) OtherEnd(w Weekdays) *time.Time {
+	if len(w.Hours) != len(h.Usual) {
+		return nil
+	}
+	last := len(w.Hours) - 1
+	same := slices.Clone(h.Usual)
+	same[last].End = w.Hours[last].End
+	if !slices.Equal(same, w.Hours) {
+		return nil
+	}
+	return &same[last].End
+}
+
+// DayOff is the next day off; zero for none.
+type DayOff struct {
+	Date    time.Time
+	IsToday bool
+}
+
+// Line returns the line of the menu, such as "Starts 07:00 · next day off 8 February".
+func (h SchoolHours) Line(l Lang, off DayOff) string {
+	dayAndMonth := func(t time.Time) string { return strconv.Itoa(t.Day()) + " " + l.monthName(t) }
+	line := l.Text("time.unset")
+	switch {
+	case len(h.Usual) > 0:
+		line = l.Text("time.line", strings.Replace(h.Usual[0].Start.Format("15:04"), ":", l.Text("separator.clock"), 1))
+	case h.IsSet:
+		line = l.Text("hours.free")
+	case len(h.Later) > 0:
+		line = l.Text("schedule.from", dayAndMonth(h.Later[0].Since))
+	}
+
+	switch {
+	case off.IsToday:
+		return line + " · " + l.Text("time.line.today")
+	case !off.Date.IsZero():
+		return line + " · " + l.Text("time.line.off", dayAndMonth(off.Date))
+	}
+	return line
+}
+
+// Term is the week from a day on.
+type Term struct {
+	Since         time.Time // zero for the present term
+	IsSet         bool      // false if no schedule applies
+	ReplacesClass bool
+	Spans         []Weekdays
+}
+
+// OtherHours has the groups and people with hours of their own, and those who can get some.
+type OtherHours struct {
+	Shared []SharedHours
+	Usual  []Link // groups that follow the site today
+
+	Query     string
+	Found     []FoundOwner
+	MoreFound bool
+}
+
+// Add lists a group or a person with those who have the same terms.
+func (o *OtherHours) Add(owner HoursOwner, terms []Term) {
+	i := slices.IndexFunc(o.Shared, func(s SharedHours) bool { return reflect.DeepEqual(s.Terms, terms) })
+	if i < 0 {
+		i = len(o.Shared)
+		o.Shared = append(o.Shared, SharedHours{Terms: terms})
+	}
+	o.Shared[i].Owners = append(o.Shared[i].Owners, owner)
+}
+
+// SharedHours are the groups and people who have the same hours from today on.
+type SharedHours struct {
+	Owners []HoursOwner // groups, and then people
+	Terms  []Term
+}
+
+// maxOwnerNames is how many names the title of a row has.
+const maxOwnerNames = 3
+
+// FirstNames returns the names for the title of the row.
+func (s SharedHours) FirstNames() (names []string) {
+	for _, o := range s.Owners[:len(s.Owners)-s.MoreNames()] {
+		names = append(names, o.Name)
+	}
+	return names
+}
+
+// MoreNames returns how many names the title leaves out.
+func (s SharedHours) MoreNames() int { return max(0, len(s.Owners)-maxOwnerNames) }
+
+// SchoolMonth is a month of the calendar, with all entries.
+type SchoolMonth struct {
+	First          time.Time
+	Previous, Next string          // values of the parameter month; "" at the ends of the calendar
+	Weeks          [][7]*SchoolDay // from Monday on; nil outside the month
+
+	Entries, Earlier, Later []SpecialDay // within the month, and nearest first
+	HasComing               bool         // an entry lasts until today or longer
+}
+
+// SchoolDay is a cell of a SchoolMonth.
+type SchoolDay struct {
+	Number    int
+	IsToday   bool
+	IsOff     bool
+	IsSpecial bool // an entry for the whole school sets its hours
+	IsForSome bool // an entry sets other hours for some groups
+}
