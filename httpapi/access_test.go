@@ -380,8 +380,12 @@ var probes = map[string]probe{
 	"DELETE /api/v1/lessons/{id}": {path: "/api/v1/lessons/{group}", noOwn: true},
 	"PUT /api/v1/bells":           {body: usualBells},
 
-	"POST /admin/bells":          button("", "bell_start=07:00&bell_minutes=40&bell_count=8&pick.0=on"),
-	"POST /admin/bells/periods":  button("", "periods.0=1+07:00-07:40"),
+	"POST /admin/bells":            button("", "bell_start=07:00&bell_minutes=40&bell_count=8&pick.0=on"),
+	"POST /admin/bells/periods":    button("", "periods.0=1+07:00-07:40"),
+	"POST /account/nickname":       button("", "nickname=Bu+Dewi"),
+	"POST /admin/people/selection": {body: "do=move&pick.3=on", media: formMedia},
+	"POST /admin/people/move":      {body: "class=2&pick.3=on&first_day=2099-07-12", media: formMedia},
+
 	"POST /admin/bells/teachers": button("", "non_teaching=false&pick.2=on"),
 	"POST /admin/bells/delete":   button("", "delete=bells"),
 	"GET /lessons/new":           {path: "/lessons/new?group_id=2"},

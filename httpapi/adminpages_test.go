@@ -84,7 +84,8 @@ var adminPages = []string{
 	"/admin/checklist", "/admin/letterhead", "/admin/gateway", "/admin/home", "/admin/bells",
 	"/admin/time", "/admin/calendar/new", "/admin/calendar/import",
 	"/admin/backups", "/admin/backups/sheet", "/admin/restored", "/admin/address/authority",
-	"/admin", "/admin/people", "/admin/people/3", "/admin/people/import", "/admin/groups", "/admin/groups/1", "/admin/audit",
+	"/admin", "/admin/people", "/admin/people/3", "/admin/people/new", "/admin/people/import",
+	"/admin/groups", "/admin/groups/1", "/admin/audit",
 	"/admin/journal", "/admin/params", "/admin/tokens", "/admin/promotion",
 }
 
@@ -198,7 +199,7 @@ func TestPeoplePages(t *testing.T) {
 	// Create a user, with invalid and valid input.
 	bad := w.wantPage(w.postForm(adminID, "/admin/people", "key="+key1+"&name=&email=nobody&role=boss&password=short"), http.StatusBadRequest,
 		"Perbaiki isian", `id="wrong-name"`, `id="wrong-email"`, `id="wrong-role"`,
-		`id="wrong-password"`, `value="nobody"`, `<details class="card add" open>`)
+		`id="wrong-password"`, `value="nobody"`, `<details open>`)
 	wantAbsent(t, bad, "short", `value="`+key1+`"`)
 	before := w.node.proposals()
 	for _, body := range []string{"key=x&name=D&email=d@x&role=student", "name=D&name=E", "name=D&colour=blue&email=d@x&role=student"} {

@@ -86,12 +86,15 @@ func TestPagesByNameHaveEveryoneOnce(t *testing.T) {
 	s.node.setUpAll(t, bodies...)
 	s.addPupils(false, "Aa Zz 999")
 
-	next, name := regexp.MustCompile(`href="([^"]*cursor=[^"]*)"`), regexp.MustCompile(`Zz \d+`)
+	next, name := regexp.MustCompile(`href="([^"]*cursor=[^"]*)"`), regexp.MustCompile(`(Zz \d+)</strong>`)
 	for path, want := range map[string][]string{"/admin/groups": want, "/admin/people": append(want, "Zz 999")} {
 		var got []string
 		for link := []string{"", path + "?q=zz"}; link != nil; {
 			page := s.page(adminID, html.UnescapeString(link[1]))
-			got, link = append(got, name.FindAllString(page, -1)...), next.FindStringSubmatch(page)
+			for _, row := range name.FindAllStringSubmatch(page, -1) {
+				got = append(got, row[1])
+			}
+			link = next.FindStringSubmatch(page)
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("%s has %q", path, got)

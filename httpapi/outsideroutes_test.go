@@ -35,7 +35,7 @@ var (
 		GET /, POST /sign-in, POST /sign-out, POST /sign-out/everywhere, GET /check-in, POST /check-in, GET /today,
 		GET /history, POST /history, GET /me, GET /more, GET /offline, GET /offline/roll,
 		GET /offline/classes, POST /groups/{id}/arrivals, GET /sw.js,
-		GET /account, POST /account/password, POST /account/sessions,
+		GET /account, POST /account/password, POST /account/sessions, POST /account/nickname,
 		GET /guide, GET /guide/{page}, GET /guide/images/{lang}/{name},
 
 		GET /agenda/board, GET /agenda/own, GET /dashboard, GET /dashboard/board, GET /groups, GET /groups/list,

@@ -166,24 +166,35 @@ func adminPages() map[string]any {
 			Inputs: ui.Inputs{Form: ui.Form{Problem: "invalid_query", Wrong: fields}},
 		},
 		"people": ui.People{
-			Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Rows: people, Total: 2, List: list,
+			Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Total: 2, List: list, HasGate: true,
+			Classes: []ui.Choice{{ID: 1, Name: bad}}, Lacks: []ui.LackFilter{{Lack: "card", Count: 1, Href: "/", IsOn: true}},
+			Rows: []ui.PersonRow{
+				{Person: ani, Number: bad, Groups: []ui.Membership{{Name: bad, First: at}}, NoCard: true}, {Person: gone},
+			},
 		},
-		"no people": ui.People{
-			Inputs: ui.Inputs{Form: wrong}, Open: true, Edit: edit, Role: "admin", Active: "false",
+		"no people":  ui.People{Role: "admin", Active: "false"},
+		"new person": ui.NewPerson{PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrong}, Edit: edit}},
+		"partly added": ui.NewPerson{
+			Partly: &ui.PartlyAdded{Person: ani, Class: bad, Phone: bad, Refusal: "group_full"},
+		},
+		"move": ui.MovePage{
+			Picked: ui.Picked{People: people, Skipped: []ui.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"}, Action: "/",
 		},
 		"person": ui.PersonPage{
-			Inputs: ui.Inputs{Form: form}, Person: ani, Edit: edit, HasPassword: true, Created: at, Updated: at,
+			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: form}, Edit: edit, HasGate: true},
+			Person:     ani, HasPassword: true, Created: at, Updated: at,
 			Groups: []ui.Membership{
 				{ID: 1, Name: bad, Kind: "class", As: "member"}, {ID: 2, Kind: "department", As: "teacher"},
 			},
 		},
 		"bad person": ui.PersonPage{
-			Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Person: gone, Edit: edit, Self: true,
+			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Edit: edit},
+			Person:     gone, Self: true,
 			Created: at, Updated: at.Add(time.Hour),
 		},
 		"erased person": ui.PersonPage{
-			Inputs: ui.Inputs{Form: done("erased")},
-			Person: ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true},
+			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: done("erased")}},
+			Person:     ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true},
 		},
 		"due deletion": ui.Params{FirstKept: at, DeleteOn: at},
 		"held data":    ui.Params{Held: true, Oldest: at},
@@ -197,8 +208,10 @@ func adminPages() map[string]any {
 		},
 		"first password": ui.AccountPage{Person: ani, Temporary: true},
 		"own password":   ui.AccountPage{Inputs: ui.Inputs{Form: done("password_changed")}, Person: ani},
-		"bad password":   ui.PersonPage{Inputs: ui.Inputs{Form: wrongIn("password", "")}, Person: ani, Self: true},
-		"import":         ui.Import{},
+		"bad password": ui.PersonPage{
+			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrongIn("password", "")}}, Person: ani, Self: true,
+		},
+		"import": ui.Import{},
 		"bad import": ui.Import{
 			Inputs: ui.Inputs{Form: ui.Form{Problem: "too_large"}}, FileError: ui.Reason{Text: bad},
 			Recent: []ui.RecentImport{{Href: "/x", At: at}},

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"strings"
 	"time"
 )
@@ -41,10 +42,10 @@ func (a Agenda) Greeting() string {
 	return "greeting.evening"
 }
 
-// Greeted returns the name of the user without the degrees that follow it.
+// Greeted returns the nickname of the user, or else the name without the degrees that follow it.
 func (u User) Greeted() string {
 	name, _, _ := strings.Cut(u.Name, ",")
-	return name
+	return cmp.Or(u.Nickname, name)
 }
 
 // AgendaBoard is the live part of an Agenda.

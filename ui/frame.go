@@ -52,6 +52,7 @@ type User struct {
 	Name string
 	Role string // student, teacher or admin
 
+	Nickname    string // "" for none
 	NonTeaching bool
 }
 

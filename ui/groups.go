@@ -78,6 +78,7 @@ type GroupPage struct {
 	Who, As, Since           string   // values in the form that adds people
 	Matches                  []Match
 	Offers                   []ReplaceOffer
+	HasGate                  bool
 	HasHistory               bool // the group has had members or lessons
 	Archives                 bool // a deletion keeps the history; not until an upgrade is finished
 }

@@ -61,7 +61,9 @@ var sections = map[string]string{
 	"Batch":      "desks#one-note-for-many",
 	"PermitSlip": "front-desk#leaving-during-the-day",
 
-	"People":     "people",
+	"People":     "list",
+	"NewPerson":  "list#add-a-person",
+	"MovePage":   "list#several-at-once",
 	"PersonPage": "people#roles-and-numbers",
 	"GroupList":  "people#classes-and-departments",
 	"GroupPage":  "people#classes-and-departments",

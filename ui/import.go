@@ -10,6 +10,7 @@ type Import struct {
 	Inputs
 	On, Passwords string // values in the form
 	Deactivate    bool
+	HasGate       bool
 	FileError     Reason // why the file cannot be read
 	Recent        []RecentImport
 	Counting      Counting

@@ -1,20 +1,124 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
-// People is the list of people, ordered by id.
+// People is a page of the list of people.
 type People struct {
 	Inputs
 	List
-	Edit                map[string]string // values in that form
-	Open                bool              // the form is open
-	Query, Role, Active string            // filter
-	Rows                []Person
-	Total               uint64 // number of all people; 0 if unknown
+	Query, Role, Active string // filter
+	Classes             []Choice
+	Lacks               []LackFilter
+	Rows                []PersonRow
+	Total               int    // of all pages
+	Action              string // address of the form with the ticks
+	HasGate             bool
 }
 
-// OffersNonTeaching reports true, because a new person may get any role.
-func (People) OffersNonTeaching() bool { return true }
+// LackFilter is a button that narrows the list to the pupils who lack something.
+type LackFilter struct {
+	Lack  string // class, phone or card
+	Count int
+	Href  string // turns the filter on, or off
+	IsOn  bool
+}
+
+// PersonRow is a person in the list of people.
+type PersonRow struct {
+	Person
+	Number    string
+	Groups    []Membership // the present and planned classes, or else the departments of a member of the staff
+	Today     Member       // zero without a letter
+	Guardians []Guardian   // those with a number
+	IsPicked  bool
+
+	NoClass, NoPhone, NoCard bool
+}
+
+// Picked are the people who were ticked in the list.
+type Picked struct {
+	IDs     []uint64
+	People  []Person // to whom the action applies
+	Skipped []SkippedPerson
+	List    string // address of the list, with its filters
+	Action  string // address of a further form about them
+}
+
+// SkippedPerson is a ticked person to whom an action does not apply.
+type SkippedPerson struct {
+	ID   uint64
+	Name string // "" for an unknown id
+	Why  string // unknown, left, staff or in_class
+}
+
+// ClassFields are the fields that put pupils into a class.
+type ClassFields struct {
+	Classes []Choice
+	Today   string // the earliest first day
+}
+
+// MovePage asks for the class of some pupils, and then shows the result.
+type MovePage struct {
+	Inputs
+	ClassFields
+	Picked Picked
+	Action string
+	Class  string    // to which they were moved; "" before that
+	On     time.Time // from which day
+}
+
+// PersonForm has the fields about a person.
+type PersonForm struct {
+	Inputs
+	Edit    map[string]string // their values
+	Was     map[string]string // the values that the form showed first; nil for a new person
+	HasGate bool
+}
+
+// IsStaff reports whether the form is about a teacher or an administrator.
+func (f PersonForm) IsStaff() bool { return f.Edit["role"] == "teacher" || f.Edit["role"] == "admin" }
+
+// Has reports whether a field has a value, or had one.
+func (f PersonForm) Has(field string) bool { return f.Edit[field] != "" || f.Was[field] != "" }
+
+// Field returns a field with its value.
+func (f PersonForm) Field(name string) Input {
+	in := Input{Name: name, Type: "text", Value: f.Edit[name], Wrong: f.Form.IfEditWrong(name)}
+	if name == "email" {
+		in.Type = name
+	}
+	return in
+}
+
+// Identifiers returns the fields of the identifiers, except some. Without a gate it leaves out an empty card or PIN.
+func (f PersonForm) Identifiers(except ...string) (all []Input) {
+	for _, kind := range []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"} {
+		needsGate := kind == "card" || kind == "machine_pin"
+		if !slices.Contains(except, kind) && (f.HasGate || !needsGate || f.Has(kind)) {
+			all = append(all, f.Field(kind))
+		}
+	}
+	return all
+}
+
+// NewPerson is the form for a new person.
+type NewPerson struct {
+	PersonForm
+	ClassFields
+	Partly *PartlyAdded // takes the place of the form; nil unless a later step has failed
+}
+
+// PartlyAdded is a new pupil who is stored without the class or the guardian.
+type PartlyAdded struct {
+	Person
+	Class, Phone string // that were asked for; "" for none
+	InClass      bool
+	IsUnsure     bool   // the step that failed may have taken effect
+	Refusal      string // its error code; "" if it can be tried again
+}
 
 // Person is a user account.
 type Person struct {
@@ -30,12 +134,10 @@ type Person struct {
 
 // PersonPage shows one person, with the forms that change the account.
 type PersonPage struct {
-	Inputs
-	Strays           []Stray           // the person, in planned promotions
-	Person           Person            // current values
-	Edit             map[string]string // values in the edit form
-	Was              map[string]string // values that the edit form showed first
-	Self             bool              // the person is the user who views the page
+	PersonForm
+	Strays           []Stray // the person, in planned promotions
+	Person           Person  // current values
+	Self             bool    // the person is the user who views the page
 	HasPassword      bool
 	Created, Updated time.Time
 	Groups           []Membership
@@ -45,9 +147,6 @@ type PersonPage struct {
 	Class, On        string // values in the form that moves a pupil
 	Month            string // URL of the person's present month
 }
-
-// OffersNonTeaching reports whether the form asks if the person teaches.
-func (p PersonPage) OffersNonTeaching() bool { return p.Was["role"] == "teacher" }
 
 // Membership is a period of a person in a group.
 type Membership struct {

@@ -30,6 +30,7 @@ type CutSheet[T any] struct {
 type PrintedCards struct {
 	Inputs
 	Printout
+	Picked         Picked // zero unless the people were ticked in the list
 	Sheets         []CutSheet[PrintedCard]
 	WithClass      bool
 	Plain, Classed string // addresses of the page without and with the class on the cards

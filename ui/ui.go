@@ -152,12 +152,9 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return "", fmt.Errorf("no icon %q", key)
 		},
-		"time":  func(t time.Time) string { return strings.ReplaceAll(t.Format("15:04"), ":", clockSeparator) },
-		"looks": func() []string { return looks },
-		"roles": func() []string { return []string{"student", "teacher", "admin"} },
-		"identifiers": func() []string {
-			return []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"}
-		},
+		"time":       func(t time.Time) string { return strings.ReplaceAll(t.Format("15:04"), ":", clockSeparator) },
+		"looks":      func() []string { return looks },
+		"roles":      func() []string { return []string{"student", "teacher", "admin"} },
 		"groupkinds": func() []string { return []string{"class", "department"} },
 		"stageicons": func() []string { return stageIcons },
 		"acts":       func() []string { return []string{"kill", "freeze", "thaw", "start"} },

@@ -3471,6 +3471,7 @@ paths:
                 identifiers: {$ref: '#/components/schemas/Identifiers'}
                 sex: {$ref: '#/components/schemas/Sex'}
                 non_teaching: {$ref: '#/components/schemas/NonTeaching'}
+                nickname: {$ref: '#/components/schemas/Nickname'}
                 role:
                   type: string
                   enum: [student, teacher, admin]
@@ -3561,6 +3562,7 @@ paths:
                 identifiers: {$ref: '#/components/schemas/Identifiers'}
                 sex: {$ref: '#/components/schemas/Sex'}
                 non_teaching: {$ref: '#/components/schemas/NonTeaching'}
+                nickname: {$ref: '#/components/schemas/Nickname'}
                 role:
                   type: string
                   enum: [student, teacher, admin]
@@ -3595,7 +3597,7 @@ paths:
       tags: [People]
       summary: Erase a deactivated user
       description: >-
-        Deletes name, sex, identifiers, password, coordinates and review notes for good, also from earlier events and
+        Deletes names, sex, identifiers, password, coordinates and review notes for good, also from earlier events and
         from the SQL exports. Records and memberships stay, and the id takes the place of the name.
       x-access: {admin: all}
       x-problems: [active_user, erased_user, unknown_user]
@@ -6457,6 +6459,11 @@ components:
           description: Ids of the users who were left out because they move up on another day. Only in the response.
           examples: [[8]]
     Sex: {type: string, enum: [male, female], description: 'Sex, for class lists; absent if it is not known.'}
+    Nickname:
+      type: string
+      maxLength: 200
+      description: Name by which pages greet the user. An empty one removes it, and responses then leave it out.
+      examples: [Bu Dewi]
     NonTeaching:
       type: boolean
       description: >-
@@ -7115,6 +7122,7 @@ components:
         identifiers: {$ref: '#/components/schemas/Identifiers'}
         sex: {$ref: '#/components/schemas/Sex'}
         non_teaching: {$ref: '#/components/schemas/NonTeaching'}
+        nickname: {$ref: '#/components/schemas/Nickname'}
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
         active:
           type: boolean
@@ -7137,6 +7145,7 @@ components:
         identifiers: {$ref: '#/components/schemas/Identifiers'}
         sex: {$ref: '#/components/schemas/Sex'}
         non_teaching: {$ref: '#/components/schemas/NonTeaching'}
+        nickname: {$ref: '#/components/schemas/Nickname'}
         role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
         active:
           type: boolean

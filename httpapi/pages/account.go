@@ -2,6 +2,7 @@ package pages
 
 import (
 	"net/http"
+	"net/url"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -19,6 +20,7 @@ func (s *Site) accountRoutes() []auth.Route {
 	return []auth.Route{
 		get(accountPath, self, p.show).FromHome(),
 		post(accountPath+"/password", self, p.form(s.changePassword)).ForRescue().FromHome(),
+		post(accountPath+"/nickname", access.Staff.About(access.Self), p.form(setOwnNickname)).FromHome(),
 		post(accountPath+"/sessions", self, p.form(endOwnSession)).FromHome(),
 		post("/sign-out/everywhere", self, p.form(signOutEverywhere)).ForRescue().FromHome(),
 	}
@@ -48,6 +50,14 @@ func (s *Site) withOwnPassword(next handler) handler {
 func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 	d.Person = uiPerson(r.User)
 	return r.readState(func(tx *access.Scope) error {
+		u, err := tx.User(r.User.ID) // r.User may be older than the form that has led here
+		if err != nil {
+			return err
+		}
+		if !d.Values.Has("nickname") {
+			d.Values = url.Values{"nickname": {u.Nickname}}
+		}
+
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
 		d.Guessable = access.MarksOf(r.Claims().ID).IsGuessable
 		zone := site(tx.Params().Zone)
@@ -102,6 +112,10 @@ func refuseGuessable(r *request, text string, of attendance.PutUser) error {
 		}
 		return own.Check(text)
 	})
+}
+
+func setOwnNickname(r *request, in *form, _ *ui.AccountPage) (next, error) {
+	return done(accountPath, "changed"), people.SetOwnNickname(r.Context(), r.Caller, in.key, in.Body)
 }
 
 func endOwnSession(r *request, in *form, _ *ui.AccountPage) (next, error) {

@@ -82,7 +82,9 @@ func (s *Site) readPreparation(tx *access.Scope, d *ui.AdminHome) error {
 		d.EarliestDay = tx.Today().Time()
 	}
 	if !d.Checklist.AsksFor(cardsStep.key) {
-		d.WithoutCard = school.WithoutCard()
+		if d.WithoutCard, err = school.WithoutCard(); err != nil {
+			return err
+		}
 	}
 	d.Lapses = earliestLapses(school.Vacancies)
 	if d.Checklist.IsSettled() {

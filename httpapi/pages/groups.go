@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -116,7 +117,7 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		} else if group, err = people.ReadGroupOn(tx, g, day); err != nil {
 			return 0, err
 		}
-		d.Group = uiGroup(group.Group)
+		d.Group, d.HasGate = uiGroup(group.Group), settings.Gate.IsOn(tx.ReadTx)
 		if d.Form.Act != "edit" {
 			d.Edit = d.Group
 		}

@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
@@ -23,6 +24,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
@@ -60,7 +62,7 @@ func (s *Site) readImport(r *request, d *ui.Import) error {
 	var live ui.Live
 	if err := r.readLive(&live, func(tx *access.Scope, today attendance.Day) error {
 		year, err := checklist.ReadYear(tx)
-		d.On = cmp.Or(d.On, max(today, year.FirstDay).String())
+		d.On, d.HasGate = cmp.Or(d.On, max(today, year.FirstDay).String()), settings.Gate.IsOn(tx.ReadTx)
 		return err
 	}); err != nil {
 		return err
@@ -166,7 +168,11 @@ func (s *Site) readImportJob(r *request, d *ui.ImportJob) error {
 		if err != nil {
 			return err
 		}
-		if d.Report, err = uiReport(result); err != nil {
+		hasGate, err := r.hasGate()
+		if err != nil {
+			return err
+		}
+		if d.Report, err = uiReport(result, hasGate); err != nil {
 			return err
 		}
 		if !result.DryRun {
@@ -226,14 +232,30 @@ func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, ch
 
 func columnInput(i int) string { return fmt.Sprint("column-", i) }
 
+func (r *request) hasGate() (has bool, err error) {
+	err = r.readState(func(tx *access.Scope) error {
+		has = settings.Gate.IsOn(tx.ReadTx)
+		return nil
+	})
+	return has, err
+}
+
 // importTemplate returns an empty list in the language of the page.
 func importTemplate(r *request) (attachment, error) {
-	name, titles := ui.ImportTemplate(langOf(r.Request))
+	hasGate, err := r.hasGate()
+	if err != nil {
+		return attachment{}, err
+	}
+	lang := langOf(r.Request)
+	name, titles := ui.ImportTemplate(lang)
+	titles = slices.DeleteFunc(titles, func(title string) bool {
+		return !hasGate && strings.EqualFold(title, lang.Text("field.card"))
+	})
 	file, err := roster.Template(titles)
 	return attachment{name, web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, err
 }
 
-func uiReport(r roster.Result) (*ui.Report, error) {
+func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 	on, err := attendance.ParseDay(r.On)
 	out := &ui.Report{
 		DryRun: r.DryRun, On: on.Time(), KeptActive: r.KeptActive, Slips: r.Slips, NewGroups: r.NewGroups,
@@ -260,7 +282,7 @@ func uiReport(r roster.Result) (*ui.Report, error) {
 		out.Many = &ui.ManyDeactivated{Count: r.Deactivated, Of: r.Active}
 	}
 	if r.File != nil {
-		out.Reading = uiReading(r)
+		out.Reading = uiReading(r, hasGate)
 	}
 	if r.File != nil && len(r.PhoneColumns) > 0 {
 		out.Whose = &ui.WhosePhone{Columns: r.PhoneColumns, Owner: r.Mapping.PhoneOwner, Owners: roster.PhoneOwners()}
@@ -269,7 +291,7 @@ func uiReport(r roster.Result) (*ui.Report, error) {
 	return out, err
 }
 
-func uiReading(r roster.Result) *ui.ImportReading {
+func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	out := &ui.ImportReading{IgnoreHeadings: r.Mapping.IgnoreHeadings}
 	if r.Mapping.Role != 0 {
 		out.Role = r.Mapping.Role.String()
@@ -282,8 +304,11 @@ func uiReading(r roster.Result) *ui.ImportReading {
 			Sheet: t.Sheet, Line: t.Line, Rows: t.Rows, Role: t.Role, Class: t.Class, Leavers: t.Leavers,
 		})
 	}
-	fields := roster.Fields()
 	for i, c := range r.Columns {
+		fields := slices.DeleteFunc(roster.Fields(), func(field string) bool {
+			kind, _ := attendance.ParseIdentifierKind(field)
+			return !hasGate && kind.IsBadge() && field != c.Field
+		})
 		column := ui.ImportColumn{
 			Input: columnInput(i), Title: c.Title, Example: r.Examples[c.Title], Field: c.Field, Choices: fields,
 		}

@@ -54,16 +54,21 @@ func originOf(r *auth.Request, served domain.Served, way home.Settings) string {
 	return cmp.Or(way.Origin(), schoolURL(r, served))
 }
 
-// readLinks reads the selected slips. Each group begins a sheet.
+// readLinks reads the slips that the address names.
 func (s *Site) readLinks(r *request, d *ui.GuardianLinks) error {
 	sel, err := readSelection(r)
 	if err != nil {
 		return err
 	}
+	return s.fillLinks(r, sel, d)
+}
+
+// fillLinks reads the selected slips. Each group begins a sheet.
+func (s *Site) fillLinks(r *request, sel people.Selection, d *ui.GuardianLinks) error {
 	var groups []people.Coming
 	var slips map[uint64][]link.Slip
 	var way home.Settings
-	err = r.readState(func(tx *access.Scope) (err error) {
+	err := r.readState(func(tx *access.Scope) (err error) {
 		if way, err = home.Read(tx.ReadTx); err != nil {
 			return err
 		}
@@ -122,7 +127,7 @@ func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) (err 
 		if !slip.HasPhone {
 			d.NoPhone = append(d.NoPhone, drawn.Name)
 		}
-		if slip.Locked {
+		if slip.Locked && g.ID != 0 { // The button that unlocks needs a group.
 			d.Locked = append(d.Locked, drawn)
 		}
 		if !slip.Link.IsIssued() {

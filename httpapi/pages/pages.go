@@ -127,6 +127,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 	}
 	if r.HasSession() {
 		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String(), NonTeaching: r.User.NonTeaching}
+		f.User.Nickname = r.User.Nickname
 		f.Nav = navigation[r.User.Role]
 	}
 	return f
@@ -190,7 +191,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		placeIn(&f, path, hidden)
 	}
 	switch page.(type) {
-	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks:
+	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks, ui.People:
 		f.Snapshot = f.Here != ""
 	case ui.Cluster:
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)

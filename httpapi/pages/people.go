@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
-	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -23,11 +23,15 @@ const (
 )
 
 func (s *Site) peopleRoutes() []auth.Route {
-	list := newPage(s, "admin", readPeople, "q", "role", "active", "cursor")
+	list := newPage(s, "admin", readPeople, append([]string{"cursor"}, peopleParams...)...)
+	add := newPage(s, "admin", readNewPerson, "role")
 	p, person := newPage(s, "admin", readPersonPage), access.Admins.About(access.Person)
 	return []auth.Route{
 		get(peoplePath, access.Admins, list.show),
-		post(peoplePath, access.Admins, list.form(s.createUser)),
+		post(peoplePath, access.Admins, add.form(s.createUser)),
+		get(peoplePath+"/new", access.Admins, add.show), // These three precede {id}, which would match.
+		post(selectionPath, access.Admins, list.form(s.actOnPicked)),
+		post(movePath, access.Admins, s.movePage().form(movePicked)),
 		get(peoplePath+"/{id}", access.Admins, p.show),
 		post(peoplePath+"/{id}", access.Admins, p.form(editUser)),
 		post(peoplePath+"/{id}/password", person, p.form(s.setPassword)),
@@ -38,47 +42,67 @@ func (s *Site) peopleRoutes() []auth.Route {
 	}
 }
 
-// readPeople reads the list of users, which has the form for a new one.
-func readPeople(r *request, d *ui.People) error {
-	filter := people.ReadUserFilter(r.query)
-	d.Query = r.query.Text("q")
-	d.Role, d.Active = r.query.Text("role"), r.query.Text("active")
-	if d.Edit == nil {
-		d.Edit = personFields(attendance.User{Role: attendance.Student})
+// readNewPerson reads the form for a pupil, or with the parameter role for a member of the staff.
+func readNewPerson(r *request, d *ui.NewPerson) error {
+	if d.Partly != nil {
+		return nil
 	}
-	same := []string{"q", d.Query, "role", d.Role, "active", d.Active}
-	return r.readList(&d.List, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
-		if filter.IsZero() {
-			d.Total = tx.Meta().Users
-		}
-		users, next, err := people.UsersByName(tx, filter, after, input.DefaultLimit)
-		for _, u := range users {
-			d.Rows = append(d.Rows, uiPerson(u))
-		}
-		return next, err
+	if d.Edit == nil {
+		role, _ := attendance.ParseRole(r.query.Text("role"))
+		d.Edit = personFields(attendance.User{Role: cmp.Or(role, attendance.Student)})
+	}
+	return r.readState(func(tx *access.Scope) (err error) {
+		d.HasGate, d.Today = settings.Gate.IsOn(tx.ReadTx), tx.Today().String()
+		d.Classes, err = classChoices(tx, d.Values.Get("class"))
+		return err
 	})
 }
 
-func (s *Site) createUser(r *request, in *form, d *ui.People) (next, error) {
-	d.Open, d.Edit = true, in.person("")
+func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
+	d.Edit = in.person("")
 	b := in.readUser(0)
 	password, _ := password.ReadNew(in.Body)
+	admission := people.ReadAdmission(in.Body, b, password)
 	if err := in.Done(); err != nil {
 		return nil, err
 	}
 	if err := refuseGuessable(r, password, b); err != nil {
 		return nil, err
 	}
-	u, replayed, err := s.People.CreateUser(r.Context(), r.Caller, in.key, b, password)
-	if replayed && password != "" { // The user has the password of the earlier request.
-		return done(userPath(u.ID), "created_before"), err
+
+	got, err := s.People.Admit(r.Context(), r.Caller, in.key, admission)
+	switch {
+	case err != nil && got.User.ID != 0:
+		return partlyAdmitted(in.key, admission, got, problem.Of(err), d), nil
+	case got.IsReplayed && password != "": // The user has the password of the earlier request.
+		return done(userPath(got.User.ID), "created_before"), err
 	}
-	return done(userPath(u.ID), "created"), err
+	return done(userPath(got.User.ID), "created"), err
+}
+
+// partlyAdmitted shows what is stored of a new pupil. The form keeps its key and its values, so that it can only
+// continue with the same pupil.
+func partlyAdmitted(key string, a people.Admission, got people.Admitted, p *problem.Problem, d *ui.NewPerson) next {
+	d.Form.Key = key
+	d.Partly = &ui.PartlyAdded{
+		Person: uiPerson(got.User), Class: got.Class.Name, InClass: got.InClass, Phone: a.Guardian.Phone.Display(),
+		IsUnsure: p.Code == problem.CodeUnknownOutcome,
+	}
+	if p.IsRefusal() { // The other texts state that nothing was changed.
+		d.Partly.Refusal = problemKey(p)
+	}
+	return func(r *request) error {
+		r.Fail(p, p)
+		r.status = p.Status()
+		return nil
+	}
 }
 
 // personFields returns the values of the form about a person, by name.
 func personFields(u attendance.User) map[string]string {
-	fields := map[string]string{"name": u.Name, "role": u.Role.String(), "sex": u.Sex.String(), nonTeachingBox: ""}
+	fields := map[string]string{
+		"name": u.Name, "nickname": u.Nickname, "role": u.Role.String(), "sex": u.Sex.String(), nonTeachingBox: "",
+	}
 	if u.NonTeaching {
 		fields[nonTeachingBox] = "on"
 	}
@@ -102,6 +126,7 @@ func (f *form) person(prefix string) map[string]string {
 func (f *form) readUser(id uint64) attendance.PutUser {
 	var changed []attendance.IdentifierKind
 	var nonTeaching *bool
+	removesNickname := false
 	for field, before := range f.person("was.") {
 		f.Drop("was." + field)
 		switch kind, identifies := attendance.ParseIdentifierKind(field); {
@@ -110,6 +135,8 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 		case field == nonTeachingBox:
 			f.Drop(field)
 			nonTeaching = new(f.text(field) != "")
+		case field == "nickname":
+			removesNickname = f.text(field) == ""
 		case identifies:
 			f.Drop(field)
 			changed = append(changed, kind)
@@ -119,6 +146,9 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 	}
 	b := people.ReadUser(f.Body, id)
 	b.NonTeaching = nonTeaching
+	if removesNickname {
+		b.Nickname = new("")
+	}
 	for _, kind := range changed {
 		people.SetIdentifier(f.Body, &b, kind, f.text(kind.String()))
 	}
@@ -143,6 +173,7 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 			return err
 		}
 		d.Person, d.HasPassword = uiPerson(u), tx.PasswordHash(id) != ""
+		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
 		if d.Form.Act != "edit" {
 			d.Edit, d.Was = personFields(u), personFields(u)
 		}
@@ -165,15 +196,19 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		}
 		groups, err := people.Memberships(tx.ReadTx, id)
 		for _, g := range groups {
-			m := ui.Membership{ID: g.ID, Name: g.Name, As: g.As, Current: g.Current, First: g.Since.Time()}
-			m.Kind, m.Archived = g.Kind.String(), g.Archived
-			if g.Until != attendance.Forever {
-				m.Last = (g.Until - 1).Time()
-			}
-			d.Groups = append(d.Groups, m)
+			d.Groups = append(d.Groups, uiMembership(g))
 		}
 		return err
 	})
+}
+
+func uiMembership(g people.Membership) ui.Membership {
+	m := ui.Membership{ID: g.ID, Name: g.Name, As: g.As, Current: g.Current, First: g.Since.Time()}
+	m.Kind, m.Archived = g.Kind.String(), g.Archived
+	if g.Until != attendance.Forever {
+		m.Last = (g.Until - 1).Time()
+	}
+	return m
 }
 
 func editUser(r *request, in *form, d *ui.PersonPage) (next, error) {

@@ -39,15 +39,20 @@ func (s *Site) printedRoutes() []auth.Route {
 	}
 }
 
-// readPrintedCards reads the selected cards. Each group begins a sheet.
+// readPrintedCards reads the cards that the address names.
 func readPrintedCards(r *request, d *ui.PrintedCards) error {
 	d.WithClass = r.query.Flag("class")
 	sel, err := readSelection(r)
 	if err != nil {
 		return err
 	}
+	return fillCards(r, sel, d)
+}
+
+// fillCards reads the selected cards. Each group begins a sheet.
+func fillCards(r *request, sel people.Selection, d *ui.PrintedCards) error {
 	var groups []people.Coming
-	err = r.readState(func(tx *access.Scope) (err error) {
+	err := r.readState(func(tx *access.Scope) (err error) {
 		groups, err = sel.Read(tx)
 		return err
 	})
@@ -87,7 +92,7 @@ func readPrintedCards(r *request, d *ui.PrintedCards) error {
 
 // printoutOf describes the page of a selection, which has one route for a group and one for all groups.
 func printoutOf(sel people.Selection, groups []people.Coming, ofGroup, ofAll string) ui.Printout {
-	p := ui.Printout{ID: sel.Group, Only: sel.User, Path: ofAll, IsPart: sel.Keeps != nil}
+	p := ui.Printout{ID: sel.Group, Only: sel.User, Path: ofAll, IsPart: sel.Keeps != nil || sel.Picked != nil}
 	if sel.Group != 0 {
 		p.Name, p.Path = groups[0].Name, pathOf(ofGroup, sel.Group)
 	}

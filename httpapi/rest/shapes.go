@@ -21,6 +21,7 @@ type userJSON struct {
 	Erased      bool             `json:"erased,omitempty"`
 	CreatedAt   web.Time         `json:"created_at"`
 	UpdatedAt   web.Time         `json:"updated_at"`
+	Nickname    string           `json:"nickname,omitempty"`
 	Sex         string           `json:"sex,omitempty"`
 	Identifiers []identifierJSON `json:"identifiers"`
 }
@@ -34,7 +35,7 @@ func jsonUser(u attendance.User) userJSON {
 	out := userJSON{
 		ID: u.ID, Name: u.Name, Email: u.Email, Role: u.Role.String(), Active: u.Active, Erased: u.Erased,
 		CreatedAt: web.Time(u.CreatedAt), UpdatedAt: web.Time(u.UpdatedAt), Sex: u.Sex.String(),
-		NonTeaching: u.NonTeaching, Identifiers: []identifierJSON{},
+		NonTeaching: u.NonTeaching, Nickname: u.Nickname, Identifiers: []identifierJSON{},
 	}
 	for _, id := range u.OtherIdentifiers() {
 		out.Identifiers = append(out.Identifiers, identifierJSON{id.Kind.String(), id.Value})

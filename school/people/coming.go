@@ -143,7 +143,7 @@ func ReadinessOf(tx *store.ReadTx, classes ...Coming) (r Readiness, err error) {
 }
 
 func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
-	guardians, err := tx.GuardiansOf(pupil.ID)
+	isReached, err := hasPhone(tx, pupil.ID)
 	if err != nil {
 		return err
 	}
@@ -156,11 +156,17 @@ func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
 	if HasCard(pupil) {
 		r.Cards++
 	}
-	if slices.ContainsFunc(guardians, func(g attendance.Guardian) bool { return g.Phone != "" }) {
+	if isReached {
 		r.Guardians++
 	}
 	if hasLink {
 		r.Links++
 	}
 	return nil
+}
+
+// hasPhone reports whether a guardian of a pupil has a number.
+func hasPhone(tx *store.ReadTx, pupil uint64) (bool, error) {
+	guardians, err := tx.GuardiansOf(pupil)
+	return slices.ContainsFunc(guardians, func(g attendance.Guardian) bool { return g.Phone != "" }), err
 }

@@ -15,6 +15,10 @@ type Selection struct {
 	Group uint64                 // 0 for all groups
 	User  uint64                 // one present or planned member of Group; 0 for its list
 	Keeps func(user uint64) bool // narrows the lists; nil keeps all
+
+	// Picked narrows the lists to an administrator's choice; nil keeps all. Those who are in no list follow in one with
+	// the zero group.
+	Picked []uint64
 }
 
 // Read returns the selected people by group. An administrator gets the [Coming] people, and can also narrow one group
@@ -35,10 +39,16 @@ func (sel Selection) Read(s *access.Scope) ([]Coming, error) {
 		lists[i].People = slices.DeleteFunc(lists[i].People, func(u attendance.User) bool {
 			isRepeated := listed[u.ID]
 			listed[u.ID] = true
-			return isRepeated || sel.Keeps != nil && !sel.Keeps(u.ID)
+			isPicked := sel.Picked == nil || slices.Contains(sel.Picked, u.ID)
+			return isRepeated || !isPicked || sel.Keeps != nil && !sel.Keeps(u.ID)
 		})
 	}
-	return lists, nil
+	if sel.Picked == nil {
+		return lists, nil
+	}
+
+	others, err := unlisted(s.ReadTx, sel.Picked, listed)
+	return append(lists, others), err
 }
 
 // groups returns the selected groups. Classes come first, so a pupil who is also in a club is listed with the class.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -161,6 +162,9 @@ func Name(in *input.Body) (string, bool) {
 func ReadUser(in *input.Body, id uint64) attendance.PutUser {
 	b := attendance.PutUser{UserID: id, Active: in.Bool("active"), NonTeaching: in.Bool("non_teaching")}
 	b.Name, _ = Name(in)
+	if text, ok := in.Text("nickname", attendance.MaxName); ok {
+		SetNickname(in, &b, text)
+	}
 	readIdentifiers(in, &b)
 	b.Role = choice(in, "role", attendance.ParseRole, "student, teacher, admin")
 	b.Sex = choice(in, "sex", attendance.ParseSex, "male, female")
@@ -170,6 +174,23 @@ func ReadUser(in *input.Body, id uint64) attendance.PutUser {
 		b.Active = cmp.Or(b.Active, new(true))
 	}
 	return b
+}
+
+// SetNickname adds a nickname to a command. An empty text removes it. If it is invalid, in has the error.
+func SetNickname(in *input.Body, b *attendance.PutUser, text string) {
+	b.Nickname = new(strings.TrimSpace(text))
+	in.Check(attendance.CheckText("nickname", *b.Nickname, attendance.MaxName))
+}
+
+// SetOwnNickname changes the caller's nickname, which grants no right. An empty text removes it.
+func SetOwnNickname(ctx context.Context, c *access.Caller, key string, in *input.Body) error {
+	b := attendance.PutUser{UserID: c.User.ID}
+	text, _ := in.Text("nickname", attendance.MaxName)
+	SetNickname(in, &b, text)
+	if err := in.Done(); err != nil {
+		return err
+	}
+	return actOnUser(ctx, c, key, b.UserID, b)
 }
 
 // choice reads a field that has one of a few names. It returns the zero value without one.

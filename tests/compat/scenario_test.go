@@ -239,6 +239,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.MinutesLevel {
 		w.closedMinutes()
 		w.nonTeaching()
+		w.nicknames()
 	}
 	if level >= attendance.ObservationLevel {
 		w.observations()

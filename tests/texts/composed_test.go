@@ -209,6 +209,8 @@ func ofAdmins(s *source) map[string]values {
 		"role.*":      roles,
 		"scope.*":     s.from(rules, "scopeNames"),
 		"groupkind.*": groups,
+		"lacks.*":     s.from("school/people", "Lack"),
+		"skip.*":      s.from("school/people", "Skip"),
 		"owner.*":     groups.and(s.among(rules, "person")),
 		"of.*.*":      groups.joined(s.among(templates, "member teacher members teachers counts add delete")),
 

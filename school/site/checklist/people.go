@@ -5,7 +5,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/people"
-	"github.com/hadir-school/hadir/school/settings"
 )
 
 // Pupils is done when a class has a pupil, today or later. Its figures are the pupils and their classes.
@@ -62,11 +61,12 @@ func Guardians(s School) (Progress, error) {
 func Cards(s School) (Progress, error) { return share(s.ready.Cards, s.ready.Pupils), nil }
 
 // WithoutCard returns how many pupils lack a card in a school where most have one at the gate.
-func (s School) WithoutCard() int {
-	if !settings.Gate.IsOn(s.ReadTx) || 2*s.ready.Cards <= s.ready.Pupils {
-		return 0
+func (s School) WithoutCard() (int, error) {
+	if 2*s.ready.Cards <= s.ready.Pupils {
+		return 0, nil
 	}
-	return s.ready.Pupils - s.ready.Cards
+	lacks, err := people.ReadLacks(s.ReadTx, s.Today(), s.Groups)
+	return lacks.Count(people.NoCard), err
 }
 
 func (s School) filledClasses() []people.Coming {

@@ -1,0 +1,125 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// peopleParams are the filters of the list of people. Its forms pass them on, so that the way back keeps them.
+var peopleParams = []string{"q", "role", "active", "class", "lacks"}
+
+// peopleFilter returns the pairs of peopleParams in a request, with a value for lacks.
+func peopleFilter(r *request, lack string) (pairs []string) {
+	for _, name := range peopleParams {
+		value := r.query.Text(name)
+		if name == "lacks" {
+			value = lack
+		}
+		pairs = append(pairs, name, value)
+	}
+	return pairs
+}
+
+// filtered returns a path with the filters of the list of people.
+func filtered(r *request, path string) string {
+	return address(path, peopleFilter(r, r.query.Text("lacks"))...)
+}
+
+// readPeople reads a page of the list of people.
+func readPeople(r *request, d *ui.People) error {
+	filter := people.ReadDirectoryFilter(r.query)
+	d.Query, d.Role, d.Active = r.query.Text("q"), r.query.Text("role"), r.query.Text("active")
+	d.Action = filtered(r, selectionPath)
+
+	same := peopleFilter(r, string(filter.Lack))
+	return r.readList(&d.List, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
+		list, errList := people.ReadDirectory(tx, filter, after, input.DefaultLimit)
+		classes, err := classChoices(tx, fmt.Sprint(filter.Class))
+		if err := cmp.Or(errList, err); err != nil {
+			return 0, err
+		}
+		d.HasGate, d.Classes, d.Total = settings.Gate.IsOn(tx.ReadTx), classes, list.Total
+
+		for _, lack := range people.AllLacks() {
+			chip := ui.LackFilter{Lack: string(lack), Count: list.Lacks.Count(lack), IsOn: lack == filter.Lack}
+			chip.Href = address(peoplePath, peopleFilter(r, chip.Lack)...)
+			if chip.IsOn {
+				chip.Href = address(peoplePath, peopleFilter(r, "")...)
+			}
+			if chip.Count > 0 {
+				d.Lacks = append(d.Lacks, chip)
+			}
+		}
+
+		for _, u := range list.Users {
+			row, err := readPersonRow(tx, u, list.Lacks)
+			if err != nil {
+				return 0, err
+			}
+			row.IsPicked = d.Values.Has(fmt.Sprint("pick.", u.ID))
+			d.Rows = append(d.Rows, row)
+		}
+		return list.Next, addToday(tx, d.Rows)
+	})
+}
+
+// classChoices returns the options for a class. chosen is the id of the selected one.
+func classChoices(tx *access.Scope, chosen string) (all []ui.Choice, _ error) {
+	classes, err := people.Classes(tx)
+	for _, g := range classes {
+		all = append(all, ui.Choice{ID: g.ID, Name: g.Name, Picked: fmt.Sprint(g.ID) == chosen})
+	}
+	return all, err
+}
+
+func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (ui.PersonRow, error) {
+	row := ui.PersonRow{
+		Person: uiPerson(u), Number: cmp.Or(u.NIS, u.NISN, u.NIP, u.SignInName()),
+		NoClass: lacks.Has(u.ID, people.NoClass), NoPhone: lacks.Has(u.ID, people.NoPhone),
+		NoCard: lacks.Has(u.ID, people.NoCard),
+	}
+	groups, errGroups := people.Memberships(tx.ReadTx, u.ID)
+	guardians, err := uiGuardians(tx, u.ID)
+	if err := cmp.Or(errGroups, err); err != nil {
+		return row, err
+	}
+	row.Guardians = slices.DeleteFunc(guardians, func(g ui.Guardian) bool { return g.Digits == "" })
+
+	var departments []ui.Membership
+	for _, g := range slices.Backward(groups) {
+		switch {
+		case g.Archived || !g.Current && g.Since <= tx.Today():
+			continue
+		case g.Kind == attendance.Class:
+			row.Groups = append(row.Groups, uiMembership(g))
+		case u.Role != attendance.Student && g.As == people.MemberRole:
+			departments = append(departments, uiMembership(g))
+		}
+	}
+	if len(row.Groups) == 0 {
+		row.Groups = departments
+	}
+	return row, nil
+}
+
+// addToday sets the letter of each active person.
+func addToday(tx *access.Scope, rows []ui.PersonRow) error {
+	ids := make([]uint64, len(rows))
+	for i, row := range rows {
+		ids[i] = row.ID
+	}
+	members, err := register.ReadMembers(tx, ids)
+	for _, m := range members {
+		rows[slices.Index(ids, m.ID)].Today = uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
+	}
+	return err
+}

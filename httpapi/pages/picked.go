@@ -1,0 +1,116 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// The forms of these paths name the people who are ticked in the list. Each responds with a page, because a redirect
+// would put the people into the address.
+const (
+	selectionPath = peoplePath + "/selection"
+	movePath      = peoplePath + "/move"
+)
+
+// pickedPeople returns the ids of the ticked people.
+func (f *form) pickedPeople() ([]uint64, error) {
+	ids := slices.Compact(f.pickedIDs())
+	if len(ids) == 0 || len(ids) > people.MaxCommandIDs {
+		return nil, problem.InvalidField("selection", invalid.Range, 1, people.MaxCommandIDs)
+	}
+	return ids, nil
+}
+
+// actOnPicked does what the field do names. Printing makes the missing cards or links, and keeps all others.
+func (s *Site) actOnPicked(r *request, in *form, _ *ui.People) (next, error) {
+	ids, err := in.pickedPeople()
+	if err != nil {
+		return nil, err
+	}
+
+	sel := people.Selection{Picked: ids}
+	switch act := in.text("do"); act {
+	case "move":
+		return s.movePage().with(http.StatusOK, ui.MovePage{Picked: ui.Picked{IDs: ids}}), nil
+	case "cards", "classed":
+		p := newPage(s, "admin", func(r *request, d *ui.PrintedCards) error {
+			return cmp.Or(fillCards(r, sel, d), readTicked(r, people.PickActive, &d.Picked))
+		}, peopleParams...)
+		d := ui.PrintedCards{Picked: ui.Picked{IDs: ids}, WithClass: act == "classed"}
+		return p.with(http.StatusOK, d), people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, sel)
+	case "slips":
+		p := newPage(s, "admin", func(r *request, d *ui.GuardianLinks) error {
+			return cmp.Or(s.fillLinks(r, sel, d), readTicked(r, people.PickPupils, &d.Picked))
+		}, peopleParams...)
+		d := ui.GuardianLinks{Picked: ui.Picked{IDs: ids}}
+		return p.with(http.StatusOK, d), people.IssueLinks(r.Context(), r.Caller, s.Rand, sel)
+	}
+	return nil, problem.InvalidField("do", invalid.Choice, "move, cards, classed, slips")
+}
+
+// readTicked completes a selection that has its ids.
+func readTicked(r *request, pick func(*store.ReadTx, []uint64) (people.Picked, error), d *ui.Picked) error {
+	return r.readState(func(tx *access.Scope) error {
+		picked, err := pick(tx.ReadTx, d.IDs)
+		setPicked(r, picked, d)
+		return err
+	})
+}
+
+func setPicked(r *request, picked people.Picked, d *ui.Picked) {
+	d.List, d.Action = filtered(r, peoplePath), filtered(r, selectionPath)
+	for _, u := range picked.Users {
+		d.People = append(d.People, uiPerson(u))
+	}
+	for _, u := range picked.Skipped {
+		d.Skipped = append(d.Skipped, ui.SkippedPerson{ID: u.ID, Name: u.Name, Why: string(u.Why)})
+	}
+}
+
+func (s *Site) movePage() page[ui.MovePage] { return newPage(s, "admin", readMove, peopleParams...) }
+
+// readMove reads the form that asks for the class, unless the page has the result.
+func readMove(r *request, d *ui.MovePage) error {
+	if d.Class != "" {
+		return nil
+	}
+	if err := readTicked(r, people.PickPupils, &d.Picked); err != nil {
+		return err
+	}
+	d.Action = filtered(r, movePath)
+	return r.readState(func(tx *access.Scope) (err error) {
+		d.Today = tx.Today().String()
+		d.Classes, err = classChoices(tx, d.Values.Get("class"))
+		return err
+	})
+}
+
+func movePicked(r *request, in *form, d *ui.MovePage) (next, error) {
+	ids, err := in.pickedPeople()
+	if err != nil {
+		return nil, err
+	}
+	d.Picked.IDs = ids
+	move := people.ReadMove(in.Body)
+	in.Require("class", move.Class != 0)
+	if err := cmp.Or(r.query.Done(), in.Done()); err != nil {
+		return nil, err
+	}
+
+	move.Users = ids
+	moved, err := people.MovePupils(r.Context(), r.Caller, in.keyFor("move"), move)
+	if err != nil {
+		return nil, err
+	}
+	d.Class, d.On = moved.Class.Name, moved.On.Time()
+	setPicked(r, moved.Picked, &d.Picked)
+	return stay(http.StatusOK), nil
+}

@@ -1,0 +1,127 @@
+package people
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Lack is something that a pupil needs and does not have.
+type Lack string
+
+// The lacks.
+const (
+	NoClass Lack = "class"
+	NoPhone Lack = "phone" // no guardian has a number
+	NoCard  Lack = "card"  // only in a school with a gate
+)
+
+// AllLacks returns all lacks.
+func AllLacks() []Lack { return []Lack{NoClass, NoPhone, NoCard} }
+
+// Lacks has what each pupil lacks, by id.
+type Lacks map[uint64][]Lack
+
+// ReadLacks examines the pupils [WithoutClass], and the coming pupils of the classes among some groups.
+func ReadLacks(tx *store.ReadTx, today attendance.Day, groups []Coming) (Lacks, error) {
+	pupils, err := WithoutClass(tx, today)
+	if err != nil {
+		return nil, err
+	}
+	lacks := make(Lacks)
+	for _, u := range pupils {
+		lacks[u.ID] = []Lack{NoClass}
+	}
+	for _, g := range groups {
+		if g.Kind == attendance.Class {
+			pupils = append(pupils, g.Pupils()...)
+		}
+	}
+
+	hasGate := settings.Gate.IsOn(tx)
+	for _, u := range pupils {
+		isReached, err := hasPhone(tx, u.ID)
+		if err != nil {
+			return nil, err
+		}
+		if !isReached {
+			lacks[u.ID] = append(lacks[u.ID], NoPhone)
+		}
+		if hasGate && !HasCard(u) {
+			lacks[u.ID] = append(lacks[u.ID], NoCard)
+		}
+	}
+	return lacks, nil
+}
+
+// Has reports whether a user has a lack.
+func (all Lacks) Has(user uint64, l Lack) bool { return slices.Contains(all[user], l) }
+
+// Count returns how many pupils have a lack.
+func (all Lacks) Count(l Lack) (n int) {
+	for user := range all {
+		if all.Has(user, l) {
+			n++
+		}
+	}
+	return n
+}
+
+// DirectoryFilter selects users for [ReadDirectory].
+type DirectoryFilter struct {
+	UserFilter
+	Class uint64 // keeps its present and planned people; 0 for all
+	Lack  Lack   // "" for all
+}
+
+// ReadDirectoryFilter reads the parameters of [ReadUserFilter], class and lacks.
+func ReadDirectoryFilter(q *input.Query) DirectoryFilter {
+	f := DirectoryFilter{UserFilter: ReadUserFilter(q), Class: q.ID("class"), Lack: Lack(q.Text("lacks"))}
+	if f.Lack != "" && !slices.Contains(AllLacks(), f.Lack) {
+		q.Wrong("lacks", invalid.Choice, "class, phone, card")
+	}
+	return f
+}
+
+// Directory is a page of the administrator's list of people.
+type Directory struct {
+	Users []attendance.User // as in UsersByName
+	Next  uint64            // id after which the list continues; 0 for none
+	Total int               // of all pages
+	Lacks Lacks             // of all users whom the filter keeps, apart from its Lack
+}
+
+// ReadDirectory returns up to limit users after one. The caller must be an administrator.
+func ReadDirectory(s *access.Scope, f DirectoryFilter, after uint64, limit int) (Directory, error) {
+	groups, err := Selection{}.Read(s)
+	if err != nil {
+		return Directory{}, err
+	}
+	lacks, errLacks := ReadLacks(s.ReadTx, s.Today(), groups)
+	class, err := s.PeopleDuring(f.Class, s.Today().Onwards())
+	if err := cmp.Or(errLacks, err); err != nil {
+		return Directory{}, err
+	}
+	inClass := slices.Concat(class[store.Member], class[store.Responsible])
+
+	d := Directory{Lacks: make(Lacks)}
+	d.Users, d.Next, err = pageByName(s.ReadTx, after, limit, func(visit func(attendance.User)) error {
+		return eachUser(s, f.UserFilter, func(u attendance.User) {
+			if !f.keeps(u) || f.Class != 0 && !slices.Contains(inClass, u.ID) {
+				return
+			}
+			d.Lacks[u.ID] = lacks[u.ID]
+			if f.Lack == "" || lacks.Has(u.ID, f.Lack) {
+				d.Total++
+				visit(u)
+			}
+		})
+	})
+	return d, err
+}

@@ -1,0 +1,76 @@
+package people
+
+import (
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Picked are the people whom an administrator has chosen for an action.
+type Picked struct {
+	Users   []attendance.User // to whom it applies, in the order in which they were given
+	Skipped []Skipped
+}
+
+// Skipped is a chosen person to whom an action does not apply.
+type Skipped struct {
+	attendance.User // has only the id if the user is unknown
+	Why             Skip
+}
+
+// Skip is the reason why an action does not apply to a person.
+type Skip string
+
+// The reasons.
+const (
+	IsUnknown Skip = "unknown"
+	HasLeft   Skip = "left"
+	IsStaff   Skip = "staff"
+	IsInClass Skip = "in_class"
+)
+
+// PickActive returns the active ones among some users. It checks no rights.
+func PickActive(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, true) }
+
+// PickPupils is PickActive without the staff.
+func PickPupils(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, false) }
+
+func pick(tx *store.ReadTx, users []uint64, withStaff bool) (p Picked, _ error) {
+	for _, id := range users {
+		switch u, err := tx.User(id); {
+		case errors.Is(err, store.ErrNotFound):
+			p.Skipped = append(p.Skipped, Skipped{attendance.User{ID: id}, IsUnknown})
+		case err != nil:
+			return Picked{}, err
+		case !u.Active:
+			p.Skipped = append(p.Skipped, Skipped{u, HasLeft})
+		case u.Role != attendance.Student && !withStaff:
+			p.Skipped = append(p.Skipped, Skipped{u, IsStaff})
+		default:
+			p.Users = append(p.Users, u)
+		}
+	}
+	return p, nil
+}
+
+// IDs returns the ids of the Users.
+func (p Picked) IDs() (ids []uint64) {
+	for _, u := range p.Users {
+		ids = append(ids, u.ID)
+	}
+	return ids
+}
+
+// unlisted returns the active ones among some users who are not listed, as a list with the zero group.
+func unlisted(tx *store.ReadTx, users []uint64, listed map[uint64]bool) (c Coming, _ error) {
+	active, err := PickActive(tx, users)
+	for _, u := range active.Users {
+		if !listed[u.ID] {
+			c.People = append(c.People, u)
+		}
+	}
+	names.Sort(c.People, func(u attendance.User) string { return u.Name })
+	return c, err
+}
