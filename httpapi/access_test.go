@@ -468,6 +468,8 @@ var probes = map[string]probe{
 	"POST /people/{id}/check-in":                       {path: "/people/{user}/check-in", body: "type=out", media: formMedia},
 	"GET /people/{id}/days/{date}":                     {path: personDay},
 	"GET /people/{id}/days/{date}/slip":                {path: personDay + "/slip"},
+	"GET /people/{id}/days/{date}/slip/sheet":          {path: personDay + "/slip/sheet"},
+	"POST /people/{id}/days/{date}/arrival":            button(personDay+"/arrival", "then=back"),
 	"POST /people/{id}/days/{date}/slip":               button(personDay+"/slip", "text=x"),
 	"POST /people/{id}/days/{date}/notes":              button(personDay+"/notes", "code=sick&first="+monday),
 	"POST /people/{id}/days/{date}/corrections":        button(personDay+"/corrections", "reason=x"),

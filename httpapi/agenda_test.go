@@ -95,7 +95,7 @@ func TestFrontDeskBeginsWithALatePupilAlsoAnHourLater(t *testing.T) {
 	s.setClock(tuesday, "08:30")
 
 	wantParts(t, s.page(teacherID, "/"), `id="desk-5"`)
-	wantAbsent(t, s.page(teacherID, "/desk"), `id="late-settled"`, `id="leave"`, `id="skipping"`)
+	wantAbsent(t, s.page(teacherID, "/desk"), `id="late-folded"`, `id="leave"`, `id="actions"`)
 	s.wantWords(teacherID, "/desk", "Citra", "! 0 ")
 }
 

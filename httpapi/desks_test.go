@@ -53,13 +53,13 @@ func (s school) page(who int, path string) string {
 	return string(r.body)
 }
 
-// wantRows checks the rows of a page, each written as its id and its text. It skips the front desk's list of all
+// wantRows checks the rows of a page, each written as its id and its text. It skips the front desk's lists of
 // missing pupils.
 func (s school) wantRows(who int, path string, want ...string) {
 	s.t.Helper()
 	var got []string
 	for _, row := range rowPattern.FindAllStringSubmatch(s.page(who, path), -1) {
-		if !strings.HasPrefix(row[1], "missing-") {
+		if !strings.HasPrefix(row[1], "absent-") {
 			got = append(got, row[1]+": "+wordsOf(row[2]))
 		}
 	}
@@ -258,8 +258,8 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	if got := s.letters("group_id=1"); got != "present not_in_class, present, late 30" {
 		t.Errorf("letters: %s", got)
 	}
-	s.wantRows(adminID, "/desk", "skipping-3: Ani X-1 · Present 07:00 · gate · not in class 07:20 H",
-		"late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip")
+	s.wantRows(adminID, "/desk", "late-5: Citra X-1 · Late by 30 min, 07:30 · gate T Slip",
+		"action-3: Ani X-1 · not in class 07:20 · came 07:00 · gate")
 	wantAbsent(t, s.page(adminID, "/desk"), `href="/groups/1">X-1`)
 	wantParts(t, string(s.must(teacherID, "GET /days?user_id=3", "").body), `"not_in_class_at":"2026-11-23T00:20:00.000Z"`)
 
@@ -273,28 +273,6 @@ func TestRollCallFlagsOnlyThoseWhoWereAtSchool(t *testing.T) {
 	}
 }
 
-func TestFrontDeskRecordsByHandAndPrintsASlip(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	s.assignDuty("front_desk")
-	s.must(adminID, "PUT /users/5/identifiers/nis", `{"value":"260005"}`)
-	s.setClock(monday, "07:20")
-	for _, q := range []string{"cit", "260005"} {
-		s.wantRows(teacherID, "/desk?q="+q, "found-5: Citra X-2 · Not here yet – Record S I")
-	}
-	s.press(teacherID, "/desk?q=cit", "in")
-	s.wantPage(s.form(teacherID, "/people/5/check-in", "type=in", http.StatusConflict), http.StatusConflict, "sudah ada absen yang sama")
-	const slip = "/people/5/days/" + monday + "/slip"
-	for _, reason := range []string{"hujan", "ban bocor"} {
-		s.form(teacherID, slip, "text="+reason, http.StatusSeeOther)
-	}
-	wantParts(t, wordsOf(s.page(teacherID, slip)), "Name Citra Class X-2 Date Monday, 23 November 2026 Arrived 07:20, 20 min late Reason ban bocor")
-	s.wantRows(teacherID, "/desk", "late-5: Citra X-2 · Late by 20 min, 07:20 · by Guru · ban bocor T Slip")
-	if got := s.letters("user_id=5"); got != "late 20" {
-		t.Errorf("the reason has changed the mark to %s", got)
-	}
-}
-
 func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
@@ -305,34 +283,13 @@ func TestFrontDeskDecidesOnlyRequestsForToday(t *testing.T) {
 	s.must(citraID, "POST /notes", `{"first":"2026-11-23","last":"2026-11-24","code":"sick"}`)
 	s.press(teacherID, "/desk", "approved")
 	s.wantRows(teacherID, "/desk",
-		"leave-5: Citra X-2 · reported sick 23 Nov 2026 – 24 Nov 2026 – S I", "leave-4: Budi X-2 · Excused I Undo")
-}
-
-func TestFrontDeskFoldsWhatIsSettled(t *testing.T) {
-	t.Parallel()
-	s := newSchool(t)
-	s.setClock(monday, "07:00")
-	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"sick"}`)
-	s.must(budiID, "POST /notes", `{"first":"2026-11-23","code":"excused"}`)
-	s.checkInAt("07:12", citraID, "in")
-	wantAbsent(t, s.page(adminID, "/desk/board"), "-settled")
-
-	s.setClock(monday, "07:30")
-	part := regexp.MustCompile(`id="((?:leave|late)-(?:\d+|settled))"`)
-	parts := part.FindAllStringSubmatch(s.page(adminID, "/desk/board"), -1)
-	var got []string
-	for _, part := range parts {
-		got = append(got, part[1])
-	}
-	if want := "leave-4 leave-settled leave-3 late-5"; strings.Join(got, " ") != want {
-		t.Errorf("the desk has %v, want %s", got, want)
-	}
+		"action-5: Citra X-2 · reported sick 23 Nov 2026 – 24 Nov 2026 – S I", "leave-4: Budi X-2 · Excused I Undo")
 }
 
 func TestFrontDeskListsTeachersWhoAreNotThere(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	wantAbsent(t, s.page(adminID, "/desk"), "Teachers not here")
+	wantAbsent(t, s.page(adminID, "/desk"), `id="teachers"`)
 	s.must(adminID, "POST /groups", `{"name":"Guru","kind":"department","members":[2]}`)
 	s.wantRows(adminID, "/desk", "teachers-2: Guru Guru · Not here yet – S I")
 	s.checkInAt("07:00", teacherID, "in")
@@ -376,9 +333,11 @@ func TestEvacuationListHasEveryoneInside(t *testing.T) {
 
 	s.queue.set(func(q *fakeQueue) { q.queues = true })
 	s.checkInAt("12:31", aniID, "out")
-	s.press(adminID, "/desk?q=citra", "in")
+	queued := s.form(adminID, citrasArrival, "reason=Rain&then=print&return=/desk", http.StatusSeeOther)
+	s.wantWords(adminID, queued.Header.Get("Location"), "The check-in was received. The reason is not saved")
 	want("X-1 (1) Budi X-2 (1) Citra Without a class (1) Guru")
-	s.wantRows(adminID, "/desk?q=citra", "found-5: Citra X-2 · Not here yet · check-in received at 12:31, to be recorded – S I")
+	s.wantRows(adminID, "/desk?q=citra",
+		"found-5: Citra X-2 · Not here yet · check-in received at 12:31, to be recorded –")
 	s.queue.set(func(q *fakeQueue) { clear(q.entries) })
 	s.setClock(tuesday, "05:00")
 	want("")

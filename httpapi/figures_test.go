@@ -44,8 +44,8 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 			chips + " 1 without school 1 open request 1 left",
 		},
 		"/desk": {
-			chips + " 1 without school 1 left", "Late 1 Budi", "Departments: late or on leave 1 Show 1 Guru",
-			"Sick and on leave 4 Ani", "Sinta X-1 · Sick",
+			chips + " 1 without school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
+			"Needs action 1 Ani", "2 absent Agus", "3 sick or on leave", "Sinta X-1 · Sick",
 		},
 		"/groups/1": {chips + " 1 left"},
 		"/groups/1/members": {

@@ -69,7 +69,7 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	}
 	s.setClock(monday, "07:20")
 	desk := s.page(teacherID, "/desk")
-	wantParts(t, wordsOf(desk), "Unknown cards and PINs 1 Card …7489 06:55 · Gerbang Link")
+	wantParts(t, wordsOf(desk), "1 unknown card or PIN Card …7489 06:55 · Gerbang Link")
 	wantAbsent(t, desk+s.page(adminID, "/reviews")+string(s.must(adminID, "GET /logs", "").body), aniCard)
 	link := regexp.MustCompile(`/desk/cards/\d+`).FindString(desk)
 
@@ -77,7 +77,7 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	s.press(teacherID, link+"?q=citra", fmt.Sprint(citraID))
 	day := s.must(adminID, "GET /days?user_id=5", "")
 	wantParts(t, string(day.body), `"code":"present"`, `"arrived_at":"2026-11-22T23:55:00.000Z"`)
-	wantAbsent(t, s.page(teacherID, "/desk"), "Unknown cards")
+	wantAbsent(t, s.page(teacherID, "/desk"), "unknown card")
 	s.form(teacherID, link, fmt.Sprint("user_id=", aniID), http.StatusConflict)
 }
 

@@ -29,7 +29,7 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 
 	s.setClock(monday, "09:00")
 	s.wantWords(teacherID, "/groups/1", "1 not here yet", "· Excused 07:00–10:00", "!Absent from 08:00")
-	s.wantWords(adminID, "/desk", "Sick and on leave 1", "!came anyway")
+	s.wantWords(adminID, "/desk", "1 with partial or refused leave", "!came anyway")
 	wantParts(t, string(s.must(aniID, "GET /days", "").body), `"next_change_at":"2026-11-23T04:00:00.000Z"`)
 
 	s.pairKiosk()

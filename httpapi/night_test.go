@@ -97,7 +97,7 @@ func TestArrivalAfterMidnightIsLateForTheRunningNight(t *testing.T) {
 	s.giveCard(budiID, aniCard)
 	card := s.do(kioskID, "POST", "/kiosk/cards", `{"type":"in","card":"`+aniCard+`"}`)
 	wantParts(t, string(card.body), `"look":"late"`, `"late":150`)
-	wantParts(t, s.page(adminID, "/desk"), `href="/people/4/days/`+monday+`/slip"`)
+	wantParts(t, s.page(adminID, "/desk"), `href="/people/4/days/`+monday+`/slip?return=`)
 	wantParts(t, s.page(teacherID, "/people/4/days/"+monday), "/people/4/check-in")
 	wantAbsent(t, s.page(teacherID, "/people/4/days/"+tuesday), "/people/4/check-in")
 }

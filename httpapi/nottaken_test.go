@@ -295,7 +295,7 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	wantParts(t, s.page(adminID, "/dashboard"), ">11 not taken<")
 	wantParts(t, s.page(adminID, "/groups/3"), `?show=not_taken">8 not taken<`)
 	wantParts(t, s.page(adminID, "/desk"), ">11 not taken<")
-	wantAbsent(t, s.page(adminID, "/desk"), `id="missing-7"`)
+	wantAbsent(t, s.page(adminID, "/desk"), `id="absent-7"`)
 
 	class := wordsOf(s.page(teacherID, "/groups/3"))
 	if n := strings.Count(class, "absent last time"); n != 1 || !strings.Contains(class, "8 not taken") {

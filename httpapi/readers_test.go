@@ -52,7 +52,7 @@ func TestLongCardCountsFromItsLevelOn(t *testing.T) {
 		}
 	}
 	s.giveCard(aniID, "04:a1:b2:c3:d4")
-	wantParts(t, wordsOf(s.page(adminID, "/desk")), "Unknown cards and PINs 1 Card …5e80 07:00")
+	wantParts(t, wordsOf(s.page(adminID, "/desk")), "1 unknown card or PIN Card …5e80 07:00")
 	if got := s.readCard("07:01", "in", "04A1B2C3D4"); got != "again 07:00 Ani · X-1" {
 		t.Errorf("kiosk: %s", got)
 	}

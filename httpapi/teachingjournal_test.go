@@ -125,21 +125,21 @@ func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
 	s.wantWords(adminID, "/admin", "Teaching journal")
 
 	s.mustTeach(`"missing":[3],"present":[4]`)
-	s.wantWords(adminID, "/desk", "Not in class 1")
+	s.wantWords(adminID, "/desk", "Needs action 1")
 	s.must(adminID, "DELETE /bells", "")
 	s.wantWords(subjectTeacherID, "/me", "!Journal")
 	s.wantWords(teacherID, "/me", "!Teaching journal")
 	s.wantWords(adminID, "/admin", "!Teaching journal")
-	s.wantWords(adminID, "/desk", "!Not in class", "!without a check-in")
+	s.wantWords(adminID, "/desk", "!not in class", "!without a check-in")
 	s.wantWords(adminID, "/people/3/days/"+monday, "!Lessons", "!Skipped", "missed at 09:00") // The miss stays.
 }
 
 func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
-	s.wantWords(adminID, "/desk", "!Not in class")
+	s.wantWords(adminID, "/desk", "!not in class")
 	s.mustTeach(`"missing":[3],"present":[4]`)
-	s.wantWords(adminID, "/desk", "Not in class 1 Ani X-1 · Present 06:55 · gate · not in class 08:45")
+	s.wantWords(adminID, "/desk", "Needs action 1 Ani X-1 · not in class 08:45 · came 06:55 · gate")
 	s.wantWords(teacherID, "/groups/1", "not in class 08:45")
 	s.wantWords(adminID, "/desk/inside", "Ani not in class 08:45 Budi")
 	s.wantWords(adminID, "/people/3/days/"+monday, "not in class 08:45", "Lessons 3–4 Matematika 08:45 · Guru 7 B",
@@ -154,12 +154,12 @@ func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	s.must(adminID, "DELETE /lessons/2", "")
 
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused","from":"09:00","until":"11:00"}`)
-	s.wantWords(adminID, "/desk", "!Not in class")
+	s.wantWords(adminID, "/desk", "!not in class")
 }
 
 func TestFrontDeskSeesAClassWithoutALessonTenMinutesIntoAPeriod(t *testing.T) {
 	t.Parallel()
-	const nextMonday, gap = "2026-11-30", "No lesson entered"
+	const nextMonday, gap = "2026-11-30", "not entered"
 	s := newLessonSchool(t)
 	s.assignDuty("principal")
 	s.mustTeach(`"present":[3],"for_id":2`)
@@ -171,7 +171,7 @@ func TestFrontDeskSeesAClassWithoutALessonTenMinutesIntoAPeriod(t *testing.T) {
 	s.wantWords(adminID, "/desk", "!"+gap)
 	wantParts(t, s.page(adminID, "/desk"), `data-due="60000"`)
 	s.setClock(nextMonday, "08:55")
-	s.wantWords(adminID, "/desk", gap+" 1 3 X-1 · Matematika 08:45 · usually Guru")
+	s.wantWords(adminID, "/desk", "1 lesson "+gap+" 3 X-1 · Matematika 08:45 · usually Guru")
 	s.mustTeach(`"date":"2026-11-30","state":"cancelled"`)
 	s.wantWords(adminID, "/desk", "!"+gap)
 
@@ -179,9 +179,9 @@ func TestFrontDeskSeesAClassWithoutALessonTenMinutesIntoAPeriod(t *testing.T) {
 	s.setClock("2026-12-01", "09:00")
 	s.wantWords(adminID, "/desk", "!"+gap)
 	s.setClock("2026-12-14", "09:00")
-	s.wantWords(adminID, "/desk", gap+" 1")
+	s.wantWords(adminID, "/desk", "1 lesson "+gap)
 	s.setClock("2026-12-15", "09:00") // The holiday was no school Tuesday.
-	s.wantWords(adminID, "/desk", gap+" 1")
+	s.wantWords(adminID, "/desk", "1 lesson "+gap)
 	s.setClock("2026-12-16", "09:00")
 	s.wantWords(adminID, "/desk", "!"+gap)
 }

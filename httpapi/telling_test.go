@@ -87,7 +87,8 @@ func TestOpenItemsStayOnTheNextDays(t *testing.T) {
 	// With a front desk, the administrator keeps only the class without a teacher.
 	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":2,"kind":"front_desk","first":%q}`, tuesday))
 	wantParts(t, wordsOf(s.page(adminID, "/admin")), "1 family has not been told Citra")
-	wantParts(t, wordsOf(s.page(teacherID, "/desk")), "3 families have not been told", "did not leave in time")
+	wantParts(t, wordsOf(s.page(teacherID, "/desk")), "Needs action 3",
+		"parents not told · 23 Nov", "did not leave in time")
 
 	s.must(teacherID, "POST /notices/answer", answerAbout(citraID, "told"))
 	s.must(teacherID, "POST /notices/discard", `{"ids":[1]}`)

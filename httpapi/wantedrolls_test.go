@@ -73,7 +73,7 @@ func TestWithoutAGateLeaveAndPhonesAreNoRoll(t *testing.T) {
 	s.wantWords(principalID, "/dashboard", "X-1 Not taken X-2 Taken In that class, 1 of 1 pupils", "!%", "!is away")
 	s.wantWords(principalID, "/groups/1/members", "Roll not taken yet", "!have arrived")
 	s.wantWords(principalID, "/groups?show=away", "!Budi")
-	s.wantWords(adminID, "/desk", "1 class is not taken yet.", "!without a roll call")
+	s.wantWords(adminID, "/desk", "1 class is not taken yet", "!without a roll")
 }
 
 func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {

@@ -37,9 +37,17 @@ func deskPages() map[string]any {
 	notes[0].End = &ui.NoteEnd{LeaveForm: form}
 	batches := []ui.BatchRow{{Note: permit, People: 2}}
 	boxes := []ui.BatchGroup{{BatchBox: ui.BatchBox{Name: bad}, Members: []ui.BatchBox{{Name: bad, Code: ui.Sick}}}}
-	var sections []ui.DeskSection
-	for _, key := range []string{"late", "skipping", "leave", "teachers"} {
-		sections = append(sections, ui.DeskSection{Key: key, Count: 99, Rows: pupils}, ui.DeskSection{Key: key})
+	pupils = append(pupils, ui.Pupil{Member: late, IsTruant: true}, ui.Pupil{Member: late, MayArrive: true})
+	list := ui.DeskList{Count: 99, Rows: pupils, Batches: batches}
+	untold := &ui.UntoldRow{Told: ui.Told{Status: "failed"}, Name: bad, Class: bad, OtherDay: at}
+	board := ui.DeskBoard{
+		Query: bad, Found: pupils, MoreFound: true, Uncalled: []ui.Choice{{ID: 1, Name: bad}}, AbsentTold: 1,
+		LateList: list, AbsentList: list, NotYetList: list, LeaveList: list, EarlyList: list, TeacherList: list,
+		NotesList: list, OtherList: list, AllActions: 99,
+		Actions: []ui.DeskAction{
+			{Pupil: &pupils[0]}, {Pupil: &pupils[1], Untold: untold}, {Untold: untold},
+			{Untold: untold, Contact: &ui.ContactButton{Name: bad}},
+		},
 	}
 	month := &ui.Month{
 		First: at, Late: 11, Totals: []ui.Total{{Code: ui.Late, Halves: 3}},
@@ -97,16 +105,16 @@ func deskPages() map[string]any {
 				Seen: seen,
 			}}},
 		},
-		"class lists":  ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
-		"no roll call": ui.RollCall{},
-		"front desk": ui.FrontDesk{Inputs: inputs, Board: ui.DeskBoard{
-			Count: count, Query: bad, Found: pupils, MoreFound: true, Sections: sections, Uncalled: choices,
-		}},
+		"class lists":      ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
+		"no roll call":     ui.RollCall{},
+		"front desk":       ui.FrontDesk{Inputs: inputs, Board: board},
+		"desk report":      ui.DeskReport{DeskBoard: board},
 		"empty front desk": ui.FrontDesk{Board: ui.DeskBoard{Query: bad}},
 		"inside": ui.Inside{
 			Live: ui.Live{Stale: true}, People: 1, Rooms: []ui.Room{{Name: bad, People: sought}, {}}, Unsure: sought,
 		},
 		"late slip":    ui.LateSlip{Inputs: inputs, Member: late, Class: bad, Reason: bad, May: true},
+		"arrival":      ui.LateSlip{Member: ui.Member{Name: bad}, Arrives: true, May: true, Missing: &pupils[1]},
 		"no late slip": ui.LateSlip{Member: ui.Member{Name: bad}},
 		"day": ui.PersonDay{
 			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,

@@ -17,7 +17,6 @@ type DeskBoard struct {
 	Query     string
 	Found     []Pupil
 	MoreFound bool
-	Sections  []DeskSection
 	Cards     []UnknownCard // the latest first
 	AllCards  int           // may be more than Cards
 	Uncalled  []Choice      // classes without a roll call
@@ -27,25 +26,79 @@ type DeskBoard struct {
 	IsOff     bool       // the site has no session
 	Day       HoursOfDay // zero in the live part
 	Messages  NoticeLine
-	Untold    Untold
+
+	Actions    []DeskAction
+	AllActions int // may be more than Actions
+
+	LateList, AbsentList, NotYetList, LeaveList, EarlyList, TeacherList DeskList
+
+	NotesList  DeskList // leave for some hours, and refused requests
+	OtherList  DeskList // people outside the classes who are late or have leave
+	AbsentTold int      // the absent pupils whose parents were told
 
 	IsOutside bool // the page has come through a tunnel, where cards cannot be linked
+	IsWhole   bool // the lists have all rows
 }
 
-// DeskSection is a list of the front desk. Its key selects the texts.
-type DeskSection struct {
-	Key    string
-	Count  int     // may be more than Shown
-	Rows   []Pupil // need action, or have just been settled
-	Folded []Pupil
-
-	IsUnsure bool // it lists teachers in a school without a gate, who may well be in their class
-
-	Batches []BatchRow // stand for their people, whom Count omits
+// DeskReport has the whole lists of the front desk, for paper.
+type DeskReport struct {
+	DeskBoard
+	Prints bool // the page opens the print dialog
 }
 
-// Shown returns the number of rows, also of folded ones.
-func (s DeskSection) Shown() int { return len(s.Rows) + len(s.Folded) }
+// DeskList is a list of the front desk.
+type DeskList struct {
+	Count   int // of people; may be more than Shown
+	Rows    []Pupil
+	Batches []BatchRow // stand for their people
+
+	Key string // begins the ids of its rows
+}
+
+// Keyed returns the list with a key.
+func (l DeskList) Keyed(key string) DeskList {
+	l.Key = key
+	return l
+}
+
+// Shown returns the number of people in the rows and batches.
+func (l DeskList) Shown() int {
+	n := len(l.Rows)
+	for _, batch := range l.Batches {
+		n += batch.People
+	}
+	return n
+}
+
+// unfoldedRows is how many of the late and of the actions stay in view.
+const unfoldedRows = 3
+
+// Head returns the list with only the rows that stay in view.
+func (l DeskList) Head() DeskList {
+	l.Rows = l.Rows[:min(len(l.Rows), unfoldedRows)]
+	return l
+}
+
+// Tail returns the list without the people of Head.
+func (l DeskList) Tail() DeskList {
+	n := len(l.Head().Rows)
+	l.Rows, l.Count = l.Rows[n:], l.Count-n
+	return l
+}
+
+// DeskAction is a person who needs the front desk. It has Pupil, Untold, or both.
+type DeskAction struct {
+	User    uint64
+	Pupil   *Pupil
+	Untold  *UntoldRow     // the latest open message to the parents
+	Contact *ContactButton // for a row without Pupil; nil for none
+}
+
+// FirstActions returns the actions that stay in view.
+func (d DeskBoard) FirstActions() []DeskAction { return d.Actions[:min(len(d.Actions), unfoldedRows)] }
+
+// FoldedActions returns how many actions follow FirstActions.
+func (d DeskBoard) FoldedActions() int { return d.AllActions - len(d.FirstActions()) }
 
 // Inside is the evacuation list.
 type Inside struct {

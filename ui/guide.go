@@ -32,6 +32,7 @@ var sections = map[string]string{
 	"ClassLists":  "homeroom#the-roll-call",
 	"PersonDay":   "desks#a-pupils-day",
 	"FrontDesk":   "front-desk",
+	"DeskReport":  "front-desk#the-report",
 	"Inside":      "front-desk#the-evacuation-list",
 	"LateSlip":    "front-desk#at-the-gate",
 	"Dashboard":   "principal#the-overview",

@@ -27,9 +27,22 @@ type Pupil struct {
 
 	MayExcuse, MayCheckIn, MayPrintSlip bool
 	MaySendHome                         bool
+	MayArrive                           bool // the row opens the form for an arrival
+	IsTruant                            bool // the row leads with that, and has no letter
+	OnlyNamesRequest                    bool // the row has no buttons for Request
 	MayReturn                           bool // a permit expects the person back
 
 	ArrivesIn uint64 // the group whose roll can enter that the person has come; 0 for none
+}
+
+// WithoutButtons returns the row without its buttons. That of a pupil who was sent home keeps the undo and the contact.
+func (p Pupil) WithoutButtons(isSentHome bool) Pupil {
+	p.MayExcuse, p.MayPrintSlip = false, false
+	p.MayReturn, p.OnlyNamesRequest = false, true
+	if !isSentHome {
+		p.Excuse, p.Contact = nil, nil
+	}
+	return p
 }
 
 // ShowsOnlyTold reports whether the one reason of the row on a phone is whether the parents were told. It is so unless

@@ -243,6 +243,9 @@ const (
 	maxDutyRows    = 5
 )
 
+// recentFor is how long a settled row stays in view, so that its decision can be undone.
+const recentFor attendance.Millis = 15 * 60_000
+
 // addOwnClass adds a group with its missing members, those who were absent longest first. A member whose request waits
 // above has no second row. One who was just excused keeps the row for a while, so that a wrong tap can be undone.
 // Those with the letter ? share one row. Without a gate, the rows are the result of the roll, so all excused ones stay.
@@ -332,7 +335,6 @@ func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 			waiting = append(waiting, listed{Member: m, group: group.Name})
 		}
 	}
-	section, err := b.section("", waiting, maxDutyRows)
-	d.AtDesk = section.Rows[:min(len(section.Rows), maxDutyRows)]
+	d.AtDesk, err = b.firstRows(waiting, maxDutyRows)
 	return err
 }

@@ -227,7 +227,7 @@ func (b rows) readUnknownCards(d *ui.DeskBoard) error {
 	}
 	d.AllCards = len(firsts)
 	slices.Sort(firsts)
-	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxDeskRows):]) {
+	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxRowsOf(d)):]) {
 		row, _, err := readUnknownCard(b.tx, seq)
 		if err != nil {
 			return err

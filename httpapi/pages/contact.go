@@ -55,13 +55,18 @@ func (b rows) contact(m register.Member, class string) (*ui.ContactButton, error
 	if !b.needsContact(m) {
 		return nil, nil
 	}
+	return b.anyContact(m, b.question(m, class))
+}
+
+// anyContact is contact for any pupil. The chat opens with a text.
+func (b rows) anyContact(m register.Member, text string) (*ui.ContactButton, error) {
 	if sees, err := b.tx.SeesGuardians(m.ID); !sees {
 		return nil, err
 	}
 	if b.tooMany {
 		return &ui.ContactButton{User: m.ID, Name: m.Name, Unread: true}, nil
 	}
-	return readContact(b.tx, m.ID, m.Name, b.question(m, class))
+	return readContact(b.tx, m.ID, m.Name, text)
 }
 
 // readContact returns the button that opens a chat with a text. The caller must see the guardians of the pupil.

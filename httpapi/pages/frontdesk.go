@@ -14,7 +14,6 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -28,6 +27,7 @@ func (s *Site) deskRoutes() []auth.Route {
 		part(deskPath+"/board", access.FrontDesk, newPage(s, "", s.readDeskBoard, "q").part("deskboard")).FromHome(),
 		post(deskPath+"/hours", access.FrontDesk, p.form(setTodaysHours)).FromHome(),
 		post(deskPath+"/hours/delete", access.FrontDesk, remove).FromHome(),
+		get(deskPath+"/report", access.FrontDesk, newPage(s, "desk", s.readDeskReport, "print").show).FromHome(),
 		get(deskPath+"/inside", access.FrontDesk, inside.show).FromHome(),
 		part(deskPath+"/inside/list", access.FrontDesk, inside.part("rooms")).FromHome(),
 	}
@@ -50,6 +50,7 @@ func (s *Site) readDeskBoard(r *request, d *ui.DeskBoard) error {
 func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err error) {
 	d.Query, d.IsOutside = strings.TrimSpace(r.query.Text("q")), r.IsOutside
 	t := s.newTellings(r)
+	var lists deskLists
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := s.readClasses(tx)
 		b, errRows := s.newRows(tx, day, deskPath)
@@ -70,188 +71,61 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 			}
 		}
 		d.Uncalled = uncalled(classes)
-		return errors.Join(
-			b.readSections(classes, others, d), b.search(d), b.readUnknownCards(d),
-			readGaps(tx, classes, d), s.readTellings(tx, slices.Concat(classes, others), t))
+		rolls := slices.Concat(classes, others)
+		b.tooMany = d.IsWhole
+		lists = b.sortIntoLists(rolls, d.People)
+		return errors.Join(b.readLists(lists, d), b.search(rolls, d), b.readUnknownCards(d),
+			readGaps(tx, classes, d), s.readTellings(tx, rolls, t))
 	})
 	if err != nil {
 		return hours, err
 	}
 
 	t.complete()
-	lists := [][]ui.Pupil{d.Found}
-	for _, section := range d.Sections {
-		lists = append(lists, section.Rows, section.Folded)
-	}
-	t.annotate(lists...)
-	d.Untold = t.untold(maxUntoldRows, deskPath)
-
+	t.addToDesk(lists, d)
 	d.Messages, err = s.readNoticeLine(r, t)
 	return hours, err
 }
 
-// isOnLeaveList reports whether a member has leave or has requested it. A request stays after its decision, so that no
-// other row moves under the finger.
-func isOnLeaveList(m register.Member) bool {
-	return m.Excused() || m.HasLeave(attendance.Requested, attendance.Approved, attendance.Refused)
+// readDeskReport reads the lists of the front desk whole.
+func (s *Site) readDeskReport(r *request, d *ui.DeskReport) error {
+	d.Prints, d.IsWhole = r.query.Text("print") == "true", true
+	return s.readDeskBoard(r, &d.DeskBoard)
 }
 
-// hasLeaveRow is isOnLeaveList without the members for whom the row of a batch stands.
-func hasLeaveRow(m register.Member) bool { return isOnLeaveList(m) && !isOnlyInBatch(m) }
-
-func isMissingTeacher(m register.Member) bool {
-	return m.Role != attendance.Student && !m.Arrived() && m.Session.Number != 0 && partOf(m) != ui.Later
-}
-
-func needsTheDesk(m register.Member) bool {
-	return !isMissingTeacher(m) && (m.IsLate() || isOnLeaveList(m) || m.Skipping())
-}
-
-// maxDeskRows bounds each list of the front desk. Of the late and the missing, minDeskRows always stay unfolded.
-const (
-	minDeskRows = 3
-	maxDeskRows = 30
-)
-
-// listed is a member with the name of their first group.
-type listed struct {
-	*register.Member
-	group   string
-	changed attendance.Millis // see lastChange
-}
-
-// readSections fills the lists, those that need action first. Leave, skipping and late have the people whom the figures
-// count.
-func (b rows) readSections(classes, others []register.Roll, d *ui.DeskBoard) error {
-	var leave, skipping, teachers, late, missing, rest []listed
-	var batches []ui.BatchRow
-	seen := 0
-	for m, group := range everyone(slices.Concat(classes, others)) {
-		addIf := func(yes bool, list *[]listed) {
-			if yes {
-				*list = append(*list, listed{Member: m, group: group.Name})
-			}
-		}
-		addIf(isMissingTeacher(*m), &teachers)
-		seen++
-		if seen > d.People {
-			addIf(needsTheDesk(*m), &rest)
-			continue
-		}
-		batches = withBatches(batches, m.Notes, m.Session.Day)
-		addIf(hasLeaveRow(*m), &leave)
-		addIf(m.Skipping(), &skipping)
-		addIf(m.IsLate(), &late)
-		addIf(b.isOverdue(*m), &missing)
-	}
-	for _, list := range []struct {
-		key     string
-		members []listed
-		minRows int
-	}{
-		{"leave", leave, 0}, {"skipping", skipping, 0},
-		{"late", late, minDeskRows}, {"missing", missing, minDeskRows}, {"teachers", teachers, 0}, {"others", rest, 0},
-	} {
-		section, err := b.section(list.key, list.members, list.minRows)
-		if err != nil {
-			return err
-		}
-		if list.key == "leave" {
-			section.Batches = batches
-		}
-		section.IsUnsure = list.key == "teachers" && d.NoGate
-		d.Sections = append(d.Sections, section)
-	}
-	return nil
-}
-
-// The latest settled rows of a list stay unfolded for a while, for a late slip or to undo a decision.
-const (
-	maxRecentRows                   = 5
-	recentFor     attendance.Millis = 15 * 60_000
-)
-
-// section returns a list with requests first and then the latest changes. It folds the settled rows after minRows.
-func (b rows) section(key string, members []listed, minRows int) (ui.DeskSection, error) {
-	section := ui.DeskSection{Key: key, Count: len(members)}
-	for i, m := range members {
-		var err error
-		if members[i].changed, err = b.lastChange(*m.Member); err != nil {
-			return section, err
-		}
-	}
-	slices.SortStableFunc(members, func(a, b listed) int {
-		requests := oneIf(hasRequest(*b.Member)) - oneIf(hasRequest(*a.Member))
-		awaited := oneIf(b.IsAwaited(attendance.Sighting{})) - oneIf(a.IsAwaited(attendance.Sighting{}))
-		return cmp.Or(requests, awaited, cmp.Compare(b.changed, a.changed))
-	})
-
-	recent := 0
-	for _, row := range members[:min(len(members), maxDeskRows)] {
-		m := *row.Member
-		p, err := b.deskRow(m, row.group)
-		switch {
-		case err != nil:
-			return section, err
-		case hasRequest(m) || p.MayReturn || p.IsHomeUntold || m.Skipping() || isMissingTeacher(m) && !m.Excused():
-			section.Rows = append(section.Rows, p)
-		case len(section.Rows) < minRows, recent < maxRecentRows && b.tx.Now()-row.changed < recentFor:
-			section.Rows = append(section.Rows, p)
-			recent++
-		default:
-			section.Folded = append(section.Folded, p)
-		}
-	}
-	return section, nil
-}
-
-// lastChange returns when a member arrived or one of their notes changed, whichever is later.
-func (b rows) lastChange(m register.Member) (attendance.Millis, error) {
-	last := m.ArrivedAt
-	for _, note := range m.Notes {
-		change, err := b.tx.Event(note.Seq)
-		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
-			return 0, err
-		}
-		last = max(last, change.At)
-	}
-	return last, nil
-}
-
-// deskRow returns a row with the notes of the day.
-func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
-	p, err := b.pupil(m, m.Notes)
-	if err != nil {
-		return p, err
-	}
-	p.Class, p.MayPrintSlip = group, m.IsLate()
-	p.Contact, err = b.contact(m, group)
-	return p, err
-}
-
-// uncalled returns the classes with a gate that have no roll call. Without a gate, [untakenNow] has them.
+// uncalled returns the classes with a gate that have no roll call, except those that [untakenNow] has.
 func uncalled(classes []register.Roll) (all []ui.Choice) {
 	for _, roll := range classes {
-		if !roll.NoGate && roll.CalledAt == 0 && roll.Session().Number != 0 {
+		if !roll.NoGate && roll.CalledAt == 0 && roll.Session().Number != 0 && !roll.IsWanted() {
 			all = append(all, ui.Choice{ID: roll.Group.ID, Name: roll.Group.Name})
 		}
 	}
 	return all
 }
 
-// search finds people by name or number, to check them in by hand.
-func (b rows) search(d *ui.DeskBoard) error {
+// search finds people by name or number, the missing ones first. Those have a search of their own, so that twenty
+// pupils who are at school cannot hide one who stands at the desk.
+func (b rows) search(rolls []register.Roll, d *ui.DeskBoard) error {
 	if d.Query == "" {
 		return nil
 	}
-	found, err := people.Search(b.tx.ToView(b.day.Only()), d.Query, nil)
-	if err != nil {
-		return err
+	isMissing := make(map[uint64]bool)
+	for m := range everyone(rolls) {
+		isMissing[m.ID] = m.Missing() && !m.IsLater
 	}
 	var ids []uint64
-	for _, u := range found.Users {
-		ids = append(ids, u.ID)
+	for _, missing := range []bool{true, false} {
+		keep := func(u attendance.User) bool { return isMissing[u.ID] == missing }
+		found, err := people.Search(b.tx.ToView(b.day.Only()), d.Query, keep)
+		if err != nil {
+			return err
+		}
+		d.MoreFound = d.MoreFound || found.More
+		for _, u := range found.Users {
+			ids = append(ids, u.ID)
+		}
 	}
+
 	members, err := register.ReadMembers(b.tx, ids)
 	if err != nil {
 		return err
@@ -259,20 +133,43 @@ func (b rows) search(d *ui.DeskBoard) error {
 	slices.SortFunc(members, func(a, b register.Member) int {
 		return slices.Index(ids, a.ID) - slices.Index(ids, b.ID)
 	})
-	d.MoreFound = found.More
 	for _, m := range members {
-		class, errClasses := classOf(b.tx.ReadTx, m.ID)
-		p, err := b.deskRow(m, class)
-		if err := errors.Join(errClasses, err); err != nil {
+		p, err := b.foundRow(m)
+		if err != nil {
 			return err
 		}
-		inside := m.Inside(b.queued[m.ID])
-		p.MayCheckIn = (!inside || m.IsUnconfirmed()) && !p.MayReturn
-		p.MaySendHome = inside && m.Arrived() && !p.MayReturn && m.Role == attendance.Student &&
-			m.Session.Number != 0 && mayExcuse(b.tx, m.ID, m.Session.Day)
 		d.Found = append(d.Found, p)
 	}
 	return nil
+}
+
+// foundRow returns a result of the search, with the one button that fits its state. The name leads to all others.
+func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
+	class, err := classOf(b.tx.ReadTx, m.ID)
+	if err != nil {
+		return ui.Pupil{}, err
+	}
+	p, err := b.deskRow(m, class)
+	if err != nil {
+		return p, err
+	}
+
+	p = p.WithoutButtons(m.SentHomeAt != 0)
+	isInside := m.Inside(b.queued[m.ID])
+	switch {
+	case b.mayArrive(m):
+		p.MayArrive = true
+	case m.IsAwaited(b.queued[m.ID]):
+		p.MayReturn = b.tx.NeedNow(m.ID) == nil
+	case !isInside || m.IsUnconfirmed():
+		p.MayCheckIn = !m.Excused()
+	case m.IsLate():
+		p.MayPrintSlip = true
+	default:
+		p.MaySendHome = m.Arrived() && m.Role == attendance.Student && m.Session.Number != 0 &&
+			mayExcuse(b.tx, m.ID, m.Session.Day)
+	}
+	return p, nil
 }
 
 // readTodaysHours reads the sessions of the site. It returns the running session as a form.

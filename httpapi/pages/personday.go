@@ -4,14 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"net/url"
 	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
@@ -22,7 +20,7 @@ import (
 const dayPath = "/people/{id}/days/{date}"
 
 func (s *Site) personDayRoutes() []auth.Route {
-	p, slip := newPage(s, todayTab.Key, readDayPage), newPage(s, "desk", readLateSlip)
+	p, slip := newPage(s, todayTab.Key, readDayPage), newPage(s, "desk", s.readLateSlip, "print")
 	pupil := access.Staff.About(access.Person)
 	remove := p.deleteFact(attendance.CorrectionFact, done(dayPath, "fact_deleted"))
 	return []auth.Route{
@@ -34,6 +32,8 @@ func (s *Site) personDayRoutes() []auth.Route {
 		post(dayPath+"/corrections/delete", pupil, remove).FromHome(),
 		get(dayPath+"/slip", pupil, slip.show).FromHome(),
 		post(dayPath+"/slip", pupil, slip.form(setLateReason)).FromHome(),
+		part(dayPath+"/slip/sheet", pupil, slip.part("slipsheet")).FromHome(),
+		post(dayPath+"/arrival", pupil, slip.form(s.arrive)).ForCheckIn().FromHome(),
 		get("/notes/{id}/slip", pupil, newPage(s, "desk", readPermit).show).FromHome(),
 	}
 }
@@ -185,41 +185,4 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		}
 		return cmp.Or(p.readSkippedInSemester(tx, d), forms.add(tx, p, d))
 	})
-}
-
-func readLateSlip(r *request, d *ui.LateSlip) error {
-	return r.readState(func(tx *access.Scope) error {
-		p, err := readPersonDay(r, tx)
-		if err != nil {
-			return err
-		}
-		d.Subject, d.Class, d.Day = p.subject(), p.class, p.day.Time()
-		d.Name = p.user.Name
-		if session := p.lateSession(); session != 0 {
-			note := facts.LateNote(p.facts, p.user.ID, p.day, session)
-			d.Member = uiMember(tx, p.user.Name, p.marks[session-1])
-			d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
-		}
-		if d.Values == nil {
-			d.Values = url.Values{"text": {d.Reason}}
-		}
-		return nil
-	})
-}
-
-// setLateReason stores the reason for a late arrival. A later one takes the place of an earlier one.
-func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
-	var note attendance.Note
-	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
-		p, err := readPersonDay(r, tx)
-		note = facts.LateNote(p.facts, p.user.ID, p.day, p.lateSession())
-		return err
-	}); err != nil {
-		return nil, err
-	}
-	reason := facts.Form{
-		"user_id": note.UserID, "first": note.First.String(), "session": note.Session,
-		"code": note.Code.String(), "state": note.State.String(), "text": in.text("text"),
-	}
-	return done(dayPath+"/slip", "changed"), createFact(r, in.key, attendance.NoteFact, reason)
 }

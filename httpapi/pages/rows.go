@@ -269,17 +269,26 @@ func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
 	if !ok {
 		return nil, problem.InvalidField("type", invalid.Choice, "in, out")
 	}
-	req := checkin.Request{Body: attendance.CheckIn{UserID: user, Kind: kind}, Key: in.key, Received: r.Began}
+	what, err := s.recordByHand(r, in.key, user, kind)
+	if err != nil {
+		return nil, err
+	}
+	return pressed(back, what), nil
+}
+
+// recordByHand records a check-in, and returns its result for done: "checked_in", or "received" while it waits.
+func (s *Site) recordByHand(r *request, key string, user uint64, kind attendance.Kind) (string, error) {
+	req := checkin.Request{Body: attendance.CheckIn{UserID: user, Kind: kind}, Key: key, Received: r.Began}
 	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
 	switch out := answer.Result.Outcome; {
 	case err != nil:
-		return nil, err
+		return "", err
 	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
-		return pressed(back, "received"), nil
+		return "received", nil
 	case out.Status == attendance.DuplicateStatus:
-		return nil, problem.New(problem.CodeNotNow, "").Because(errDuplicate)
+		return "", problem.New(problem.CodeNotNow, "").Because(errDuplicate)
 	case out.Status == attendance.RejectedStatus:
-		return nil, problem.New(problem.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
+		return "", problem.New(problem.CodeNotNow, fmt.Sprintf("The check-in was rejected: %s.", out.Reason))
 	}
-	return pressed(back, "checked_in"), nil
+	return "checked_in", nil
 }

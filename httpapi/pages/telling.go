@@ -101,11 +101,8 @@ func (t *tellings) told(one notices.Telling) ui.Told {
 	}
 }
 
-// The bounds of the names in the summary of the open items, and of their rows at the front desk.
-const (
-	maxUntoldNames = 3
-	maxUntoldRows  = 5
-)
+// maxUntoldNames bounds the names in the summary of the open items.
+const maxUntoldNames = 3
 
 // untold returns the summary of the open items, with rows for the first ones. The latest days are first, and in each
 // day the pupils without a number are last. back is the page on which the rows stand.

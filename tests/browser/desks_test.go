@@ -72,11 +72,13 @@ func TestThreeDesksOnOneMorning(t *testing.T) {
 	var before struct{ Index uint64 }
 	d.call(t, http.MethodGet, "/notes?consistency=strong", nil, &before)
 	d.fivePupilsTakeFiveTaps(t)
+	d.front.click("#leave > summary")
 	d.approvalShowsOnAllThreePages(before.Index)
 	d.rowThatLeavesItsListKeepsItsPlace(t)
 	d.pagesWorkOnOneSurvivingNode(t)
 	d.openPageReportsTheEndOfItsDuty(t)
 	d.formsAreAccessible(t)
+	d.busyDeskFitsTwoScreens(t, b)
 }
 
 // touch keeps the rows held, however long the test takes for a tap.
@@ -103,7 +105,7 @@ func (d desks) fivePupilsTakeFiveTaps(t *testing.T) {
 func (d desks) approvalShowsOnAllThreePages(before uint64) {
 	const byStream = `performance.getEntriesByType("resource").some((r) => new URL(r.name).searchParams.get("min_index") > %d)`
 	for _, p := range []*tab{d.front, d.overview} {
-		p.awaitText(":is(#school, #summary) .sick", "5")
+		p.awaitText("#leave > summary, #summary .sick", "5")
 		p.await(fmt.Sprintf(byStream, before))
 	}
 	d.front.awaitText(row("leave", d.missing[0]), "Sick")
@@ -135,12 +137,16 @@ func (d desks) pagesWorkOnOneSurvivingNode(t *testing.T) {
 		p.open(path)
 		p.awaitText("p.alert[data-seq]", "As of")
 	}
-	p.click(row("found", found) + " .yes")
+	p.click(row("found", found) + " .grow")
+	p.clickWhenLoaded("#day button[value=in]")
+	p.awaitText(".done", "received")
+	p.open(fmt.Sprintf("/desk?q=%%23%d", found.ID))
 	p.awaitText(row("found", found), "to be recorded")
 	p.open("/desk/inside")
 	p.awaitText(".rooms", found.Name)
 
 	p.open("/desk")
+	p.click("#leave > summary")
 	p.click(row("leave", undone) + " .undo")
 	p.awaitText(".toast", "1 change will be sent later")
 	d.restart(t)
@@ -166,4 +172,37 @@ func (d desks) formsAreAccessible(t *testing.T) {
 	p.open(fmt.Sprintf("/people/%d/days/%s/slip", late.ID, d.today))
 	p.awaitText(".slip", late.Name)
 	p.checkAccessibility(requireAxe(t), "a late slip")
+}
+
+// busyDeskFitsTwoScreens also searches while typing, with and without a server, and opens the form for an arrival.
+func (d desks) busyDeskFitsTwoScreens(t *testing.T, b *chromium.Browser) {
+	phone := chromium.Spec{Width: 360, Height: 740}
+	for i, pupil := range d.students[40:50] {
+		late := map[string]any{"user_id": pupil.ID, "date": d.today, "code": "late", "reason": "x"}
+		d.call(t, http.MethodPost, "/corrections", late, nil)
+		sick := d.students[50+i]
+		request := map[string]any{"user_id": sick.ID, "first": d.today, "code": "sick", "state": "requested"}
+		d.call(t, http.MethodPost, "/notes", request, nil)
+	}
+	p := newTab(t, newDevice(t, b, phone), d.node(0))
+	p.signIn(d.account(t, "admin"))
+	p.open("/desk")
+	p.await(`document.querySelector("#late-folded") && document.querySelector("#actions-folded")`)
+	if height := value[int](p, "document.documentElement.scrollHeight"); height > 2*740 {
+		t.Errorf("the desk is %d px high, want at most two screens", height)
+	}
+	p.checkAccessibility(requireAxe(t), "a busy front desk")
+	must(t, p.SetDisplay(chromium.Spec{Width: 320, Height: 640}))
+	p.checkWidth("a busy front desk")
+
+	pupil := d.students[70]
+	must(t, p.SetOffline(true))
+	must(t, p.Type("#q", pupil.Name))
+	p.awaitText("#unanswered:not([hidden])", "no answer")
+	must(t, p.SetOffline(false))
+	p.awaitText(row("found", pupil), "Has come")
+	p.await(`document.activeElement.id === "q" && document.querySelector("#unanswered").hidden`)
+	p.click(row("found", pupil) + " .slip-link")
+	p.awaitText(".sheet .reason", "Recorded when you save")
+	p.checkAccessibility(requireAxe(t), "the form for an arrival")
 }

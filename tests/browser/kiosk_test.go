@@ -107,6 +107,7 @@ func TestFrontDeskLinksTheCardThatTheKioskDidNotKnow(t *testing.T) {
 	desk.signIn(demo.account(t, "admin"))
 	desk.open("/desk")
 	desk.await("document.querySelector('#cards')")
+	desk.click("#cards > summary")
 	desk.click("#cards a")
 	must(t, desk.Type("#q[data-focus]", pupil.Email))
 	desk.click(".search button")

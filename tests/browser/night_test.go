@@ -78,6 +78,7 @@ func TestDesksShowTheRunningNightAfterMidnight(t *testing.T) {
 	p.awaitText("#summary .absent", "2")
 	p.awaitText(".night", session+": X-1")
 	p.open("/desk")
+	p.click("#school > summary")
 	p.awaitText("#school .present", "32 on time")
 	p.awaitText("#school .absent", "2 absent")
 	p.awaitText(".night", session+": X-1")

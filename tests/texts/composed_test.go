@@ -64,7 +64,8 @@ func ofForms(s *source) map[string]values {
 
 func ofOutcomes(s *source) map[string]values {
 	// These are no direct argument of the function done.
-	const indirect = "checked_in received retried dismissed export_empty export_kept export_retired " +
+	const indirect = "checked_in received received_without_slip " +
+		"retried dismissed export_empty export_kept export_retired " +
 		"notices_discarded notices_released notices_told notices_unchanged"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
@@ -93,7 +94,7 @@ func ofTheDay(s *source) map[string]values {
 		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
 		"tallied.*":    codes.but("skipped").and(s.among("ui", "left visitors requests later")),
 		"banner.*":     s.from(pages, "bannerOf").but("off"),
-		"desklist.*":   s.from(pages, "readSections"),
+		"latereason.*": s.among("ui", "traffic overslept rain vehicle family"),
 		"incomplete.*": s.from("school/incomplete", "names").and(s.among("httpapi/pages", "starting")),
 
 		"checkin_at.*": kinds,

@@ -1,5 +1,6 @@
 // The script of the desks. It sends the buttons of the rows without leaving the page, and keeps the rows in their
 // places while the user works on them.
+import { seek } from "./lib/seek";
 import { send } from "./lib/send";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
@@ -110,6 +111,18 @@ part.addEventListener("submit", (event) => {
   if (!button) return; // an old browser sends the plain form
   event.preventDefault();
   if (!busy.has(row.id)) void submit(form, button, row);
+});
+
+const unansweredSearch = document.querySelector<HTMLElement>("#unanswered");
+if (unansweredSearch) seek(document.querySelector("#q") as HTMLInputElement, part, unansweredSearch);
+
+// The form for a late arrival is loaded once: a refresh would replace its key and the chosen reason.
+const sheet = document.querySelector<HTMLElement>(".sheet [data-poll]");
+sheet?.addEventListener("hadir:shown", () => sheet.querySelector(".reason") && (sheet.dataset["poll"] = ""));
+sheet?.addEventListener("submit", (event) => {
+  const form = event.target as HTMLFormElement;
+  if (form.querySelector("[aria-busy]")) event.preventDefault();
+  form.querySelectorAll("button").forEach((button) => button.setAttribute("aria-busy", "true"));
 });
 
 toast.addEventListener("click", () => {

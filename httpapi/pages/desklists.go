@@ -1,0 +1,275 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// maxDeskRows bounds each list of the front desk. Its report has all rows.
+const maxDeskRows = 30
+
+func maxRowsOf(d *ui.DeskBoard) int {
+	if d.IsWhole {
+		return math.MaxInt
+	}
+	return maxDeskRows
+}
+
+// listed is a member with the name of their first group.
+type listed struct {
+	*register.Member
+	group   string
+	changed attendance.Millis // see lastChange
+}
+
+// deskList has the members of one list of the front desk.
+type deskList struct {
+	members []listed
+	batches []ui.BatchRow
+	count   int // includes the people without a row, such as those of a batch
+}
+
+func (l *deskList) add(m listed) {
+	l.members = append(l.members, m)
+	l.count++
+}
+
+// deskLists are the lists of the front desk. A person may be in several, but in each only once.
+type deskLists struct {
+	late, actions, absent, notYet, leave, notes, early, teachers, others deskList
+}
+
+// sortIntoLists sorts the members of some rolls into the lists. The first ones, up to counted, are those whom the
+// school's figures count, so the late, the absent and those on leave agree with the figures.
+func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
+	seen := 0
+	for m, group := range everyone(rolls) {
+		one := listed{Member: m, group: group.Name}
+		if hasRequest(*m) || m.Skipping() || m.SentHomeAt != 0 || m.IsAwaited(b.queued[m.ID]) {
+			l.actions.add(one)
+		}
+		if isMissingTeacher(*m) {
+			l.teachers.add(one)
+		}
+		seen++
+		if seen <= counted {
+			b.sortCounted(one, &l)
+		} else if !isMissingTeacher(*m) && (m.IsLate() || hasDecidedLeave(*m)) {
+			l.others.add(one)
+		}
+	}
+	return l
+}
+
+func (b rows) sortCounted(one listed, l *deskLists) {
+	m := *one.Member
+	switch part, isPupil := partOf(m), m.Role == attendance.Student; {
+	case m.IsLate():
+		l.late.add(one)
+	case isPupil && part == ui.Absent:
+		l.absent.add(one)
+	case isPupil && part == ui.NotYet && b.isOverdue(m):
+		l.notYet.add(one)
+	case isPupil && part == ui.NotYet:
+		l.notYet.count++
+	}
+	if m.SentHomeAt != 0 || m.LeftEarly != 0 && m.Left() {
+		l.early.add(one)
+	}
+	if !hasDecidedLeave(m) {
+		return
+	}
+
+	leave := &l.notes
+	if m.Excused() {
+		leave = &l.leave
+	}
+	leave.batches = withBatches(leave.batches, m.Notes, m.Session.Day)
+	if isOnlyInBatch(m) {
+		leave.count++
+		return
+	}
+	leave.add(one)
+}
+
+// hasDecidedLeave includes a refused request, so that the refusal can be undone.
+func hasDecidedLeave(m register.Member) bool {
+	return m.Excused() || m.HasLeave(attendance.Approved, attendance.Refused)
+}
+
+func isMissingTeacher(m register.Member) bool {
+	return m.Role != attendance.Student && !m.Arrived() && m.Session.Number != 0 && partOf(m) != ui.Later
+}
+
+// readLists reads the rows of all lists.
+func (b rows) readLists(l deskLists, d *ui.DeskBoard) error {
+	if err := b.readLate(l.late, d); err != nil {
+		return err
+	}
+	if err := b.readActions(l.actions, d); err != nil {
+		return err
+	}
+	for _, list := range []struct {
+		deskList
+		to *ui.DeskList
+	}{
+		{l.absent, &d.AbsentList}, {l.notYet, &d.NotYetList}, {l.leave, &d.LeaveList}, {l.notes, &d.NotesList},
+		{l.early, &d.EarlyList}, {l.teachers, &d.TeacherList}, {l.others, &d.OtherList},
+	} {
+		rows, err := b.firstRows(list.members, maxRowsOf(d))
+		if err != nil {
+			return err
+		}
+		*list.to = ui.DeskList{Count: list.count, Rows: rows, Batches: list.batches}
+	}
+	return nil
+}
+
+// readLate reads the late, the newest first. Their one button is the slip.
+func (b rows) readLate(l deskList, d *ui.DeskBoard) error {
+	slices.SortStableFunc(l.members, func(a, b listed) int { return cmp.Compare(b.ArrivedAt, a.ArrivedAt) })
+	d.LateList.Count = l.count
+	for _, m := range l.members[:min(l.count, maxRowsOf(d))] {
+		p, err := b.deskRow(*m.Member, m.group)
+		if err != nil {
+			return err
+		}
+		p = p.WithoutButtons(false)
+		p.MayPrintSlip = true
+		d.LateList.Rows = append(d.LateList.Rows, p)
+	}
+	return nil
+}
+
+// readActions reads the people who need the desk. A pupil who was sent home needs it only if that message has failed.
+func (b rows) readActions(l deskList, d *ui.DeskBoard) error {
+	var open []listed
+	for _, m := range l.members {
+		isOpen := hasRequest(*m.Member) || m.Skipping() || m.IsAwaited(b.queued[m.ID])
+		if !isOpen {
+			var err error
+			if isOpen, err = notices.HasFailedSentHome(b.tx.ReadTx, m.ID, m.Session.Day); err != nil {
+				return err
+			}
+		}
+		if isOpen {
+			open = append(open, m)
+		}
+	}
+
+	rows, err := b.firstRows(open, maxRowsOf(d))
+	if err != nil {
+		return err
+	}
+	for i, m := range open {
+		d.Actions = append(d.Actions, ui.DeskAction{User: m.ID})
+		if i < len(rows) {
+			d.Actions[i].Pupil = &rows[i]
+		}
+	}
+	return nil
+}
+
+// firstRows sorts some members, and returns the rows of at most n. Requests are first, then people who are out with a
+// permit, and then the latest changes.
+func (b rows) firstRows(members []listed, n int) (first []ui.Pupil, err error) {
+	for i, m := range members {
+		if members[i].changed, err = b.lastChange(*m.Member); err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(members, func(a, b listed) int {
+		requests := oneIf(hasRequest(*b.Member)) - oneIf(hasRequest(*a.Member))
+		awaited := oneIf(b.IsAwaited(attendance.Sighting{})) - oneIf(a.IsAwaited(attendance.Sighting{}))
+		return cmp.Or(requests, awaited, cmp.Compare(b.changed, a.changed))
+	})
+
+	for _, m := range members[:min(len(members), n)] {
+		p, err := b.deskRow(*m.Member, m.group)
+		if err != nil {
+			return nil, err
+		}
+		first = append(first, p)
+	}
+	return first, nil
+}
+
+// lastChange returns when a member arrived or one of their notes changed, whichever is later.
+func (b rows) lastChange(m register.Member) (attendance.Millis, error) {
+	last := m.ArrivedAt
+	for _, note := range m.Notes {
+		change, err := b.tx.Event(note.Seq)
+		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
+			return 0, err
+		}
+		last = max(last, change.At)
+	}
+	return last, nil
+}
+
+// deskRow returns a row with the notes of the day.
+func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
+	p, err := b.pupil(m, m.Notes)
+	if err != nil {
+		return p, err
+	}
+	p.Class, p.IsTruant = group, m.Skipping()
+	p.MayPrintSlip = m.IsLate() && !p.IsTruant
+	if !p.IsTruant || b.needsContact(m) {
+		p.Contact, err = b.contact(m, group)
+	} else if m.Role == attendance.Student {
+		p.Contact, err = b.anyContact(m, "")
+	}
+	if p.IsTruant {
+		p.Flags = slices.DeleteFunc(p.Flags, func(flag string) bool { return flag == "not_in_class" })
+	}
+	return p, err
+}
+
+// addToDesk notes in the lists whether the parents were told, and adds those who were not to the actions. A pupil has
+// one action, also with messages of several days.
+func (t *tellings) addToDesk(l deskLists, d *ui.DeskBoard) {
+	t.annotate(d.Found, d.AbsentList.Rows)
+	absent := make(map[uint64]attendance.DatedSession, l.absent.count)
+	for _, m := range l.absent.members {
+		absent[m.ID] = m.Session
+	}
+	for _, one := range t.all {
+		d.AbsentTold += oneIf(one.ToldAt != 0 && !one.Status.IsOpen() && absent[one.UserID].Is(one.Day, one.Session))
+	}
+
+	places := make(map[uint64]int, len(d.Actions))
+	for i, action := range d.Actions {
+		places[action.User] = i
+	}
+	for _, row := range t.untold(math.MaxInt, deskPath).Rows {
+		i, ok := places[row.User]
+		if !ok {
+			i = len(d.Actions)
+			places[row.User] = i
+			contact := contactIn(d.AbsentList.Rows, row.User)
+			d.Actions = append(d.Actions, ui.DeskAction{User: row.User, Contact: contact})
+		}
+		if d.Actions[i].Untold == nil {
+			d.Actions[i].Untold = &row
+		}
+	}
+	d.AllActions = len(d.Actions)
+	d.Actions = d.Actions[:min(d.AllActions, maxRowsOf(d))]
+}
+
+// contactIn returns the contact button of a user's row, or nil.
+func contactIn(rows []ui.Pupil, user uint64) *ui.ContactButton {
+	if i := slices.IndexFunc(rows, func(p ui.Pupil) bool { return p.User == user }); i >= 0 {
+		return rows[i].Contact
+	}
+	return nil
+}

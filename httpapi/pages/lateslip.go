@@ -1,0 +1,168 @@
+package pages
+
+import (
+	"cmp"
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// mayArrive reports whether a member is a missing pupil whom the caller may check in.
+func (b rows) mayArrive(m register.Member) bool {
+	return m.Role == attendance.Student && m.Missing() && !m.Inside(b.queued[m.ID]) && b.tx.NeedNow(m.ID) == nil
+}
+
+// readLateSlip reads the slip of a late person, or the form for a pupil who arrives at the desk now.
+func (s *Site) readLateSlip(r *request, d *ui.LateSlip) error {
+	d.Prints = r.query.Text("print") == "true"
+	return r.readState(func(tx *access.Scope) error {
+		p, err := readPersonDay(r, tx)
+		if err != nil {
+			return err
+		}
+		d.Subject, d.Class, d.Day = p.subject(), p.class, p.day.Time()
+		d.Name = p.user.Name
+		if err := s.readArrival(tx, p, d); err != nil {
+			return err
+		}
+		session := p.lateSession()
+		if d.Arrives || session == 0 {
+			return nil
+		}
+
+		note := facts.LateNote(p.facts, p.user.ID, p.day, session)
+		d.Member = uiMember(tx, p.user.Name, p.marks[session-1])
+		d.Reason, d.May = note.Text, facts.MayChange(tx, nil, note)
+		d.Nth, err = lateDaysUntil(tx, p.user.ID, p.day)
+		return err
+	})
+}
+
+// readArrival fills the form for an arrival, if the pupil is missing in the running session.
+func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error {
+	isRunning, err := tx.IsRunning(p.day, p.user.ID)
+	if err != nil || !isRunning || tx.NeedNow(p.user.ID) != nil {
+		return err
+	}
+	members, err := register.ReadMembers(tx, []uint64{p.user.ID})
+	if err != nil || len(members) == 0 {
+		return err
+	}
+	b, err := s.newRows(tx, tx.Today(), cmp.Or(d.Return, d.Back))
+	if err != nil {
+		return err
+	}
+	m := members[0]
+	if m.Session.Day != p.day || !b.mayArrive(m) {
+		return nil
+	}
+
+	zone := tx.Params().Zone
+	d.Arrives, d.In = true, site(zone).local(tx.Now())
+	note := facts.LateNote(p.facts, m.ID, p.day, m.Session.Number)
+	d.Reason = note.Text
+	d.May = tx.Now() >= zone.At(p.day, m.Session.LateFrom()) && facts.MayChange(tx, nil, note)
+	row, err := b.deskRow(m, p.class)
+	if err != nil {
+		return err
+	}
+	d.Missing = &row
+	return nil
+}
+
+// lateDaysUntil returns the late days in a user's month as its calendar counts them, up to a day. It returns 0 if the
+// caller may not see all those days, or if the count has half a day.
+func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, error) {
+	days := attendance.Period{Since: day.Month().Since, Until: day + 1}
+	visible, err := tx.ToView(days).DaysOf(user)
+	if err != nil {
+		return 0, err
+	}
+	person, err := register.ReadPerson(tx, user, days)
+	if err != nil {
+		return 0, err
+	}
+
+	var totals attendance.Totals
+	shown := person.AsShown(tx.ReadTx)
+	for day := days.Since; day < days.Until; day++ {
+		if !visible.Overlaps(day.Only()) {
+			return 0, nil
+		}
+		totals.Add(shown.Verdict(day).Letters())
+	}
+	if halves := int(totals[attendance.Late]); halves%2 == 0 {
+		return halves / 2, nil
+	}
+	return 0, nil
+}
+
+// lateReason returns the chosen tile, or else the typed text.
+func (f *form) lateReason() string { return cmp.Or(f.text("reason"), f.text("text")) }
+
+// arrive checks a pupil in, and then acts like setLateReason. The check-in comes first, because it needs no quorum.
+func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
+	user, day, err := pathDay(r)
+	if err != nil {
+		return nil, err
+	}
+	_, err = r.Read(r.latest(), func(tx *access.Scope) error {
+		if err := tx.NeedNow(user); err != nil {
+			return err
+		}
+		isRunning, err := tx.IsRunning(day, user)
+		if err == nil && !isRunning {
+			return problem.New(problem.CodeNotNow, "An arrival can be recorded only on its day.")
+		}
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	what, err := s.recordByHand(r, in.keyFor("arrival"), user, attendance.In)
+	if err != nil && !errors.Is(err, errDuplicate) { // The pupil may have found the card meanwhile.
+		return nil, err
+	}
+	if what == "received" {
+		if in.lateReason() != "" || in.text("then") == "print" {
+			what = "received_without_slip"
+		}
+		return in.orReturn(what, done(dayPath, what)), nil
+	}
+	if in.lateReason() == "" && in.text("then") != "print" {
+		return in.orReturn("checked_in", done(dayPath, "checked_in")), nil
+	}
+	return setLateReason(r, in, d)
+}
+
+// setLateReason stores the reason for a late arrival, and then leads to the print if the form asks for that. A later
+// reason takes the place of an earlier one.
+func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
+	var note attendance.Note
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
+		p, err := readPersonDay(r, tx)
+		note = facts.LateNote(p.facts, p.user.ID, p.day, p.lateSession())
+		return err
+	}); err != nil {
+		return nil, err
+	}
+
+	then := in.orReturn("changed", done(dayPath+"/slip", "changed"))
+	if in.text("then") == "print" {
+		then = done(dayPath+"/slip", "changed", "print", "true", "return", ifLocal(in.text("return")))
+	}
+	if in.lateReason() == note.Text {
+		return then, nil
+	}
+	reason := facts.Form{
+		"user_id": note.UserID, "first": note.First.String(), "session": note.Session,
+		"code": note.Code.String(), "state": note.State.String(), "text": in.lateReason(),
+	}
+	return then, createFact(r, in.key, attendance.NoteFact, reason)
+}
