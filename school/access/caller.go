@@ -89,6 +89,7 @@ type Caller struct {
 
 	mu    sync.Mutex
 	trace Trace
+	step  uuid.UUID // key of the latest step; zero before the first
 }
 
 // Trace is what the cluster did for a caller, for response headers and the journal.
@@ -390,7 +391,7 @@ func requireDone(key string, result cluster.Result, err error) (cluster.Result, 
 
 // Step is Change for a part of a larger change, under a key of its own.
 func (c *Caller) Step(ctx context.Context, body attendance.Body) (cluster.Result, error) {
-	key, err := NewKey(c.cluster.Rand)
+	key, err := c.nextStepKey()
 	if err != nil {
 		return cluster.Result{}, err
 	}

@@ -1,0 +1,43 @@
+package access
+
+import (
+	"encoding/binary"
+	"fmt"
+
+	"github.com/google/uuid"
+)
+
+// The key of a step is a UUID of version 8. Its first bytes are the same for all steps of a caller, and the others
+// count them. So the activity log can show the thousand steps of an import as one act.
+const (
+	stepVersion = 8
+	sharedBytes = 12
+)
+
+// nextStepKey returns a new idempotency key for a step.
+func (c *Caller) nextStepKey() (string, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	number := binary.BigEndian.Uint32(c.step[sharedBytes:]) + 1
+	if number == 1 {
+		first, err := uuid.NewV7FromReader(c.cluster.Rand)
+		if err != nil {
+			return "", fmt.Errorf("cannot draw a key: %w", err)
+		}
+		c.step = first
+		c.step[6] = stepVersion<<4 | first[6]&0x0f
+	}
+	binary.BigEndian.PutUint32(c.step[sharedBytes:], number)
+	return c.step.String(), nil
+}
+
+// StepsOf returns what the key of a [Caller.Step] shares with the other steps of its caller. It returns "" for any
+// other key, and for the steps of the releases up to 0.4.0.
+func StepsOf(key string) string {
+	id, err := uuid.Parse(key)
+	if err != nil || id.Version() != stepVersion {
+		return ""
+	}
+	return string(id[:sharedBytes])
+}
