@@ -170,7 +170,7 @@ func TestAdminPaging(t *testing.T) {
 		"/records?q=ani":                                       {`class="chip good"`, 10},
 		"/admin/people?q=siswa":                                {`<strong>Siswa`, 10},
 		"/admin/groups?kind=department":                        {`<strong>K-`, 10},
-		"/admin/audit?who=%233&event_type=attendance.accepted": {`class="event"`, 10},
+		"/admin/audit?who=%233&event_type=attendance.accepted": {`class="act"`, 10},
 	} {
 		page := w.wantPage(w.get(adminID, path), http.StatusOK)
 		if n := strings.Count(page, marks.mark); n != 50 {
@@ -331,31 +331,6 @@ func TestGroupAdminPages(t *testing.T) {
 	w.wantPage(w.postForm(adminID, "/admin/groups/3/delete", ""), http.StatusNotFound)
 }
 
-func TestAuditPage(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t)
-	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
-	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")
-	w.wantDone(w.postForm(adminID, "/admin/people/5", "name=Citra+M&email=citra@sekolah.test&role=student"), "/admin/people/5", "changed")
-	page := w.wantPage(w.get(adminID, "/admin/audit"), http.StatusOK, "Absen diterima", "Absen ganda", "Orang diubah", "Citra M", "user:1", "Admin",
-		"&#34;delta_ms&#34;", "Kode pemeriksa sampai #")
-	if strings.Index(page, "Orang diubah</strong>") > strings.Index(page, "Absen ganda</strong>") {
-		t.Error("the newest event is not the first")
-	}
-	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/audit?who=ani&event_type=attendance.duplicate&node_id=n1"), http.StatusOK, "Absen ganda</strong>"),
-		"Absen diterima</strong>", "Orang diubah</strong>")
-	w.wantPage(w.get(adminID, "/admin/audit?node_id=n7"), http.StatusOK, "Tidak ada kejadian yang cocok.")
-	page = w.wantPage(w.get(adminID, "/admin/audit?who=sekolah"), http.StatusOK, "Belum jelas siapa", "/admin/audit?who=%233")
-	wantAbsent(t, page, `class="event"`)
-	w.wantPage(w.get(adminID, "/admin/audit?event_type=party"), http.StatusBadRequest, `id="wrong-event_type"`)
-	w.wantPage(w.get(adminID, "/admin/audit?at=x"), http.StatusBadRequest)
-	record := regexp.MustCompile(`/admin/audit\?at=(\d+)`).FindStringSubmatch(string(w.get(adminID, "/records").body))
-	page = w.wantPage(w.get(adminID, record[0]), http.StatusOK, `<details class="event" data-tone="good" open>`)
-	if _, first, _ := strings.Cut(page, `class="event"`); !strings.Contains(first[:min(len(first), 600)], "#"+record[1]) {
-		t.Error("the requested event is not the first")
-	}
-}
-
 func TestReviewPage(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -400,7 +375,9 @@ func TestJournalPage(t *testing.T) {
 	if err := journal.Close(); err != nil { // writes waiting rows
 		t.Fatal(err)
 	}
-	w.wantPage(w.get(adminID, "/admin/journal"), http.StatusOK, "Percobaan yang ditolak n1", "Gagal masuk", "nobody@x.test", "Dikirim dua kali", key1, "Tidak berhak", "Ani · user:3",
+	w.wantPage(w.get(adminID, "/admin/journal"), http.StatusOK, "Percobaan yang ditolak n1",
+		"Gagal masuk", "nobody@x.test",
+		"Dikirim dua kali", key1, "Tidak berhak", ">Ani<", "user:3",
 		`href="http://10.0.0.2:8080/admin/journal"`, "<strong>n3</strong>")
 	w.wantPage(w.get(adminID, "/admin/journal?cursor=x"), http.StatusBadRequest)
 }

@@ -145,12 +145,12 @@ func TestPersonAndAdministratorSeeTheUseFromHome(t *testing.T) {
 	all := s.wantPage(s.get(adminID, "/admin/audit?lang=en&from_home=true&who=Guru"), http.StatusOK)
 	for _, page := range []string{own, all} {
 		wantParts(t, page, "attendances.csv", "recap-")
-		signIns, downloads := strings.Count(page, "Signed in from home"), strings.Count(page, "Downloaded from home")
+		signIns, downloads := strings.Count(page, "igned in from home"), strings.Count(page, "ownloaded from home")
 		if signIns != 1 || downloads != 2 {
 			t.Errorf("%d sign-ins and %d downloads, want 1 and 2", signIns, downloads)
 		}
 	}
-	if rows := strings.Count(all, `<details class="event"`); rows != 3 {
+	if rows := strings.Count(all, `<details class="act"`); rows != 3 {
 		t.Errorf("the filter leaves %d events", rows)
 	}
 	wantAbsent(t, s.page(aniID, "/account"), `id="uses"`)

@@ -69,8 +69,8 @@ func TestAuditTrailNamesWhoseLinksWereShown(t *testing.T) {
 	s.form(teacherID, linksPage, "", http.StatusSeeOther)
 	s.page(adminID, "/admin/links")
 	s.page(teacherID, linksPage+"?user_id=3")
-	wantParts(t, wordsOf(s.page(adminID, "/admin/audit")), "links shown X-1 · ", "links shown Ani · ")
-	wantParts(t, wordsOf(s.page(adminID, "/admin/audit?who=%233")), "links shown Ani · ")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/audit")), "links of X-1", "links of Ani")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/audit?who=%233")), "links of Ani")
 }
 
 func TestLinksAreNotShownWithoutAnEvent(t *testing.T) {

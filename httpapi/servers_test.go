@@ -124,7 +124,7 @@ func TestServerTokenWorksOnce(t *testing.T) {
 	}); err != nil || !slices.Equal(added, []string{"1 pc 10.0.0.4:7400"}) {
 		t.Errorf("audit trail %q, error %v", added, err)
 	}
-	wantParts(t, wordsOf(s.open("/admin/audit")), "Server added pc · ", "Requested by Admin")
+	wantParts(t, wordsOf(s.open("/admin/audit")), "Admin added the server pc")
 }
 
 func TestServerTokenEnds(t *testing.T) {

@@ -10,16 +10,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Event types and field names for which the pages of admins need a text.
+// Field names for which the pages of admins need a text.
 var (
-	eventTypes = []string{
-		"attendance.accepted", "attendance.duplicate", "attendance.review", "attendance.rejected", "review.accepted", "review.duplicate",
-		"review.rejected", "claim.accepted", "claim.rejected", "user.created", "user.updated", "user.deactivated", "user.password_set",
-		"user.sessions_ended", "group.created", "group.updated", "group.deleted", "params.set", "clock.set", "secret.rotated",
-		"token.created", "token.updated", "token.revoked", "audit.noted", "command.refused",
-		"group.membership_set", "group.promoted", "group.promotion_undone", "user.signed_out", "user.erased",
-		"fact.created", "fact.updated", "fact.deleted", "locations.erased", "attendance.withdrawn",
-	}
 	fields = []string{
 		"name", "email", "role", "password", "current_password", "kind", "who", "teachers", "members", "as", "pick", "groups", "note",
 		"date", "from", "to", "event_type", "window", "skew", "deferral", "key_retention", "export_margin", "time_zone",
@@ -86,12 +78,14 @@ func adminPages() map[string]any {
 	refused := params
 	refused.Form, refused.Same, refused.Stale = wrongIn("", "params_set"), true, true
 	audit := ui.Audit{
-		Inputs: ui.Inputs{Stale: true}, Types: eventTypes, Nodes: []string{"n1"}, Node: "n1", Type: "clock.set", Seq: 9,
-		Chain: "3f4a", At: 7, List: list, Sparse: true,
+		Inputs: ui.Inputs{Stale: true}, Who: bad, Kinds: []string{"all"}, Periods: []uint64{1, 7}, Node: bad,
+		Type: "clock.set", Seq: 9, Chain: "3f4a", List: list, StoppedAt: at,
 	}
-	for _, t := range eventTypes {
-		audit.Rows = append(audit.Rows, ui.Event{Seq: 7, Type: t, Tone: "good", At: at, Node: "n1", Person: bad, User: 3, Principal: "user:1", Asked: "Admin", Raw: `{"name":"<Ani>"}`})
-	}
+	deed := ui.Deed{Seq: 7, Sentence: []ui.Piece{{Text: bad, IsName: true}, {Text: bad}}, Details: []string{bad, bad}}
+	audit.Days.Add(ui.Act{
+		Deed: deed, At: at, Before: ui.Absent, After: ui.Sick, Warning: bad, FromHome: true, IsOpen: true, Via: bad,
+		User: 3, Group: 1, Day: "/day", Parts: []ui.Deed{deed}, MoreParts: 2, Raw: `{"name":"<Ani>"}`,
+	}, at, at)
 	reviews := ui.Reviews{
 		Inputs: ui.Inputs{Form: ui.Form{Key: "k", Problem: "too_old", Wrong: []string{"note"}}, Stale: true},
 		Decide: true, At: 7, Note: bad, List: list,
@@ -105,9 +99,9 @@ func adminPages() map[string]any {
 	}
 	journal := ui.Journal{Node: "n1", Older: "/o", Newest: "/n", Others: []ui.Link{{Name: "n2", Href: "javascript:alert(1)"}, {Name: "n3"}}}
 	for _, why := range []string{"sign_in_failed", "replayed", "invalid_body", "of_tomorrow"} {
-		journal.Rows = append(journal.Rows, ui.JournalRow{
+		journal.Days.Add(ui.JournalRow{
 			First: at, Last: at, Count: 12, Why: why, Status: 401, From: "203.0.113.7", Who: "user:3", Name: bad, Tried: bad, Action: "POST /x", Key: "k", Request: "r",
-		})
+		}, at, at)
 	}
 	queue := ui.Queue{
 		Inputs:  ui.Inputs{Form: ui.Form{Key: "k", Done: "retried", Problem: "nothing_picked", Wrong: []string{"why"}}},
@@ -249,11 +243,8 @@ func adminPages() map[string]any {
 			Edit: ui.AdminGroup{Name: bad}, Who: bad, As: "teacher",
 			Matches: []ui.Match{{Line: bad, People: people, More: true}, {Line: "x"}},
 		},
-		"audit": audit,
-		"no audit": ui.Audit{
-			Inputs: ui.Inputs{Form: ui.Form{Problem: "who_is_meant"}},
-			People: []ui.Link{{Name: bad, Href: "/admin/audit?who=3"}}, Types: eventTypes,
-		},
+		"audit":         audit,
+		"no audit":      ui.Audit{},
 		"reviews":       reviews,
 		"no reviews":    ui.Reviews{Inputs: ui.Inputs{Form: other}},
 		"journal":       journal,
@@ -308,8 +299,8 @@ func TestFormErrorsAreTranslatedAndAtTheirField(t *testing.T) {
 		id["no reviews"]: {"Tidak dapat dilakukan (out_of_bananas)", "Jam HP diterima."},
 		id["report"]:     {"belum ada yang berubah", "dan 2 lainnya", "sudah ada di baris 2", `<span lang="en">is blue</span>`},
 		en["report"]:     {"and 2 more", "is in line 2 already"},
-		id["audit"]:      {"23 Nov 2026 06.58.14 WIB", "Kunci rahasia diganti", "Kode pemeriksa sampai #9"},
-		en["audit"]:      {"23 Nov 2026 06:58:14 WIB", "Secret key replaced"},
+		id["audit"]:      {"23 Nov 2026 06.58.14 WIB", "Baru dicari mundur sampai", "Kode pemeriksa sampai #9"},
+		en["audit"]:      {"23 Nov 2026 06:58:14 WIB", "Searched back to"},
 		id["params"]:     {"menit", `<option value="minute" selected>`},
 		id["queue"]: {"1.235", "90 dtk", "3 jam", "belum diketahui", "Pilih dulu paling sedikit satu.", "Laporan", "of_tomorrow", `name="pick.n1/17"`, `id="wrong-why"`,
 			`value="retry_all">Ulangi semua dengan alasan ini`, "#9", "tersambung, tahan mati listrik", `data-topic="queue"`},

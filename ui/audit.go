@@ -2,41 +2,79 @@ package ui
 
 import "time"
 
-// Audit is the list of events, newest first.
+// Audit is the activity log, newest first.
 type Audit struct {
 	Inputs
 	List
-	Person, Type, Node string // filter, as entered
-	FromHome           bool   // only sign-ins and downloads from home
-	Types, Nodes       []string
-	People             []Link // people that match Person, if there are several
-	Rows               []Event
-	Sparse             bool
-	At                 uint64 // event that is shown open; 0 for none
-	Seq                uint64 // last event on this node
-	Chain              string // hash over all events up to Seq
+	Who, Kind  string // filter
+	Period     uint64 // days up to today; 0 for all
+	Type, Node string // filters that only an address sets
+	Kinds      []string
+	Periods    []uint64
+	Days       LogDays[Act]
+	StoppedAt  time.Time // down to which the search has come; zero if it is complete or has filled the page
+	Seq        uint64    // last event on this node
+	Chain      string    // hash over all events up to Seq
 }
 
-// Event is one event.
-type Event struct {
-	Seq       uint64
-	Type      string
-	Tone      string // good, same, warn, bad or plain
-	At        time.Time
-	Node      string
-	Person    string // name of the person that it concerns; "" for none
-	What      string // the browser or the file of a use from home
-	User      uint64 // id of that person
-	Principal string // caller, such as user:7
-	Via       string // name of the API token that acted for the caller; "" for none
-	Asked     string // name of the caller; "" if the caller is not a person
-	Raw       string // JSON
+// LogDays are the rows of a log under their days.
+type LogDays[T any] []LogDay[T]
+
+// LogDay is the rows of one day.
+type LogDay[T any] struct {
+	Date                 time.Time
+	IsToday, IsYesterday bool
+	Rows                 []T
+}
+
+// Add appends the row of a local time.
+func (all *LogDays[T]) Add(row T, at, now time.Time) {
+	isOn := func(t time.Time) bool { return t.Year() == at.Year() && t.YearDay() == at.YearDay() }
+	if n := len(*all); n == 0 || !isOn((*all)[n-1].Date) {
+		*all = append(*all, LogDay[T]{Date: at, IsToday: isOn(now), IsYesterday: isOn(now.AddDate(0, 0, -1))})
+	}
+	day := &(*all)[len(*all)-1]
+	day.Rows = append(day.Rows, row)
+}
+
+// Act is a row of the activity log.
+type Act struct {
+	Deed
+	At            time.Time
+	Actor         Avatar
+	Tile          Tile // in place of Actor
+	Before, After Code // "" for none
+	Warning       string
+	FromHome      bool
+	IsOpen        bool
+
+	Node        string
+	Via         string // name of the API token that acted for the actor; "" for none
+	User, Group uint64 // whom it is about; 0 for none
+	Day         string // URL of that user's day; "" for none
+	Parts       []Deed
+	MoreParts   int
+	NextPart    uint64 // seq of the first of those
+	Raw         string // JSON of the event Seq
+}
+
+// Deed is the words for an event.
+type Deed struct {
+	Seq      uint64
+	Sentence []Piece
+	Details  []string
+}
+
+// Piece is a part of a sentence.
+type Piece struct {
+	Text   string
+	IsName bool
 }
 
 // Journal has the requests that one node refused or answered again.
 type Journal struct {
 	Node          string
-	Rows          []JournalRow
+	Days          LogDays[JournalRow]
 	Newest, Older string
 	Others        []Link // journals of the other nodes
 }

@@ -2,23 +2,22 @@ package pages
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/hex"
 	"encoding/json"
-	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/eventjson"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/acts"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/site/servers"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -29,79 +28,84 @@ const (
 )
 
 func (s *Site) auditRoutes() []auth.Route {
-	audit := newPage(s, "admin", s.readAudit, "who", "event_type", "node_id", "from_home", "before", "at")
+	audit := newPage(s, "admin", s.readAudit,
+		"who", "kind", "days", "event_type", "node_id", "from_home", "before", "at")
 	return []auth.Route{
 		get(auditPath, access.Admins, audit.show),
 		get(journalPath, access.Admins, newPage(s, "admin", s.readJournal, "cursor").show),
 	}
 }
 
-// tones mark events at a glance. All others are plain.
-var tones = map[attendance.EventType]string{
-	attendance.TapAccepted: "good", attendance.ReviewAccepted: "good", attendance.ClaimAccepted: "good",
-	attendance.TapDuplicate: "same", attendance.ReviewDuplicate: "same", attendance.TapReview: "warn",
-	attendance.TapRejected: "bad", attendance.ReviewRejected: "bad", attendance.ClaimRejected: "bad", attendance.CommandRefused: "bad",
+// auditPeriods are the numbers of days that the list offers, today included.
+var auditPeriods = []uint64{1, 7, 30}
+
+// readAuditQuery reads the filters. An address with an older filter and without a kind also lists check-ins.
+func readAuditQuery(q *input.Query, d *ui.Audit) acts.Query {
+	events := register.ReadEvents(q)
+	query := acts.Query{
+		Before: events.Before, At: q.ID("at"), Kind: acts.Kind(q.Text("kind")), Limit: events.Limit,
+		Who: strings.TrimSpace(q.Text("who")), Type: events.Type, Node: events.Node,
+	}
+	switch {
+	case q.Flag("from_home"):
+		query.Kind = acts.FromHome
+	case query.Kind == "" && (query.At != 0 || query.Who != "" || query.Type != 0 || query.Node != ""):
+		query.Kind = acts.All
+	case query.Kind == "":
+		query.Kind = acts.Changes
+	case !slices.Contains(acts.Kinds, query.Kind):
+		q.Wrong("kind", invalid.Unknown)
+	}
+
+	d.Who, d.Kind = query.Who, string(query.Kind)
+	d.Period, d.Periods = q.Number("days", 1, attendance.MaxDates, 0), auditPeriods
+	if d.Period != 0 {
+		d.Periods = attendance.Union(auditPeriods, []uint64{d.Period})
+	}
+	for _, kind := range acts.Kinds {
+		d.Kinds = append(d.Kinds, string(kind))
+	}
+	d.Node = query.Node
+	if query.Type != 0 {
+		d.Type = query.Type.String()
+	}
+	return query
 }
 
-// readAudit lists the events, newest first. A roll or a lesson stands for its observations.
+// readAudit lists the acts, newest first.
 func (s *Site) readAudit(r *request, d *ui.Audit) error {
-	q := r.query
-	events, who := register.ReadEvents(q), strings.TrimSpace(q.Text("who"))
-	d.FromHome = q.Flag("from_home")
-	events.Omit, events.FromHome = attendance.ObservationFact, d.FromHome
-	d.At, d.Person = q.Number("at", 1, input.MaxID-1, 0), who
-	d.Type, d.Types = q.Text("event_type"), eventTypes()
-	d.Node, d.Nodes = q.Text("node_id"), s.nodeNames(q.Text("node_id"))
-	if err := q.Done(); err != nil {
+	query := readAuditQuery(r.query, d)
+	if err := r.query.Done(); err != nil {
 		return r.refuseQuery(err)
 	}
-
-	others := []string{"event_type", d.Type, "node_id", d.Node, "from_home", q.Text("from_home")}
-	filter := append([]string{"who", who}, others...)
-	if d.At != 0 {
-		events.Before = d.At + 1
+	filter := []string{
+		"who", d.Who, "kind", d.Kind, "days", r.query.Text("days"), "event_type", d.Type, "node_id", d.Node,
 	}
-	if events.Before != 0 {
+	if query.Before != 0 || query.At != 0 {
 		d.Newest = address(auditPath, filter...)
-	} else {
-		events.Before = input.MaxID
 	}
+
 	return r.readState(func(tx *access.Scope) error {
-		m := tx.Meta()
+		m, zone := tx.Meta(), site(tx.Params().Zone)
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
-		if who != "" {
-			matches, err := people.Match(tx, who)
-			if err != nil {
-				return err
-			}
-			found := matches[0].Users
-			if len(found) != 1 {
-				d.Form.Problem = "who_is_meant"
-				for _, u := range found {
-					d.People = append(d.People, ui.Link{
-						Name: u.Name + " · " + people.Mention(u),
-						Href: address(auditPath, append([]string{"who", fmt.Sprint("#", u.ID)}, others...)...),
-					})
-				}
-				return nil
-			}
-			events.User = found[0].ID
+		if d.Period != 0 {
+			query.Since = tx.Params().Zone.At(tx.Today()-attendance.Day(d.Period)+1, 0)
 		}
-		page, next, err := events.Page(tx.ReadTx)
+		page, err := acts.Read(tx, query, langOf(r.Request))
 		if err != nil {
 			return err
 		}
-		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
-		for _, e := range page {
-			row, err := auditRow(tx.ReadTx, e, names)
+
+		for _, row := range page.Rows {
+			act, err := uiAct(row, zone)
 			if err != nil {
 				return err
 			}
-			row.At = zone.local(e.At)
-			d.Rows = append(d.Rows, row)
+			d.Days.Add(act, act.At, zone.local(tx.Now()))
 		}
-		if next != 0 {
-			d.Older, d.Sparse = address(auditPath, append(filter, "before", web.Cursor(next))...), len(page) < events.Limit
+		if page.Next != 0 {
+			d.Older = address(auditPath, append(filter, "before", web.Cursor(page.Next))...)
+			d.StoppedAt = zone.local(page.StoppedAt)
 		}
 		return nil
 	})
@@ -110,61 +114,52 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 // lostReceiptJSON is attendance.LostReceipt in an event. Programs get it as a time, because the field is required.
 const lostReceiptJSON = `"received_at": "9999-12-31T23:59:59.999Z"`
 
-func auditRow(tx *store.ReadTx, e attendance.Event, names func(uint64) (string, error)) (row ui.Event, err error) {
-	row = ui.Event{
-		Seq: e.Seq, Type: e.Type.String(), Tone: cmp.Or(tones[e.Type], "plain"), Node: e.Node,
-		User: register.UserOf(e), Principal: e.Principal.String(), Via: e.Via.Name,
+// actorIcons stand for the actors without initials.
+var actorIcons = map[attendance.PrincipalKind]string{
+	attendance.UserPrincipal: "me", attendance.DevicePrincipal: "devices", attendance.SystemPrincipal: "server",
+	attendance.GuardianPrincipal: "letter",
+}
+
+func uiAct(row acts.Row, zone site) (ui.Act, error) {
+	e := row.Event
+	act := ui.Act{
+		Deed: uiDeed(row.Line, e.Seq), At: zone.local(row.At), Node: e.Node, Via: e.Via.Name,
+		Actor: ui.AvatarOf(row.Name), Warning: row.Warning, FromHome: row.FromHome, IsOpen: row.IsOpen,
+		MoreParts: row.MoreParts, NextPart: row.NextPart, User: row.User, Group: row.Group,
 	}
-	if row.Person, err = names(row.User); err != nil {
-		return row, err
-	}
-	if note, ok := e.Detail.(attendance.AuditNote); ok {
-		if err := describeNote(tx, note, &row); err != nil {
-			return row, err
+	if row.Name == "" {
+		act.Tile.Icon = actorIcons[row.Actor.Kind]
+		if row.Kind == acts.Messages {
+			act.Tile.Icon = "chat"
 		}
 	}
-	if note, isUse := access.UseFromHome(e); isUse {
-		row.Type, row.What = note.Action, note.Note
+	if row.User != 0 && row.Day != 0 {
+		act.Day = dayOf(row.User, row.Day)
 	}
-	if f, ok := e.Detail.(attendance.Fact); ok && f.Kind() == attendance.NoticeFact {
-		row.Type = "notice"
+	if row.Before != 0 {
+		act.Before = ui.Code(row.Before.String())
 	}
-	if e.Principal.Kind == attendance.UserPrincipal {
-		if row.Asked, err = names(e.Principal.ID); err != nil {
-			return row, err
-		}
+	if row.After != 0 {
+		act.After = ui.Code(row.After.String())
 	}
+	for _, part := range row.Parts {
+		act.Parts = append(act.Parts, uiDeed(part.Line, part.Seq))
+	}
+
 	var raw bytes.Buffer
 	if err := json.Indent(&raw, eventjson.Append(nil, e), "", "  "); err != nil {
-		return row, fmt.Errorf("event %d: %w", e.Seq, err)
+		return act, fmt.Errorf("event %d: %w", e.Seq, err)
 	}
-	row.Raw = strings.Replace(raw.String(), lostReceiptJSON, `"received_at": null`, 1)
-	return row, nil
+	act.Raw = strings.Replace(raw.String(), lostReceiptJSON, `"received_at": null`, 1)
+	return act, nil
 }
 
-// describeNote sets the type and the subject of a row, if its action has a text of its own.
-func describeNote(tx *store.ReadTx, note attendance.AuditNote, row *ui.Event) error {
-	holders := note.Holders()
-	switch {
-	case note.Action == servers.AddedAction:
-		row.Type, row.Person = "server_added", note.Subject
-	case holders.User != 0:
-		row.Type = note.Action
-	case holders.Group != 0:
-		g, err := tx.AnyGroup(holders.Group)
-		if err != nil && !errors.Is(err, store.ErrNotFound) {
-			return err
-		}
-		row.Type, row.Person = note.Action, g.Name
+func uiDeed(l acts.Line, seq uint64) ui.Deed {
+	d := ui.Deed{Seq: seq, Details: l.Details}
+	for _, piece := range l.Sentence {
+		d.Sentence = append(d.Sentence, ui.Piece(piece))
 	}
-	return nil
-}
-
-func eventTypes() (names []string) {
-	for _, t := range attendance.EventTypes() {
-		names = append(names, t.String())
-	}
-	return names
+	return d
 }
 
 // otherNodes returns links to a page on the other nodes.
@@ -213,7 +208,7 @@ func (s *Site) readJournal(r *request, d *ui.Journal) error {
 					return err
 				}
 			}
-			d.Rows = append(d.Rows, row)
+			d.Days.Add(row, row.Last, zone.local(tx.Now()))
 		}
 		return nil
 	})

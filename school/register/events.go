@@ -19,9 +19,6 @@ type Events struct {
 	Type          attendance.EventType
 	Node          string
 	Limit         int
-
-	Omit     attendance.FactKind // 0 for none
-	FromHome bool                // only sign-ins and downloads through a tunnel
 }
 
 // EventParams are the parameters that ReadEvents reads.
@@ -46,12 +43,6 @@ func ReadEvents(q *input.Query) Events {
 }
 
 func (q Events) keeps(e attendance.Event) bool {
-	if f, isFact := e.Detail.(attendance.Fact); isFact && f.Kind() == q.Omit {
-		return false
-	}
-	if _, isUse := access.UseFromHome(e); q.FromHome && !isUse {
-		return false
-	}
 	return (q.Type == 0 || e.Type == q.Type) && (q.Node == "" || e.Node == q.Node) &&
 		(q.User == 0 || UserOf(e) == q.User)
 }

@@ -18,13 +18,14 @@ const (
 func composed(s *source) (required, optional map[string]values) {
 	required = make(map[string]values)
 	for _, part := range []map[string]values{
-		ofForms(s), ofOutcomes(s), ofTheDay(s), ofDevices(s), ofReports(s), ofAdmins(s), ofServers(s),
+		ofForms(s), ofOutcomes(s), ofTheDay(s), ofDevices(s), ofReports(s), ofAdmins(s), ofServers(s), ofLog(s),
 	} {
 		maps.Copy(required, part)
 	}
 
 	problems := s.from("school/problem", "Code").and(s.from(rules, "reasonNames"))
 	return required, map[string]values{
+		"deed.*":      required["deed.*"].joined(values{"own"}),
 		"errorpage.*": numbers(400, 599),
 		"mistake.*":   s.from("attendance/invalid", "Code"),
 		"problem.*":   problems,
@@ -69,7 +70,7 @@ func ofOutcomes(s *source) map[string]values {
 		"notices_discarded notices_released notices_told notices_unchanged"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
-		"time_unknown unclear who_is_meant"
+		"time_unknown unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
@@ -192,7 +193,7 @@ func ofAdmins(s *source) map[string]values {
 	const ofRequest = "header columns phone_owner on deactivate_missing"
 	fields := s.from(lists, "New()", "change()", "guardiansField").but(ofRequest)
 	reviews := s.from("school/checkin", "tapReview", "claimReview")
-	events := s.from(rules, "eventNames").and(s.among(pages, "notice server_added"))
+	events := s.from(rules, "eventNames")
 	uses := s.among("school/access", "home.signed_in home.downloaded")
 	secrets := s.from(rules, "printedSecretNames")
 	return map[string]values{
@@ -221,7 +222,7 @@ func ofAdmins(s *source) map[string]values {
 		"import.table.*": roles.but("admin"),
 		"phoneowner.*":   s.from(rules, "relationNames").and(s.among(lists, "pupil")),
 
-		"event.*":          events.and(secrets.joined(values{"shown", "replaced"}), uses),
+		"event.*":          events.and(uses),
 		"replaceall.*":     secrets,
 		"replaceeffect.*":  secrets,
 		"reviews.*":        reviews,

@@ -1,0 +1,292 @@
+package acts
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// fact words the creation, the change or the deletion of a fact.
+func (w *writer) fact(c command, f attendance.Fact) (l Line) {
+	_, change, _ := strings.Cut(c.Type.String(), ".")
+	deed := f.Kind().String() + "." + change
+	var values []phrase
+
+	switch x := f.Content.(type) {
+	case attendance.Note:
+		return w.note(c, deed, x)
+	case attendance.Correction:
+		return w.correction(c.Event, deed, x)
+	case attendance.Schedule:
+		values = []phrase{name(x.Name)}
+		if c.Type == attendance.FactUpdated {
+			l.add(w.scheduleChange(c.Event, x)...)
+		}
+	case attendance.Assignment:
+		values = []phrase{w.target(x)}
+		l.add(w.days(x.Period))
+	case attendance.SpecialDay:
+		values = []phrase{name(x.Name)}
+		l.add(w.days(x.Days()), w.hours(x.Sessions))
+	case attendance.Place:
+		values = []phrase{name(x.Name)}
+	case attendance.Duty:
+		values = []phrase{w.user(x.UserID), plain(w.lang.Text("duty." + x.Post.String()))}
+		if x.GroupID != 0 {
+			l.add(w.group(x.GroupID).String())
+		}
+		l.add(w.lang.Text(fmt.Sprintf("every.%d", x.Weekday)), w.days(x.Days()))
+	case attendance.Guardian:
+		values = []phrase{w.pupil(x.UserID, w.dayOf(c.Event))}
+		l.add(w.lang.Text("relation." + x.Relation.String()))
+	case attendance.Link:
+		values = []phrase{w.pupil(x.UserID, w.dayOf(c.Event))}
+		if c.Type != attendance.FactDeleted {
+			deed = f.Kind().String() + "." + x.Change.String()
+		}
+	case attendance.Notice:
+		values, l.Day = []phrase{w.pupil(x.UserID, x.Day)}, x.Day
+		l.add(w.lang.Text("lognotice."+x.Type()), w.lang.Text("noticestate."+x.State.String()))
+	case attendance.Observation:
+		values, l.Day = []phrase{w.pupil(x.UserID, x.Day)}, x.Day
+	case attendance.Closing:
+		values, l.Group = []phrase{w.group(x.GroupID), plain(w.lang.Month(x.Month.Time()))}, x.GroupID
+		l.add(w.lang.Text("log.revision", x.Revision), quoted(x.Reason))
+	case attendance.RollCall:
+		values, l.Group = []phrase{w.group(x.GroupID)}, x.GroupID
+		l.add(w.otherDay(c.Event, x.Day))
+	case attendance.Lesson:
+		values, l.Group = []phrase{w.group(x.GroupID)}, x.GroupID
+		l.add(x.Title, w.otherDay(c.Event, x.Day), w.clock(x.From)+"–"+w.clock(x.Until), w.lessonCounts(x))
+	}
+	l.Sentence = w.sentence(c.Event, deed, values...)
+	return l
+}
+
+// otherDay returns the words for a day, unless it is that of an event.
+func (w *writer) otherDay(e attendance.Event, day attendance.Day) string {
+	if day == w.dayOf(e) {
+		return ""
+	}
+	return w.days(day.Only())
+}
+
+func (w *writer) target(a attendance.Assignment) phrase {
+	switch a.To() {
+	case attendance.ToPerson:
+		return w.user(a.UserID)
+	case attendance.ToGroup:
+		return w.group(a.GroupID)
+	default:
+		return name(w.lang.Text("log.school"))
+	}
+}
+
+// note words a note, or the notes of a batch.
+func (w *writer) note(c command, deed string, n attendance.Note) Line {
+	l, whom := Line{Day: n.First}, w.pupil(n.UserID, n.First)
+	if len(c.parts) > 0 {
+		users := []uint64{n.UserID}
+		for _, part := range c.parts {
+			users = append(users, contentOf(part).Subject())
+		}
+		slices.Reverse(users)
+		whom = w.users(users)
+	}
+	l.add(w.days(n.Days()))
+	if n.From.Set {
+		l.add(w.lang.Text("log.since", w.clock(n.From.At)))
+	}
+	if n.Until.Set {
+		l.add(w.lang.Text("log.until", w.clock(n.Until.At)))
+	}
+	if n.Reason != 0 {
+		l.add(w.lang.Text("leavereason." + n.Reason.String()))
+	}
+
+	// An approved note may have been approved before. Only its earlier version proves a decision.
+	earlier, _ := w.earlier[c.Seq].(attendance.Fact)
+	before, isKnown := earlier.Content.(attendance.Note)
+	isDecided := isKnown && before.State != n.State
+	switch {
+	case isDecided, c.Type == attendance.FactCreated && n.State != attendance.Approved:
+		deed = n.Kind().String() + "." + n.State.String()
+	case c.Type == attendance.FactUpdated:
+		l.add(w.lang.Text("notestate." + n.State.String()))
+		if isKnown && before.Dates != n.Dates {
+			l.add(w.lang.Text("log.before", w.days(before.Days())))
+		}
+	}
+	if w.nameOf(n.UserID) != "" {
+		l.add(quoted(n.Text))
+	}
+
+	if n.State == attendance.Approved && c.Type != attendance.FactDeleted {
+		l.After = n.Code
+		if before.State == attendance.Approved && before.Code != n.Code {
+			l.Before = before.Code
+		}
+	}
+	l.Sentence = w.sentence(c.Event, deed, whom, plain(w.lower("code."+n.Code.String())))
+	return l
+}
+
+func (w *writer) correction(e attendance.Event, deed string, x attendance.Correction) Line {
+	l := Line{Sentence: w.sentence(e, deed, w.pupil(x.UserID, x.Day)), Day: x.Day}
+	l.add(w.days(x.Day.Only()))
+	override := func(kind attendance.Kind, o attendance.Override) {
+		if o.Set && o.At == attendance.NoTime {
+			l.add(w.passage(kind, w.lang.Text("log.discarded")))
+		} else if o.Set {
+			l.add(w.passage(kind, w.clock(o.At)))
+		}
+	}
+	override(attendance.In, x.In)
+	override(attendance.Out, x.Out)
+	if x.Clears != 0 {
+		l.add(w.lang.Text("log.cleared"))
+	}
+	if w.nameOf(x.UserID) != "" {
+		l.add(quoted(x.Reason), quoted(x.Text))
+	}
+
+	if e.Type != attendance.FactDeleted {
+		l.After = x.Code
+	}
+	earlier, _ := w.earlier[e.Seq].(attendance.Fact)
+	if before, _ := earlier.Content.(attendance.Correction); before.Code != x.Code && x.Code != 0 {
+		l.Before = before.Code
+	}
+	return l
+}
+
+// letters returns the words for some counts, as in "32 present, 1 sick". The code 0 counts those who were not in the
+// room, and whose letter is not known.
+func (w *writer) letters(counts map[attendance.Code]int) string {
+	var l Line
+	for code := attendance.Present; code <= attendance.Absent; code++ {
+		if n := counts[code]; n > 0 {
+			l.add(fmt.Sprint(n, " ", w.lower("code."+code.String())))
+		}
+	}
+	l.add(w.count("log.missing", counts[0]))
+	return strings.Join(l.Details, ", ")
+}
+
+func (w *writer) lessonCounts(x attendance.Lesson) string {
+	if x.State == attendance.LessonCancelled {
+		return w.lang.Text("log.cancelled")
+	}
+	return w.letters(map[attendance.Code]int{
+		attendance.Present: len(x.Present), attendance.Late: len(x.Late), 0: len(x.Missing),
+	})
+}
+
+// rollCounts returns the words for the answers of a roll.
+func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
+	entered := make(map[uint64]attendance.Code)
+	for e := range a.events() {
+		switch x := contentOf(e).(type) {
+		case attendance.Note:
+			if x.State == attendance.Approved {
+				entered[x.UserID] = x.Code
+			}
+		case attendance.Correction:
+			entered[x.UserID] = x.Code
+		case attendance.Observation:
+			if x.Saw == attendance.Late && e.Type == attendance.FactCreated {
+				entered[x.UserID] = x.Saw
+			}
+		}
+	}
+
+	counts := make(map[attendance.Code]int)
+	for _, user := range call.Present {
+		if entered[user] == attendance.Late {
+			counts[attendance.Late]++
+		} else {
+			counts[attendance.Present]++
+		}
+	}
+	for _, user := range call.Missing {
+		code := entered[user]
+		if code == 0 {
+			code = w.letterOfMissing(user, call, a.lead().Seq)
+		}
+		counts[code]++
+	}
+	return w.letters(counts)
+}
+
+// letterOfMissing returns the letter that a missing pupil had at the roll with a seq, or 0 if that is in doubt.
+//
+// A roll at 07:15 misses Ani, Budi and Citra. Ani has a note from 06:20, so she is sick. Budi has checked in at 06:50,
+// so he is only not in the room. Nothing else is known about Citra, so she is absent.
+func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint64) attendance.Code {
+	facts, errFacts := w.tx.FactsAbout(user, call.Days())
+	seen, err := w.tx.Observations(user, call.Days())
+	if !w.ok(errFacts) || !w.ok(err) {
+		return 0
+	}
+	midnight := w.tx.Params().Zone.At(call.Day, 0)
+	_, arrival := w.tx.Neighbours(user, attendance.In, midnight, attendance.DayMillis)
+	wasTicked := slices.ContainsFunc(seen, func(o attendance.Observed) bool { return o.IsTick() && o.Seq < seq })
+	if arrival != nil && arrival.Seq < seq || wasTicked {
+		return 0
+	}
+
+	// A partial correction has the time of its entry. Any other fact may be older than its seq.
+	facts = slices.DeleteFunc(facts, func(f attendance.Fact) bool {
+		x, _ := f.Content.(attendance.Correction)
+		return x.After >= seq
+	})
+	if len(facts) == 0 {
+		return attendance.Absent
+	}
+	n, _ := facts[0].Content.(attendance.Note)
+	isWhole := n.State == attendance.Approved && n.Covers(call.Day, call.Session) && !n.HasHours()
+	if len(facts) == 1 && facts[0].Seq < seq && isWhole && n.Code != attendance.Late {
+		return n.Code
+	}
+	return 0
+}
+
+// messages words a batch of messages, by the last state of each in it. first is the oldest.
+func (w *writer) messages(first attendance.Notice, a *act) Line {
+	last := make(map[uint64]attendance.Notice)
+	for e := range a.events() {
+		f, _ := e.Detail.(attendance.Fact)
+		last[f.ID], _ = f.Content.(attendance.Notice)
+	}
+	var all, told []uint64
+	states := make(map[attendance.NoticeState]int)
+	for _, n := range last {
+		states[n.State]++
+		all = attendance.Union(all, []uint64{n.UserID})
+		if n.State == attendance.NoticeSent || n.State == attendance.NoticeUsed {
+			told = attendance.Union(told, []uint64{n.UserID})
+		}
+	}
+
+	deed, pupils := "messages_sent", told
+	if len(told) == 0 {
+		deed, pupils = "messages_unsent", all
+	}
+	var l Line
+	whom := name(w.lang.Text("log.pupils", len(pupils)))
+	if len(pupils) == 1 {
+		whom = w.pupil(pupils[0], first.Day)
+		l.User, l.Day = pupils[0], first.Day
+	}
+	l.Sentence = w.sentence(a.oldest().Event, deed, whom)
+
+	l.add(w.lang.Text("lognotice."+first.Type()), w.otherDay(a.newest().Event, first.Day))
+	l.Warning = w.count("log.unsent", take(states, attendance.NoticeFailed)+take(states, attendance.NoticeExpired))
+	for _, state := range slices.Sorted(maps.Keys(states)) {
+		l.add(fmt.Sprint(states[state], " ", w.lower("noticestate."+state.String())))
+	}
+	return l
+}

@@ -1,0 +1,158 @@
+package acts
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+)
+
+// Kind is a group of acts.
+type Kind string
+
+// The kinds. Changes and All include others.
+const (
+	Changes    Kind = "changes" // all but CheckIns and the refusals that a node repairs by itself
+	Attendance Kind = "attendance"
+	People     Kind = "people"
+	Messages   Kind = "messages"
+	Settings   Kind = "settings"
+	FromHome   Kind = "home"     // sign-ins and downloads through a tunnel
+	CheckIns   Kind = "checkins" // all but those that a person has entered for another
+	All        Kind = "all"
+)
+
+// Kinds has all kinds, in the order of the page.
+var Kinds = []Kind{Changes, Attendance, People, Messages, Settings, FromHome, CheckIns, All}
+
+// includes reports whether an act is of the kind.
+func (k Kind) includes(a *act) bool {
+	own := kindOf(a.oldest().Event)
+	return k == own || k == All || k == Changes && own != CheckIns && own != All
+}
+
+// kindOf returns the narrowest kind that includes an event.
+func kindOf(e attendance.Event) Kind {
+	if _, isUse := access.UseFromHome(e); isUse {
+		return FromHome
+	}
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		isEntered := e.Principal.Kind == attendance.UserPrincipal && e.Principal.ID != d.UserID && e.Via.ID == 0
+		if isCheckIn(e) && !isEntered {
+			return CheckIns
+		}
+		return Attendance
+	case attendance.Fact:
+		return kindOfFact(d.Kind())
+	case attendance.UserChange, attendance.SessionsChange, attendance.SessionEnd, attendance.GroupChange,
+		attendance.MembershipChange, attendance.Promotion:
+		return People
+	case attendance.AuditNote:
+		return kindOfNote(d)
+	case attendance.Refusal: // The node derives a refused roll again, and reads a refused message again.
+		if e.Key == "" || e.Principal.Kind == attendance.SystemPrincipal {
+			return All
+		}
+		return kindOfOp(d.Op)
+	}
+	return Settings
+}
+
+func kindOfFact(k attendance.FactKind) Kind {
+	switch k {
+	case attendance.NoteFact, attendance.CorrectionFact, attendance.RollCallFact, attendance.LessonFact,
+		attendance.ObservationFact, attendance.ClosingFact:
+		return Attendance
+	case attendance.DutyFact, attendance.GuardianFact, attendance.LinkFact:
+		return People
+	case attendance.NoticeFact:
+		return Messages
+	default:
+		return Settings
+	}
+}
+
+func kindOfNote(n attendance.AuditNote) Kind {
+	switch topicOf(n) {
+	case "reviews":
+		return Attendance
+	case "links", "cards":
+		return People
+	case "notices", "gateway":
+		return Messages
+	default:
+		return Settings
+	}
+}
+
+func kindOfOp(op attendance.Op) Kind {
+	switch op {
+	case attendance.OpResolve, attendance.OpPutBatch, attendance.OpPutRoll:
+		return Attendance
+	case attendance.OpPutUser, attendance.OpDeactivateUser, attendance.OpEraseUser, attendance.OpSetPassword,
+		attendance.OpPutGroup, attendance.OpDeleteGroup, attendance.OpJoin, attendance.OpPromote,
+		attendance.OpUndoPromotion:
+		return People
+	default:
+		return Changes
+	}
+}
+
+// isCheckIn reports whether an event is the first decision about a check-in.
+func isCheckIn(e attendance.Event) bool {
+	_, ok := e.CheckIn()
+	return ok
+}
+
+// isOfShift reports whether an event is a step in the correction of a wrong clock.
+func isOfShift(e attendance.Event) bool {
+	return startsShift(e) || noteOf(e).Action == attendance.ShiftedAction || e.Type == attendance.RecordWithdrawn
+}
+
+// startsShift reports whether an event is the audit note with which such a correction begins.
+func startsShift(e attendance.Event) bool {
+	return strings.HasSuffix(noteOf(e).Action, ".shift_started")
+}
+
+// topicOf returns the first word of an action.
+func topicOf(n attendance.AuditNote) string {
+	topic, _, _ := strings.Cut(n.Action, ".")
+	return topic
+}
+
+// contentOf returns the content of an event about a fact, or nil.
+func contentOf(e attendance.Event) attendance.Content {
+	f, _ := e.Detail.(attendance.Fact)
+	return f.Content
+}
+
+// noteOf returns the audit note of an event, or zero.
+func noteOf(e attendance.Event) attendance.AuditNote {
+	n, _ := e.Detail.(attendance.AuditNote)
+	return n
+}
+
+// concerned returns the users whom an event is about.
+func concerned(e attendance.Event) []uint64 {
+	switch d := e.Detail.(type) {
+	case attendance.GroupChange:
+		return slices.Concat(d.AddedMembers, d.RemovedMembers, d.AddedTeachers, d.RemovedTeachers)
+	case attendance.MembershipChange:
+		return d.Users
+	case attendance.Promotion:
+		return d.Users
+	}
+	switch c := contentOf(e).(type) {
+	case attendance.RollCall:
+		return slices.Concat(c.Present, c.Missing)
+	case attendance.Lesson:
+		return c.Pupils()
+	}
+	if user := register.UserOf(e); user != 0 {
+		return []uint64{user}
+	}
+	return nil
+}

@@ -1,0 +1,95 @@
+package acts
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
+	l := Line{Sentence: w.sentence(e, e.Type.String(), w.user(u.ID))}
+	role := func(u attendance.User) string { return w.lang.Text("role." + u.Role.String()) }
+	if e.Type == attendance.UserCreated {
+		l.add(role(u))
+	}
+
+	earlier, isKnown := w.earlier[e.Seq].(attendance.UserChange)
+	if !isKnown || w.nameOf(u.ID) == "" {
+		return l
+	}
+	before := earlier.User
+	l.add(
+		w.change(w.lang.Text("field.name"), before.Name, u.Name),
+		w.change(w.lang.Text("input.nickname"), before.Nickname, u.Nickname),
+		w.change(w.lang.Text("field.role"), role(before), role(u)),
+	)
+	if u.Active && !before.Active {
+		l.add(w.lang.Text("field.active"))
+	}
+
+	// A card or a PIN checks its holder in, so the row names no value.
+	for _, kind := range attendance.IdentifierKinds() {
+		if before.Identifier(kind) != u.Identifier(kind) {
+			l.add(w.lang.Text("field." + kind.String()))
+		}
+	}
+	return l
+}
+
+func (w *writer) groupChange(e attendance.Event, c attendance.GroupChange) Line {
+	l := Line{Sentence: w.sentence(e, e.Type.String(), w.named(c.Group.Name, "log.no_group")), Group: c.Group.ID}
+	if before, isKnown := w.earlier[e.Seq].(attendance.GroupChange); isKnown {
+		l.add(w.change(w.lang.Text("field.name"), before.Group.Name, c.Group.Name))
+	}
+
+	list := func(key string, users []uint64) {
+		if len(users) > 0 {
+			l.add(w.lang.Text(key, w.users(users)))
+		}
+	}
+	list("log.joined", c.AddedMembers)
+	list("log.left", c.RemovedMembers)
+	list("log.teachers_joined", c.AddedTeachers)
+	list("log.teachers_left", c.RemovedTeachers)
+	return l
+}
+
+func (w *writer) membership(c command, m attendance.MembershipChange) Line {
+	deed, from := c.Type.String(), leftBy(m, c.parts)
+	switch {
+	case m.AsTeachers && m.IsEmpty():
+		deed = "dismissed"
+	case m.AsTeachers:
+		deed = "appointed"
+	case m.IsEmpty():
+		deed = "removed"
+	case from != 0:
+		deed = "moved"
+	}
+
+	l := Line{Group: m.GroupID}
+	l.Sentence = w.sentence(c.Event, deed, w.users(m.Users), w.group(m.GroupID), w.group(from))
+	l.add(w.days(m.Period))
+	return l
+}
+
+// leftBy returns the other group that all users have left by a change, or 0. A move on a later day leaves none yet.
+func leftBy(m attendance.MembershipChange, parts []attendance.Event) uint64 {
+	for _, e := range parts {
+		c, _ := e.Detail.(attendance.GroupChange)
+		if c.Group.ID != m.GroupID && c.Group.Kind == attendance.Class && slices.Equal(c.RemovedMembers, m.Users) {
+			return c.Group.ID
+		}
+	}
+	return 0
+}
+
+func (w *writer) promotion(e attendance.Event, p attendance.Promotion) Line {
+	deed := e.Type.String()
+	if p.To == 0 && e.Type == attendance.Promoted {
+		deed = "graduated"
+	}
+	l := Line{Sentence: w.sentence(e, deed, w.group(p.From), w.group(p.To))}
+	l.add(w.users(p.Users).String(), w.days(p.On.Onwards()))
+	return l
+}

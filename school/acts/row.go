@@ -1,0 +1,288 @@
+package acts
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+)
+
+// maxParts is the number of its events that a row lists at a time.
+const maxParts = 40
+
+// Row is one act.
+type Row struct {
+	Line
+	At       attendance.Millis // of its newest event
+	Actor    attendance.Principal
+	Name     string // of an actor who is a user and has one
+	Kind     Kind
+	FromHome bool // The events prove that it came through a tunnel. Most events have no trace of their way.
+
+	Event  attendance.Event // Query.At, or else the one that the sentence is about
+	IsOpen bool             // it has Query.At
+
+	Parts     []Part // oldest first; none for an act of one event
+	MoreParts int    // that follow them
+	NextPart  uint64 // seq of the first of those
+}
+
+// Line is the words for an act or an event.
+type Line struct {
+	Sentence      Sentence
+	Details       []string
+	Warning       string
+	Before, After attendance.Code // 0 if the events have none
+
+	User, Group uint64         // whom it is about; 0 for none or many
+	Day         attendance.Day // whose attendance it is about; 0 for none
+}
+
+// Part is one event of an act.
+type Part struct {
+	Line
+	Seq uint64
+}
+
+// add appends those details that are not empty.
+func (l *Line) add(details ...string) {
+	for _, d := range details {
+		if d != "" {
+			l.Details = append(l.Details, d)
+		}
+	}
+}
+
+// row words an act. at is Query.At.
+func (w *writer) row(a *act, at uint64) Row {
+	lead := a.lead().Event
+	r := Row{Line: w.act(a), At: a.newest().At, Actor: actorOf(lead), Kind: kindOf(lead), Event: lead}
+	if r.Actor.Kind == attendance.UserPrincipal {
+		r.Name = w.nameOf(r.Actor.ID)
+	}
+	_, isUse := access.UseFromHome(lead)
+	r.FromHome = isUse || isCheckIn(lead) && lead.Evidence().FromOutside
+
+	// A roll or a lesson stands for its observations.
+	events := slices.DeleteFunc(slices.Collect(a.events()), func(e attendance.Event) bool {
+		_, isObservation := contentOf(e).(attendance.Observation)
+		return isObservation && e.Seq != at
+	})
+	first := 0
+	if i := slices.IndexFunc(events, func(e attendance.Event) bool { return e.Seq == at }); i >= 0 {
+		r.Event, r.IsOpen = events[i], true
+		first = i - i%maxParts
+	}
+	if len(events) < 2 {
+		return r
+	}
+
+	end := min(first+maxParts, len(events))
+	for _, e := range events[first:end] {
+		r.Parts = append(r.Parts, Part{w.event(command{Event: e}), e.Seq})
+	}
+	if end < len(events) {
+		r.MoreParts, r.NextPart = len(events)-end, events[end].Seq
+	}
+	return r
+}
+
+// lead returns the command that an act is about: its roll or its new hours, or else the first.
+func (a *act) lead() *command {
+	for i, c := range slices.Backward(a.commands) {
+		_, isRoll := contentOf(c.Event).(attendance.RollCall)
+		_, isAssignment := contentOf(c.Event).(attendance.Assignment)
+		if isRoll || isAssignment && c.Type == attendance.FactCreated {
+			return &a.commands[i]
+		}
+	}
+	return a.oldest()
+}
+
+// act words an act.
+func (w *writer) act(a *act) Line {
+	lead := *a.lead()
+	switch c := contentOf(lead.Event).(type) {
+	case attendance.RollCall:
+		l := w.event(lead)
+		l.add(w.rollCounts(c, a))
+		return l
+	case attendance.Notice:
+		if lead.Principal.Kind == attendance.SystemPrincipal {
+			return w.messages(c, a)
+		}
+	}
+	if len(a.commands) == 1 {
+		return w.event(lead)
+	}
+
+	var users []uint64
+	for e := range a.events() {
+		users = append(users, concerned(e)...)
+	}
+	slices.Sort(users)
+	users = slices.Compact(users)
+
+	if a.isAboutOne(len(users)) {
+		l := w.event(lead)
+		if lead.Type == attendance.AuditNoted {
+			l.add(w.users(users).String())
+		}
+		return l
+	}
+
+	deeds := w.tally(a)
+	isImport := a.has(func(e attendance.Event) bool {
+		isStep := access.StepsOf(e.Key) != ""
+		return e.Type == attendance.UserCreated && isStep || strings.HasPrefix(e.Key, importKey+".")
+	})
+	if isImport {
+		return Line{Sentence: w.sentence(lead.Event, "import", w.users(users)), Details: deeds}
+	}
+	l := Line{Sentence: w.sentence(lead.Event, "many", plain(deeds[0])), Details: deeds[1:]}
+	l.add(w.users(users).String())
+	return l
+}
+
+// isAboutOne reports whether the other commands of an act only complete its lead, as the class of a new pupil does.
+func (a *act) isAboutOne(users int) bool {
+	lead := a.lead()
+	switch lead.Type {
+	case attendance.AuditNoted:
+		return startsShift(lead.Event) || announces(lead.Event, a.newest().Event)
+	case attendance.UserCreated:
+		return users == 1 && access.StepsOf(lead.Key) == ""
+	case attendance.GroupCreated:
+		return len(a.commands) == 2 && a.newest().Type == attendance.GroupUpdated
+	default:
+		return familyOf(lead.Event, "") == hoursFamily
+	}
+}
+
+// tally returns what the commands of an act have done, as in "added 30 people". It returns at least one text.
+func (w *writer) tally(a *act) []string {
+	types, facts := make(map[attendance.EventType]int), make(map[attendance.FactKind]int)
+	var placed []uint64
+	others := 0
+	for _, c := range a.commands {
+		if content := contentOf(c.Event); content != nil && c.Type != attendance.FactDeleted {
+			facts[content.Kind()]++
+		} else if c.Type == attendance.MembershipSet {
+			placed = attendance.Union(placed, concerned(c.Event))
+		} else {
+			types[c.Type]++
+		}
+	}
+
+	// Each count leaves its map, so the rest is what has no text of its own.
+	var l Line
+	l.add(
+		w.count("log.added", take(types, attendance.UserCreated)),
+		w.count("log.changed", take(types, attendance.UserUpdated)),
+		w.count("log.deactivated", take(types, attendance.UserDeactivated)),
+		w.count("log.groups", take(types, attendance.GroupCreated)),
+		w.count("log.placed", len(placed)),
+		w.count("log.promoted", take(types, attendance.Promoted)),
+		w.count("log.unpromoted", take(types, attendance.PromotionUndone)),
+		w.count("log.guardians", take(facts, attendance.GuardianFact)),
+		w.count("log.links", take(facts, attendance.LinkFact)),
+		w.count("log.closed", take(facts, attendance.ClosingFact)),
+		w.count("log.calendar", take(facts, attendance.SpecialDayFact)),
+		w.count("log.duties", take(facts, attendance.DutyFact)),
+		w.count("log.settings", take(types, attendance.AuditNoted)),
+		w.count("log.refusals", take(types, attendance.CommandRefused)),
+	)
+	for _, n := range types {
+		others += n
+	}
+	for _, n := range facts {
+		others += n
+	}
+	l.add(w.count("log.changes", others))
+	return l.Details
+}
+
+// take deletes a count, and returns it.
+func take[K comparable](counts map[K]int, key K) int {
+	n := counts[key]
+	delete(counts, key)
+	return n
+}
+
+// event words a decision, or a part as a command without parts.
+func (w *writer) event(c command) Line {
+	e := c.Event
+	var l Line
+	deed := e.Type.String()
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		l = w.tap(e, d)
+	case attendance.Fact:
+		l = w.fact(c, d)
+	case attendance.AuditNote:
+		l = w.auditNote(e, d)
+	case attendance.UserChange:
+		l = w.userChange(e, d.User)
+	case attendance.GroupChange:
+		l = w.groupChange(e, d)
+	case attendance.MembershipChange:
+		l = w.membership(c, d)
+	case attendance.Promotion:
+		l = w.promotion(e, d)
+	case attendance.ParamsChange:
+		l = w.params(e, d.Params)
+	case attendance.SessionsChange:
+		whom := name(w.lang.Text("log.everyone"))
+		if d.UserID != 0 {
+			whom = w.user(d.UserID)
+		}
+		l.Sentence = w.sentence(e, deed, whom)
+	case attendance.SessionEnd:
+		l.Sentence = w.sentence(e, deed, w.user(d.UserID))
+	case attendance.TokenChange:
+		l.Sentence = w.sentence(e, deed, w.named(d.Name, "log.no_device"))
+		l.add(w.lang.Text("scope." + d.Scope.String()))
+	case attendance.Refusal:
+		l.Sentence = w.sentence(e, deed)
+		l.add(w.reason(d.Reason))
+	default:
+		l.Sentence = w.sentence(e, deed)
+	}
+
+	if len(c.parts) == 0 || contentOf(e) == nil {
+		l.User = register.UserOf(e)
+	}
+	return l
+}
+
+// reason returns the words for a refusal, or its code.
+func (w *writer) reason(r attendance.Reason) string {
+	if r == attendance.NoReason {
+		return ""
+	}
+	return cmp.Or(w.lang.Text("reason."+r.String()), w.lang.Text("why."+r.String()), r.String())
+}
+
+func (w *writer) tap(e attendance.Event, t attendance.Tap) Line {
+	whom := plain(w.lang.Text("log.no_holder"))
+	if t.UserID != 0 {
+		whom = w.pupil(t.UserID, t.Day)
+	}
+	l := Line{Sentence: w.sentence(e, e.Type.String(), whom), Day: t.Day}
+	if t.Day != w.dayOf(e) {
+		l.add(w.days(t.Day.Only()))
+	}
+	l.add(w.passage(t.Kind, w.clock(attendance.Minute(t.Minute))), w.reason(t.Reason), quoted(t.Note))
+	return l
+}
+
+// passage returns the words for the time of an arrival or a departure.
+func (w *writer) passage(kind attendance.Kind, at string) string {
+	if kind == attendance.Out {
+		return w.lang.Text("log.out", at)
+	}
+	return w.lang.Text("log.in", at)
+}

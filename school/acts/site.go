@@ -1,0 +1,122 @@
+package acts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/settings"
+)
+
+func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
+	if n.Action == attendance.ItemSetAction || n.Action == attendance.ItemDeletedAction {
+		return w.item(e, n)
+	}
+	if w.lang.Text("deed."+n.Action) == "" { // A newer release has written it.
+		return Line{Sentence: w.sentence(e, e.Type.String(), name(n.Action))}
+	}
+
+	holders, subject := n.Holders(), name(n.Subject)
+	switch {
+	case holders.User != 0:
+		subject = w.pupil(holders.User, w.dayOf(e))
+	case holders.Group != 0:
+		subject = w.group(holders.Group)
+	case n.Subject == holders.String(): // The people are in no group.
+		subject = plain(w.lang.Text("log.several"))
+	}
+	l := Line{Sentence: w.sentence(e, n.Action, subject), Group: holders.Group}
+	if _, isUse := access.UseFromHome(e); isUse {
+		l.add(n.Note)
+	}
+	return l
+}
+
+// ItemKey returns the last word in the key of an item's text: https_authority for secret/https/authority/2.
+func ItemKey(item string) string {
+	words := strings.FieldsFunc(strings.TrimPrefix(item, attendance.SecretPrefix), func(r rune) bool {
+		return r < 'a' || r > 'z'
+	})
+	return strings.Join(words, "_")
+}
+
+// item words the change of an item. Its event has no value, but the item of a switch exists only in one position.
+func (w *writer) item(e attendance.Event, n attendance.AuditNote) Line {
+	isStoredAs := func(s settings.Setting) bool { return s.IsSwitch() && s.Switch.Item() == n.Subject }
+	if i := slices.IndexFunc(settings.All, isStoredAs); i >= 0 {
+		s, deed := settings.All[i], "switched_off"
+		if s.Switch.Default == (n.Action == attendance.ItemDeletedAction) {
+			deed = "switched_on"
+		}
+		return Line{Sentence: w.sentence(e, deed, name(w.lang.Text("param."+s.Name)))}
+	}
+
+	label := w.lang.Text("logitem." + ItemKey(n.Subject))
+	if label == "" {
+		label = n.Subject
+	}
+	l := Line{Sentence: w.sentence(e, n.Action, name(label))}
+
+	var machine uint64
+	if _, err := fmt.Sscanf(n.Subject, "machine/%d/", &machine); err == nil {
+		l.add(w.token(machine).String())
+	}
+	return l
+}
+
+func (w *writer) params(e attendance.Event, after attendance.Params) Line {
+	l := Line{Sentence: w.sentence(e, e.Type.String())}
+	before, isKnown := w.earlier[e.Seq].(attendance.ParamsChange)
+	if !isKnown {
+		return l
+	}
+
+	value := func(v settings.Value) string { return strings.TrimSpace(v.Text + " " + w.lang.Text("unit."+v.Unit)) }
+	for _, c := range (settings.Values{Params: before.Params}).Changes(settings.Values{Params: after}) {
+		l.add(w.change(w.lang.Text("param."+c.Name), value(c.Before), value(c.After)))
+	}
+	return l
+}
+
+// scheduleChange returns the words for the hours that a change of a schedule has set, as in "Friday: 07:00–11:00
+// becomes 07:00–11:20". It compares the newest version, if that is new, with the hours that applied on its first day.
+func (w *writer) scheduleChange(e attendance.Event, s attendance.Schedule) (details []string) {
+	if len(s.Versions) == 0 {
+		return nil
+	}
+	after := s.Versions[len(s.Versions)-1]
+	earlier, _ := w.earlier[e.Seq].(attendance.Fact)
+	was, isKnown := earlier.Content.(attendance.Schedule)
+	if !isKnown && after.Since >= w.dayOf(e) {
+		was = s.Without(after.Since)
+	}
+	before := was.On(after.Since)
+	if before == nil {
+		return nil
+	}
+
+	for day := range after.Week {
+		weekday := w.lang.Text(fmt.Sprintf("weekday.%d", day))
+		if change := w.change(weekday, w.hours(before.Week[day]), w.hours(after.Week[day])); change != "" {
+			details = append(details, change)
+		}
+	}
+	if len(details) == 0 {
+		return nil
+	}
+	return append(details, w.days(after.Since.Onwards()))
+}
+
+// hours returns the words for the sessions of a day.
+func (w *writer) hours(sessions []attendance.Hours) string {
+	if len(sessions) == 0 {
+		return w.lang.Text("code.no_school")
+	}
+	var all []string
+	for _, h := range sessions {
+		all = append(all, w.clock(h.Start)+"–"+w.clock(h.End))
+	}
+	return strings.Join(all, ", ")
+}

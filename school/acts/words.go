@@ -1,0 +1,242 @@
+package acts
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Language has the texts of one language. ui.Lang implements it.
+type Language interface {
+	// Text returns the text with a key, filled with values; "" for an unknown key. Without values it keeps {0} and {1}.
+	Text(key string, values ...any) string
+	// Month returns a month with its year.
+	Month(t time.Time) string
+	// Date returns a short date.
+	Date(t time.Time) string
+	// LongDate returns a date with its weekday.
+	LongDate(t time.Time) string
+}
+
+// Sentence is plain text in pieces.
+type Sentence []Piece
+
+// Piece is a part of a sentence.
+type Piece struct {
+	Text   string
+	IsName bool // of the actor or the object
+}
+
+// String returns the whole text.
+func (s Sentence) String() string {
+	var b strings.Builder
+	for _, p := range s {
+		b.WriteString(p.Text)
+	}
+	return b.String()
+}
+
+// phrase is a value in a sentence.
+type phrase struct {
+	Sentence
+	aside string // follows between commas, as a pupil's class does
+}
+
+func name(text string) phrase  { return phrase{Sentence: Sentence{{Text: text, IsName: true}}} }
+func plain(text string) phrase { return phrase{Sentence: Sentence{{Text: text}}} }
+
+// fill replaces {0} to {9} in a text by phrases.
+func fill(text string, values ...phrase) (s Sentence) {
+	for {
+		before, after, found := strings.Cut(text, "{")
+		if !found || len(after) < 2 || int(after[0]-'0') >= len(values) {
+			return append(s, Piece{Text: text})
+		}
+		value := values[after[0]-'0']
+		text = after[2:]
+		s = append(append(s, Piece{Text: before}), value.Sentence...)
+
+		if value.aside != "" {
+			s = append(s, Piece{Text: ", " + value.aside})
+			if strings.HasPrefix(text, " ") {
+				text = "," + text
+			}
+		}
+	}
+}
+
+// systemName is the actor of what a node does by itself.
+const systemName = "hadir"
+
+// actorOf returns who has caused an event. The first command of a day may put planned memberships into effect, and its
+// sender has no part in that.
+func actorOf(e attendance.Event) attendance.Principal {
+	if e.Type == attendance.GroupUpdated && e.Key == "" {
+		return attendance.Principal{Kind: attendance.SystemPrincipal}
+	}
+	return e.Principal
+}
+
+// writer words acts. It keeps the first error of the state in err.
+type writer struct {
+	tx      *store.ReadTx
+	lang    Language
+	earlier map[uint64]attendance.Detail // see earlierVersions
+	err     error
+}
+
+// ok reports whether a read has succeeded. A thing that does not exist is no error.
+func (w *writer) ok(err error) bool {
+	if !errors.Is(err, store.ErrNotFound) {
+		w.err = cmp.Or(w.err, err)
+	}
+	return err == nil
+}
+
+// sentence returns the text deed.NAME for the actor of an event, with the values from {1} on.
+func (w *writer) sentence(e attendance.Event, deed string, values ...phrase) Sentence {
+	text := w.lang.Text("deed." + deed)
+	if p := e.Principal; p.Kind != attendance.DevicePrincipal && slices.Equal(concerned(e), []uint64{p.ID}) {
+		text = cmp.Or(w.lang.Text("deed."+deed+".own"), text)
+	}
+	return fill(text, append([]phrase{w.actor(e)}, values...)...)
+}
+
+func (w *writer) actor(e attendance.Event) phrase {
+	switch p := actorOf(e); p.Kind {
+	case attendance.UserPrincipal:
+		return w.user(p.ID)
+	case attendance.GuardianPrincipal:
+		child := w.pupil(p.ID, w.dayOf(e))
+		child.Sentence = name(w.lang.Text("log.guardian", child)).Sentence
+		return child
+	case attendance.DevicePrincipal:
+		return w.token(p.ID)
+	default:
+		return name(systemName)
+	}
+}
+
+// nameOf returns the name of a user, or "" for one who is erased or unknown.
+func (w *writer) nameOf(id uint64) string {
+	u, err := w.tx.User(id)
+	if !w.ok(err) || u.Erased {
+		return ""
+	}
+	return u.Name
+}
+
+// named returns a name, or the text with a key if it is empty.
+func (w *writer) named(text, otherwise string) phrase {
+	if text == "" {
+		return plain(w.lang.Text(otherwise))
+	}
+	return name(text)
+}
+
+func (w *writer) user(id uint64) phrase { return w.named(w.nameOf(id), "log.nameless") }
+
+// pupil returns a user with their class on a day, if they have one.
+func (w *writer) pupil(id uint64, day attendance.Day) phrase {
+	p := w.user(id)
+	groups, err := w.tx.ListedGroups(id, day)
+	if !w.ok(err) || w.nameOf(id) == "" {
+		return p
+	}
+	for _, group := range groups {
+		g, err := w.tx.AnyGroup(group)
+		if w.ok(err) && g.Kind == attendance.Class {
+			p.aside = g.Name
+		}
+	}
+	return p
+}
+
+// maxNames is the number of people that a row names. It counts more.
+const maxNames = 3
+
+// users returns the names of a few users, or the number of many.
+func (w *writer) users(ids []uint64) phrase {
+	if len(ids) > maxNames {
+		return name(w.lang.Text("log.people", len(ids)))
+	}
+	var all phrase
+	for i, id := range ids {
+		if i > 0 {
+			all.Sentence = append(all.Sentence, Piece{Text: ", "})
+		}
+		all.Sentence = append(all.Sentence, w.user(id).Sentence...)
+	}
+	return all
+}
+
+func (w *writer) group(id uint64) phrase {
+	g, err := w.tx.AnyGroup(id)
+	if !w.ok(err) {
+		return plain(w.lang.Text("log.no_group"))
+	}
+	return name(g.Name)
+}
+
+func (w *writer) token(id uint64) phrase {
+	t, err := w.tx.Token(id)
+	if !w.ok(err) {
+		return plain(w.lang.Text("log.no_device"))
+	}
+	return w.named(t.Name, "log.no_device")
+}
+
+func (w *writer) dayOf(e attendance.Event) attendance.Day {
+	day, _ := w.tx.Params().Zone.Day(e.At)
+	return day
+}
+
+// days returns the words for the days to which something applies.
+func (w *writer) days(p attendance.Period) string {
+	first := p.Since.Time()
+	switch {
+	case p.Len() == 1:
+		return w.lang.Text("log.for", w.lang.LongDate(first))
+	case p.Until == attendance.Forever || p.IsEmpty():
+		return w.lang.Text("log.since", w.lang.Date(first))
+	}
+	return w.lang.Text("log.between", w.lang.Date(first), w.lang.Date((p.Until - 1).Time()))
+}
+
+func (w *writer) clock(m attendance.Minute) string {
+	return strings.Replace((m % attendance.DayMinutes).String(), ":", w.lang.Text("separator.clock"), 1)
+}
+
+// lower returns a text for the inside of a sentence.
+func (w *writer) lower(key string) string { return strings.ToLower(w.lang.Text(key)) }
+
+// count returns the text of a number, or "" for 0.
+func (w *writer) count(key string, n int) string {
+	switch n {
+	case 0:
+		return ""
+	case 1:
+		return cmp.Or(w.lang.Text(key+".one", n), w.lang.Text(key, n))
+	}
+	return w.lang.Text(key, n)
+}
+
+// change returns the words for a value before and after, or "" if they are equal.
+func (w *writer) change(label, before, after string) string {
+	if before == after {
+		return ""
+	}
+	return w.lang.Text("log.change", label, cmp.Or(before, "–"), cmp.Or(after, "–"))
+}
+
+func quoted(text string) string {
+	if text == "" {
+		return ""
+	}
+	return "“" + text + "”"
+}
