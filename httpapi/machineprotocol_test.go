@@ -171,13 +171,13 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 	wantParts(t, string(w.must(adminID, "GET /machines", "").body), `"access_control":true`)
 
 	w.setPIN(citraID, "013")
-	wantParts(t, wordsOf(w.page(adminID, "/admin/machines")), "PINs that differ only by zeros", "PIN 013", "PIN 00013")
+	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "PINs that differ only by zeros", "PIN 013", "PIN 00013")
 	w.touch(tuesday, "06:56", "13")
 	w.wantChange(w.upload, counts{events: 1, reviews: 1})
 
-	wantAbsent(t, w.page(adminID, "/admin/machines"), "Silent")
+	wantAbsent(t, w.page(adminID, "/admin/tokens"), "Silent")
 	w.setClock(tuesday, "07:02")
-	wantParts(t, wordsOf(w.page(adminID, "/admin/machines")), "Lobi Silent", "Check its power and its network")
+	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Lobi Silent", "Check its power and its network")
 }
 
 func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
@@ -188,7 +188,7 @@ func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
 	w.touch(tuesday, "07:55", "13")
 	w.touch(tuesday, "07:55", "14")
 	w.wantChange(w.upload, counts{waiting: 3})
-	wantParts(t, wordsOf(w.page(adminID, "/admin/machines")), "Its clock is 60 minutes fast")
+	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Its clock is 60 minutes fast")
 	wantParts(t, string(w.must(adminID, "GET /machines", "").body), `"clock_ahead_minutes":60`)
 
 	w.setClock(tuesday, "09:00")

@@ -164,7 +164,7 @@ func TestThirtyThousandOldLinesAreOneBundle(t *testing.T) {
 	w.touch(monday, "06:59", "13")
 	w.wantChange(w.upload, counts{events: 1, records: 1, waiting: 30_000})
 	w.wantNoProposal()
-	wantParts(t, wordsOf(w.page(adminID, "/admin/machines")), "Lobi", "30,000 old check-ins")
+	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Lobi", "30,000 old check-ins")
 	wantParts(t, wordsOf(w.page(adminID, bundlePath)), "Ready to accept 60", "Unknown PINs 29,910", "PIN 0 (30×)", "Your own check-ins 30")
 
 	w.wantChange(func() {
@@ -274,14 +274,14 @@ func TestUnknownMachineIsListedAndGetsNoOK(t *testing.T) {
 				t.Errorf("%s: %q, %v", target, text, err)
 			}
 		}
-		wantParts(t, wordsOf(w.page(adminID, "/admin/machines")), "New machines", serial, "from 127.0.0.1")
+		wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "New machines", serial, "from 127.0.0.1")
 		wantParts(t, string(w.must(adminID, "GET /machines", "").body), `"items":[],"unknown":[{"serial":"`+serial)
 	}
 	w.wantChange(wantRefused, counts{})
 
 	w.add().upload()
 	w.wantAni(monday, "present")
-	wantAbsent(t, w.page(adminID, "/admin/machines"), "New machines")
+	wantAbsent(t, w.page(adminID, "/admin/tokens"), "New machines")
 	wantParts(t, string(w.form(adminID, "/admin/machines", "name=Lagi&serial="+serial, http.StatusBadRequest).body), `id="wrong-serial"`)
 	wantAbsent(t, string(w.must(adminID, "GET /logs", "").body), serial)
 

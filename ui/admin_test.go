@@ -42,7 +42,10 @@ func adminPages() map[string]any {
 	hub := ui.MenuGroup{Key: "today"}
 	const keys = "records reviews cluster people groups time audit profile tokens export"
 	for key := range strings.FieldsSeq(keys) {
-		item := ui.HubItem{Key: key, Href: "/x", Count: 3, Icon: "list", Urgent: key == "reviews"}
+		item := ui.HubItem{Key: key, Href: "/x", Icon: "list"}
+		if key == "tokens" {
+			item.Condition = ui.Trouble(bad)
+		}
 		hub.Items = append(hub.Items, item)
 	}
 	imported := &ui.Report{

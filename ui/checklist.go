@@ -28,6 +28,7 @@ type Step struct {
 	Href     string
 	Done     bool
 	Optional bool      // it may be put aside
+	IsExtra  bool      // many schools leave it out
 	Aside    bool      // it was put aside
 	Figures  []any     // values of the text sofar.KEY; empty for none
 	From     time.Time // before which it cannot be done; zero if it can be done now
@@ -49,6 +50,12 @@ func (c Checklist) Settled() int { return len(c.Steps) - len(c.Open()) }
 
 // IsSettled reports whether no step is open.
 func (c Checklist) IsSettled() bool { return !slices.ContainsFunc(c.Steps, Step.Open) }
+
+// HasOnlyExtras reports whether several steps are open, and many schools leave each of them out.
+func (c Checklist) HasOnlyExtras() bool {
+	open := c.Open()
+	return len(open) > 1 && !slices.ContainsFunc(open, func(s Step) bool { return !s.IsExtra })
+}
 
 // AsksFor reports whether the step with a key is open.
 func (c Checklist) AsksFor(key string) bool {

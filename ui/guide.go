@@ -88,7 +88,6 @@ var sections = map[string]string{
 	"ReaderTest":  "cards#enrol-cards",
 	"CardOwner":   "cards#unknown-cards",
 	"MachineFile": "machines#without-a-network",
-	"Machines":    "machines",
 	"Bundle":      "machines#old-check-ins",
 
 	"Reissue":      "cards#a-lost-card",
@@ -119,6 +118,8 @@ var sections = map[string]string{
 
 	"ClockPage": "trouble#the-clock-is-wrong",
 
+	"Profile":        "admin#settings",
+	"Access":         "admin#address-and-access",
 	"Params":         "admin#settings",
 	"LetterheadPage": "admin#logo-and-letterhead",
 	"Tokens":         "admin#devices",

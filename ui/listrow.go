@@ -62,6 +62,7 @@ func AvatarOf(name string) Avatar {
 var partFuncs = map[string]any{
 	"avatar": AvatarOf,
 	"search": func(label, query string) search { return search{label, query} },
+	"link":   func(href, name string) Link { return Link{Name: name, Href: href} },
 	"tile":   func(icon, tone string) Tile { return Tile{Icon: icon, Tone: tone} },
 	"chip":   func(tone, text string) Chip { return Chip{Text: text, Tone: tone} },
 	"person": func(name, note string) ListRow { return ListRow{Title: name, Note: note, Avatar: AvatarOf(name)} },

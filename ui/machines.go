@@ -2,13 +2,11 @@ package ui
 
 import "time"
 
-// Machines lists the attendance machines, with the form for a new one.
+// Machines are the attendance machines on the page of the devices.
 type Machines struct {
-	Inputs
 	Known      []Machine
 	Unknown    []Contact // the latest first
 	SharedPINs [][]PINHolder
-	Partial    bool // a node has not answered
 }
 
 // Contact is the last request of a machine.
@@ -29,6 +27,12 @@ type Machine struct {
 	Clock                          Offset
 	Stranger                       Contact // a refused request from outside Bound
 	Denied, Table                  string  // an event and a table that hadir does not count; "" for none
+}
+
+// HasAlert reports whether the machine's row shows a fault of its clock or of its settings.
+func (m Machine) HasAlert() bool {
+	isRefused := m.Stranger.Address != "" || m.Reading == "refused"
+	return !m.Revoked && (m.Clock != 0 || isRefused || m.Denied != "" || m.Table != "")
 }
 
 // Offset is how far the clock of a machine is ahead.

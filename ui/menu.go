@@ -18,7 +18,7 @@ type MenuGroup struct {
 // HubItem is one link of a menu. Its key selects the texts hub.KEY and about.KEY.
 type HubItem struct {
 	Key, Href, Icon string
-	Count           uint64 // 0 is not shown
-	Urgent          bool   // an administrator should look at it
+	Condition       Condition
+	Count           uint64 // of what waits there
 	More            bool   // the search for Count stopped at its limit
 }

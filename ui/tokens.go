@@ -1,8 +1,11 @@
 package ui
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
-// Tokens is the list of devices with their access tokens.
+// Tokens is the page of the devices and the attendance machines.
 type Tokens struct {
 	Inputs
 	List
@@ -18,7 +21,35 @@ type Tokens struct {
 	Open    bool // the form is open
 
 	ForScript bool // Secret is that of an API token
+
+	Machines Machines // Rows lacks these
+	UsesGate bool     // pupils check in at a gate, or a device takes check-ins anyway
 }
+
+// AddsMachine reports whether the form is that of a machine. The page has one form at a time.
+func (t Tokens) AddsMachine() bool { return t.Scope == "machine" }
+
+// ShowsMachines reports whether the school uses machines, or is about to.
+func (t Tokens) ShowsMachines() bool {
+	return t.UsesGate || t.AddsMachine() || len(t.Machines.Known)+len(t.Machines.Unknown) > 0
+}
+
+// Scopes returns the kinds of devices that the form offers. A browser preselects the first.
+func (t Tokens) Scopes() []string {
+	all := []string{"kiosk", "display", "gate", "checkin", "api"}
+	return slices.DeleteFunc(all, func(scope string) bool {
+		return !t.UsesGate && scope != t.Scope && (scope == "kiosk" || scope == "checkin")
+	})
+}
+
+// Revocation is the form that revokes a token.
+type Revocation struct {
+	ID  uint64
+	Key string
+}
+
+// Revoke returns the form for a token.
+func (t Tokens) Revoke(id uint64) Revocation { return Revocation{id, t.Form.Key} }
 
 // Token is a device with its access token.
 type Token struct {

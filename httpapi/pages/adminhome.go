@@ -19,6 +19,7 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 	return []auth.Route{
 		get(adminPath, access.Admins, p.show),
 		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
+		post(adminPath+"/aside/extras", access.Admins, p.form(skipExtras)),
 		post(adminPath+"/first-day", access.Admins, p.form(setFirstDay)),
 		post(adminPath+"/new-rules", access.Admins, p.form(confirmNewRules)),
 	}
@@ -26,7 +27,8 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 
 // adminHomeMenu returns the pages about today and the past. The journal is for a school with lessons.
 func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
-	groups := menuOf(tx.ReadTx, adminTab, false)
+	groups := menuOf(adminTab, false)
+	dropUnoffered(tx.ReadTx, groups)
 	for i, g := range groups {
 		groups[i].Items = slices.DeleteFunc(g.Items, func(x ui.HubItem) bool { return x == journalItem && !tx.HasLessons() })
 	}

@@ -83,7 +83,10 @@ func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 		for _, record := range slices.Concat(doubtful.Flagged, doubtful.Early, doubtful.Remote) {
 			people[record.UserID] = true
 		}
-		d.Reviews, d.Doubts = len(reviews), len(people)
+		d.Reviews = len(reviews)
+		if isOffered(tx.ReadTx, doubtsPath) {
+			d.Doubts = len(people)
+		}
 		d.Counsels = duties.Has(attendance.CounsellorDuty)
 		if d.MonthHints, err = readMonthHints(r, tx); err != nil {
 			return err

@@ -27,6 +27,8 @@ type step struct {
 	path string
 	// required keeps a school from putting the step aside.
 	required bool
+	// isExtra marks a step that many schools leave out. When only such steps are open, one button puts them aside.
+	isExtra bool
 	// forGate hides the step from a school without a gate.
 	forGate bool
 	// progress must be cheap, and ask no other node.
@@ -57,7 +59,10 @@ func (s *Site) setupSteps() []step {
 		{key: "counting", path: paramsPath + "#" + countsField, required: true, progress: checklist.Counting},
 		{key: health.BackupStep, path: backupsPath, progress: s.backupProgress},
 		{key: "sheet", path: sheetPath, progress: s.sheetProgress},
-		{key: "servers", path: addServerPath, progress: s.serversProgress},
+		{key: "phone", path: letterheadPath + "#school_phone", isExtra: true, progress: phoneProgress},
+		{key: "messages", path: gatewayPath, isExtra: true, progress: s.messagesProgress},
+		{key: "home", path: fromHomePath, isExtra: true, progress: homeProgress},
+		{key: "servers", path: addServerPath, isExtra: true, progress: s.serversProgress},
 	}
 }
 
@@ -103,6 +108,23 @@ func setAside[T any](path string) action[T] {
 		}
 		return done(path, "changed"), checklist.SetAside(r.Context(), r.Caller, name, in.text("aside") != "")
 	}
+}
+
+// skipExtras puts the open steps of the setup aside that many schools leave out.
+func skipExtras(r *request, _ *form, _ *ui.AdminHome) (next, error) {
+	var lists ui.Checklists
+	if err := r.readState(func(tx *access.Scope) error { return r.site.readLists(tx, &lists) }); err != nil {
+		return nil, err
+	}
+	for _, st := range lists.Setup.Open() {
+		if !st.IsExtra {
+			continue
+		}
+		if err := checklist.SetAside(r.Context(), r.Caller, st.Name, true); err != nil {
+			return nil, err
+		}
+	}
+	return done(adminPath, "changed"), nil
 }
 
 // setFirstDay sets the day from which attendance counts. A past day, or another date instead of a chosen one, can
@@ -200,6 +222,7 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 
 		row := ui.Step{Key: st.key, Name: prefix + st.key, Number: len(all) + 1, Href: st.path, Optional: !st.required}
 		row.Done, row.Figures = p.Done, p.Figures
+		row.IsExtra = st.isExtra
 		row.Aside = !p.Done && slices.Contains(aside, row.Name)
 		if p.From != 0 {
 			row.From = p.From.Time()

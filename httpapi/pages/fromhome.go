@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -76,4 +77,13 @@ func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, err
 	}
 	d.Refused = string(fault)
 	return stay(http.StatusBadRequest), err
+}
+
+// homeProgress is the step of the checklist. It is done when an address has passed its check.
+func homeProgress(school checklist.School) (checklist.Progress, error) {
+	way, err := home.Read(school.ReadTx)
+	if err != nil {
+		return checklist.Progress{}, err
+	}
+	return checklist.Progress{Done: way.Origin() != ""}, nil
 }

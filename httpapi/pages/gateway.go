@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -145,4 +146,13 @@ func (s *Site) answerTrial(r *request, in *form, d *ui.Gateway) (next, error) {
 func (s *Site) readTrialOffer(tx *access.Scope, d *ui.AdminHome) (err error) {
 	d.NeedsTrial, err = notices.NeedsTrial(tx.ReadTx, s.ItemKeys)
 	return err
+}
+
+// messagesProgress is the step of the checklist. It is done when messages are on, and need no trial.
+func (s *Site) messagesProgress(school checklist.School) (checklist.Progress, error) {
+	stored, err := notices.StoredSettings(school.ReadTx, s.ItemKeys)
+	if err != nil && !errors.Is(err, items.ErrSealed) {
+		return checklist.Progress{}, err
+	}
+	return checklist.Progress{Done: stored.Enabled && !stored.NeedsTrial(school.ReadTx)}, nil
 }

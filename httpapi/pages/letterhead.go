@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/letterhead"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -113,4 +114,13 @@ func (s *Site) logo(r *auth.Request, tag string) error {
 		r.Header().Set("Cache-Control", cacheForEver)
 	}
 	return r.Send(http.StatusOK, media, picture)
+}
+
+// phoneProgress is the step of the checklist that lets guardians call the school.
+func phoneProgress(school checklist.School) (checklist.Progress, error) {
+	l, err := letterhead.Get(school.ReadTx)
+	if err != nil {
+		return checklist.Progress{}, err
+	}
+	return checklist.Progress{Done: l.Phone != ""}, nil
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"net/netip"
-	"net/url"
 	"slices"
 	"strconv"
 	"time"
@@ -26,10 +25,10 @@ const (
 )
 
 func (s *Site) machineRoutes() []auth.Route {
-	list, p := newPage(s, "admin", s.readMachines, "serial"), newPage(s, "admin", s.readMachine)
+	list, p := s.tokensPage(), newPage(s, "admin", s.readMachine)
 	file := newPage(s, "admin", s.readMachineFile)
 	return []auth.Route{
-		get(machinesPath, access.Admins, list.show),
+		get(machinesPath, access.Admins, showMachines),
 		post(machinesPath, access.Admins, list.form(s.addMachine)),
 		get(machinePath, access.Admins, p.show),
 		post(machinePath, access.Admins, p.form(s.decideBundle)),
@@ -41,26 +40,12 @@ func (s *Site) machineRoutes() []auth.Route {
 	}
 }
 
-func (s *Site) readMachines(r *request, d *ui.Machines) error {
-	if r.query.Has("serial") {
-		d.Values = url.Values{"serial": {r.query.Text("serial")}}
-	}
-	heard := s.hearMachines(r)
-	d.Partial = !heard.isComplete
-	return r.readState(func(tx *access.Scope) error {
-		known, unknown, err := machines.List(tx.ReadTx, heard.contacts)
-		if err != nil {
-			return err
-		}
-		for _, m := range known {
-			d.Known = append(d.Known, heard.machine(tx, m))
-		}
-		for _, c := range unknown {
-			d.Unknown = append(d.Unknown, site(tx.Params().Zone).contact(c))
-		}
-		d.SharedPINs, err = readSharedPINs(tx)
-		return err
-	})
+// showMachines leads to the machines on the page of the devices, with the form for a new one.
+func showMachines(r *auth.Request) error {
+	q := r.HTTP.URL.Query()
+	to := address(tokensPath, "scope", attendance.MachineScope.String(), "serial", q.Get("serial"), "lang", q.Get("lang"),
+		"did", q.Get("did"), "min_index", q.Get("min_index"))
+	return r.Redirect(to + "#machines")
 }
 
 func (z site) contact(c machines.Contact) ui.Contact {
@@ -78,6 +63,21 @@ func (s *Site) hearMachines(r *request) (h heardMachines) {
 	h.contacts = s.Machines.Contacts(r.Context())
 	h.times, h.isComplete = s.Devices.Last(r.Context())
 	return h
+}
+
+func (h heardMachines) list(tx *access.Scope) (d ui.Machines, _ error) {
+	known, unknown, err := machines.List(tx.ReadTx, h.contacts)
+	if err != nil {
+		return d, err
+	}
+	for _, m := range known {
+		d.Known = append(d.Known, h.machine(tx, m))
+	}
+	for _, c := range unknown {
+		d.Unknown = append(d.Unknown, site(tx.Params().Zone).contact(c))
+	}
+	d.SharedPINs, err = readSharedPINs(tx)
+	return d, err
 }
 
 func (h heardMachines) machine(tx *access.Scope, m machines.Machine) ui.Machine {
@@ -119,13 +119,14 @@ func readSharedPINs(tx *access.Scope) (sets [][]ui.PINHolder, err error) {
 	return sets, nil
 }
 
-func (s *Site) addMachine(r *request, in *form, _ *ui.Machines) (next, error) {
+func (s *Site) addMachine(r *request, in *form, d *ui.Tokens) (next, error) {
+	d.Scope = attendance.MachineScope.String()
 	b, err := people.ReadMachineToken(in.Body)
 	if err != nil {
 		return nil, err
 	}
 	_, _, err = s.People.CreateToken(r.Context(), r.Caller, in.key, b)
-	return done(machinesPath, "machine_added"), err
+	return done(tokensPath, "machine_added"), err
 }
 
 // Bounds of the lists on the page of a machine.
@@ -254,7 +255,7 @@ func (s *Site) decideBundle(r *request, in *form, _ *ui.Bundle) (next, error) {
 	}
 	d.MachineID = id
 	_, err = s.Machines.Decide(r.Context(), r.Caller, in.keyFor(in.text("decision")), d)
-	return done(machinesPath, "bundle_decided"), err
+	return done(tokensPath, "bundle_decided"), err
 }
 
 func bindMachine(r *request, in *form, _ *ui.Bundle) (next, error) {

@@ -50,12 +50,12 @@ func unoffered(tx *store.ReadTx) []string {
 	return slices.DeleteFunc(slices.Collect(maps.Keys(pageSwitches)), func(path string) bool { return isOffered(tx, path) })
 }
 
-// readMenu links the pages of a tab.
+// readMenu links the pages of a tab. It needs no readable state.
 func (s *Site) readMenu(r *request, menu ui.NavItem, d *ui.AdminMenu) error {
-	d.Key = menu.Key
-	isSinglePC := s.isSinglePC(s.Node.Status())
-	return r.readState(func(tx *access.Scope) error {
-		d.Groups = menuOf(tx.ReadTx, menu, isSinglePC)
-		return nil
-	})
+	if err := r.query.Done(); err != nil {
+		return err
+	}
+	d.Key, d.Groups = menu.Key, menuOf(menu, s.isSinglePC(s.Node.Status()))
+	s.addConditions(r, d.Groups)
+	return nil
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
@@ -171,6 +172,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School, hidden = tx.Params().School, unoffered(tx)
 		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
+		f.NoGate = !settings.Gate.IsOn(tx)
 		var errCopy, errLetterhead, errNav error
 		f.IsCopy, errCopy = backups.IsCopy(tx)
 		f.Letterhead, errLetterhead = readLetterhead(tx)

@@ -70,7 +70,10 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 
 		typed := typedSettings(d.Values)
 		for _, setting := range settings.All {
-			d.Settings = append(d.Settings, uiSetting(tx, setting, present, typed))
+			_, isTyped := typed[setting.Name]
+			if setting.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx) || isTyped {
+				d.Settings = append(d.Settings, uiSetting(tx, setting, present, typed))
+			}
 		}
 		return describeRetention(tx.ReadTx, tx.Today(), d)
 	})

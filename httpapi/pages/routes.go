@@ -90,6 +90,7 @@ func (s *Site) Routes() []auth.Route {
 		s.hoursRoutes(),
 		s.bellRoutes(),
 		s.calendarRoutes(),
+		s.profileRoutes(),
 		s.placesRoutes(),
 		s.letterheadRoutes(),
 		s.paramsRoutes(),

@@ -145,22 +145,25 @@ func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
 	}
 
 	d.LastBackup, d.IsBackupApart = b.Good, !b.SameDisk
-	age := d.Now.Sub(b.Good)
-	d.Backup.Tone = "warn"
-	switch {
-	case b.Fault != "":
-		d.Backup.State = "failing"
-	case b.Good.IsZero():
-		d.Backup.State = "none"
-	case len(b.Files) == 0:
-		d.Backup.State = "gone"
-	case !d.IsTimeKnown || age < -time.Minute: // One may have begun during this request.
-		d.Backup = ui.Check{State: "undated", Tone: "plain"}
-	case age >= backup.MaxAge:
-		d.Backup.State = "old"
-	case b.SameDisk || !d.IsNightly:
-		d.Backup.State = "made"
-	default:
-		d.Backup = ui.Check{State: "made", Tone: "good"}
+	d.Backup = checkOfBackup(b, d.Now, d.IsTimeKnown)
+	if d.Backup.State == "made" && (b.SameDisk || !d.IsNightly) {
+		d.Backup.Tone = "warn"
 	}
+}
+
+// checkOfBackup judges the last backup of a server that answers.
+func checkOfBackup(b ui.BackupServer, now time.Time, isTimeKnown bool) ui.Check {
+	switch age := now.Sub(b.Good); {
+	case b.Fault != "":
+		return ui.Check{State: "failing", Tone: "warn"}
+	case b.Good.IsZero():
+		return ui.Check{State: "none", Tone: "warn"}
+	case len(b.Files) == 0:
+		return ui.Check{State: "gone", Tone: "warn"}
+	case !isTimeKnown || age < -time.Minute: // One may have begun during this request.
+		return ui.Check{State: "undated", Tone: "plain"}
+	case age >= backup.MaxAge:
+		return ui.Check{State: "old", Tone: "warn"}
+	}
+	return ui.Check{State: "made", Tone: "good"}
 }

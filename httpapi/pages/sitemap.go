@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -59,15 +58,15 @@ var siteMap = []menuSection{
 
 	{menu: settingsTab, key: "school", pages: []menuPage{
 		{
-			item:  ui.HubItem{Key: "profile", Href: paramsPath, Icon: "school"},
-			parts: []string{letterheadPath, placesPath, limitsPath},
+			item:  ui.HubItem{Key: "profile", Href: profilePath, Icon: "school"},
+			parts: []string{paramsPath, letterheadPath, placesPath, limitsPath},
 		},
 		{item: ui.HubItem{Key: "gateway", Href: gatewayPath, Icon: "chat"}},
 		{
 			item:  ui.HubItem{Key: "tokens", Href: tokensPath, Icon: "devices"},
 			parts: []string{machinesPath, machineFilesPath},
 		},
-		{item: ui.HubItem{Key: "access", Href: addressPath, Icon: "globe"}, parts: []string{fromHomePath}},
+		{item: ui.HubItem{Key: "access", Href: accessPath, Icon: "globe"}, parts: []string{addressPath, fromHomePath}},
 	}},
 	{menu: settingsTab, key: "server", pages: []menuPage{
 		{item: clusterItem, parts: []string{serversPath}, tabs: []pageTab{
@@ -76,7 +75,7 @@ var siteMap = []menuSection{
 			{key: "online", path: onlinePath, isForTeachers: true, isFromHome: true},
 			{key: "clock", path: clockPath},
 		}},
-		{item: ui.HubItem{Key: "backups", Href: backupsPath, Icon: "download"}},
+		{item: ui.HubItem{Key: "backups", Href: backupsPath, Icon: "download"}, parts: []string{restoredPath}},
 		{item: ui.HubItem{Key: "audit", Href: auditPath, Icon: "list"}, tabs: []pageTab{
 			{key: "changes", path: auditPath},
 			{key: "refused", path: journalPath},
@@ -165,8 +164,8 @@ func placeIn(f *ui.Frame, path string, hidden []string) {
 	}
 }
 
-// menuOf returns the sections of a menu, with the pages that the school uses.
-func menuOf(tx *store.ReadTx, menu ui.NavItem, isSinglePC bool) (groups []ui.MenuGroup) {
+// menuOf returns the sections of a menu.
+func menuOf(menu ui.NavItem, isSinglePC bool) (groups []ui.MenuGroup) {
 	for _, section := range siteMap {
 		if section.menu != menu {
 			continue
@@ -177,6 +176,5 @@ func menuOf(tx *store.ReadTx, menu ui.NavItem, isSinglePC bool) (groups []ui.Men
 		}
 		groups = append(groups, group)
 	}
-	dropUnoffered(tx, groups)
 	return groups
 }

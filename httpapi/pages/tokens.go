@@ -4,21 +4,29 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/url"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
 const tokensPath = "/admin/tokens"
 
+func (s *Site) tokensPage() page[ui.Tokens] {
+	return newPage(s, "admin", s.readTokens, "cursor", "scope", "serial")
+}
+
 func (s *Site) tokenRoutes() []auth.Route {
-	p := newPage(s, "admin", s.readTokens, "cursor", "scope")
+	p := s.tokensPage()
 	return []auth.Route{
 		get(tokensPath, access.Admins, p.show),
 		post(tokensPath, access.Admins, p.form(s.createToken)),
@@ -32,49 +40,88 @@ const maxChoices = 1_000
 // connectedFor is for how long after its last request a device counts as connected. A kiosk asks every 20 s.
 const connectedFor attendance.Millis = 2 * 60_000
 
-// readTokens reads the list of devices, which has the form for a new one.
+// readTokens reads the devices and the machines, with the form for a new one.
 func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 	if r.query.Has("scope") {
 		d.Scope, d.Open = r.query.Text("scope"), true
 	}
-	heard, complete := s.Devices.Last(r.Context())
-	d.Partial = !complete
-	return r.readList(&d.List, tokensPath, nil, func(tx *access.Scope, after uint64) (uint64, error) {
+	if r.query.Has("serial") {
+		d.Values = url.Values{"serial": {r.query.Text("serial")}}
+	}
+	heard := s.hearMachines(r)
+	d.Partial = !heard.isComplete
+	return r.readList(&d.List, tokensPath, nil, func(tx *access.Scope, after uint64) (_ uint64, err error) {
+		if d.Machines, err = heard.list(tx); err != nil {
+			return 0, err
+		}
+		if err := readTokenForm(tx, d); err != nil {
+			return 0, err
+		}
 		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
 		if err != nil {
 			return 0, err
 		}
-		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
+
 		for _, t := range tokens {
-			row := ui.Token{
-				ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
-				Scope: t.Scope.String(), Unpaired: t.PairBy != 0,
-				Expired: t.PairBy != 0 && !t.CanPair(attendance.MillisOf(r.Began), tx.Meta().SetBack),
+			if slices.ContainsFunc(d.Machines.Known, func(m ui.Machine) bool { return m.ID == t.ID }) {
+				continue
 			}
-			if at := heard[t.ID]; at != 0 {
-				row.Heard, row.Connected = zone.local(at), tx.Now()-at < connectedFor
-			}
-			if row.Owner, err = names(t.Owner); err != nil {
+			row := uiToken(tx, t, heard.times)
+			if err := addTokenNames(tx.ReadTx, t, &row); err != nil {
 				return 0, err
 			}
-			for _, id := range t.Groups {
-				switch g, err := tx.Group(id); {
-				case err == nil:
-					row.Groups = append(row.Groups, g.Name)
-				case !errors.Is(err, store.ErrNotFound): // a token keeps the ids of deleted groups
-					return 0, err
-				}
-			}
-			grade.Sort(row.Groups, func(name string) string { return name })
 			d.Rows = append(d.Rows, row)
 		}
-		groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, maxChoices)
-		for _, g := range groups {
-			picked := d.Values.Has(fmt.Sprint("pick.", g.ID))
-			d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: picked})
-		}
-		return next, err
+		return next, nil
 	})
+}
+
+func readTokenForm(tx *access.Scope, d *ui.Tokens) error {
+	active, err := people.ActiveTokens(tx.ReadTx)
+	if err != nil {
+		return err
+	}
+	d.UsesGate = settings.Gate.IsOn(tx.ReadTx) || slices.ContainsFunc(active, people.TakesCheckIns)
+
+	groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, maxChoices)
+	if err != nil {
+		return err
+	}
+	for _, g := range groups {
+		picked := d.Values.Has(fmt.Sprint("pick.", g.ID))
+		d.Groups = append(d.Groups, ui.Choice{ID: g.ID, Name: g.Name, Picked: picked})
+	}
+	return nil
+}
+
+// uiToken returns a device without the names of its owner and its groups.
+func uiToken(tx *access.Scope, t attendance.Token, heard activity.Heard) ui.Token {
+	zone := site(tx.Params().Zone)
+	row := ui.Token{
+		ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
+		Scope: t.Scope.String(), Unpaired: t.PairBy != 0,
+		Expired: t.PairBy != 0 && !t.CanPair(tx.Now(), tx.Meta().SetBack),
+	}
+	if at := heard[t.ID]; at != 0 {
+		row.Heard, row.Connected = zone.local(at), tx.Now()-at < connectedFor
+	}
+	return row
+}
+
+func addTokenNames(tx *store.ReadTx, t attendance.Token, row *ui.Token) (err error) {
+	if row.Owner, err = namesOf(tx)(t.Owner); err != nil {
+		return err
+	}
+	for _, id := range t.Groups {
+		switch g, err := tx.Group(id); {
+		case err == nil:
+			row.Groups = append(row.Groups, g.Name)
+		case !errors.Is(err, store.ErrNotFound): // A token keeps the ids of deleted groups.
+			return err
+		}
+	}
+	grade.Sort(row.Groups, func(name string) string { return name })
+	return nil
 }
 
 // createToken creates a device token and shows its secret or pairing code, once.

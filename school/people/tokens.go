@@ -3,6 +3,7 @@ package people
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -22,6 +23,23 @@ func Tokens(tx *store.ReadTx, after uint64, limit int) (page []attendance.Token,
 		func(after uint64) ([]attendance.Token, error) { return tx.Tokens(after, store.MaxPage) },
 		func(attendance.Token) bool { return true },
 		func(t attendance.Token) uint64 { return t.ID }, after, limit, false)
+}
+
+// ActiveTokens returns the tokens that are not revoked, by id.
+func ActiveTokens(tx *store.ReadTx) (active []attendance.Token, _ error) {
+	for after := uint64(0); ; {
+		page, err := tx.Tokens(after, store.MaxPage)
+		if err != nil || len(page) == 0 {
+			return active, err
+		}
+		after = page[len(page)-1].ID
+		active = append(active, slices.DeleteFunc(page, func(t attendance.Token) bool { return t.Revoked })...)
+	}
+}
+
+// TakesCheckIns reports whether a token is that of a kiosk, a reader or a machine.
+func TakesCheckIns(t attendance.Token) bool {
+	return t.Scope == attendance.KioskScope || t.Scope == attendance.CheckInScope || t.Scope == attendance.MachineScope
 }
 
 // deviceScopes are the scopes that can have groups.

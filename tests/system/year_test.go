@@ -33,7 +33,7 @@ const (
 
 // These bound the clicks and filled fields of the administrator.
 const (
-	maxSetupActions   = 70
+	maxSetupActions   = 69
 	maxNewYearActions = 25
 )
 
@@ -208,7 +208,7 @@ func (y *schoolYear) setUp(first time.Time) {
 	v.pickDay("#counts_from", first)
 	v.follow("#step-counting button.main")
 	v.follow(`[name=aside][value=backup]`)
-	v.follow(`[name=aside][value=servers]`)
+	v.follow("#skip-extras")
 	v.await("!document.querySelector('#checklist')")
 }
 

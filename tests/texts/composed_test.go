@@ -203,7 +203,7 @@ func ofAdmins(s *source) map[string]values {
 		"about.*": menu,
 		"step.*":  steps,
 		"todo.*":  steps,
-		"sofar.*": steps.but("hours principal front_desk duties address backup sheet"),
+		"sofar.*": steps.but("hours principal front_desk duties address backup sheet phone messages home"),
 
 		"pagetab.*":   s.from(pages, "pageTab.key"),
 		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("demo/sample", "subject_teacher")).but("stand_in"),

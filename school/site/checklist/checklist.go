@@ -73,24 +73,12 @@ func Calendar(s School) (Progress, error) {
 
 // Kiosk is done when a device takes check-ins: a paired kiosk, a reader or a machine. Its figure is their number.
 func Kiosk(s School) (Progress, error) {
-	n := 0
-	for id := uint64(1); id < s.Meta().NextToken; id++ {
-		t, err := s.Token(id)
-		if errors.Is(err, store.ErrNotFound) {
-			continue
-		}
-		if err != nil {
-			return Progress{}, err
-		}
-		switch t.Scope {
-		case attendance.KioskScope, attendance.CheckInScope, attendance.MachineScope:
-			if !t.Revoked && t.PairBy == 0 {
-				n++
-			}
-		default:
-		}
+	tokens, err := people.ActiveTokens(s.ReadTx)
+	if err != nil {
+		return Progress{}, err
 	}
-	return counted(n), nil
+	tokens = slices.DeleteFunc(tokens, func(t attendance.Token) bool { return !people.TakesCheckIns(t) || t.PairBy != 0 })
+	return counted(len(tokens)), nil
 }
 
 // Counting is done when the first day that counts is chosen, which is its figure. A school in use needs no such day.

@@ -1,0 +1,333 @@
+package pages
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/checklist"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/school/site/servers"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// conditionFunc returns how things stand on a page, for its row in a menu. It uses the readers of that page.
+type conditionFunc func(r *request, lang ui.Lang) (ui.Condition, error)
+
+// conditions has the rows that show more than their purpose, by address.
+func (s *Site) conditions() map[string]conditionFunc {
+	return map[string]conditionFunc{
+		peoplePath: ofState(peopleCondition), groupsPath: ofState(groupsCondition), dutiesPath: ofState(dutiesCondition),
+		promotionPath: ofState(promotionCondition),
+
+		profilePath: ofState(profileCondition), gatewayPath: ofState(s.gatewayCondition), tokensPath: s.devicesCondition,
+		accessPath: s.accessCondition, clusterPath: s.serversCondition, backupsPath: s.backupsCondition,
+		exportPath: s.exportCondition,
+	}
+}
+
+// ofState returns a conditionFunc that needs only the state.
+func ofState(f func(*access.Scope, ui.Lang) (ui.Condition, error)) conditionFunc {
+	return func(r *request, lang ui.Lang) (st ui.Condition, _ error) {
+		err := r.readState(func(tx *access.Scope) (err error) {
+			st, err = f(tx, lang)
+			return err
+		})
+		return st, err
+	}
+}
+
+// addConditions fills the rows of a menu. A finding of the verdict comes first. A row that cannot be read is unknown.
+func (s *Site) addConditions(r *request, groups []ui.MenuGroup) {
+	lang, conditions, trouble := langOf(r.Request), s.conditions(), s.troubleByPage(r)
+	for _, g := range groups {
+		for i, item := range g.Items {
+			if w, ok := trouble[item.Href]; ok {
+				g.Items[i].Condition = w.Condition(lang)
+				continue
+			}
+			read, ok := conditions[item.Href]
+			if !ok {
+				continue
+			}
+
+			st, err := read(r, lang)
+			if err != nil {
+				s.Log.Warn("cannot read a row of a menu", "request", r.ID, "page", item.Href, "error", err)
+				st = ui.Idle(lang.Text("stand.unknown"))
+			}
+			g.Items[i].Condition = st
+		}
+	}
+}
+
+// troubleByPage returns the worst finding of the verdict for each page of the settings, by address. A finding belongs
+// to the page of its remedy, or else to that of the servers.
+func (s *Site) troubleByPage(r *request) map[string]ui.Warning {
+	show := s.warnings
+	if s.isSinglePC(s.Node.Status()) {
+		show = s.pcWarnings
+	}
+
+	trouble := make(map[string]ui.Warning)
+	for _, w := range slices.Backward(show(r.Request, s.findings(r.Request))) {
+		if w.Key == "gateway" { // Its remedy is at the front desk.
+			w.Href = gatewayPath
+		}
+		_, page := locate(w.Href)
+		trouble[cmp.Or(page.item.Href, clusterPath)] = w
+	}
+	return trouble
+}
+
+func peopleCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	n, err := people.CountActive(tx.ReadTx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	if n.Pupils == 0 {
+		return ui.Idle(lang.Text("stand.no_pupils")), nil
+	}
+
+	counts := lang.Counts(
+		ui.Tally{Name: "stand.pupils", Count: n.Pupils}, ui.Tally{Name: "stand.teachers", Count: n.Teachers},
+		ui.Tally{Name: "stand.staff", Count: n.NonTeaching},
+	)
+	if settings.Gate.IsOn(tx.ReadTx) {
+		return ui.Fine(counts, lang.Text("stand.import_cards")), nil
+	}
+	return ui.Fine(counts), nil
+}
+
+func groupsCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	classes, err := people.Classes(tx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	all, err := tx.AllGroups()
+	if err != nil {
+		return ui.Condition{}, err
+	}
+
+	if len(classes) == 0 {
+		return ui.Idle(lang.Text("stand.no_classes")), nil
+	}
+	return ui.Fine(lang.Counts(
+		ui.Tally{Name: "stand.classes", Count: len(classes)},
+		ui.Tally{Name: "stand.departments", Count: len(all) - len(classes)},
+	)), nil
+}
+
+func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	vacancies, err := checklist.Vacancies(tx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	if lapses := earliestLapses(vacancies); len(lapses) > 0 {
+		return ui.Trouble(lang.Text("adminhome.lapse", lang.Text("duty."+lapses[0].Kind))), nil
+	}
+
+	atDesk, err := access.Holders(tx.ReadTx, attendance.FrontDeskDuty, tx.Today())
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	if len(atDesk) == 0 {
+		return ui.Idle(lang.Text("stand.no_desk")), nil
+	}
+	var names []string
+	for _, u := range atDesk {
+		names = append(names, u.CalledName())
+	}
+	return ui.Fine(lang.Text("stand.desk", strings.Join(names, ", "))), nil
+}
+
+// promotionCondition has the checklist's progress while the school year changes.
+func promotionCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	year, err := checklist.ReadYear(tx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	if year.Begins == 0 {
+		next := tx.Today().FirstOfSchoolYear().Time().AddDate(1, 0, 0)
+		return ui.Fine(lang.Text("stand.next_promotion", lang.Month(next))), nil
+	}
+
+	school, err := checklist.Read(tx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	p, err := checklist.Promotion(school)
+	switch {
+	case err != nil:
+		return ui.Condition{}, err
+	case p.Done:
+		return ui.Fine(lang.Text("stand.promoted", lang.Date(year.FirstDay.Time()))), nil
+	case len(p.Figures) > 0:
+		return ui.Trouble(lang.Text("sofar.promotion", p.Figures...)), nil
+	}
+	return ui.Trouble(lang.Text("stand.promotion_due")), nil
+}
+
+func profileCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	if tx.Params().CountsFrom == attendance.Undecided {
+		return ui.Trouble(lang.Text("stand.no_first_day")), nil
+	}
+	if tx.Params().School == "" {
+		return ui.Idle(lang.Text("stand.no_name")), nil
+	}
+	return ui.Condition{}, nil
+}
+
+func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	isCopy, err := backups.IsCopy(tx.ReadTx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	stored, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+	switch {
+	case errors.Is(err, items.ErrSealed):
+		return ui.Trouble(lang.Text("stand.sealed")), nil
+	case err != nil:
+		return ui.Condition{}, err
+	case !stored.IsSet():
+		return ui.Idle(lang.Text("stand.no_gateway")), nil
+	case !stored.Enabled || isCopy:
+		return ui.Idle(lang.Text("stand.gateway_off")), nil
+	case stored.NeedsTrial(tx.ReadTx):
+		return ui.Trouble(lang.Text("adminhome.trial")), nil
+	}
+
+	sent, err := notices.List(tx, notices.Filter{State: notices.State(attendance.NoticeSent.String())}, nil)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	sent = slices.DeleteFunc(sent, func(n notices.Item) bool { return tx.DayAt(n.At) != tx.Today() })
+	return ui.Fine(lang.Text("stand.gateway_on"), lang.Counts(ui.Tally{Name: "stand.sent", Count: len(sent)})), nil
+}
+
+func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ error) {
+	heard := s.hearMachines(r)
+	err := r.readState(func(tx *access.Scope) error {
+		machines, err := heard.list(tx)
+		if err != nil {
+			return err
+		}
+		tokens, err := people.ActiveTokens(tx.ReadTx)
+		if err != nil {
+			return err
+		}
+
+		var devices []ui.Token
+		for _, t := range tokens {
+			devices = append(devices, uiToken(tx, t, heard.times))
+		}
+		st = ui.DevicesCondition(lang, devices, machines, site(tx.Params().Zone).local(tx.Now()))
+		return nil
+	})
+	return st, err
+}
+
+func (s *Site) accessCondition(r *request, lang ui.Lang) (ui.Condition, error) {
+	var d ui.Access
+	if err := s.readAccess(r, &d); err != nil {
+		return ui.Condition{}, err
+	}
+	return d.Condition(lang), nil
+}
+
+func (s *Site) serversCondition(_ *request, lang ui.Lang) (ui.Condition, error) {
+	status := s.Node.Status()
+	if s.isSinglePC(status) {
+		return ui.Fine(lang.Text("pc.checkins.saved")), nil
+	}
+
+	n := len(slices.DeleteFunc(slices.Clone(status.Nodes), servers.IsOut))
+	running := lang.Counts(ui.Tally{Name: "stand.running", Count: n})
+	if servers.OutlookOf(status) == servers.Safe {
+		return ui.Fine(running, lang.Counts(ui.Tally{Name: "stand.may_fail", Count: status.CanLose})), nil
+	}
+	return ui.Idle(running, lang.Text("stand.no_spare")), nil
+}
+
+// backupsCondition describes the first server whose backups are not in order, or else the oldest of the last backups.
+func (s *Site) backupsCondition(r *request, lang ui.Lang) (ui.Condition, error) {
+	var d ui.Backups
+	if err := s.readBackups(r, &d); err != nil {
+		return ui.Condition{}, err
+	}
+	zone, err := readZone(r.Request)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	now, isTimeKnown := zone.local(attendance.MillisOf(r.Began)), s.Node.Status().Time.Doubt == ""
+
+	// The row of the servers names those that do not answer.
+	answering := slices.DeleteFunc(slices.Clone(d.Servers), func(b ui.BackupServer) bool { return b.Silent })
+	if len(answering) == 0 {
+		return ui.Idle(lang.Text("pc.backup.unknown")), nil
+	}
+	hasAny := slices.ContainsFunc(answering, func(b ui.BackupServer) bool { return !b.Good.IsZero() })
+	for _, b := range answering {
+		check := checkOfBackup(b, now, isTimeKnown)
+		if check.State == "made" {
+			continue
+		}
+		line := lang.Text("pc.backup." + check.State)
+		if len(d.Servers) > 1 && hasAny {
+			line = b.Name + ": " + line
+		}
+		return ui.Condition{Line: line, Tone: check.Tone}, nil
+	}
+
+	oldest := slices.MinFunc(answering, func(a, b ui.BackupServer) int { return a.Good.Compare(b.Good) })
+	last := lang.Text("stand.last_backup", lang.When(oldest.Good, now))
+	switch {
+	case !d.Nightly:
+		return ui.Trouble(last, lang.Text("stand.not_nightly")), nil
+	case d.OneDisk:
+		return ui.Trouble(last, lang.Text("stand.one_disk")), nil
+	}
+	return ui.Fine(last), nil
+}
+
+// maxCopyLag is the lag from which a copy in a database is worth a look. One that works follows within seconds.
+const maxCopyLag = time.Minute
+
+func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
+	ctx, cancel := context.WithTimeout(r.Context(), s.Budget)
+	defer cancel()
+	targets, err := s.Operator.Exports.Status(ctx)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	if len(targets) == 0 {
+		return ui.Idle(lang.Text("stand.no_copy")), nil
+	}
+
+	var behind uint64
+	for _, t := range targets {
+		switch {
+		case t.State != report.Running && t.State != report.Standby:
+			return ui.Trouble(lang.Text("stand.copy", lang.Text("copy."+string(t.State)))), nil
+		case t.Parked > 0:
+			return ui.Trouble(lang.Text("stand.copy_parked")), nil
+		case t.Lag >= maxCopyLag:
+			return ui.Trouble(lang.Counts(ui.Tally{Name: "stand.copy_behind", Count: int(t.LagEvents)})), nil
+		}
+		behind += t.LagEvents
+	}
+	if behind > 0 {
+		return ui.Fine(lang.Text("stand.copy_follows")), nil
+	}
+	return ui.Fine(lang.Text("stand.copy_even")), nil
+}

@@ -1,0 +1,50 @@
+package pages
+
+import (
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// These pages show what applies, and lead to the forms that change it.
+const (
+	profilePath = "/admin/profile"
+	accessPath  = "/admin/access"
+)
+
+func (s *Site) profileRoutes() []auth.Route {
+	return []auth.Route{
+		get(profilePath, access.Admins, newPage(s, "admin", s.readProfile).show),
+		get(accessPath, access.Admins, newPage(s, "admin", s.readAccess).show),
+	}
+}
+
+func (s *Site) readProfile(r *request, d *ui.Profile) error {
+	var places ui.Places
+	if err := errors.Join(s.readParams(r, &d.Params), readPlaces(r, &places)); err != nil {
+		return err
+	}
+	d.Places = places.Places
+
+	return r.readState(func(tx *access.Scope) error {
+		limits, err := risk.ReadLimits(tx.ReadTx)
+		if err != nil {
+			return err
+		}
+		for _, f := range limits.Fields() {
+			d.Limits = append(d.Limits, ui.Tally{Name: f.Name, Count: *f.Value})
+		}
+		if from := tx.Params().CountsFrom; from != 0 && from != attendance.Undecided {
+			d.CountsFrom = from.Time()
+		}
+		return nil
+	})
+}
+
+func (s *Site) readAccess(r *request, d *ui.Access) error {
+	return errors.Join(s.readAddress(r, &d.Address), s.readFromHome(r, &d.Home))
+}

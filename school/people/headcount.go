@@ -1,0 +1,24 @@
+package people
+
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Headcount has the numbers of the active people, without the administrators.
+type Headcount struct{ Pupils, Teachers, NonTeaching int }
+
+// CountActive counts the active people. It checks no rights.
+func CountActive(tx *store.ReadTx) (n Headcount, _ error) {
+	err := eachActive(tx, func(u attendance.User) {
+		switch {
+		case u.Role == attendance.Student:
+			n.Pupils++
+		case u.Role == attendance.Teacher && u.NonTeaching:
+			n.NonTeaching++
+		case u.Role == attendance.Teacher:
+			n.Teachers++
+		}
+	})
+	return n, err
+}
