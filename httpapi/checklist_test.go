@@ -99,6 +99,11 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	for _, form := range []string{"aside=counting", "aside=nothing", ""} {
 		w.wantPage(w.postForm(adminID, "/admin/checklist", form), http.StatusBadRequest)
 	}
+	w.wantDone(w.postForm(adminID, "/admin/aside/extras", ""), "/admin", "changed")
+	for _, step := range []string{"phone", "messages", "home"} {
+		want(step, "aside")
+	}
+	want("backup", "open")
 	for step, state := range w.steps("/admin/checklist") {
 		if state == "open" && step != "counting" {
 			w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")

@@ -17,9 +17,10 @@ import (
 )
 
 var (
-	menuRow   = regexp.MustCompile(`(?s)<a class="row" href="([^"]+)"><span class="tile (\w+)">.*?</strong>(.*?)</a>`)
-	anyNumber = regexp.MustCompile(`\d+`)
-	wayBack   = regexp.MustCompile(`back" href="([^"]+)"`)
+	menuRow    = regexp.MustCompile(`(?s)<a class="row" href="([^"]+)"><span class="tile (\w+)">.*?</strong>(.*?)</a>`)
+	anyNumber  = regexp.MustCompile(`\d+`)
+	wayBack    = regexp.MustCompile(`back" href="([^"]+)"`)
+	reportCard = regexp.MustCompile(`(?i)report cards?`)
 	// gateThings are the words for what only a school with a gate has.
 	gateThings = regexp.MustCompile(`(?i)\b(cards?|kiosks?|machines?|doubtful|kartu|kios|mesin|janggal)\b`)
 )
@@ -152,7 +153,7 @@ func TestMenuDescribesTheMessages(t *testing.T) {
 	s.wantMenuRow("/admin/settings", "/admin/gateway", "plain: Off · no message is sent")
 	set(true)
 	s.wantMenuRow("/admin/settings", "/admin/gateway", "warn: Confirm a trial message")
-	endpoint.Shape = "confirmed"
+	endpoint, _ = gateway.PresetOf(gateway.Presets()[0].Key) // Its sign of a success is known.
 	set(true)
 	s.wantMenuRow("/admin/settings", "/admin/gateway", "good: On")
 	s.addNotice(monday, aniID, attendance.NoticeSent, "")
@@ -165,6 +166,7 @@ func TestMenuCountsActivePeopleAndServers(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.wantMenuRow("/admin/data", "/admin/people", "good: 3 pupils, 1 teacher · import and cards")
+	wantParts(t, s.menuRows("/admin/data")["/admin/time"], "good: ", "07:00")
 	s.wantMenuRow("/admin/data", "/admin/groups", "good: 2 classes")
 	s.wantMenuRow("/admin/data", "/admin/promotion", "good: Next in July 2027")
 	s.wantMenuRow("/admin/data", "/admin/duties", "plain: No front desk today")
@@ -178,6 +180,8 @@ func TestSchoolWithoutAGateSeesNoCardsOrMachines(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t, withoutDemo, withOwnHTTPS)
 	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	wantParts(t, s.page(adminID, "/admin/tokens"), `value="kiosk"`) // The school still has a reader.
+	s.form(adminID, "/admin/tokens/1/revoke", "", http.StatusSeeOther)
 	s.assignDuty("front_desk")
 	s.assignDuty("principal")
 
@@ -198,7 +202,7 @@ func TestSchoolWithoutAGateSeesNoCardsOrMachines(t *testing.T) {
 			if !strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") {
 				continue
 			}
-			words := wordsOf(string(r.body))
+			words := reportCard.ReplaceAllString(wordsOf(string(r.body)), "")
 			for _, at := range gateThings.FindAllStringIndex(words, -1) {
 				t.Errorf("user %d reads on %s: …%s…", who, link, words[max(0, at[0]-50):min(len(words), at[1]+30)])
 			}

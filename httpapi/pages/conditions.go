@@ -28,7 +28,7 @@ type conditionFunc func(r *request, lang ui.Lang) (ui.Condition, error)
 func (s *Site) conditions() map[string]conditionFunc {
 	return map[string]conditionFunc{
 		peoplePath: ofState(peopleCondition), groupsPath: ofState(groupsCondition), dutiesPath: ofState(dutiesCondition),
-		promotionPath: ofState(promotionCondition),
+		timePath: ofState(timeCondition), promotionPath: ofState(promotionCondition),
 
 		profilePath: ofState(profileCondition), gatewayPath: ofState(s.gatewayCondition), tokensPath: s.devicesCondition,
 		accessPath: s.accessCondition, clusterPath: s.serversCondition, backupsPath: s.backupsCondition,
@@ -149,6 +149,17 @@ func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 		names = append(names, u.CalledName())
 	}
 	return ui.Fine(lang.Text("stand.desk", strings.Join(names, ", "))), nil
+}
+
+func timeCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
+	line, isUnset, err := timeLine(tx, lang)
+	if err != nil {
+		return ui.Condition{}, err
+	}
+	if isUnset {
+		return ui.Trouble(line), nil
+	}
+	return ui.Fine(line), nil
 }
 
 // promotionCondition has the checklist's progress while the school year changes.
