@@ -29,7 +29,6 @@ var notOffered = map[string]string{
 	"GET /family/key":              "only a message has its address",
 	"POST /family/key":             "only a message leads to its form",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
-	"POST /admin/aside/extras":     "it needs a setup in which only the last steps are open",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
 }
 

@@ -23,8 +23,7 @@ func Idle(parts ...string) Condition { return condition("plain", parts) }
 func Trouble(parts ...string) Condition { return condition("warn", parts) }
 
 func condition(tone string, parts []string) Condition {
-	parts = slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" })
-	return Condition{Line: strings.TrimSuffix(strings.Join(parts, " · "), "."), Tone: tone}
+	return Condition{Line: strings.TrimSuffix(joinFilled(parts, " · "), "."), Tone: tone}
 }
 
 // Condition returns the first sentence of the fact.
@@ -36,20 +35,22 @@ func (w Warning) Condition(lang Lang) Condition {
 	return st
 }
 
-// Counts returns some counts as a list, without those that are zero. The name of each is the key of its text, which
-// gets the end ".one" for 1 if there is such a text.
-func (l Lang) Counts(all ...Tally) string {
-	var texts []string
-	for _, t := range all {
-		if t.Count == 0 {
-			continue
-		}
-		if t.Count == 1 && l.Text(t.Name+".one") != "" {
-			t.Name += ".one"
-		}
-		texts = append(texts, l.Text(t.Name, grouped(strconv.Itoa(t.Count), l.Text("separator.thousands"))))
+// Count returns the text of a number, or "" for zero. For 1 it uses the key with ".one", if there is one.
+func (l Lang) Count(key string, n int) string {
+	if n == 0 {
+		return ""
 	}
-	return strings.Join(texts, ", ")
+	if n == 1 && l.Text(key+".one") != "" {
+		key += ".one"
+	}
+	return l.Text(key, grouped(strconv.Itoa(n), l.Text("separator.thousands")))
+}
+
+// Listed returns the parts that are not empty, with commas between them.
+func Listed(parts ...string) string { return joinFilled(parts, ", ") }
+
+func joinFilled(parts []string, separator string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(part string) bool { return part == "" }), separator)
 }
 
 // When returns a past time as seen from now, such as "yesterday at 02:00".
@@ -73,7 +74,7 @@ func DevicesCondition(lang Lang, devices []Token, machines Machines, now time.Ti
 		case m.Silent:
 			return Trouble(lang.Text("stand.silent_since", m.Name, lang.When(m.At, now)))
 		case m.Waiting > 0:
-			return Trouble(m.Name + ": " + lang.Counts(Tally{"bundle.waiting", int(m.Waiting)}))
+			return Trouble(m.Name + ": " + lang.Count("bundle.waiting", int(m.Waiting)))
 		case m.HasAlert():
 			return Trouble(lang.Text("stand.machine_alert", m.Name))
 		}
@@ -85,10 +86,10 @@ func DevicesCondition(lang Lang, devices []Token, machines Machines, now time.Ti
 		return Idle(lang.Text("tokens.empty"))
 	}
 
-	all := lang.Counts(Tally{"stand.devices", len(devices)})
+	all := lang.Count("stand.devices", len(devices))
 	connected := slices.DeleteFunc(slices.Clone(devices), func(t Token) bool { return !t.Connected })
 	if len(connected) == 0 {
 		return Idle(all, lang.Text("stand.none_connected"))
 	}
-	return Fine(all, lang.Counts(Tally{"stand.connected", len(connected)}))
+	return Fine(all, lang.Count("stand.connected", len(connected)))
 }

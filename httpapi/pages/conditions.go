@@ -99,9 +99,9 @@ func peopleCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 		return ui.Idle(lang.Text("stand.no_pupils")), nil
 	}
 
-	counts := lang.Counts(
-		ui.Tally{Name: "stand.pupils", Count: n.Pupils}, ui.Tally{Name: "stand.teachers", Count: n.Teachers},
-		ui.Tally{Name: "stand.staff", Count: n.NonTeaching},
+	counts := ui.Listed(
+		lang.Count("stand.pupils", n.Pupils), lang.Count("stand.teachers", n.Teachers),
+		lang.Count("stand.staff", n.NonTeaching),
 	)
 	if settings.Gate.IsOn(tx.ReadTx) {
 		return ui.Fine(counts, lang.Text("stand.import_cards")), nil
@@ -122,9 +122,9 @@ func groupsCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	if len(classes) == 0 {
 		return ui.Idle(lang.Text("stand.no_classes")), nil
 	}
-	return ui.Fine(lang.Counts(
-		ui.Tally{Name: "stand.classes", Count: len(classes)},
-		ui.Tally{Name: "stand.departments", Count: len(all) - len(classes)},
+	return ui.Fine(ui.Listed(
+		lang.Count("stand.classes", len(classes)),
+		lang.Count("stand.departments", len(all)-len(classes)),
 	)), nil
 }
 
@@ -223,7 +223,7 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 		return ui.Condition{}, err
 	}
 	sent = slices.DeleteFunc(sent, func(n notices.Item) bool { return tx.DayAt(n.At) != tx.Today() })
-	return ui.Fine(lang.Text("stand.gateway_on"), lang.Counts(ui.Tally{Name: "stand.sent", Count: len(sent)})), nil
+	return ui.Fine(lang.Text("stand.gateway_on"), lang.Count("stand.sent", len(sent))), nil
 }
 
 func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ error) {
@@ -263,9 +263,9 @@ func (s *Site) serversCondition(_ *request, lang ui.Lang) (ui.Condition, error) 
 	}
 
 	n := len(slices.DeleteFunc(slices.Clone(status.Nodes), servers.IsOut))
-	running := lang.Counts(ui.Tally{Name: "stand.running", Count: n})
+	running := lang.Count("stand.running", n)
 	if servers.OutlookOf(status) == servers.Safe {
-		return ui.Fine(running, lang.Counts(ui.Tally{Name: "stand.may_fail", Count: status.CanLose})), nil
+		return ui.Fine(running, lang.Count("stand.may_fail", status.CanLose)), nil
 	}
 	return ui.Idle(running, lang.Text("stand.no_spare")), nil
 }
@@ -333,7 +333,7 @@ func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 		case t.Parked > 0:
 			return ui.Trouble(lang.Text("stand.copy_parked")), nil
 		case t.Lag >= maxCopyLag:
-			return ui.Trouble(lang.Counts(ui.Tally{Name: "stand.copy_behind", Count: int(t.LagEvents)})), nil
+			return ui.Trouble(lang.Count("stand.copy_behind", int(t.LagEvents))), nil
 		}
 		behind += t.LagEvents
 	}

@@ -204,7 +204,7 @@ func readUsage(t *testing.T, s *source, texts map[string]string) usage {
 // need records that a string leads to a key. A key that is counted may have a singular.
 func (u usage) need(l literal, key string) {
 	u.needed[key] = fmt.Sprintf("%q in %s", l.text, l.file)
-	if strings.HasSuffix(l.call, "count") {
+	if strings.HasSuffix(strings.ToLower(l.call), "count") {
 		u.optional[key+".one"] = true
 	}
 }
