@@ -49,7 +49,8 @@ func ofState(f func(*access.Scope, ui.Lang) (ui.Condition, error)) conditionFunc
 
 // addConditions fills the rows of a menu. A finding of the verdict comes first. A row that cannot be read is unknown.
 func (s *Site) addConditions(r *request, groups []ui.MenuGroup) {
-	lang, conditions, trouble := langOf(r.Request), s.conditions(), s.troubleByPage(r)
+	lang := langOf(r.Request)
+	conditions, trouble := s.conditions(), s.troubleByPage(r)
 	for _, g := range groups {
 		for i, item := range g.Items {
 			if w, ok := trouble[item.Href]; ok {
