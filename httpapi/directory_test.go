@@ -1,8 +1,11 @@
 package httpapi_test
 
 import (
+	"archive/zip"
+	"bytes"
 	"fmt"
 	"html"
+	"io/fs"
 	"net/http"
 	"regexp"
 	"slices"
@@ -112,8 +115,8 @@ func TestPeoplePagesWithoutAGateHaveNoCards(t *testing.T) {
 
 	aboutGates := regexp.MustCompile(`(?i)\b(cards?|machines?|pin)\b`)
 	for _, path := range []string{
-		"/admin/people", "/admin/people/new", "/admin/people/new?role=teacher", "/admin/people/3", "/admin/people/import",
-		"/admin/groups", "/admin/groups/1",
+		"/admin/people", "/admin/people/new", "/admin/people/new?role=teacher", "/admin/people/3",
+		"/admin/people/import", "/admin/groups", "/admin/groups/1",
 	} {
 		words := strings.ReplaceAll(wordsOf(s.page(adminID, path)), "report cards", "")
 		if word := aboutGates.FindString(words); word != "" {
@@ -151,4 +154,35 @@ func TestNicknameGreetsAndOutlivesOtherChanges(t *testing.T) {
 	s.form(adminID, "/admin/people/2", "nickname=&was.nickname=Ibu+Dewi", http.StatusSeeOther)
 	wantCalled("")
 	wantParts(t, s.page(teacherID, "/"), ", Dewi Lestari</h1>")
+}
+
+func TestImportTemplateHasCardsOnlyWithAGate(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for _, hasGate := range []bool{true, false} {
+		s.node.setUp(t, settings.Gate.Put(hasGate))
+		for lang, title := range map[string]string{"id": "Nomor Kartu", "en": "Card number"} {
+			file := s.get(adminID, "/admin/people/import/template?lang="+lang).body
+			if has := strings.Contains(unzipped(t, file), title); has != hasGate {
+				t.Errorf("gate %t: the template has %q: %t", hasGate, title, has)
+			}
+		}
+	}
+}
+
+// unzipped returns the contents of all files in an archive.
+func unzipped(t *testing.T, archive []byte) (all string) {
+	t.Helper()
+	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, f := range files.File {
+		content, err := fs.ReadFile(files, f.Name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all += string(content)
+	}
+	return all
 }

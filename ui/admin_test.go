@@ -164,9 +164,11 @@ func adminPages() map[string]any {
 		},
 		"people": ui.People{
 			Inputs: ui.Inputs{Form: done("created"), Stale: true}, Query: bad, Total: 2, List: list, HasGate: true,
-			Classes: []ui.Choice{{ID: 1, Name: bad}}, Lacks: []ui.LackFilter{{Lack: "card", Count: 1, Href: "/", IsOn: true}},
+			Classes: []ui.Choice{{ID: 1, Name: bad}},
+			Lacks:   []ui.LackFilter{{Lack: "card", Count: 1, Href: "/", IsOn: true}},
 			Rows: []ui.PersonRow{
-				{Person: ani, Number: bad, Groups: []ui.Membership{{Name: bad, First: at}}, NoCard: true}, {Person: gone},
+				{Person: ani, Number: bad, Groups: []ui.Membership{{Name: bad, First: at}}, NoCard: true},
+				{Person: gone},
 			},
 		},
 		"no people":  ui.People{Role: "admin", Active: "false"},
@@ -175,7 +177,8 @@ func adminPages() map[string]any {
 			Partly: &ui.PartlyAdded{Person: ani, Class: bad, Phone: bad, Refusal: "group_full"},
 		},
 		"move": ui.MovePage{
-			Picked: ui.Picked{People: people, Skipped: []ui.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"}, Action: "/",
+			Action: "/",
+			Picked: ui.Picked{People: people, Skipped: []ui.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"},
 		},
 		"person": ui.PersonPage{
 			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: form}, Edit: edit, HasGate: true},
@@ -185,8 +188,10 @@ func adminPages() map[string]any {
 			},
 		},
 		"bad person": ui.PersonPage{
-			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Edit: edit},
-			Person:     gone, Self: true,
+			PersonForm: ui.PersonForm{
+				Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Edit: edit,
+			},
+			Person: gone, Self: true,
 			Created: at, Updated: at.Add(time.Hour),
 		},
 		"erased person": ui.PersonPage{

@@ -37,8 +37,8 @@ func filtered(r *request, path string) string {
 // readPeople reads a page of the list of people.
 func readPeople(r *request, d *ui.People) error {
 	filter := people.ReadDirectoryFilter(r.query)
-	d.Query, d.Role, d.Active = r.query.Text("q"), r.query.Text("role"), r.query.Text("active")
-	d.Action = filtered(r, selectionPath)
+	d.Role, d.Active = r.query.Text("role"), r.query.Text("active")
+	d.Query, d.Action = r.query.Text("q"), filtered(r, selectionPath)
 
 	same := peopleFilter(r, string(filter.Lack))
 	return r.readList(&d.List, peoplePath, same, func(tx *access.Scope, after uint64) (uint64, error) {
@@ -47,7 +47,8 @@ func readPeople(r *request, d *ui.People) error {
 		if err := cmp.Or(errList, err); err != nil {
 			return 0, err
 		}
-		d.HasGate, d.Classes, d.Total = settings.Gate.IsOn(tx.ReadTx), classes, list.Total
+		d.Classes, d.Total = classes, list.Total
+		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
 
 		for _, lack := range people.AllLacks() {
 			chip := ui.LackFilter{Lack: string(lack), Count: list.Lacks.Count(lack), IsOn: lack == filter.Lack}
@@ -75,10 +76,13 @@ func readPeople(r *request, d *ui.People) error {
 // classChoices returns the options for a class. chosen is the id of the selected one.
 func classChoices(tx *access.Scope, chosen string) (all []ui.Choice, _ error) {
 	classes, err := people.Classes(tx)
+	if err != nil {
+		return nil, err
+	}
 	for _, g := range classes {
 		all = append(all, ui.Choice{ID: g.ID, Name: g.Name, Picked: fmt.Sprint(g.ID) == chosen})
 	}
-	return all, err
+	return all, nil
 }
 
 func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (ui.PersonRow, error) {
@@ -118,8 +122,11 @@ func addToday(tx *access.Scope, rows []ui.PersonRow) error {
 		ids[i] = row.ID
 	}
 	members, err := register.ReadMembers(tx, ids)
+	if err != nil {
+		return err
+	}
 	for _, m := range members {
 		rows[slices.Index(ids, m.ID)].Today = uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
 	}
-	return err
+	return nil
 }

@@ -62,8 +62,11 @@ func (s *Site) readImport(r *request, d *ui.Import) error {
 	var live ui.Live
 	if err := r.readLive(&live, func(tx *access.Scope, today attendance.Day) error {
 		year, err := checklist.ReadYear(tx)
+		if err != nil {
+			return err
+		}
 		d.On, d.HasGate = cmp.Or(d.On, max(today, year.FirstDay).String()), settings.Gate.IsOn(tx.ReadTx)
-		return err
+		return nil
 	}); err != nil {
 		return err
 	}

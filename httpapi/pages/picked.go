@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
@@ -60,8 +61,11 @@ func (s *Site) actOnPicked(r *request, in *form, _ *ui.People) (next, error) {
 func readTicked(r *request, pick func(*store.ReadTx, []uint64) (people.Picked, error), d *ui.Picked) error {
 	return r.readState(func(tx *access.Scope) error {
 		picked, err := pick(tx.ReadTx, d.IDs)
+		if err != nil {
+			return err
+		}
 		setPicked(r, picked, d)
-		return err
+		return nil
 	})
 }
 
@@ -70,6 +74,7 @@ func setPicked(r *request, picked people.Picked, d *ui.Picked) {
 	for _, u := range picked.Users {
 		d.People = append(d.People, uiPerson(u))
 	}
+	names.Sort(d.People, func(p ui.Person) string { return p.Name })
 	for _, u := range picked.Skipped {
 		d.Skipped = append(d.Skipped, ui.SkippedPerson{ID: u.ID, Name: u.Name, Why: string(u.Why)})
 	}

@@ -168,5 +168,8 @@ func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
 // hasPhone reports whether a guardian of a pupil has a number.
 func hasPhone(tx *store.ReadTx, pupil uint64) (bool, error) {
 	guardians, err := tx.GuardiansOf(pupil)
-	return slices.ContainsFunc(guardians, func(g attendance.Guardian) bool { return g.Phone != "" }), err
+	if err != nil {
+		return false, err
+	}
+	return slices.ContainsFunc(guardians, func(g attendance.Guardian) bool { return g.Phone != "" }), nil
 }

@@ -77,8 +77,11 @@ func (m Move) plan(s *access.Scope) (will Moved, err error) {
 // staysIn reports whether a user is a member of a class from a day on, without an end.
 func staysIn(tx *store.ReadTx, class, user uint64, on attendance.Day) (bool, error) {
 	m, err := tx.Membership(class, store.Member, user)
+	if err != nil {
+		return false, err
+	}
 	stay, _ := m.Periods.Find(on.Only())
-	return stay.Until == attendance.Forever, err
+	return stay.Until == attendance.Forever, nil
 }
 
 // MovePupils makes a move in one decision. It skips the pupils who are in the class already, so a repeated call changes

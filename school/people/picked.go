@@ -66,11 +66,14 @@ func (p Picked) IDs() (ids []uint64) {
 // unlisted returns the active ones among some users who are not listed, as a list with the zero group.
 func unlisted(tx *store.ReadTx, users []uint64, listed map[uint64]bool) (c Coming, _ error) {
 	active, err := PickActive(tx, users)
+	if err != nil {
+		return c, err
+	}
 	for _, u := range active.Users {
 		if !listed[u.ID] {
 			c.People = append(c.People, u)
 		}
 	}
 	names.Sort(c.People, func(u attendance.User) string { return u.Name })
-	return c, err
+	return c, nil
 }

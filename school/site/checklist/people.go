@@ -66,7 +66,10 @@ func (s School) WithoutCard() (int, error) {
 		return 0, nil
 	}
 	lacks, err := people.ReadLacks(s.ReadTx, s.Today(), s.Groups)
-	return lacks.Count(people.NoCard), err
+	if err != nil {
+		return 0, err
+	}
+	return lacks.Count(people.NoCard), nil
 }
 
 func (s School) filledClasses() []people.Coming {
