@@ -9,6 +9,9 @@ import (
 
 // The key of a step is a UUID of version 8. Its first bytes are the same for all steps of a caller, and the others
 // count them. So the activity log can show the thousand steps of an import as one act.
+//
+// The shared bytes are a time that no process repeats, and 30 random bits. They keep the callers apart, also those on
+// other nodes and after a restart.
 const (
 	stepVersion = 8
 	sharedBytes = 12
@@ -20,7 +23,7 @@ func (c *Caller) nextStepKey() (string, error) {
 	defer c.mu.Unlock()
 
 	number := binary.BigEndian.Uint32(c.step[sharedBytes:]) + 1
-	if number == 1 {
+	if number == 1 { // The first step, or the count has wrapped around.
 		first, err := uuid.NewV7FromReader(c.cluster.Rand)
 		if err != nil {
 			return "", fmt.Errorf("cannot draw a key: %w", err)

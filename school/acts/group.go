@@ -90,18 +90,25 @@ func seriesOf(e attendance.Event) series {
 	if isOfShift(e) {
 		return series{name: "shift", pause: longPause}
 	}
+	if isAcceptedLine(e) {
+		return series{senderOf(e), "lines", requestPause}
+	}
 	if _, isUse := access.UseFromHome(e); isUse || isCheckIn(e) {
 		return series{}
 	}
-	if steps := access.StepsOf(e.Key); steps != "" {
-		return series{senderOf(e), steps, longPause}
-	}
 
 	request, part, _ := strings.Cut(e.Key, ".")
+	family := familyOf(e, part)
+
+	// A client may choose keys that look like those of steps. Hours and rolls are never steps, and their sentences
+	// would hide the other commands.
+	if steps := access.StepsOf(e.Key); steps != "" && family != hoursFamily && family != rollFamily {
+		return series{senderOf(e), steps, longPause}
+	}
 	if request == importKey {
 		return series{senderOf(e), importKey, requestPause}
 	}
-	if family := familyOf(e, part); family != "" && request != "" {
+	if family != "" && request != "" {
 		return series{senderOf(e), request + " " + family, requestPause}
 	}
 	return series{}
@@ -110,8 +117,11 @@ func seriesOf(e attendance.Event) series {
 // importKey begins the keys under which an import creates groups and guardians. Its other commands are steps.
 const importKey = "import"
 
-// hoursFamily is the family of schedules and their assignments.
-const hoursFamily = "hours"
+// The families whose acts have the sentence of one command.
+const (
+	hoursFamily = "hours" // schedules and their assignments
+	rollFamily  = "roll"  // a roll and the reports that it approves
+)
 
 // familyOf returns a name for the decisions that one request makes under the keys KEY and KEY.PART, or "".
 func familyOf(e attendance.Event, part string) string {
@@ -120,10 +130,10 @@ func familyOf(e attendance.Event, part string) string {
 	case attendance.Schedule, attendance.Assignment:
 		return hoursFamily
 	case attendance.RollCall:
-		return "roll"
-	case attendance.Note: // A roll approves the reports that it has shown.
+		return rollFamily
+	case attendance.Note:
 		if e.Type == attendance.FactUpdated && c.State == attendance.Approved && c.Batch == 0 && isOneOfMany {
-			return "roll"
+			return rollFamily
 		}
 	case attendance.SpecialDay, attendance.Duty:
 		if e.Type == attendance.FactCreated {
@@ -181,12 +191,28 @@ func (c *command) causes(e attendance.Event) bool {
 	}
 }
 
-// announces reports whether an event is the audit note that precedes a step of the same request.
+// announces reports whether an event is the audit note that precedes a step of the same request. A step is refused
+// if somebody else has been first.
 func announces(e, step attendance.Event) bool {
 	topic := topicOf(noteOf(e))
 	_, isNotice := contentOf(step).(attendance.Notice)
 	_, isReview := step.Detail.(attendance.Tap)
-	return topic == "notices" && isNotice || topic == "reviews" && isReview
+	refused, _ := step.Detail.(attendance.Refusal)
+	return topic == "notices" && (isNotice || refused.Op == attendance.OpPutFact) ||
+		topic == "reviews" && (isReview || refused.Op == attendance.OpResolve)
+}
+
+// mayBeImported reports whether an import makes such a decision.
+func mayBeImported(e attendance.Event) bool {
+	switch e.Type {
+	case attendance.UserCreated, attendance.UserUpdated, attendance.UserDeactivated, attendance.GroupCreated,
+		attendance.GroupUpdated, attendance.MembershipSet:
+		return true
+	case attendance.CommandRefused:
+		return kindOf(e) == People
+	}
+	_, isGuardian := contentOf(e).(attendance.Guardian)
+	return isGuardian
 }
 
 // grouper joins events into acts. It takes them newest first.
@@ -233,11 +259,15 @@ func (g *grouper) find(e attendance.Event, s series) *act {
 		return nil
 	}
 	next := a.oldest().Event
-	lacksSteps := a.series.name == importKey && access.StepsOf(e.Key) != ""
-	if announces(e, next) || (s.name == importKey || lacksSteps) && kindOf(e) == People && kindOf(next) == People {
-		if lacksSteps {
-			a.series = s
-		}
+	switch {
+	case announces(e, next):
+		return a
+	case !mayBeImported(e) || !mayBeImported(next):
+		return nil
+	case s.name == importKey:
+		return a
+	case a.series.name == importKey && access.StepsOf(e.Key) != "": // The import has ended with keys of its own.
+		a.series = s
 		return a
 	}
 	return nil
@@ -251,7 +281,7 @@ func (a *act) follows(e attendance.Event, pause attendance.Millis) bool {
 	return a.oldest().Seq-e.Seq <= reach && a.oldest().Elapsed()-e.Elapsed() <= pause
 }
 
-// take removes and returns the newest act, if no event up to a seq can join it. Otherwise it returns nil.
+// take removes and returns the newest act, or nil while an event up to the seq unread may still join it.
 func (g *grouper) take(unread uint64) *act {
 	if len(g.waiting) == 0 {
 		return nil

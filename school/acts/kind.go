@@ -107,6 +107,12 @@ func isCheckIn(e attendance.Event) bool {
 	return ok
 }
 
+// isAcceptedLine reports whether an event is an old line of a machine that a person has accepted. It has no key.
+func isAcceptedLine(e attendance.Event) bool {
+	tap, _ := e.Detail.(attendance.Tap)
+	return isCheckIn(e) && tap.ByBadge() && e.Key == "" && e.Principal.Kind == attendance.UserPrincipal
+}
+
 // isOfShift reports whether an event is a step in the correction of a wrong clock.
 func isOfShift(e attendance.Event) bool {
 	return startsShift(e) || noteOf(e).Action == attendance.ShiftedAction || e.Type == attendance.RecordWithdrawn

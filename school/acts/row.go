@@ -152,7 +152,8 @@ func (a *act) isAboutOne(users int) bool {
 	lead := a.lead()
 	switch lead.Type {
 	case attendance.AuditNoted:
-		return startsShift(lead.Event) || announces(lead.Event, a.newest().Event)
+		isOther := func(c command) bool { return c.Seq != lead.Seq && !announces(lead.Event, c.Event) }
+		return startsShift(lead.Event) || !slices.ContainsFunc(a.commands, isOther)
 	case attendance.UserCreated:
 		return users == 1 && access.StepsOf(lead.Key) == ""
 	case attendance.GroupCreated:
@@ -165,14 +166,21 @@ func (a *act) isAboutOne(users int) bool {
 // tally returns what the commands of an act have done, as in "added 30 people". It returns at least one text.
 func (w *writer) tally(a *act) []string {
 	types, facts := make(map[attendance.EventType]int), make(map[attendance.FactKind]int)
-	var placed []uint64
-	others := 0
+	var placed, handedOver []uint64 // users, and groups
+	var settings, others int
 	for _, c := range a.commands {
-		if content := contentOf(c.Event); content != nil && c.Type != attendance.FactDeleted {
+		content := contentOf(c.Event)
+		m, isMembership := c.Detail.(attendance.MembershipChange)
+		switch {
+		case content != nil && c.Type != attendance.FactDeleted:
 			facts[content.Kind()]++
-		} else if c.Type == attendance.MembershipSet {
-			placed = attendance.Union(placed, concerned(c.Event))
-		} else {
+		case isMembership && m.AsTeachers:
+			handedOver = attendance.Union(handedOver, []uint64{m.GroupID})
+		case isMembership:
+			placed = attendance.Union(placed, m.Users)
+		case isOfItem(noteOf(c.Event)):
+			settings++
+		default:
 			types[c.Type]++
 		}
 	}
@@ -185,6 +193,7 @@ func (w *writer) tally(a *act) []string {
 		w.count("log.deactivated", take(types, attendance.UserDeactivated)),
 		w.count("log.groups", take(types, attendance.GroupCreated)),
 		w.count("log.placed", len(placed)),
+		w.count("log.handed_over", len(handedOver)),
 		w.count("log.promoted", take(types, attendance.Promoted)),
 		w.count("log.unpromoted", take(types, attendance.PromotionUndone)),
 		w.count("log.guardians", take(facts, attendance.GuardianFact)),
@@ -192,7 +201,8 @@ func (w *writer) tally(a *act) []string {
 		w.count("log.closed", take(facts, attendance.ClosingFact)),
 		w.count("log.calendar", take(facts, attendance.SpecialDayFact)),
 		w.count("log.duties", take(facts, attendance.DutyFact)),
-		w.count("log.settings", take(types, attendance.AuditNoted)),
+		w.count("log.settings", settings),
+		w.count("log.lines", take(types, attendance.TapAccepted)+take(types, attendance.TapDuplicate)),
 		w.count("log.refusals", take(types, attendance.CommandRefused)),
 	)
 	for _, n := range types {

@@ -1,6 +1,7 @@
 package acts
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,7 +12,7 @@ import (
 )
 
 func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
-	if n.Action == attendance.ItemSetAction || n.Action == attendance.ItemDeletedAction {
+	if isOfItem(n) {
 		return w.item(e, n)
 	}
 	if w.lang.Text("deed."+n.Action) == "" { // A newer release has written it.
@@ -19,19 +20,30 @@ func (w *writer) auditNote(e attendance.Event, n attendance.AuditNote) Line {
 	}
 
 	holders, subject := n.Holders(), name(n.Subject)
+	var shown string // A selection may have only some people of a group.
+	if count, isCounted := strings.CutSuffix(n.Note, " people"); isCounted && n.Subject == holders.String() {
+		shown = w.lang.Text("log.people", count)
+	}
 	switch {
 	case holders.User != 0:
 		subject = w.pupil(holders.User, w.dayOf(e))
 	case holders.Group != 0:
 		subject = w.group(holders.Group)
 	case n.Subject == holders.String(): // The people are in no group.
-		subject = plain(w.lang.Text("log.several"))
+		subject, shown = plain(cmp.Or(shown, w.lang.Text("log.several"))), ""
 	}
+
 	l := Line{Sentence: w.sentence(e, n.Action, subject), Group: holders.Group}
+	l.add(shown)
 	if _, isUse := access.UseFromHome(e); isUse {
 		l.add(n.Note)
 	}
 	return l
+}
+
+// isOfItem reports whether a note records the change of an item.
+func isOfItem(n attendance.AuditNote) bool {
+	return n.Action == attendance.ItemSetAction || n.Action == attendance.ItemDeletedAction
 }
 
 // ItemKey returns the last word in the key of an item's text: https_authority for secret/https/authority/2.
