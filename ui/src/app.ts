@@ -1,5 +1,4 @@
 // The script of every page.
-import { clockOf } from "./lib/clock";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
 import { throttled } from "./lib/throttle";
@@ -13,17 +12,6 @@ if (document.querySelector(".rail .brand + a")?.getAttribute("href") === locatio
   };
   addEventListener("hashchange", handOver);
   handOver();
-}
-
-document.addEventListener("click", (event) => {
-  if ((event.target as Element).closest("[data-print]")) print();
-});
-
-const printedAt = document.querySelector<HTMLElement>(".printed time");
-if (printedAt) {
-  const clock = clockOf(printedAt);
-  const ahead = clock.now(performance.now()) - Date.now(); // the monotonic clock stops while a laptop sleeps
-  addEventListener("beforeprint", () => (printedAt.textContent = clock.short(Date.now() + ahead)));
 }
 
 const refreshSoon = throttled("hadir:refresh", 500);

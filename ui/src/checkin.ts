@@ -3,6 +3,7 @@ import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
 import { Clock } from "./lib/clock";
 import { differs, watchClock } from "./lib/compare";
+import { optional } from "./lib/optional";
 import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
 import { type Profile, recall, remember } from "./lib/profile";
 import { locationOf, type Place, watch } from "./lib/place";
@@ -59,7 +60,7 @@ Alpine.data("checkin", () => ({
     let sending = false;
     let broken = false; // the script or the disk has failed
     let sendPlainly: (() => void) | undefined; // the form that was pressed, until its first attempt has ended
-    let scan = scanOf(sessionStorage.getItem(scanKey) ?? ""); // from before a reload
+    let scan = scanOf(optional(() => sessionStorage.getItem(scanKey)) ?? ""); // from before a reload
     if (scan && scan.until < clock.now(performance.now())) scan = undefined;
     // By sequence number, because the stream may be faster than the response with the number.
     const progress = new Map<number, Progress>();
@@ -129,7 +130,7 @@ Alpine.data("checkin", () => ({
           show();
           void count();
           if (checkIn.state === "decided") {
-            navigator.vibrate?.(60);
+            optional(() => navigator.vibrate?.(60));
             const index = (checkIn.answer as Decision | undefined)?.sync?.index;
             document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: index }));
           }
@@ -214,8 +215,8 @@ Alpine.data("checkin", () => ({
     });
 
     document.querySelector(".today")?.addEventListener("hadir:shown", show);
-    void navigator.storage?.persist?.().catch(() => false);
-    void outbox.drain().then(count);
+    optional(() => navigator.storage?.persist());
+    optional(() => outbox.drain().then(count)); // Without a disk, a press sends the plain form.
     for (const [target, name] of [[document, "visibilitychange"], [window, "pageshow"], [window, "online"]] as const) {
       target.addEventListener(name, () => void outbox.drain());
     }
@@ -242,7 +243,7 @@ Alpine.data("checkin", () => ({
       const found = scanOf(location.hash);
       if (!found) return;
       scan = found;
-      sessionStorage.setItem(scanKey, location.hash);
+      optional(() => sessionStorage.setItem(scanKey, location.hash));
       history.replaceState(null, "", location.pathname + location.search);
       if (!sending) this.again();
     };
@@ -290,6 +291,6 @@ function distance(metres: number): string {
   return metres < 1000 ? `${Math.round(metres)} m` : `${kilometres} km`;
 }
 
-void navigator.serviceWorker?.register("/sw.js").catch(() => undefined);
+optional(() => navigator.serviceWorker?.register("/sw.js"));
 
 Alpine.start();

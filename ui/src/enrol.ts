@@ -1,5 +1,6 @@
 // Enrolment. Each card belongs to the person whom the page names when it is read, and is saved in the background.
 import { formatOf, needsFormat } from "./lib/format";
+import { optional } from "./lib/optional";
 import { element, write } from "./lib/paired";
 import { onScan } from "./lib/reader";
 import type { Scan } from "./lib/scanner";
@@ -29,7 +30,8 @@ const rows = [...document.querySelectorAll<HTMLElement>("li[data-user]")];
 const rowOf = (user: string): HTMLElement | undefined => rows.find((row) => row.dataset["user"] === user);
 
 let format = form.dataset["format"] ?? "untested";
-let early = JSON.parse(sessionStorage.getItem(earlyKey) ?? "[]") as Card[]; // read before the format was known
+let early = JSON.parse(optional(() => sessionStorage.getItem(earlyKey)) ?? "[]") as Card[]; // read before the format was known
+const keepEarly = (): void => optional(() => sessionStorage.setItem(earlyKey, JSON.stringify(early)));
 let turn = rows.find((row) => row.hasAttribute("aria-current"));
 let last: Card | undefined;
 let refusal = { at: -Infinity, text: "" };
@@ -87,7 +89,7 @@ async function save(card: Card, learned: string): Promise<void> {
 function fail(card: Card, reason: string): void {
   showFailure(card, texts.get("enrol.failed", card.name, reason.trim()));
   early = early.filter((other) => other !== card);
-  sessionStorage.setItem(earlyKey, JSON.stringify(early));
+  keepEarly();
   play("stop");
   if (card !== last) return;
   last = undefined;
@@ -126,7 +128,7 @@ function take(card: Card): void {
       [...early.splice(0).filter((other) => needsFormat(other.text) || wasMisread(other)), card].forEach(enqueue);
     }
   }
-  sessionStorage.setItem(earlyKey, JSON.stringify(early));
+  keepEarly();
 }
 
 /** isOfAnotherReader reports whether ten digits come where only four bytes in hexadecimal have come so far. */
@@ -159,5 +161,5 @@ form.addEventListener("submit", (event) => {
 addEventListener("beforeunload", (event) => unsaved > 0 && event.preventDefault());
 
 if (format !== "untested") early.splice(0).filter(({ text }) => needsFormat(text)).forEach(enqueue); // it has been tested since
-sessionStorage.setItem(earlyKey, JSON.stringify(early));
+keepEarly();
 for (const { name, text } of early) if (needsFormat(text)) say(texts.get("enrol.early", name), "alert");

@@ -4,6 +4,7 @@ import { clockOf } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { keepCutOff } from "./lib/hours";
+import { optional } from "./lib/optional";
 import { forget, recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
@@ -12,6 +13,17 @@ import { forgetUnsent, unsent, unsentTitles } from "./lib/unsent";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
+
+document.addEventListener("click", (event) => {
+  if ((event.target as Element).closest("[data-print]")) print();
+});
+
+const printedAt = document.querySelector<HTMLElement>(".printed time");
+if (printedAt) {
+  const clock = clockOf(printedAt);
+  const ahead = clock.now(performance.now()) - Date.now(); // the monotonic clock stops while a laptop sleeps
+  addEventListener("beforeprint", () => (printedAt.textContent = clock.short(Date.now() + ahead)));
+}
 
 // A page with data-autoprint follows a button that promises a print.
 if (document.querySelector("[data-autoprint]")) addEventListener("load", () => print());
@@ -40,7 +52,7 @@ const user = Number(document.querySelector<HTMLElement>("#unsent")?.dataset["use
 if (now && user && document.querySelector('form[action="/check-in"]')) {
   const ahead = Number(now.dataset["now"]) - Date.now();
   if (recall()?.user !== user) remember({ user, offset: Number(now.dataset["offset"]), ahead });
-  void navigator.serviceWorker?.register("/sw.js").catch(() => undefined);
+  optional(() => navigator.serviceWorker?.register("/sw.js"));
 }
 
 // Signing out removes the profile, the classes and the unsent forms from this phone. Waiting check-ins stay, under their

@@ -1,4 +1,6 @@
 // The button that copies the token for a new server. Without HTTPS a page has no clipboard, so it only selects it.
+import { optional } from "./lib/optional";
+
 const button = document.querySelector<HTMLButtonElement>("#copy");
 const token = document.querySelector("#token");
 
@@ -7,8 +9,6 @@ if (button && token) {
     getSelection()?.selectAllChildren(token);
     if (!isSecureContext) return;
     const copied = button.dataset["copied"] ?? "";
-    void navigator.clipboard.writeText(token.textContent).then(() => (button.textContent = copied));
+    optional(() => navigator.clipboard.writeText(token.textContent).then(() => (button.textContent = copied)));
   });
 }
-
-export {};

@@ -45,7 +45,7 @@ async function open(request: Request): Promise<Response> {
   const isProxy = !isFromNode(response);
   const hasShell = device !== "" || roll !== undefined || (isProxy && [firstPath, "/check-in"].includes(pathname));
   const failed = response.type === "error" || (hasShell && response.status >= (isProxy && device ? 400 : 500));
-  return (failed && (roll ?? (await caches.match(shell)))) || response;
+  return (failed && (roll ?? (await caches.match(shell).catch(() => undefined)))) || response;
 }
 
 worker.addEventListener("install", (event) => {
@@ -64,7 +64,7 @@ worker.addEventListener("fetch", (event) => {
   // A certificate that the phone does not trust fails like a lost connection. The way to a new one must stay open.
   if (pathname.startsWith("/certificate")) return;
   if (pathname.includes("/assets/")) {
-    event.respondWith(caches.match(request).then((kept) => kept ?? fetch(request)));
+    event.respondWith(caches.match(request).catch(() => undefined).then((kept) => kept ?? fetch(request)));
   } else if (request.mode === "navigate") {
     event.respondWith(open(request));
   }

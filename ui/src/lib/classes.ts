@@ -1,4 +1,5 @@
 // The teacher's own classes, which this phone keeps for a roll without a signal: names, ids and the times of sessions.
+import { optional } from "./optional";
 import { cacheShell, firstPath, rollCache, rollShell } from "./shell";
 import { recall, remember } from "./storage";
 import { abortAfter } from "./timeout";
@@ -48,7 +49,7 @@ export function keptClasses(): Classes | undefined {
 
 export function forgetClasses(): void {
   remember(name, {});
-  if ("caches" in self) void caches.delete(rollCache);
+  optional(() => self.caches?.delete(rollCache));
 }
 
 /** refreshClasses replaces the classes by those of the server. Without a trusted certificate no shell could use them. */

@@ -2,6 +2,7 @@
 import { keepAwake } from "./awake";
 import { Clock } from "./clock";
 import { isFromNode } from "./node";
+import { optional } from "./optional";
 import { recall, remember } from "./storage";
 import { abortAfter } from "./timeout";
 
@@ -26,8 +27,8 @@ export class Paired<S extends State, M = object> {
   constructor(private readonly name: string, initial: M) {
     this.memory = { ahead: 0, ...initial, ...recall(name) };
     this.started = Date.now() + this.memory.ahead - performance.now();
-    void navigator.storage?.persist?.().catch(() => false);
-    void navigator.serviceWorker?.register("/sw.js", { scope: `/${name}` }).catch(() => undefined);
+    optional(() => navigator.storage?.persist());
+    optional(() => navigator.serviceWorker?.register("/sw.js", { scope: `/${name}` }));
   }
 
   /** now returns the server's time. The monotonic clock stops while a tablet sleeps, and the other one can be set back. */

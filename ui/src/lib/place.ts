@@ -1,5 +1,6 @@
 // The location of this phone. It is watched from the moment the page opens, because the
 // first fix takes seconds.
+import { optional } from "./optional";
 
 export type Place =
   | { state: "seeking" }
@@ -36,16 +37,15 @@ export function locationOf(place: Place, now: number): Location {
 
 /** watch calls changed with each new place, until stop is aborted. */
 export function watch(changed: (place: Place) => void, stop?: AbortSignal): void {
-  if (!("geolocation" in navigator) || !isSecureContext) {
-    changed({ state: "failed", why: "unavailable" });
-    return;
-  }
   const reasons = { 1: "denied", 2: "unavailable", 3: "timeout" } as const;
-  const id = navigator.geolocation.watchPosition(
-    ({ coords, timestamp }) =>
-      changed({ state: "found", latitude: coords.latitude, longitude: coords.longitude, accuracy: coords.accuracy, at: Math.min(timestamp, Date.now()) }),
-    (error) => changed({ state: "failed", why: reasons[error.code as 1 | 2 | 3] ?? "unavailable" }),
-    { enableHighAccuracy: true, timeout, maximumAge: 0 },
-  );
+  const start = (): number =>
+    navigator.geolocation.watchPosition(
+      ({ coords, timestamp }) =>
+        changed({ state: "found", latitude: coords.latitude, longitude: coords.longitude, accuracy: coords.accuracy, at: Math.min(timestamp, Date.now()) }),
+      (error) => changed({ state: "failed", why: reasons[error.code as 1 | 2 | 3] ?? "unavailable" }),
+      { enableHighAccuracy: true, timeout, maximumAge: 0 },
+    );
+  const id = isSecureContext ? optional(start) : undefined;
+  if (id === undefined) return changed({ state: "failed", why: "unavailable" });
   stop?.addEventListener("abort", () => navigator.geolocation.clearWatch(id));
 }

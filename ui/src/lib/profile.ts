@@ -1,5 +1,6 @@
 // The last user of this phone, for the check-in page without a connection. It has no
 // name and no secret: the server authenticates the user when a check-in arrives.
+import * as storage from "./storage";
 
 export interface Profile {
   user: number;
@@ -9,17 +10,15 @@ export interface Profile {
   unsent?: boolean; // a check-in is only on this phone
 }
 
-const storageKey = "hadir-profile";
-
 export function remember(profile: Profile): void {
-  localStorage.setItem(storageKey, JSON.stringify(profile));
+  storage.remember("profile", profile);
 }
 
 export function recall(): Profile | undefined {
-  const text = localStorage.getItem(storageKey);
-  return text === null ? undefined : (JSON.parse(text) as Profile);
+  const profile = storage.recall<Profile>("profile");
+  return profile.user ? (profile as Profile) : undefined;
 }
 
 export function forget(): void {
-  localStorage.removeItem(storageKey);
+  storage.remember("profile", {});
 }

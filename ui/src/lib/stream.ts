@@ -1,6 +1,7 @@
 // A connection to the stream that is restored when it is lost: the first attempt comes
 // within 400 ms, at any node, and resumes after the last event that was received.
 import { wait } from "./backoff";
+import { optional } from "./optional";
 
 export interface Frame {
   t: string;
@@ -63,7 +64,8 @@ export class Stream {
       query.set("epoch", this.position.epoch);
       query.set("after", String(this.position.seq));
     }
-    const socket = this.deps.open(`/api/v1/stream?${query.toString()}`);
+    const socket = optional(() => this.deps.open(`/api/v1/stream?${query.toString()}`));
+    if (!socket) return; // The browser refuses it. The page still polls, and wake tries again.
     this.socket = socket;
     socket.onmessage = ({ data }) => {
       if (this.socket === socket) this.receive(data);

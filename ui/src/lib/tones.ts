@@ -1,4 +1,5 @@
 // The tones of a kiosk. With them the teacher at the gate need not look at the screen.
+import { optional } from "./optional";
 
 /** Each beep has its frequency in hertz, its start and its length in seconds. */
 const beeps = {
@@ -11,10 +12,14 @@ export type Tone = keyof typeof beeps;
 
 let audio: AudioContext | undefined;
 
-/** play needs an earlier key press or touch, which a card is. */
+/** play needs an earlier key press or touch, which a card is. A browser without sound stays silent. */
 export function play(tone: Tone): void {
+  optional(() => sound(tone));
+}
+
+function sound(tone: Tone): void {
   audio ??= new AudioContext();
-  void audio.resume();
+  void audio.resume().catch(console.warn);
   for (const [frequency, start, length] of beeps[tone]) {
     const beep = new OscillatorNode(audio, { frequency, type: "triangle" });
     beep.connect(audio.destination);
