@@ -24,7 +24,11 @@ func TestGuideOpensWithoutSignIn(t *testing.T) {
 		for i := 0; i < len(paths); i++ {
 			r, page := getPage(w, b, paths[i])
 			const policy = "Content-Security-Policy"
-			if r.StatusCode != http.StatusOK || r.Header.Get(policy) != home.Header.Get(policy) {
+			want := home.Header.Get(policy)
+			if strings.HasSuffix(paths[i], ".png") { // Only a page names its WebSocket.
+				want, _, _ = strings.Cut(want, " wss://")
+			}
+			if r.StatusCode != http.StatusOK || r.Header.Get(policy) != want {
 				t.Errorf("%s in %s: %d %v", paths[i], lang, r.StatusCode, r.Header)
 			}
 			if strings.Contains(page, `.md"`) || strings.Contains(page, `.md#`) {

@@ -114,7 +114,7 @@ func accepts(header, coding string) bool {
 	return false
 }
 
-// minCompressed is the size in bytes from which a part of a page is compressed.
+// minCompressed is the size in bytes from which a page is compressed.
 const minCompressed = 4 << 10
 
 // compress returns content as gzip.

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"net/http"
 	"net/netip"
+	"slices"
 	"sync"
 	"time"
 
@@ -154,14 +155,47 @@ func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, da
 		return err
 	}
 	r.Header().Add("Vary", "Accept-Language, Accept-Encoding, Cookie")
-	// Parts are fetched again and again. Whole pages may have secrets, which their compressed size could reveal.
-	if r.Route != nil && r.Route.Part && len(page) >= minCompressed && accepts(r.HTTP.Header.Get("Accept-Encoding"), "gzip") {
+	isWorthIt := len(page) >= minCompressed && accepts(r.HTTP.Header.Get("Accept-Encoding"), "gzip")
+	if isWorthIt && isBulky(r, data) && !mayEcho(r, status) {
 		if page, err = compress(page); err != nil {
 			return err
 		}
 		r.Header().Set("Content-Encoding", "gzip")
 	}
-	return r.Send(status, "text/html; charset=utf-8", page)
+	return r.SendPage(status, page)
+}
+
+// isBulky reports whether a page is one of the large sheets, or a part, which is fetched again and again. Other pages
+// are small, and some show passwords, keys or tokens.
+func isBulky(r *auth.Request, data any) bool {
+	switch data.(type) {
+	case ui.Recap, ui.MonthPapers, ui.Timesheets:
+		return true
+	}
+	return r.Route != nil && r.Route.Part
+}
+
+// closedParams are the parameters from which no bulky page takes a text: each is an id, a date, or one of some words.
+var closedParams = []string{
+	"all", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print", "revision",
+	"show", "sort", "start", "to", "user_id", "view",
+}
+
+// mayEcho reports whether a page may contain a text of its request: that of a form, of a refused query, or of a
+// parameter such as a search. Such a page is sent plain. Otherwise another site could have guesses put beside the names
+// and numbers of pupils, and the compressed size would reveal to the network which guess is right (BREACH).
+//
+// It reads only the request. Searching the page for the text would reveal the same.
+func mayEcho(r *auth.Request, status int) bool {
+	if r.HTTP.Method != http.MethodGet || status != http.StatusOK {
+		return true
+	}
+	for name := range r.HTTP.URL.Query() {
+		if !slices.Contains(closedParams, name) {
+			return true
+		}
+	}
+	return false
 }
 
 // screen sends a page; active is its item in the navigation.

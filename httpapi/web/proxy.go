@@ -95,18 +95,19 @@ func (r *Request) visitorScheme() string {
 	return strings.ToLower(strings.TrimSpace(first))
 }
 
-// ServesHost reports whether the request is for a host: the one that it names, the one that a trusted proxy was
-// asked for, or outside that of the public address.
+// ServesHost reports whether the request is for a host: the one that it names, or its public one.
 func (r *Request) ServesHost(host string) bool {
-	if strings.EqualFold(host, r.HTTP.Host) {
-		return true
-	}
+	return strings.EqualFold(host, r.HTTP.Host) || (host != "" && strings.EqualFold(host, r.publicHost()))
+}
+
+// publicHost returns the host that a trusted proxy was asked for, or outside that of the public address, or else "".
+func (r *Request) publicHost() string {
 	if _, public, ok := strings.Cut(r.Home.Address, "://"); ok {
-		return strings.EqualFold(host, public)
+		return public
 	}
 	if !r.config.trusts(r.peer()) {
-		return false
+		return ""
 	}
 	hosts := strings.Split(strings.Join(r.HTTP.Header.Values("X-Forwarded-Host"), ","), ",")
-	return strings.EqualFold(host, strings.TrimSpace(hosts[len(hosts)-1]))
+	return strings.TrimSpace(hosts[len(hosts)-1])
 }

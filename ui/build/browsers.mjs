@@ -1,4 +1,4 @@
-// Finds what built scripts and style sheets use and the oldest supported browsers lack, by MDN's browser-compat-data.
+// Finds what scripts, style sheets and headers use and the oldest supported browsers lack, by MDN's browser-compat-data.
 // It reads the bundles, so it covers libraries, too.
 import { parse } from "acorn";
 import { full } from "acorn-walk";
@@ -115,4 +115,33 @@ export function newInStyle(code) {
     }
   });
   return [...found];
+}
+
+/** newInPolicy returns the directives and sources of a Content-Security-Policy that are too new and have no fallback. */
+function newInPolicy(policy) {
+  const known = data.http.headers["Content-Security-Policy"];
+  const directives = new Map(policy.split(";").map((text) => text.trim().split(/\s+/)).map(([name, ...sources]) => [name, sources]));
+  const found = [];
+  for (const [name, sources] of directives) {
+    const directive = own(known, name);
+    const hasFallback = name === "worker-src" && String(directives.get("child-src")) === String(sources);
+    if (!directive || (lacks(directive) && !hasFallback)) found.push(name);
+    for (const source of sources) {
+      const keyword = source.replaceAll("'", "");
+      if (lacks(own(known["script-src"], keyword) ?? own(known, keyword))) found.push(source);
+    }
+  }
+  return found;
+}
+
+/** newInHeader returns what is too new in a line such as "Name: value": the header, or its directives and attributes. */
+export function newInHeader(line) {
+  const [name, value = ""] = line.split(/: (.*)/);
+  if (name === "Content-Security-Policy") return newInPolicy(value);
+  const header = own(data.http.headers, name);
+  if (lacks(header)) return [name];
+  return value.split(/[;,] */).filter((part) => {
+    const [attribute, choice] = part.split("=");
+    return lacks(own(header, attribute)) || lacks(own(own(header, attribute), choice));
+  });
 }

@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { newInScript, newInStyle } from "./browsers.mjs";
+import { newInHeader, newInScript, newInStyle } from "./browsers.mjs";
+import { optional } from "./optional.mjs";
 import { lower } from "./styles.mjs";
 
 test.each([
@@ -33,6 +35,27 @@ test.each([
   ["p { width: 1cqi }", "cqi"],
 ])("%s is too new", (code, feature) => {
   expect(newInStyle(code)).toEqual([feature]);
+});
+
+test.each([
+  ["Content-Security-Policy: worker-src 'self'", "worker-src"],
+  ["Content-Security-Policy: worker-src 'self'; child-src 'none'", "worker-src"],
+  ["Content-Security-Policy: script-src-elem 'self'", "script-src-elem"],
+  ["Content-Security-Policy: scirpt-src 'self'", "scirpt-src"],
+  ["Content-Security-Policy: script-src 'wasm-unsafe-eval'", "'wasm-unsafe-eval'"],
+  ["Content-Security-Policy: script-src 'strict-dynamic'", "'strict-dynamic'"],
+  ["Set-Cookie: a=b; HttpOnly; Partitioned", "Partitioned"],
+  ["Cross-Origin-Embedder-Policy: require-corp", "Cross-Origin-Embedder-Policy"],
+])("%s is too new", (line, feature) => {
+  expect(newInHeader(line)).toEqual([feature]);
+});
+
+// A test of package httpapi holds that file against the server.
+test("the oldest browsers know the headers of the server, or can do without them", () => {
+  const lines = readFileSync(new URL("../../httpapi/testdata/headers.txt", import.meta.url), "utf8").trim().split("\n");
+  expect(lines.flatMap(newInHeader).filter((feature) => !optional.has(feature))).toEqual([]);
+  // MDN's data lacks this: 'self' covers no WebSocket in Safari 15.
+  expect(lines.join("\n")).toMatch(/connect-src 'self' wss:/);
 });
 
 test("a later layer wins in another sheet, and an unknown selector takes no other with it", async () => {

@@ -1,4 +1,4 @@
-// What scripts and style sheets may use although the oldest browsers lack it, each with what happens there.
+// What scripts, style sheets and headers may use although the oldest browsers lack it, each with what happens there.
 // Add a feature only if its use is guarded, or if the page works without it.
 export const optional = new Map(Object.entries({
   // Scripts.
@@ -22,6 +22,10 @@ export const optional = new Map(Object.entries({
   ".resizable": "zxing-wasm takes its absence for false",
   ".role": "a field of ours",
   ".sync": "a field of ours",
+
+  // Headers.
+  "Cross-Origin-Opener-Policy": "a window that has opened a page keeps its handle, and can still read nothing",
+  "immutable": "a reload asks for the assets again",
 
   // Layout.
   ":has": "the layout for phones stays, and fields that do not apply are visible",
@@ -52,10 +56,10 @@ export const optional = new Map(Object.entries({
   "scale": "no animation",
   "translate": "no animation",
 
-  // Print.
+  // Print. The tests of prints remove each of these from Chromium.
   "@page": "the browser's own margins",
-  "page": "the user chooses the paper",
-  "size": "the user chooses the paper",
+  "page": "a wide sheet stays readable upright",
+  "size": "a wide sheet stays readable upright, and a hint asks to turn the paper",
   "break-after: avoid": "a heading may end a page",
   "print-color-adjust": "the build adds the prefix",
 }));
