@@ -21,7 +21,7 @@ func Missing(t testing.TB, name string, why any) {
 	if Required(name) {
 		t.Fatalf("%s is required: %v", name, why)
 	}
-	t.Skipf("%s: %v", name, why)
+	t.Skipf("needs %s: %v", name, why) // tests/tools/slot looks for the first word.
 }
 
 // Programs ends a test unless all programs of the requirement name are installed.

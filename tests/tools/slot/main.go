@@ -7,13 +7,15 @@
 // in a fresh clone, they are those of the last three hours of the history.
 //
 // With -list it prints the slots with their folders, with -names only their names, and with -debian the packages that
-// they need. Otherwise it runs all of them, also after a failure, and prints their results and times.
+// they need. Otherwise it runs all of them, also after a failure, and prints their results and times. A slot whose
+// tests lack a program is left out, which is no failure.
 package main
 
 import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"strings"
@@ -104,14 +106,18 @@ func run(chosen []slots.Slot) (failure error) {
 	for _, s := range chosen {
 		fmt.Printf("=== slot %s: make %s\n", s.Name, strings.Join(s.Make, " "))
 		cmd := exec.Command("make", append([]string{"--no-print-directory"}, s.Make...)...)
-		cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
+		var output strings.Builder
+		cmd.Stdout, cmd.Stderr = io.MultiWriter(os.Stdout, &output), os.Stderr
+		cmd.WaitDelay = 10 * time.Second // A process that a test has left behind would hold the pipe.
 		// Variables of the calling make, such as PKG, must not change what a slot checks.
 		cmd.Env = append(os.Environ(), "MAKEFLAGS=")
 
 		start := time.Now()
-		result := "passed"
+		var result string
 		if err := cmd.Run(); err != nil {
 			result, failure = "FAILED: "+err.Error(), errFailed
+		} else {
+			result = resultOf(s, output.String())
 		}
 		line := fmt.Sprintf("slot %-16s %4.0f s  %s\n", s.Name, time.Since(start).Seconds(), result)
 		fmt.Print(line)
