@@ -1,6 +1,10 @@
 package ui
 
-import "unicode/utf8"
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
 
 // Printout is what the pages of cards and of links have in common.
 type Printout struct {
@@ -50,7 +54,11 @@ type PrintedCard struct {
 const longName = 24
 
 // HasLongName reports whether the name needs smaller type.
-func (c PrintedCard) HasLongName() bool { return utf8.RuneCountInString(c.Name) > longName }
+func (c PrintedCard) HasLongName() bool {
+	const longWord = 12 // letters that fit on a line in a wide font
+	isLong := func(word string) bool { return utf8.RuneCountInString(word) > longWord }
+	return utf8.RuneCountInString(c.Name) > longName || slices.ContainsFunc(strings.Fields(c.Name), isLong)
+}
 
 // CardFace is a card with the school that issues it.
 type CardFace struct {

@@ -27,7 +27,7 @@ import (
 // Sizes of a card and of the margins of its sheet, in millimetres.
 const (
 	cardWidth, cardHeight = 85.6, 53.98
-	sheetLeft, sheetTop   = (210 - 2*cardWidth) / 2, 10
+	sheetLeft, sheetTop   = (210 - 172) / 2, 12
 	dotsPerMM             = 150 / 25.4
 )
 
