@@ -56,7 +56,7 @@ export const optional = new Map(Object.entries({
   "scale": "no animation",
   "translate": "no animation",
 
-  // Print. The tests of prints remove each of these from Chromium.
+  // Print.
   "@page": "the browser's own margins",
   "page": "a wide sheet stays readable upright",
   "size": "a wide sheet stays readable upright, and a hint asks to turn the paper",
