@@ -21,7 +21,7 @@ func TestPolicyOfAPageNamesOnlyItsOwnWebSocket(t *testing.T) {
 	for _, tc := range []struct{ name, url, host, peer, forwarded, public, want string }{
 		{name: "plain", host: "10.1.1.1:8080", want: " wss://10.1.1.1:8080 ws://10.1.1.1:8080"},
 		{name: "TLS", url: "https://x", host: "smp.example", want: " wss://smp.example"},
-		{name: "proxy", host: "node:80", peer: proxy, forwarded: "a, smp.example:8443", want: " wss://smp.example:8443"},
+		{name: "proxy", host: "node:80", peer: proxy, forwarded: "a, b.example:8443", want: " wss://b.example:8443"},
 		{name: "no proxy", host: "smp", peer: stranger, forwarded: "other.example", want: " wss://smp ws://smp"},
 		{name: "outside", host: "127.0.0.1:8480", public: "https://smp.example", want: " wss://smp.example"},
 		{name: "forwarded directive", host: "node", peer: proxy, forwarded: "a; script-src *"},

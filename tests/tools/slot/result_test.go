@@ -14,7 +14,7 @@ func TestSlotWithATestLeftOutHasNotPassed(t *testing.T) {
 		output, want string
 	}{
 		{long, "left out: 0\nslowest:\n     9.0 s  tests/system TestTunnel\n", "passed"},
-		{long, "left out: 1\n  tests/system TestTunnel: needs ssh: no sshd\n", "LEFT OUT TestTunnel: needs ssh: no sshd"},
+		{long, "left out: 1\n  tests/system TestTunnel: needs ssh: none\n", "LEFT OUT TestTunnel: needs ssh: none"},
 		{long, "left out: 1\n  tests/system TestTunnel/NAT: only on Linux\n", "LEFT OUT TestTunnel/NAT: only on Linux"},
 		{long, "ok  \ttests/system\t0.1s [no tests to run]\n", "LEFT OUT a test is not built for this system"},
 		{race, "left out: 1\n  queue TestJobs: needs redis: not found\n", "LEFT OUT TestJobs: needs redis: not found"},
