@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
@@ -14,8 +15,11 @@ const (
 	NicknameLevel    = 16
 )
 
-// CalledName returns the name to address the user by: the nickname, or else the name.
-func (u User) CalledName() string { return cmp.Or(u.Nickname, u.Name) }
+// CalledName returns the name to address the user by: the nickname, or else the name without the degrees after it.
+func (u User) CalledName() string {
+	name, _, _ := strings.Cut(u.Name, ",")
+	return cmp.Or(u.Nickname, name, u.Name)
+}
 
 // PutUser creates (UserID 0) or changes a user. A change keeps the fields that are zero, so that
 // two concurrent changes both take effect.

@@ -15,7 +15,7 @@ func TestNonTeachingNeedsItsLevel(t *testing.T) {
 
 func TestNicknameStaysUntilACommandSetsIt(t *testing.T) {
 	t.Parallel()
-	dewi := User{ID: 7, Name: "Dewi Lestari", Nickname: "Bu Dewi"}
+	dewi := User{ID: 7, Name: "Dewi Lestari, S.Pd.", Nickname: "Bu Dewi"}
 	for _, tt := range []struct {
 		put   PutUser
 		level uint32

@@ -1,10 +1,6 @@
 package ui
 
-import (
-	"cmp"
-	"strings"
-	"time"
-)
+import "time"
 
 // Agenda is the first page of a teacher. It begins with what waits for her.
 type Agenda struct {
@@ -40,12 +36,6 @@ func (a Agenda) Greeting() string {
 		return "greeting.afternoon"
 	}
 	return "greeting.evening"
-}
-
-// Greeted returns the nickname of the user, or else the name without the degrees that follow it.
-func (u User) Greeted() string {
-	name, _, _ := strings.Cut(u.Name, ",")
-	return cmp.Or(u.Nickname, name)
 }
 
 // AgendaBoard is the live part of an Agenda.

@@ -53,7 +53,7 @@ type User struct {
 	Name string
 	Role string // student, teacher or admin
 
-	Nickname    string // "" for none
+	CalledName  string // for a greeting
 	NonTeaching bool
 }
 

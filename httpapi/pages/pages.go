@@ -129,7 +129,7 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 	}
 	if r.HasSession() {
 		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String(), NonTeaching: r.User.NonTeaching}
-		f.User.Nickname = r.User.Nickname
+		f.User.CalledName = r.User.CalledName()
 		f.Nav = navigation[r.User.Role]
 	}
 	return f
