@@ -250,6 +250,9 @@ func TestDailyUserStaysSignedIn(t *testing.T) {
 				if cookie.Name == "hadir_session" {
 					token = cookie.Value
 				}
+				if cookie.Name == "hadir_browser" {
+					t.Error("the browser counts as the account's own without a password")
+				}
 			}
 			if (token != old) != tc.isLonger {
 				t.Fatalf("the browser has a new session: %t", token != old)
@@ -257,7 +260,7 @@ func TestDailyUserStaysSignedIn(t *testing.T) {
 
 			w.clock.Set(start.Add(40 * day))
 			if w.isValid(old) || w.isValid(token) != tc.isLonger {
-				t.Errorf("after 40 days, the old session is valid: %t; the last one: %t", w.isValid(old), w.isValid(token))
+				t.Errorf("after 40 days, the old one is valid: %t; the last: %t", w.isValid(old), w.isValid(token))
 			}
 		})
 	}

@@ -32,7 +32,7 @@ func (a *Authenticator) Extend(r *Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), extendBudget)
 	defer cancel()
 	// The epochs are the old session's, so that a change of the password in this moment ends the new one, too.
-	acc := account{user: r.User, global: r.Claims().Global}
+	acc := account{user: r.User, global: r.Claims().Global, extended: true}
 	acc.user.SessionEpoch = r.Claims().Epoch
 	// A strong read checks the session again. This node may not know yet that it has been ended.
 	_, err := r.Caller.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {

@@ -128,7 +128,9 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (Session, erro
 	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
 	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
-	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
+	if !acc.extended { // A copied session must not ease the guessing of the password.
+		setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
+	}
 	if a.admitToQueue(c.User, attendance.OpListSession) {
 		listed := c.Session()
 		listed.Device = deviceName(r.HTTP.UserAgent())
@@ -137,7 +139,7 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (Session, erro
 	return s, nil
 }
 
-// browserCookie has the claims of a browser's last session, and outlives it. It has a key of its own, so it
+// browserCookie has the claims of a browser's last sign-in, and outlives it. It has a key of its own, so it
 // authenticates nothing.
 const browserCookie = "hadir_browser"
 
