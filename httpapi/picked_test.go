@@ -69,6 +69,45 @@ func TestMoveOfASelectionNamesWhoWasMoved(t *testing.T) {
 	s.wantPupilsOn(2, s.dateIn(7), aniID, citraID)
 }
 
+func TestMoveKeepsThePlansOfThoseInTheClass(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "POST /groups/2/join", `{"users":[3],"since":"`+s.dateIn(7)+`"}`)
+
+	wantParts(t, wordsOf(s.posted(movePath, "class=1&pick.3=on&pick.5=on", http.StatusOK)), "Ani Already in that class")
+	s.wantPupilsOn(2, s.dateIn(7), aniID)
+}
+
+func TestMoveNamesThoseWhosePlansItCancels(t *testing.T) {
+	t.Parallel()
+	for name, tt := range map[string]struct {
+		to          uint64
+		isCancelled bool
+	}{
+		"a promotion":       {3, true},
+		"a graduation":      {0, true},
+		"the move, earlier": {2, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := newSchool(t)
+			s.must(adminID, "POST /groups", `{"name":"XI-1","kind":"class"}`)
+			on, err := attendance.ParseDay(s.dateIn(7))
+			if err != nil {
+				t.Fatal(err)
+			}
+			s.node.setUp(t, attendance.Promote{From: 1, To: tt.to, On: on})
+
+			page := s.posted(movePath, "class=2&pick.3=on&pick.5=on", http.StatusOK)
+			_, notice, has := strings.Cut(page, `id="unplanned"`)
+			notice, _, _ = strings.Cut(notice, "</section>")
+			if has != tt.isCancelled || strings.Contains(notice, "Ani") != has || strings.Contains(notice, "Citra") {
+				t.Errorf("the notice is %q, want Ani in one: %t", notice, tt.isCancelled)
+			}
+		})
+	}
+}
+
 func TestInvalidSelectionsChangeNothing(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
@@ -153,6 +192,15 @@ func TestNewPupilGetsClassAndParent(t *testing.T) {
 		s.wantDone(s.postForm(adminID, "/admin/people", newPupilForm), "/admin/people/7", "created")
 	}
 	s.wantDewi()
+}
+
+func TestNewPupilMayHaveTheNumberOfASibling(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "POST /guardians", `{"user_id":3,"relation":"mother","phone":"081234567890"}`)
+	s.wantDone(s.postForm(adminID, "/admin/people", newPupilForm), "/admin/people/7", "created")
+	s.wantDewi()
+	wantParts(t, s.listed("q=ani")["3"], "Mother")
 }
 
 func TestNewPupilPageStatesWhatIsStored(t *testing.T) {

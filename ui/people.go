@@ -68,6 +68,8 @@ type MovePage struct {
 	Action string
 	Class  string    // to which they were moved; "" before that
 	On     time.Time // from which day
+
+	Unplanned []Person // who have lost a later class or a last day by it
 }
 
 // PersonForm has the fields about a person.

@@ -117,5 +117,8 @@ func movePicked(r *request, in *form, d *ui.MovePage) (next, error) {
 	}
 	d.Class, d.On = moved.Class.Name, moved.On.Time()
 	setPicked(r, moved.Picked, &d.Picked)
+	for _, u := range moved.Unplanned {
+		d.Unplanned = append(d.Unplanned, uiPerson(u))
+	}
 	return stay(http.StatusOK), nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -38,6 +39,7 @@ type Moved struct {
 	Class attendance.Group
 	On    attendance.Day // later than the day of the move if that is in a closed month
 	Picked
+	Unplanned []attendance.User // those of the Users who lose a later class or a last day by the move
 }
 
 // plan returns the result that the move will have.
@@ -62,30 +64,32 @@ func (m Move) plan(s *access.Scope) (will Moved, err error) {
 
 	will.Skipped = picked.Skipped
 	for _, u := range picked.Users {
-		switch stays, err := staysIn(s.ReadTx, m.Class, u.ID, will.On); {
-		case err != nil:
+		all, err := Memberships(s.ReadTx, u.ID)
+		if err != nil {
 			return will, err
-		case stays:
-			will.Skipped = append(will.Skipped, Skipped{u, IsInClass})
-		default:
-			will.Users = append(will.Users, u)
 		}
+		will.add(u, slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() || m.Archived }))
 	}
 	return will, nil
 }
 
-// staysIn reports whether a user is a member of a class from a day on, without an end.
-func staysIn(tx *store.ReadTx, class, user uint64, on attendance.Day) (bool, error) {
-	m, err := tx.Membership(class, store.Member, user)
-	if err != nil {
-		return false, err
+// add records what the move does to a pupil. stays are the pupil's classes, the latest first.
+func (m *Moved) add(u attendance.User, stays []Membership) {
+	if slices.ContainsFunc(stays, func(s Membership) bool { return s.ID == m.Class.ID && s.Has(m.On) }) {
+		m.Skipped = append(m.Skipped, Skipped{u, IsInClass})
+		return
 	}
-	stay, _ := m.Periods.Find(on.Only())
-	return stay.Until == attendance.Forever, nil
+	m.Users = append(m.Users, u)
+
+	movesOn := slices.ContainsFunc(stays, func(s Membership) bool { return s.ID != m.Class.ID && s.Since > m.On })
+	leaves := len(stays) > 0 && stays[0].Until > m.On && stays[0].Until != attendance.Forever
+	if movesOn || leaves {
+		m.Unplanned = append(m.Unplanned, u)
+	}
 }
 
-// MovePupils makes a move in one decision. It skips the pupils who are in the class already, so a repeated call changes
-// nothing. If they have left it again since, the repeated call returns a problem.
+// MovePupils makes a move in one decision. It skips the pupils who are in the class on its day, so they keep their
+// plans, and a repeated call changes nothing. If they have left it again since, the repeated call returns a problem.
 func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (moved Moved, err error) {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		moved, err = m.plan(s)
