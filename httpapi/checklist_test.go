@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -118,6 +119,35 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	w.wantDone(w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23"), "/admin", "changed")
 	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
 	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "langkah selesai")
+}
+
+func TestChecklistFinishedBeforeAnUpgradeStaysOffTheFirstPage(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	params := attendance.DefaultParams()
+	params.CountsFrom = 20_000
+	s.node.setUp(t, attendance.SetParams{Params: params})
+	week := strings.Repeat(`[{"start":"07:00","end":"14:15"}],`, 5)
+	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-24","week":[`+week+`[],[]]}`)
+
+	recent := []string{"phone", "messages", "home"}
+	for step, state := range s.steps("/admin/checklist") {
+		if state != "open" || slices.Contains(recent, step) {
+			continue
+		}
+		if !s.beginsWithChecklist() {
+			t.Errorf("the first page lacks the checklist while step %s is open", step)
+		}
+		s.form(adminID, "/admin/checklist", "aside="+step, http.StatusSeeOther)
+	}
+	if s.beginsWithChecklist() {
+		t.Errorf("the first page has the checklist for %v", s.steps("/admin"))
+	}
+	for _, step := range recent {
+		if got := s.steps("/admin/checklist")[step]; got != "open" {
+			t.Errorf("step %s is %q, want it open", step, got)
+		}
+	}
 }
 
 func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {

@@ -202,3 +202,19 @@ func TestSlipCountsTheMonthOnlyForThoseWhoSeeIt(t *testing.T) {
 	s.wantWords(adminID, "/people/5/days/"+tuesday+"/slip/sheet", "30 min late · late day 2 this month")
 	s.wantWords(adminID, citrasSlip+"/sheet", "first time this month")
 }
+
+func TestFrontDeskListsAllWhomItCountsAsNotHereYet(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "06:50")
+	s.wantOutline("/desk", `not_yet-\d+`, "")
+	s.wantOutline("/desk/report", `not_yet-\d+`, "not_yet-3 not_yet-4 not_yet-5")
+
+	s.setClock(monday, "07:20")
+	s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":3,"first":%q,"code":"sick","state":"requested"}`, monday))
+	for _, path := range []string{"/desk", "/desk/report"} {
+		s.wantWords(adminID, path, "3 not here yet")
+		s.wantOutline(path, `not_yet-\d+`, "not_yet-3 not_yet-4 not_yet-5")
+		wantAbsent(t, s.page(adminID, path), "/desk/report#not_yet")
+	}
+}

@@ -1,6 +1,7 @@
 package httpapi_test
 
 import (
+	"context"
 	"maps"
 	"net/http"
 	"regexp"
@@ -12,8 +13,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 var (
@@ -135,6 +139,40 @@ func TestMenuDescribesTheMachines(t *testing.T) {
 
 	w.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
 	wantParts(t, w.page(adminID, "/admin/tokens"), `id="machines"`, "Lobi")
+}
+
+func TestMenuCallsNoDeviceDisconnectedWhileAServerIsSilent(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.do(adminID, "POST", "/api/v1/tokens", `{"name":"Gerbang"}`)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Ada server yang tidak menjawab")
+	w.wantMenuRow("/admin/settings", "/admin/tokens", "plain: 1 device")
+}
+
+// oneCopy has one target with a fixed status.
+type oneCopy struct {
+	admin.Exports
+	status report.Status
+}
+
+func (c oneCopy) Status(context.Context) ([]report.Status, error) {
+	return []report.Status{c.status}, nil
+}
+
+func TestMenuCallsNoCopyHealthyThatThisServerCannotRead(t *testing.T) {
+	t.Parallel()
+	const unseen = "plain: Another server writes to it"
+	for _, c := range []struct {
+		status report.Status
+		want   string
+	}{
+		{report.Status{State: report.Standby, Known: true}, "good: The database copy is up to date"},
+		{report.Status{State: report.Standby}, unseen},
+		{report.Status{State: report.Standby, Known: true, LastError: &report.Failure{}}, unseen},
+	} {
+		w := newWorld(t, func(cfg *httpapi.Config) { cfg.Exports = oneCopy{status: c.status} })
+		w.wantMenuRow("/admin/settings", "/admin/export", c.want)
+	}
 }
 
 func TestMenuDescribesTheMessages(t *testing.T) {

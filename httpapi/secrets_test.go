@@ -139,8 +139,8 @@ func TestReplacingIsOfferedWhenATeacherLosesAClass(t *testing.T) {
 			wantAbsent(t, s.page(adminID, "/admin/people/2"), "replace-all")
 
 			page := s.page(adminID, s.form(adminID, path, body, http.StatusSeeOther).Header.Get("Location"))
-			wantParts(t, page, linksPage+"/replace-all")
-			wantAbsent(t, page, "/groups/2/links/replace-all", "print/replace-all")
+			wantParts(t, page, linksPage+"/replace-all", "Replace the links?")
+			wantAbsent(t, page, "/groups/2/links/replace-all", "print/replace-all", "links and cards")
 		})
 	}
 }

@@ -65,8 +65,9 @@ func (l Lang) When(t, now time.Time) string {
 	return l.Text("pc.on", l.Date(t), clock)
 }
 
-// DevicesCondition returns the condition of the devices that are not revoked. The machines are among them.
-func DevicesCondition(lang Lang, devices []Token, machines Machines, now time.Time) Condition {
+// DevicesCondition returns the condition of the devices that are not revoked. The machines are among them. isPartial
+// is true if a server does not answer, to which a device may be connected.
+func DevicesCondition(lang Lang, devices []Token, machines Machines, isPartial bool, now time.Time) Condition {
 	for _, m := range machines.Known {
 		switch {
 		case m.Silent && m.At.IsZero():
@@ -88,6 +89,9 @@ func DevicesCondition(lang Lang, devices []Token, machines Machines, now time.Ti
 
 	all := lang.Count("stand.devices", len(devices))
 	connected := slices.DeleteFunc(slices.Clone(devices), func(t Token) bool { return !t.Connected })
+	if len(connected) == 0 && isPartial {
+		return Idle(all)
+	}
 	if len(connected) == 0 {
 		return Idle(all, lang.Text("stand.none_connected"))
 	}

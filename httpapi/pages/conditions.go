@@ -243,7 +243,7 @@ func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ er
 		for _, t := range tokens {
 			devices = append(devices, uiToken(tx, t, heard.times))
 		}
-		st = ui.DevicesCondition(lang, devices, machines, site(tx.Params().Zone).local(tx.Now()))
+		st = ui.DevicesCondition(lang, devices, machines, !heard.isComplete, site(tx.Params().Zone).local(tx.Now()))
 		return nil
 	})
 	return st, err
@@ -338,8 +338,16 @@ func (s *Site) exportCondition(r *request, lang ui.Lang) (ui.Condition, error) {
 		}
 		behind += t.LagEvents
 	}
+	if slices.ContainsFunc(targets, isUnseenCopy) {
+		return ui.Idle(lang.Text("copy.standby.text")), nil
+	}
 	if behind > 0 {
 		return ui.Fine(lang.Text("stand.copy_follows")), nil
 	}
 	return ui.Fine(lang.Text("stand.copy_even")), nil
+}
+
+// isUnseenCopy reports whether another server writes to a copy, and this one cannot read it.
+func isUnseenCopy(t report.Status) bool {
+	return t.State == report.Standby && (!t.Known || t.LastError != nil)
 }

@@ -61,7 +61,7 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 		}
 		seen++
 		if seen <= counted {
-			b.sortCounted(one, &l)
+			l.sortCounted(one)
 		} else if !isMissingTeacher(*m) && (m.IsLate() || hasDecidedLeave(*m)) {
 			l.others.add(one)
 		}
@@ -69,17 +69,15 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 	return l
 }
 
-func (b rows) sortCounted(one listed, l *deskLists) {
+func (l *deskLists) sortCounted(one listed) {
 	m := *one.Member
 	switch part, isPupil := partOf(m), m.Role == attendance.Student; {
 	case m.IsLate():
 		l.late.add(one)
 	case isPupil && part == ui.Absent:
 		l.absent.add(one)
-	case isPupil && part == ui.NotYet && b.isOverdue(m):
-		l.notYet.add(one)
 	case isPupil && part == ui.NotYet:
-		l.notYet.count++
+		l.notYet.add(one)
 	}
 	if m.SentHomeAt != 0 || m.LeftEarly != 0 && m.Left() {
 		l.early.add(one)
@@ -116,6 +114,11 @@ func (b rows) readLists(l deskLists, d *ui.DeskBoard) error {
 	}
 	if err := b.readActions(l.actions, d); err != nil {
 		return err
+	}
+
+	// Until somebody is overdue, most of the school is still to come, so the desk has only their number.
+	if !d.IsWhole && !slices.ContainsFunc(l.notYet.members, func(m listed) bool { return b.isOverdue(*m.Member) }) {
+		l.notYet.members = nil
 	}
 	for _, list := range []struct {
 		deskList
