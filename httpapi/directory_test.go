@@ -154,6 +154,9 @@ func TestNicknameGreetsAndOutlivesOtherChanges(t *testing.T) {
 	s.form(adminID, "/admin/people/2", "nickname=&was.nickname=Ibu+Dewi", http.StatusSeeOther)
 	wantCalled("")
 	wantParts(t, s.page(teacherID, "/"), ", Dewi Lestari</h1>")
+
+	added := s.must(adminID, "POST /users", `{"name":"Joko Wijaya","role":"teacher","nickname":"Pak Joko"}`)
+	wantParts(t, string(added.body), `"nickname":"Pak Joko"`)
 }
 
 func TestImportTemplateHasCardsOnlyWithAGate(t *testing.T) {

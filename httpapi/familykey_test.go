@@ -194,7 +194,8 @@ func TestReportChoosesTheDayThatIsMeant(t *testing.T) {
 		}, tuesday},
 		"on Sunday": {func(s school) { s.setClock("2026-11-29", "19:00") }, "2026-11-30"},
 		"in a holiday of ten weeks": {func(s school) {
-			s.must(adminID, "POST /special-days", `{"name":"Libur","kind":"off","first":"2026-11-23","last":"2027-01-31"}`)
+			const holiday = `{"name":"Libur","kind":"off","first":"2026-11-23","last":"2027-01-31"}`
+			s.must(adminID, "POST /special-days", holiday)
 		}, "2027-02-01"},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -85,7 +85,8 @@ func TestLargeSheetsAreCompressedUnlessTheyEchoTheRequest(t *testing.T) {
 
 	for _, path := range []string{
 		"/recap?" + november, "/recap?all=true&month=2026-11", "/recap?group_id=3&view=totals",
-		"/month-end/2026-11/sheets?did=closed&print=true", "/timesheets?month=2026-11&view=days", "/timesheets?view=days",
+		"/month-end/2026-11/sheets?did=closed&print=true", "/timesheets?month=2026-11&view=days",
+		"/timesheets?view=days",
 		"/groups/3/board?", "/dashboard/board?", "/desk/board?",
 	} {
 		if page, isCompressed := s.fetchPage(http.MethodGet, path, ""); !isCompressed && len(page) >= 4<<10 {
@@ -94,7 +95,8 @@ func TestLargeSheetsAreCompressedUnlessTheyEchoTheRequest(t *testing.T) {
 		for name := range strings.FieldsSeq("all did duty from group_id lang letters min_index month only print " +
 			"q return revision show sort start to user_id view") {
 			guessing := strings.Replace(path, "?", "?"+name+"="+guess+"&", 1)
-			if page, isCompressed := s.fetchPage(http.MethodGet, guessing, ""); isCompressed && strings.Contains(page, guess) {
+			page, isCompressed := s.fetchPage(http.MethodGet, guessing, "")
+			if isCompressed && strings.Contains(page, guess) {
 				t.Errorf("%s is compressed, and echoes its parameter", guessing)
 			}
 		}
@@ -110,7 +112,8 @@ func TestLargeSheetsAreCompressedUnlessTheyEchoTheRequest(t *testing.T) {
 	} {
 		page, isCompressed := s.fetchPage(tc.method, tc.path, tc.form)
 		if isCompressed || !strings.Contains(page, tc.echo) {
-			t.Errorf("%s %s: compressed is %t, want a plain page with %q:\n%s", tc.method, tc.path, isCompressed, tc.echo, page)
+			t.Errorf("%s %s: compressed is %t, want a plain page with %q:\n%s",
+				tc.method, tc.path, isCompressed, tc.echo, page)
 		}
 	}
 }

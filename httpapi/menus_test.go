@@ -112,8 +112,9 @@ func TestMenuDescribesTheBackups(t *testing.T) {
 	for want, change := range map[string]func(*backup.Report){
 		"good: " + last: nil,
 		"warn: " + last + " · on the same disk as the data": func(r *backup.Report) { r.SameDisk = true },
-		"warn: No backup yet":                               func(r *backup.Report) { r.Result, r.Files = backup.Result{}, nil },
-		"warn: Backups need attention":                      func(r *backup.Report) { r.Fault = backup.ErrFolder },
+
+		"warn: No backup yet":          func(r *backup.Report) { r.Result, r.Files = backup.Result{}, nil },
+		"warn: Backups need attention": func(r *backup.Report) { r.Fault = backup.ErrFolder },
 	} {
 		pc.set(nil, change)
 		pc.wantMenuRow("/admin/settings", "/admin/backups", want)

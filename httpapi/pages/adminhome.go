@@ -29,8 +29,9 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 	groups := menuOf(adminTab, false)
 	dropUnoffered(tx.ReadTx, groups)
+	isEmptyJournal := func(x ui.HubItem) bool { return x == journalItem && !tx.HasLessons() }
 	for i, g := range groups {
-		groups[i].Items = slices.DeleteFunc(g.Items, func(x ui.HubItem) bool { return x == journalItem && !tx.HasLessons() })
+		groups[i].Items = slices.DeleteFunc(g.Items, isEmptyJournal)
 	}
 	return groups
 }

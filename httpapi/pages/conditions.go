@@ -27,12 +27,19 @@ type conditionFunc func(r *request, lang ui.Lang) (ui.Condition, error)
 // conditions has the rows that show more than their purpose, by address.
 func (s *Site) conditions() map[string]conditionFunc {
 	return map[string]conditionFunc{
-		peoplePath: ofState(peopleCondition), groupsPath: ofState(groupsCondition), dutiesPath: ofState(dutiesCondition),
-		timePath: ofState(timeCondition), promotionPath: ofState(promotionCondition),
+		peoplePath:    ofState(peopleCondition),
+		groupsPath:    ofState(groupsCondition),
+		dutiesPath:    ofState(dutiesCondition),
+		timePath:      ofState(timeCondition),
+		promotionPath: ofState(promotionCondition),
 
-		profilePath: ofState(profileCondition), gatewayPath: ofState(s.gatewayCondition), tokensPath: s.devicesCondition,
-		accessPath: s.accessCondition, clusterPath: s.serversCondition, backupsPath: s.backupsCondition,
-		exportPath: s.exportCondition,
+		profilePath: ofState(profileCondition),
+		gatewayPath: ofState(s.gatewayCondition),
+		tokensPath:  s.devicesCondition,
+		accessPath:  s.accessCondition,
+		clusterPath: s.serversCondition,
+		backupsPath: s.backupsCondition,
+		exportPath:  s.exportCondition,
 	}
 }
 

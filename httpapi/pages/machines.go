@@ -43,8 +43,8 @@ func (s *Site) machineRoutes() []auth.Route {
 // showMachines leads to the machines on the page of the devices, with the form for a new one.
 func showMachines(r *auth.Request) error {
 	q := r.HTTP.URL.Query()
-	to := address(tokensPath, "scope", attendance.MachineScope.String(), "serial", q.Get("serial"), "lang", q.Get("lang"),
-		"did", q.Get("did"), "min_index", q.Get("min_index"))
+	to := address(tokensPath, "scope", attendance.MachineScope.String(), "serial", q.Get("serial"),
+		"lang", q.Get("lang"), "did", q.Get("did"), "min_index", q.Get("min_index"))
 	return r.Redirect(to + "#machines")
 }
 

@@ -47,7 +47,8 @@ func dropUnoffered(tx *store.ReadTx, groups []ui.MenuGroup) {
 
 // unoffered returns the addresses that the school's switches take out of the menus and tabs.
 func unoffered(tx *store.ReadTx) []string {
-	return slices.DeleteFunc(slices.Collect(maps.Keys(pageSwitches)), func(path string) bool { return isOffered(tx, path) })
+	paths := slices.Collect(maps.Keys(pageSwitches))
+	return slices.DeleteFunc(paths, func(path string) bool { return isOffered(tx, path) })
 }
 
 // readMenu links the pages of a tab. It needs no readable state.

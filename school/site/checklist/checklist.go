@@ -77,7 +77,9 @@ func Kiosk(s School) (Progress, error) {
 	if err != nil {
 		return Progress{}, err
 	}
-	tokens = slices.DeleteFunc(tokens, func(t attendance.Token) bool { return !people.TakesCheckIns(t) || t.PairBy != 0 })
+	tokens = slices.DeleteFunc(tokens, func(t attendance.Token) bool {
+		return !people.TakesCheckIns(t) || t.PairBy != 0
+	})
 	return counted(len(tokens)), nil
 }
 
