@@ -130,7 +130,7 @@ func TestRepeatedClicksMakeOneRecord(t *testing.T) {
 	p.awaitScript()
 	p.click(checkInButton)
 	p.awaitReceipt("duplicate")
-	p.await("document.querySelectorAll('.today li').length === 1")
+	p.await(showsOneCheckIn)
 	onlyRecord(t, demo, user)
 }
 
@@ -195,7 +195,7 @@ func TestOfflineCheckInIsSentLater(t *testing.T) {
 	}
 	must(t, p.SetOffline(false))
 	p.awaitReceipt("claimed")
-	p.await("document.querySelectorAll('.today li').length === 1")
+	p.await(showsOneCheckIn)
 	onlyClaim(t, demo, user)
 }
 
@@ -231,7 +231,7 @@ func TestPageOpensOffline(t *testing.T) {
 	}
 	demo.restart(t)
 	p.await("document.querySelector('.checkin')?.dataset.user !== '0'")
-	p.await("document.querySelectorAll('.today li').length === 1")
+	p.await(showsOneCheckIn)
 	onlyClaim(t, demo, user)
 }
 
@@ -245,3 +245,7 @@ func onlyClaim(t *testing.T, demo *demo, user person) {
 		t.Errorf("%s has %d claims and the records %+v", user.Name, claims, records)
 	}
 }
+
+// showsOneCheckIn holds for a day with one check-in. That has a row only if the day's mark does not show all of it.
+const showsOneCheckIn = `((rows) => rows === 1 || (rows === 0 && !!document.querySelector(".today [data-arrived]")))(
+	document.querySelectorAll(".today li").length)`

@@ -45,7 +45,7 @@ func TestEveryWordForAStudent(t *testing.T) {
 
 	p.click(checkInButton)
 	arrived := []string{"Arrived TIME", "On time. You can put your phone away.", "I'm leaving"}
-	p.awaitWords(page(arrived, "Proof · safe on 3 servers", "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
+	p.awaitWords(page(arrived, "Proof · safe on 3 servers", "Today", "H", "Present TIME", hours)...)
 	p.click(".proof summary")
 	p.await(`document.querySelector(".proof").innerText.includes("Copied to 3 of 3 servers")`)
 
@@ -60,6 +60,6 @@ func TestEveryWordForAStudent(t *testing.T) {
 	p.await(words + `.includes("Check-ins are received and will be recorded.")`)
 	demo.restart(t)
 	known := []string{"Already recorded TIME", "No need to repeat.", "I'm leaving"}
-	p.awaitWords(page(known, "Proof", "Today", "H", "Present TIME", hours, "Arrived", "TIME")...)
+	p.awaitWords(page(known, "Proof", "Today", "H", "Present TIME", hours)...)
 	onlyRecord(t, demo, user)
 }
