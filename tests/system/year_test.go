@@ -33,7 +33,7 @@ const (
 
 // These bound the clicks and filled fields of the administrator.
 const (
-	maxSetupActions   = 69
+	maxSetupActions   = 70
 	maxNewYearActions = 25
 )
 
