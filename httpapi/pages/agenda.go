@@ -29,7 +29,7 @@ func (s *Site) agendaRoutes() []auth.Route {
 
 // firstPage opens the caller's first tab, or for a guest the sign-in page.
 func (s *Site) firstPage(r *auth.Request) error {
-	if s.Incomplete() == 0 { // Otherwise the page would wait for the leader in vain.
+	if s.Incomplete() == 0 { // Otherwise the strong read would only delay the page.
 		if err := s.Auth.Extend(r); err != nil {
 			s.Log.Info("cannot extend a session", "request", r.ID, "error", err)
 		}

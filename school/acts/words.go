@@ -90,7 +90,7 @@ type writer struct {
 	err     error
 }
 
-// ok reports whether a read has succeeded. A thing that does not exist is no error.
+// ok reports whether a read has succeeded. It records every error except store.ErrNotFound.
 func (w *writer) ok(err error) bool {
 	if !errors.Is(err, store.ErrNotFound) {
 		w.err = cmp.Or(w.err, err)

@@ -8,7 +8,7 @@
 //
 // With -list it prints the slots with their folders, with -names only their names, and with -debian the packages that
 // they need. Otherwise it runs all of them, also after a failure, and prints their results and times. A slot whose
-// tests lack a program is left out, which is no failure.
+// tests lack a program is left out, and does not fail the run.
 package main
 
 import (
