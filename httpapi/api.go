@@ -43,6 +43,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/school/site/servers"
 	"github.com/hadir-school/hadir/store"
@@ -90,6 +91,8 @@ type Config struct {
 	ItemKeys items.Keys
 	// Address has the domain and the certificates. Optional: the node serves plain HTTP.
 	Address domain.Service
+	// Hosting is set if an operator runs the school. Optional.
+	Hosting hosting.Hosting
 	// SourceDate is the date of the program. Optional: its age is unknown.
 	SourceDate time.Time
 	// Outside reports the state of the listener that serves ServeOutside. Optional.

@@ -54,7 +54,7 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 		Transfer: isAdmin, Demo: isAdmin && s.Operator.Demo != nil,
 	}
 	if v := s.Health.OfServers(); v.Level() == health.Stopping {
-		d.Stop = &s.warnings(r.Request, v[:1])[0]
+		d.Stop = &s.warnings(r.Context(), v[:1])[0]
 	}
 	local := func(t time.Time) time.Time {
 		if t.IsZero() {

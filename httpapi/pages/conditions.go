@@ -82,13 +82,14 @@ func (s *Site) addConditions(r *request, groups []ui.MenuGroup) {
 // troubleByPage returns the worst finding of the verdict for each page of the settings, by address. A finding belongs
 // to the page of its remedy, or else to that of the servers.
 func (s *Site) troubleByPage(r *request) map[string]ui.Warning {
-	show := s.warnings
+	v := s.findings(r.Request)
+	all := s.warnings(r.Context(), v)
 	if s.isSinglePC(s.Node.Status()) {
-		show = s.pcWarnings
+		all = s.pcWarnings(r.Request, v)
 	}
 
 	trouble := make(map[string]ui.Warning)
-	for _, w := range slices.Backward(show(r.Request, s.findings(r.Request))) {
+	for _, w := range slices.Backward(all) {
 		if w.Key == "gateway" { // Its remedy is at the front desk.
 			w.Href = gatewayPath
 		}

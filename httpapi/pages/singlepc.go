@@ -92,7 +92,7 @@ func (s *Site) pcWarnings(r *auth.Request, v health.Verdict) []ui.Warning {
 		}
 	}
 
-	all := s.warnings(r, renamed)
+	all := s.warnings(r.Context(), renamed)
 	for i, w := range all {
 		if w.Href == clusterPath || r.Kind() != access.Admin && !strings.HasPrefix(w.Href, guide.Path) {
 			all[i].Href = ""

@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -74,7 +75,7 @@ func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 }
 
 // verdict returns the verdict on health as pages show it.
-func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r, s.findings(r)) }
+func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r.Context(), s.findings(r)) }
 
 // findings returns the verdict on health. A failure is one of its findings.
 func (s *Site) findings(r *auth.Request) health.Verdict {
@@ -86,10 +87,10 @@ func (s *Site) findings(r *auth.Request) health.Verdict {
 }
 
 // warnings returns findings as pages show them. Without a readable state their dates are in UTC.
-func (s *Site) warnings(r *auth.Request, v health.Verdict) (all []ui.Warning) {
+func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning) {
 	zone := utc
 	if len(v) > 0 {
-		_, _ = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
+		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
 			zone = site(tx.Params().Zone)
 			return nil
 		})

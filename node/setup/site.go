@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -22,6 +23,7 @@ const (
 type Front struct {
 	Trusted web.Proxies
 	Origin  string // the school's address, if a proxy makes its TLS
+	Hosting hosting.Hosting
 }
 
 // site has what the pages before and after the end of the setup share.
