@@ -4,8 +4,8 @@ import (
 	"cmp"
 )
 
-// Work is the time that a person has spent at school for one session, or on a day without one. docs/school/staff.md
-// has the rules.
+// Work is the time that a person has spent at school for one session, or on a day without one. The section
+// "Hours worked" of docs/integrate/reports.md has the rules.
 type Work struct {
 	Stays []Span // from an arrival to a departure, in whole minutes; no two of a person overlap
 	Break Minute // the part of the stays that is deducted

@@ -90,7 +90,7 @@ var sections = map[string]string{
 	"MachineFile": "machines#without-a-network",
 	"Bundle":      "machines#old-check-ins",
 
-	"Reissue":      "cards#a-lost-card",
+	"Reissue":      "cards#if-it-goes-wrong",
 	"PrintedCards": "cards#print-cards",
 	"Barcodes":     "cards#cards-with-a-barcode",
 
@@ -137,12 +137,12 @@ var sections = map[string]string{
 
 	"GuardianLinks": "parents#the-guardians-link",
 	"ReplaceAll":    "parents#replace-all-links-or-cards",
-	"FamilyEntry":   "parents#the-guardians-link",
+	"FamilyEntry":   "family#parents",
 	"FamilyAsk":     "parents#without-a-slip",
 	"FamilyKey":     "parents#without-a-slip",
-	"FamilyHome":    "parents#reporting-a-child-sick",
-	"FamilyChild":   "parents#the-guardians-link",
-	"FamilyProblem": "parents#the-guardians-link",
+	"FamilyHome":    "family#parents",
+	"FamilyChild":   "family#parents",
+	"FamilyProblem": "family#if-it-goes-wrong",
 
 	"Agenda":     "homeroom",
 	"AdminMenu":  "admin",

@@ -8,16 +8,20 @@ import (
 )
 
 const (
-	maxWords = 2000
-	// maxDeskWords keeps a page that the school prints for its teachers to about two sheets.
-	maxDeskWords = 800
+	maxWords      = 2000
+	maxGuideWords = 1300
+	// maxDeskWords keeps a page that the school prints and hands out to one or two sheets.
+	maxDeskWords = 600
 )
 
-var deskPages = []string{"homeroom.md", "front-desk.md", "principal.md"}
+var deskPages = []string{"homeroom.md", "front-desk.md", "principal.md", "family.md"}
 
 func TestHandWrittenPagesAreShort(t *testing.T) {
 	for _, page := range manualPages(t) {
 		limit := maxWords
+		if strings.HasPrefix(page, "docs/school/") {
+			limit = maxGuideWords
+		}
 		if slices.Contains(deskPages, path.Base(page)) {
 			limit = maxDeskWords
 		}

@@ -32,7 +32,7 @@ func TestPageHasTheAddressesOfTheProgram(t *testing.T) {
 		"school/id/README.md": {Data: []byte("# Panduan\n")},
 		"school/a.md":         {Data: []byte("# A\n## A pupil's day\n")},
 		"school/id/a.md": {Data: []byte("# Satu\n## Hari *siswa*\n" +
-			"[1](#hari-siswa) [2](README.md) [3](../a.md#a-pupils-day) [**4**](../../operate/b.md#c)\n" +
+			"[1](#hari-siswa) [2](README.md) [3](../a.md#a-pupils-day) [**4**](a.md)\n" +
 			"[5](https://example.org) [6](javascript:alert) <script>x</script> ![7](images/p.png)\n\n" +
 			"| a |\n|--:|\n")},
 		"school/id/images/p.png": {Data: picture.Bytes()},
@@ -44,12 +44,50 @@ func TestPageHasTheAddressesOfTheProgram(t *testing.T) {
 	want := Page{Name: "a", Title: "Satu", Sections: []Section{{"a-pupils-day", "Hari siswa"}}, Body: `` +
 		`<h2 id="a-pupils-day">Hari <em>siswa</em></h2>` + "\n" +
 		`<p><a href="/guide/a#a-pupils-day">1</a> <a href="/guide">2</a> ` +
-		`<a href="/guide/a?lang=en#a-pupils-day">3</a> <strong>4</strong> (docs/operate/b.md)` + "\n" +
+		`<a href="/guide/a?lang=en#a-pupils-day">3</a> <a href="/guide/a"><strong>4</strong></a>` + "\n" +
 		`<a href="https://example.org">5</a> <a href="">6</a> <!-- raw HTML omitted -->x<!-- raw HTML omitted --> ` +
 		`<a href="/guide/images/id/p.png"><img src="/guide/images/id/p.png" alt="7" width="3" height="2"></a></p>` +
 		"\n<table tabindex=\"0\">\n<thead>\n<tr>\n<th align=\"right\">a</th>\n</tr>\n</thead>\n</table>\n"}
 	if diff := cmp.Diff(want, pages[key{"id", "a"}]); diff != "" {
 		t.Errorf("page (-want +got):\n%s", diff)
+	}
+}
+
+func TestLinkThatWouldNotOpenIsAnError(t *testing.T) {
+	for _, link := range []string{"../operate/b.md", "lost.md", "#lost", "README.md#lost"} {
+		_, err := render(fstest.MapFS{
+			"operate/b.md":     {Data: []byte("# B\n")},
+			"school/README.md": {Data: []byte("# Guide\n[a](" + link + ")\n")},
+		})
+		if err == nil || !strings.Contains(err.Error(), link) {
+			t.Errorf("link to %s: error is %v", link, err)
+		}
+	}
+}
+
+// The index and the list of troubles have another shape. TestLanguagesAreInStep extends this to the translations.
+func TestPagesHavePurposeStepsAndRemedies(t *testing.T) {
+	pages, err := rendered()
+	if err != nil {
+		t.Fatal(err)
+	}
+	index := string(pages[key{original, ""}].Body)
+	for k, page := range pages {
+		if k.lang != original || k.name == "" {
+			continue
+		}
+		if !strings.Contains(index, `href="`+path.Join(Path, k.name)+`"`) {
+			t.Errorf("the index lacks %s", k.name)
+		}
+
+		body := string(page.Body)
+		if !strings.HasPrefix(body, "<p>") || !strings.Contains(body, "<ol>") {
+			t.Errorf("%s needs an opening paragraph with its purpose, and numbered steps", k.name)
+		}
+		last := len(page.Sections) - 1
+		if k.name != "trouble" && (last < 0 || page.Sections[last].ID != "if-it-goes-wrong") {
+			t.Errorf(`%s does not end with the section "If it goes wrong"`, k.name)
+		}
 	}
 }
 

@@ -174,8 +174,8 @@ func (b *book) page(d *document) (Page, error) {
 	return page, err
 }
 
-// relink sets the address of a link in the program. The program lacks the rest of the manual, so a link to that becomes
-// text, followed by the name of the file.
+// relink sets the address of a link in the program. It returns an error for a link to a file or a heading that the
+// guide lacks, such as one into the rest of the manual.
 func (b *book) relink(d *document, link *ast.Link) error {
 	from, err := url.Parse(string(link.Destination))
 	if err != nil || from.IsAbs() {
@@ -184,27 +184,22 @@ func (b *book) relink(d *document, link *ast.Link) error {
 	file := path.Join(path.Dir(d.file), cmp.Or(from.Path, path.Base(d.file)))
 	target, ok := b.documents[file]
 	if !ok {
-		unlink(link, path.Join("docs", file))
-		return nil
+		return fmt.Errorf("the link to %s leaves the guide: name that file as code instead", from)
 	}
 
 	to := url.URL{Path: path.Join(Path, target.name)}
 	if target.lang != d.lang {
 		to.RawQuery = url.Values{"lang": {target.lang}}.Encode()
 	}
-	if i := slices.Index(target.anchors, from.Fragment); i > 0 {
+	i := slices.Index(target.anchors, from.Fragment)
+	if i < 0 && from.Fragment != "" {
+		return fmt.Errorf("the link to %s names no heading", from)
+	}
+	if i > 0 {
 		to.Fragment = b.ids(target)[i]
 	}
 	link.Destination = []byte(to.String())
 	return nil
-}
-
-func unlink(link *ast.Link, file string) {
-	parent := link.Parent()
-	for link.HasChildren() {
-		parent.InsertBefore(parent, link, link.FirstChild())
-	}
-	parent.ReplaceChild(parent, link, ast.NewString([]byte(" ("+file+")")))
 }
 
 // place sets the address and the size of a picture, so that a section stays in view while pictures above it load.
