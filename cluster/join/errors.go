@@ -30,7 +30,7 @@ var (
 	ErrNotNow       = &Error{Code: "not_now"}
 )
 
-const newToken = "create a new one under Admin, Add a server"
+const newToken = "create a new one on the page of the servers"
 
 // advice has the text of each code. ADDR stands for the address.
 var advice = map[Code]string{
