@@ -189,3 +189,16 @@ func TestDevicesShowTheirLastContactAfterARestart(t *testing.T) {
 	w.clock.Advance(10 * time.Minute)
 	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Terakhir terhubung 23 Nov 2026")
 }
+
+func TestOnlyTheFirstKioskGetsAProposedName(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	const form, proposal = "/admin/tokens?scope=kiosk", `value="Gate"`
+	wantAbsent(t, s.page(adminID, form), proposal) // The school has a card reader.
+
+	s.must(adminID, "DELETE /tokens/1", "")
+	wantParts(t, s.page(adminID, form), proposal)
+	wantAbsent(t, s.page(adminID, "/admin/tokens?scope=display"), proposal)
+	s.posted("/admin/tokens", "name=Gate&scope=kiosk", http.StatusCreated)
+	wantAbsent(t, s.page(adminID, form), proposal)
+}

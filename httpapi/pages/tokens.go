@@ -54,7 +54,7 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 		if d.Machines, err = heard.list(tx); err != nil {
 			return 0, err
 		}
-		if err := readTokenForm(tx, d); err != nil {
+		if err := readTokenForm(tx, langOf(r.Request), d); err != nil {
 			return 0, err
 		}
 		tokens, next, err := people.Tokens(tx.ReadTx, after, input.DefaultLimit)
@@ -76,12 +76,17 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 	})
 }
 
-func readTokenForm(tx *access.Scope, d *ui.Tokens) error {
+// readTokenForm proposes a name for the first kiosk of a school. Further ones need names that tell them apart.
+func readTokenForm(tx *access.Scope, lang ui.Lang, d *ui.Tokens) error {
 	active, err := people.ActiveTokens(tx.ReadTx)
 	if err != nil {
 		return err
 	}
-	d.UsesGate = settings.Gate.IsOn(tx.ReadTx) || slices.ContainsFunc(active, people.TakesCheckIns)
+	hasDevice := slices.ContainsFunc(active, people.TakesCheckIns)
+	d.UsesGate = settings.Gate.IsOn(tx.ReadTx) || hasDevice
+	if d.Scope == "kiosk" && d.Name == "" && !hasDevice {
+		d.Name = lang.Text("tokens.name.first")
+	}
 
 	groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, maxChoices)
 	if err != nil {

@@ -43,7 +43,7 @@ func reachFirstCard(t *testing.T, link string) (clicks int) {
 	teacher.pair(kiosk)
 	kiosk.await("document.querySelector('#card')")
 	must(t, kiosk.ReadCard(strconv.Itoa(firstCard))) // tests the reader
-	kiosk.await("document.querySelector('#name')?.innerText.includes('Gerbang')")
+	kiosk.await("/Gerbang|Gate/.test(document.querySelector('#name')?.innerText)")
 	must(t, kiosk.ReadCard(strconv.Itoa(firstCard+importedPupils-1)))
 	teacher.awaitOnlyRecord(fmt.Sprint("Siswa ", importedPupils-1))
 	return clicks
@@ -189,9 +189,8 @@ func (v visitor) importPupils() {
 	v.click(`main a[href="/admin/checklist"]`)
 }
 
-// pair adds a kiosk on the page of devices, and types its code on the tablet.
+// pair adds the first kiosk under the name that the page of devices proposes, and types its code on the tablet.
 func (v visitor) pair(tablet visitor) {
-	v.fill("#name", "Gerbang")
 	v.click(`form[action="/admin/tokens"] button.main`)
 	tablet.open(regexp.MustCompile(`https?://\S+/kiosk`).FindString(v.text(".secret")))
 	tablet.fill("#code", v.text(".secret .token"))

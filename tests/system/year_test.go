@@ -33,7 +33,7 @@ const (
 
 // These bound the clicks and filled fields of the administrator.
 const (
-	maxSetupActions   = 70
+	maxSetupActions   = 69
 	maxNewYearActions = 25
 )
 
