@@ -6,8 +6,10 @@ package ports
 import (
 	"errors"
 	"net"
+	"runtime"
 	"strconv"
 	"sync"
+	"syscall"
 )
 
 const (
@@ -58,7 +60,14 @@ func claim() error {
 	return errors.New("no free range of ports: other test programs have claimed all")
 }
 
+// free reports whether a port can be bound. No process is started meanwhile: until its exec, a child would keep a copy
+// of the probe open, and the port would be taken. On some other systems, package net takes the lock itself.
 func free(port int) bool {
+	if runtime.GOOS == "linux" {
+		syscall.ForkLock.RLock()
+		defer syscall.ForkLock.RUnlock()
+	}
+
 	tcp, err := net.Listen("tcp", Loopback(port))
 	if err != nil {
 		return false
