@@ -29,7 +29,6 @@ type Step struct {
 	Done     bool
 	Optional bool      // it may be put aside
 	IsExtra  bool      // many schools leave it out
-	IsRecent bool      // an earlier release lacked it
 	Aside    bool      // it was put aside
 	Figures  []any     // values of the text sofar.KEY; empty for none
 	From     time.Time // before which it cannot be done; zero if it can be done now
@@ -52,10 +51,10 @@ func (c Checklist) Settled() int { return len(c.Steps) - len(c.Open()) }
 // IsSettled reports whether no step is open.
 func (c Checklist) IsSettled() bool { return !slices.ContainsFunc(c.Steps, Step.Open) }
 
-// IsDue reports whether the list belongs on the first page. Recent steps alone do not put it there, because it would
-// return to a school that had finished it before an upgrade.
+// IsDue reports whether the list belongs on the first page. Of the extras, only the servers put it there. Release 0.4.0
+// lacked the others, so the list would return to a school that had finished it before an upgrade.
 func (c Checklist) IsDue() bool {
-	return slices.ContainsFunc(c.Open(), func(s Step) bool { return !s.IsRecent })
+	return c.AsksFor("servers") || slices.ContainsFunc(c.Open(), func(s Step) bool { return !s.IsExtra })
 }
 
 // HasOnlyExtras reports whether several steps are open, and many schools leave each of them out.

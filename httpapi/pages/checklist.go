@@ -29,8 +29,6 @@ type step struct {
 	required bool
 	// isExtra marks a step that many schools leave out. When only such steps are open, one button puts them aside.
 	isExtra bool
-	// isRecent marks a step that release 0.4.0 lacked. See [ui.Checklist.IsDue].
-	isRecent bool
 	// forGate hides the step from a school without a gate.
 	forGate bool
 	// progress must be cheap, and ask no other node.
@@ -61,9 +59,9 @@ func (s *Site) setupSteps() []step {
 		{key: "counting", path: paramsPath + "#" + countsField, required: true, progress: checklist.Counting},
 		{key: health.BackupStep, path: backupsPath, progress: s.backupProgress},
 		{key: "sheet", path: sheetPath, progress: s.sheetProgress},
-		{key: "phone", path: letterheadPath + "#school_phone", isExtra: true, isRecent: true, progress: phoneProgress},
-		{key: "messages", path: gatewayPath, isExtra: true, isRecent: true, progress: s.messagesProgress},
-		{key: "home", path: fromHomePath, isExtra: true, isRecent: true, progress: homeProgress},
+		{key: "phone", path: letterheadPath + "#school_phone", isExtra: true, progress: phoneProgress},
+		{key: "messages", path: gatewayPath, isExtra: true, progress: s.messagesProgress},
+		{key: "home", path: fromHomePath, isExtra: true, progress: homeProgress},
 		{key: "servers", path: addServerPath, isExtra: true, progress: s.serversProgress},
 	}
 }
@@ -232,7 +230,7 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 
 		row := ui.Step{Key: st.key, Name: prefix + st.key, Number: len(all) + 1, Href: st.path, Optional: !st.required}
 		row.Done, row.Figures = p.Done, p.Figures
-		row.IsExtra, row.IsRecent = st.isExtra, st.isRecent
+		row.IsExtra = st.isExtra
 		row.Aside = !p.Done && slices.Contains(aside, row.Name)
 		if p.From != 0 {
 			row.From = p.From.Time()

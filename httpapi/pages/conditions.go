@@ -160,17 +160,6 @@ func dutiesCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	return ui.Fine(lang.Text("stand.desk", strings.Join(names, ", "))), nil
 }
 
-func timeCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
-	line, isUnset, err := timeLine(tx, lang)
-	if err != nil {
-		return ui.Condition{}, err
-	}
-	if isUnset {
-		return ui.Trouble(line), nil
-	}
-	return ui.Fine(line), nil
-}
-
 // promotionCondition has the checklist's progress while the school year changes.
 func promotionCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	year, err := checklist.ReadYear(tx)
@@ -227,12 +216,11 @@ func (s *Site) gatewayCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, e
 		return ui.Trouble(lang.Text("adminhome.trial")), nil
 	}
 
-	sent, err := notices.List(tx, notices.Filter{State: notices.State(attendance.NoticeSent.String())}, nil)
+	current, err := notices.List(tx, notices.Filter{}, nil)
 	if err != nil {
 		return ui.Condition{}, err
 	}
-	sent = slices.DeleteFunc(sent, func(n notices.Item) bool { return tx.DayAt(n.At) != tx.Today() })
-	return ui.Fine(lang.Text("stand.gateway_on"), lang.Count("stand.sent", len(sent))), nil
+	return ui.Fine(lang.Text("stand.gateway_on"), lang.Count("stand.sent", countNotices(current).Sent)), nil
 }
 
 func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ error) {

@@ -36,11 +36,11 @@ func toTimeSection(id string) handler {
 	}
 }
 
-// timeLine returns the menu's line about the school's hours and the next day off.
-func timeLine(tx *access.Scope, lang ui.Lang) (line string, isUnset bool, err error) {
+// timeCondition names the school's hours and the next day off.
+func timeCondition(tx *access.Scope, lang ui.Lang) (ui.Condition, error) {
 	site, err := tx.SiteFacts(attendance.Always())
 	if err != nil {
-		return "", false, err
+		return ui.Condition{}, err
 	}
 
 	hours := schoolHours(&site, tx.Today())
@@ -48,7 +48,10 @@ func timeLine(tx *access.Scope, lang ui.Lang) (line string, isUnset bool, err er
 	if day, ok := facts.NextDayOff(&site, tx.Today()); ok {
 		off = ui.DayOff{Date: day.Time(), IsToday: day == tx.Today()}
 	}
-	return hours.Line(lang, off), !hours.IsSet && len(hours.Later) == 0, nil
+	if !hours.IsSet && len(hours.Later) == 0 {
+		return ui.Trouble(hours.Line(lang, off)), nil
+	}
+	return ui.Fine(hours.Line(lang, off)), nil
 }
 
 func readSchoolTime(r *request, d *ui.SchoolTime) error {
