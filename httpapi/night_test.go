@@ -47,7 +47,7 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	const night = "Session of Monday, 23 November 2026, 22:00–06:00"
 	s.wantRows(teacherID, "/groups/1",
 		"person-4: Budi absent last time A S I", "person-3: Ani Present 21:55 · gate H")
-	s.wantRows(adminID, "/groups/2?show=all", "person-5: Citra Not here yet – S I")
+	s.wantRows(adminID, "/groups/2?show=all", "person-5: Citra Due later – S I")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), night)
 	wantParts(t, wordsOf(s.page(adminID, "/dashboard")),
 		"1 of 2 pupils came", night+" : X-1", "Peak 21:55", "21:55 Ani")
@@ -225,4 +225,20 @@ func TestHoursEndOnTheNextMorning(t *testing.T) {
 
 	s.form(adminID, "/admin/schedule", "start=07:00&tolerance=10&absent_from=08:00&pick.0=on&end.0=02:15&since="+monday,
 		http.StatusBadRequest)
+}
+
+func TestListsAgreeWithTheFiguresAboutWhoIsDueLater(t *testing.T) {
+	t.Parallel()
+	s := newNightSchool(t)
+	for _, step := range []struct{ at, figure, word string }{
+		{"14:30", "2 due later", "Due later"}, {"21:50", "2 not here yet", "Not here yet"},
+	} {
+		s.setClock(tuesday, step.at)
+		s.wantWords(adminID, "/desk", step.figure)
+		wantParts(t, s.listed("q=ani")["3"], step.word)
+		s.wantWords(adminID, "/desk?q=ani", "Ani X-1 · "+step.word)
+		for _, path := range []string{"/groups/1?show=all", "/groups?show=all"} {
+			s.wantWords(adminID, path, "Ani "+step.word)
+		}
+	}
 }

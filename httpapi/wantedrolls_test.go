@@ -83,7 +83,7 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	s.openRoll(teacherID, rollOfClass).all().save()
 	s.wantWords(principalID, "/dashboard", "100% present X-1 Taken 2 of 2 pupils are present.",
 		"1 class starts later, from 13:00.", "!All classes", "!Roll not taken yet")
-	s.wantWords(adminID, "/groups/2", "Starts at 13:00", "Citra Not taken")
+	s.wantWords(adminID, "/groups/2", "Starts at 13:00", "Citra Due later", "1 due later")
 	s.wantWords(adminID, "/desk/inside", "!Citra")
 
 	s.setClock(monday, "13:05")

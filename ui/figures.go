@@ -16,13 +16,13 @@ const (
 	NotYet   Code = "not_yet"
 	NoSchool Code = "no_school"
 	Unknown  Code = "not_taken" // neither a teacher nor the gate has shown whether the person has come
-	Later    Code = "later"     // would be NotYet, but the session has not opened; only figures and cells have it
+	Later    Code = "later"     // would be NotYet, but the session has not opened; only today's lists have it
 	Skipped  Code = "skipped"   // in a lesson: missing, although at school
 )
 
 var letters = map[Code]string{
 	Present: "H", Late: "T", Sick: "S", Excused: "I", OnDuty: "D", Absent: "A", Unknown: "?", NotYet: "–",
-	Skipped: "B",
+	Later: "–", Skipped: "B",
 }
 
 // Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.

@@ -102,7 +102,7 @@ func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 		list := ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name}
 		for _, m := range roll.Members {
 			row := uiMember(b.tx, m.Name, m.Mark)
-			row.Code = codeOf(m.Mark)
+			row.Code = partOf(m)
 			if row.Contact, err = b.contact(m, roll.Group.Name); err != nil {
 				return nil, err
 			}

@@ -282,11 +282,20 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 
 // rollOrder has those first for whom a teacher has something to do.
 var rollOrder = []ui.Code{
-	ui.Absent, ui.Unknown, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.NoSchool,
+	ui.Absent, ui.Unknown, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.Later, ui.NoSchool,
 }
 
 func byUrgency(a, b ui.Member) int {
 	return slices.Index(rollOrder, a.Code) - slices.Index(rollOrder, b.Code)
+}
+
+// uiToday returns a member of today's lists, with the code under which the figures count them.
+func uiToday(tx *access.Scope, m register.Member) ui.Member {
+	member := uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
+	if partOf(m) == ui.Later {
+		member.Code = ui.Later
+	}
+	return member
 }
 
 // uiMember returns a mark as the pages show it. A school whose pupils do not check out misses no check-out.

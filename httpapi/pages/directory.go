@@ -126,7 +126,7 @@ func addToday(tx *access.Scope, rows []ui.PersonRow) error {
 		return err
 	}
 	for _, m := range members {
-		rows[slices.Index(ids, m.ID)].Today = uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
+		rows[slices.Index(ids, m.ID)].Today = uiToday(tx, m)
 	}
 	return nil
 }

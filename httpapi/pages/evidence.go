@@ -182,7 +182,7 @@ func (s *Site) readSkipping(tx *access.Scope) (atRollCall, lost []ui.Doubt, err 
 		if m.Flags&attendance.NotInClass == 0 && !m.IsDoubtful() {
 			continue
 		}
-		member := uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
+		member := uiToday(tx, *m)
 		if member.Evidence, err = evidenceAt(tx.ReadTx, m.Arrival); err != nil {
 			return nil, nil, err
 		}

@@ -51,7 +51,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	zone := site(b.tx.Params().Zone)
 	day, number := m.Session.Day, m.Session.Number
 	p = ui.Pupil{
-		Member: uiMember(b.tx, m.Name, m.Lessons.Flag(m.Mark)), Queued: zone.local(b.queued[m.ID].At),
+		Member: uiToday(b.tx, m), Queued: zone.local(b.queued[m.ID].At),
 		Subject: ui.Subject{User: m.ID, Date: day.String(), Back: b.back},
 	}
 	if p.Evidence, err = evidenceAt(b.tx.ReadTx, m.Arrival); err != nil {
@@ -94,7 +94,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	}
 	if len(p.Leave) > 0 { // the notes say more than those flags
 		m.Flags &^= attendance.OnLeave | attendance.WasSentHome
-		p.Flags = uiMember(b.tx, m.Name, m.Lessons.Flag(m.Mark)).Flags
+		p.Flags = uiToday(b.tx, m).Flags
 	}
 	p.MayReturn = m.IsAwaited(b.queued[m.ID]) && b.tx.NeedNow(m.ID) == nil
 	return p, nil
