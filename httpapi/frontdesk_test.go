@@ -218,3 +218,23 @@ func TestFrontDeskListsAllWhomItCountsAsNotHereYet(t *testing.T) {
 		wantAbsent(t, s.page(adminID, path), "/desk/report#not_yet")
 	}
 }
+
+func TestArrivalOfAPupilWhoStaysAbsentStoresNoReason(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "07:20")
+	s.must(adminID, "POST /corrections", `{"user_id":5,"date":"2026-11-23","code":"absent","reason":"x"}`)
+	s.wantWords(adminID, citrasSlip+"/sheet", "corrected to absent", "Record arrival", "!Traffic")
+
+	// Both forms were opened before the correction.
+	for _, form := range []struct{ path, want string }{
+		{citrasArrival, "The check-in is recorded. The reason is not saved"}, {citrasSlip, "The reason is not saved"},
+	} {
+		sent := s.form(adminID, form.path, "reason=Rain&then=print&return=/desk", http.StatusSeeOther)
+		s.wantWords(adminID, sent.Header.Get("Location"), form.want)
+	}
+	notes, records := s.must(adminID, "GET /notes", ""), s.must(adminID, "GET /attendances?user_id=5", "")
+	if len(ids(notes, "id")) != 0 || len(ids(records, "id")) != 1 || s.letters("user_id=5") != "absent corrected" {
+		t.Errorf("notes %s, records %s, letter %s", notes.body, records.body, s.letters("user_id=5"))
+	}
+}

@@ -20,6 +20,8 @@ type LateSlip struct {
 
 	Arrives bool   // the pupil is missing, and the form records an arrival at about Member.In
 	Missing *Pupil // the row of that pupil
+
+	IsCorrected bool // the pupil's letter stays after the arrival
 }
 
 // Reasons returns the usual reasons. Each selects the text latereason.REASON.

@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
@@ -66,7 +67,8 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 	d.Arrives, d.In = true, site(zone).local(tx.Now())
 	note := facts.LateNote(p.facts, m.ID, p.day, m.Session.Number)
 	d.Reason = note.Text
-	d.May = tx.Now() >= zone.At(p.day, m.Session.LateFrom()) && facts.MayChange(tx, nil, note)
+	d.IsCorrected = m.HasCorrectedLetter
+	d.May = !d.IsCorrected && tx.Now() >= zone.At(p.day, m.Session.LateFrom()) && facts.MayChange(tx, nil, note)
 	row, err := b.deskRow(m, p.class)
 	if err != nil {
 		return err
@@ -138,6 +140,18 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 	if in.lateReason() == "" && in.text("then") != "print" {
 		return in.orReturn("checked_in", done(dayPath, "checked_in")), nil
 	}
+
+	// A corrected letter stays. The reason must not go to another session of the day instead.
+	var members []register.Member
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
+		members, err = register.ReadMembers(tx, []uint64{user})
+		return err
+	}); err != nil {
+		return nil, err
+	}
+	if !slices.ContainsFunc(members, register.Member.IsLate) {
+		return in.orReturn("checked_in_not_late", done(dayPath, "checked_in_not_late")), nil
+	}
 	return setLateReason(r, in, d)
 }
 
@@ -151,6 +165,9 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 		return err
 	}); err != nil {
 		return nil, err
+	}
+	if note.Session == 0 { // The letter has changed since the form was opened.
+		return in.orReturn("not_late", done(dayPath, "not_late")), nil
 	}
 
 	then := in.orReturn("changed", done(dayPath+"/slip", "changed"))
