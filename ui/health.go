@@ -12,10 +12,20 @@ type Warning struct {
 	Href   string // "" on the page of the remedy itself
 	Values []any  // of warning.KEY
 	Grave  bool   // red instead of amber
+
+	NamesCards bool // in a further sentence, after a restore in a school with a gate
 }
 
 // Text returns the fact.
-func (w Warning) Text(lang Lang) string { return lang.Text("warning."+w.Key, w.written(lang)...) }
+func (w Warning) Text(lang Lang) string { return fill(w.pattern(lang), w.written(lang)) }
+
+// pattern returns the fact without its values.
+func (w Warning) pattern(lang Lang) string {
+	if w.NamesCards {
+		return lang.Text("warning."+w.Key) + " " + lang.Text("restored.cards")
+	}
+	return lang.Text("warning." + w.Key)
+}
 
 // written returns the values, with times as dates.
 func (w Warning) written(lang Lang) []any {

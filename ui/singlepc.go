@@ -37,7 +37,7 @@ type Sentences struct{ First, Rest string }
 
 // Sentences returns the fact in two parts. A full stop within a value, as in "Gate no. 2", ends no sentence.
 func (w Warning) Sentences(lang Lang) Sentences {
-	first, rest, _ := strings.Cut(lang.Text("warning."+w.Key), ". ")
+	first, rest, _ := strings.Cut(w.pattern(lang), ". ")
 	values := w.written(lang)
 	return Sentences{First: fill(strings.TrimSuffix(first, "."), values), Rest: fill(rest, values)}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -88,16 +89,17 @@ func (s *Site) findings(r *auth.Request) health.Verdict {
 
 // warnings returns findings as pages show them. Without a readable state their dates are in UTC.
 func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning) {
-	zone := utc
+	zone, hasGate := utc, true
 	if len(v) > 0 {
 		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
-			zone = site(tx.Params().Zone)
+			zone, hasGate = site(tx.Params().Zone), settings.Gate.IsOn(tx)
 			return nil
 		})
 	}
 
 	for _, f := range v {
 		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], clusterPath), Grave: f.Level >= health.Grave}
+		w.NamesCards = f.Key == "restored" && hasGate
 		for _, value := range f.Values {
 			if t, isTime := value.(attendance.Millis); isTime {
 				value = zone.local(t)
