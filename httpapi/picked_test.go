@@ -108,6 +108,24 @@ func TestMoveNamesThoseWhosePlansItCancels(t *testing.T) {
 	}
 }
 
+func TestMoveOfOnePupilNamesThePlansThatItCancels(t *testing.T) {
+	t.Parallel()
+	for to, want := range map[uint64]string{3: "XI-1 · from 30 Nov 2026", 0: "Last day at school: 29 Nov 2026"} {
+		s := newSchool(t)
+		s.must(adminID, "POST /groups", `{"name":"XI-1","kind":"class"}`)
+		on, err := attendance.ParseDay("2026-11-30")
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.node.setUp(t, attendance.Promote{From: 1, To: to, On: on})
+
+		page := s.posted("/admin/people/3/class", "class=2&on="+tuesday, http.StatusOK)
+		wantParts(t, wordsOf(page), "has cancelled these plans", want, "X-2 pupil · from 24 Nov 2026")
+		s.wantPupilsOn(2, "2026-11-30", aniID, citraID)
+		s.wantDone(s.postForm(adminID, "/admin/people/5/class", "class=3&on="+tuesday), "/admin/people/5", "changed")
+	}
+}
+
 func TestInvalidSelectionsChangeNothing(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

@@ -148,6 +148,14 @@ type PersonPage struct {
 	Classes          []AdminGroup
 	Class, On        string // values in the form that moves a pupil
 	Month            string // URL of the person's present month
+
+	Cancelled *Plans // by the move that was just made; nil for none
+}
+
+// Plans are the later classes of a pupil, and their last day at school.
+type Plans struct {
+	Classes []Membership
+	LastDay time.Time // zero for none
 }
 
 // Membership is a period of a person in a group.

@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 	"fmt"
+	"net/http"
 	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -291,7 +292,7 @@ func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error)
 	return done(userPath(id), "password_set"), err
 }
 
-// moveUser moves a pupil to a class from a day on.
+// moveUser moves a pupil to a class from a day on. If that cancels plans, the response names them.
 func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "class"
 	d.Class, d.On = in.text("class"), in.text("on")
@@ -304,5 +305,17 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	if err := cmp.Or(err, in.Done()); err != nil {
 		return nil, err
 	}
-	return done(userPath(id), "changed"), people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)
+
+	cancelled, err := people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)
+	if err != nil || cancelled.IsEmpty() {
+		return done(userPath(id), "changed"), err
+	}
+	*d = ui.PersonPage{Cancelled: new(ui.Plans)}
+	for _, m := range cancelled.Classes {
+		d.Cancelled.Classes = append(d.Cancelled.Classes, uiMembership(m))
+	}
+	if cancelled.LastDay != 0 {
+		d.Cancelled.LastDay = cancelled.LastDay.Time()
+	}
+	return stay(http.StatusOK), nil
 }

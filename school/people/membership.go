@@ -100,11 +100,6 @@ func Join(ctx context.Context, c *access.Caller, key string, b attendance.Join) 
 	return err
 }
 
-// MoveToClass makes a user a member of a class from a day on.
-func MoveToClass(ctx context.Context, c *access.Caller, key string, user, class uint64, on attendance.Day) error {
-	return Join(ctx, c, key, attendance.Join{GroupID: class, Users: []uint64{user}, Period: on.Onwards()})
-}
-
 // RemoveFromStart removes members from a group as if their present or planned stay had never begun. Closed months keep
 // their members: a stay from 4 January ends on 31 January if January is closed. kept reports such a stay.
 func RemoveFromStart(ctx context.Context, c *access.Caller, key string, group uint64, users []uint64) (bool, error) {

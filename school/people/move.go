@@ -64,26 +64,54 @@ func (m Move) plan(s *access.Scope) (will Moved, err error) {
 
 	will.Skipped = picked.Skipped
 	for _, u := range picked.Users {
-		all, err := Memberships(s.ReadTx, u.ID)
+		stays, err := staysOf(s.ReadTx, u.ID)
 		if err != nil {
 			return will, err
 		}
-		will.add(u, slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() || m.Archived }))
+		will.add(u, stays)
 	}
 	return will, nil
 }
 
-// add records what the move does to a pupil. stays are the pupil's classes, the latest first.
+// staysOf returns the classes of a pupil, the latest first.
+func staysOf(tx *store.ReadTx, user uint64) ([]Membership, error) {
+	all, err := Memberships(tx, user)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() || m.Archived }), nil
+}
+
+// Plans are what a move cancels for a pupil.
+type Plans struct {
+	Classes []Membership   // that begin after the move
+	LastDay attendance.Day // at school; 0 for none
+}
+
+// IsEmpty reports whether the move cancels nothing.
+func (p Plans) IsEmpty() bool { return len(p.Classes) == 0 && p.LastDay == 0 }
+
+// plansAfter returns what a move to a class cancels after a day. stays are from staysOf.
+func plansAfter(stays []Membership, class uint64, day attendance.Day) (p Plans) {
+	for _, s := range slices.Backward(stays) {
+		if s.ID != class && s.Since > day {
+			p.Classes = append(p.Classes, s)
+		}
+	}
+	if len(stays) > 0 && stays[0].Until > day && stays[0].Until != attendance.Forever {
+		p.LastDay = stays[0].Until - 1
+	}
+	return p
+}
+
+// add records what the move does to a pupil. stays are from staysOf.
 func (m *Moved) add(u attendance.User, stays []Membership) {
 	if slices.ContainsFunc(stays, func(s Membership) bool { return s.ID == m.Class.ID && s.Has(m.On) }) {
 		m.Skipped = append(m.Skipped, Skipped{u, IsInClass})
 		return
 	}
 	m.Users = append(m.Users, u)
-
-	movesOn := slices.ContainsFunc(stays, func(s Membership) bool { return s.ID != m.Class.ID && s.Since > m.On })
-	leaves := len(stays) > 0 && stays[0].Until > m.On && stays[0].Until != attendance.Forever
-	if movesOn || leaves {
+	if !plansAfter(stays, m.Class.ID, m.On).IsEmpty() {
 		m.Unplanned = append(m.Unplanned, u)
 	}
 }
@@ -116,4 +144,22 @@ func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (move
 		return err
 	})
 	return moved, err
+}
+
+// MoveToClass makes a user a member of a class from a day on, which may be in the past. It returns the plans that this
+// has cancelled.
+func MoveToClass(
+	ctx context.Context, c *access.Caller, key string, user, class uint64, on attendance.Day,
+) (cancelled Plans, err error) {
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		stays, err := staysOf(s.ReadTx, user)
+		if err != nil {
+			return err
+		}
+		cancelled = plansAfter(stays, class, max(on, s.Today()))
+		return nil
+	}); err != nil {
+		return Plans{}, problem.NotDone(key, err)
+	}
+	return cancelled, Join(ctx, c, key, attendance.Join{GroupID: class, Users: []uint64{user}, Period: on.Onwards()})
 }
