@@ -42,7 +42,11 @@ func (s Session) check() error {
 	return errors.Join(need("user id", s.UserID), CheckText("device", s.Device, MaxName))
 }
 
-// ListSession adds a session to the list of its user, unless it has ended.
+// ExtensionLevel is the lowest command level at which a session can be extended.
+const ExtensionLevel = 16
+
+// ListSession adds a session to the list of its user, unless it has ended. From ExtensionLevel on, a later expiry
+// extends a stored session, and an ended one stays ended for that long.
 type ListSession Session
 
 // EndSession ends one session, listed or not.

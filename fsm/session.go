@@ -15,11 +15,17 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 		return attendance.UnknownUser, err
 	}
 	// The sign-out may have been decided first.
-	if _, stored, err := found(a.Session(b.UserID, b.ID)); stored || err != nil {
+	stored, isStored, err := found(a.Session(b.UserID, b.ID))
+	if err != nil || isStored && !a.isExtension(attendance.Session(b), stored.Session) {
 		return attendance.NoReason, err
 	}
-	_, err = a.saveSession(u, store.Session{Session: attendance.Session(b)})
+	_, err = a.saveSession(u, store.Session{Session: attendance.Session(b), Ended: stored.Ended})
 	return attendance.NoReason, err
+}
+
+// isExtension reports whether one token of a session lasts longer than another.
+func (a *applier) isExtension(s, of attendance.Session) bool {
+	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }
 
 func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error) {
@@ -30,7 +36,17 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 	case !ok:
 		return a.refuse(attendance.UnknownUser, b.UserID)
 	}
-	ended, err := a.saveSession(u, store.Session{Session: attendance.Session(b), Ended: true})
+
+	// The sign-out may have come with an earlier token. The row must outlast the latest one.
+	session := attendance.Session(b)
+	stored, _, err := found(a.Session(b.UserID, b.ID))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if a.isExtension(stored.Session, session) {
+		session = stored.Session
+	}
+	ended, err := a.saveSession(u, store.Session{Session: session, Ended: true})
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err

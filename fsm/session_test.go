@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -96,5 +97,29 @@ func TestPasswordFromAnotherUserIsTemporary(t *testing.T) {
 				t.Errorf("step %d: temporary is %v", i, got)
 			}
 		})
+	}
+}
+
+func TestEndedSessionIsStoredUntilItsExtensionExpires(t *testing.T) {
+	for _, isEndedFirst := range []bool{false, true} {
+		c := newClient(t)
+		c.raise(attendance.ExtensionLevel)
+		c.done(person(0, "ani@x", student, true))
+		first := c.session(1)
+		c.done(attendance.ListSession(first))
+		c.now += 20 * attendance.DayMillis
+		steps := []attendance.Body{attendance.ListSession(c.session(1)), attendance.EndSession(first)}
+		if isEndedFirst {
+			slices.Reverse(steps)
+		}
+		for _, step := range steps {
+			c.done(step)
+		}
+
+		c.now = first.Expires + 2*sessionMargin
+		c.done(attendance.ListSession(c.session(2)))
+		if listed, ended := c.sessions(); len(listed) != 1 || len(ended) != 1 {
+			t.Errorf("ended before the extension: %t; listed %v, ended %v", isEndedFirst, listed, ended)
+		}
 	}
 }

@@ -265,3 +265,43 @@ func TestDailyUserStaysSignedIn(t *testing.T) {
 		})
 	}
 }
+
+func TestEndingASessionEndsAllItsTokens(t *testing.T) {
+	t.Parallel()
+	const day = 24 * time.Hour
+	for _, by := range []string{"the old token", "the new token", "an administrator"} {
+		t.Run(by, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t)
+			w.node.set(func(n *fakeNode) { n.listSessions = true })
+			start, old := w.clock.Now(), w.tokenOf(aniID)
+			w.awaitSessions(t, 1)
+			w.clock.Set(start.Add(16 * day))
+			delete(w.token, adminID)
+			cookies := w.do(0, "GET", "/", "", "Cookie", "hadir_session="+old).Cookies()
+			if len(cookies) != 1 || cookies[0].Value == old || !w.isValid(cookies[0].Value) {
+				t.Fatalf("the session is not extended: %v", cookies)
+			}
+			extended := cookies[0].Value
+			listed, _ := w.awaitSessions(t, 1)[0].(map[string]any)
+
+			path := fmt.Sprint("/api/v1/users/3/sessions/", listed["id"])
+			token := map[string]string{
+				"the old token": old, "the new token": extended, "an administrator": w.tokenOf(adminID),
+			}[by]
+			w.want(w.do(0, "DELETE", path, "", "Authorization", "Bearer "+token), http.StatusNoContent, "")
+			if w.isValid(old) || w.isValid(extended) {
+				t.Errorf("the old token is valid: %t; the new one: %t", w.isValid(old), w.isValid(extended))
+			}
+
+			// A sign-in deletes the rows that have expired.
+			w.clock.Set(start.Add(40 * day))
+			delete(w.token, adminID)
+			w.signIn(emails[aniID], testPassword)
+			w.awaitSessions(t, 1)
+			if w.isValid(extended) {
+				t.Error("the new token is valid again")
+			}
+		})
+	}
+}

@@ -91,7 +91,6 @@ type account struct {
 	guessable bool            // the password of the request
 	refused   bool            // it counts as wrong for that reason
 	exposed   bool            // see home.MayBeStranger
-	extended  bool            // the request has a session in place of the password
 	secret    attendance.Secret
 	global    uint64 // epoch of all sessions
 }

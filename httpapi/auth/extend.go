@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 )
 
@@ -16,8 +15,8 @@ const (
 	extendBudget = time.Second
 )
 
-// Extend starts a new session in a browser whose session nears its end, so that a daily user stays signed in. The
-// earlier one runs out by itself, because the response may be lost.
+// Extend stores a new token in a browser whose session nears its end, so that a daily user stays signed in. The
+// earlier token runs out by itself, because the response may be lost.
 //
 // Sessions of administrators are not extended, nor are those whose password has to be changed or was never checked.
 func (a *Authenticator) Extend(r *Request) error {
@@ -25,23 +24,16 @@ func (a *Authenticator) Extend(r *Request) error {
 	if isBearer || !r.HasSession() || r.User.Role == attendance.Admin || r.HasTemporaryPassword || r.MayBeGuessed() {
 		return nil
 	}
-	if r.Expires.Time().Sub(r.Began) > extendWithin {
+	if r.Expires.Time().Sub(r.Began) > extendWithin || !a.admitToQueue(r.User.ID, attendance.OpListSession) {
 		return nil
 	}
 
 	ctx, cancel := context.WithTimeout(r.Context(), extendBudget)
 	defer cancel()
-	// The epochs are the old session's, so that a change of the password in this moment ends the new one, too.
-	acc := account{user: r.User, global: r.Claims().Global, extended: true}
-	acc.user.SessionEpoch = r.Claims().Epoch
-	// A strong read checks the session again. This node may not know yet that it has been ended.
-	_, err := r.Caller.Read(ctx, cluster.Read{Consistency: cluster.Strong}, func(tx *access.Scope) (err error) {
-		acc.secret, err = access.SessionSecret(tx.ReadTx)
-		return err
-	})
-	if err != nil {
+	token, err := r.Caller.Extend(ctx, deviceName(r.HTTP.UserAgent()))
+	if err != nil || token == "" {
 		return err
 	}
-	_, err = a.startSession(r.Request, acc)
-	return err
+	setCookie(r.Request, cookieName, token, "/", access.SessionLife(r.User))
+	return nil
 }

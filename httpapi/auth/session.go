@@ -128,9 +128,7 @@ func (a *Authenticator) startSession(r *web.Request, acc account) (Session, erro
 	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
 	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
-	if !acc.extended { // A copied session must not ease the guessing of the password.
-		setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
-	}
+	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)
 	if a.admitToQueue(c.User, attendance.OpListSession) {
 		listed := c.Session()
 		listed.Device = deviceName(r.HTTP.UserAgent())
