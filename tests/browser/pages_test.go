@@ -151,6 +151,32 @@ func TestPagesAreAccessible(t *testing.T) {
 	checkAllPages(t, "en")
 }
 
+func TestHeaderAndBarHaveTwoRowsOnASmallPhone(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newTab(t, newDevice(t, b, smallPhone), demo.Client.Base)
+	p.signIn(demo.account(t, "admin"))
+	wantTwoRows := func(controls string) {
+		t.Helper()
+		const middles = `[...document.querySelectorAll(%q)].map((el) => el.getBoundingClientRect())
+			.filter((box) => box.width > 0).map((box) => Math.round(box.top + box.height / 2))`
+		rows := value[[]int](p, fmt.Sprintf(middles, controls))
+		slices.Sort(rows)
+		if rows = slices.CompactFunc(rows, func(a, b int) bool { return max(a-b, b-a) < 20 }); len(rows) != 2 {
+			t.Errorf("%s: the rows are at %v, want two", controls, rows)
+		}
+	}
+
+	for _, language := range []string{"id", "en"} {
+		p.open("/records?lang=" + language)
+		wantTwoRows("header a")
+		p.open("/admin/people")
+		p.await("document.querySelector('#listing.scripted')")
+		p.click("tbody .tick input")
+		wantTwoRows(".chosen button")
+	}
+}
+
 func TestPagesAreAccessibleInIndonesian(t *testing.T) {
 	slots.SkipUnlessLong(t)
 	t.Parallel()
