@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/school/site/hosting"
 )
 
 // site sends the demo's own pages. The demo and its nodes are one program, so they have the same assets.
@@ -17,7 +18,7 @@ type site struct {
 }
 
 func newSite(log *slog.Logger) (*site, error) {
-	plain, err := pages.NewPlain()
+	plain, err := pages.NewPlain(hosting.Hosting{})
 	config := web.Config{Node: "demo", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: headerLimit}
 	return &site{web: config, pages: plain}, err
 }

@@ -185,10 +185,12 @@ func New(c Config) (*API, error) {
 	c.Metrics.Watch(c.Node)
 	c.Metrics.WatchExports(c.Exports)
 	node := access.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget, Incomplete: c.Incomplete}
+	node.Hosting = c.Hosting
 	a := &API{
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},
 	}
+	a.web.Hosting = c.Hosting
 	a.share, a.turns = auth.NewShare(), auth.NewTurns(max(1, runtime.GOMAXPROCS(0)/2), c.Clock)
 	a.devices = activity.OpenDevices(c.Node, c.Log, c.DevicesFile)
 	var err error
@@ -255,13 +257,17 @@ func New(c Config) (*API, error) {
 		return nil, err
 	}
 	a.router = newRouter(a.Routes())
-	a.iclock = newRouter(zkteco.Handlers{Machines: uploads, Devices: a.devices}.Routes())
+	if !c.Hosting.IsOn() || c.Hosting.HasMachines {
+		a.iclock = newRouter(zkteco.Handlers{Machines: uploads, Devices: a.devices}.Routes())
+	}
 	return a, nil
 }
 
-// Routes returns the route table: those of the JSON API, the pages and the check of the public address.
+// Routes returns the route table: those of the JSON API, the pages and the check of the public address. A hosted
+// school lacks those about the machine.
 func (a *API) Routes() []auth.Route {
-	return slices.Concat(a.rest.Routes(), a.pages.Routes(), selfcheck.Routes(a.home))
+	table := slices.Concat(a.rest.Routes(), a.pages.Routes(), auth.AboutMachine(selfcheck.Routes(a.home)))
+	return slices.DeleteFunc(table, func(r auth.Route) bool { return r.OfMachine && a.Hosting.IsOn() })
 }
 
 // Close ends the stream: clients are told to connect to another node (4001). It waits until

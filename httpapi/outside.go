@@ -31,7 +31,7 @@ func (a *API) handleOutside(r *auth.Request) error {
 
 	err := a.share.Do(r.Request, func() error {
 		_, err := a.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-			r.Home, err = home.Read(tx)
+			r.Home, err = home.Stored(tx)
 			return err
 		})
 		if err != nil {

@@ -35,6 +35,7 @@ func TestRollSpeaksForItsTeacher(t *testing.T) {
 		"after hours":      {func(s school) { s.setClock(monday, "15:00"); take(s) }, present},
 		"in the evening":   {func(s school) { s.setClock(monday, "19:00"); take(s) }, unknown},
 		"from outside":     {fromHome, unknown},
+		"hosted":           {func(s school) { take(school{s.hosted(smp1)}) }, unknown},
 		"outside, then in": {func(s school) { fromHome(s); take(s) }, present},
 		"ill in bed":       {func(s school) { s.must(adminID, "POST /notes", sick); fromHome(s) }, "S||||||Sick"},
 		"an earlier day":   {func(s school) { s.openRoll(sariID, rollOfFriday).all().save() }, absent},

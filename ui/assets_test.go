@@ -26,7 +26,7 @@ func eachTemplate(t *testing.T, do func(name, source string)) {
 
 func mustLoad(t *testing.T, isBundled bool) *Pages {
 	t.Helper()
-	p, err := newPages(isBundled)
+	p, err := newPages(isBundled, false)
 	if err != nil {
 		t.Fatal(err)
 	}

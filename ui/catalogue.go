@@ -23,6 +23,9 @@ var catalogues, errCatalogues = readCatalogues(indonesianFile, englishFile)
 // mistakePrefix begins the keys that translate a Reason. English has none, because a Reason has its English text.
 const mistakePrefix = "mistake."
 
+// hostedPrefix begins the keys of the texts that replace others at a hosted school.
+const hostedPrefix = "hosted."
+
 // catalogue has the texts of one language by key. {0}, {1} and so on stand for values, in templates and in scripts.
 type catalogue map[string]string
 

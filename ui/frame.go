@@ -18,6 +18,7 @@ type Frame struct {
 	Now    time.Time // in the site's time zone; zero if that is unknown
 
 	Letterhead    Letterhead
+	Operator      string    // whom a hosted school calls
 	IsOutside     bool      // the page has come through a tunnel
 	OnlyGuardians bool      // likewise, and the first page and the guide are closed there
 	IsCopy        bool      // the school is a restored copy, which sends nothing

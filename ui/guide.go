@@ -162,3 +162,10 @@ func helpFor(template string) string {
 	}
 	return path.Join(guide.Path, section)
 }
+
+// hostedHelp explains the hostedPages to a hosted school, in the place of their sections.
+const hostedHelp = guide.Path + "/hosted"
+
+var hostedPages = []string{
+	"Setup", "SetupLocked", "SetupNew", "SetupRestore", "SetupDone", "Restored", "Backups", "RecoverySheet", "Queue",
+}

@@ -4,6 +4,9 @@ import "time"
 
 // Machines are the attendance machines on the page of the devices.
 type Machines struct {
+	// A hosted school has one of these: the name that its machines call, or whom to ask for that.
+	Host, Operator string
+
 	Known      []Machine
 	Unknown    []Contact // the latest first
 	SharedPINs [][]PINHolder

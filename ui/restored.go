@@ -12,6 +12,7 @@ type Restored struct {
 	IsOpen       bool // the tasks are not finished
 	NoGate       bool
 	HasAuthority bool
+	IsHosted     bool
 	Until        time.Time // of the backup's last change; zero unless the setup has restored it
 }
 
@@ -32,6 +33,11 @@ func (r Restored) Tasks() []RestoredTask {
 		{"people", "groups", "/admin/groups"},
 		{"cards", "cards", "/admin/cards"},
 		{"programs", "export", "/admin/export"},
+	}
+	if r.IsHosted {
+		all[0] = RestoredTask{"old", "guide", "/guide/hosted"}
+		all[1] = RestoredTask{"area", "places", "/admin/places"}
+		all[len(all)-1] = RestoredTask{"programs", "tokens", "/admin/tokens?scope=api"}
 	}
 	return slices.DeleteFunc(all, func(t RestoredTask) bool {
 		return r.NoGate && t.Key == "cards" || !r.HasAuthority && t.Key == "authority"

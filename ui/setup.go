@@ -18,8 +18,8 @@ type Starting struct{}
 
 // SetupObstacle is why a valid form has not ended the setup.
 type SetupObstacle struct {
-	Kind   string // port, space or other
-	Detail any    // the address, the MiB that are needed, or the error
+	Kind   string // port, space, other, or operator for all of them at a hosted school
+	Detail any    // the address, the MiB that are needed, the error, or whom to call
 }
 
 // SetupNew is the form for a new school.

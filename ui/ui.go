@@ -25,20 +25,24 @@ type Pages struct {
 	templates map[Lang]func() (*template.Template, error)
 	assets    map[string]Asset  // by plain name, such as app.css
 	urls      map[string]string // of the assets, by plain name
+	isHosted  bool
 }
 
 // New parses the templates and loads the assets. It fails only for a faulty build.
-func New() (*Pages, error) { return newPages(HasScripts()) }
+func New() (*Pages, error) { return newPages(HasScripts(), false) }
+
+// NewHosted is New for a hosted school. Its templates show the text hosted.KEY in the place of KEY, if there is one.
+func NewHosted() (*Pages, error) { return newPages(HasScripts(), true) }
 
 // newPages returns the pages with the output of build.mjs, or as Go alone builds them.
-func newPages(isBundled bool) (*Pages, error) {
+func newPages(isBundled, isHosted bool) (*Pages, error) {
 	if errCatalogues != nil {
 		return nil, fmt.Errorf("ui: texts: %w", errCatalogues)
 	}
 
 	p := &Pages{
 		templates: make(map[Lang]func() (*template.Template, error)),
-		assets:    make(map[string]Asset), urls: make(map[string]string),
+		assets:    make(map[string]Asset), urls: make(map[string]string), isHosted: isHosted,
 	}
 	if err := p.loadAssets(isBundled); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
@@ -66,6 +70,9 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		if !known(key) {
 			return "", fmt.Errorf("no text %q", key)
 		}
+		if p.isHosted && known(hostedPrefix+key) {
+			key = hostedPrefix + key
+		}
 		return lang.Text(key, args...), nil
 	}
 	clock := func(t time.Time) string {
@@ -77,8 +84,9 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		return string(b), err
 	}
 	return template.FuncMap{
-		"t":     text,
-		"known": known,
+		"t":      text,
+		"known":  known,
+		"hosted": func() bool { return p.isHosted },
 		// count returns the text of a number. For 1 it uses the key with ".one", if there is one.
 		"count": func(key string, n any) (string, error) {
 			if fmt.Sprint(n) == "1" && known(key+".one") {
@@ -225,8 +233,13 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("ui: templates: %w", err)
 	}
+	v := view{Frame: f, Page: data, Help: helpFor(name)}
+	if p.isHosted && slices.Contains(hostedPages, name) {
+		v.Help = hostedHelp
+	}
+
 	var b bytes.Buffer
-	if err := t.ExecuteTemplate(&b, name, view{Frame: f, Page: data, Help: helpFor(name)}); err != nil {
+	if err := t.ExecuteTemplate(&b, name, v); err != nil {
 		return nil, fmt.Errorf("ui: %s: %w", name, err)
 	}
 	return b.Bytes(), nil

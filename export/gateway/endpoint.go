@@ -25,6 +25,9 @@ type Endpoint struct {
 	Token string `json:"token"`
 	// Private allows an address of this machine or of a private network.
 	Private bool `json:"private"`
+	// IsHosted means that the machine is not the school's. Without Private, its public addresses are refused, too. An
+	// error reveals nothing about its network.
+	IsHosted bool `json:"-"`
 
 	// NeedsSign is true if the request was entered on the page, where a person can confirm a trial. It is false for one
 	// from the API or from 0.4.0.

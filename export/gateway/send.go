@@ -48,25 +48,35 @@ func (e Endpoint) post(ctx context.Context, m Message) (none answer, failure *Er
 	var connected atomic.Bool
 	trace := &httptrace.ClientTrace{GotConn: func(httptrace.GotConnInfo) { connected.Store(true) }}
 
-	reach := outbound.Public
-	if e.Private {
-		reach = outbound.Nearby
-	}
-	resp, err := outbound.NewClient(reach, Timeout).Do(r.WithContext(httptrace.WithClientTrace(ctx, trace)))
+	resp, err := outbound.NewClient(e.reach(), Timeout).Do(r.WithContext(httptrace.WithClientTrace(ctx, trace)))
 	if err != nil {
-		return none, transportError(outbound.WithoutURL(err), connected.Load())
+		return none, e.transportError(outbound.WithoutURL(err), connected.Load())
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(resp.Body, outbound.MaxAnswer))
 	if err != nil && resp.StatusCode/100 == 2 { // the body may have had a refusal
-		return none, transportError(err, true)
+		return none, e.transportError(err, true)
 	}
 	return readAnswer(resp, body, m), nil
 }
 
+func (e Endpoint) reach() outbound.Reach {
+	switch {
+	case e.Private:
+		return outbound.Nearby
+	case e.IsHosted:
+		return outbound.Elsewhere
+	}
+	return outbound.Public
+}
+
 // transportError returns the error of an attempt without a whole response.
-func transportError(err error, connected bool) *Error {
-	failure := &Error{Class: ErrUnavailable, Fault: Unreachable, Detail: err.Error()}
+func (e Endpoint) transportError(err error, connected bool) *Error {
+	failure := &Error{Class: ErrUnavailable, Fault: Unreachable}
+	if !e.IsHosted { // It may name the machine's own address, or that of its name server.
+		failure.Detail = err.Error()
+	}
+
 	_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 	switch {
 	case connected:

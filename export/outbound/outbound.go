@@ -32,6 +32,21 @@ func Public(ip netip.Addr) bool {
 	return ip.IsGlobalUnicast() && !ip.IsPrivate() && !slices.ContainsFunc(reserved, contains)
 }
 
+// Elsewhere reports whether an address belongs to the internet, and to another machine. A connection to the machine's
+// own public address would pass no firewall.
+func Elsewhere(ip netip.Addr) bool { return Public(ip) && !isOwn(ip) }
+
+// isOwn reports whether this machine has an address. Only then can a socket be bound to it. Listing the interfaces
+// would need a kind of socket that a confined service lacks.
+func isOwn(ip netip.Addr) bool {
+	conn, err := net.ListenUDP("udp", net.UDPAddrFromAddrPort(netip.AddrPortFrom(ip, 0)))
+	if err != nil {
+		return false
+	}
+	defer conn.Close()
+	return true
+}
+
 // Nearby reports whether an address is public, of this machine or of a private network. It excludes the link-local
 // addresses, at which a cloud serves the credentials of a machine.
 func Nearby(ip netip.Addr) bool { return ip.IsGlobalUnicast() || ip.IsLoopback() }

@@ -1,6 +1,9 @@
 package outbound
 
-import "testing"
+import (
+	"net/netip"
+	"testing"
+)
 
 func TestReachAdmitsOnlyItsAddresses(t *testing.T) {
 	for _, tc := range []struct {
@@ -22,6 +25,14 @@ func TestReachAdmitsOnlyItsAddresses(t *testing.T) {
 			if public != tc.public || nearby != tc.nearby {
 				t.Errorf("%s: public %v, nearby %v", address, public, nearby)
 			}
+		}
+	}
+}
+
+func TestOnlyAnAddressOfThisMachineIsOwn(t *testing.T) {
+	for address, want := range map[string]bool{"127.0.0.1": true, "203.0.113.7": false, "2001:db8::7": false} {
+		if got := isOwn(netip.MustParseAddr(address)); got != want {
+			t.Errorf("%s: %v", address, got)
 		}
 	}
 }

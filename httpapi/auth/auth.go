@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -106,24 +107,24 @@ func (a *Authenticator) readAccount(
 			return err
 		}
 		acc.global = tx.Meta().SessionEpoch
-		if acc.exposed, err = home.MayBeStranger(tx, r.IsOutside); err != nil {
+		if acc.exposed, err = home.MayBeStranger(tx, a.Hosting, r.IsOutside); err != nil {
 			return err
 		}
 		if acc.user, err = find(tx); err != nil {
 			return err
 		}
-		return acc.readPassword(tx, r, text)
+		return acc.readPassword(tx, a.Hosting, r, text)
 	})
 	return acc, err
 }
 
 // readPassword sets what concerns the password. A refused one gets no hash, so it fails and counts like a wrong one.
-func (acc *account) readPassword(tx *store.ReadTx, r *web.Request, text string) error {
+func (acc *account) readPassword(tx *store.ReadTx, h hosting.Hosting, r *web.Request, text string) error {
 	own, err := people.OwnNames(tx, acc.user)
 	if err != nil {
 		return err
 	}
-	refuses, err := home.RefusesGuessable(tx, r.IsOutside)
+	refuses, err := home.RefusesGuessable(tx, h, r.IsOutside)
 	if err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func admitsUser(r *web.Request, u attendance.User, hasTemporaryPassword bool) bo
 // MayBeStranger is home.MayBeStranger for the request. Without a readable state, every client may be one.
 func (r *Request) MayBeStranger() (mayBe bool) {
 	_, err := r.auth.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		mayBe, err = home.MayBeStranger(tx, r.IsOutside)
+		mayBe, err = home.MayBeStranger(tx, r.auth.Hosting, r.IsOutside)
 		return err
 	})
 	if err != nil {

@@ -3,6 +3,7 @@ package auth
 import (
 	"net/http"
 	"net/netip"
+	"slices"
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/web"
@@ -19,6 +20,8 @@ type Route struct {
 	OpenTo []netip.Prefix
 	// Outside is for whom the route is open at the outside listener.
 	Outside Opening
+	// OfMachine marks a route about the servers, their addresses, clocks or disks. A hosted school lacks it.
+	OfMachine bool
 	// Page marks a route for browsers. Its errors are pages.
 	Page bool
 	// Part marks a page that replaces a part of another one.
@@ -52,6 +55,21 @@ func (r Route) ForCheckIn() Route {
 func (r Route) ForSessions() Route {
 	r.SessionOnly = true
 	return r
+}
+
+// AboutMachine returns the route with OfMachine set.
+func (r Route) AboutMachine() Route {
+	r.OfMachine = true
+	return r
+}
+
+// AboutMachine returns the routes of some tables with OfMachine set.
+func AboutMachine(tables ...[]Route) []Route {
+	all := slices.Concat(tables...)
+	for i := range all {
+		all[i].OfMachine = true
+	}
+	return all
 }
 
 // WithBody returns the route with MaxBody set.

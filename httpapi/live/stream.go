@@ -81,6 +81,9 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	if r.IsOutside { // The servers are closed there. The other topics of the client go on.
 		topics = topics.Without(stream.Cluster)
 	}
+	if l.Hosting.IsOn() { // These describe the machine.
+		topics = topics.Without(stream.Cluster).Without(stream.Queue).Without(stream.Presence)
+	}
 	if topics.Has(stream.Attendance) && kind != access.Admin {
 		topics = topics.With(stream.Totals) // administrators see all events and can count
 	}
@@ -209,7 +212,7 @@ func checkWayIn(c *access.Caller, s *access.Scope) error {
 	if err := home.CheckSession(s.ReadTx, c); err != nil || !c.ThroughTunnel() {
 		return err
 	}
-	way, err := home.Read(s.ReadTx)
+	way, err := home.Read(s.ReadTx, s.Hosting())
 	if err == nil && !way.IsOpenToMembers() {
 		return access.ErrNoSession
 	}

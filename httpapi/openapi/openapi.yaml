@@ -31,6 +31,10 @@ info:
     forbidden, cross_origin, not_found, method_not_allowed, body_timeout, too_large, unsupported_type, rate_limited,
     internal, behind, no_leader, unknown_outcome, overloaded, not_ready, closing, upgrading, storage_unavailable,
     key_reused. Through a tunnel from outside, most operations respond with school_only.
+
+    A hosted school, which an operator runs, lacks the operations about its machine: /cluster, /restore, /queue,
+    /webhooks, /export, /presence and /metrics respond with not_found. Its /readyz has no lines about the checks, and
+    its cookie is __Host-hadir_session.
 servers: [{url: /, description: 'This node, or the load balancer in front of the cluster.'}]
 security: [{bearer: []}, {cookie: []}]
 tags:

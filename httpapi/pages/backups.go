@@ -25,8 +25,8 @@ func (s *Site) backupsRoutes() []auth.Route {
 		get(backupsPath, access.Admins, p.show),
 		part(backupsPath+"/servers", access.Admins, p.part("backupservers")),
 		post(backupsPath+"/now", access.Admins, p.form(s.backUp)),
-		post(backupsPath+"/nightly", access.Admins, p.form(s.setNightly)),
-		post(backupsPath+"/folder", access.Admins, p.form(s.chooseFolder)),
+		post(backupsPath+"/nightly", access.Admins, p.form(s.setNightly)).AboutMachine(),
+		post(backupsPath+"/folder", access.Admins, p.form(s.chooseFolder)).AboutMachine(),
 		post(backupsPath+"/file", access.Admins, p.form(s.downloadBackup)),
 		get(sheetPath, access.Admins, sheet.show),
 		post(sheetPath, access.Admins, sheet.form(withPassword(s.revealSheet))),
@@ -44,8 +44,22 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 		for _, report := range reports {
 			d.Servers = append(d.Servers, uiBackupServer(report, site(tx.Params().Zone)))
 		}
+		if s.Hosting.IsOn() {
+			dropMachine(d)
+		}
 		return err
 	})
+}
+
+// dropMachine removes the folders, the disks and the causes of faults, which are the operator's.
+func dropMachine(d *ui.Backups) {
+	d.OneDisk = false
+	for i, b := range d.Servers {
+		d.Servers[i] = ui.BackupServer{Name: b.Name, Silent: b.Silent, Running: b.Running, Good: b.Good, Files: b.Files}
+		if b.Fault != "" {
+			d.Servers[i].Fault = "other"
+		}
+	}
 }
 
 func uiBackupServer(r backup.Report, zone site) ui.BackupServer {
@@ -91,12 +105,15 @@ func (s *Site) setNightly(r *request, in *form, _ *ui.Backups) (next, error) {
 }
 
 // explainFault ends an action that has failed on the folder of a node. The page has a text for each backup.Fault.
-func explainFault(err error, d *ui.Backups) (next, error) {
+func (s *Site) explainFault(err error, d *ui.Backups) (next, error) {
 	fault, ok := errors.AsType[backup.Fault](err)
 	if !ok {
 		return nil, err
 	}
 	d.Refused = string(fault)
+	if s.Hosting.IsOn() && fault != backup.ErrNoFile {
+		d.Refused = "other"
+	}
 	return stay(http.StatusConflict), nil
 }
 
@@ -104,12 +121,12 @@ func (s *Site) chooseFolder(r *request, in *form, d *ui.Backups) (next, error) {
 	node, dir := in.text("node"), in.text("dir")
 	switch {
 	case !slices.Contains(s.nodeNames(""), node):
-		return explainFault(backup.ErrNoAnswer, d)
+		return s.explainFault(backup.ErrNoAnswer, d)
 	case dir == "" && !in.values.Has("default"):
-		return explainFault(backup.ErrFolder, d)
+		return s.explainFault(backup.ErrFolder, d)
 	}
 	if err := s.Backups.Choose(r.Context(), r.Caller, node, dir); err != nil {
-		return explainFault(err, d)
+		return s.explainFault(err, d)
 	}
 	return done(backupsPath, "backup_folder"), nil
 }
@@ -117,11 +134,11 @@ func (s *Site) chooseFolder(r *request, in *form, d *ui.Backups) (next, error) {
 func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error) {
 	node, name := in.text("node"), in.text("file")
 	if !slices.Contains(s.nodeNames(""), node) {
-		return explainFault(backup.ErrNoAnswer, d)
+		return s.explainFault(backup.ErrNoAnswer, d)
 	}
 	content, size, err := s.Backups.Open(r.Context(), r.Caller, node, name)
 	if err != nil {
-		return explainFault(err, d)
+		return s.explainFault(err, d)
 	}
 	return attachment{name, "application/octet-stream", size, content}.send, nil
 }

@@ -44,7 +44,7 @@ var (
 
 // setupSteps returns the steps of a new school, in their order.
 func (s *Site) setupSteps() []step {
-	return []step{
+	all := []step{
 		{key: "hours", path: schedulePath, required: true, progress: checklist.Hours},
 		{key: "people", path: importPath, progress: checklist.Pupils},
 		{key: "teachers", path: importPath + "?list=teachers", progress: checklist.Teachers},
@@ -55,6 +55,7 @@ func (s *Site) setupSteps() []step {
 		{key: "calendar", path: calendarImportPath, progress: checklist.Calendar},
 		cardsStep,
 		{key: "kiosk", path: tokensPath + "?scope=kiosk", forGate: true, progress: checklist.Kiosk},
+		{key: "area", path: placesPath, progress: areaProgress},
 		{key: "address", path: addressPath, progress: s.domainProgress},
 		{key: "counting", path: paramsPath + "#" + countsField, required: true, progress: checklist.Counting},
 		{key: health.BackupStep, path: backupsPath, progress: s.backupProgress},
@@ -64,6 +65,17 @@ func (s *Site) setupSteps() []step {
 		{key: "home", path: fromHomePath, isExtra: true, progress: homeProgress},
 		{key: "servers", path: addServerPath, isExtra: true, progress: s.serversProgress},
 	}
+
+	// A hosted school chooses no place for its backups. Only there does a phone's check-in need the area.
+	leftOut := "area"
+	if s.Hosting.IsOn() {
+		leftOut = health.BackupStep
+	}
+	return slices.DeleteFunc(all, func(st step) bool { return st.key == leftOut || s.lacks(st.path) })
+}
+
+func areaProgress(school checklist.School) (checklist.Progress, error) {
+	return checklist.Progress{Done: len(school.Places()) > 0}, nil
 }
 
 // newPupilsStep follows a promotion, at any time of the year.

@@ -37,7 +37,7 @@ func (s *Site) askKeyPage() page[ui.FamilyAsk] {
 
 func (s *Site) offersKeys(r *auth.Request) (isOffered bool, err error) {
 	_, err = s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		isOffered, err = notices.OffersKeys(tx, s.ItemKeys)
+		isOffered, err = notices.OffersKeys(tx, s.ItemKeys, s.Hosting)
 		return err
 	})
 	return isOffered, err

@@ -27,7 +27,7 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 	d.Local, d.IsPortTaken = "http://"+listener.Addr, listener.Err != nil
 
 	return r.readState(func(tx *access.Scope) error {
-		way, err := home.Read(tx.ReadTx)
+		way, err := home.Read(tx.ReadTx, tx.Hosting())
 		if err != nil {
 			return err
 		}
@@ -62,7 +62,7 @@ func chooseWay(r *request, in *form, _ *ui.FromHome) (next, error) {
 
 // askAboutCheckIns reads whether the administrator has yet to choose where members may check in.
 func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
-	way, err := home.Read(tx.ReadTx)
+	way, err := home.Read(tx.ReadTx, tx.Hosting())
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, err
 
 // homeProgress is the step of the checklist. It is done when an address has passed its check.
 func homeProgress(school checklist.School) (checklist.Progress, error) {
-	way, err := home.Read(school.ReadTx)
+	way, err := home.Stored(school.ReadTx)
 	if err != nil {
 		return checklist.Progress{}, err
 	}

@@ -392,10 +392,13 @@ func (s *Site) readSlips(r *request, d *ui.Slips) error {
 // addressSlips sets the addresses of password slips. With a tunnel they keep the school's own address, because a
 // check-in through the tunnel counts as one from outside.
 func (s *Site) addressSlips(r *auth.Request, tx *access.Scope, d *ui.Slips) error {
-	way, err := home.Read(tx.ReadTx)
+	way, err := home.Read(tx.ReadTx, tx.Hosting())
+	if err != nil {
+		return err
+	}
 	d.Address, d.Home = s.printedURL(r), way.MembersOrigin()
 	if way.IsDirect {
 		d.Address = cmp.Or(d.Home, d.Address)
 	}
-	return err
+	return nil
 }

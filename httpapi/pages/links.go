@@ -69,7 +69,7 @@ func (s *Site) fillLinks(r *request, sel people.Selection, d *ui.GuardianLinks) 
 	var slips map[uint64][]link.Slip
 	var way home.Settings
 	err := r.readState(func(tx *access.Scope) (err error) {
-		if way, err = home.Read(tx.ReadTx); err != nil {
+		if way, err = home.Read(tx.ReadTx, tx.Hosting()); err != nil {
 			return err
 		}
 		groups, slips, err = selectedSlips(tx, sel)

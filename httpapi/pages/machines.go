@@ -76,6 +76,11 @@ func (h heardMachines) list(tx *access.Scope) (d ui.Machines, _ error) {
 	for _, c := range unknown {
 		d.Unknown = append(d.Unknown, site(tx.Params().Zone).contact(c))
 	}
+	if hosting := tx.Hosting(); hosting.HasMachines {
+		d.Host = hosting.Host()
+	} else {
+		d.Operator = hosting.Operator
+	}
 	d.SharedPINs, err = readSharedPINs(tx)
 	return d, err
 }

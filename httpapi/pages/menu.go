@@ -57,6 +57,9 @@ func (s *Site) readMenu(r *request, menu ui.NavItem, d *ui.AdminMenu) error {
 		return err
 	}
 	d.Key, d.Groups = menu.Key, menuOf(menu, s.isSinglePC(s.Node.Status()))
+	for i, g := range d.Groups {
+		d.Groups[i].Items = slices.DeleteFunc(g.Items, func(x ui.HubItem) bool { return s.lacks(x.Href) })
+	}
 	s.addConditions(r, d.Groups)
 	return nil
 }

@@ -80,15 +80,23 @@ type Site struct {
 	ui        *ui.Pages
 	oldDrafts recap.OldDrafts
 	uses      home.Uses
+	// lacks reports whether an address leads to a page that a hosted school does not have.
+	lacks func(href string) bool
 }
 
 // templates are parsed once for all sites of a process.
-var templates = sync.OnceValues(ui.New)
+var templates, hostedTemplates = sync.OnceValues(ui.New), sync.OnceValues(ui.NewHosted)
 
 // New returns the pages.
 func New(c Config) (*Site, error) {
-	t, err := templates()
-	return &Site{Config: c, ui: t}, err
+	s, parse := &Site{Config: c, lacks: func(string) bool { return false }}, templates
+	if c.Hosting.IsOn() {
+		s.lacks, parse = s.machinePages(), hostedTemplates
+	}
+
+	var err error
+	s.ui, err = parse()
+	return s, err
 }
 
 const langCookie = "hadir_lang"
@@ -150,6 +158,7 @@ func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 
 // send sends a template, filled with data.
 func (s *Site) send(r *auth.Request, status int, template string, f ui.Frame, data any) error {
+	f.Operator = s.Hosting.Operator
 	page, err := s.ui.Render(template, f, data)
 	if err != nil {
 		return err
@@ -223,7 +232,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	path := r.HTTP.URL.Path
 	f.Tab = tabOf(f, active, path)
 	f.Below = f.Tab.Href != "" && f.Tab.Href != path
-	if active != "" {
+	if _, p := locate(path); active != "" && !s.lacks(p.item.Href) {
 		placeIn(&f, path, hidden)
 	}
 	switch page.(type) {

@@ -70,6 +70,9 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 
 		typed := typedSettings(d.Values)
 		for _, setting := range settings.All {
+			if setting.Switch == settings.GuardPasswords && tx.Hosting().IsOn() { // The guard always applies there.
+				continue
+			}
 			_, isTyped := typed[setting.Name]
 			if setting.Switch != settings.CheckOut || settings.Gate.IsOn(tx.ReadTx) || isTyped {
 				d.Settings = append(d.Settings, uiSetting(tx, setting, present, typed))
@@ -235,17 +238,17 @@ func (s *Site) readOffers(tx *access.Scope, d *ui.AdminHome) error {
 	if err != nil {
 		return err
 	}
-	way, err := home.Read(tx.ReadTx)
+	way, err := home.Read(tx.ReadTx, tx.Hosting())
 	if err != nil {
 		return err
 	}
-	canSendKeys, err := notices.CanSendKeys(tx.ReadTx, s.ItemKeys)
+	canSendKeys, err := notices.CanSendKeys(tx.ReadTx, s.ItemKeys, s.Hosting)
 	if err != nil {
 		return err
 	}
 
 	hasNoEffect := map[settings.Switch]bool{
-		settings.GuardPasswords: way.Way() == home.Closed, // It turns on when the school opens.
+		settings.GuardPasswords: way.Way() == home.Closed || s.Hosting.IsOn(), // It turns on when the school opens.
 		settings.GuardianKeys:   !canSendKeys,
 	}
 	for _, offered := range settings.Offered {

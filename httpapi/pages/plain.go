@@ -3,6 +3,8 @@ package pages
 import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -10,8 +12,8 @@ import (
 type Plain struct{ site *Site }
 
 // NewPlain returns a Plain.
-func NewPlain() (Plain, error) {
-	site, err := New(Config{})
+func NewPlain(h hosting.Hosting) (Plain, error) {
+	site, err := New(Config{Cluster: access.Cluster{Hosting: h}})
 	return Plain{site}, err
 }
 

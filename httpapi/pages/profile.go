@@ -19,7 +19,7 @@ const (
 func (s *Site) profileRoutes() []auth.Route {
 	return []auth.Route{
 		get(profilePath, access.Admins, newPage(s, "admin", s.readProfile).show),
-		get(accessPath, access.Admins, newPage(s, "admin", s.readAccess).show),
+		get(accessPath, access.Admins, newPage(s, "admin", s.readAccess).show).AboutMachine(),
 	}
 }
 

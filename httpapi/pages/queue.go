@@ -33,7 +33,7 @@ func (s *Site) queueRoutes() []auth.Route {
 		part(queuePath+"/numbers", access.Admins, p.part("queuenumbers")),
 		part(queuePath+"/failed", access.Admins, p.part("queuefailed")),
 		post(queuePath+"/act", access.Admins, p.form(s.actOnQueue)),
-		post(queuePath+"/parked", access.Admins, p.form(s.retryParked)),
+		post(queuePath+"/parked", access.Admins, p.form(s.retryParked)).AboutMachine(),
 	}
 }
 
@@ -67,6 +67,11 @@ func (s *Site) readQueue(r *request, d *ui.Queue) error {
 	}
 	d.Redis = (*ui.QueueRedis)(view.Redis)
 	setQueueNodes(d, view)
+	if s.Hosting.IsOn() { // The school decides about its check-ins. The rest is about the machine.
+		d.Nodes, d.Redis = nil, nil
+		return setFailures(r, d, view.Failed, nil)
+	}
+
 	targets, err := s.Operator.Exports.Status(ctx)
 	if err != nil {
 		return err

@@ -24,8 +24,8 @@ func (s *Site) recordRoutes() []auth.Route {
 	online, lists := newPage(s, "records", s.readOnline), access.Staff.About(access.People)
 	return []auth.Route{
 		get(recordsPath, lists, p.show).FromHome(),
-		get(onlinePath, lists, online.show).FromHome(),
-		part(onlinePath+"/list", lists, online.part("onlinelist")).FromHome(),
+		get(onlinePath, lists, online.show).FromHome().AboutMachine(),
+		part(onlinePath+"/list", lists, online.part("onlinelist")).FromHome().AboutMachine(),
 	}
 }
 

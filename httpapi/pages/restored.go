@@ -21,7 +21,7 @@ func (s *Site) restoredRoutes() []auth.Route {
 
 // readRestored lists what a restore leaves to do, and asks a copy whether it is the school.
 func (s *Site) readRestored(r *request, d *ui.Restored) error {
-	d.HasAuthority = s.Address.Served().OffersAuthority()
+	d.HasAuthority, d.IsHosted = s.Address.Served().OffersAuthority(), s.Hosting.IsOn()
 	return r.readState(func(tx *access.Scope) error {
 		restore, err := backups.ReadRestore(tx.ReadTx)
 		if err != nil {

@@ -106,21 +106,25 @@ func (s *Site) Routes() []auth.Route {
 		s.reissueRoutes(),
 		s.machineRoutes(),
 
-		// These are about the servers.
-		s.clusterRoutes(),
-		s.healthRoutes(),
-		s.serverRoutes(),
-		s.findServersRoutes(),
+		// These are about the school's data.
 		s.backupsRoutes(),
 		s.restoredRoutes(),
-		s.addressRoutes(),
-		s.fromHomeRoutes(),
-		s.authorityRoutes(),
-		s.certificateRoutes(),
-		s.clockRoutes(),
 		s.auditRoutes(),
 		s.queueRoutes(),
-		s.exportRoutes(),
+
+		// These are about the servers.
+		auth.AboutMachine(
+			s.clusterRoutes(),
+			s.healthRoutes(),
+			s.serverRoutes(),
+			s.findServersRoutes(),
+			s.addressRoutes(),
+			s.fromHomeRoutes(),
+			s.authorityRoutes(),
+			s.certificateRoutes(),
+			s.clockRoutes(),
+			s.exportRoutes(),
+		),
 
 		// These are the same for all callers.
 		s.guideRoutes(),

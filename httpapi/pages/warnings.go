@@ -32,12 +32,14 @@ var remedies = map[string]string{
 	"gateway": deskPath + "/messages", "gate_silent": tokensPath, "held": paramsPath,
 	"pc_stuck": pcHelp, "pc_damaged": pcHelp, "pc_unreadable": pcHelp, "pc_disk_full": diskHelp,
 	"pc_disk_low": diskHelp, "pc_backup": backupsPath, "pc_clock": clockPath,
+	"operator": hostedHelp, "operator_grave": hostedHelp, "operator_stopping": hostedHelp,
 }
 
 const (
-	ageHelp  = "/guide/trouble#the-program-is-old"
-	diskHelp = "/guide/trouble#the-disk-is-full"
-	pcHelp   = "/guide/trouble#a-server-does-not-answer"
+	hostedHelp = "/guide/hosted"
+	ageHelp    = "/guide/trouble#the-program-is-old"
+	diskHelp   = "/guide/trouble#the-disk-is-full"
+	pcHelp     = "/guide/trouble#a-server-does-not-answer"
 )
 
 // showsWarnings reports whether a page lists the whole verdict. Administrators begin their work at these.
@@ -78,13 +80,13 @@ func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 // verdict returns the verdict on health as pages show it.
 func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r.Context(), s.findings(r)) }
 
-// findings returns the verdict on health. A failure is one of its findings.
+// findings returns the verdict on health as the school sees it. A failure is one of its findings.
 func (s *Site) findings(r *auth.Request) health.Verdict {
 	v, err := s.Health.Verdict(r.Context())
 	if err != nil {
 		s.Log.Error("cannot read a part of the verdict on health", "request", r.ID, "error", err)
 	}
-	return v
+	return v.ForSchool(s.Hosting)
 }
 
 // warnings returns findings as pages show them. Without a readable state their dates are in UTC.

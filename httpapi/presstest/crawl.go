@@ -33,6 +33,7 @@ type Visitor struct {
 type Breadth struct {
 	PerFamily int  // offers that are pressed
 	Choices   bool // each form is also sent with the other choices of its lists and radio buttons
+	OnlyLinks bool // no form is sent
 	// Leaves has the prefixes of paths whose pages are opened, but whose offers are left alone.
 	Leaves []string
 }
@@ -98,6 +99,9 @@ func (c *crawler) exploreFork(ctx context.Context, site Site, b browser, queue [
 			}
 		}
 
+		if c.OnlyLinks {
+			return nil
+		}
 		for _, o := range posts {
 			if err := c.exploreFork(ctx, fork, b, []offer{o}); err != nil {
 				return err

@@ -243,5 +243,8 @@ func (a *API) getReady(r *auth.Request) error {
 	if status != http.StatusOK {
 		r.Header().Set("Retry-After", "1")
 	}
+	if a.Hosting.IsOn() { // The reasons are for the operator.
+		return r.SendText(status, http.StatusText(status)+"\n")
+	}
 	return r.SendText(status, lines.String())
 }

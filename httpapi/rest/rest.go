@@ -214,23 +214,23 @@ func (a *API) Routes() []auth.Route {
 		post("/machines/{id}/read-again", access.Admins, postReadAgain),
 		post("/machines/{id}/files", access.Admins, a.postMachineFile).WithBody(table.MaxBytes),
 
-		get("/cluster", access.Staff, a.getCluster),
-		get("/cluster/health", access.Anyone, a.getClusterHealth),
-		post("/cluster/transfer", access.Admins, a.postTransfer),
-		post("/cluster/remove", access.Admins, a.postRemove),
-		post("/cluster/verify", access.Admins, a.postVerify),
+		get("/cluster", access.Staff, a.getCluster).AboutMachine(),
+		get("/cluster/health", access.Anyone, a.getClusterHealth).AboutMachine(),
+		post("/cluster/transfer", access.Admins, a.postTransfer).AboutMachine(),
+		post("/cluster/remove", access.Admins, a.postRemove).AboutMachine(),
+		post("/cluster/verify", access.Admins, a.postVerify).AboutMachine(),
 		get("/backup", access.Admins, a.getBackup),
-		post("/restore", access.Admins, a.postRestore).WithBody(unlimited),
+		post("/restore", access.Admins, a.postRestore).WithBody(unlimited).AboutMachine(),
 
-		get("/queue", access.Admins, a.getQueue),
-		post("/queue/retry", access.Admins, a.postQueueRetry),
-		post("/queue/dismiss", access.Admins, a.postQueueDismiss),
-		post("/queue/import", access.Admins, a.postQueueImport),
-		get("/webhooks", access.Admins, a.getWebhooks),
-		get("/export", access.Admins, a.getExport),
-		post("/export/reset", access.Admins, a.postExportReset),
-		post("/export/retry", access.Admins, a.postExportRetry),
-		post("/export/verify", access.Admins, a.postExportVerify),
+		get("/queue", access.Admins, a.getQueue).AboutMachine(),
+		post("/queue/retry", access.Admins, a.postQueueRetry).AboutMachine(),
+		post("/queue/dismiss", access.Admins, a.postQueueDismiss).AboutMachine(),
+		post("/queue/import", access.Admins, a.postQueueImport).AboutMachine(),
+		get("/webhooks", access.Admins, a.getWebhooks).AboutMachine(),
+		get("/export", access.Admins, a.getExport).AboutMachine(),
+		post("/export/reset", access.Admins, a.postExportReset).AboutMachine(),
+		post("/export/retry", access.Admins, a.postExportRetry).AboutMachine(),
+		post("/export/verify", access.Admins, a.postExportVerify).AboutMachine(),
 
 		post("/reports", access.Admins, a.postReport),
 		post("/reports/recap", access.Admins, a.postRecapReport),
@@ -241,7 +241,7 @@ func (a *API) Routes() []auth.Route {
 
 		subscribe.FromHome(),
 		post("/stream-ticket", access.SignedIn.About(access.Self), a.postTicket),
-		get("/presence", access.Staff.About(access.People), a.getPresence),
+		get("/presence", access.Staff.About(access.People), a.getPresence).AboutMachine(),
 
 		get("/openapi.json", access.Anyone, getDescription),
 	}
@@ -252,7 +252,7 @@ func (a *API) Routes() []auth.Route {
 	table = append(table, batchRoutes()...)
 	table = append(table, a.linkRoutes()...)
 	table = append(table, a.riskRoutes()...)
-	scrape := get("/metrics", access.Admins, a.getMetrics)
+	scrape := get("/metrics", access.Admins, a.getMetrics).AboutMachine()
 	scrape.OpenTo = a.MetricsAllow
 	for _, probe := range []auth.Route{get("/healthz", access.Anyone, getHealth), get("/readyz", access.Anyone, a.getReady), scrape} {
 		table = append(table, probe)

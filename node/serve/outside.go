@@ -61,7 +61,7 @@ func (n *running) newOutside() *outside {
 func (n *running) isOpenToOutside(ctx context.Context) (bool, error) {
 	var settings home.Settings
 	_, err := n.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		settings, err = home.Read(tx)
+		settings, err = home.Stored(tx)
 		return err
 	})
 	return settings.IsOpen, err

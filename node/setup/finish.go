@@ -54,6 +54,9 @@ func (s *Server) finish(r *web.Request, e ending) error {
 // obstacle returns what a page says about an error of [Server.propose] or [Server.finish], and its status.
 func (s *Server) obstacle(err error) (*ui.SetupObstacle, int) {
 	s.Log.Error("cannot finish the setup", "error", err)
+	if h := s.Front.Hosting; h.IsOn() {
+		return &ui.SetupObstacle{Kind: "operator", Detail: h.Operator}, http.StatusInternalServerError
+	}
 	if port, ok := errors.AsType[*choices.PortError](err); ok {
 		return &ui.SetupObstacle{Kind: "port", Detail: port.Addr}, http.StatusConflict
 	}

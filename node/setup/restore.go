@@ -77,8 +77,11 @@ func (s *Server) restoreSchool(r *web.Request) error {
 }
 
 // restorePage returns the empty form. It offers the backups on this machine's disks: the package mounts the USB disk
-// for the service alone, so a browser cannot pick a file from it.
+// for the service alone, so a browser cannot pick a file from it. On a hosted machine they are other schools'.
 func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
+	if s.Front.Hosting.IsOn() {
+		return page
+	}
 	for i, f := range backup.Find(s.Dir, r.Began) {
 		file := ui.BackupFile{At: f.At, Size: ui.Bytes(f.Size), Future: f.Future}
 		page.Found = append(page.Found, ui.FoundBackup{BackupFile: file, Path: f.Path(), Chosen: i == 0})

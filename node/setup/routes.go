@@ -91,6 +91,9 @@ func (s *Server) guard(r *web.Request) error {
 func (s *Server) admitted(r *web.Request) error {
 	first := ui.Setup{Lost: s.lost}
 	for _, w := range ways {
+		if w.name == "join" && s.Front.Hosting.IsOn() { // A hosted school has one server.
+			continue
+		}
 		if r.HTTP.URL.Path == firstPath+"/"+w.name {
 			r.Match(nil, w.maxBody)
 			return w.serve(s, r)

@@ -33,9 +33,9 @@ type site struct {
 }
 
 func newSite(log *slog.Logger, front Front) (*site, error) {
-	plain, err := pages.NewPlain()
+	plain, err := pages.NewPlain(front.Hosting)
 	config := web.Config{Node: "setup", Clock: clock.System{}, Rand: rand.Reader, Log: log, BodyTimeout: bodyTimeout}
-	config.Proxies = front.Trusted
+	config.Proxies, config.Hosting = front.Trusted, front.Hosting
 	return &site{web: config, pages: plain}, err
 }
 

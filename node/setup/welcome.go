@@ -113,7 +113,7 @@ func (h *welcome) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	isSecure := r.TLS != nil || h.Front.Trusted.ForwardsTLS(r)
 	if r.URL.Path == enterPath && (isSecure || !h.Secure) {
-		if in := h.First.redeem(r); in != nil {
+		if in := h.First.redeem(h.web.WithOwnCookies(r)); in != nil {
 			if r.URL.Query().Has(sheetParam) {
 				w = toSheet{w}
 			}

@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -68,6 +69,8 @@ type Cluster struct {
 	Budget time.Duration
 	// Incomplete is incomplete.Monitor.Reasons.
 	Incomplete func() incomplete.Reasons
+	// Hosting is zero unless an operator runs the school.
+	Hosting hosting.Hosting
 }
 
 // Caller is the person or device for whom a request or a job acts. Propose, Change and

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -112,6 +113,9 @@ func (c *Caller) MustChangePassword() bool {
 
 // ThroughTunnel reports whether the request of a user has come from outside.
 func (c *Caller) ThroughTunnel() bool { return c.isOutside }
+
+// Hosting returns how an operator runs the school; zero if it has its own servers.
+func (c *Caller) Hosting() hosting.Hosting { return c.cluster.Hosting }
 
 // RequestID returns the id of the caller's request, for logs. It is empty for a job or a machine.
 func (c *Caller) RequestID() string { return c.request }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -261,5 +262,10 @@ func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 // IsInPerson reports whether the caller is a person, and no program with that person's token.
 func (s *Scope) IsInPerson() bool { return s.caller.User.ID != 0 && s.caller.APIToken == 0 }
 
-// IsAtSchool reports whether the caller is such a person on the school's network.
-func (s *Scope) IsAtSchool() bool { return s.IsInPerson() && !s.caller.isOutside }
+// IsAtSchool reports whether the caller is such a person on the school's network. A hosted server cannot tell.
+func (s *Scope) IsAtSchool() bool {
+	return s.IsInPerson() && !s.caller.isOutside && !s.Hosting().IsOn()
+}
+
+// Hosting is [Caller.Hosting].
+func (s *Scope) Hosting() hosting.Hosting { return s.caller.Hosting() }

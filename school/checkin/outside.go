@@ -11,15 +11,20 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-var errUnprovenPlace = problem.New(problem.CodeUnprovenPlace,
-	"Nothing was recorded. Scan the gate code, send a location inside the school's area, or use the school's Wi-Fi.")
+var (
+	errUnprovenPlace = problem.New(problem.CodeUnprovenPlace, "Nothing was recorded. "+
+		"Scan the gate code, send a location inside the school's area, or use the school's Wi-Fi.")
+	errUnprovenHosted = problem.New(problem.CodeUnprovenPlace,
+		"Nothing was recorded. Scan the gate code, or send a location inside the school's area.")
+)
 
-// NeedsProof reports whether the caller's check-ins need a gate code or a place inside the school's area.
+// NeedsProof reports whether the caller's check-ins need a gate code or a place inside the school's area. A hosted
+// server cannot tell school from home, so there each person's own check-in needs one.
 func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 	if !c.ThroughTunnel() {
-		return false, nil
+		return c.Hosting().IsOn() && c.HasSession(), nil
 	}
-	way, err := home.Read(tx)
+	way, err := home.Read(tx, c.Hosting())
 	if err != nil {
 		return false, err
 	}
@@ -31,9 +36,15 @@ func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 // A retry passes, and gets its decision. A check-in with a gate code is accepted at 06:50, and its response is lost.
 // When the phone sends it again at 06:53, the code has expired.
 func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string, b attendance.CheckIn) error {
-	if !evidenceOf(c.Principal(), b).IsRemote() {
+	evidence, refusal := evidenceOf(c.Principal(), b), errUnprovenPlace
+	isUnproven := evidence.IsRemote()
+	if c.Hosting().IsOn() {
+		isUnproven, refusal = evidence.IsBare(b.UserID), errUnprovenHosted
+	}
+	if !isUnproven {
 		return nil
 	}
+
 	var needsProof bool
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		needsProof, err = NeedsProof(s.ReadTx, c)
@@ -45,7 +56,7 @@ func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string
 
 	_, _, err = svc.Decision(ctx, c, cluster.Read{}, c.Principal(), key)
 	if problem.IsCode(err, problem.CodeNotFound) {
-		return errUnprovenPlace
+		return refusal
 	}
 	return err
 }

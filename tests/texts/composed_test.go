@@ -27,6 +27,7 @@ func composed(s *source) (required, optional map[string]values) {
 	return required, map[string]values{
 		"deed.*":      required["deed.*"].joined(values{"own"}),
 		"errorpage.*": numbers(400, 599),
+		"hosted.*":    {}, // It may replace each key that is used.
 		"mistake.*":   s.from("attendance/invalid", "Code"),
 		"problem.*":   problems,
 		"reason.*":    s.from(rules, "reasonNames"),
@@ -203,7 +204,7 @@ func ofAdmins(s *source) map[string]values {
 		"about.*": menu,
 		"step.*":  steps,
 		"todo.*":  steps,
-		"sofar.*": steps.but("hours principal front_desk duties address backup sheet phone messages home"),
+		"sofar.*": steps.but("area hours principal front_desk duties address backup sheet phone messages home"),
 
 		"pagetab.*":   s.from(pages, "pageTab.key"),
 		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("demo/sample", "subject_teacher")).but("stand_in"),

@@ -130,6 +130,9 @@ func (u usage) faults(texts map[string]string) (all []string) {
 		}
 	}
 	for key := range texts {
+		if replaced, is := strings.CutPrefix(key, "hosted."); is && (u.needed[replaced] != "" || u.optional[replaced]) {
+			continue
+		}
 		if u.needed[key] == "" && !u.optional[key] {
 			all = append(all, key+" is not used")
 		}

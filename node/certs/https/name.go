@@ -54,7 +54,7 @@ func (m *Manager) readNameHistory(ctx context.Context) (h nameHistory, err error
 		if h.last, _, err = pointingItem.Get(tx); err != nil {
 			return err
 		}
-		h.home, err = home.Read(tx)
+		h.home, err = home.Stored(tx)
 		return err
 	})
 	return h, err

@@ -130,12 +130,12 @@ func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
 // childPage returns the address at which guardians see a pupil from home, or "". It omits the code of the link,
 // because the gateway also knows the digits that open it.
 func (s *Sender) childPage(tx *store.ReadTx, pupil uint64) (string, error) {
-	way, err := home.Read(tx)
+	way, err := home.Read(tx, s.cfg.Hosting)
 	if err != nil || way.Origin() == "" {
 		return "", err
 	}
 
-	offersKeys, err := OffersKeys(tx, s.cfg.Keys)
+	offersKeys, err := OffersKeys(tx, s.cfg.Keys, s.cfg.Hosting)
 	if err != nil {
 		return "", err
 	}
@@ -172,7 +172,7 @@ func messageID(k attendance.NoticeKey) string {
 // send makes the attempt, and sets the time of the next one. It returns nil for a success.
 func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *gateway.Error {
 	t := s.tenure
-	err := s.cfg.Send(ctx, t.settings.Gateway, m)
+	err := s.cfg.Send(ctx, t.settings.endpoint(s.cfg.Hosting), m)
 	failure, isClassified := errors.AsType[*gateway.Error](err)
 	if err != nil && !isClassified {
 		failure = &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Unclear}

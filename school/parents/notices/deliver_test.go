@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"context"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/queue/backlog"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -352,4 +354,26 @@ func TestReleasedMessageProvesNothingAboutANode(t *testing.T) {
 	s.Do(Decision{}.apply(s.notices()[0]).Put())
 	s.runUntil("08:05")
 	s.wantStates("1 absent sent", "11 absent node_away n2")
+}
+
+func TestHostedSchoolSendsItsURLAndCannotChooseAPrivateGateway(t *testing.T) {
+	s := newSchool(t)
+	var used gateway.Endpoint
+	cfg := &s.nodes[0].sender.cfg
+	cfg.Hosting = hosting.Hosting{URL: "https://smp1.absen.example.org"}
+	cfg.Send = func(ctx context.Context, e gateway.Endpoint, m gateway.Message) error {
+		used = e
+		return s.receive(ctx, e, m)
+	}
+	s.configure(func(c *Settings) { c.Texts.Absent, c.Gateway.Private = "{page}", true })
+	s.Put(attendance.Link{UserID: 1, Change: attendance.LinkIssued, Secret: strings.Repeat("a", 26)})
+	s.morning(1)
+	s.runUntil("08:10")
+
+	if len(s.taken) != 1 || !strings.HasSuffix(s.taken[0].Text, cfg.Hosting.URL+"/family/1") {
+		t.Errorf("the gateway took %v", s.taken)
+	}
+	if used.Private || !used.IsHosted {
+		t.Errorf("the message was sent to %+v", used)
+	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 	switches "github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -48,12 +49,12 @@ var (
 )
 
 // CanSendKeys reports whether the school has what keys need: messages, and an address that opens from home.
-func CanSendKeys(tx *store.ReadTx, keys items.Keys) (bool, error) {
+func CanSendKeys(tx *store.ReadTx, keys items.Keys, h hosting.Hosting) (bool, error) {
 	settings, err := settingsInForce(tx, keys)
 	if err != nil {
 		return false, err
 	}
-	way, err := home.Read(tx)
+	way, err := home.Read(tx, h)
 	if err != nil {
 		return false, err
 	}
@@ -61,11 +62,11 @@ func CanSendKeys(tx *store.ReadTx, keys items.Keys) (bool, error) {
 }
 
 // OffersKeys reports whether guardians may request a key.
-func OffersKeys(tx *store.ReadTx, keys items.Keys) (bool, error) {
+func OffersKeys(tx *store.ReadTx, keys items.Keys, h hosting.Hosting) (bool, error) {
 	if !switches.GuardianKeys.IsOn(tx) {
 		return false, nil
 	}
-	return CanSendKeys(tx, keys)
+	return CanSendKeys(tx, keys, h)
 }
 
 // RequestKey passes the request for a key to the leader. It returns nil whether or not a message will follow.
@@ -74,7 +75,7 @@ func (s *Sender) RequestKey(ctx context.Context, phone attendance.PhoneNumber) e
 	defer cancel()
 	var isOffered bool
 	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		isOffered, err = OffersKeys(tx, s.cfg.Keys)
+		isOffered, err = OffersKeys(tx, s.cfg.Keys, s.cfg.Hosting)
 		return err
 	}); err != nil {
 		return err
@@ -151,7 +152,7 @@ func (s *Sender) nextKey(v *view) (next store.Notice, err error) {
 	if len(requests) == 0 {
 		return next, nil
 	}
-	isOffered, err := OffersKeys(v.ReadTx, s.cfg.Keys)
+	isOffered, err := OffersKeys(v.ReadTx, s.cfg.Keys, s.cfg.Hosting)
 	if err != nil {
 		return next, err
 	}
@@ -266,7 +267,7 @@ func PupilsByNumber(tx *store.ReadTx) (map[attendance.PhoneNumber][]uint64, erro
 
 // keyMessage returns the message of a reserved key, or none if its number is gone.
 func (s *Sender) keyMessage(v *view, reserved store.Notice) (none gateway.Message, err error) {
-	way, err := home.Read(v.ReadTx)
+	way, err := home.Read(v.ReadTx, s.cfg.Hosting)
 	if err != nil {
 		return none, err
 	}

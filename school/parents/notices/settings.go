@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -68,6 +69,16 @@ func settingsInForce(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 
 // IsSet reports whether the school has entered a gateway.
 func (s Settings) IsSet() bool { return s.Gateway.URL != "" }
+
+// endpoint returns the gateway as a node may call it. For a hosted school, the operator decides whether it may be
+// private.
+func (s Settings) endpoint(h hosting.Hosting) gateway.Endpoint {
+	e := s.Gateway
+	if h.IsOn() {
+		e.Private, e.IsHosted = h.AllowsPrivateGateway, true
+	}
+	return e
+}
 
 func (s Settings) check() error {
 	switch {

@@ -50,7 +50,7 @@ func TryGateway(
 		if err := backups.RefuseCopy(tx.ReadTx); err != nil {
 			return err
 		}
-		way, err := home.Read(tx.ReadTx)
+		way, err := home.Read(tx.ReadTx, tx.Hosting())
 		if err != nil {
 			return err
 		}
@@ -75,7 +75,7 @@ func TryGateway(
 	sample.Name = s.phrases().samplePupil
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
-	t.Shape, err = s.Gateway.Try(ctx, m)
+	t.Shape, err = s.endpoint(c.Hosting()).Try(ctx, m)
 	if !canConfirm {
 		t.Shape = ""
 	}

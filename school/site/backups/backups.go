@@ -57,12 +57,14 @@ type Backups struct {
 	Keys []Key
 	// ByDefault means that nightly backups are on until an administrator switches them off.
 	ByDefault bool
+	// IsAlwaysOn means that they are on, whatever the state has. A hosted school has no other copy of its data.
+	IsAlwaysOn bool
 }
 
 // Nightly reports whether this node makes nightly backups.
 func (b *Backups) Nightly(tx *store.ReadTx) (bool, error) {
 	on, version, err := nightly.Get(tx)
-	return on || version == 0 && b.ByDefault, err
+	return b.IsAlwaysOn || on || version == 0 && b.ByDefault, err
 }
 
 // Summary is the state of the backups of the nodes that answer.

@@ -21,6 +21,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -113,5 +114,45 @@ func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	}
 	v.addPorts(c.Address.Served())
 	v.addAge(c.SourceDate, now, c.Node.Status().Time)
+	if c.Hosting.IsOn() {
+		v = slices.DeleteFunc(v, func(f Finding) bool { return slices.Contains(neverHosted, f.Key) })
+	}
 	return v.sorted(), err
+}
+
+var (
+	// neverHosted has the findings about choices that a hosted school may have brought in its backup, and cannot use.
+	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed"}
+	// ofTheSchool has the findings that a hosted school remedies itself. All others are its operator's.
+	ofTheSchool = []string{"copy", "gate_silent", "gateway", "held", "queued", "restored", "set_aside", "sheet"}
+)
+
+// IsOfTheSchool reports whether a hosted school remedies the finding itself.
+func (f Finding) IsOfTheSchool() bool { return slices.Contains(ofTheSchool, f.Key) }
+
+// ForSchool returns the verdict as the school sees it. If it is hosted, one finding stands for all of its operator's,
+// at the level of the worst, and names whom to call.
+func (v Verdict) ForSchool(h hosting.Hosting) (seen Verdict) {
+	if !h.IsOn() {
+		return v
+	}
+
+	worst := Good
+	for _, f := range v {
+		if f.IsOfTheSchool() {
+			seen = append(seen, f)
+		} else {
+			worst = max(worst, f.Level)
+		}
+	}
+	switch worst {
+	case Stopping:
+		seen.add("operator_stopping", worst, h.Operator)
+	case Grave:
+		seen.add("operator_grave", worst, h.Operator)
+	case Warning:
+		seen.add("operator", worst, h.Operator)
+	case Good:
+	}
+	return seen.sorted()
 }

@@ -113,7 +113,7 @@ func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
 }
 
 func (v *Verdict) addHome(tx *store.ReadTx) error {
-	way, err := home.Read(tx)
+	way, err := home.Stored(tx)
 	if err != nil {
 		return err
 	}

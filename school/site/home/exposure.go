@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -14,29 +15,29 @@ import (
 // MayBeStranger reports whether a request may come from anyone on the internet. That holds at the outside listener,
 // and for every request to a server that is itself public. The limits on wrong passwords and digits follow it. The
 // closed routes follow the listener alone.
-func MayBeStranger(tx *store.ReadTx, isOutside bool) (bool, error) {
+func MayBeStranger(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, error) {
 	if isOutside {
 		return true, nil
 	}
-	s, err := Read(tx)
+	s, err := Read(tx, h)
 	if err != nil {
 		return false, err
 	}
 	return s.IsDirect, nil
 }
 
-// RefusesGuessable reports whether a guessable password counts as wrong for a request.
-func RefusesGuessable(tx *store.ReadTx, isOutside bool) (bool, error) {
-	if !settings.GuardPasswords.IsOn(tx) {
+// RefusesGuessable reports whether a guessable password counts as wrong for a request. A hosted school has no choice.
+func RefusesGuessable(tx *store.ReadTx, h hosting.Hosting, isOutside bool) (bool, error) {
+	if !h.IsOn() && !settings.GuardPasswords.IsOn(tx) {
 		return false, nil
 	}
-	return MayBeStranger(tx, isOutside)
+	return MayBeStranger(tx, h, isOutside)
 }
 
 // CheckSession returns access.ErrNoSession if the password that has opened the caller's session may count as wrong for
 // the request.
 func CheckSession(tx *store.ReadTx, c *access.Caller) error {
-	isRefused, err := RefusesGuessable(tx, c.ThroughTunnel())
+	isRefused, err := RefusesGuessable(tx, c.Hosting(), c.ThroughTunnel())
 	if err != nil {
 		return err
 	}
@@ -60,7 +61,7 @@ func CheckGuard(ctx context.Context, c *access.Caller) error {
 		if tx.Meta().Level < guardLevel {
 			return cluster.ErrUpgrading
 		}
-		s, err := Read(tx)
+		s, err := Stored(tx)
 		if err != nil {
 			return err
 		}
@@ -79,7 +80,7 @@ func guardPasswords(ctx context.Context, c *access.Caller, way Way, admitsMember
 	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
 		isOn = settings.GuardPasswords.IsOn(tx)
 		isUpgrading = tx.Meta().Level < guardLevel
-		before, err = Read(tx)
+		before, err = Stored(tx)
 		return err
 	})
 	if err != nil || way == Closed || isUpgrading {

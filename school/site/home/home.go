@@ -5,6 +5,7 @@
 package home
 
 import (
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -30,8 +31,16 @@ type Settings struct {
 	NeedsCheck bool `json:"needs_check,omitempty"`
 }
 
-// Read returns the settings of a state.
-func Read(tx *store.ReadTx) (Settings, error) {
+// Read returns the settings in force. A hosted school is a public server at its URL, whatever its state has.
+func Read(tx *store.ReadTx, h hosting.Hosting) (Settings, error) {
+	if h.IsOn() {
+		return Settings{IsDirect: true, Address: h.URL}, nil
+	}
+	return Stored(tx)
+}
+
+// Stored returns the settings of a state, for the parts of a node that a hosted school lacks.
+func Stored(tx *store.ReadTx) (Settings, error) {
 	settings, _, err := Item.Get(tx)
 	return settings, err
 }

@@ -45,8 +45,13 @@ func record(ctx context.Context, w items.Writer, found finding) error {
 	return err
 }
 
-// Run checks the public address while this node leads, until ctx ends.
+// Run checks the public address while this node leads, until ctx ends. The address of a hosted school is its
+// operator's concern.
 func (c *Checker) Run(ctx context.Context) {
+	if c.Hosting.IsOn() {
+		return
+	}
+
 	var previous Fault
 	for clock.Sleep(ctx, c.Clock, Interval, nil) == nil {
 		fault, err := c.recheck(ctx, previous)
@@ -70,7 +75,7 @@ func (c *Checker) recheck(ctx context.Context, previous Fault) (Fault, error) {
 	)
 	system := &items.System{Node: c.Node, Clock: c.Clock, Rand: c.Rand}
 	err := system.ViewLocal(ctx, func(tx *store.ReadTx) (err error) {
-		if s, err = Read(tx); err != nil {
+		if s, err = Stored(tx); err != nil {
 			return err
 		}
 		if stored, err = s.ReadFault(tx); err != nil {

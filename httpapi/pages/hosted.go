@@ -1,0 +1,63 @@
+package pages
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/site/health"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// machinePages returns a function that reports whether an address leads to a page about the machine. The route table
+// decides, so the menus and the checklist of a hosted school offer no page that it lacks.
+func (s *Site) machinePages() func(href string) bool {
+	routes := sync.OnceValue(func() []auth.Route {
+		return slices.DeleteFunc(s.Routes(), func(r auth.Route) bool { return !r.OfMachine })
+	})
+	return func(href string) bool {
+		path, _, _ := strings.Cut(href, "#")
+		path, _, _ = strings.Cut(path, "?")
+		isPage := func(r auth.Route) bool { return r.Method == http.MethodGet && r.Path == path }
+		return slices.ContainsFunc(routes(), isPage)
+	}
+}
+
+// OperatorFinding is a finding with its English text for the operator of a hosted school.
+type OperatorFinding struct {
+	Key   string
+	Level health.Level
+	Text  string
+}
+
+// OperatorFindings returns the whole verdict. It is also valid with an error.
+func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
+	v, err := s.Health.Verdict(ctx)
+	if err != nil {
+		err = fmt.Errorf("cannot read a part of the verdict on health: %w", err)
+	}
+
+	var all []OperatorFinding
+	for i, w := range s.warnings(ctx, v) {
+		text := w.Text(ui.English) + " " + operatorRemedy(v[i], s.Hosting.Name())
+		all = append(all, OperatorFinding{Key: w.Key, Level: v[i].Level, Text: text})
+	}
+	return all, err
+}
+
+// operatorRemedy returns what the operator does about a finding of the school with a name.
+func operatorRemedy(f health.Finding, school string) string {
+	switch {
+	case f.IsOfTheSchool():
+		return "The school's administrator sees this, and can remedy it."
+	case remedies[f.Key] == clockPath:
+		return "Run: hadir host clock " + school
+	case f.Key == "old_program":
+		return "Install it, then run: hadir host upgrade"
+	}
+	return "Read: journalctl -u hadir@" + school
+}

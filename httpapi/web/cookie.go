@@ -1,0 +1,46 @@
+package web
+
+import (
+	"net/http"
+	"strings"
+)
+
+// The neighbours of a hosted school are on sibling subdomains, and a browser lets those set cookies for each other,
+// except with hostPrefix. Such a cookie must have the path "/". So its name ends with its real path, and the server
+// applies that: hadir_display for /kiosk is stored as __Host-hadir_display.kiosk.
+const (
+	hostPrefix = "__Host-"
+	pathMark   = "."
+)
+
+// SetCookie stores a cookie in the browser, out of reach of scripts and of other sites. Its path has at most one
+// segment.
+func (r *Request) SetCookie(c http.Cookie) {
+	c.HttpOnly, c.Secure = true, r.Secure()
+	c.SameSite = http.SameSiteLaxMode
+	if r.config.Hosting.IsOn() {
+		c.Name = strings.TrimSuffix(hostPrefix+c.Name+pathMark+strings.Trim(c.Path, "/"), pathMark)
+		c.Path, c.Secure = "/", true
+	}
+	http.SetCookie(r.Writer(), &c)
+}
+
+// WithOwnCookies returns a request with the cookies as handlers have set them. At a hosted school it drops those that
+// a neighbour may have set, and those for other paths. NewRequest calls it.
+func (c *Config) WithOwnCookies(r *http.Request) *http.Request {
+	if !c.Hosting.IsOn() || r.Header["Cookie"] == nil {
+		return r
+	}
+
+	own := r.Clone(r.Context())
+	own.Header.Del("Cookie")
+	first, _, _ := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+	for _, cookie := range r.Cookies() {
+		stored, isOwn := strings.CutPrefix(cookie.Name, hostPrefix)
+		name, path, hasPath := strings.Cut(stored, pathMark)
+		if isOwn && (!hasPath || path == first) {
+			own.AddCookie(&http.Cookie{Name: name, Value: cookie.Value})
+		}
+	}
+	return own
+}
