@@ -130,7 +130,8 @@ func (s school) wantAgreement() {
 			}
 			counted[letter[1]]++
 			all[letter[1]]++
-			if codes := s.codes(user, day); !slices.Contains(codes, letter[1]) {
+			code := strings.Replace(letter[1], "later", "not_yet", 1) // The API has one code for both.
+			if codes := s.codes(user, day); !slices.Contains(codes, code) {
 				s.t.Fatalf("the desk has %s for %s on %s, and the API %v", letter[1], pupilNames[user], day, codes)
 			}
 		}
@@ -185,7 +186,7 @@ func (s school) wantFigures(where, page string, want map[string]int) {
 	for _, figure := range figureOnPage.FindAllStringSubmatch(page, -1) {
 		if !slices.Contains([]string{"no_school", "left", "requests", "visitors"}, figure[1]) && figure[2] != "0" {
 			n, _ := strconv.Atoi(figure[2])
-			got[strings.Replace(figure[1], "later", "not_yet", 1)] += n // Both have the same letter.
+			got[figure[1]] += n
 		}
 	}
 	if !maps.Equal(got, want) {
