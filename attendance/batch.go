@@ -76,9 +76,13 @@ func (b PutBatch) wire() message {
 
 func decodeBatch(m *pb.PutBatch) (Body, error) {
 	f, err := DecodeFact(m.Note)
-	note, isNote := f.Content.(Note)
-	if err == nil && !isNote {
-		err = errors.New("batch is not one of notes")
+	if err != nil {
+		return nil, err
 	}
-	return PutBatch{f.ID, f.Seq, note, m.Delete, m.Users, m.Groups, m.Members}, err
+
+	note, isNote := f.Content.(Note)
+	if !isNote {
+		return nil, errors.New("batch is not one of notes")
+	}
+	return PutBatch{f.ID, f.Seq, note, m.Delete, m.Users, m.Groups, m.Members}, nil
 }

@@ -23,8 +23,11 @@ func (d Day) Month() Period {
 // ParseMonth returns the days of a month in MonthLayout.
 func ParseMonth(s string) (Period, bool) {
 	t, err := time.Parse(MonthLayout, s)
+	if err != nil {
+		return Period{}, false
+	}
 	first := DateOf(t)
-	return first.Month(), err == nil && first > 0
+	return first.Month(), first > 0
 }
 
 // MaxLines bounds the people of a closing, so that it fits in a command.

@@ -121,8 +121,11 @@ func encodeErased(public []byte, sum Hash) []byte {
 // are ascending. Otherwise it returns nil. subjectOf is [Event.DataSubject], or a function that knows more.
 func EraseUsers(event []byte, users []uint64, subjectOf func(Event) uint64) ([]byte, error) {
 	e, err := DecodeEvent(event)
-	if _, found := slices.BinarySearch(users, subjectOf(e)); !found {
+	if err != nil {
 		return nil, err
+	}
+	if _, found := slices.BinarySearch(users, subjectOf(e)); !found {
+		return nil, nil
 	}
 	return e.Erased(event), nil
 }

@@ -65,12 +65,12 @@ func maxEntryBytes(commands int) int {
 // accepted: entries are never hashed. Memory is bounded by a small multiple of len(b).
 func DecodeEntry(b []byte) (Entry, error) {
 	level, commands, err := scan(b)
-	// The level is checked first: a newer entry may follow other rules.
+	// A newer entry may follow other rules, so its level outranks an error of scan.
+	if err != nil && level <= uint64(Level) {
+		return Entry{}, err
+	}
 	if level > uint64(Level) {
 		return Entry{}, fmt.Errorf("%w %d: this program supports levels up to %d", ErrUnknownLevel, level, Level)
-	}
-	if err != nil {
-		return Entry{}, err
 	}
 	if limit := maxEntryBytes(commands); len(b) > limit {
 		return Entry{}, fmt.Errorf("%w: %d bytes, more than %d", ErrMalformed, len(b), limit)
@@ -136,7 +136,7 @@ func DecodeCommand(b []byte) (Command, error) {
 
 // scan reads the level of an entry and counts its commands before anything is decoded: an entry of
 // a newer level may exceed today's limits, and 65 000 empty commands fit in an entry but take 60
-// times its memory.
+// times its memory. With an error it still returns the level, if it has read it.
 func scan(b []byte) (level uint64, n int, err error) {
 	malformed := func(code int) (uint64, int, error) {
 		return level, n, fmt.Errorf("%w: %w", ErrMalformed, protowire.ParseError(code))
@@ -358,7 +358,10 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpEraseUser:     decoder(func(m *pb.EraseUser) (Body, error) { return EraseUser{UserID: m.UserId}, nil }),
 	OpPutFact: decoder(func(m *pb.PutFact) (Body, error) {
 		f, err := DecodeFact(m.Fact)
-		return PutFact(f), err
+		if err != nil {
+			return nil, err
+		}
+		return PutFact(f), nil
 	}),
 	OpDeleteFact: decoder(func(m *pb.DeleteFact) (Body, error) {
 		if m.Kind > 255 {

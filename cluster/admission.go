@@ -174,8 +174,11 @@ func (n *Node) confirmMember(ctx context.Context, id string) admission {
 func (r *replica) appliedConfiguration() (c configuration, err error) {
 	err = r.state.View(func(tx *store.ReadTx) error {
 		stored, err := fsm.DecodeConfiguration(tx.Configuration())
+		if err != nil {
+			return err
+		}
 		c.servers = stored.Servers
-		return err
+		return nil
 	})
 	return c, err
 }

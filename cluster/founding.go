@@ -219,7 +219,10 @@ func (f *founder) load() (begun bool, err error) {
 		return false, fmt.Errorf("read founders from node.db: %w", err)
 	}
 	id, err := f.own.Cluster()
-	return !id.IsZero() && id == clusterIDOf(hashOf(f.announced)), err
+	if err != nil {
+		return false, err
+	}
+	return !id.IsZero() && id == clusterIDOf(hashOf(f.announced)), nil
 }
 
 // announce publishes which founders this node wants. The set is on disk first: a node

@@ -107,11 +107,11 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	sections, err := decodeSections(raw, probeSections)
 	if err == nil {
 		p, err = decodeProbe(sections[sectionProbe])
+	}
+	if err == nil {
 		p.stall = decodeStall(sections[sectionStall])
 		p.damaged = len(sections[sectionDamage]) > 0
 		p.paired = len(sections[sectionPaired]) > 0
-	}
-	if err == nil {
 		err = p.decodeSite(sections[sectionTime], sections[sectionTimeDetails])
 	}
 	if err == nil {

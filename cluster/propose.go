@@ -176,11 +176,14 @@ func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, e
 		now = last.received
 	}
 	e, err := attendance.NewEntry(l.level(), l.clusterID(), attendance.MillisOf(now), l.cfg.Rand)
+	if err != nil {
+		return attendance.Entry{}, err
+	}
 	e.Commands = make([]attendance.Command, len(batch))
 	for i, p := range batch {
 		e.Commands[i] = p.aged(now).AtLevel(e.Level)
 	}
-	return e, err
+	return e, nil
 }
 
 // checkPropose returns nil if this node may propose now, and else the reason. With an epoch

@@ -54,10 +54,13 @@ func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 	}
 
 	due, err := tx.PruneDue(tx.DayAt(site.Time))
-	if due && (site.IsSettled() || len(tx.Retention().Erasing) > 0) {
-		return attendance.Prune{}, err
+	if err != nil {
+		return nil, err
 	}
-	return nil, err
+	if due && (site.IsSettled() || len(tx.Retention().Erasing) > 0) {
+		return attendance.Prune{}, nil
+	}
+	return nil, nil
 }
 
 // purge removes the data of finished deletions from this node's files, unless it has done so: from the databases,

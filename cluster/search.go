@@ -77,7 +77,7 @@ func (n *Node) Find(ctx context.Context, host string) (name string, err error) {
 	}
 
 	met, err := n.meetAll(ctx, addrs)
-	if len(met) == 0 {
+	if err != nil && len(met) == 0 { // One member is enough.
 		return "", err
 	}
 	found := server{target: met[0]}

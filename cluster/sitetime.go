@@ -61,7 +61,8 @@ func (n *Node) keepTime() {
 	n.logTime(before, n.site.Status(), e.Stored)
 }
 
-// storedEvidence reads what the state knows about the time. It omits the last gap if the voters have agreed.
+// storedEvidence reads what the state knows about the time. It omits the last gap if the voters have agreed. If only
+// the shifts or the gap cannot be read, it returns the rest with the error.
 func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 	err = n.state.View(func(tx *store.ReadTx) error {
 		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
@@ -72,8 +73,12 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 		e.Trusted, e.Keeps = n.cfg.TrustClock, e.Stored != 0 && tx.Meta().Level >= attendance.ClockLevel
 
 		shifts, err := tx.Shifts()
+		if err != nil {
+			n.shifting.Store(false)
+			return err
+		}
 		n.shifting.Store(len(shifts) > 0)
-		if err == nil && !agreed {
+		if !agreed {
 			e.Gap, err = tx.GapAt(e.Stored - siteclock.SettleFor)
 		}
 		return err

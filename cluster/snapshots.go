@@ -228,6 +228,9 @@ func (n *Node) stateSize() int64 {
 // cleanSnapshots removes the incomplete snapshots that a crash has left. Call it before raft starts.
 func (n *Node) cleanSnapshots() error {
 	names, err := filepath.Glob(filepath.Join(n.path(datadir.Snapshots), "*.tmp"))
+	if err != nil {
+		return err
+	}
 	for _, name := range names {
 		err = errors.Join(err, os.RemoveAll(name))
 	}

@@ -64,9 +64,12 @@ func (s *snapshotStore) names() ([]snapshotName, error) {
 // newest returns the last of names by index, and the zero value if there is none.
 func (s *snapshotStore) newest() (snapshotName, error) {
 	names, err := s.names()
+	if err != nil {
+		return snapshotName{}, err
+	}
 	return slices.MaxFunc(append(names, snapshotName{}), func(a, b snapshotName) int {
 		return cmp.Or(cmp.Compare(a.index, b.index), cmp.Compare(a.id, b.id))
-	}), err
+	}), nil
 }
 
 // header reads the header of a snapshot, without a check of the rest.
@@ -160,17 +163,23 @@ func (n *Node) describeState(last snapshotName) (meta raft.SnapshotMeta, applied
 
 	meta.Index, meta.Term = last.index, last.term
 	list, err := n.snapshots.FileSnapshotStore.List()
+	if err != nil {
+		return raft.SnapshotMeta{}, 0, err
+	}
 	for _, known := range list {
 		if known.Index == last.index { // after a restore, only raft knows that the others have no vote yet
 			meta.Configuration, meta.ConfigurationIndex = known.Configuration, known.ConfigurationIndex
 		}
 	}
-	return meta, applied, err
+	return meta, applied, nil
 }
 
 // removeAfter deletes the snapshots beyond an index.
 func (s *snapshotStore) removeAfter(index uint64) error {
 	names, err := s.names()
+	if err != nil {
+		return err
+	}
 	for _, name := range names {
 		if name.index > index {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(s.dir, name.id)))

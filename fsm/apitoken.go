@@ -83,7 +83,10 @@ func (a *applier) includesAdmin(users ...uint64) (bool, error) {
 // sentByAdmin reports whether the sender is an active administrator.
 func (a *applier) sentByAdmin() (bool, error) {
 	u, _, err := a.user(a.Principal.ID)
-	return a.sentBy(u.ID) && u.Active && u.Role == attendance.Admin, err
+	if err != nil {
+		return false, err
+	}
+	return a.sentBy(u.ID) && u.Active && u.Role == attendance.Admin, nil
 }
 
 // endsAPITokens reports whether a change of a user ends the rights or all sessions of an administrator.

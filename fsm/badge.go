@@ -60,14 +60,18 @@ func (a *applier) acceptIfServed(seq, user uint64) error {
 		return err
 	}
 	served, err := a.serves(e.Principal.ID, user)
-	if served {
-		_, err = a.resolve(attendance.Resolve{Seq: seq, Accept: true})
+	if err != nil || !served {
+		return err
 	}
+	_, err = a.resolve(attendance.Resolve{Seq: seq, Accept: true})
 	return err
 }
 
 // serves reports whether a device may check a user in. For a badge, only the state machine knows the user.
 func (a *applier) serves(device, user uint64) (bool, error) {
 	token, ok, err := found(a.Token(device))
-	return ok && (len(token.Groups) == 0 || a.TakesPart(user, token.Groups)), err
+	if err != nil {
+		return false, err
+	}
+	return ok && (len(token.Groups) == 0 || a.TakesPart(user, token.Groups)), nil
 }

@@ -85,13 +85,19 @@ func (a *applier) movePromotions(
 	move func(attendance.Day) attendance.Day, chosen func(attendance.Promotion) bool,
 ) error {
 	promotions, err := a.Promotions()
+	if err != nil {
+		return err
+	}
 	for _, p := range promotions {
-		if chosen(p) {
-			p.On = move(p.On)
-			err = errors.Join(err, a.PutPromotion(p))
+		if !chosen(p) {
+			continue
+		}
+		p.On = move(p.On)
+		if err := a.PutPromotion(p); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 // updateGroup puts today's memberships in a group into effect. It appends an event if that changes the group.

@@ -48,8 +48,12 @@ func (a *applier) putFact(b attendance.PutFact) (attendance.Outcome, error) {
 
 // putClosing stores the next revision of a group's month.
 func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
-	if _, ok, err := found(a.AnyGroup(x.GroupID)); !ok {
-		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
+	_, ok, err := found(a.AnyGroup(x.GroupID))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if !ok {
+		return a.refuse(attendance.UnknownGroup, 0)
 	}
 	if n := len(x.Lines); n > 0 && x.Lines[n-1].UserID >= a.Meta().NextUser { // users are never deleted
 		return a.refuse(attendance.UnknownUser, 0)
@@ -110,9 +114,12 @@ func (a *applier) saveFact(typ attendance.EventType, f attendance.Fact) (attenda
 // changeableFact returns a stored fact, or the reason to refuse every change.
 func (a *applier) changeableFact(kind attendance.FactKind, id, seq uint64) (attendance.Fact, attendance.Reason, error) {
 	f, ok, err := found(a.Fact(kind, id))
+	if err != nil {
+		return attendance.Fact{}, attendance.NoReason, err
+	}
 	switch {
 	case !ok:
-		return f, attendance.UnknownFact, err
+		return f, attendance.UnknownFact, nil
 	case f.Seq != seq:
 		return f, attendance.FactChanged, nil
 	case a.sentBy(f.Subject()) && attendance.IsRuling(f.Content):
@@ -135,26 +142,37 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 		return attendance.TooMany, nil
 	}
 	if c, ok := f.Content.(attendance.Assignment); ok {
-		if _, ok, err := found(a.Fact(attendance.ScheduleFact, c.ScheduleID)); !ok {
-			return attendance.UnknownSchedule, err
+		_, ok, err := found(a.Fact(attendance.ScheduleFact, c.ScheduleID))
+		if err != nil {
+			return attendance.NoReason, err
+		}
+		if !ok {
+			return attendance.UnknownSchedule, nil
 		}
 	}
 	for _, id := range f.NamedGroups() {
 		if f.ID != 0 && a.IsArchived(id) { // the hours of its past days can still be mended
 			continue
 		}
-		if _, ok, err := found(a.Group(id)); !ok {
-			return attendance.UnknownGroup, err
+		_, ok, err := found(a.Group(id))
+		if err != nil {
+			return attendance.NoReason, err
+		}
+		if !ok {
+			return attendance.UnknownGroup, nil
 		}
 	}
 	if f.Subject() == 0 {
 		return attendance.NoReason, nil
 	}
 	u, reason, err := a.changeableUser(f.Subject())
-	if f.Kind() == attendance.DutyFact && reason == attendance.NoReason && u.Role == attendance.Student {
-		return attendance.NotATeacher, err
+	if err != nil {
+		return attendance.NoReason, err
 	}
-	return reason, err
+	if f.Kind() == attendance.DutyFact && reason == attendance.NoReason && u.Role == attendance.Student {
+		return attendance.NotATeacher, nil
+	}
+	return reason, nil
 }
 
 func (a *applier) exceedsLimit(f attendance.Fact) bool {

@@ -79,8 +79,12 @@ func (a *applier) deleteLesson(f attendance.Fact, l attendance.Lesson) (attendan
 // new lesson.
 func (a *applier) checkLesson(before, l attendance.Lesson) (attendance.Reason, error) {
 	if l.GroupID != before.GroupID || !a.IsArchived(l.GroupID) { // The lessons of a deleted group can be corrected.
-		if _, ok, err := found(a.Group(l.GroupID)); !ok {
-			return attendance.UnknownGroup, err
+		_, ok, err := found(a.Group(l.GroupID))
+		if err != nil {
+			return attendance.NoReason, err
+		}
+		if !ok {
+			return attendance.UnknownGroup, nil
 		}
 	}
 

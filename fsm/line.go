@@ -19,8 +19,11 @@ func (a *applier) checkInLine(b attendance.CheckIn) (attendance.Outcome, error) 
 
 func (a *applier) upload(b attendance.Upload) (attendance.Reason, error) {
 	token, ok, err := found(a.MachineToken(a.Principal.ID))
+	if err != nil {
+		return attendance.NoReason, err
+	}
 	if !ok || token.Revoked {
-		return attendance.UnknownToken, err
+		return attendance.UnknownToken, nil
 	}
 	state, err := a.Machine(token.ID)
 	if err != nil || len(b.Lines) > 0 && state.Waiting >= attendance.MaxBundle {
@@ -73,20 +76,24 @@ func (a *applier) wantMemory(token attendance.Token) error {
 
 func (a *applier) decideLines(b attendance.DecideLines) (attendance.Reason, error) {
 	token, ok, err := found(a.MachineToken(b.MachineID))
+	if err != nil {
+		return attendance.NoReason, err
+	}
 	if !ok {
-		return attendance.UnknownToken, err
+		return attendance.UnknownToken, nil
 	}
 	reviewer := a.withoutKey()
 	for _, line := range b.Lines {
 		key := line.Key(token)
-		switch {
-		case !a.LineWaits(token.ID, key):
-		case b.Accept:
+		if !a.LineWaits(token.ID, key) {
+			continue
+		}
+		if b.Accept {
 			var accepted bool
 			if accepted, err = reviewer.acceptLine(line, b.Shift); accepted && err == nil {
 				err = a.CloseLine(token.ID, key)
 			}
-		default:
+		} else {
 			err = a.discardLine(token.ID, key)
 		}
 		if err != nil {

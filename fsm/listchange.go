@@ -87,8 +87,11 @@ func (a *applier) recordChange(u attendance.User, named bool) (err error) {
 // recordKind keeps the kind of a group for the days that have begun, if it is about to change and has a history.
 func (a *applier) recordKind(g attendance.Group) error {
 	old, exists, err := found(a.Group(g.ID))
-	if !exists || old.Kind == g.Kind || a.level < attendance.ListsLevel {
+	if err != nil {
 		return err
+	}
+	if !exists || old.Kind == g.Kind || a.level < attendance.ListsLevel {
+		return nil
 	}
 	if keeps, err := a.HasHistory(g.ID, a.today()); !keeps || err != nil {
 		return errors.Join(err, a.ForgetKinds(g.ID))

@@ -98,8 +98,13 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 	for _, m := range changes {
 		l := list{m.Group, m.Part}
 		u, exists, err := a.user(m.User)
-		if before[m.Group] == nil && err == nil {
-			before[m.Group], err = a.PeopleDuring(m.Group, future)
+		if err != nil {
+			return attendance.NoReason, 0, err
+		}
+		if before[m.Group] == nil {
+			if before[m.Group], err = a.PeopleDuring(m.Group, future); err != nil {
+				return attendance.NoReason, 0, err
+			}
 		}
 		people := before[m.Group][m.Part]
 		if _, counted := slices.BinarySearch(people, m.User); counted {
@@ -110,8 +115,6 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 			growth[l]++
 		}
 		switch {
-		case err != nil:
-			return attendance.NoReason, 0, err
 		case !exists:
 			return attendance.UnknownUser, m.User, nil
 		case belongs && m.Part == store.Responsible && u.Role == attendance.Student:
@@ -209,6 +212,9 @@ func (a *applier) movedUp(b attendance.Promote, earlier []attendance.Promotion) 
 func (a *applier) promotable(g attendance.Group, on attendance.Day, earlier []attendance.Promotion) (users []uint64, err error) {
 	created, _ := a.Params().Zone.Day(g.CreatedAt)
 	all, err := a.MembershipsIn(g.ID)
+	if err != nil {
+		return nil, err
+	}
 	for _, m := range all {
 		if p, ok := m.Periods.Find(on.Only()); ok && m.Part == store.Member && (p.Since < on || on == created) {
 			users = append(users, m.User)
@@ -219,7 +225,7 @@ func (a *applier) promotable(g attendance.Group, on attendance.Day, earlier []at
 			users = attendance.Minus(users, e.Users)
 		}
 	}
-	return users, err
+	return users, nil
 }
 
 func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome, error) {
@@ -287,10 +293,13 @@ func (a *applier) membershipOrGaps(group, user uint64) (store.Membership, error)
 func (a *applier) gaps(user, but uint64) (attendance.Periods, error) {
 	gaps := attendance.Periods{{Until: attendance.Forever}}
 	classes, err := a.otherClasses(user, but)
+	if err != nil {
+		return nil, err
+	}
 	for _, m := range classes {
 		for _, p := range m.Periods {
 			gaps = gaps.Without(p)
 		}
 	}
-	return gaps, err
+	return gaps, nil
 }

@@ -15,9 +15,12 @@ func (a *applier) user(id uint64) (u attendance.User, ok bool, err error) { retu
 // changeableUser returns a user, or the reason to refuse every change.
 func (a *applier) changeableUser(id uint64) (attendance.User, attendance.Reason, error) {
 	u, ok, err := a.user(id)
+	if err != nil {
+		return attendance.User{}, attendance.NoReason, err
+	}
 	switch {
 	case !ok:
-		return u, attendance.UnknownUser, err
+		return u, attendance.UnknownUser, nil
 	case u.Erased:
 		return u, attendance.ErasedUser, nil
 	}

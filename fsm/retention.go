@@ -113,11 +113,14 @@ func (a *applier) reviseDeletion() error {
 	}
 	p := a.Params()
 	through, err := a.LastExpired(a.today())
+	if err != nil {
+		return err
+	}
 	a.SetMeta(func(m *store.Meta) {
 		m.PruneThrough = min(m.PruneThrough, through)
 		m.Floor = min(m.Floor, m.Clock-p.Deferral-p.Window) // a higher one would send new check-ins to review
 	})
-	return err
+	return nil
 }
 
 func (a *applier) noteRetention(action string, r store.Retention) error {
@@ -160,11 +163,14 @@ func (a *applier) rejectOldReviews() error {
 // withoutDeleted returns the detail of a new event without the personal data that was deleted, or is about to be.
 func (a *applier) withoutDeleted(tap attendance.Tap) (attendance.Tap, error) {
 	erased, err := a.IsErased(tap.UserID)
+	if err != nil {
+		return attendance.Tap{}, err
+	}
 	if erased {
 		tap.Note = ""
 	}
 	if erased || a.Body.Op() == attendance.OpPrune {
 		tap.Location = tap.Location.Erase()
 	}
-	return tap, err
+	return tap, nil
 }

@@ -8,8 +8,12 @@ import (
 
 // putRollCall stores a roll call in place of the earlier one of its session.
 func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, error) {
-	if _, ok, err := found(a.Group(call.GroupID)); !ok {
-		return a.refuseOrFail(attendance.UnknownGroup, 0, err)
+	_, ok, err := found(a.Group(call.GroupID))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if !ok {
+		return a.refuse(attendance.UnknownGroup, 0)
 	}
 	old, replaces, err := found(a.RollCall(call.GroupID, call.Day, call.Session))
 	if err != nil {
@@ -66,8 +70,12 @@ func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 
 // factsOf returns the notes and corrections that a roll stores, or the reason to refuse it.
 func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ attendance.Reason, _ error) {
-	if _, ok, err := found(a.Group(b.Call.GroupID)); !ok {
-		return nil, attendance.UnknownGroup, err
+	_, ok, err := found(a.Group(b.Call.GroupID))
+	if err != nil {
+		return nil, attendance.NoReason, err
+	}
+	if !ok {
+		return nil, attendance.UnknownGroup, nil
 	}
 	if a.namesUnknownUser(b.Observations) {
 		return nil, attendance.UnknownUser, nil
@@ -78,9 +86,12 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 
 	for _, id := range b.Withdrawn {
 		old, ok, err := found(a.Fact(attendance.NoteFact, id))
+		if err != nil {
+			return nil, attendance.NoReason, err
+		}
 		switch {
 		case !ok || old.Seq > b.Seq:
-			return nil, attendance.FactChanged, err
+			return nil, attendance.FactChanged, nil
 		case a.sentBy(old.Subject()):
 			return nil, attendance.OwnCase, nil
 		}

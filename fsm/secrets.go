@@ -5,8 +5,12 @@ import "github.com/hadir-school/hadir/attendance"
 // replaceSecrets replaces the links or the cards of some users. Only an unknown group refuses it, so it is never done
 // in part.
 func (a *applier) replaceSecrets(b attendance.ReplaceSecrets) (attendance.Outcome, error) {
-	if _, ok, err := found(a.Group(b.GroupID)); !ok {
-		return a.refuseOrFail(attendance.UnknownGroup, b.GroupID, err)
+	_, ok, err := found(a.Group(b.GroupID))
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	if !ok {
+		return a.refuse(attendance.UnknownGroup, b.GroupID)
 	}
 
 	replace := a.withoutKey().replaceLink

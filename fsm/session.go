@@ -11,8 +11,11 @@ const sessionMargin = attendance.DayMillis
 
 func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, error) {
 	u, ok, err := a.user(b.UserID)
+	if err != nil {
+		return attendance.NoReason, err
+	}
 	if !ok {
-		return attendance.UnknownUser, err
+		return attendance.UnknownUser, nil
 	}
 	// The sign-out may have been decided first.
 	stored, isStored, err := found(a.Session(b.UserID, b.ID))

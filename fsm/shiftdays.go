@@ -26,9 +26,12 @@ func (s dayShift) move(d attendance.Day) attendance.Day {
 
 // shiftInactiveDays corrects the day of a deactivation or an activation that was dated ahead.
 func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
-	u, errUser := a.User(user)
+	u, err := a.User(user)
+	if err != nil {
+		return err
+	}
 	days, err := a.InactiveDays(u)
-	if err := errors.Join(errUser, err); err != nil {
+	if err != nil {
 		return err
 	}
 	days = movePeriods(days, s.move)
@@ -76,17 +79,26 @@ func (a *applier) changedBy(e attendance.Event, day attendance.Day) (changed []s
 		return a.MembershipsIn(groups[0])
 	}
 	g, _, err := found(a.AnyGroup(groups[0]))
+	if err != nil {
+		return nil, err
+	}
 	join, isJoin := e.Detail.(attendance.MembershipChange)
 	leavesClasses := isJoin && !join.AsTeachers && g.Kind == attendance.Class
 
 	for _, user := range users {
-		all, errAll := a.MembershipsOf(user)
+		all, err := a.MembershipsOf(user)
+		if err != nil {
+			return nil, err
+		}
 		all = slices.DeleteFunc(all, func(m store.Membership) bool { return !slices.Contains(groups, m.Group) })
-		changed, err = append(changed, all...), errors.Join(err, errAll)
+		changed = append(changed, all...)
 		if leavesClasses {
-			left, errLeft := a.otherClasses(user, g.ID)
-			changed, err = append(changed, left...), errors.Join(err, errLeft)
+			left, err := a.otherClasses(user, g.ID)
+			if err != nil {
+				return nil, err
+			}
+			changed = append(changed, left...)
 		}
 	}
-	return changed, err
+	return changed, nil
 }

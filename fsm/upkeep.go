@@ -74,12 +74,19 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 		return attendance.LevelFalls, nil
 	}
 	old, err := a.PredatesRetention()
-	if old && b.Level >= attendance.ChoiceLevel {
-		err = a.Hold()
+	if err != nil {
+		return attendance.NoReason, err
 	}
-	err = errors.Join(err, a.noteNewRules(b.Level))
+	if old && b.Level >= attendance.ChoiceLevel {
+		if err := a.Hold(); err != nil {
+			return attendance.NoReason, err
+		}
+	}
+	if err := a.noteNewRules(b.Level); err != nil {
+		return attendance.NoReason, err
+	}
 	a.SetMeta(func(m *store.Meta) { m.Level = b.Level })
-	return attendance.NoReason, err
+	return attendance.NoReason, nil
 }
 
 // noteNewRules sets [attendance.NewRulesItem] if a school that has letters reaches ObservationLevel.

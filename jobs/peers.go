@@ -47,7 +47,9 @@ func (j *Jobs) answerPeers() {
 				return nil, err
 			}
 			a, err := j.memory.answer(ctx, question, q)
-			a.Unknown, a.NotDone = errors.Is(err, ErrUnknown), errors.Is(err, ErrNotDone)
+			if err != nil {
+				a = jobAnswer{Unknown: errors.Is(err, ErrUnknown), NotDone: errors.Is(err, ErrNotDone)}
+			}
 			return json.Marshal(a)
 		})
 	}
@@ -59,8 +61,10 @@ func (m *memory) answer(ctx context.Context, question string, q jobQuestion) (a 
 	case questionFind:
 		a.Job, err = m.find(ctx, q.ID)
 	case questionResult:
-		var body []byte
-		body, err = m.result(ctx, q.ID)
+		body, err := m.result(ctx, q.ID)
+		if err != nil {
+			return jobAnswer{}, err
+		}
 		from := min(max(0, q.From), len(body))
 		a.Total, a.Part = len(body), body[from:min(len(body), from+partBytes)]
 	case questionAct:
@@ -101,12 +105,18 @@ func (p peer) ask(ctx context.Context, timeout time.Duration, question string, q
 
 func (p peer) find(ctx context.Context, id string) (Job, error) {
 	a, err := p.ask(ctx, askTimeout, questionFind, jobQuestion{ID: id})
-	return a.Job, err
+	if err != nil {
+		return Job{}, err
+	}
+	return a.Job, nil
 }
 
 func (p peer) act(ctx context.Context, id string, dismiss bool) (found bool, err error) {
 	a, err := p.ask(ctx, askTimeout, questionAct, jobQuestion{ID: id, Dismiss: dismiss})
-	return a.Found, err
+	if err != nil {
+		return false, err
+	}
+	return a.Found, nil
 }
 
 // result fetches a result in parts.

@@ -35,13 +35,13 @@ type Found struct {
 // this node to others.
 func (q *Queue) FindAnywhere(ctx context.Context, p attendance.Principal, key string) (Found, error) {
 	e, err := q.Find(p, key)
-	best := Found{e, q.cfg.Node.Name()}
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return Found{}, err
 	}
 	known := err == nil
+	best := Found{e, q.cfg.Node.Name()}
 	if known && e.State == store.OutboxDecided {
-		return best, err
+		return best, nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()

@@ -364,11 +364,14 @@ func (q *Queue) Usable() error { return q.cfg.Outbox.Usable() }
 // Retry makes a failed entry wait again, at its old place, and reports whether there was one.
 func (q *Queue) Retry(n uint64) (found bool, err error) {
 	found, err = q.cfg.Outbox.Retry(n)
+	if err != nil {
+		return false, err
+	}
 	if found {
 		q.rewind.Store(true)
 		q.wakeUp()
 	}
-	return found, err
+	return found, nil
 }
 
 // Waiting returns waiting entries of this node's outbox; see store.Outbox.Waiting.

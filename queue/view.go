@@ -85,6 +85,9 @@ func (q *Queue) View() (View, error) {
 		v.OldestAge = q.age(oldest[0].Receipt)
 	}
 	failed, err := q.cfg.Outbox.Failed(0, MaxListed)
+	if err != nil {
+		return View{}, err
+	}
 	for _, e := range failed {
 		f := Failed{N: e.N, FailedAt: e.At, Reason: e.Reason}
 		if b, ok := e.Command.Body.(attendance.CheckIn); ok && e.Damaged == nil {
@@ -93,7 +96,7 @@ func (q *Queue) View() (View, error) {
 		}
 		v.FailedList = append(v.FailedList, f)
 	}
-	return v, err
+	return v, nil
 }
 
 // age returns how long ago an entry was received, by the best clock that is left.
@@ -226,10 +229,13 @@ func (q *Queue) dismiss(n uint64) (found bool, err error) {
 		return false, err
 	}
 	found, err = q.cfg.Outbox.Dismiss(n)
+	if err != nil {
+		return false, err
+	}
 	if found && q.cfg.Mirror != nil && page[0].Damaged == nil {
 		q.cfg.Mirror.Drop(page[0])
 	}
-	return found, err
+	return found, nil
 }
 
 var errNoSelection = errors.New("set numbers, a reason or all")

@@ -62,10 +62,16 @@ func (r *ReadTx) GroupsDuring(p attendance.Period) ([]attendance.Group, error) {
 
 // HasHistory reports whether a group has had a member on a day that is kept, up to today, or has a lesson.
 func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
-	first, errFirst := r.firstDay()
+	first, err := r.firstDay()
+	if err != nil {
+		return false, err
+	}
 	members, err := r.MembersDuring(group, attendance.Period{Since: first, Until: today + 1})
-	if err := errors.Join(errFirst, err); err != nil || len(members) > 0 {
-		return err == nil, err
+	if err != nil {
+		return false, err
+	}
+	if len(members) > 0 {
+		return true, nil
 	}
 
 	for _, err := range r.LessonsOfGroup(group, first.Onwards()) {

@@ -394,6 +394,9 @@ func verifyReceived(ctx context.Context, path string, want Header, opts Options)
 // CleanIncoming removes the files that an interrupted Receive or CreateFile left in dir.
 func CleanIncoming(dir string) error {
 	names, err := filepath.Glob(filepath.Join(dir, "*.incoming"))
+	if err != nil {
+		return err
+	}
 	for _, name := range names {
 		err = errors.Join(err, os.Remove(name))
 	}

@@ -97,7 +97,10 @@ func (r *ReadTx) Direction(user uint64, at attendance.Millis) (_ attendance.Kind
 	}
 	day, _ := r.params.Zone.Day(at)
 	f, err := r.ScheduleOf(u, day.Only().Widen(1))
-	return f.Direction(at), err
+	if err != nil {
+		return 0, err
+	}
+	return f.Direction(at), nil
 }
 
 // TakesPart reports whether a user is a member or a teacher of one of the groups.
@@ -142,8 +145,11 @@ func (t *Tx) OpenBadge(seq uint64, tap attendance.Tap) error {
 // UnlistBadge removes the check-in of an event from UnknownBadges, if it is there.
 func (t *Tx) UnlistBadge(seq uint64) error {
 	e, err := t.Event(seq)
+	if err != nil {
+		return err
+	}
 	tap, _ := e.Detail.(attendance.Tap)
-	return errors.Join(err, t.delete(bucketCards, keyBadge(seq, tap)))
+	return t.delete(bucketCards, keyBadge(seq, tap))
 }
 
 // DropBadge deletes what OpenBadge has stored.

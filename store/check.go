@@ -50,7 +50,7 @@ func (p *progress) step(path string, tx *transaction) error {
 	return err
 }
 
-func (p *progress) advance(tx *transaction) (err error) {
+func (p *progress) advance(tx *transaction) error {
 	r := tx.read()
 	switch {
 	case !p.pagesDone:
@@ -63,17 +63,25 @@ func (p *progress) advance(tx *transaction) (err error) {
 		p.event = 1
 		return r.checkScalars()
 	case !p.eventDone:
-		p.event, err = r.checkEvents(p.event)
-		p.eventDone = p.event > r.meta.Seq
-		return err
+		next, err := r.checkEvents(p.event)
+		if err != nil {
+			return err
+		}
+		p.event, p.eventDone = next, next > r.meta.Seq
+		return nil
 	}
-	for !p.done() && err == nil {
-		if p.row, err = r.checkRows(p.check, p.row, rowsPerStep); p.row != nil {
+	for !p.done() {
+		next, err := r.checkRows(p.check, p.row, rowsPerStep)
+		if err != nil {
+			return err
+		}
+		p.row = next
+		if next != nil {
 			break
 		}
 		p.check++
 	}
-	return err
+	return nil
 }
 
 // Check reads the whole snapshot, once, and returns ErrCorrupt for the first damage: in bbolt's pages, in the events

@@ -38,8 +38,12 @@ func (g *Register) classless(u attendance.User, f *attendance.Facts) (days atten
 
 // firstClass returns the days on which a user first joined a class, and first left one. Each is Forever for never.
 func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err error) {
-	joined, left = attendance.Forever, attendance.Forever
 	all, err := g.tx.MembershipsOf(user)
+	if err != nil {
+		return 0, 0, err
+	}
+
+	joined, left = attendance.Forever, attendance.Forever
 	for _, m := range all {
 		if m.Part != Member {
 			continue
@@ -51,7 +55,7 @@ func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err err
 			}
 		}
 	}
-	return joined, left, err
+	return joined, left, nil
 }
 
 // daysWithClasses returns the days around the period on which some class has a member.

@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -41,8 +40,14 @@ func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, erro
 	if r.IsWithdrawn(id) || id < r.meta.FirstSeq {
 		return false, nil
 	}
-	record, errRecord := r.Record(id)
+	record, err := r.Record(id)
+	if err != nil {
+		return false, err
+	}
 	facts, err := r.FactsBySeq(tap.UserID, tap.Day.Only().Widen(1))
+	if err != nil {
+		return false, err
+	}
 
 	var by attendance.Correction
 	for _, f := range facts {
@@ -54,5 +59,5 @@ func (r *ReadTx) isDiscarded(e attendance.Event, tap attendance.Tap) (bool, erro
 			by = attendance.Correction{}
 		}
 	}
-	return len(by.Discards) > 0 && (id == e.Seq || e.Seq <= by.After), errors.Join(errRecord, err)
+	return len(by.Discards) > 0 && (id == e.Seq || e.Seq <= by.After), nil
 }

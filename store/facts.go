@@ -2,7 +2,6 @@ package store
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -156,22 +155,28 @@ func (r *ReadTx) RollCalls(group uint64, p attendance.Period) ([]attendance.Fact
 // RollCall returns the roll call of a group in a session, or ErrNotFound.
 func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (attendance.Fact, error) {
 	all, err := r.RollCalls(group, day.Only())
+	if err != nil {
+		return attendance.Fact{}, err
+	}
 	for _, f := range all {
 		if call, _ := f.Content.(attendance.RollCall); call.Session == session {
 			return f, nil
 		}
 	}
-	return attendance.Fact{}, cmp.Or(err, ErrNotFound)
+	return attendance.Fact{}, ErrNotFound
 }
 
 // Closings returns the revisions of a group's months that have a day of a period, by month and revision.
 func (r *ReadTx) Closings(group uint64, p attendance.Period) (all []attendance.Closing, err error) {
 	facts, err := r.FactsAbout(closingBit|group, p)
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range facts {
 		x, _ := f.Content.(attendance.Closing)
 		all = append(all, x)
 	}
-	return all, err
+	return all, nil
 }
 
 // PlaceFacts returns the places of the site, by id.
@@ -185,11 +190,14 @@ func (r *ReadTx) Places() []attendance.Place { return r.places }
 // loadPlaces reads the places into memory, because each check-in with a location needs them.
 func (r *ReadTx) loadPlaces() error {
 	all, err := r.PlaceFacts()
+	if err != nil {
+		return err
+	}
 	r.places = make([]attendance.Place, len(all))
 	for i, f := range all {
 		r.places[i], _ = f.Content.(attendance.Place)
 	}
-	return err
+	return nil
 }
 
 // CountFacts returns the number of facts with a subject that apply on a day or later.
@@ -270,8 +278,13 @@ func (t *Tx) DropFacts(limit int) (n int, err error) {
 // eraseFacts deletes the personal data from the facts about a user.
 func (t *Tx) eraseFacts(user uint64) error {
 	all, err := t.FactsAbout(user, attendance.Always())
-	for _, f := range all {
-		err = errors.Join(err, t.PutFact(f.Erase()))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, f := range all {
+		if err := t.PutFact(f.Erase()); err != nil {
+			return err
+		}
+	}
+	return nil
 }

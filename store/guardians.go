@@ -14,11 +14,14 @@ func (r *ReadTx) Guardians(pupil uint64) ([]attendance.Fact, error) {
 // GuardiansOf returns the contents of the facts that [ReadTx.Guardians] returns, in the order of their entry.
 func (r *ReadTx) GuardiansOf(pupil uint64) (all []attendance.Guardian, err error) {
 	facts, err := r.Guardians(pupil)
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range facts {
 		g, _ := f.Content.(attendance.Guardian)
 		all = append(all, g)
 	}
-	return all, err
+	return all, nil
 }
 
 // CountGuardians returns the number of guardians of a pupil.
@@ -53,8 +56,13 @@ func (t *Tx) DropGuardians(limit int) (n int, err error) {
 // deleteGuardians deletes the guardians of a pupil.
 func (t *Tx) deleteGuardians(pupil uint64) error {
 	all, err := t.Guardians(pupil)
-	for _, f := range all {
-		err = errors.Join(err, t.DeleteFact(f))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, f := range all {
+		if err := t.DeleteFact(f); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -9,8 +9,11 @@ func (r *ReadTx) PredatesRetention() (bool, error) {
 		return false, nil
 	}
 	first, err := r.Event(r.meta.FirstSeq)
+	if err != nil {
+		return false, err
+	}
 	note, _ := first.Detail.(attendance.AuditNote)
-	return err == nil && note.Action != attendance.FoundedAction, err
+	return note.Action != attendance.FoundedAction, nil
 }
 
 // Hold suspends the expiry of coordinates and school years whenever Params.CoordinateDays is unset. The row stays

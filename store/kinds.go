@@ -1,7 +1,6 @@
 package store
 
 import (
-	"errors"
 	"maps"
 	"slices"
 
@@ -37,10 +36,15 @@ func (t *Tx) KeepKind(group uint64, today attendance.Day) error {
 // EndOtherKinds gives all groups their present kind after a day, for a clock that was set back.
 func (t *Tx) EndOtherKinds(today attendance.Day) error {
 	all, err := t.otherKinds()
-	for _, group := range slices.Sorted(maps.Keys(all)) {
-		err = errors.Join(err, t.putOtherKind(group, all[group].Without((today+1).Onwards())))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, group := range slices.Sorted(maps.Keys(all)) {
+		if err := t.putOtherKind(group, all[group].Without((today + 1).Onwards())); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ForgetKinds deletes the earlier kinds of a group.

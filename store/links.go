@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"errors"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -10,8 +9,11 @@ import (
 // Link returns the guardians' link of a pupil with the id of its fact, or ErrNotFound.
 func (r *ReadTx) Link(pupil uint64) (link attendance.Link, id uint64, err error) {
 	all, err := r.FactsAbout(linkBit|pupil, attendance.Always())
+	if err != nil {
+		return attendance.Link{}, 0, err
+	}
 	if len(all) == 0 {
-		return link, 0, cmp.Or(err, ErrNotFound)
+		return link, 0, ErrNotFound
 	}
 	link, _ = all[0].Content.(attendance.Link)
 	return link, all[0].ID, nil

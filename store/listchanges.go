@@ -92,18 +92,24 @@ func (r *ReadTx) FormerMembers(group uint64, p attendance.Period) (users []uint6
 // MembersDuring returns the users who may have a letter in a group on some day of a period, by id.
 func (r *ReadTx) MembersDuring(group uint64, p attendance.Period) ([]uint64, error) {
 	people, err := r.PeopleDuring(group, p)
-	return attendance.Union(people[Member], r.FormerMembers(group, p)), err
+	if err != nil {
+		return nil, err
+	}
+	return attendance.Union(people[Member], r.FormerMembers(group, p)), nil
 }
 
 // ListedGroups returns the groups whose lists have a user as a member on a day, by id.
 func (r *ReadTx) ListedGroups(user uint64, day attendance.Day) (groups []uint64, err error) {
 	all, err := r.MembershipsOf(user)
+	if err != nil {
+		return nil, err
+	}
 	for _, m := range all {
 		if m.Part == Member && m.Periods.Overlaps(day.Only()) {
 			groups = append(groups, m.Group)
 		}
 	}
-	return groups, err
+	return groups, nil
 }
 
 // AddListChange stores a change of a user after the earlier ones, with the notes, corrections and observations that
@@ -237,9 +243,12 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.Period) (map[uint64]attendance
 	}
 	for _, changes := range days {
 		day := changes[0].Day
-		u, errUser := r.User(user)
+		u, err := r.User(user)
+		if err != nil {
+			return nil, err
+		}
 		f, err := r.ScheduleOf(u, day.Only())
-		if err := errors.Join(errUser, err); err != nil {
+		if err != nil {
 			return nil, err
 		}
 		if !f.IsMember(day) { // a day without a letter stays with its list

@@ -49,9 +49,12 @@ func (r *ReadTx) Machine(id uint64) (m Machine, err error) {
 
 func (t *Tx) changeMachine(id uint64, change func(*Machine)) error {
 	m, err := t.Machine(id)
+	if err != nil {
+		return err
+	}
 	change(&m)
 	row := attendance.EncodeRow(m.fields(m.Memory != attendance.Memory{})...)
-	return errors.Join(err, t.put(bucketMachines, keySeq(id), row))
+	return t.put(bucketMachines, keySeq(id), row)
 }
 
 // PutMemory stores the state of the last request for the memory of a machine.

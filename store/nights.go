@@ -13,7 +13,10 @@ type Nights []attendance.DatedSession
 func (r *ReadTx) Nights(now attendance.Millis) (Nights, error) {
 	today := r.dayOf(now)
 	all, err := r.runningSessions(now)
-	return slices.DeleteFunc(all, func(s attendance.DatedSession) bool { return s.Day == today }), err
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(s attendance.DatedSession) bool { return s.Day == today }), nil
 }
 
 // runningSessions returns those of the site, the groups and the people, each once. It returns none for a school without
@@ -65,10 +68,13 @@ func (r *ReadTx) PresentSince(now attendance.Millis) (attendance.Millis, error) 
 	zone := r.params.Zone
 	since := zone.Start(r.dayOf(now))
 	all, err := r.runningSessions(now)
+	if err != nil {
+		return 0, err
+	}
 	for _, s := range all {
 		since = min(since, zone.At(s.Day, s.Start+s.Opens))
 	}
-	return since, err
+	return since, nil
 }
 
 // Running returns the running session of a user at a time; for the user 0, that of the site.
@@ -78,7 +84,10 @@ func (r *ReadTx) Running(user uint64, at attendance.Millis) (attendance.DatedSes
 		return attendance.DatedSession{}, err
 	}
 	f, err := g.Schedule(user)
-	return f.Running(at), err
+	if err != nil {
+		return attendance.DatedSession{}, err
+	}
+	return f.Running(at), nil
 }
 
 // dayOf returns the local day of a time. Unlike DayAt, it ignores the replicated clock.

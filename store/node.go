@@ -147,7 +147,10 @@ func (n *Node) put(row, v []byte) error {
 // Cluster returns the cluster that this node is a member of; zero if none.
 func (n *Node) Cluster() (attendance.ClusterID, error) {
 	id, err := n.get(rowCluster)
-	return clusterID(id), err
+	if err != nil {
+		return attendance.ClusterID{}, err
+	}
+	return clusterID(id), nil
 }
 
 func clusterID(row []byte) attendance.ClusterID {
@@ -167,7 +170,10 @@ func (n *Node) SetCluster(id attendance.ClusterID) error {
 // one: it identifies the history, and a restore raises it while the members stay.
 func (n *Node) Epoch() (uint64, error) {
 	epoch, err := n.get(rowEpoch)
-	return max(1, uvarint(epoch)), err
+	if err != nil {
+		return 0, err
+	}
+	return max(1, uvarint(epoch)), nil
 }
 
 // SetEpoch stores, synced, the membership epoch of this node.
@@ -178,7 +184,10 @@ func (n *Node) SetEpoch(epoch uint64) error {
 // Purged returns the last Retention.PurgeIndex for which this node has purged its files; 0 for none.
 func (n *Node) Purged() (uint64, error) {
 	index, err := n.get(rowPurged)
-	return uvarint(index), err
+	if err != nil {
+		return 0, err
+	}
+	return uvarint(index), nil
 }
 
 // SetPurged stores, synced, what Purged returns.

@@ -36,7 +36,10 @@ const noticePupil = math.MaxUint32
 // Notice returns a notice, or ErrNotFound.
 func (r *ReadTx) Notice(id uint64) (Notice, error) {
 	f, err := r.Fact(attendance.NoticeFact, id)
-	return noticeOf(f), err
+	if err != nil {
+		return Notice{}, err
+	}
+	return noticeOf(f), nil
 }
 
 // Notices returns the notices of a period by day, pupil and id. It omits the bulletins.
@@ -53,21 +56,30 @@ func (r *ReadTx) NoticesOf(pupil uint64, day attendance.Day) ([]Notice, error) {
 // Bulletins returns the bulletins about a pupil, by day and id.
 func (r *ReadTx) Bulletins(pupil uint64) (all []Notice, err error) {
 	facts, err := r.FactsAbout(bulletinBit|pupil, attendance.Always())
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range facts {
 		all = append(all, noticeOf(f))
 	}
-	return all, err
+	return all, nil
 }
 
 // DropPassages deletes the bulletins about a pupil before a day, except for the confirmations of requests.
 func (t *Tx) DropPassages(pupil uint64, before attendance.Day) error {
 	all, err := t.Bulletins(pupil)
+	if err != nil {
+		return err
+	}
 	for _, n := range all {
-		if n.Topic != attendance.RequestTopic && n.Day < before {
-			err = errors.Join(err, t.DeleteFact(attendance.Fact{ID: n.ID, Content: n.Notice}))
+		if n.Topic == attendance.RequestTopic || n.Day >= before {
+			continue
+		}
+		if err := t.DeleteFact(attendance.Fact{ID: n.ID, Content: n.Notice}); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
 }
 
 func (r *ReadTx) notices(from, until uint64) (all []Notice, err error) {

@@ -178,8 +178,11 @@ func (n *Node) Outbox(opts OutboxOptions) (*Outbox, error) {
 				}
 			}
 			counters, err := readCounters(tx)
+			if err != nil {
+				return err
+			}
 			o.committed.Store(&counters)
-			return err
+			return nil
 		})
 	})
 	if err != nil {
@@ -304,7 +307,10 @@ func (o *Outbox) Requeue(after uint64) (count int, err error) {
 		}
 		for _, e := range lost {
 			row, err := e.Encode()
-			if err := errors.Join(err, b.Delete(keySeq(e.N)), t.addWaiting(e.N, e.CheckIn().Subject(), row)); err != nil {
+			if err != nil {
+				return err
+			}
+			if err := errors.Join(b.Delete(keySeq(e.N)), t.addWaiting(e.N, e.CheckIn().Subject(), row)); err != nil {
 				return err
 			}
 			t.Decided--
@@ -353,8 +359,12 @@ func (o *Outbox) Fail(n uint64, reason string, at attendance.Millis) error {
 func (o *Outbox) Retry(n uint64) (found bool, err error) {
 	err = o.write(func(t *outboxTx) error {
 		e, row, err := t.removeFailed(n)
-		if found = row != nil; err != nil || !found {
+		if err != nil {
 			return err
+		}
+		found = row != nil
+		if !found {
+			return nil
 		}
 		return t.addWaiting(n, e.CheckIn().Subject(), row)
 	})
@@ -365,8 +375,12 @@ func (o *Outbox) Retry(n uint64) (found bool, err error) {
 func (o *Outbox) Dismiss(n uint64) (found bool, err error) {
 	err = o.write(func(t *outboxTx) error {
 		e, row, err := t.removeFailed(n)
-		if found = row != nil; err != nil || !found {
+		if err != nil {
 			return err
+		}
+		found = row != nil
+		if !found {
+			return nil
 		}
 		return t.deleteKey(n, e)
 	})

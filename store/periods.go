@@ -56,8 +56,10 @@ func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, e
 	case r.dated():
 		m.Periods, err = decodePeriods(r.value(bucketPeriods, keyMember(group, part, user)))
 	case r.Belongs(group, part, user): // since the group was created
-		var g attendance.Group
-		g, err = r.Group(group)
+		g, err := r.Group(group)
+		if err != nil {
+			return Membership{}, err
+		}
 		since, _ := r.params.Zone.Day(min(g.CreatedAt, r.meta.Clock))
 		m.Periods = attendance.Periods{since.Onwards()}
 	}
@@ -110,21 +112,27 @@ func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (
 func (r *ReadTx) PeopleDuring(group uint64, p attendance.Period) (map[Part][]uint64, error) {
 	users := make(map[Part][]uint64)
 	all, err := r.MembershipsIn(group)
+	if err != nil {
+		return nil, err
+	}
 	for _, m := range all {
 		if m.Periods.Overlaps(p) {
 			users[m.Part] = append(users[m.Part], m.User)
 		}
 	}
-	return users, err
+	return users, nil
 }
 
 // Teaches reports whether a user is responsible for a group now, or will be.
 func (r *ReadTx) Teaches(user uint64) (bool, error) {
 	day, _ := r.Day()
 	all, err := r.MembershipsOf(user)
+	if err != nil {
+		return false, err
+	}
 	return slices.ContainsFunc(all, func(m Membership) bool {
 		return m.Part == Responsible && m.Periods.Overlaps(day.Onwards()) && !r.IsArchived(m.Group)
-	}), err
+	}), nil
 }
 
 // PutMembership stores the periods of a membership, after SetDay. Join and Leave put them into effect.

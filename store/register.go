@@ -94,21 +94,31 @@ func (r *ReadTx) Departments() (ids []uint64, err error) {
 		return kept.Departments, nil
 	}
 
-	groups, errGroups := r.AllGroups()
+	groups, err := r.AllGroups()
+	if err != nil {
+		return nil, err
+	}
 	archived, err := r.ArchivedGroups()
+	if err != nil {
+		return nil, err
+	}
+
 	for _, g := range append(groups, archived...) {
 		if g.Kind != attendance.Class {
 			ids = append(ids, g.ID)
 		}
 	}
-	return ids, cmp.Or(errGroups, err)
+	return ids, nil
 }
 
 // FactsBySeq is FactsAbout in the order of the last change.
 func (r *ReadTx) FactsBySeq(subject uint64, p attendance.Period) ([]attendance.Fact, error) {
 	all, err := r.FactsAbout(subject, p)
+	if err != nil {
+		return nil, err
+	}
 	slices.SortFunc(all, bySeq)
-	return all, err
+	return all, nil
 }
 
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
@@ -199,8 +209,11 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 		return f, err
 	}
 	repeats, err := g.tx.repeatsOfDiscarded(f)
+	if err != nil {
+		return attendance.Facts{}, err
+	}
 	f.Records = append(f.Records, repeats...)
-	return f, err
+	return f, nil
 }
 
 // judgedDays returns the days of a user in each group, without those on which a check-in was impossible, was not
@@ -215,6 +228,9 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods,
 	}
 	groups := make(map[uint64]attendance.Periods)
 	all, err := g.tx.MembershipsOf(u.ID)
+	if err != nil {
+		return nil, err
+	}
 	for _, m := range all {
 		for _, p := range slices.Concat(excluded, g.pauses(u, m.Group)) {
 			m.Periods = m.Periods.Without(p)
@@ -223,7 +239,7 @@ func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods,
 			groups[m.Group] = m.Periods
 		}
 	}
-	return groups, err
+	return groups, nil
 }
 
 // sightings returns the records of a user that were first seen between two times, and perhaps some later ones.
@@ -310,18 +326,24 @@ func (r *ReadTx) firstDay() (attendance.Day, error) {
 	}
 	// A deletion that was stopped leaves records below the floor.
 	oldest, err := r.Event(r.meta.FirstSeq)
+	if err != nil {
+		return 0, err
+	}
 	day, _ := r.params.Zone.Day(oldest.At)
-	return min(floor, day+1), err
+	return min(floor, day+1), nil
 }
 
 // InactiveDays returns the days at whose end a user was deactivated.
 func (r *ReadTx) InactiveDays(u attendance.User) (attendance.Periods, error) {
 	days, err := decodePeriods(r.value(bucketInactive, keySeq(u.ID)))
+	if err != nil {
+		return nil, err
+	}
 	if !u.Active {
 		since, _ := r.params.Zone.Day(min(u.UpdatedAt, r.meta.Clock))
 		days = days.With(since.Onwards())
 	}
-	return days, err
+	return days, nil
 }
 
 // PutInactiveDays stores the result of InactiveDays, before a change of the user overwrites the time of deactivation.

@@ -78,13 +78,18 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 // hides the user's personal data in all events. EraseEvents then deletes that.
 func (t *Tx) EraseUser(id uint64) error {
 	sessions, err := t.Sessions(id)
+	if err != nil {
+		return err
+	}
 	for _, s := range sessions {
-		err = errors.Join(err, t.DeleteSession(s))
+		if err := t.DeleteSession(s); err != nil {
+			return err
+		}
 	}
 	r := t.Retention()
 	r.Erasing, r.Scanned = attendance.Union(r.Erasing, []uint64{id}), 0
 	return errors.Join(
-		err, t.tx.Bucket(bucketPasswords).Delete(keySeq(id)), t.SetTemporaryPassword(id, false), t.eraseFacts(id),
+		t.tx.Bucket(bucketPasswords).Delete(keySeq(id)), t.SetTemporaryPassword(id, false), t.eraseFacts(id),
 		t.PutPhones(id, attendance.Phones{}), t.deleteGuardians(id), t.deleteNotices(id), t.deleteLink(id),
 		t.PutRetention(r),
 	)
@@ -110,7 +115,7 @@ func (t *Tx) EraseEvents(limit int) error {
 		r.Scanned++
 		key := keySeq(r.Scanned)
 		erased, err := attendance.EraseUsers(events.Get(key), r.Erasing, t.DataSubject)
-		if erased != nil {
+		if err == nil && erased != nil {
 			err = events.Put(key, erased)
 		}
 		if err != nil {

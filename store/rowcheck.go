@@ -100,10 +100,13 @@ var rowChecks = []struct {
 	}},
 	{bucketListChanges, func(r *ReadTx, k, v []byte) bool {
 		c, err := decodeListChange(k, v)
+		if err != nil {
+			return false
+		}
 		unlisted := func(group uint64) bool {
 			return r.value(bucketFormerMembers, keyOnDay(group, c.Day, seqOf(k))) == nil
 		}
-		return err == nil && !slices.ContainsFunc(c.Before, unlisted)
+		return !slices.ContainsFunc(c.Before, unlisted)
 	}},
 	{bucketFormerMembers, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketUsers, k[idLen+dayLen:]) != nil }},
 	{bucketOtherKinds, decodes(decodePeriods)},

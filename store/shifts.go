@@ -68,9 +68,15 @@ func (r *ReadTx) GapAt(at attendance.Millis) (gap attendance.Span, err error) {
 	if err != nil || seq <= r.meta.FirstSeq || seq > r.meta.Seq {
 		return gap, err
 	}
-	before, errBefore := r.Event(seq - 1)
+	before, err := r.Event(seq - 1)
+	if err != nil {
+		return attendance.Span{}, err
+	}
 	after, err := r.Event(seq)
-	return attendance.Span{From: before.At, Until: after.At}, errors.Join(errBefore, err)
+	if err != nil {
+		return attendance.Span{}, err
+	}
+	return attendance.Span{From: before.At, Until: after.At}, nil
 }
 
 // firstEvent returns the first event from a seq on that matches, or Seq + 1. All later ones must match, too.

@@ -20,9 +20,12 @@ const MaxText = 100
 // invalid.Field with the name field.
 func Parse(field, text string) (attendance.PhoneNumber, error) {
 	all, err := ParseAll(field, text)
+	if err != nil {
+		return "", err
+	}
 	switch {
 	case len(all) == 0:
-		return "", err
+		return "", nil
 	case len(all) > 1:
 		return "", invalid.New(field, invalid.TwoPhones)
 	}

@@ -89,7 +89,10 @@ func Parse(text string) (Token, error) {
 	for _, part := range strings.Split(text, prefix)[1:] {
 		const block = 8 // characters that decode to whole bytes
 		raw, err := alphabet.DecodeString(digits.Replace(part) + strings.Repeat("A", (block-len(part)%block)%block))
-		if t, ok := decodeToken(raw); err == nil && ok {
+		if err != nil {
+			continue
+		}
+		if t, ok := decodeToken(raw); ok {
 			return t, nil
 		}
 	}

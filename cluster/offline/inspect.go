@@ -146,9 +146,11 @@ func (in *Inspection) readState(path string, events int) error {
 		after := in.State.Seq - min(in.State.Seq, uint64(max(0, events)))
 		tx.Events(after, events, func(_ uint64, raw []byte) bool {
 			var e attendance.Event
-			e, err = attendance.DecodeEvent(raw)
+			if e, err = attendance.DecodeEvent(raw); err != nil {
+				return false
+			}
 			in.Events = append(in.Events, e)
-			return err == nil
+			return true
 		})
 		return err
 	})

@@ -172,13 +172,16 @@ func levelOfEntry(logs raft.LogStore, index uint64) (uint32, error) {
 		return 0, err
 	}
 	entry, err := attendance.DecodeEntry(stored.Data)
+	if err != nil {
+		return 0, err
+	}
 	level := entry.Level
 	for _, c := range entry.Commands {
 		if raise, ok := c.Body.(attendance.SetLevel); ok {
 			level = max(level, raise.Level)
 		}
 	}
-	return level, err
+	return level, nil
 }
 
 // checkOutbox checks the undecided check-ins. They keep evidence that the level of the cluster lacks.

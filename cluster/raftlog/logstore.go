@@ -246,7 +246,10 @@ func (s *LogStore) Get(key []byte) ([]byte, error) {
 	switch string(key) {
 	case keyVoteCand:
 		v, err := s.lastVote()
-		return bytes.Clone(v.candidate), err
+		if err != nil {
+			return nil, err
+		}
+		return bytes.Clone(v.candidate), nil
 	case keyVoteTerm:
 		v, err := s.lastVote()
 		if err != nil {

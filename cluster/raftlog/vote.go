@@ -66,7 +66,10 @@ func ReadVote(from raft.StableStore) (term uint64, candidate string, err error) 
 		return 0, "", err
 	}
 	v, err := decodeVote(raw)
-	return v.term, string(v.candidate), err
+	if err != nil {
+		return 0, "", err
+	}
+	return v.term, string(v.candidate), nil
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)

@@ -120,18 +120,20 @@ func (l *Listener) clientHandshake(ctx context.Context, raw net.Conn, proto Prot
 		return nil, explainTLS(err)
 	}
 	response, err := readPreamble(conn)
+	// With ErrVersion the code is valid: a refusal counts even when its version is unknown.
+	if err != nil && response.code == CodeOK {
+		if errors.Is(err, io.EOF) {
+			return nil, fmt.Errorf("transport: peer closed the connection before its preamble: %w", err)
+		}
+		return nil, explainTLS(err) // In TLS 1.3 the peer's alert about our certificate arrives here.
+	}
+
 	peer := response.from
-	peer.Addr, peer.Protocol, peer.Outbound = target.Addr, proto, true
-	switch {
-	case response.code != CodeOK:
-		// A refusal counts even when its version is unknown, so it is checked before err.
+	peer.Addr = target.Addr
+	peer.Protocol, peer.Outbound = proto, true
+	if response.code != CodeOK {
 		peer.ID = certID
 		return nil, &RefusedError{Code: response.code, Remote: true, Peer: peer}
-	case errors.Is(err, io.EOF):
-		return nil, fmt.Errorf("transport: peer closed the connection before its preamble: %w", err)
-	case err != nil:
-		// In TLS 1.3 the peer's alert about our certificate arrives here.
-		return nil, explainTLS(err)
 	}
 	if code := l.check(local, peer, certID, target.ID, peer.ID); code != CodeOK {
 		return nil, &RefusedError{Code: code, Peer: peer}

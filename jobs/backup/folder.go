@@ -125,6 +125,9 @@ func syncDir(dir string) error {
 // removeParts removes what interrupted writes of the owner have left.
 func (f folder) removeParts() error {
 	entries, err := os.ReadDir(f.dir)
+	if err != nil {
+		return err
+	}
 	for _, e := range entries {
 		name, isPart := strings.CutSuffix(e.Name(), partSuffix)
 		if _, own := f.timeOf(name); isPart && own && e.Type().IsRegular() {

@@ -123,8 +123,11 @@ func (k *Keeper) Open(ctx context.Context, node, name string) (io.Reader, int64,
 		return k.ask(ctx, node, request{Action: read, Name: name, Offset: offset})
 	}}
 	first, err := r.next(0)
+	if err != nil {
+		return nil, 0, err
+	}
 	r.part, r.size = first.Part, first.Size
-	return r, r.size, err
+	return r, r.size, nil
 }
 
 // partReader reads a file in parts.
@@ -205,7 +208,10 @@ func (k *Keeper) answer(ctx context.Context, body []byte) ([]byte, error) {
 	done := make(chan response, 1)
 	go func() {
 		got, err := k.perform(ctx, q)
-		if got.Fault = FaultOf(err); got.Fault == ErrOther {
+		if err != nil {
+			got = response{Fault: FaultOf(err)}
+		}
+		if got.Fault == ErrOther {
 			k.cfg.Log.Warn("cannot use the backup folder", "action", q.Action, "error", err)
 		}
 		done <- got

@@ -120,17 +120,19 @@ func (m *Mirror) clusters() []attendance.ClusterID {
 // Copy implements queue.Mirror.
 func (m *Mirror) Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (queue.Copy, error) {
 	id, session, err := m.session()
-	safe := m.safe.Load() == session // a check after the write does not cover it
-	if err == nil {
-		timeout := m.cfg.CopyTimeout
-		if orphan {
-			timeout = onlyTimeout
-		}
-		ctx, cancel := context.WithTimeout(ctx, timeout)
-		defer cancel()
-		err = m.enqueue(ctx, id, e, orphan)
-	}
 	if err != nil {
+		m.incomplete.Store(true)
+		return queue.Copy{}, err
+	}
+	safe := m.safe.Load() == session // a check after the write does not cover it
+
+	timeout := m.cfg.CopyTimeout
+	if orphan {
+		timeout = onlyTimeout
+	}
+	ctx, cancel := context.WithTimeout(ctx, timeout)
+	defer cancel()
+	if err := m.enqueue(ctx, id, e, orphan); err != nil {
 		m.incomplete.Store(true)
 		return queue.Copy{}, err
 	}

@@ -77,13 +77,13 @@ func (w *worker) handle(ctx context.Context, t *asynq.Task) error {
 	ctx, cancel := context.WithTimeout(ctx, adoptTimeout)
 	defer cancel()
 	settled, err := w.source.Adopt(ctx, e)
-	switch {
-	case settled:
-		return nil
-	case errors.Is(err, cluster.ErrInvalid):
+	if errors.Is(err, cluster.ErrInvalid) {
 		return w.archive(ctx, err)
 	}
-	return errNoLeader
+	if err != nil || !settled {
+		return errNoLeader
+	}
+	return nil
 }
 
 // checkOrigin asks the node with the first copy whether the check-in is settled. errWaits means that it
