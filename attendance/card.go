@@ -30,10 +30,6 @@ const MaxCardBytes = 10
 // cardSizes are the sizes of cards in bytes: EM4100 has 5, and ISO 14443 has the others.
 var cardSizes = []int{shortCardBytes, 5, 7, MaxCardBytes}
 
-// CardOf returns the card with a number, whose most significant byte is first. Every format reads the Value of a card
-// of more than 32 bits as that card.
-func CardOf(number [MaxCardBytes]byte) Identifier { return Identifier{Card, storedCard(number[:])} }
-
 // IsLongCard reports whether id is a card of more than 32 bits.
 func (id Identifier) IsLongCard() bool {
 	return id.Kind == Card && strings.HasPrefix(id.Value, longPrefix)

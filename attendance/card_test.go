@@ -69,7 +69,7 @@ func TestReadersAgreeOnACard(t *testing.T) {
 
 func TestEveryFormatReadsTheStoredFormOfALongCard(t *testing.T) {
 	for _, number := range [][MaxCardBytes]byte{{5: 1}, {3: 4, 9: 0x80}, {1: 1}, {0x99, 0x88, 9: 0x11}} {
-		card := CardOf(number)
+		card := Identifier{Card, storedCard(number[:])}
 		if written, err := ParseIdentifier(Card, card.Value); written != card || err != nil {
 			t.Errorf("%s is written %s, %v", card.Value, written.Value, err)
 		}

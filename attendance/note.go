@@ -33,9 +33,6 @@ const (
 // String returns the name used in the API.
 func (s NoteState) String() string { return nameOf(noteStateNames, s) }
 
-// ParseNoteState is the inverse of String.
-func ParseNoteState(s string) (NoteState, bool) { return parseName(noteStateNames, s) }
-
 var noteStateNames = map[NoteState]string{
 	Requested: "requested", Approved: "approved", Refused: "refused", Withdrawn: "withdrawn",
 }
