@@ -349,7 +349,7 @@ linters:
         text: (fmt\.Fprint(f|ln)?|os\.RemoveAll).? is not checked
         linters: [errcheck]
       # One line for each type, documented at the interfaces Body and Content.
-      - source: "^func \\([\\w ]+\\) (Op\\(\\) Op|Kind\\(\\) FactKind|Subject\\(\\) uint64|Days\\(\\) Period) "
+      - source: "^func \\([\\w ]+\\) (Op\\(\\) Op|Kind\\(\\) FactKind|Subject\\(\\) uint64|Days\\(\\) DayRange) "
         linters: [revive]
 
 issues:

@@ -49,7 +49,7 @@ func (w ClassWeek) chosen() ClassWeek {
 // Assignment applies a schedule to a user, to the members of a group or, without either, to the site.
 type Assignment struct {
 	ScheduleID, GroupID, UserID uint64
-	Period
+	DayRange
 	ClassWeek ClassWeek // 0 without a group
 }
 
@@ -62,7 +62,7 @@ func (Assignment) Kind() FactKind { return AssignmentFact }
 func (a Assignment) Subject() uint64 { return a.UserID }
 
 // Days implements Content.
-func (a Assignment) Days() Period { return a.Period }
+func (a Assignment) Days() DayRange { return a.DayRange }
 
 // NamedGroups implements Content.
 func (a Assignment) NamedGroups() []uint64 {

@@ -51,7 +51,7 @@ func (v *Version) checkBreaks() error {
 }
 
 // Break returns the break of the person on a day. Special hours keep that of the weekday if it lies within them.
-func (f *Facts) Break(day Day) Break {
+func (f *JudgeInput) Break(day Day) Break {
 	v := f.Version(day)
 	if v == nil {
 		return Break{}

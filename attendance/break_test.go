@@ -36,7 +36,7 @@ func TestBreakIsDeductedOnce(t *testing.T) {
 		v := Version{Since: storyDay}
 		v.Breaks[storyDay.Weekday()] = c.pause
 		f.Entered = append(f.Entered, Fact{ID: 1, Content: Schedule{Versions: []Version{v}}},
-			Fact{Content: Assignment{ScheduleID: 1, Period: storyDay.Only()}})
+			Fact{Content: Assignment{ScheduleID: 1, DayRange: storyDay.Only()}})
 		if got := toldWork(f, storyDay, MaxMillis); got != c.want {
 			t.Errorf("%s: got %s, want %s", c.events, got, c.want)
 		}

@@ -243,8 +243,10 @@ func examples() []example {
 		TokenRevoked:   TokenChange{ID: 2, Name: "gate", Revoked: true},
 		AuditNoted:     AuditNote{Action: "backup.taken", Subject: "n1", Note: "by hand"},
 		CommandRefused: Refusal{Op: OpPutUser, Reason: EmailTaken, Subject: 7},
-		MembershipSet:  MembershipChange{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
-		Promoted:       promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
+		MembershipSet: MembershipChange{
+			GroupID: 4, Users: []uint64{7}, AsTeachers: true, DayRange: DayRange{20647, 20648},
+		},
+		Promoted: promotion, PromotionUndone: promotion, SignedOut: SessionEnd{UserID: 7, ID: 9},
 		UserErased:  UserChange{User{ID: 7, Role: Student}.Erase(20)},
 		FactCreated: Fact{1, 2, Schedule{"Pagi", []Version{{20647, Week{{NewHours(420, 855)}}, Breaks{}}}}},
 		FactUpdated: Fact{1, 2, Note{
@@ -333,7 +335,7 @@ func exampleBodies() []Body {
 		PutToken{TokenID: 2, Name: "gate", Hash: bytes.Repeat([]byte{3}, 32), Groups: []uint64{1, 4}},
 		RevokeToken{TokenID: 2},
 		Audit{Action: "backup.taken", Subject: "n1", Note: "by hand"},
-		Join{GroupID: 4, Users: []uint64{7}, AsTeachers: true, Period: Period{20647, 20648}},
+		Join{GroupID: 4, Users: []uint64{7}, AsTeachers: true, DayRange: DayRange{20647, 20648}},
 		Promote{From: 4, To: 5, On: 20647, Except: []uint64{7}},
 		UndoPromotion{From: 4},
 		BeginDay{},
@@ -354,7 +356,7 @@ func exampleBodies() []Body {
 		PutShift{Shift{3, 40, Span{1_764_000_000_000, 1_764_000_300_000}, -25_200_000, ShiftRunning}},
 		PutRoll{Request: [32]byte{1, 2}, Call: RollCall{GroupID: 4, Day: 20647, Session: 1}, Reason: "roll call"},
 		ReplaceSecrets{GroupID: 4, Kind: GuardianLinks, Users: []uint64{7}, Seed: [32]byte{1}},
-		PutStretch{Stretch{First: 41, Began: 1_764_000_300_000, After: 1_764_000_000_000, IsStart: true}},
+		PutClockRun{ClockRun{First: 41, Began: 1_764_000_300_000, After: 1_764_000_000_000, IsStart: true}},
 	}
 }
 

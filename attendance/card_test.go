@@ -104,12 +104,12 @@ func TestGateExpectsDeparturesAroundTheEndOfEachSession(t *testing.T) {
 		"[07:15 11:31 31:15 35:31]":                         {NewHours(420, 450)},
 		"[]":                                                nil,
 	} {
-		f := Facts{Zone: DefaultParams().Zone, Entered: []Fact{
+		f := JudgeInput{Zone: DefaultParams().Zone, Entered: []Fact{
 			{ID: 1, Content: Schedule{Versions: []Version{{Week: Week{sessions, sessions}}}}},
-			{ID: 1, Content: Assignment{ScheduleID: 1, Period: monday.Onwards()}},
+			{ID: 1, Content: Assignment{ScheduleID: 1, DayRange: monday.Onwards()}},
 		}}
 		var got []Minute
-		for _, span := range f.Departures(Period{monday, monday + 7}) {
+		for _, span := range f.Departures(DayRange{monday, monday + 7}) {
 			for _, at := range span {
 				got = append(got, Minute((at-f.Zone.Start(monday))/60_000))
 			}

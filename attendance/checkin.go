@@ -28,7 +28,7 @@ type CheckIn struct {
 	Place    Placement
 	GateCode bool    // a fresh one came with the user's own check-in
 	Phone    PhoneID // that signed the user's own check-in
-	Session  Span    // of a claim, from [Facts.SessionSpan]; zero if it is not known
+	Session  Span    // of a claim, from [JudgeInput.SessionSpan]; zero if it is not known
 	OnlineAt Millis  // of a claim: a request of its sender between ClientTime and the receipt; 0 if none is known
 
 	FromOutside bool // it has come from the internet, through a tunnel

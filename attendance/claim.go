@@ -32,7 +32,7 @@ func (p Params) ClaimExpired(level uint32, at, received Millis, session Span) bo
 
 // SessionSpan returns the times around t at which a check-in of one kind is for the same session. Outside all
 // sessions, the span is the gap between them, within the day.
-func (f *Facts) SessionSpan(kind Kind, t Millis) Span {
+func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
 	day, _ := f.Zone.Day(t)
 	j := newJudge(f, day, t, nil)
 	sessionOf := j.sessionOfArrival

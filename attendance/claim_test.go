@@ -23,7 +23,10 @@ func TestSessionSpanHasTheTimesOfOneSession(t *testing.T) {
 		"arrival before midnight":       {night, In, 23 * h, 7*h + 1, 31*h + 1},
 		"departure after midnight":      {night, Out, 7 * h, -7*h - 30, 11*h + 1},
 	} {
-		f := Facts{Zone: DefaultParams().Zone, Entered: []Fact{{Content: SpecialDay{Dates: Dates{day - 2, day + 2}, Sessions: tc.sessions}}}}
+		f := JudgeInput{
+			Zone:    DefaultParams().Zone,
+			Entered: []Fact{{Content: SpecialDay{Dates: Dates{day - 2, day + 2}, Sessions: tc.sessions}}},
+		}
 		f.Records = []Sighting{{Kind: In, At: f.Zone.At(day, 7*h)}}
 		f.Claims = []Claim{{Kind: In, At: f.Zone.At(day, 13*h+10)}}
 		want := Span{f.Zone.At(day, tc.from), f.Zone.At(day, tc.until)}

@@ -15,16 +15,16 @@ import (
 const MonthLayout = "2006-01"
 
 // Month returns the days of the month that has the day.
-func (d Day) Month() Period {
+func (d Day) Month() DayRange {
 	first := d - Day(d.Time().Day()-1)
-	return Period{first, DateOf(first.Time().AddDate(0, 1, 0))}
+	return DayRange{first, DateOf(first.Time().AddDate(0, 1, 0))}
 }
 
 // ParseMonth returns the days of a month in MonthLayout.
-func ParseMonth(s string) (Period, bool) {
+func ParseMonth(s string) (DayRange, bool) {
 	t, err := time.Parse(MonthLayout, s)
 	if err != nil {
-		return Period{}, false
+		return DayRange{}, false
 	}
 	first := DateOf(t)
 	return first.Month(), first > 0
@@ -67,7 +67,7 @@ func (Closing) Kind() FactKind { return ClosingFact }
 func (Closing) Subject() uint64 { return 0 }
 
 // Days implements Content.
-func (x Closing) Days() Period { return x.Month.Month() }
+func (x Closing) Days() DayRange { return x.Month.Month() }
 
 // NamedGroups implements Content.
 func (x Closing) NamedGroups() []uint64 { return []uint64{x.GroupID} }

@@ -148,8 +148,8 @@ func levelOf(body Body) uint32 {
 	switch b := body.(type) {
 	case PutShift:
 		return ClockLevel
-	case PutStretch:
-		return StretchLevel
+	case PutClockRun:
+		return ClockRunLevel
 	case PutRoll:
 		return b.level()
 	case ReplaceSecrets:

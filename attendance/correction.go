@@ -56,7 +56,7 @@ type Discard struct {
 // MaxDiscards bounds the check-ins that one correction discards.
 const MaxDiscards = 50
 
-// Parts is a set of the parts of a [Standing].
+// Parts is a set of the parts of a [Corrections].
 type Parts uint8
 
 // The parts. The values are append-only.
@@ -90,7 +90,8 @@ func ParsePart(name string) (Parts, bool) {
 }
 
 // Correction overrides the times or the letter of one session. A partial one changes only what it names; see
-// [Facts.Standing]. A whole one replaces the whole ones before it, and its NoTime discards all check-ins of that kind.
+// [JudgeInput.Corrections]. A whole one replaces the whole ones before it, and its NoTime discards all check-ins of
+// that kind.
 type Correction struct {
 	UserID       uint64
 	Day          Day
@@ -101,7 +102,7 @@ type Correction struct {
 
 	// These are zero in a whole correction, as in all from below SequenceLevel.
 	After    uint64    // the newest event when it was entered; orders the partial ones
-	Clears   Parts     // of the standing correction, which it takes back
+	Clears   Parts     // of the earlier corrections, which it takes back
 	Discards []Discard // with the check-ins that a NoTime has meant
 }
 
@@ -117,7 +118,7 @@ func (Correction) Kind() FactKind { return CorrectionFact }
 func (x Correction) Subject() uint64 { return x.UserID }
 
 // Days implements Content.
-func (x Correction) Days() Period { return x.Day.Only() }
+func (x Correction) Days() DayRange { return x.Day.Only() }
 
 // NamedGroups implements Content.
 func (Correction) NamedGroups() []uint64 { return nil }

@@ -9,7 +9,7 @@ const dawn Minute = 3 * 60
 // session until the next one draws near, and else an arrival. Check-ins have no effect on it.
 //
 // f must cover the two adjacent days, too. The state machine uses the result, so a change needs a command level.
-func (f *Facts) Direction(t Millis) Kind {
+func (f *JudgeInput) Direction(t Millis) Kind {
 	day, _ := f.Zone.Day(t)
 	all := slices.Concat(f.gateSessions(day-1), f.gateSessions(day), f.gateSessions(day+1))
 	for i, s := range all {
@@ -33,7 +33,7 @@ type gateSession struct {
 
 // gateSessions returns the sessions of a day. People also come and go on a day off, so it has the hours of the same
 // or the next school day of the week.
-func (f *Facts) gateSessions(day Day) (all []gateSession) {
+func (f *JudgeInput) gateSessions(day Day) (all []gateSession) {
 	hours := f.Timetable(day)
 	dayOff := len(hours) == 0
 	if v := f.Version(day); v != nil {
@@ -68,7 +68,7 @@ func (s gateSession) turn(next gateSession) Millis {
 // Departures returns the times of some days at which most cards are departures, for a kiosk that has to choose before
 // it knows the holder. They are ascending, and each has its first instant and the one after its last. Two sessions
 // share the time between them. The arrivals of some classes are left out, because a lost arrival would be an absence.
-func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
+func (f *JudgeInput) Departures(p DayRange, classes ...uint64) (spans [][2]Millis) {
 	var ended Millis
 	for day := p.Since; day < p.Until; day++ {
 		for _, h := range f.Timetable(day) {
@@ -83,7 +83,7 @@ func (f *Facts) Departures(p Period, classes ...uint64) (spans [][2]Millis) {
 
 	member := *f
 	for _, class := range classes {
-		member.Groups = map[uint64]Periods{class: {p}}
+		member.Groups = map[uint64]DaySet{class: {p}}
 		for day := p.Since; day < p.Until; day++ {
 			if hours := member.Timetable(day); len(hours) > 0 {
 				h := hours[0]

@@ -9,10 +9,10 @@ import (
 const gateMonday Day = 20_780
 
 // gateFacts returns a site with a week, and further facts.
-func gateFacts(week Week, more ...Content) Facts {
-	f := Facts{Zone: DefaultParams().Zone, Entered: []Fact{
+func gateFacts(week Week, more ...Content) JudgeInput {
+	f := JudgeInput{Zone: DefaultParams().Zone, Entered: []Fact{
 		{ID: 1, Content: Schedule{Versions: []Version{{Week: week}}}},
-		{ID: 1, Content: Assignment{ScheduleID: 1, Period: Always()}},
+		{ID: 1, Content: Assignment{ScheduleID: 1, DayRange: Always()}},
 	}}
 	for _, c := range more {
 		f.Entered = append(f.Entered, Fact{ID: 2, Content: c})
@@ -23,7 +23,7 @@ func gateFacts(week Week, more ...Content) Facts {
 func weekdays(h ...Hours) Week { return Week{h, h, h, h, h} }
 
 // turnsOn returns the direction at the start of a day, and each minute in which it turns.
-func turnsOn(f Facts, day Day) string {
+func turnsOn(f JudgeInput, day Day) string {
 	last := f.Direction(f.Zone.Start(day))
 	turns := []string{last.String()}
 	for m := range DayMinutes {
@@ -42,7 +42,7 @@ func TestCardIsADepartureUntilTheNextSessionDrawsNear(t *testing.T) {
 	rotating := Week{{night}, {usual}}
 	special := func(day Day, h ...Hours) SpecialDay { return SpecialDay{Dates: Dates{day, day}, Sessions: h} }
 	for name, tt := range map[string]struct {
-		facts Facts
+		facts JudgeInput
 		day   Day
 		want  string
 	}{
@@ -82,7 +82,7 @@ func TestCardIsADepartureUntilTheNextSessionDrawsNear(t *testing.T) {
 func TestDeparturesLeaveOutTheArrivalsOfOtherClasses(t *testing.T) {
 	f := gateFacts(weekdays(NewHours(420, 720)),
 		Schedule{Versions: []Version{{Week: weekdays(NewHours(795, 1065))}}},
-		Assignment{ScheduleID: 2, GroupID: 7, Period: Always()})
+		Assignment{ScheduleID: 2, GroupID: 7, DayRange: Always()})
 	for _, f.CountsFrom = range []Day{0, Undecided} {
 		var got []Minute
 		for _, span := range f.Departures(gateMonday.Only(), 6, 7) {

@@ -9,7 +9,7 @@ type Effect struct {
 	Users    []uint64 // ascending
 	Groups   []uint64 // The effect includes their members during Days.
 	Everyone bool
-	Days     Period
+	Days     DayRange
 
 	// Letters is false if all letters stay as they are, as after a check-in that was rejected, or a lesson: each of its
 	// observations has an event of its own.
@@ -66,7 +66,7 @@ func (e Event) Effect(zone Zone) Effect {
 }
 
 // around returns some days with the adjacent ones.
-func around(days Period) Period { return days.Widen(1).Within(Always()) }
+func around(days DayRange) DayRange { return days.Widen(1).Within(Always()) }
 
 // Span returns a span that includes At, the time of the record Winner, and FirstSeenAt.
 func (t Tap) Span() Span {
@@ -84,7 +84,7 @@ func (t Tap) effect(typ EventType, zone Zone) Effect {
 	}
 	first, _ := zone.Day(t.Span().From)
 	last, _ := zone.Day(t.Span().Until)
-	days := Period{first, last + 1}.Widen(nightReach).Within(Always())
+	days := DayRange{first, last + 1}.Widen(nightReach).Within(Always())
 	return Effect{Users: []uint64{t.UserID}, Days: days, Letters: typ != TapRejected}
 }
 

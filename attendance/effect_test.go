@@ -9,13 +9,13 @@ import (
 type futureFact struct{ Duty }
 
 func (futureFact) Kind() FactKind { return 200 }
-func (futureFact) Days() Period   { return Always() }
+func (futureFact) Days() DayRange { return Always() }
 
 func TestEffectNamesPeopleGroupsAndDays(t *testing.T) {
 	const day Day = 20_780
 	zone := DefaultParams().Zone
 	at := zone.At(day, 7*60)
-	near, nights := Period{day - 1, day + 2}, Period{day - 2, day + 3}
+	near, nights := DayRange{day - 1, day + 2}, DayRange{day - 2, day + 3}
 	ani, class := []uint64{7}, []uint64{3}
 	everything := Effect{Everyone: true, Days: Always(), Letters: true}
 	tap := Tap{UserID: 7, At: at}

@@ -22,7 +22,7 @@ type Content interface {
 	// Subject returns the user whom it is about; 0 for groups and the site.
 	Subject() uint64
 	// Days returns the days on which it may apply.
-	Days() Period
+	Days() DayRange
 	// NamedGroups returns the groups that must exist when it is stored.
 	NamedGroups() []uint64
 	// check returns an error if a command cannot have it, whatever the state is.
@@ -181,7 +181,7 @@ type Dates struct{ First, Last Day }
 const MaxDates = 366
 
 // Days returns the dates as a period.
-func (d Dates) Days() Period { return Period{d.First, d.Last + 1} }
+func (d Dates) Days() DayRange { return DayRange{d.First, d.Last + 1} }
 
 // CheckDates returns an invalid.Field named first or last for invalid dates.
 func (d Dates) CheckDates() error {

@@ -194,7 +194,9 @@ func anyDetail(t *rapid.T, typ EventType) Detail {
 	case SignedOut:
 		return SessionEnd{UserID: anyUint(t), ID: SessionID(anyUint(t))}
 	case MembershipSet:
-		return MembershipChange{GroupID: anyUint(t), Users: anyIDs(t), AsTeachers: anyBool(t), Period: Period{anyDay(t), anyDay(t)}}
+		return MembershipChange{
+			GroupID: anyUint(t), Users: anyIDs(t), AsTeachers: anyBool(t), DayRange: DayRange{anyDay(t), anyDay(t)},
+		}
 	case Promoted, PromotionUndone:
 		return anyPromotion(t)
 	case ParamsSet:
@@ -315,8 +317,8 @@ func validParams(t *rapid.T) Params {
 
 func validDay(t *rapid.T) Day { return Day(rapid.Int32Range(1, int32(Forever)-1).Draw(t, "day")) }
 
-func validSession(t *rapid.T) Session {
-	return Session{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
+func validSession(t *rapid.T) SignIn {
+	return SignIn{validID(t), SessionID(anyUint(t)), anyUint(t), anyUint(t), validMillis(t), validMillis(t), "Chrome"}
 }
 
 // validContents returns at least one content of each kind, with text in all personal fields.
@@ -326,14 +328,14 @@ func validContents(t *rapid.T) []Content {
 	sessions := []Hours{NewHours(start, 700), NewHours(1200, 1860)}
 	return []Content{
 		Schedule{validName(t), []Version{{day, Week{sessions, nil, sessions[1:]}, Breaks{}}}},
-		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), Period: day.Only()},
-		Assignment{ScheduleID: validID(t), UserID: anyUint(t), Period: day.Onwards()},
+		Assignment{ScheduleID: validID(t), GroupID: anyUint(t), DayRange: day.Only()},
+		Assignment{ScheduleID: validID(t), UserID: anyUint(t), DayRange: day.Onwards()},
 		SpecialDay{validName(t), Dates{day, day}, validIDs(t), sessions, anyBool(t), 0, Exception{}, Ends{}},
 		SpecialDay{
 			validName(t), Dates{day, day}, []uint64{1}, nil, false, KeepClass, Exception{validID(t), day}, Ends{},
 		},
 		SpecialDay{Name: validName(t), Dates: Dates{day, day}, Sessions: shifts(7), Ends: Ends{4: 10 * 60}},
-		Assignment{ScheduleID: validID(t), GroupID: validID(t), Period: day.Only(), ClassWeek: ReplaceClass},
+		Assignment{ScheduleID: validID(t), GroupID: validID(t), DayRange: day.Only(), ClassWeek: ReplaceClass},
 		Note{UserID: validID(t), Dates: Dates{day, day}, Session: 2, Code: Excused, State: Refused, Text: validName(t)},
 		Note{
 			UserID: validID(t), Dates: Dates{day, day}, Code: OnDuty, State: Approved, Text: validName(t),
@@ -404,7 +406,7 @@ func validFact(t *rapid.T) Fact {
 	return f
 }
 
-const lastOp = OpPutStretch
+const lastOp = OpPutClockRun
 
 func validLines(t *rapid.T) (lines []MachineLine) {
 	for range rapid.IntRange(0, 3).Draw(t, "lines") {
@@ -468,7 +470,9 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpDeleteGroup:
 		return DeleteGroup{GroupID: validID(t)}
 	case OpJoin:
-		return Join{GroupID: validID(t), Users: []uint64{validID(t)}, AsTeachers: anyBool(t), Period: validDay(t).Onwards()}
+		return Join{
+			GroupID: validID(t), Users: []uint64{validID(t)}, AsTeachers: anyBool(t), DayRange: validDay(t).Onwards(),
+		}
 	case OpPromote:
 		from := validID(t)
 		return Promote{From: from, To: from - 1, On: validDay(t), Except: validIDs(t), Once: anyBool(t)}
@@ -504,9 +508,9 @@ func validBody(t *rapid.T, op Op) Body {
 			roll.Call.Present = validIDs(t)
 		}
 		return roll
-	case OpPutStretch:
+	case OpPutClockRun:
 		began := Millis(rapid.Int64Range(1, 1e12).Draw(t, "began"))
-		return PutStretch{Stretch{validID(t), began, began + 1, anyBool(t), anyBool(t)}}
+		return PutClockRun{ClockRun{validID(t), began, began + 1, anyBool(t), anyBool(t)}}
 	case OpReplaceSecrets:
 		return ReplaceSecrets{validID(t), PrintedSecret(rapid.IntRange(1, 2).Draw(t, "kind")), validIDs(t), [32]byte{1}}
 	case OpPutBatch:

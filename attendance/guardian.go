@@ -53,7 +53,7 @@ func (Guardian) Kind() FactKind { return GuardianFact }
 func (g Guardian) Subject() uint64 { return g.UserID }
 
 // Days implements Content.
-func (Guardian) Days() Period { return Always() }
+func (Guardian) Days() DayRange { return Always() }
 
 // NamedGroups implements Content.
 func (Guardian) NamedGroups() []uint64 { return nil }

@@ -9,16 +9,16 @@ import (
 const sameShift Minute = 3 * 60
 
 // Version returns the version of the schedule that applies to the person on a day, or nil.
-func (f *Facts) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
+func (f *JudgeInput) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
 
 // Assigned returns the id of that schedule, or 0.
-func (f *Facts) Assigned(day Day) uint64 { return f.Assignment(day).ScheduleID }
+func (f *JudgeInput) Assigned(day Day) uint64 { return f.Assignment(day).ScheduleID }
 
 // Assignment returns the assignment that applies to the person on a day; zero for none.
-func (f *Facts) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
+func (f *JudgeInput) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
 
 // assignmentUpTo is Assignment without those to a higher target. Of equal ones, the last entered wins.
-func (f *Facts) assignmentUpTo(limit Target, day Day) (best Assignment) {
+func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)
 		if !ok || !a.Has(day) || a.To() > limit || (a.GroupID != 0 && !f.follows(day, a.ClassWeek, a.GroupID)) {
@@ -33,7 +33,7 @@ func (f *Facts) assignmentUpTo(limit Target, day Day) (best Assignment) {
 }
 
 // follows reports whether a fact about some groups applies to the person on a day.
-func (f *Facts) follows(day Day, week ClassWeek, groups ...uint64) bool {
+func (f *JudgeInput) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	for _, g := range groups {
 		if f.InAny(day, g) && (week != KeepClass || !f.isDepartment(day, g) || !f.hasClass(day)) {
 			return true
@@ -42,11 +42,11 @@ func (f *Facts) follows(day Day, week ClassWeek, groups ...uint64) bool {
 	return false
 }
 
-func (f *Facts) isDepartment(day Day, group uint64) bool {
+func (f *JudgeInput) isDepartment(day Day, group uint64) bool {
 	return slices.Contains(f.Departments, group) != f.OtherKind[group].Overlaps(day.Only())
 }
 
-func (f *Facts) hasClass(day Day) bool {
+func (f *JudgeInput) hasClass(day Day) bool {
 	for g, days := range f.Groups {
 		if days.Overlaps(day.Only()) && !f.isDepartment(day, g) {
 			return true
@@ -56,7 +56,7 @@ func (f *Facts) hasClass(day Day) bool {
 }
 
 // DaysAsClass returns those of some days on which a group is a class.
-func (f *Facts) DaysAsClass(group uint64, days Periods) (asClass Periods) {
+func (f *JudgeInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
 	if slices.Contains(f.Departments, group) {
 		for _, p := range f.OtherKind[group] {
 			asClass = append(asClass, days.Within(p)...)
@@ -70,7 +70,7 @@ func (f *Facts) DaysAsClass(group uint64, days Periods) (asClass Periods) {
 }
 
 // DaysWithoutClass returns the days of a period on which the person is in a department, and in no class.
-func (f *Facts) DaysWithoutClass(p Period) (days Periods) {
+func (f *JudgeInput) DaysWithoutClass(p DayRange) (days DaySet) {
 	for group, member := range f.Groups {
 		if slices.Contains(f.Departments, group) || f.OtherKind[group] != nil {
 			days = merge(append(days, member.Within(p)...))
@@ -85,7 +85,7 @@ func (f *Facts) DaysWithoutClass(p Period) (days Periods) {
 }
 
 // Schedule returns the schedule with an id; zero for none.
-func (f *Facts) Schedule(id uint64) Schedule {
+func (f *JudgeInput) Schedule(id uint64) Schedule {
 	for _, fact := range f.Entered {
 		if s, ok := fact.Content.(Schedule); ok && fact.ID == id {
 			return s
@@ -95,11 +95,11 @@ func (f *Facts) Schedule(id uint64) Schedule {
 }
 
 // Counts reports whether attendance counts on a day.
-func (f *Facts) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
+func (f *JudgeInput) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
 
 // Sessions returns the sessions for which the person gets letters on a day: those of the Timetable, once attendance
 // counts.
-func (f *Facts) Sessions(day Day) []Hours {
+func (f *JudgeInput) Sessions(day Day) []Hours {
 	if sessions, ok := f.known.on(day); ok {
 		return sessions
 	}
@@ -110,14 +110,14 @@ func (f *Facts) Sessions(day Day) []Hours {
 }
 
 // Timetable returns the hours of the person on a day: those of Planned, unless the person leaves during the day.
-func (f *Facts) Timetable(day Day) []Hours {
+func (f *JudgeInput) Timetable(day Day) []Hours {
 	sessions, _ := f.Planned(day)
 	return f.beforeLeaving(day, sessions)
 }
 
 // Planned returns the sessions of a day, and reports whether a special day sets them. Special days replace those of the
 // week in the order of their entry, first those for all and then those for groups.
-func (f *Facts) Planned(day Day) (sessions []Hours, isSpecial bool) {
+func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
 	if v := f.Version(day); v != nil {
 		sessions = v.Week[day.Weekday()]
 	}
@@ -138,7 +138,7 @@ func (f *Facts) Planned(day Day) (sessions []Hours, isSpecial bool) {
 
 // KeepsOwnHours reports whether special hours for all leave out the person on a day, who usually starts more than
 // three hours before or after the site. A site without a week starts with the special hours.
-func (f *Facts) KeepsOwnHours(s SpecialDay, day Day) bool {
+func (f *JudgeInput) KeepsOwnHours(s SpecialDay, day Day) bool {
 	if len(s.Sessions) == 0 || len(s.Groups) > 0 {
 		return false
 	}

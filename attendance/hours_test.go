@@ -25,11 +25,11 @@ func weekOfShifts(hours ...Minute) Week {
 }
 
 // plan builds the facts of a member of aClass and aClub.
-type plan struct{ Facts }
+type plan struct{ JudgeInput }
 
 func newPlan() *plan {
-	always := Periods{Always()}
-	return &plan{Facts{Groups: map[uint64]Periods{aClass: always, aClub: always}, Departments: []uint64{aClub}}}
+	always := DaySet{Always()}
+	return &plan{JudgeInput{Groups: map[uint64]DaySet{aClass: always, aClub: always}, Departments: []uint64{aClub}}}
 }
 
 func (p *plan) enter(c Content) *plan {
@@ -56,7 +56,7 @@ func (p *plan) special(s SpecialDay) *plan {
 }
 
 func (p *plan) withoutClass() *plan {
-	p.Groups[aClass] = Periods{{1, aMonday}}
+	p.Groups[aClass] = DaySet{{1, aMonday}}
 	return p
 }
 
@@ -65,7 +65,7 @@ func TestHoursApplyToThoseTheyAreMeantFor(t *testing.T) {
 	ramadan, everyDay := SpecialDay{Sessions: shifts(8), KeepDaysOff: true}, SpecialDay{Sessions: shifts(8)}
 	clubOff := func(effect ClassWeek) SpecialDay { return SpecialDay{Groups: []uint64{aClub}, ClassWeek: effect} }
 	scouts := Week{5: shifts(15)}
-	laterClass := Assignment{GroupID: aClass, Period: aMonday.Onwards()}
+	laterClass := Assignment{GroupID: aClass, DayRange: aMonday.Onwards()}
 	mixed := Week{0: shifts(7), 5: shifts(13)}
 	guard := school().assign(Assignment{UserID: 1}, weekOfShifts(22))
 	placed := school().club(ReplaceClass, weekOfShifts(9)).assign(laterClass, weekOfShifts(6))
@@ -118,7 +118,7 @@ func TestNobodyIsAbsentBeforeAttendanceCounts(t *testing.T) {
 		0: {Late, Absent}, aMonday: {Late, Absent}, aMonday + 1: {NoSchool}, Undecided: {NoSchool},
 	} {
 		p.CountsFrom = from
-		v := Judge(p.Facts, aMonday, p.Zone.Start(aSaturday))
+		v := Judge(p.JudgeInput, aMonday, p.Zone.Start(aSaturday))
 		if v.Letters() != want || v.Marks[0].ArrivedAt != p.Records[0].At || len(p.Timetable(aMonday)) != 2 {
 			t.Errorf("counting from %s: %+v, want %v with the arrival", FormatCountsFrom(from), v.Marks, want)
 		}

@@ -58,7 +58,8 @@ func TestIdentifiersOfAnEventCanBeErased(t *testing.T) {
 
 func TestEntryRefusesCommandsAboveItsLevel(t *testing.T) {
 	for _, body := range []Body{
-		BeginDay{}, UndoPromotion{From: 1}, Promote{From: 1, On: 1}, Join{GroupID: 1, Users: []uint64{1}, Period: Period{1, 2}},
+		BeginDay{}, UndoPromotion{From: 1}, Promote{From: 1, On: 1},
+		Join{GroupID: 1, Users: []uint64{1}, DayRange: DayRange{1, 2}},
 		PutUser{Name: "Ani", Role: Student}, PutUser{UserID: 1, Sex: Female}, PutUser{UserID: 1, Identifiers: []Identifier{{Kind: Email}}},
 	} {
 		commands := []Command{{Principal: Principal{Kind: SystemPrincipal}, Node: "n1", Body: body}}

@@ -4,22 +4,22 @@ import (
 	"slices"
 )
 
-// Facts are what the letters of one person depend on.
-type Facts struct {
+// JudgeInput are what the letters of one person depend on.
+type JudgeInput struct {
 	Zone    Zone
-	Groups  map[uint64]Periods // days of membership, by group
-	Entered []Fact             // about the person, the site and any group; ascending by Seq
+	Groups  map[uint64]DaySet // days of membership, by group
+	Entered []Fact            // about the person, the site and any group; ascending by Seq
 	Records []Sighting
 	Claims  []Claim // ascending by time
 
 	Observations Observations // with those that follow from roll calls; see [RollCall.Observation]
 
 	LastDays  []LastDay // on which the person left between two sessions
-	Classless Periods   // on which the person is a pupil in clubs alone, and need not attend
+	Classless DaySet    // on which the person is a pupil in clubs alone, and need not attend
 
-	Departments []uint64           // the groups that are no classes
-	OtherKind   map[uint64]Periods // days on which a department was a class, or a class a department
-	CountsFrom  Day                // see Params
+	Departments []uint64          // the groups that are no classes
+	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department
+	CountsFrom  Day               // see Params
 
 	known   *timetable // is set only within JudgeDays
 	settles bool       // is set only within Settle
@@ -38,7 +38,7 @@ type Sighting struct {
 
 // Judge returns the letters of a person on a day; docs/school/letters.md and docs/integrate/rules.md have the rules.
 // All facts count, also those after asOf, which only decides whether a deadline has passed.
-func Judge(f Facts, day Day, asOf Millis) Verdict {
+func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	if !f.IsMember(day) {
 		return Verdict{}
 	}
@@ -64,7 +64,7 @@ func Judge(f Facts, day Day, asOf Millis) Verdict {
 
 // NeedsPerson reports whether a person has to decide a claim for a day: it would change a letter, or there is no
 // schedule to judge it by. f must cover the two adjacent days, too.
-func (f *Facts) NeedsPerson(claim uint64, day Day) bool {
+func (f *JudgeInput) NeedsPerson(claim uint64, day Day) bool {
 	if !f.IsMember(day) || f.Version(day) == nil {
 		return true
 	}
@@ -74,7 +74,7 @@ func (f *Facts) NeedsPerson(claim uint64, day Day) bool {
 }
 
 // ArrivalAt returns the event of the record or the claim of an arrival at a time, or 0.
-func (f *Facts) ArrivalAt(t Millis) (seq uint64) {
+func (f *JudgeInput) ArrivalAt(t Millis) (seq uint64) {
 	if i := slices.IndexFunc(f.Records, func(x Sighting) bool { return x.Kind == In && x.At == t }); i >= 0 {
 		return f.Records[i].Seq
 	}
@@ -85,7 +85,7 @@ func (f *Facts) ArrivalAt(t Millis) (seq uint64) {
 }
 
 // IsMember reports whether the person is a member of a group on a day.
-func (f *Facts) IsMember(day Day) bool {
+func (f *JudgeInput) IsMember(day Day) bool {
 	for _, days := range f.Groups {
 		if days.Overlaps(day.Only()) {
 			return true
@@ -95,7 +95,7 @@ func (f *Facts) IsMember(day Day) bool {
 }
 
 // InAny reports whether the person is a member of one of the groups on a day.
-func (f *Facts) InAny(day Day, groups ...uint64) bool {
+func (f *JudgeInput) InAny(day Day, groups ...uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool { return f.Groups[g].Overlaps(day.Only()) })
 }
 
@@ -104,14 +104,14 @@ func (f *Facts) InAny(day Day, groups ...uint64) bool {
 //
 // The day before counts if its departure is corrected. A correction to 14:00 replaces a check-out at 00:30, unless the
 // person had come back at 18:30.
-func (f *Facts) Reach(p Period) Period {
+func (f *JudgeInput) Reach(p DayRange) DayRange {
 	usual := withNextDay(p)
 	for session := range uint8(MaxSessions) {
-		if f.Standing(p.Since-1, session+1).out.Set {
+		if f.Corrections(p.Since-1, session+1).out.Set {
 			usual.Since = p.Since - 1
 		}
 	}
-	if p.Len() > stretch && !f.HasNights() { // saves finding the sessions of each day
+	if p.Len() > daysPerBatch && !f.HasNights() { // saves finding the sessions of each day
 		return usual
 	}
 	for day := p.Since - 1; day <= p.Until; day++ {
@@ -122,7 +122,7 @@ func (f *Facts) Reach(p Period) Period {
 	return usual
 }
 
-func withNextDay(p Period) Period { return Period{p.Since, p.Until + 1} }
+func withNextDay(p DayRange) DayRange { return DayRange{p.Since, p.Until + 1} }
 
 // nightReach is in days: the adjacent one, and the one into which its sessions reach.
 const nightReach = 2
@@ -131,10 +131,10 @@ func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Clo
 
 // judge decides one day. Its minutes count from the midnight that begins that day.
 type judge struct {
-	*Facts
+	*JudgeInput
 	day   Day
 	asOf  Millis
-	reach Period // see Facts.Reach
+	reach DayRange // see Facts.Reach
 	today []Hours
 	near  []session // of the day before, the day and the day after, in order
 	first int       // index in near of the first session of the day
@@ -145,7 +145,7 @@ type session struct {
 	Hours
 	midnight Minute
 	number   uint8 // on its day, counted from 1
-	fix      Standing
+	fix      Corrections
 }
 
 func (s *session) starts() Minute { return s.midnight + s.Start }
@@ -156,15 +156,15 @@ func (s *session) closes() Minute { return s.ends() + s.Closes }
 // maxNear is the number of sessions in three days.
 const maxNear = 3 * MaxSessions
 
-func newJudge(f *Facts, day Day, asOf Millis, near []session) judge {
-	j := judge{Facts: f, day: day, asOf: asOf, reach: withNextDay(day.Only())}
+func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
+	j := judge{JudgeInput: f, day: day, asOf: asOf, reach: withNextDay(day.Only())}
 	for d := day - 1; d <= day+1; d++ {
 		sessions := f.Sessions(d)
 		if d == day {
 			j.today, j.first = sessions, len(near)
 		}
 		for i, h := range sessions {
-			fix := f.Standing(d, uint8(i+1))
+			fix := f.Corrections(d, uint8(i+1))
 			near = append(near, session{h, Minute(d-day) * DayMinutes, uint8(i + 1), fix})
 			if h.openAtMidnight() {
 				j.reach = day.Only().Widen(nightReach)
@@ -178,7 +178,7 @@ func newJudge(f *Facts, day Day, asOf Millis, near []session) judge {
 }
 
 // newSessionJudge returns the judge of a session's day, and the index of the session. The person must have it.
-func newSessionJudge(f *Facts, s DatedSession) (j judge, i int) {
+func newSessionJudge(f *JudgeInput, s DatedSession) (j judge, i int) {
 	j = newJudge(f, s.Day, 0, nil)
 	return j, j.first + int(s.Number) - 1
 }

@@ -36,7 +36,7 @@ func (n *Note) isOnNextMorning(sessions []Hours) bool {
 
 // NoteOn returns the part of a note that is about a session of a day, and reports whether there is one. Its times
 // count from the midnight that begins that day. A day without the session has only parts without hours.
-func (f *Facts) NoteOn(n Note, day Day, number uint8) (Note, bool) {
+func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 	if day < n.First-1 || day > n.Last { // This saves finding the sessions.
 		return Note{}, false
 	}
@@ -58,7 +58,7 @@ func (f *Facts) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 }
 
 // Spans reports whether a note is about a time in a session of a day, whatever its state is. Its end counts.
-func (f *Facts) Spans(n Note, day Day, session uint8, at Millis) bool {
+func (f *JudgeInput) Spans(n Note, day Day, session uint8, at Millis) bool {
 	n, ok := f.NoteOn(n, day, session)
 	if !ok || session == 0 || int(session) > len(f.Sessions(day)) {
 		return false
@@ -100,7 +100,7 @@ type excusal struct {
 }
 
 // excusals returns the notes with leave in a session. Where two have the same minute, it belongs to the first.
-func (f *Facts) excusals(day Day, number uint8) (all []excusal) {
+func (f *JudgeInput) excusals(day Day, number uint8) (all []excusal) {
 	for i := len(f.Entered) - 1; i >= 0; i-- {
 		n, ok := f.Entered[i].Content.(Note)
 		if !ok || !n.excuses() {
@@ -139,7 +139,7 @@ func byPrecedence(a, b excusal) int {
 }
 
 // Leave returns the leave of the person in a session.
-func (f *Facts) Leave(s DatedSession) Leave {
+func (f *JudgeInput) Leave(s DatedSession) Leave {
 	l := Leave{session: s.Hours, begins: openEnd}
 	all := f.excusals(s.Day, s.Number)
 	if len(all) == 0 {
@@ -278,7 +278,7 @@ func (l *Leave) departure() (at Minute, ok bool) {
 
 // isSentHome reports whether a note that sent the person home decides the letter. A check-in on the way out changes
 // nothing, but an arrival for a session that starts later does. The note also ends an earlier correction to H or T.
-func (j *judge) isSentHome(l *Leave, fix *Standing, arrived Millis) bool {
+func (j *judge) isSentHome(l *Leave, fix *Corrections, arrived Millis) bool {
 	switch home := l.home; {
 	case home.code == 0:
 		return false
@@ -297,7 +297,7 @@ type Illness struct {
 
 // SentHomeIll returns when the person was sent home ill on a day. marks are those of the day: after a correction to H,
 // the note no longer counts.
-func (f *Facts) SentHomeIll(day Day, marks []Mark) Illness {
+func (f *JudgeInput) SentHomeIll(day Day, marks []Mark) Illness {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)
 		if !ok || n.Reason != SentHome || n.Code != Sick || n.State != Approved || n.First != day {

@@ -29,7 +29,7 @@ func storyLeave(t *testing.T, session uint8, words []string) Note {
 }
 
 // toldAt returns the marks of the story's day at a time, such as "late +25 on_leave" or "not_yet until 11:00".
-func toldAt(f Facts, now Millis) string {
+func toldAt(f JudgeInput, now Millis) string {
 	var all []string
 	v := Judge(f, storyDay, now)
 	for _, m := range v.Marks {

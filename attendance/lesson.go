@@ -82,7 +82,7 @@ type LeaveReport struct {
 	Code   Code // Sick or Excused
 
 	// The receiving node sets these.
-	Session  uint8 // of the pupil, as in [Facts.SessionOf]
+	Session  uint8 // of the pupil, as in [JudgeInput.SessionOf]
 	InNight  bool  // that session began on the day before the lesson
 	AtSchool bool  // the pupil has come on the day of that session
 }
@@ -104,7 +104,7 @@ func (Lesson) Kind() FactKind { return LessonFact }
 func (Lesson) Subject() uint64 { return 0 }
 
 // Days implements Content.
-func (l Lesson) Days() Period { return l.Day.Only() }
+func (l Lesson) Days() DayRange { return l.Day.Only() }
 
 // NamedGroups implements Content.
 func (l Lesson) NamedGroups() []uint64 { return []uint64{l.GroupID} }

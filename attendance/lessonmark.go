@@ -31,7 +31,7 @@ const walk Millis = 10 * 60_000
 //
 // For a lesson from 08:45 to 10:15, a missing pupil who came at 06:55 has skipped it, and one who came at 09:30 is
 // absent. The result does not depend on the class, so the caller sets Unsure if the letter is unknown.
-func JudgeLesson(f Facts, user uint64, l Lesson, others []Lesson) LessonMark {
+func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMark {
 	if code := l.Listed(user); code != Absent {
 		return LessonMark{Code: code}
 	}
@@ -65,7 +65,7 @@ type missedLesson struct {
 }
 
 // lookedAt returns when the teacher last missed the person in a lesson. That is its end for an entry from paper.
-func (f *Facts) lookedAt(l Lesson, s DatedSession) Millis {
+func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
 	at, end := l.At, f.Zone.At(l.Day, l.Until)
 	for _, o := range f.Observations.In(s.Day, s.Number) {
 		if o.Saw == Absent && o.LessonID != 0 && (o.At < end || (o.At == end && o.Afterwards)) {
@@ -81,7 +81,7 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 	if Sick <= fix.Code && fix.Code <= OnDuty {
 		return LessonMark{Code: fix.Code}
 	}
-	if code := x.excuse(j.Facts, s, Approved); code != 0 {
+	if code := x.excuse(j.JudgeInput, s, Approved); code != 0 {
 		return LessonMark{Code: code}
 	}
 
@@ -99,7 +99,7 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 	switch {
 	case isDuring && wasThere && fix.Code <= Late:
 		isSure := m.ArrivedAt != 0 || j.countTicks(i, x) > 1
-		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.Facts, s, Requested) != 0}
+		return LessonMark{Code: Skipped, Unsure: !isSure || x.excuse(j.JudgeInput, s, Requested) != 0}
 	case Sick <= m.Code && m.Code <= OnDuty:
 		return LessonMark{Code: m.Code}
 	}
@@ -123,7 +123,7 @@ func (j *judge) countTicks(i int, x missedLesson) (n int) {
 
 // excuse returns the letter of the notes in a state that cover half of the lesson, or the moment at which the teacher
 // looked. Otherwise it returns 0.
-func (x missedLesson) excuse(f *Facts, s DatedSession, state NoteState) Code {
+func (x missedLesson) excuse(f *JudgeInput, s DatedSession, state NoteState) Code {
 	notes := f.notesOf(s, state)
 	if len(notes) == 0 {
 		return 0
@@ -186,7 +186,7 @@ func (a interval) overlaps(b interval) bool { return a.from < b.until && b.from 
 //
 // For a slot outside all sessions, such as a prayer at 18:00, it returns the last session of the day that has started,
 // or else the first. On a day without sessions the result has only that day.
-func (f *Facts) SessionOf(s Slot) (session DatedSession, isDuring bool) {
+func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 	session.Day = s.Day
 	var most Minute
 	for day := s.Day - 1; day <= s.Day; day++ {
@@ -207,7 +207,7 @@ func (f *Facts) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 
 // notesOf returns the leave of a session that has a state, by precedence. Unlike excusals, it keeps the hours outside
 // the session, and those of a day without school.
-func (f *Facts) notesOf(s DatedSession, state NoteState) (all []excusal) {
+func (f *JudgeInput) notesOf(s DatedSession, state NoteState) (all []excusal) {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)
 		if !ok || n.State != state || n.Code == Late {

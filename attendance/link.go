@@ -209,7 +209,7 @@ func (Link) Kind() FactKind { return LinkFact }
 func (l Link) Subject() uint64 { return l.UserID }
 
 // Days implements Content.
-func (Link) Days() Period { return Always() }
+func (Link) Days() DayRange { return Always() }
 
 // NamedGroups implements Content.
 func (Link) NamedGroups() []uint64 { return nil }

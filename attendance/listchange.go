@@ -33,7 +33,7 @@ type LastDay struct {
 }
 
 // beforeLeaving returns the sessions of a day without those that the person had left before.
-func (f *Facts) beforeLeaving(day Day, sessions []Hours) []Hours {
+func (f *JudgeInput) beforeLeaving(day Day, sessions []Hours) []Hours {
 	for _, last := range f.LastDays {
 		if last.Day == day {
 			return sessions[:min(len(sessions), last.Sessions)]
@@ -48,7 +48,7 @@ func (f *Facts) beforeLeaving(day Day, sessions []Hours) []Hours {
 // The direction of a card follows from the result, so a change needs a command level; see testdata/settled.golden.
 // For that reason Settle judges by the rules of level 14: leave excuses only the hours that it names, and the note that
 // was changed last gives the letter. Both decide which claims count. f has no Classless days.
-func (f *Facts) Settle(changes []ListChange) Settled {
+func (f *JudgeInput) Settle(changes []ListChange) Settled {
 	day := changes[0].Day
 	settled := Settled{Groups: changes[0].Before}
 	byChange := false // an earlier change has made the person absent
@@ -79,7 +79,7 @@ func (f *Facts) Settle(changes []ListChange) Settled {
 
 // unreplaced returns the old groups that have no successor among those after a change. Any class succeeds a class, and
 // a department that was not among the first groups of the day succeeds a department.
-func (f *Facts) unreplaced(day Day, old, after, first []uint64) []uint64 {
+func (f *JudgeInput) unreplaced(day Day, old, after, first []uint64) []uint64 {
 	return slices.DeleteFunc(slices.Clone(old), func(left uint64) bool {
 		isClass := !f.isDepartment(day, left)
 		return slices.ContainsFunc(after, func(g uint64) bool {
@@ -92,7 +92,7 @@ func (f *Facts) unreplaced(day Day, old, after, first []uint64) []uint64 {
 }
 
 // keepsDay reports whether the day of a change stays with the old groups.
-func keepsDay(old, changed Facts, c ListChange) bool {
+func keepsDay(old, changed JudgeInput, c ListChange) bool {
 	had := old.marksAt(c)
 	var hours []Hours
 	if changed.IsMember(c.Day) {
@@ -118,21 +118,21 @@ func keepsDay(old, changed Facts, c ListChange) bool {
 }
 
 // GroupsOn returns the groups of the person on a day, ascending.
-func (f *Facts) GroupsOn(day Day) []uint64 {
+func (f *JudgeInput) GroupsOn(day Day) []uint64 {
 	all := slices.Sorted(maps.Keys(f.Groups))
 	return slices.DeleteFunc(all, func(g uint64) bool { return !f.InAny(day, g) })
 }
 
 // withGroups returns a copy for Settle, in which the person is in exactly these groups on a day.
-func (f *Facts) withGroups(day Day, groups []uint64) Facts {
+func (f *JudgeInput) withGroups(day Day, groups []uint64) JudgeInput {
 	other := *f
 	other.Groups, other.settles = WithGroups(f.Groups, day, groups), true
 	return other
 }
 
 // WithGroups returns the days of a person in each group, with exactly these groups on one day.
-func WithGroups(days map[uint64]Periods, day Day, groups []uint64) map[uint64]Periods {
-	changed := make(map[uint64]Periods, len(days))
+func WithGroups(days map[uint64]DaySet, day Day, groups []uint64) map[uint64]DaySet {
+	changed := make(map[uint64]DaySet, len(days))
 	for g, periods := range days {
 		changed[g] = periods.Without(day.Only())
 	}
@@ -143,7 +143,7 @@ func WithGroups(days map[uint64]Periods, day Day, groups []uint64) map[uint64]Pe
 }
 
 // marksAt returns the marks of the day of a change from the check-ins up to its time, and the facts that stood then.
-func (f *Facts) marksAt(change ListChange) []Mark {
+func (f *JudgeInput) marksAt(change ListChange) []Mark {
 	then := f.until(change.At)
 	then.Observations = ObservationsIn(change.Stood)
 	then.Entered = append(slices.DeleteFunc(slices.Clone(f.Entered), Fact.IsAboutLetters), change.Stood...)

@@ -15,13 +15,13 @@ type Look struct {
 }
 
 // LookAtRoll returns the look of a roll that is saved now. The person must have the session.
-func (f *Facts) LookAtRoll(s DatedSession, now Millis) Look {
+func (f *JudgeInput) LookAtRoll(s DatedSession, now Millis) Look {
 	return f.look(s, interval{s.Start, s.End}, now)
 }
 
 // LookAtLesson returns the look of a lesson that is saved now, and reports whether the lesson is during a session. A
 // lesson from 08:45 that is saved at 08:35 is about 08:45.
-func (f *Facts) LookAtLesson(slot Slot, now Millis) (Look, bool) {
+func (f *JudgeInput) LookAtLesson(slot Slot, now Millis) (Look, bool) {
 	s, isDuring := f.SessionOf(slot)
 	if !isDuring {
 		return Look{}, false
@@ -31,7 +31,7 @@ func (f *Facts) LookAtLesson(slot Slot, now Millis) (Look, bool) {
 	return f.look(s, hours, max(now, f.Zone.At(s.Day, hours.from))), true
 }
 
-func (f *Facts) look(s DatedSession, hours interval, now Millis) Look {
+func (f *JudgeInput) look(s DatedSession, hours interval, now Millis) Look {
 	from, until := f.Zone.At(s.Day, hours.from), f.Zone.At(s.Day, hours.until)
 	if now < until {
 		return Look{Session: s, At: now, leaveAt: max(now, from)}
@@ -57,9 +57,9 @@ const (
 	ExpectAway                       // by leave, a request, a correction, a check-out or a miss
 )
 
-// Expect returns what is known about the person at a look. Like the evacuation list, it asks [Facts.Presence]. A
+// Expect returns what is known about the person at a look. Like the evacuation list, it asks [JudgeInput.Presence]. A
 // remote arrival shows nothing, so the teacher has to answer.
-func (f *Facts) Expect(l Look) Expectation {
+func (f *JudgeInput) Expect(l Look) Expectation {
 	s, then := l.Session, f.until(l.At)
 	then = then.WithoutRemote(In)
 	j, i := newSessionJudge(&then, s)
@@ -89,7 +89,7 @@ func (f *Facts) Expect(l Look) Expectation {
 
 // Confirms reports whether a miss at a look matters although the person was missed before: it is the first from
 // "absent from" on, and so ends the doubts about check-ins that are on their way.
-func (f *Facts) Confirms(l Look) bool {
+func (f *JudgeInput) Confirms(l Look) bool {
 	s, leave := l.Session, f.Leave(l.Session)
 	if l.At < f.Zone.At(s.Day, leave.AbsentFrom()) || Judge(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
 		return false
@@ -99,7 +99,7 @@ func (f *Facts) Confirms(l Look) bool {
 }
 
 // until returns the facts without the check-ins and the observations after a time.
-func (f *Facts) until(t Millis) Facts {
+func (f *JudgeInput) until(t Millis) JudgeInput {
 	then := *f
 	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > t })
 	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > t })
@@ -122,7 +122,7 @@ type Save struct {
 // It is a tick if it is saved, and arrives at school, between the opening and the closing of that session. A roll of
 // Monday that arrives from outside, at 19:00 or on Tuesday does not show that she was at work. Saw is then Unknown,
 // which turns her A into ?.
-func (f *Facts) AtWork(x Save, now Millis) (o Observation, ok bool) {
+func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	s, _ := f.SessionOf(x.Of)
 	isOpen := func(t Millis) bool {
 		return f.Zone.At(s.Day, s.Start+s.Opens) <= t && t < f.Zone.At(s.Day, s.End+s.Closes+1)

@@ -11,39 +11,41 @@ import (
 // Forever is the day after all days that are accepted.
 const Forever = Day(MaxMillis/DayMillis + 1)
 
-// Period is the days from Since up to the day before Until.
-type Period struct{ Since, Until Day }
+// DayRange is the days from Since up to the day before Until.
+type DayRange struct{ Since, Until Day }
 
 // Only returns the period of this day alone.
-func (d Day) Only() Period { return Period{d, d + 1} }
+func (d Day) Only() DayRange { return DayRange{d, d + 1} }
 
 // Onwards returns the period that begins on this day and has no end.
-func (d Day) Onwards() Period { return Period{d, Forever} }
+func (d Day) Onwards() DayRange { return DayRange{d, Forever} }
 
 // Always returns the period of all days.
-func Always() Period { return Period{0, Forever} }
+func Always() DayRange { return DayRange{0, Forever} }
 
 // Has reports whether a day is in the period.
-func (p Period) Has(d Day) bool { return p.Since <= d && d < p.Until }
+func (p DayRange) Has(d Day) bool { return p.Since <= d && d < p.Until }
 
 // Widen returns the period with n more days at each end.
-func (p Period) Widen(n Day) Period { return Period{p.Since - n, p.Until + n} }
+func (p DayRange) Widen(n Day) DayRange { return DayRange{p.Since - n, p.Until + n} }
 
 // Within returns the days that the period has in common with another one. The result may be empty.
-func (p Period) Within(q Period) Period { return Period{max(p.Since, q.Since), min(p.Until, q.Until)} }
+func (p DayRange) Within(q DayRange) DayRange {
+	return DayRange{max(p.Since, q.Since), min(p.Until, q.Until)}
+}
 
 // Len returns the number of days.
-func (p Period) Len() int { return max(0, int(p.Until-p.Since)) }
+func (p DayRange) Len() int { return max(0, int(p.Until-p.Since)) }
 
 // IsEmpty reports whether the period has no day.
-func (p Period) IsEmpty() bool { return p.Since >= p.Until }
+func (p DayRange) IsEmpty() bool { return p.Since >= p.Until }
 
-// Periods is a set of days. Its periods are ascending and have at least one day in and between them, so one set has
+// DaySet is a set of days. Its periods are ascending and have at least one day in and between them, so one set has
 // one form. Methods leave the receiver unchanged.
-type Periods []Period
+type DaySet []DayRange
 
 // Within returns the days that are also in p.
-func (s Periods) Within(p Period) (common Periods) {
+func (s DaySet) Within(p DayRange) (common DaySet) {
 	for _, q := range s {
 		if q = q.Within(p); !q.IsEmpty() {
 			common = append(common, q)
@@ -53,35 +55,35 @@ func (s Periods) Within(p Period) (common Periods) {
 }
 
 // Find returns the first period that has a day in common with p.
-func (s Periods) Find(p Period) (found Period, ok bool) {
+func (s DaySet) Find(p DayRange) (found DayRange, ok bool) {
 	for _, q := range s {
 		if !p.Within(q).IsEmpty() {
 			return q, true
 		}
 	}
-	return Period{}, false
+	return DayRange{}, false
 }
 
 // Overlaps reports whether the set has a day of p.
-func (s Periods) Overlaps(p Period) bool {
+func (s DaySet) Overlaps(p DayRange) bool {
 	_, ok := s.Find(p)
 	return ok
 }
 
 // With returns the set with the days of p.
-func (s Periods) With(p Period) Periods { return merge(append(Periods{p}, s...)) }
+func (s DaySet) With(p DayRange) DaySet { return merge(append(DaySet{p}, s...)) }
 
 // Without returns the set without the days of p.
-func (s Periods) Without(p Period) (rest Periods) {
+func (s DaySet) Without(p DayRange) (rest DaySet) {
 	for _, q := range s {
-		rest = append(rest, Period{q.Since, min(q.Until, p.Since)}, Period{max(q.Since, p.Until), q.Until})
+		rest = append(rest, DayRange{q.Since, min(q.Until, p.Since)}, DayRange{max(q.Since, p.Until), q.Until})
 	}
 	return merge(rest)
 }
 
 // merge returns the set of the days of any periods, which it sorts.
-func merge(periods []Period) (set Periods) {
-	slices.SortFunc(periods, func(a, b Period) int { return cmp.Compare(a.Since, b.Since) })
+func merge(periods []DayRange) (set DaySet) {
+	slices.SortFunc(periods, func(a, b DayRange) int { return cmp.Compare(a.Since, b.Since) })
 	for _, p := range periods {
 		switch last := len(set) - 1; {
 		case p.IsEmpty():
@@ -100,7 +102,7 @@ type Join struct {
 	GroupID    uint64
 	Users      []uint64
 	AsTeachers bool
-	Period
+	DayRange
 }
 
 // Promote moves the members of a class to another one from a day on. Those who enter From on that day stay, so the

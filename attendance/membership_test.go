@@ -8,11 +8,11 @@ import (
 
 func TestPeriodsAreASetOfDaysWithOneForm(t *testing.T) {
 	property(t, func(t *rapid.T) {
-		var set Periods
+		var set DaySet
 		var days [12]bool
 		day := rapid.Int32Range(0, int32(len(days)))
 		for range 10 {
-			p, add := Period{Day(day.Draw(t, "since")), Day(day.Draw(t, "until"))}, anyBool(t)
+			p, add := DayRange{Day(day.Draw(t, "since")), Day(day.Draw(t, "until"))}, anyBool(t)
 			if add {
 				set = set.With(p)
 			} else {

@@ -116,7 +116,7 @@ func (Notice) Kind() FactKind { return NoticeFact }
 func (n Notice) Subject() uint64 { return n.UserID }
 
 // Days implements Content.
-func (n Notice) Days() Period { return n.Day.Only() }
+func (n Notice) Days() DayRange { return n.Day.Only() }
 
 // NamedGroups implements Content. A notice outlives its class.
 func (Notice) NamedGroups() []uint64 { return nil }

@@ -39,7 +39,7 @@ func (o Observation) IsTick() bool { return o.Saw == Present || o.Saw == Late }
 // IsOfRoll reports whether the roll of a group is the source.
 func (o Observation) IsOfRoll() bool { return o.GroupID != 0 && o.LessonID == 0 }
 
-// IsOwn reports whether the person has saved the source; see [Facts.AtWork].
+// IsOwn reports whether the person has saved the source; see [JudgeInput.AtWork].
 func (o Observation) IsOwn() bool { return o.GroupID == 0 }
 
 var observationDescriptor = descriptor{
@@ -54,7 +54,7 @@ func (Observation) Kind() FactKind { return ObservationFact }
 func (o Observation) Subject() uint64 { return o.UserID }
 
 // Days implements Content.
-func (o Observation) Days() Period { return o.Day.Only() }
+func (o Observation) Days() DayRange { return o.Day.Only() }
 
 // NamedGroups implements Content.
 func (Observation) NamedGroups() []uint64 { return nil }

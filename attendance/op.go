@@ -39,7 +39,7 @@ const (
 	OpPutShift         Op = 32
 	OpPutRoll          Op = 33
 	OpReplaceSecrets   Op = 34
-	OpPutStretch       Op = 35
+	OpPutClockRun      Op = 35
 )
 
 // Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
@@ -47,7 +47,7 @@ const (
 func (op Op) Quiet() bool {
 	switch op {
 	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift,
-		OpPutStretch:
+		OpPutClockRun:
 		return true
 	}
 	return false
@@ -89,7 +89,7 @@ var opNames = map[Op]string{
 	OpUndoPromotion: "undo_promotion", OpBeginDay: "begin_day", OpListSession: "list_session",
 	OpEndSession: "end_session", OpEraseUser: "erase_user", OpPutFact: "put_fact", OpDeleteFact: "delete_fact",
 	OpUpload: "upload", OpDecideLines: "decide_lines", OpPutItem: "put_item", OpPutBatch: "put_batch",
-	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets", OpPutStretch: "put_stretch",
+	OpPutShift: "put_shift", OpPutRoll: "put_roll", OpReplaceSecrets: "replace_secrets", OpPutClockRun: "put_stretch",
 }
 
 // Op implements Body.

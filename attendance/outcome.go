@@ -54,7 +54,7 @@ const (
 	NoPromotion     Reason = 24 // the group has no promotion to undo
 	ActiveUser      Reason = 25 // EraseUser needs a deactivated user
 	ErasedUser      Reason = 26 // an erased user cannot be changed
-	OfflineClaim    Reason = 27 // review: a [Claim]; see [Facts.NeedsPerson]
+	OfflineClaim    Reason = 27 // review: a [Claim]; see [JudgeInput.NeedsPerson]
 	UnknownFact     Reason = 28
 	FactChanged     Reason = 29 // another command has changed the fact or item first
 	UnknownSchedule Reason = 30

@@ -16,17 +16,17 @@ func (t *timetable) on(day Day) ([]Hours, bool) {
 	return t.days[day-t.since], true
 }
 
-// stretch is the number of days that JudgeDays judges with one selection of facts.
-const stretch = 14
+// daysPerBatch is the number of days that JudgeDays judges with one selection of facts.
+const daysPerBatch = 14
 
-// JudgeDays returns the results of Judge and of [Facts.OwnTurnouts] for each day of a period. For a semester it is
+// JudgeDays returns the results of Judge and of [JudgeInput.OwnTurnouts] for each day of a period. For a semester it is
 // several times faster: it finds the sessions of each day once, and looks only at the facts that are near.
-func JudgeDays(f Facts, p Period, asOf Millis) ([]Letters, []OwnTurnouts) {
+func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts) {
 	letters, turnouts := make([]Letters, p.Len()), make([]OwnTurnouts, p.Len())
-	near, known := f, timetable{days: make([][]Hours, 0, stretch+2)}
+	near, known := f, timetable{days: make([][]Hours, 0, daysPerBatch+2)}
 	near.Entered, near.Records, near.known = make([]Fact, 0, len(f.Entered)), nil, &known
-	for since := p.Since; since < p.Until; since += stretch {
-		days := Period{since, min(since+stretch, p.Until)}
+	for since := p.Since; since < p.Until; since += daysPerBatch {
+		days := DayRange{since, min(since+daysPerBatch, p.Until)}
 		near.selectFrom(&f, days)
 		for day := days.Since; day < days.Until; day++ {
 			letters[day-p.Since], turnouts[day-p.Since] = near.letters(day, asOf)
@@ -36,7 +36,7 @@ func JudgeDays(f Facts, p Period, asOf Millis) ([]Letters, []OwnTurnouts) {
 }
 
 // letters is JudgeDays for one day.
-func (f *Facts) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
+func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
 	if !f.IsMember(day) {
 		return l, own
 	}
@@ -60,7 +60,7 @@ func (f *Facts) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
 }
 
 // selectFrom replaces the entered facts, the records and the timetable with those of all that some days depend on.
-func (f *Facts) selectFrom(all *Facts, days Period) {
+func (f *JudgeInput) selectFrom(all *JudgeInput, days DayRange) {
 	adjacent := days.Widen(1)
 	f.Entered = f.Entered[:0]
 	for i := range all.Entered {

@@ -22,7 +22,7 @@ func (Place) Kind() FactKind { return PlaceFact }
 func (Place) Subject() uint64 { return 0 }
 
 // Days implements Content.
-func (Place) Days() Period { return Always() }
+func (Place) Days() DayRange { return Always() }
 
 // NamedGroups implements Content.
 func (Place) NamedGroups() []uint64 { return nil }

@@ -20,7 +20,7 @@ type Presence struct {
 //
 // An evacuation relies on the result, so a doubt means "at school": an undecided claim counts, and so does an arrival
 // at 19:00 that earns no letter.
-func (f *Facts) Presence(day Day, now Millis) Presence {
+func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	var near [maxNear]session
 	j := newJudge(f, day, now, near[:0])
 	at := j.minute(now)
@@ -94,7 +94,7 @@ func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) 
 // CheckIns returns the check-ins and claims that count for a session, in order. number counts from 1. The result leaves
 // out the check-ins that a correction discards or replaces: of arrivals at 07:50 and 10:00, only 10:00 remains once the
 // arrival is corrected to 08:30. A day without school has one session here.
-func (f *Facts) CheckIns(day Day, number uint8) (all []Sighting) {
+func (f *JudgeInput) CheckIns(day Day, number uint8) (all []Sighting) {
 	j := newJudge(f, day, 0, nil)
 	steps := j.sequence(j.withClaims(), nil)
 	if len(j.today) == 0 {

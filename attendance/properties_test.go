@@ -23,13 +23,13 @@ func anySessions(t *rapid.T) []Hours {
 	return []Hours{first, NewHours(second, second+3*60)}
 }
 
-func (f *Facts) enter(c Content) uint64 {
+func (f *JudgeInput) enter(c Content) uint64 {
 	id := uint64(len(f.Entered) + 1)
 	f.Entered = append(slices.Clip(f.Entered), Fact{ID: id, Seq: id, Content: c})
 	return id
 }
 
-func (f *Facts) assignDaily(sessions []Hours, a Assignment) {
+func (f *JudgeInput) assignDaily(sessions []Hours, a Assignment) {
 	week := Week(slices.Repeat([][]Hours{sessions}, 7))
 	a.ScheduleID = f.enter(Schedule{Versions: []Version{{Since: 1, Week: week}}})
 	f.enter(a)
@@ -37,15 +37,15 @@ func (f *Facts) assignDaily(sessions []Hours, a Assignment) {
 
 // anyPupil returns a member of a class and a club around storyDay, with any check-ins and notes, and the hours of the
 // class. The site and the club have hours of their own.
-func anyPupil(t *rapid.T) (Facts, []Hours) {
-	f := Facts{
+func anyPupil(t *rapid.T) (JudgeInput, []Hours) {
+	f := JudgeInput{
 		Zone: DefaultParams().Zone, Departments: []uint64{ownClub},
-		Groups: map[uint64]Periods{ownClass: {Always()}, ownClub: {Always()}},
+		Groups: map[uint64]DaySet{ownClass: {Always()}, ownClub: {Always()}},
 	}
 	own := anySessions(t)
-	f.assignDaily(anySessions(t), Assignment{Period: Always()})
-	f.assignDaily(own, Assignment{GroupID: ownClass, Period: Always()})
-	f.assignDaily(anySessions(t), Assignment{GroupID: ownClub, ClassWeek: KeepClass, Period: Always()})
+	f.assignDaily(anySessions(t), Assignment{DayRange: Always()})
+	f.assignDaily(own, Assignment{GroupID: ownClass, DayRange: Always()})
+	f.assignDaily(anySessions(t), Assignment{GroupID: ownClub, ClassWeek: KeepClass, DayRange: Always()})
 	for range rapid.IntRange(0, 6).Draw(t, "check-ins") {
 		at := f.Zone.At(storyDay-1, Minute(rapid.IntRange(0, 3*24*60).Draw(t, "minute")))
 		f.Records = append(f.Records, Sighting{Kind: rapid.SampledFrom([]Kind{In, Out}).Draw(t, "kind"), At: at})
@@ -86,12 +86,12 @@ func TestFactsAboutOthersOrOtherDaysChangeNothing(t *testing.T) {
 		f.enter(SpecialDay{Dates: then, Groups: []uint64{ownClass}})
 		f.enter(Note{Dates: then, Code: Excused, State: Approved})
 		f.enter(Correction{Day: far, Session: 1, In: Override{true, NoTime}, Code: Absent})
-		f.assignDaily(anySessions(t), Assignment{GroupID: ownClass, Period: far.Only()})
+		f.assignDaily(anySessions(t), Assignment{GroupID: ownClass, DayRange: far.Only()})
 		f.Records = append(f.Records, Sighting{Kind: In, At: f.Zone.At(far, 12*60)})
 
 		f.enter(SpecialDay{Dates: today, Groups: []uint64{otherClass}, Sessions: anySessions(t)})
 		f.enter(SpecialDay{Dates: today, Groups: []uint64{ownClub}, ClassWeek: KeepClass})
-		f.assignDaily(anySessions(t), Assignment{GroupID: otherClass, Period: Always()})
+		f.assignDaily(anySessions(t), Assignment{GroupID: otherClass, DayRange: Always()})
 
 		if after := Judge(f, storyDay, now); !reflect.DeepEqual(before, after) {
 			t.Fatalf("before %+v\n after %+v", before, after)
@@ -125,9 +125,11 @@ func anyMinuteOfTheDay(t *rapid.T) Minute {
 }
 
 // anyDayAtSchool returns a pupil with one or two sessions by day, and any check-ins and leave.
-func anyDayAtSchool(t *rapid.T) Facts {
-	f := Facts{Zone: DefaultParams().Zone, Groups: map[uint64]Periods{ownClass: {Always()}}}
-	f.assignDaily(rapid.SampledFrom([][]Hours{oneSession, twoSessions}).Draw(t, "hours"), Assignment{Period: Always()})
+func anyDayAtSchool(t *rapid.T) JudgeInput {
+	f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{ownClass: {Always()}}}
+	f.assignDaily(
+		rapid.SampledFrom([][]Hours{oneSession, twoSessions}).Draw(t, "hours"), Assignment{DayRange: Always()},
+	)
 	for range rapid.IntRange(0, 4).Draw(t, "check-ins") {
 		kind := rapid.SampledFrom([]Kind{In, Out}).Draw(t, "kind")
 		f.Records = append(f.Records, Sighting{Kind: kind, At: f.Zone.At(storyDay, anyMinuteOfTheDay(t))})

@@ -12,7 +12,7 @@ type reading struct {
 }
 
 // readDay returns the reading of a day. That of a day without school has one session.
-func readDay(f *Facts, day Day, asOf Millis) reading {
+func readDay(f *JudgeInput, day Day, asOf Millis) reading {
 	before := readSteps(f, day-1, asOf)
 	r := readSteps(f, day, asOf)
 	r.taken = before.lines()
@@ -35,7 +35,7 @@ func readDay(f *Facts, day Day, asOf Millis) reading {
 }
 
 // readSteps returns the steps around a day, with the departures that are inferred.
-func readSteps(f *Facts, day Day, asOf Millis) reading {
+func readSteps(f *JudgeInput, day Day, asOf Millis) reading {
 	r := reading{judge: newJudge(f, day, asOf, nil)}
 	r.reach.Since = min(r.reach.Since, day-1)
 

@@ -70,7 +70,7 @@ func (j *judge) isConfirmed(i int, r Remoteness, steps []step) bool {
 }
 
 // RemoteCheckIns returns the records and the claims that have a remoteness.
-func (f *Facts) RemoteCheckIns() (all []Sighting) {
+func (f *JudgeInput) RemoteCheckIns() (all []Sighting) {
 	for _, x := range f.Records {
 		if x.Remoteness != 0 {
 			all = append(all, x)
@@ -86,7 +86,7 @@ func (f *Facts) RemoteCheckIns() (all []Sighting) {
 
 // WithoutRemote returns the facts without the remote check-ins of some kinds. An arrival goes with an earlier remote
 // one of its day that it does not refute.
-func (f *Facts) WithoutRemote(kinds ...Kind) Facts {
+func (f *JudgeInput) WithoutRemote(kinds ...Kind) JudgeInput {
 	rest, remote := *f, f.RemoteCheckIns()
 	if len(remote) == 0 {
 		return rest

@@ -122,7 +122,7 @@ func linesOfDayOff(steps []step) (lines []Sighting) {
 // asSession returns a judge with a single session that holds the check-ins of a day without school, so that the rules
 // and the corrections of a session apply to them. The session lasts from midnight to the last arrival.
 func (j *judge) asSession(lines []Sighting) judge {
-	s := session{fix: j.Standing(j.day, 1)}
+	s := session{fix: j.Corrections(j.day, 1)}
 	s.End = max(0, s.fix.in.At)
 	for _, x := range lines {
 		if x.Kind == In {
@@ -131,5 +131,5 @@ func (j *judge) asSession(lines []Sighting) judge {
 	}
 	s.Closes = LastDeparture(s.End) - s.End
 
-	return judge{Facts: j.Facts, day: j.day, asOf: j.asOf, today: []Hours{s.Hours}, near: []session{s}}
+	return judge{JudgeInput: j.JudgeInput, day: j.day, asOf: j.asOf, today: []Hours{s.Hours}, near: []session{s}}
 }

@@ -57,7 +57,7 @@ func (RollCall) Kind() FactKind { return RollCallFact }
 func (RollCall) Subject() uint64 { return 0 }
 
 // Days implements Content.
-func (r RollCall) Days() Period { return r.Day.Only() }
+func (r RollCall) Days() DayRange { return r.Day.Only() }
 
 // NamedGroups implements Content.
 func (r RollCall) NamedGroups() []uint64 { return []uint64{r.GroupID} }

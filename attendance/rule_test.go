@@ -208,7 +208,7 @@ func inverse[T ~uint8](t *testing.T, what string, first, last T, word func(T) st
 func TestQuietOperations(t *testing.T) {
 	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true, OpListSession: true}
 	quiet[OpUpload], quiet[OpDecideLines] = true, true
-	quiet[OpPutShift], quiet[OpPutStretch] = true, true
+	quiet[OpPutShift], quiet[OpPutClockRun] = true, true
 	for op := OpCheckIn; op <= lastOp; op++ {
 		if op.Quiet() != quiet[op] {
 			t.Errorf("%s: quiet %v", op, op.Quiet())

@@ -26,7 +26,7 @@ func (s DatedSession) Slot(group uint64) Slot {
 //
 // On a day without sessions the result has only that day. f must cover the two adjacent days, too. Days on which a
 // member of groups is in none of them have no sessions.
-func (f *Facts) Running(t Millis) DatedSession {
+func (f *JudgeInput) Running(t Millis) DatedSession {
 	today, _ := f.Zone.Day(t)
 	var current, ended, next DatedSession
 	for day := today - 1; day <= today+1; day++ {
@@ -62,7 +62,7 @@ func (f *Facts) Running(t Millis) DatedSession {
 
 // HasNights reports whether a schedule or a special day has a session that is open at midnight. Without one, each
 // running session is of its calendar day.
-func (f *Facts) HasNights() bool {
+func (f *JudgeInput) HasNights() bool {
 	for _, fact := range f.Entered {
 		switch c := fact.Content.(type) {
 		case SpecialDay:

@@ -126,7 +126,7 @@ func (Schedule) Kind() FactKind { return ScheduleFact }
 func (Schedule) Subject() uint64 { return 0 }
 
 // Days implements Content.
-func (Schedule) Days() Period { return Always() }
+func (Schedule) Days() DayRange { return Always() }
 
 // NamedGroups implements Content.
 func (Schedule) NamedGroups() []uint64 { return nil }

@@ -29,7 +29,7 @@ func (j *judge) firstTick(i int, leave *Leave) Observed {
 }
 
 // IsTicked reports whether a session has a tick, and no note for all of it. It needs no schedule.
-func (f *Facts) IsTicked(day Day, session uint8) bool {
+func (f *JudgeInput) IsTicked(day Day, session uint8) bool {
 	if !slices.ContainsFunc(f.Observations.In(day, session), Observed.IsTick) {
 		return false
 	}
@@ -115,7 +115,7 @@ const lostAfter Millis = 30 * 60_000
 // LostSince returns the first miss after the person was seen in a session, if another one follows at least half an hour
 // later. Otherwise it returns 0. A pupil who checks in at 06:50, and is missed at 07:19 and at 08:49, may have lent the
 // card or run away. m is the mark of the session.
-func (f *Facts) LostSince(s DatedSession, m Mark) (first Millis) {
+func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
 	if len(f.Observations.In(s.Day, s.Number)) < 2 || (m.Code != Present && m.Code != Late) {
 		return 0
 	}
@@ -151,7 +151,7 @@ func (j *judge) hasSaved(i int, steps []step) bool {
 
 // SeenAtWork returns the teacher's own observation that explains a mark of a session, or zero. That is her tick for an
 // H or a T without a check-in, and her save at an unknown place while she has not come.
-func (f *Facts) SeenAtWork(day Day, session uint8, m Mark) Observation {
+func (f *JudgeInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
 	if m.ArrivedAt != 0 {
 		return Observation{}
 	}

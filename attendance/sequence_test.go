@@ -28,9 +28,9 @@ var (
 //	fix 1 in=07:00 sick     a partial correction; also -in (takes a part back)
 //	fix 1 !07:00 ^14:15     a partial correction that discards an arrival and a departure
 //	whole 1 in=none         a whole correction
-func story(t *testing.T, sessions []Hours, events string) Facts {
+func story(t *testing.T, sessions []Hours, events string) JudgeInput {
 	t.Helper()
-	f := Facts{Zone: DefaultParams().Zone, Groups: map[uint64]Periods{1: {Always()}}}
+	f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{1: {Always()}}}
 	hours := SpecialDay{Dates: Dates{storyDay - 3, storyDay + 3}, Groups: []uint64{1}, Sessions: sessions}
 	f.Entered = []Fact{{Content: hours}}
 	for i, event := range strings.Split(events, ", ") {
@@ -101,7 +101,7 @@ func storyCorrection(t *testing.T, words []string) Correction {
 }
 
 // told returns the marks of a day, such as "present 06:55–11:00 -195 / absent". It omits frequent flags.
-func told(f Facts, day Day) string {
+func told(f JudgeInput, day Day) string {
 	clock := func(t Millis) string {
 		if t == 0 {
 			return ""

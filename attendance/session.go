@@ -19,8 +19,8 @@ type SessionID uint64
 // String returns the id in hexadecimal, as in the API.
 func (id SessionID) String() string { return fmt.Sprintf("%016x", uint64(id)) }
 
-// Session is one sign-in of a user. Its signed token makes it valid, so it needs no command.
-type Session struct {
+// SignIn is one sign-in of a user. Its signed token makes it valid, so it needs no command.
+type SignIn struct {
 	UserID  uint64
 	ID      SessionID
 	Epoch   uint64 // of the user's sessions
@@ -31,11 +31,11 @@ type Session struct {
 }
 
 // Outdated reports whether a later epoch, of the user or of all sessions, has ended the session.
-func (s Session) Outdated(u User, global uint64) bool {
+func (s SignIn) Outdated(u User, global uint64) bool {
 	return s.Epoch < u.SessionEpoch || s.Global < global
 }
 
-func (s Session) check() error {
+func (s SignIn) check() error {
 	if !inRange(s.Issued) || !inRange(s.Expires) {
 		return errors.New("a time is out of range")
 	}
@@ -47,10 +47,10 @@ const ExtensionLevel = 16
 
 // ListSession adds a session to the list of its user, unless it has ended. From ExtensionLevel on, a later expiry
 // extends a stored session, and an ended one stays ended for that long.
-type ListSession Session
+type ListSession SignIn
 
 // EndSession ends one session, listed or not.
-type EndSession Session
+type EndSession SignIn
 
-func (b ListSession) check() error { return Session(b).check() }
-func (b EndSession) check() error  { return Session(b).check() }
+func (b ListSession) check() error { return SignIn(b).check() }
+func (b EndSession) check() error  { return SignIn(b).check() }

@@ -19,7 +19,7 @@ func (s Span) around(t, boundary Millis) Span {
 // the presence on a day. The span may be shorter than it could be.
 //
 // Each rule that reads the time needs its boundary here. TestKeptRollsEqualFreshOnes finds a missing one.
-func (f *Facts) Steady(day Day, t Millis) Span {
+func (f *JudgeInput) Steady(day Day, t Millis) Span {
 	hasOwnTimes := slices.ContainsFunc(f.Entered, func(fact Fact) bool {
 		n, isNote := fact.Content.(Note)
 		return fact.Kind() == CorrectionFact || isNote && (n.From.Set || n.Until.Set)

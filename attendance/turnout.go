@@ -6,7 +6,7 @@ import "slices"
 // not, it is A if the gate has worked and has no trace of the person. Any other absence is [Unknown].
 type Absence struct {
 	Session DatedSession
-	Groups  []uint64 // whose gate counts: see [Facts.MainGroups]
+	Groups  []uint64 // whose gate counts: see [JudgeInput.MainGroups]
 	InClass bool     // those are classes; for any other person, the gate of any class counts, too
 
 	IsCorrected bool // a correction names the letter, or discards the arrival
@@ -17,7 +17,7 @@ type Absence struct {
 }
 
 // Absence returns what is known about an absence. The person must have that session.
-func (f *Facts) Absence(day Day, number uint8) Absence {
+func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 	a := Absence{Groups: f.MainGroups(day), InClass: f.hasClass(day)}
 	var near [maxNear]session
 	j := newJudge(f, day, 0, near[:0])
@@ -47,7 +47,7 @@ func (f *Facts) Absence(day Day, number uint8) Absence {
 }
 
 // statesAbsence reports whether the corrections explain an A: they name that letter, or discard an arrival.
-func (s Standing) statesAbsence() bool {
+func (s Corrections) statesAbsence() bool {
 	return s.Code == Absent || s.in.Set || slices.ContainsFunc(s.Discards, func(d Discard) bool { return d.Kind == In })
 }
 
@@ -97,14 +97,14 @@ func ExceedsQuarter(part, all int) bool { return part > (all+3)/4 }
 type OwnTurnouts [MaxSessions]Turnout
 
 // OwnTurnouts returns what the person adds to the turnouts of a day.
-func (f *Facts) OwnTurnouts(day Day) OwnTurnouts {
+func (f *JudgeInput) OwnTurnouts(day Day) OwnTurnouts {
 	if !f.IsMember(day) {
 		return OwnTurnouts{}
 	}
 	var near [maxNear]session
 	j := newJudge(f, day, 0, near[:0])
 	for i := range j.near {
-		j.near[i].fix = Standing{}
+		j.near[i].fix = Corrections{}
 	}
 
 	var records [usualSteps]Sighting
@@ -160,12 +160,12 @@ func (all Turnouts) index(session uint8, absentFrom Minute) int {
 }
 
 // Classes returns the groups of the person on a day that are classes on that day, ascending.
-func (f *Facts) Classes(day Day) []uint64 {
+func (f *JudgeInput) Classes(day Day) []uint64 {
 	return slices.DeleteFunc(f.GroupsOn(day), func(g uint64) bool { return f.isDepartment(day, g) })
 }
 
 // MainGroups returns the classes of the person on a day, or all groups of a person without a class, ascending.
-func (f *Facts) MainGroups(day Day) []uint64 {
+func (f *JudgeInput) MainGroups(day Day) []uint64 {
 	if classes := f.Classes(day); len(classes) > 0 {
 		return classes
 	}
@@ -173,6 +173,6 @@ func (f *Facts) MainGroups(day Day) []uint64 {
 }
 
 // InClass reports whether the person is a member of a group on a day on which that is a class.
-func (f *Facts) InClass(day Day, group uint64) bool {
+func (f *JudgeInput) InClass(day Day, group uint64) bool {
 	return f.InAny(day, group) && !f.isDepartment(day, group)
 }

@@ -42,7 +42,7 @@ func TestTurnoutCountsOnlyRecordedPunctualCheckIns(t *testing.T) {
 func TestTurnoutsKeepOtherHoursApart(t *testing.T) {
 	early, late := story(t, oneSession, "in 06:50"), story(t, nightShift, "out 06:50")
 	var all Turnouts
-	for _, f := range []Facts{early, late, early, late, late} {
+	for _, f := range []JudgeInput{early, late, early, late, late} {
 		all.Add(f.OwnTurnouts(storyDay))
 	}
 
@@ -111,10 +111,10 @@ func TestRollCallWithoutObservationsStatesAbsences(t *testing.T) {
 }
 
 func TestDepartmentIsNoClassOnItsDays(t *testing.T) {
-	f := Facts{
-		Groups:      map[uint64]Periods{1: {{10, 20}}, 2: {{20, 30}}, 3: {{10, 30}}},
+	f := JudgeInput{
+		Groups:      map[uint64]DaySet{1: {{10, 20}}, 2: {{20, 30}}, 3: {{10, 30}}},
 		Departments: []uint64{3},
-		OtherKind:   map[uint64]Periods{3: {{0, 12}}},
+		OtherKind:   map[uint64]DaySet{3: {{0, 12}}},
 	}
 	for day, want := range map[Day][]uint64{9: nil, 11: {1, 3}, 19: {1}, 20: {2}} {
 		if got := f.Classes(day); !slices.Equal(got, want) || f.InClass(day, 3) != slices.Contains(want, 3) {

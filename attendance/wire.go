@@ -345,16 +345,16 @@ var decoders = map[Op]func([]byte) (Body, error){
 		return Audit{Action: m.Action, Subject: m.Subject, Note: m.Note}, nil
 	}),
 	OpJoin: decoder(func(m *pb.Join) (Body, error) {
-		period := Period{Day(m.Since), Day(m.Until)}
-		return Join{GroupID: m.GroupId, Users: m.UserIds, AsTeachers: m.AsTeachers, Period: period}, nil
+		period := DayRange{Day(m.Since), Day(m.Until)}
+		return Join{GroupID: m.GroupId, Users: m.UserIds, AsTeachers: m.AsTeachers, DayRange: period}, nil
 	}),
 	OpPromote: decoder(func(m *pb.Promote) (Body, error) {
 		return Promote{From: m.From, To: m.To, On: Day(m.On), Except: m.Except, Once: m.Once}, nil
 	}),
 	OpUndoPromotion: decoder(func(m *pb.UndoPromotion) (Body, error) { return UndoPromotion{From: m.From}, nil }),
 	OpBeginDay:      decoder(func(*pb.BeginDay) (Body, error) { return BeginDay{}, nil }),
-	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(sessionOf(m)), nil }),
-	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(sessionOf(m)), nil }),
+	OpListSession:   decoder(func(m *pb.Session) (Body, error) { return ListSession(signInOf(m)), nil }),
+	OpEndSession:    decoder(func(m *pb.Session) (Body, error) { return EndSession(signInOf(m)), nil }),
 	OpEraseUser:     decoder(func(m *pb.EraseUser) (Body, error) { return EraseUser{UserID: m.UserId}, nil }),
 	OpPutFact: decoder(func(m *pb.PutFact) (Body, error) {
 		f, err := DecodeFact(m.Fact)
@@ -385,7 +385,7 @@ var decoders = map[Op]func([]byte) (Body, error){
 	OpPutShift:       decoder(decodeShift),
 	OpPutRoll:        decoder(decodeRoll),
 	OpReplaceSecrets: decoder(decodeReplaceSecrets),
-	OpPutStretch:     decoder(decodeStretch),
+	OpPutClockRun:    decoder(decodeClockRun),
 	OpPutItem: decoder(func(m *pb.PutItem) (Body, error) {
 		return PutItem{Name: m.Name, Value: m.Value, Compare: m.Compare, Version: m.Version}, nil
 	}),
@@ -416,8 +416,8 @@ func linesOf(all []*pb.Line) (lines []MachineLine, err error) {
 	return lines, nil
 }
 
-func sessionOf(m *pb.Session) Session {
-	return Session{
+func signInOf(m *pb.Session) SignIn {
+	return SignIn{
 		UserID: m.UserId, ID: SessionID(m.Id), Epoch: m.Epoch, Global: m.Global,
 		Issued: Millis(m.IssuedMs), Expires: Millis(m.ExpiresMs), Device: m.Device,
 	}

@@ -53,7 +53,7 @@ func (w Work) Count(m Mark) WorkMinutes {
 }
 
 // MinutesOn returns the minutes of a person in all sessions of a day. It needs the same facts as Worked.
-func MinutesOn(f Facts, day Day, asOf Millis) (sum WorkMinutes) {
+func MinutesOn(f JudgeInput, day Day, asOf Millis) (sum WorkMinutes) {
 	var marks [MaxSessions]Mark
 	copy(marks[:], Judge(f, day, asOf).Marks)
 	for i, w := range Worked(f, day, asOf) {
@@ -64,7 +64,7 @@ func MinutesOn(f Facts, day Day, asOf Millis) (sum WorkMinutes) {
 
 // Worked returns the work of a person for each session of a day, or one for a day without school. It counts the same
 // check-ins and corrections as Judge, and the stays that have ended by asOf. f must cover the two days before, too.
-func Worked(f Facts, day Day, asOf Millis) []Work {
+func Worked(f JudgeInput, day Day, asOf Millis) []Work {
 	r := readDay(&f, day, asOf)
 
 	var all []Work
@@ -95,7 +95,7 @@ func Worked(f Facts, day Day, asOf Millis) []Work {
 
 // NotesOn returns the approved leave for a session, with the hours of that day. The note that gives the letter comes
 // first. Of several notes without hours, the result has only the one that counts.
-func (f *Facts) NotesOn(day Day, session uint8) (all []Note) {
+func (f *JudgeInput) NotesOn(day Day, session uint8) (all []Note) {
 	var excuse Note
 	if sessions := f.Sessions(day); session > 0 && int(session) <= len(sessions) {
 		excuse = f.Leave(DatedSession{day, session, sessions[session-1]}).Excuse

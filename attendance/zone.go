@@ -81,7 +81,7 @@ func (z Zone) Day(t Millis) (Day, int) {
 func (z Zone) Start(d Day) Millis { return z.At(d, 0) }
 
 // Bounds returns the times at which a period begins and ends.
-func (z Zone) Bounds(p Period) (from, until Millis) { return z.Start(p.Since), z.Start(p.Until) }
+func (z Zone) Bounds(p DayRange) (from, until Millis) { return z.Start(p.Since), z.Start(p.Until) }
 
 // At returns the first time at which the wall clock has reached a minute of a local day. For a minute that the clock
 // skips, that is the time of the change. So a later minute never has an earlier time.

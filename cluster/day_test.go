@@ -17,7 +17,7 @@ func TestLeaderBeginsTheNextDay(t *testing.T) {
 	later, _ := attendance.DefaultParams().Zone.Day(attendance.MillisOf(time.Now().Add(48 * time.Hour)))
 	for _, body := range []attendance.Body{
 		attendance.PutGroup{Name: "X-1", Kind: attendance.Class},
-		attendance.Join{GroupID: 1, Users: []uint64{1}, Period: later.Onwards()},
+		attendance.Join{GroupID: 1, Users: []uint64{1}, DayRange: later.Onwards()},
 	} {
 		if _, err := g.nodes[0].Propose(g.ctx(), Request{Command: g.nodes[0].system(body)}); err != nil {
 			t.Fatal(err)

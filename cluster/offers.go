@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file finds the shifts that a step of the time suggests. Each stretch has its own, so a person answers for each.
+// This file finds the shifts that a step of the time suggests. Each run has its own, so a person answers for each.
 
 const halfDay = attendance.DayMillis / 2
 
@@ -19,7 +19,7 @@ func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
 
 // appendStep appends the commands that store a step, with its shifts. The leader must be paused.
 func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Step) ([]attendance.Body, error) {
-	all, err := tx.Stretches()
+	all, err := tx.ClockRuns()
 	if err != nil {
 		return nil, err
 	}
@@ -42,8 +42,8 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 	if next.Began != 0 {
 		next.First = tx.Meta().Seq + 1
 	}
-	if tx.Meta().Level >= attendance.StretchLevel {
-		commands = append(commands, attendance.PutStretch{Stretch: next})
+	if tx.Meta().Level >= attendance.ClockRunLevel {
+		commands = append(commands, attendance.PutClockRun{ClockRun: next})
 	}
 
 	shift := step.Shift
@@ -63,9 +63,9 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 	return commands, nil
 }
 
-// shiftBeforeStart returns the offer for the stretch before a start that is behind the stored time. The difference
+// shiftBeforeStart returns the offer for the run before a start that is behind the stored time. The difference
 // lacks the time for which the servers were off, so a step that it roughly takes back is the better suggestion.
-func shiftBeforeStart(last, next attendance.Stretch) attendance.Shift {
+func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 	s := attendance.Shift{First: last.First, By: next.Began - next.After, State: attendance.ShiftOffered}
 	s.From, s.Until = last.Began, next.After+1
 	if last.Began == 0 { // Only the times after the start are wrong for certain.
@@ -77,9 +77,9 @@ func shiftBeforeStart(last, next attendance.Stretch) attendance.Shift {
 	return s
 }
 
-// shiftsFor returns what the shift of the current stretch means for the open offers and for the earlier stretches, and
+// shiftsFor returns what the shift of the current run means for the open offers and for the earlier runs, and
 // then that shift. It leaves out those that would move nothing.
-func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shift) ([]attendance.Shift, error) {
+func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shift) ([]attendance.Shift, error) {
 	shift.Last = tx.Meta().Seq
 	if shift.First != 0 { // The state may have lacked entries at the start.
 		shift.First = max(shift.First, all.Current().First)
@@ -102,7 +102,7 @@ func shiftsFor(tx *store.ReadTx, all attendance.Stretches, shift attendance.Shif
 	return shifts, nil
 }
 
-// withKeptCards adds an offer for each restart between two stretches. A kiosk has kept the time of the first while the
+// withKeptCards adds an offer for each restart between two runs. A kiosk has kept the time of the first while the
 // servers were off, and sends its cards in the second. Only one of the two may be wrong.
 func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
 	for i, s := range chain {
@@ -117,7 +117,7 @@ func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
 }
 
 // narrow returns the part of a shift that is worth a question. ok is false if that would move nothing.
-func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.Stretch) (_ attendance.Shift, ok bool, err error) {
+func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_ attendance.Shift, ok bool, err error) {
 	if s.From < s.Until { // A device with whole seconds dates a card of the first second before the beginning.
 		s.From -= s.From % 1000
 	}
@@ -141,7 +141,7 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.Stretch) (_ 
 
 // wasPaused reports whether a step ahead is that of a virtual machine that has rested overnight. Its cards from 06:40
 // to 15:20 would become those of the night. Only the last ones can have come after the pause.
-func wasPaused(origin attendance.Stretch, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
+func wasPaused(origin attendance.ClockRun, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
 	return s.By > halfDay && origin.Step() >= 0 && !origin.MayHaveStoodStill(z) && movesIntoNight(first, s, z)
 }
 
@@ -156,17 +156,17 @@ func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zon
 	return hasNight(s.By) && !hasNight(0)
 }
 
-// shiftsBefore returns the offers for the stretches from which the current one may have its error, the oldest first.
-// They reach back over restarts, to the last step or check. origin is the stretch with whose step the error has begun,
+// shiftsBefore returns the offers for the runs from which the current one may have its error, the oldest first.
+// They reach back over restarts, to the last step or check. origin is the run with whose step the error has begun,
 // or else the current one.
 //
 // On Tuesday the PC starts with Monday 15:20, and again with 15:23. The clock is then set ahead by 15 hours. The
-// stretch from 15:20 gets the same offer. That of Monday morning gets none, because its clock had run overnight.
+// run from 15:20 gets the same offer. That of Monday morning gets none, because its clock had run overnight.
 func shiftsBefore(
-	all attendance.Stretches, shift attendance.Shift, z attendance.Zone,
-) (offers []attendance.Shift, origin attendance.Stretch) {
-	if !isDrift(all.Current().Began - shift.From) { // The stretch is not stored, or a source has vouched for a part.
-		return nil, attendance.Stretch{Began: shift.From, After: shift.From}
+	all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone,
+) (offers []attendance.Shift, origin attendance.ClockRun) {
+	if !isDrift(all.Current().Began - shift.From) { // The run is not stored, or a source has vouched for a part.
+		return nil, attendance.ClockRun{Began: shift.From, After: shift.From}
 	}
 	first := len(all) - 1
 	for first > 0 && all[first].IsStart && !all[first].Checked {
@@ -183,8 +183,8 @@ func shiftsBefore(
 	return offersOverRestarts(all[first:], shift, z), all.Current()
 }
 
-// offersOverRestarts returns the offers for stretches that only starts separate from the current one.
-func offersOverRestarts(all attendance.Stretches, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
+// offersOverRestarts returns the offers for runs that only starts separate from the current one.
+func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
 	// A clock that stands still gets neither ahead, nor behind by whole days.
 	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
 	hasStoodOvernight := !isOfRunningClock && shift.By > halfDay
@@ -200,7 +200,7 @@ func offersOverRestarts(all attendance.Stretches, shift attendance.Shift, z atte
 		hasPassedNight := all[i].IsStart && !mayHaveStood || all[i].Step() > halfDay
 		wouldBeNight := movesIntoNight(offer.From, shift, z)
 		looksRight := hasPassedNight && wouldBeNight
-		if hasStoodOvernight && isSameDay && looksRight { // The clock has stood still only after this stretch.
+		if hasStoodOvernight && isSameDay && looksRight { // The clock has stood still only after this run.
 			break
 		}
 
@@ -214,11 +214,11 @@ func offersOverRestarts(all attendance.Stretches, shift attendance.Shift, z atte
 	return offers
 }
 
-// amendOffers returns the open offers that lead into a stretch, corrected by its shift.
+// amendOffers returns the open offers that lead into a run, corrected by its shift.
 //
 // A clock is set from Monday 15:30 to Tuesday 15:30, and then to 06:50: Monday's check-ins are now off by 15:20 instead
 // of a day. An offer ends if the steps cancel out, or if the start that has found the stored times ahead was behind.
-func amendOffers(tx *store.ReadTx, into attendance.Stretch, shift attendance.Shift) ([]attendance.Shift, error) {
+func amendOffers(tx *store.ReadTx, into attendance.ClockRun, shift attendance.Shift) ([]attendance.Shift, error) {
 	all, err := tx.Shifts()
 	if err != nil {
 		return nil, err

@@ -17,10 +17,10 @@ func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 	const day = attendance.DayMillis
 	zone := attendance.DefaultParams().Zone
 	monday := func(h, m attendance.Millis) attendance.Millis { return zone.Start(20822) + h*hour + m*minute }
-	start := func(after, began attendance.Millis) attendance.Stretch {
-		return attendance.Stretch{After: after, Began: began, IsStart: true}
+	start := func(after, began attendance.Millis) attendance.ClockRun {
+		return attendance.ClockRun{After: after, Began: began, IsStart: true}
 	}
-	checked := func(s attendance.Stretch) attendance.Stretch {
+	checked := func(s attendance.ClockRun) attendance.ClockRun {
 		s.Checked = true
 		return s
 	}
@@ -32,29 +32,29 @@ func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 		again     = start(monday(15, 22), monday(15, 23))
 		tuesday   = start(monday(15, 0), monday(6, 40)+day)
 		ranOn     = start(monday(23, 35)-day, monday(14, 50)) // really in the morning
-		setBack   = attendance.Stretch{After: monday(8, 35), Began: monday(7, 35)}
-		setByHand = attendance.Stretch{After: monday(15, 25) - 3*day, Began: monday(6, 50)}
+		setBack   = attendance.ClockRun{After: monday(8, 35), Began: monday(7, 35)}
+		setByHand = attendance.ClockRun{After: monday(15, 25) - 3*day, Began: monday(6, 50)}
 	)
 	const night = 15*hour + 25*minute
 
 	for name, c := range map[string]struct {
-		all  attendance.Stretches
+		all  attendance.ClockRuns
 		by   attendance.Millis
-		want amounts // for the last stretches before the current one; 0 is no suggestion
+		want amounts // for the last runs before the current one; 0 is no suggestion
 	}{
-		"stood still":                   {attendance.Stretches{morning, flat}, night, nil},
-		"stood still, and restarted":    {attendance.Stretches{morning, flat, again}, night, amounts{night}},
-		"ran on, and restarted":         {attendance.Stretches{ranOn, flat}, night, amounts{0}},
-		"checked before the restart":    {attendance.Stretches{morning, checked(flat), again}, night, nil},
-		"checked after the restart":     {attendance.Stretches{morning, flat, checked(again)}, night, nil},
-		"restarted on the day before":   {attendance.Stretches{morning, noon, flat}, night, amounts{0}},
-		"ahead, and restarted":          {attendance.Stretches{morning, restart}, -hour, amounts{-hour}},
-		"a day behind, and restarted":   {attendance.Stretches{morning, restart}, day, amounts{day}},
-		"slow, or still in a power cut": {attendance.Stretches{morning, restart}, hour, amounts{0}},
-		"set by hand, and a power cut":  {attendance.Stretches{setByHand, noon}, hour, amounts{0}},
-		"ahead since some morning":      {attendance.Stretches{morning, tuesday}, -7 * hour, amounts{0}},
-		"set by hand, and stood still":  {attendance.Stretches{setByHand, flat}, night, nil},
-		"set back on the day before":    {attendance.Stretches{morning, setBack, tuesday}, hour, amounts{hour}},
+		"stood still":                   {attendance.ClockRuns{morning, flat}, night, nil},
+		"stood still, and restarted":    {attendance.ClockRuns{morning, flat, again}, night, amounts{night}},
+		"ran on, and restarted":         {attendance.ClockRuns{ranOn, flat}, night, amounts{0}},
+		"checked before the restart":    {attendance.ClockRuns{morning, checked(flat), again}, night, nil},
+		"checked after the restart":     {attendance.ClockRuns{morning, flat, checked(again)}, night, nil},
+		"restarted on the day before":   {attendance.ClockRuns{morning, noon, flat}, night, amounts{0}},
+		"ahead, and restarted":          {attendance.ClockRuns{morning, restart}, -hour, amounts{-hour}},
+		"a day behind, and restarted":   {attendance.ClockRuns{morning, restart}, day, amounts{day}},
+		"slow, or still in a power cut": {attendance.ClockRuns{morning, restart}, hour, amounts{0}},
+		"set by hand, and a power cut":  {attendance.ClockRuns{setByHand, noon}, hour, amounts{0}},
+		"ahead since some morning":      {attendance.ClockRuns{morning, tuesday}, -7 * hour, amounts{0}},
+		"set by hand, and stood still":  {attendance.ClockRuns{setByHand, flat}, night, nil},
+		"set back on the day before":    {attendance.ClockRuns{morning, setBack, tuesday}, hour, amounts{hour}},
 	} {
 		for i := range c.all {
 			c.all[i].First = uint64(10 * (i + 1))
@@ -191,7 +191,7 @@ func TestCardsFromARestartGetAnOfferOfTheirOwn(t *testing.T) {
 		t.Errorf("offers %+v, want %+v", got, want)
 	}
 
-	all := attendance.Stretches{{First: 10, Began: before.From}, {First: 20, Began: after.From}, {First: 30}}
+	all := attendance.ClockRuns{{First: 10, Began: before.From}, {First: 20, Began: after.From}, {First: 30}}
 	if ofKept, ofAfter := all.After(kept), all.After(after); ofKept != -1 || ofAfter != 2 {
 		t.Errorf("the stretches after them are %d and %d, want -1 and 2", ofKept, ofAfter)
 	}

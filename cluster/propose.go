@@ -218,7 +218,7 @@ var errCorrecting = fmt.Errorf("%w: the leader is correcting the replicated cloc
 func repairs(batch []*pending) (repairs, others []*pending) {
 	for _, p := range batch {
 		switch p.command.Body.(type) {
-		case attendance.SetClock, attendance.PutStretch, attendance.PutShift, attendance.SetLevel:
+		case attendance.SetClock, attendance.PutClockRun, attendance.PutShift, attendance.SetLevel:
 			repairs = append(repairs, p)
 		default:
 			others = append(others, p)

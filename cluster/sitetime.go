@@ -168,7 +168,7 @@ func (n *Node) reportedWall() attendance.Millis {
 }
 
 // encodeSiteProbe returns the two sections about the time. The first is all that 0.4.0 reads. There the time is always
-// checked, because such a leader shifts an unchecked stretch on the word of a machine.
+// checked, because such a leader shifts an unchecked run on the word of a machine.
 func (n *Node) encodeSiteProbe() (section, details []byte) {
 	site := n.site.Status()
 	p := siteProbe{site.View, n.site.Reading()}

@@ -35,18 +35,18 @@ const (
 	abstainElections = 10
 )
 
-// sample is what a node sees of its own work at one moment. Of the counters only changes matter.
-type sample struct {
-	term        uint64
-	leads       bool
-	leaderKnown bool
-	hasWork     bool // a leader has something to decide, or a follower lacks what the leader has applied
-	otherIsFit  bool // another voter answers, and its disk does not hang
-	replaceable bool // a majority answers without this leader
-	givesWay    bool // this node is damaged, and another voter is not
-	voterStands bool // another voter with a sound disk reports that it does not catch up
-	voterLags   bool // another voter lacks committed entries
-	successor   bool // another voter is up to date, and makes progress
+// progressSample is what a node sees of its own work at one moment. Of the counters only changes matter.
+type progressSample struct {
+	term            uint64
+	leads           bool
+	leaderKnown     bool
+	hasWork         bool // a leader has something to decide, or a follower lacks what the leader has applied
+	otherIsFit      bool // another voter answers, and its disk does not hang
+	replaceable     bool // a majority answers without this leader
+	yieldsAsDamaged bool // this node is damaged, and another voter is not
+	voterStalled    bool // another voter with a sound disk reports that it does not catch up
+	voterLags       bool // another voter lacks committed entries
+	hasSuccessor    bool // another voter is up to date, and makes progress
 
 	stateWrites, logWrites uint64 // odd during a write
 	commits                uint64 // of state.db, also of a restored one
@@ -54,8 +54,8 @@ type sample struct {
 	installing             bool   // a follower receives or installs a snapshot
 }
 
-// finding is what follows from the samples so far.
-type finding struct {
+// stallFinding is what follows from the samples so far.
+type stallFinding struct {
 	stall   Stall
 	resign  bool // this leader gives way
 	abstain bool // this node must not become the leader
@@ -65,18 +65,18 @@ type finding struct {
 type watchdog struct {
 	patience, abstainFor time.Duration
 
-	last         sample
-	resignedTerm uint64        // 0 once a later term has a leader
-	starved      time.Duration // for which a voter has stood still under this leader
-	leftVoter    bool          // this node has resigned for that voter
+	last             progressSample
+	resignedTerm     uint64        // 0 once a later term has a leader
+	starved          time.Duration // for which a voter has stood still under this leader
+	resignedForVoter bool          // this node has resigned for that voter
 
-	stateHangs, logHangs, stands, blocksOthers, leaderless, allFollow, recovers streak
+	stateHangs, logHangs, noProgress, blocksOthers, leaderless, allFollow, recovers streak
 }
 
 // streak is for how long a condition has held in all samples.
 type streak time.Duration
 
-func (s *streak) note(holds bool) time.Duration {
+func (s *streak) update(holds bool) time.Duration {
 	*s += streak(watchEvery)
 	if !holds {
 		*s = 0
@@ -84,18 +84,18 @@ func (s *streak) note(holds bool) time.Duration {
 	return time.Duration(*s)
 }
 
-func (w *watchdog) judge(s sample) (v finding) {
+func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	last := w.last
 	w.last = s
-	stateHangs := w.stateHangs.note(s.stateWrites%2 == 1 && s.stateWrites == last.stateWrites)
-	logHangs := w.logHangs.note(s.logWrites%2 == 1 && s.logWrites == last.logWrites)
+	stateHangs := w.stateHangs.update(s.stateWrites%2 == 1 && s.stateWrites == last.stateWrites)
+	logHangs := w.logHangs.update(s.logWrites%2 == 1 && s.logWrites == last.logWrites)
 	hangs := max(stateHangs, logHangs) >= w.patience/2
 
 	// A follower that catches up may be the one that the majority needs. It does not excuse the leader's own disk.
 	catchUp := s.leads && !hangs && (s.installing || s.replicated != last.replicated)
 	moved := s.commits != last.commits || s.term != last.term || catchUp
 	stands := (s.hasWork || stateHangs > 0) && !moved
-	switch long := w.stands.note(stands) >= w.patience; {
+	switch long := w.noProgress.update(stands) >= w.patience; {
 	case hangs:
 		v.stall = StallDisk
 	case long && s.leads:
@@ -109,34 +109,34 @@ func (w *watchdog) judge(s sample) (v finding) {
 	}
 	// A majority that needs this node's vote also needs its log.
 	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
-	blocks := w.blocksOthers.note(s.leads && stands && othersCould) >= w.patience
+	blocks := w.blocksOthers.update(s.leads && stands && othersCould) >= w.patience
 	if starves := w.starvesVoter(s); (blocks || starves) && w.resignedTerm != s.term {
 		v.resign, w.resignedTerm = true, s.term
 	}
-	othersMayWin := w.leaderless.note(!s.leaderKnown) < w.abstainFor
-	v.abstain = othersMayWin && (hangs || s.givesWay || w.resignedTerm != 0)
+	othersMayWin := w.leaderless.update(!s.leaderKnown) < w.abstainFor
+	v.abstain = othersMayWin && (hangs || s.yieldsAsDamaged || w.resignedTerm != 0)
 	return v
 }
 
 // starvesVoter reports whether this leader should leave a voter that does not catch up to another leader. Only the
 // leader sends entries and snapshots, and its own link may be the cause. The voter may also be the cause, so a node
 // tries this once, until all voters follow again. It waits longer than raft does between two attempts.
-func (w *watchdog) starvesVoter(s sample) bool {
+func (w *watchdog) starvesVoter(s progressSample) bool {
 	// Each new term clears the stall of the voter for a while, but not its lag.
-	if w.allFollow.note(!s.voterStands && !s.voterLags) >= w.patience {
-		w.leftVoter = false
+	if w.allFollow.update(!s.voterStalled && !s.voterLags) >= w.patience {
+		w.resignedForVoter = false
 	}
-	recovered := w.recovers.note(!s.voterStands) >= w.patience // A lost probe does not count.
+	recovered := w.recovers.update(!s.voterStalled) >= w.patience // A lost probe does not count.
 	switch {
 	case recovered || !s.leads:
 		w.starved = 0
-	case s.voterStands && !s.installing: // A transfer that breaks is no progress, so it only stops the count.
+	case s.voterStalled && !s.installing: // A transfer that breaks is no progress, so it only stops the count.
 		w.starved += watchEvery
 	}
-	if w.starved < 2*w.patience || !s.successor || w.leftVoter {
+	if w.starved < 2*w.patience || !s.hasSuccessor || w.resignedForVoter {
 		return false
 	}
-	w.leftVoter = true
+	w.resignedForVoter = true
 	return true
 }
 
@@ -152,23 +152,23 @@ func (n *Node) watchProgress(ctx context.Context) {
 		}
 		if v.resign {
 			n.log.Error("leader makes no progress, giving way to another node", "term", s.term, "after", w.patience,
-				"voter_behind", s.voterStands)
+				"voter_behind", s.voterStalled)
 			n.transport.Resign(s.term)
 		}
 	}
 }
 
-func (n *Node) sample() sample {
-	s := sample{
+func (n *Node) sample() progressSample {
+	s := progressSample{
 		stateWrites: n.machine.Writes(), logWrites: n.logs.Writes(), commits: uint64(n.committedAt.Load()),
 		replaceable: n.replaceable(),
 	}
 	s.replicated, s.installing = n.transport.Replication()
 	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk && (!p.damaged || p.stall == "") })
-	_, s.givesWay = n.successorOfDamaged()
-	_, s.voterStands = n.fitVoter(func(p peerProbe) bool { return p.stall == StallBehind && !p.damaged && !p.diskLow })
+	_, s.yieldsAsDamaged = n.successorOfDamaged()
+	_, s.voterStalled = n.fitVoter(func(p peerProbe) bool { return p.stall == StallBehind && !p.damaged && !p.diskLow })
 	_, s.voterLags = n.fitVoter(func(p peerProbe) bool { return p.behind })
-	_, s.successor = n.transferTarget(peerProbe.canLead)
+	_, s.hasSuccessor = n.transferTarget(peerProbe.canLead)
 
 	role, term, leader := n.role()
 	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""

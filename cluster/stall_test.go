@@ -16,36 +16,45 @@ import (
 func TestWatchdogJudgesSamples(t *testing.T) {
 	t.Parallel()
 	const patience = 8 * watchEvery
-	stateHangs := func(s *sample) { s.stateWrites = 1 }
-	gaveWay := func(s Stall) finding { return finding{stall: s, resign: true, abstain: true} }
-	hanging := finding{stall: StallDisk, abstain: true}
+	stateHangs := func(s *progressSample) { s.stateWrites = 1 }
+	gaveWay := func(s Stall) stallFinding { return stallFinding{stall: s, resign: true, abstain: true} }
+	hanging := stallFinding{stall: StallDisk, abstain: true}
 	// Each case changes the sample of a leader with work and healthy peers, before each of many judgements.
 	for name, c := range map[string]struct {
-		change func(s *sample)
-		want   finding
+		change func(s *progressSample)
+		want   stallFinding
 	}{
-		"no work":                  {func(s *sample) { s.hasWork = false }, finding{}},
-		"commits":                  {func(s *sample) { s.commits++ }, finding{}},
-		"one write after another":  {func(s *sample) { s.commits++; s.stateWrites = 2*s.commits + 1 }, finding{}},
-		"a follower gets entries":  {func(s *sample) { s.replicated++ }, finding{}},
-		"a follower is restored":   {func(s *sample) { s.installing = true }, finding{}},
-		"no decision":              {func(*sample) {}, gaveWay(StallUndecided)},
-		"no decision, no fit peer": {func(s *sample) { s.otherIsFit = false }, finding{stall: StallUndecided}},
-		"state hangs":              {stateHangs, gaveWay(StallDisk)},
-		"last commit hangs":        {func(s *sample) { stateHangs(s); s.hasWork = false }, gaveWay(StallDisk)},
-		"state hangs in a restore": {func(s *sample) { stateHangs(s); s.installing = true }, gaveWay(StallDisk)},
-		"state hangs everywhere":   {func(s *sample) { stateHangs(s); s.otherIsFit = false }, hanging},
-		"log hangs":                {func(s *sample) { s.logWrites = 1 }, gaveWay(StallDisk)},
-		"needed log hangs":         {func(s *sample) { s.logWrites, s.replaceable = 1, false }, hanging},
-		"follower is behind":       {func(s *sample) { s.leads = false }, finding{stall: StallBehind}},
-		"follower hangs":           {func(s *sample) { stateHangs(s); s.leads = false }, hanging},
+		"no work": {func(s *progressSample) { s.hasWork = false }, stallFinding{}},
+		"commits": {func(s *progressSample) { s.commits++ }, stallFinding{}},
+		"one write after another": {func(s *progressSample) {
+			s.commits++
+			s.stateWrites = 2*s.commits + 1
+		}, stallFinding{}},
+		"a follower gets entries": {func(s *progressSample) { s.replicated++ }, stallFinding{}},
+		"a follower is restored":  {func(s *progressSample) { s.installing = true }, stallFinding{}},
+		"no decision":             {func(*progressSample) {}, gaveWay(StallUndecided)},
+		"no decision, no fit peer": {func(s *progressSample) {
+			s.otherIsFit = false
+		}, stallFinding{stall: StallUndecided}},
+		"state hangs":       {stateHangs, gaveWay(StallDisk)},
+		"last commit hangs": {func(s *progressSample) { stateHangs(s); s.hasWork = false }, gaveWay(StallDisk)},
+		"state hangs in a restore": {func(s *progressSample) {
+			stateHangs(s)
+			s.installing = true
+		}, gaveWay(StallDisk)},
+		"state hangs everywhere": {func(s *progressSample) { stateHangs(s); s.otherIsFit = false }, hanging},
+		"log hangs":              {func(s *progressSample) { s.logWrites = 1 }, gaveWay(StallDisk)},
+		"needed log hangs":       {func(s *progressSample) { s.logWrites, s.replaceable = 1, false }, hanging},
+		"follower is behind":     {func(s *progressSample) { s.leads = false }, stallFinding{stall: StallBehind}},
+		"follower hangs":         {func(s *progressSample) { stateHangs(s); s.leads = false }, hanging},
 		"no other node wins": {
-			func(s *sample) { stateHangs(s); s.leads, s.leaderKnown = false, false }, finding{stall: StallDisk},
+			func(s *progressSample) { stateHangs(s); s.leads, s.leaderKnown = false, false },
+			stallFinding{stall: StallDisk},
 		},
 	} {
 		w := watchdog{patience: patience, abstainFor: patience}
-		s := sample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
-		var got finding
+		s := progressSample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
+		var got stallFinding
 		resigned := false
 		for waited := watchEvery; waited < 3*patience; waited += watchEvery {
 			c.change(&s)
@@ -57,7 +66,7 @@ func TestWatchdogJudgesSamples(t *testing.T) {
 		if got.resign = resigned; got != c.want {
 			t.Errorf("%s: %+v, want %+v", name, got, c.want)
 		}
-		if got := w.judge(sample{term: 3, leaderKnown: true}); got != (finding{}) {
+		if got := w.judge(progressSample{term: 3, leaderKnown: true}); got != (stallFinding{}) {
 			t.Errorf("%s: as a healthy follower of the next term: %+v", name, got)
 		}
 	}
@@ -68,21 +77,25 @@ func TestLeaderLeavesAVoterThatStandsToAnotherOnce(t *testing.T) {
 	const patience = 8 * watchEvery
 	// Each case changes the samples of an idle leader with a voter that does not catch up. It leads in every term.
 	for name, c := range map[string]struct {
-		change func(s *sample, i int)
+		change func(s *progressSample, i int)
 		want   int
 	}{
-		"the voter stays behind":  {func(*sample, int) {}, 1},
-		"some probes are lost":    {func(s *sample, i int) { s.voterStands = i%3 != 0 }, 1},
-		"it falls behind again":   {func(s *sample, i int) { s.voterStands = i < 40 || i > 60 }, 2},
-		"new terms hide it":       {func(s *sample, i int) { s.voterStands, s.voterLags = i%30 < 20, true }, 1},
-		"it catches up in time":   {func(s *sample, i int) { s.voterStands = i%30 < 15 }, 0},
-		"it receives a snapshot":  {func(s *sample, _ int) { s.installing = true }, 0},
-		"each snapshot breaks":    {func(s *sample, i int) { s.installing = i%10 == 0 }, 1},
-		"no other voter can lead": {func(s *sample, _ int) { s.successor = false }, 0},
-		"another node leads":      {func(s *sample, _ int) { s.leads = false }, 0},
+		"the voter stays behind": {func(*progressSample, int) {}, 1},
+		"some probes are lost":   {func(s *progressSample, i int) { s.voterStalled = i%3 != 0 }, 1},
+		"it falls behind again":  {func(s *progressSample, i int) { s.voterStalled = i < 40 || i > 60 }, 2},
+		"new terms hide it": {func(s *progressSample, i int) {
+			s.voterStalled, s.voterLags = i%30 < 20, true
+		}, 1},
+		"it catches up in time":   {func(s *progressSample, i int) { s.voterStalled = i%30 < 15 }, 0},
+		"it receives a snapshot":  {func(s *progressSample, _ int) { s.installing = true }, 0},
+		"each snapshot breaks":    {func(s *progressSample, i int) { s.installing = i%10 == 0 }, 1},
+		"no other voter can lead": {func(s *progressSample, _ int) { s.hasSuccessor = false }, 0},
+		"another node leads":      {func(s *progressSample, _ int) { s.leads = false }, 0},
 	} {
 		w := watchdog{patience: patience, abstainFor: patience}
-		s := sample{term: 2, leads: true, leaderKnown: true, otherIsFit: true, voterStands: true, successor: true}
+		s := progressSample{
+			term: 2, leads: true, leaderKnown: true, otherIsFit: true, voterStalled: true, hasSuccessor: true,
+		}
 		resigned := 0
 		for i := range 100 {
 			if c.change(&s, i); w.judge(s).resign {
@@ -100,16 +113,16 @@ func TestResignedLeaderAbstainsAfterASplitVote(t *testing.T) {
 	t.Parallel()
 	const patience = 8 * watchEvery
 	w := watchdog{patience: patience, abstainFor: patience}
-	stuck := sample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
+	stuck := progressSample{term: 2, leads: true, leaderKnown: true, hasWork: true, otherIsFit: true, replaceable: true}
 	for !w.judge(stuck).resign {
 		continue
 	}
 	for term := uint64(2); term < 5; term++ {
-		if !w.judge(sample{term: term}).abstain {
+		if !w.judge(progressSample{term: term}).abstain {
 			t.Errorf("stands for election in term %d, which has no leader", term)
 		}
 	}
-	if w.judge(sample{term: 5, leaderKnown: true}).abstain || w.judge(sample{term: 5}).abstain {
+	if w.judge(progressSample{term: 5, leaderKnown: true}).abstain || w.judge(progressSample{term: 5}).abstain {
 		t.Error("abstains after another node has led")
 	}
 }

@@ -53,7 +53,7 @@ type letter struct {
 // dayRange has the rows that a part of attendance_days should have.
 type dayRange struct {
 	user uint64 // 0 for all
-	days attendance.Period
+	days attendance.DayRange
 	rows map[dayKey]letter
 }
 
@@ -63,7 +63,7 @@ type daysStep struct {
 	asOf   uint64 // newest event of the state that was judged
 	ranges []dayRange
 	// unfinished has rows after the clock was set back, or if a session ends later now.
-	unfinished attendance.Period
+	unfinished attendance.DayRange
 }
 
 // exportDays does one step of attendance_days. An idle step writes nothing.
@@ -141,11 +141,11 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 	}
 	if c.through < last {
 		until := min(c.through+attendance.Day(max(1, maxDayRows/m.NextUser)), last) + 1
-		step.ranges = append(step.ranges, dayRange{days: attendance.Period{Since: c.through + 1, Until: until}})
+		step.ranges = append(step.ranges, dayRange{days: attendance.DayRange{Since: c.through + 1, Until: until}})
 		c.through = until - 1
 	}
 	step.next, step.asOf, step.unfinished = c, m.Seq, (last + 1).Onwards()
-	finished := attendance.Period{Since: cal.first, Until: last + 1}
+	finished := attendance.DayRange{Since: cal.first, Until: last + 1}
 	for i, part := range step.ranges {
 		if step.ranges[i].rows, err = judgeDays(tx, part.user, part.days.Within(finished)); err != nil {
 			return step, err
@@ -246,7 +246,7 @@ func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
 }
 
 // judgeDays returns the rows of a user, or of all users for 0.
-func judgeDays(tx *store.ReadTx, user uint64, days attendance.Period) (map[dayKey]letter, error) {
+func judgeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[dayKey]letter, error) {
 	rows, m := make(map[dayKey]letter), tx.Meta()
 	if days.IsEmpty() {
 		return rows, nil

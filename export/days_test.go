@@ -38,7 +38,7 @@ func newClassOf(t *testing.T, pupils ...uint64) *testRunner {
 	r.do(slices.Repeat([]attendance.Body{pupil}, len(pupils))...)
 	r.do(attendance.PutGroup{Name: "X", Kind: attendance.Class, AddMembers: pupils},
 		attendance.PutGroup{Name: "Y", Kind: attendance.Class}, attendance.PutFact{Content: everyDay(monday, attendance.NewHours(7*60, 14*60))},
-		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: monday.Onwards()}})
+		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, DayRange: monday.Onwards()}})
 	return r
 }
 
@@ -154,7 +154,7 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 		attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Approved},
 		attendance.Correction{UserID: user, Day: day, Session: 1, Code: attendance.OnDuty, Reason: "x"},
 		attendance.SpecialDay{Name: "A", Dates: dates, Sessions: sessions}, everyDay(day, sessions...),
-		attendance.Assignment{ScheduleID: group, UserID: user, Period: day.Only()},
+		attendance.Assignment{ScheduleID: group, UserID: user, DayRange: day.Only()},
 		attendance.SpecialDay{Name: "B", Dates: dates, Sessions: sessions, Groups: []uint64{group}},
 	}).Draw(t, "fact")}
 	update, review := fact, uint64(1)
@@ -177,7 +177,10 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 		fact, update, attendance.DeleteFact{Kind: fact.Kind(), ID: 1, Seq: update.Seq}, attendance.CheckIn{UserID: user, Kind: attendance.Kind(group)},
 		attendance.CheckIn{UserID: user, Kind: attendance.In, Recorded: true, Age: age},
 		attendance.CheckIn{UserID: user, Kind: attendance.In, Offline: true, ClientTime: now - age}, attendance.Resolve{Seq: review, Accept: group == 1},
-		attendance.Join{GroupID: group, Users: []uint64{user}, Period: attendance.Period{Since: day, Until: day + attendance.Day(user-1)}},
+		attendance.Join{
+			GroupID: group, Users: []uint64{user},
+			DayRange: attendance.DayRange{Since: day, Until: day + attendance.Day(user-1)},
+		},
 		attendance.Promote{From: group, On: day}, attendance.UndoPromotion{From: group}, attendance.DeleteGroup{GroupID: group},
 		attendance.PutGroup{GroupID: group, RemoveMembers: []uint64{user}}, attendance.PutUser{UserID: user, Active: new(group == 1)},
 		attendance.SetParams{Params: params}, attendance.SetClock{Clock: now - age},

@@ -213,8 +213,8 @@ func (a *applier) handle() (attendance.Outcome, error) {
 		return a.setClock(body)
 	case attendance.PutShift:
 		return a.quiet(a.putShift(body))
-	case attendance.PutStretch:
-		return a.quiet(a.putStretch(body))
+	case attendance.PutClockRun:
+		return a.quiet(a.putClockRun(body))
 	case attendance.Audit:
 		return a.decide(attendance.AuditNoted, attendance.AuditNote(body))
 	case attendance.SetLevel:

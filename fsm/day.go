@@ -64,7 +64,7 @@ func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error
 		return err
 	}
 	for _, m := range all {
-		m.Periods = movePeriods(m.Periods, move)
+		m.Days = moveDays(m.Days, move)
 		if err := a.PutMembership(m); err != nil {
 			return err
 		}
@@ -72,10 +72,10 @@ func (a *applier) rewritePeriods(move func(attendance.Day) attendance.Day) error
 	return a.movePromotions(move, func(attendance.Promotion) bool { return true })
 }
 
-// movePeriods returns periods with the days that move returns.
-func movePeriods(all attendance.Periods, move func(attendance.Day) attendance.Day) (moved attendance.Periods) {
+// moveDays returns periods with the days that move returns.
+func moveDays(all attendance.DaySet, move func(attendance.Day) attendance.Day) (moved attendance.DaySet) {
 	for _, p := range all {
-		moved = moved.With(attendance.Period{Since: move(p.Since), Until: move(p.Until)})
+		moved = moved.With(attendance.DayRange{Since: move(p.Since), Until: move(p.Until)})
 	}
 	return moved
 }

@@ -115,8 +115,8 @@
 //   - A record stays if its device has shown the right time, or if a correction discards it and its day is right.
 //   - A change of memberships as of the wrong day gets the right day. So does the deletion of a group, and a
 //     deactivation that was dated ahead. Planned changes keep their days.
-//   - From attendance.StretchLevel on, the rolls, lessons, notes and corrections of that day move (shiftfacts.go). The
-//     state then has the last stretches of the clock, and adds the offers that follow from them (stretch.go).
+//   - From attendance.ClockRunLevel on, the rolls, lessons, notes and corrections of that day move (shiftfacts.go). The
+//     state then has the last runs of the clock, and adds the offers that follow from them (clockrun.go).
 //   - A roll call, a lesson or a note is derived again from all its saves, each with the dating that it has by then. So
 //     the order of several shifts does not matter (shiftsaves.go).
 //

@@ -27,7 +27,7 @@ func newClass(t *testing.T) (*client, attendance.Day) {
 	day := c.tap(3).Day
 	c.done(attendance.PutGroup{Name: "X", Kind: attendance.Class, AddMembers: []uint64{1, 2}})
 	schedule := c.done(attendance.PutFact{Content: everyDay(day, 7*60)})
-	c.done(attendance.PutFact{Content: attendance.Assignment{ScheduleID: schedule, Period: day.Onwards()}})
+	c.done(attendance.PutFact{Content: attendance.Assignment{ScheduleID: schedule, DayRange: day.Onwards()}})
 	return c, day
 }
 
@@ -195,7 +195,7 @@ func TestRollCallReplacesTheEarlierOneOfItsSession(t *testing.T) {
 
 func TestRevisionsOfAMonthAreNumberedWithoutGaps(t *testing.T) {
 	c, day := newClass(t)
-	closing := func(group uint64, month attendance.Period, revision uint32, user uint64) attendance.Reason {
+	closing := func(group uint64, month attendance.DayRange, revision uint32, user uint64) attendance.Reason {
 		lines := []attendance.Line{{UserID: user, Days: make([]attendance.Letters, month.Len())}}
 		x := attendance.Closing{GroupID: group, Month: month.Since, Revision: revision, Name: "X", Lines: lines}
 		return c.do(attendance.PutFact{Content: x})[0].Reason
@@ -221,7 +221,7 @@ func TestRevisionsOfAMonthAreNumberedWithoutGaps(t *testing.T) {
 func TestFactThatNamesAnUnknownGroupIsRefused(t *testing.T) {
 	c, day := newClass(t)
 	for _, content := range []attendance.Content{
-		attendance.Assignment{ScheduleID: 1, GroupID: 9, Period: day.Onwards()},
+		attendance.Assignment{ScheduleID: 1, GroupID: 9, DayRange: day.Onwards()},
 		attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: day, Last: day}, Groups: []uint64{1, 9}},
 		attendance.RollCall{GroupID: 9, Day: day, Session: 1},
 	} {

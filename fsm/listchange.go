@@ -41,7 +41,7 @@ func (a *applier) recordMemberships(changes []store.Membership, named bool) erro
 		if err != nil {
 			return err
 		}
-		if m.Part == store.Member && old.Periods.Overlaps(today) != m.Periods.Overlaps(today) {
+		if m.Part == store.Member && old.Days.Overlaps(today) != m.Days.Overlaps(today) {
 			users = append(users, m.User)
 		}
 	}

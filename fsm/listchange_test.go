@@ -8,7 +8,7 @@ import (
 )
 
 // history returns whether group 1 is archived, and the days of user 2 in it.
-func (c *client) history() (archived bool, days attendance.Periods) {
+func (c *client) history() (archived bool, days attendance.DaySet) {
 	c.t.Helper()
 	view(c.t, c.Machine, func(r *store.ReadTx) {
 		all, err := r.DaysIn(2, attendance.Always())
@@ -29,7 +29,7 @@ func TestGroupIsArchivedOnlyWithAHistoryAndFromItsLevel(t *testing.T) {
 		c := newPupils(t, tt.level)
 		c.level = tt.level
 		c.done(attendance.PutGroup{Name: "X", Kind: attendance.Class})
-		c.done(attendance.Join{GroupID: 1, Users: []uint64{2}, Period: (c.tap(3).Day + tt.since).Onwards()})
+		c.done(attendance.Join{GroupID: 1, Users: []uint64{2}, DayRange: (c.tap(3).Day + tt.since).Onwards()})
 		c.done(attendance.DeleteGroup{GroupID: 1})
 		if archived, days := c.history(); archived != tt.archived || (len(days) > 0) != tt.archived {
 			t.Errorf("%+v: archived %v with the days %v", tt, archived, days)
@@ -68,7 +68,7 @@ func TestEarlierDayTakesAPupilOutOfAnArchivedClass(t *testing.T) {
 	c.done(attendance.DeleteGroup{GroupID: 2})
 	c.want(promoted, "[[] [1 2 3 4] [5 6]]")
 
-	c.done(attendance.Join{GroupID: 3, Users: []uint64{3}, Period: promoted.Onwards()})
+	c.done(attendance.Join{GroupID: 3, Users: []uint64{3}, DayRange: promoted.Onwards()})
 	c.done(attendance.UndoPromotion{From: 1})
 	c.want(promoted, "[[1 2] [4] [3 5 6]]")
 	c.want(c.today(), "[[1 2] [] [3 5 6]]")

@@ -27,7 +27,7 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 		if err != nil {
 			return attendance.Outcome{}, err
 		}
-		m.Periods = m.Periods.Without(b.Since.Onwards()).With(b.Period)
+		m.Days = m.Days.Without(b.Since.Onwards()).With(b.DayRange)
 		changes = append(changes, m)
 		if g.Kind != attendance.Class || b.AsTeachers {
 			continue
@@ -37,7 +37,7 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 			return attendance.Outcome{}, err
 		}
 		for _, other := range others {
-			other.Periods = other.Periods.Without(b.Period)
+			other.Days = other.Days.Without(b.DayRange)
 			changes = append(changes, other)
 		}
 	}
@@ -110,7 +110,7 @@ func (a *applier) putMemberships(changes []store.Membership, since attendance.Da
 		if _, counted := slices.BinarySearch(people, m.User); counted {
 			growth[l]--
 		}
-		belongs := m.Periods.Overlaps(future)
+		belongs := m.Days.Overlaps(future)
 		if belongs {
 			growth[l]++
 		}
@@ -139,9 +139,9 @@ func (a *applier) datedToday(c attendance.GroupChange) (changes []store.Membersh
 			if err != nil {
 				return nil, err
 			}
-			m.Periods = m.Periods.Without(today.Onwards())
+			m.Days = m.Days.Without(today.Onwards())
 			if step.joins {
-				m.Periods = m.Periods.With(today.Onwards())
+				m.Days = m.Days.With(today.Onwards())
 			}
 			changes = append(changes, m)
 		}
@@ -216,7 +216,7 @@ func (a *applier) promotable(g attendance.Group, on attendance.Day, earlier []at
 		return nil, err
 	}
 	for _, m := range all {
-		if p, ok := m.Periods.Find(on.Only()); ok && m.Part == store.Member && (p.Since < on || on == created) {
+		if p, ok := m.Days.Find(on.Only()); ok && m.Part == store.Member && (p.Since < on || on == created) {
 			users = append(users, m.User)
 		}
 	}
@@ -262,7 +262,7 @@ func (a *applier) transfer(users []uint64, from, to uint64, on attendance.Day) (
 		if err := errors.Join(errSource, errTarget); err != nil {
 			return nil, err
 		}
-		days := source.Periods
+		days := source.Days
 		if a.IsArchived(from) { // the stay would have lasted until the next class
 			if days, err = a.gaps(user, from); err != nil {
 				return nil, err
@@ -273,8 +273,8 @@ func (a *applier) transfer(users []uint64, from, to uint64, on attendance.Day) (
 			continue
 		}
 		stay.Since = on
-		source.Periods = source.Periods.Without(stay)
-		target.Periods = target.Periods.With(stay)
+		source.Days = source.Days.Without(stay)
+		target.Days = target.Days.With(stay)
 		changes = append(changes, source, target)
 	}
 	return slices.DeleteFunc(changes, func(m store.Membership) bool { return m.Group == 0 }), nil
@@ -286,18 +286,18 @@ func (a *applier) membershipOrGaps(group, user uint64) (store.Membership, error)
 		return a.Membership(group, store.Member, user)
 	}
 	gaps, err := a.gaps(user, 0)
-	return store.Membership{Periods: gaps}, err
+	return store.Membership{Days: gaps}, err
 }
 
 // gaps returns the days on which a user is in no class, except perhaps one.
-func (a *applier) gaps(user, but uint64) (attendance.Periods, error) {
-	gaps := attendance.Periods{{Until: attendance.Forever}}
+func (a *applier) gaps(user, but uint64) (attendance.DaySet, error) {
+	gaps := attendance.DaySet{{Until: attendance.Forever}}
 	classes, err := a.otherClasses(user, but)
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range classes {
-		for _, p := range m.Periods {
+		for _, p := range m.Days {
 			gaps = gaps.Without(p)
 		}
 	}

@@ -92,7 +92,7 @@ func (c classes) want(day attendance.Day, lists string) {
 func TestMoveTakesEffectWhenItsDayBegins(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	first := c.today()
-	c.done(attendance.Join{GroupID: 2, Users: []uint64{1}, Period: (first + 1).Only()})
+	c.done(attendance.Join{GroupID: 2, Users: []uint64{1}, DayRange: (first + 1).Only()})
 	for range 3 {
 		c.want(first, firstLists)
 		c.want(first+1, "[[2] [1 3 4] [5 6]]")
@@ -147,7 +147,7 @@ func TestClassesArePromotedAndRestoredInAnyOrder(t *testing.T) {
 func TestPromotionLeavesThoseWhoEnterOnItsDay(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	on := c.today() + 5
-	c.done(attendance.Join{GroupID: 1, Users: []uint64{6}, Period: on.Onwards()})
+	c.done(attendance.Join{GroupID: 1, Users: []uint64{6}, DayRange: on.Onwards()})
 	c.done(attendance.Promote{From: 1, To: 2, On: on})
 	c.want(on, "[[6] [1 2 3 4] [5]]")
 }
@@ -157,7 +157,7 @@ func TestUndoKeepsLaterMoves(t *testing.T) {
 		c := newClasses(t, attendance.Level)
 		on := c.today() + 1
 		c.done(attendance.Promote{From: 1, To: to, On: on})
-		c.done(attendance.Join{GroupID: 3, Users: []uint64{1}, Period: (on + 1).Onwards()})
+		c.done(attendance.Join{GroupID: 3, Users: []uint64{1}, DayRange: (on + 1).Onwards()})
 		c.done(attendance.UndoPromotion{From: 1})
 		c.want(on, firstLists)
 		c.want(on+1, "[[2] [3 4] [1 5 6]]")
@@ -195,9 +195,11 @@ func TestClockSetBackGivesNoMembershipBackBelowClockLevel(t *testing.T) {
 func TestPlannedMembershipsFollowTheRulesOfGroups(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	later := (c.today() + 5).Onwards()
-	c.refused(attendance.Join{GroupID: 9, Users: []uint64{1}, Period: later}, attendance.UnknownGroup)
-	c.refused(attendance.Join{GroupID: 2, Users: []uint64{1, 99}, Period: later}, attendance.UnknownUser)
-	c.refused(attendance.Join{GroupID: 2, Users: []uint64{1}, AsTeachers: true, Period: later}, attendance.NotATeacher)
+	c.refused(attendance.Join{GroupID: 9, Users: []uint64{1}, DayRange: later}, attendance.UnknownGroup)
+	c.refused(attendance.Join{GroupID: 2, Users: []uint64{1, 99}, DayRange: later}, attendance.UnknownUser)
+	c.refused(
+		attendance.Join{GroupID: 2, Users: []uint64{1}, AsTeachers: true, DayRange: later}, attendance.NotATeacher,
+	)
 	c.refused(attendance.Promote{From: 1, To: 9, On: later.Since}, attendance.UnknownGroup)
 	c.done(attendance.PutGroup{GroupID: 3, Kind: attendance.Department})
 	c.refused(attendance.Promote{From: 3, On: later.Since}, attendance.UnknownGroup)
@@ -206,10 +208,10 @@ func TestPlannedMembershipsFollowTheRulesOfGroups(t *testing.T) {
 	for _, o := range c.do(slices.Repeat([]attendance.Body{person(0, "", teacher, true)}, attendance.MaxGroupTeachers)...) {
 		teachers = append(teachers, o.ID)
 	}
-	c.done(attendance.Join{GroupID: 1, Users: teachers, AsTeachers: true, Period: later})
+	c.done(attendance.Join{GroupID: 1, Users: teachers, AsTeachers: true, DayRange: later})
 	c.refused(attendance.PutUser{UserID: teachers[0], Role: student}, attendance.NotATeacher)
 	c.refused(attendance.PutGroup{GroupID: 1, AddTeachers: []uint64{7}}, attendance.GroupFull)
-	c.refused(attendance.Join{GroupID: 1, Users: []uint64{7}, AsTeachers: true, Period: later}, attendance.GroupFull)
+	c.refused(attendance.Join{GroupID: 1, Users: []uint64{7}, AsTeachers: true, DayRange: later}, attendance.GroupFull)
 	c.done(attendance.PutGroup{GroupID: 1, AddTeachers: teachers[:1]})
 }
 
@@ -221,13 +223,13 @@ func TestRandomCommandsKeepEarlierListsAndTheInvariants(t *testing.T) {
 			c.now += attendance.Millis(random.IntN(3)/2) * attendance.DayMillis
 			group, users := 1+random.Uint64N(3), []uint64{1 + random.Uint64N(7)}
 			day := c.today() - 2 + attendance.Day(random.IntN(6))
-			period := attendance.Period{Since: day, Until: day + attendance.Day(random.IntN(3)*random.IntN(20))}
+			period := attendance.DayRange{Since: day, Until: day + attendance.Day(random.IntN(3)*random.IntN(20))}
 			choices := []struct {
 				body attendance.Body
 				on   attendance.Day
 			}{
-				{attendance.Join{GroupID: group, Users: users, Period: period}, day},
-				{attendance.Join{GroupID: group, Users: []uint64{7}, AsTeachers: true, Period: period}, day},
+				{attendance.Join{GroupID: group, Users: users, DayRange: period}, day},
+				{attendance.Join{GroupID: group, Users: []uint64{7}, AsTeachers: true, DayRange: period}, day},
 				{attendance.Promote{From: group, To: (group + 1) % 4, On: day, Except: users}, day},
 				{attendance.UndoPromotion{From: group}, promoted[group]},
 				{attendance.PutGroup{GroupID: group, AddMembers: users, RemoveTeachers: []uint64{7}}, c.today()},

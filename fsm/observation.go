@@ -51,7 +51,7 @@ func (a *applier) changeObservation(typ attendance.EventType, f attendance.Fact)
 
 // deleteObservations deletes those observations of some users on some days that a function selects.
 func (a *applier) deleteObservations(
-	users []uint64, days attendance.Period, selects func(attendance.Observed) bool,
+	users []uint64, days attendance.DayRange, selects func(attendance.Observed) bool,
 ) error {
 	var x attendance.ObservationChanges
 	for _, user := range users {

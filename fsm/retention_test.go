@@ -86,7 +86,7 @@ func TestErasureRemovesPersonalDataAndKeepsRecords(t *testing.T) {
 			}
 			view(t, c.Machine, func(r *store.ReadTx) {
 				records, _, errRecords := r.Attendances(store.Query{UserID: 1, To: attendance.Forever, Limit: 9})
-				sessions, errSessions := r.Sessions(1)
+				sessions, errSessions := r.SignIns(1)
 				if err := errors.Join(errRecords, errSessions); err != nil || len(records) != 1 || len(sessions) != 0 {
 					t.Errorf("level %d, %s: records %v, sessions %v, %v", level, when, records, sessions, err)
 				}

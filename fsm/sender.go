@@ -22,7 +22,7 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 	if err != nil {
 		return attendance.NoReason, err
 	}
-	stored, _, err := found(tx.Session(user, s.Session))
+	stored, _, err := found(tx.SignIn(user, s.Session))
 	if err != nil {
 		return attendance.NoReason, err
 	}
@@ -31,7 +31,7 @@ func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance
 		return attendance.NoReason, err
 	}
 
-	outdated := attendance.Session{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SessionEpoch)
+	outdated := attendance.SignIn{Epoch: s.Epoch, Global: s.Global}.Outdated(u, tx.Meta().SessionEpoch)
 	switch {
 	case !u.Active, outdated, stored.Ended, s.Secret != secret.ID:
 		return attendance.SessionEnded, nil

@@ -18,16 +18,16 @@ func (a *applier) listSession(b attendance.ListSession) (attendance.Reason, erro
 		return attendance.UnknownUser, nil
 	}
 	// The sign-out may have been decided first.
-	stored, isStored, err := found(a.Session(b.UserID, b.ID))
-	if err != nil || isStored && !a.isExtension(attendance.Session(b), stored.Session) {
+	stored, isStored, err := found(a.SignIn(b.UserID, b.ID))
+	if err != nil || isStored && !a.isExtension(attendance.SignIn(b), stored.SignIn) {
 		return attendance.NoReason, err
 	}
-	_, err = a.saveSession(u, store.Session{Session: attendance.Session(b), Ended: stored.Ended})
+	_, err = a.saveSession(u, store.SignIn{SignIn: attendance.SignIn(b), Ended: stored.Ended})
 	return attendance.NoReason, err
 }
 
 // isExtension reports whether one token of a session lasts longer than another.
-func (a *applier) isExtension(s, of attendance.Session) bool {
+func (a *applier) isExtension(s, of attendance.SignIn) bool {
 	return a.Meta().Level >= attendance.ExtensionLevel && s.Expires > of.Expires
 }
 
@@ -41,15 +41,15 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 	}
 
 	// The sign-out may have come with an earlier token. The row must outlast the latest one.
-	session := attendance.Session(b)
-	stored, _, err := found(a.Session(b.UserID, b.ID))
+	session := attendance.SignIn(b)
+	stored, _, err := found(a.SignIn(b.UserID, b.ID))
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if a.isExtension(stored.Session, session) {
-		session = stored.Session
+	if a.isExtension(stored.SignIn, session) {
+		session = stored.SignIn
 	}
-	ended, err := a.saveSession(u, store.Session{Session: session, Ended: true})
+	ended, err := a.saveSession(u, store.SignIn{SignIn: session, Ended: true})
 	switch {
 	case err != nil:
 		return attendance.Outcome{}, err
@@ -61,11 +61,11 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 
 // saveSession stores a session, and deletes those of the user that are invalid anyway or exceed the list. It returns
 // how many ended ones remain.
-func (a *applier) saveSession(u attendance.User, session store.Session) (ended int, err error) {
-	if err := a.PutSession(session); err != nil {
+func (a *applier) saveSession(u attendance.User, session store.SignIn) (ended int, err error) {
+	if err := a.PutSignIn(session); err != nil {
 		return 0, err
 	}
-	all, err := a.Sessions(u.ID)
+	all, err := a.SignIns(u.ID)
 	if err != nil {
 		return 0, err
 	}
@@ -78,7 +78,7 @@ func (a *applier) saveSession(u attendance.User, session store.Session) (ended i
 		case needed && listed < attendance.MaxListedSessions:
 			listed++
 		default:
-			if err := a.DeleteSession(s); err != nil {
+			if err := a.DeleteSignIn(s); err != nil {
 				return 0, err
 			}
 		}

@@ -9,14 +9,16 @@ import (
 )
 
 // session returns a session of user 1 for 30 days from now.
-func (c *client) session(id int) attendance.Session {
-	return attendance.Session{UserID: 1, ID: attendance.SessionID(id), Issued: c.now, Expires: c.now + 30*attendance.DayMillis}
+func (c *client) session(id int) attendance.SignIn {
+	return attendance.SignIn{
+		UserID: 1, ID: attendance.SessionID(id), Issued: c.now, Expires: c.now + 30*attendance.DayMillis,
+	}
 }
 
 func (c *client) sessions() (listed, ended []attendance.SessionID) {
 	c.t.Helper()
 	view(c.t, c.Machine, func(r *store.ReadTx) {
-		all, err := r.Sessions(1)
+		all, err := r.SignIns(1)
 		if err != nil {
 			c.t.Fatal(err)
 		}

@@ -121,7 +121,7 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 
 // endShift deletes what the wrong clock has stored about days that have not come, and notes the end of a shift.
 func (a *applier) endShift(s attendance.Shift) error {
-	ahead := attendance.Period{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
+	ahead := attendance.DayRange{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
 	if !ahead.IsEmpty() {
 		_, err := a.DropListChanges(ahead, math.MaxInt)
 		if err := errors.Join(err, a.EndOtherKinds(a.today()), a.shiftStaffPauses(ahead)); err != nil {

@@ -34,7 +34,7 @@ func (a *applier) shiftInactiveDays(user uint64, s dayShift) error {
 	if err != nil {
 		return err
 	}
-	days = movePeriods(days, s.move)
+	days = moveDays(days, s.move)
 	updated, _ := a.Params().Zone.Day(u.UpdatedAt)
 	if !u.Active && updated == s.wrong {
 		days = days.With(s.right.Onwards())
@@ -58,7 +58,7 @@ func (a *applier) shiftMemberships(e attendance.Event, s dayShift) error {
 		if e.Type == attendance.GroupDeleted && m.Part == store.Responsible { // They keep the day of the deletion.
 			ends = dayShift{s.wrong + 1, s.right + 1}
 		}
-		m.Periods = movePeriods(m.Periods, ends.move)
+		m.Days = moveDays(m.Days, ends.move)
 		err = errors.Join(err, a.PutMembership(m))
 		groups = attendance.Union(groups, []uint64{m.Group})
 	}

@@ -11,7 +11,7 @@ import (
 func TestClockThatIsSetBackChangesNoStoredDay(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	first, right := c.today(), c.now
-	c.done(attendance.Join{GroupID: 2, Users: []uint64{1}, Period: (first + 1).Onwards()})
+	c.done(attendance.Join{GroupID: 2, Users: []uint64{1}, DayRange: (first + 1).Onwards()})
 	c.done(attendance.Promote{From: 3, On: first + 40})
 	wantAll := func() {
 		t.Helper()
@@ -37,7 +37,7 @@ func TestClockThatIsSetBackChangesNoStoredDay(t *testing.T) {
 func TestShiftDatesChangesOfTheWrongDayRightly(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	today := c.today()
-	c.done(attendance.Join{GroupID: 1, Users: []uint64{5}, Period: (today + 40).Onwards()}) // planned
+	c.done(attendance.Join{GroupID: 1, Users: []uint64{5}, DayRange: (today + 40).Onwards()}) // planned
 	w := c.setClockWrong(40 * attendance.DayMillis)
 	c.keyed("removal", attendance.PutGroup{GroupID: 1, RemoveMembers: []uint64{1}})
 	c.keyed("promotion", attendance.Promote{From: 2, To: 3, On: c.today()})

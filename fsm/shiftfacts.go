@@ -82,7 +82,7 @@ func (a *applier) rightLook(
 }
 
 // numberedSession returns a session of a day. Its number is 0 if the day has fewer.
-func numberedSession(f *attendance.Facts, day attendance.Day, number uint8) attendance.DatedSession {
+func numberedSession(f *attendance.JudgeInput, day attendance.Day, number uint8) attendance.DatedSession {
 	s := attendance.DatedSession{Day: day}
 	if all := f.Sessions(day); int(number) <= len(all) {
 		s.Number, s.Hours = number, all[number-1]
@@ -90,10 +90,10 @@ func numberedSession(f *attendance.Facts, day attendance.Day, number uint8) atte
 	return s
 }
 
-func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.Facts, error) {
+func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
 	register, err := a.Register(day.Only())
 	if err != nil {
-		return attendance.Facts{}, err
+		return attendance.JudgeInput{}, err
 	}
 	return register.Schedule(user)
 }

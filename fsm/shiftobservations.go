@@ -223,7 +223,7 @@ func (r *replay) retime(
 // complete adds the observation that follows from the lists of a save, unless the user has one like it. A user who was
 // missing with leave on one of the days stays unknown, because the teacher may have meant that leave again.
 func (r *replay) complete(
-	x form, user uint64, rows attendance.Observations, days attendance.Period,
+	x form, user uint64, rows attendance.Observations, days attendance.DayRange,
 ) (attendance.Observations, error) {
 	saw := x.listed[user]
 	isAlike := func(o attendance.Observed) bool { return r.isAlike(o.Saw, saw) }
@@ -246,7 +246,7 @@ func (r *replay) complete(
 	return append(rows, attendance.Observed{Observation: o}), nil
 }
 
-func (a *applier) hasLeave(user uint64, days attendance.Period) (bool, error) {
+func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) {
 	entered, err := a.FactsAbout(user, days)
 	if err != nil {
 		return false, err

@@ -90,7 +90,7 @@ func (w week) read(f func(*store.ReadTx) error) {
 	})
 }
 
-func (w week) facts(pupil uint64, day attendance.Day) (f attendance.Facts) {
+func (w week) facts(pupil uint64, day attendance.Day) (f attendance.JudgeInput) {
 	w.read(func(r *store.ReadTx) error {
 		register, err := r.Register(day.Only())
 		if err != nil {
@@ -408,7 +408,7 @@ func (w week) enter(roll *attendance.PutRoll, pupil uint64, want attendance.Code
 		}
 	}
 
-	letter, isCorrected := attendance.RollLetter{UserID: pupil}, f.Standing(day, 1).Code != 0
+	letter, isCorrected := attendance.RollLetter{UserID: pupil}, f.Corrections(day, 1).Code != 0
 	letter.Clears = isCorrected && want != attendance.Late
 	if want == attendance.Late && !isCorrected {
 		letter.Corrected = want

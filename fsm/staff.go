@@ -45,12 +45,12 @@ func (a *applier) firstOpenDay() (attendance.Day, error) {
 }
 
 // shiftStaffPauses moves to tomorrow the beginnings and ends that a wrong clock has dated on some days ahead.
-func (a *applier) shiftStaffPauses(ahead attendance.Period) error {
+func (a *applier) shiftStaffPauses(ahead attendance.DayRange) error {
 	days, err := a.StaffPauses()
 	if err != nil || len(days) == 0 {
 		return err
 	}
-	return a.PutStaffPauses(movePeriods(days, func(d attendance.Day) attendance.Day {
+	return a.PutStaffPauses(moveDays(days, func(d attendance.Day) attendance.Day {
 		if ahead.Has(d) || ahead.Has(d-1) {
 			return a.today() + 1
 		}

@@ -638,7 +638,8 @@ func matrixFacts() (all []attendance.Body) {
 	const day attendance.Day = 20_780 // monday
 	dates, schedule := attendance.Dates{First: day, Last: day}, attendance.Schedule{Name: "A", Versions: []attendance.Version{{Since: 1}}}
 	contents := []attendance.Content{
-		schedule, schedule, attendance.Assignment{ScheduleID: 1, Period: day.Onwards()}, attendance.SpecialDay{Name: "A", Dates: dates},
+		schedule, schedule, attendance.Assignment{ScheduleID: 1, DayRange: day.Onwards()},
+		attendance.SpecialDay{Name: "A", Dates: dates},
 		attendance.Duty{UserID: teacherID, Post: attendance.FrontDeskDuty, Dates: attendance.Dates{First: day - 1, Last: day - 1}},
 		attendance.RollCall{GroupID: 1, Day: day, Session: 1}, attendance.RollCall{GroupID: 2, Day: day, Session: 1},
 		attendance.Place{Name: "A", Points: []attendance.Point{{}}, RadiusM: 100},

@@ -34,7 +34,7 @@ func linkedFiles(t *testing.T) (school, map[string][]byte) {
 		})
 	}
 	s.node.setUpAll(t, attendance.PutGroup{Name: "8-2", Kind: attendance.Class},
-		attendance.Join{GroupID: 3, Users: pupils, Period: firstOfNovember.Onwards()})
+		attendance.Join{GroupID: 3, Users: pupils, DayRange: firstOfNovember.Onwards()})
 	for _, id := range pupils {
 		s.must(adminID, "POST /checkins", fmt.Sprintf(`{"type":"in","user_id":%d}`, id))
 	}

@@ -227,7 +227,7 @@ func TestLongListOfMissingPupilsLinksToTheirGuardians(t *testing.T) {
 	s := newSchool(t)
 	s.must(adminID, "POST /guardians", anisMother)
 	var pupils []attendance.Body
-	join := attendance.Join{GroupID: 2, Period: attendance.Day(20_780).Onwards()}
+	join := attendance.Join{GroupID: 2, DayRange: attendance.Day(20_780).Onwards()}
 	for id := uint64(goneID + 1); len(pupils) < 200; id++ {
 		pupils = append(pupils, attendance.PutUser{Name: "Siswa", Role: attendance.Student, Active: new(true)})
 		join.Users = append(join.Users, id)

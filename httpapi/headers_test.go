@@ -80,7 +80,7 @@ func TestLargeSheetsAreCompressedUnlessTheyEchoTheRequest(t *testing.T) {
 	t.Parallel()
 	s := newNovember(t)
 	s.node.setUp(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department})
-	s.node.setUp(t, attendance.Join{GroupID: 4, Users: []uint64{teacherID}, Period: firstOfNovember.Onwards()})
+	s.node.setUp(t, attendance.Join{GroupID: 4, Users: []uint64{teacherID}, DayRange: firstOfNovember.Onwards()})
 	const guess = "zebra0051234"
 
 	for _, path := range []string{

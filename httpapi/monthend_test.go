@@ -29,7 +29,7 @@ func newMonthEnd(t *testing.T) school {
 	s.node.setUpAll(t, settings.WiderRights.Put(true),
 		attendance.PutUser{Name: "Yusuf", Role: attendance.Teacher, Active: new(true)},
 		attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
-		attendance.Join{GroupID: 3, Users: []uint64{yusufID}, Period: (firstOfNovember + 29).Onwards()})
+		attendance.Join{GroupID: 3, Users: []uint64{yusufID}, DayRange: (firstOfNovember + 29).Onwards()})
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-27","code":"sick","state":"requested"}`)
 	s.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-01","last":"2026-11-30","code":"on_duty"}`)

@@ -37,10 +37,10 @@ func newWeekWithout(t *testing.T, lacks func(pupil, day int) bool, before ...fun
 		bodies = append(bodies, attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)})
 	}
 
-	week := attendance.Period{Since: weekStart, Until: weekStart + 5}
+	week := attendance.DayRange{Since: weekStart, Until: weekStart + 5}
 	bodies = append(bodies, attendance.PutGroup{Name: "X/3", Kind: attendance.Class},
-		attendance.Join{GroupID: 3, Users: pupils, Period: week},
-		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: weekStart.Onwards()})
+		attendance.Join{GroupID: 3, Users: pupils, DayRange: week},
+		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, DayRange: weekStart.Onwards()})
 	for day := range week.Len() {
 		others := len(bodies)
 		for pupil := range weekSize {
@@ -152,7 +152,7 @@ func TestStaffFollowTheGateOfAnyClass(t *testing.T) {
 	} {
 		s := newWeekWithout(t, withoutPowerOnTuesday, before)
 		s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
-			attendance.Join{GroupID: 4, Users: []uint64{teacherID}, Period: weekStart.Onwards()})
+			attendance.Join{GroupID: 4, Users: []uint64{teacherID}, DayRange: weekStart.Onwards()})
 
 		if got := s.letters("group_id=4&" + tuesday); got != want {
 			t.Errorf("the teacher has %s, want %s", got, want)

@@ -40,10 +40,10 @@ func newNovember(t *testing.T) school {
 	day := []attendance.Hours{attendance.NewHours(7*60, 14*60)}
 	week := attendance.Version{Since: firstOfNovember, Week: attendance.Week{day, day, day, day, day}}
 	s.node.setUpAll(t, attendance.PutGroup{Name: "X/3", Kind: attendance.Class},
-		attendance.Join{GroupID: 3, Users: pupils, Period: firstOfNovember.Onwards()},
-		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: firstOfNovember.Onwards()},
+		attendance.Join{GroupID: 3, Users: pupils, DayRange: firstOfNovember.Onwards()},
+		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, DayRange: firstOfNovember.Onwards()},
 		attendance.PutFact{Content: attendance.Schedule{Name: "B", Versions: []attendance.Version{week}}},
-		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 2, Period: (firstOfNovember + 1).Onwards()}})
+		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 2, DayRange: (firstOfNovember + 1).Onwards()}})
 	note := func(user uint64, days attendance.Day, code attendance.Code) attendance.Body {
 		dates := attendance.Dates{First: firstOfNovember + 1, Last: firstOfNovember + days}
 		return attendance.PutFact{Content: attendance.Note{UserID: user, Dates: dates, Code: code, State: attendance.Approved}}

@@ -25,8 +25,8 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 	s := newSchool(t)
 	for class := range uint64(classes) {
 		var bodies []attendance.Body
-		join := attendance.Join{GroupID: 3 + class, Period: attendance.Period{Since: firstOfNovember + 1}}
-		join.Period.Until = join.Period.Since + 1
+		join := attendance.Join{GroupID: 3 + class, DayRange: attendance.DayRange{Since: firstOfNovember + 1}}
+		join.DayRange.Until = join.DayRange.Since + 1
 		for i := range uint64(size) {
 			bodies = append(bodies, attendance.PutUser{
 				Name: "Siswa", Email: fmt.Sprintf("%d.%d@sekolah.test", class, i), Role: attendance.Student,

@@ -383,11 +383,11 @@ func TestRollTurnsNoUnknownLetterIntoAbsentBehindItsForm(t *testing.T) {
 	for _, name := range []string{"Dewi", "Eka"} {
 		s.node.setUp(t, attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)})
 	}
-	lastWeek := attendance.Period{Since: today - 7, Until: today - 1}
+	lastWeek := attendance.DayRange{Since: today - 7, Until: today - 1}
 	s.node.setUpAll(t, attendance.PutGroup{Name: "X-3", Kind: attendance.Class},
-		attendance.Join{GroupID: 3, Users: []uint64{aniID, budiID, citraID, 7}, Period: lastWeek.Since.Onwards()},
-		attendance.Join{GroupID: 3, Users: []uint64{8}, Period: lastWeek},
-		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: today.Onwards()})
+		attendance.Join{GroupID: 3, Users: []uint64{aniID, budiID, citraID, 7}, DayRange: lastWeek.Since.Onwards()},
+		attendance.Join{GroupID: 3, Users: []uint64{8}, DayRange: lastWeek},
+		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, DayRange: today.Onwards()})
 
 	const roll = `{"group_id":3,"date":"2026-11-20","all_present":true}`
 	s.wantWords(teacherID, "/groups/3/roll-call?date="+lastFriday, "All present", "!Eka")

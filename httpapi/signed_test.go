@@ -56,7 +56,7 @@ func TestTimesheetOfTwoDepartmentsHasNoSignedMinutes(t *testing.T) {
 	if err := json.Unmarshal(created.body, &office); err != nil {
 		t.Fatal(err)
 	}
-	s.node.setUp(t, attendance.Join{GroupID: office.ID, Users: []uint64{sariID}, Period: (weekStart + 1).Onwards()})
+	s.node.setUp(t, attendance.Join{GroupID: office.ID, Users: []uint64{sariID}, DayRange: (weekStart + 1).Onwards()})
 	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
 
 	body := string(s.must(sariID, "GET /timesheets?"+sarisMonth, "").body)
@@ -67,7 +67,7 @@ func TestTimesheetOfTwoDepartmentsHasNoSignedMinutes(t *testing.T) {
 func TestPartialSheetHasNoMinutes(t *testing.T) {
 	t.Parallel()
 	s := newStaffWeek(t)
-	s.node.setUp(t, attendance.Join{GroupID: 3, Users: []uint64{watiID}, AsTeachers: true, Period: weekStart.Only()})
+	s.node.setUp(t, attendance.Join{GroupID: 3, Users: []uint64{watiID}, AsTeachers: true, DayRange: weekStart.Only()})
 	s.closeAt(attendance.Level)
 
 	partial := string(s.must(watiID, "GET /recap?"+staffNovember, "").body)

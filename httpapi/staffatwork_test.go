@@ -87,7 +87,7 @@ func newLessonStaff(t *testing.T) school {
 	s := newLessonSchool(t)
 	staff := []uint64{subjectTeacherID, otherTeacherID}
 	s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
-		attendance.Join{GroupID: 3, Users: staff, Period: weekStart.Onwards()})
+		attendance.Join{GroupID: 3, Users: staff, DayRange: weekStart.Onwards()})
 	return s
 }
 

@@ -41,8 +41,8 @@ func newStaff(t *testing.T) school {
 	}
 	since := (firstOfNovember + 22).Onwards()
 	s.node.setUpAll(t, attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
-		attendance.Join{GroupID: 3, Users: []uint64{sariID, tonoID, principalID}, Period: since},
-		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, Period: since})
+		attendance.Join{GroupID: 3, Users: []uint64{sariID, tonoID, principalID}, DayRange: since},
+		attendance.Join{GroupID: 3, Users: []uint64{teacherID}, AsTeachers: true, DayRange: since})
 	s.must(adminID, "POST /duties", `{"user_id":9,"kind":"principal","first":"2026-11-01","last":"2026-12-31"}`)
 	return s
 }
@@ -270,7 +270,7 @@ func TestWhoSeesWhichTimesheet(t *testing.T) {
 
 	// A head keeps only the days that a person spent in the department.
 	s.node.setUpAll(t, attendance.PutGroup{Name: "TU", Kind: attendance.Department},
-		attendance.Join{GroupID: 4, Users: []uint64{sariID}, Period: firstOfNovember.Onwards()})
+		attendance.Join{GroupID: 4, Users: []uint64{sariID}, DayRange: firstOfNovember.Onwards()})
 	if got := s.timesheets(teacherID, sarisMonth)[0]; !got.Partial || len(got.Days[1].Sessions) != 0 {
 		t.Errorf("the head sees %+v", got)
 	}

@@ -8,52 +8,52 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Session is a session that is listed or has ended.
-type Session struct {
-	attendance.Session
+// SignIn is a session that is listed or has ended.
+type SignIn struct {
+	attendance.SignIn
 	Ended bool
 }
 
-func (s *Session) fields() []any {
+func (s *SignIn) fields() []any {
 	return []any{&s.UserID, (*uint64)(&s.ID), &s.Epoch, &s.Global, &s.Issued, &s.Expires, &s.Device, &s.Ended}
 }
 
-func decodeSession(b []byte) (s Session, err error) {
+func decodeSignIn(b []byte) (s SignIn, err error) {
 	err = attendance.DecodeRow(b, s.fields()...)
 	return s, err
 }
 
-// Session returns a session of a user, or ErrNotFound.
-func (r *ReadTx) Session(user uint64, id attendance.SessionID) (Session, error) {
+// SignIn returns a session of a user, or ErrNotFound.
+func (r *ReadTx) SignIn(user uint64, id attendance.SessionID) (SignIn, error) {
 	if r.tx.Bucket(bucketSessions) == nil {
-		return Session{}, ErrNotFound
+		return SignIn{}, ErrNotFound
 	}
-	return get(r.tx, bucketSessions, keyPair(user, uint64(id)), decodeSession)
+	return get(r.tx, bucketSessions, keyPair(user, uint64(id)), decodeSignIn)
 }
 
-// Sessions returns the sessions of a user, newest first. Some may be expired or outdated.
-func (r *ReadTx) Sessions(user uint64) (all []Session, err error) {
+// SignIns returns the sessions of a user, newest first. Some may be expired or outdated.
+func (r *ReadTx) SignIns(user uint64) (all []SignIn, err error) {
 	for _, v := range r.rows(bucketSessions, keySeq(user), idLen) {
-		s, err := decodeSession(v)
+		s, err := decodeSignIn(v)
 		if err != nil {
 			return nil, fmt.Errorf("%w: %s: %w", ErrCorrupt, bucketSessions, err)
 		}
 		all = append(all, s)
 	}
-	slices.SortStableFunc(all, func(a, b Session) int { return cmp.Compare(b.Issued, a.Issued) })
+	slices.SortStableFunc(all, func(a, b SignIn) int { return cmp.Compare(b.Issued, a.Issued) })
 	return all, nil
 }
 
-// PutSession stores a session.
-func (t *Tx) PutSession(s Session) error {
+// PutSignIn stores a session.
+func (t *Tx) PutSignIn(s SignIn) error {
 	if s.Ended {
 		t.principals = nil
 	}
 	return t.put(bucketSessions, keyPair(s.UserID, uint64(s.ID)), attendance.EncodeRow(s.fields()...))
 }
 
-// DeleteSession deletes a stored session.
-func (t *Tx) DeleteSession(s Session) error {
+// DeleteSignIn deletes a stored session.
+func (t *Tx) DeleteSignIn(s SignIn) error {
 	return t.tx.Bucket(bucketSessions).Delete(keyPair(s.UserID, uint64(s.ID)))
 }
 

@@ -29,7 +29,7 @@ func (r *ReadTx) AnyGroup(id uint64) (attendance.Group, error) {
 }
 
 // GroupDuring is Group, and also finds an archived one that had members in a period.
-func (r *ReadTx) GroupDuring(id uint64, p attendance.Period) (attendance.Group, error) {
+func (r *ReadTx) GroupDuring(id uint64, p attendance.DayRange) (attendance.Group, error) {
 	if !r.IsArchived(id) {
 		return r.Group(id)
 	}
@@ -41,7 +41,7 @@ func (r *ReadTx) GroupDuring(id uint64, p attendance.Period) (attendance.Group, 
 }
 
 // GroupsDuring returns all groups, and the archived ones that had members in a period, by id.
-func (r *ReadTx) GroupsDuring(p attendance.Period) ([]attendance.Group, error) {
+func (r *ReadTx) GroupsDuring(p attendance.DayRange) ([]attendance.Group, error) {
 	groups, errGroups := r.AllGroups()
 	archived, err := r.ArchivedGroups()
 	if err := errors.Join(errGroups, err); err != nil {
@@ -66,7 +66,7 @@ func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	members, err := r.MembersDuring(group, attendance.Period{Since: first, Until: today + 1})
+	members, err := r.MembersDuring(group, attendance.DayRange{Since: first, Until: today + 1})
 	if err != nil {
 		return false, err
 	}
@@ -92,7 +92,7 @@ func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 		if m.Part == Responsible {
 			until++
 		}
-		m.Periods = m.Periods.Without(until.Onwards())
+		m.Days = m.Days.Without(until.Onwards())
 		if err := t.PutMembership(m); err != nil {
 			return err
 		}
@@ -109,7 +109,7 @@ func (t *Tx) DropHistory(today attendance.Day, limit int) (int, error) {
 	if err := errors.Join(errFirst, err); err != nil {
 		return 0, err
 	}
-	if n, err := t.DropListChanges(attendance.Period{Until: first}, limit); err != nil || n > 0 {
+	if n, err := t.DropListChanges(attendance.DayRange{Until: first}, limit); err != nil || n > 0 {
 		return n, err
 	}
 	const groupsPerStep = 50

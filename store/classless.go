@@ -10,7 +10,7 @@ import (
 // classless returns the days around the period on which a pupil is in departments alone, and they count as clubs. They
 // do after the pupil has left a class, and before the pupil's first class while other people are in one. So a graduate
 // gets no A from the scouts, and the pupils of a school that has only departments keep theirs.
-func (g *Register) classless(u attendance.User, f *attendance.Facts) (days attendance.Periods, err error) {
+func (g *Register) classless(u attendance.User, f *attendance.JudgeInput) (days attendance.DaySet, err error) {
 	if u.Role != attendance.Student {
 		return nil, nil
 	}
@@ -48,9 +48,9 @@ func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err err
 		if m.Part != Member {
 			continue
 		}
-		for _, p := range g.site.DaysAsClass(m.Group, m.Periods) {
+		for _, p := range g.site.DaysAsClass(m.Group, m.Days) {
 			joined = min(joined, p.Since)
-			if !m.Periods.Overlaps(p.Until.Only()) { // Otherwise the class has become a department.
+			if !m.Days.Overlaps(p.Until.Only()) { // Otherwise the class has become a department.
 				left = min(left, p.Until)
 			}
 		}
@@ -59,7 +59,7 @@ func (g *Register) firstClass(user uint64) (joined, left attendance.Day, err err
 }
 
 // daysWithClasses returns the days around the period on which some class has a member.
-func (g *Register) daysWithClasses() (attendance.Periods, error) {
+func (g *Register) daysWithClasses() (attendance.DaySet, error) {
 	if g.classDays != nil {
 		return g.classDays, nil
 	}
@@ -69,9 +69,9 @@ func (g *Register) daysWithClasses() (attendance.Periods, error) {
 		return nil, err
 	}
 
-	var days attendance.Periods
+	var days attendance.DaySet
 	for _, group := range groups {
-		if len(g.site.DaysAsClass(group.ID, attendance.Periods{around})) == 0 || slices.Contains(days, around) {
+		if len(g.site.DaysAsClass(group.ID, attendance.DaySet{around})) == 0 || slices.Contains(days, around) {
 			continue
 		}
 		all, err := g.tx.MembershipsIn(group.ID)
@@ -82,18 +82,18 @@ func (g *Register) daysWithClasses() (attendance.Periods, error) {
 			if m.Part != Member {
 				continue
 			}
-			for _, p := range g.site.DaysAsClass(group.ID, m.Periods.Within(around)) {
+			for _, p := range g.site.DaysAsClass(group.ID, m.Days.Within(around)) {
 				days = days.With(p)
 			}
 		}
 	}
-	g.classDays = append(attendance.Periods{}, days...)
+	g.classDays = append(attendance.DaySet{}, days...)
 	return days, nil
 }
 
 // InClasses returns by id whether a user is a member of a class. One cursor reads all of them.
 func (r *ReadTx) InClasses() ([]bool, error) {
-	var site attendance.Facts
+	var site attendance.JudgeInput
 	if err := r.readGroupKinds(&site); err != nil {
 		return nil, err
 	}

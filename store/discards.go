@@ -9,7 +9,7 @@ import (
 
 // repeatsOfDiscarded returns the duplicates of each record that a correction discards, if they were decided after that
 // correction. The rule has refused them only because of a check-in that does not count.
-func (r *ReadTx) repeatsOfDiscarded(f attendance.Facts) (all []attendance.Sighting, err error) {
+func (r *ReadTx) repeatsOfDiscarded(f attendance.JudgeInput) (all []attendance.Sighting, err error) {
 	for _, fact := range f.Entered {
 		c, _ := fact.Content.(attendance.Correction)
 		for _, d := range c.Discards {

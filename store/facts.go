@@ -110,7 +110,7 @@ func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRo
 }
 
 // FactsAbout returns the facts with a subject that apply on some day of a period, by their last day.
-func (r *ReadTx) FactsAbout(subject uint64, p attendance.Period) (all []attendance.Fact, err error) {
+func (r *ReadTx) FactsAbout(subject uint64, p attendance.DayRange) (all []attendance.Fact, err error) {
 	for _, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
 		f, err := decodeFact(v)
 		if err != nil {
@@ -148,7 +148,7 @@ func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 }
 
 // RollCalls returns the roll calls of a group in a period, by day.
-func (r *ReadTx) RollCalls(group uint64, p attendance.Period) ([]attendance.Fact, error) {
+func (r *ReadTx) RollCalls(group uint64, p attendance.DayRange) ([]attendance.Fact, error) {
 	return r.factsOfDays(rollCallBit|group, p)
 }
 
@@ -167,7 +167,7 @@ func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (atte
 }
 
 // Closings returns the revisions of a group's months that have a day of a period, by month and revision.
-func (r *ReadTx) Closings(group uint64, p attendance.Period) (all []attendance.Closing, err error) {
+func (r *ReadTx) Closings(group uint64, p attendance.DayRange) (all []attendance.Closing, err error) {
 	facts, err := r.FactsAbout(closingBit|group, p)
 	if err != nil {
 		return nil, err

@@ -8,12 +8,12 @@ import (
 )
 
 // otherKinds returns the days on which groups had another kind than now; nil if none had.
-func (r *ReadTx) otherKinds() (all map[uint64]attendance.Periods, err error) {
+func (r *ReadTx) otherKinds() (all map[uint64]attendance.DaySet, err error) {
 	for k, v := range r.rows(bucketOtherKinds, nil, 0) {
 		if all == nil {
-			all = make(map[uint64]attendance.Periods)
+			all = make(map[uint64]attendance.DaySet)
 		}
-		if all[seqOf(k)], err = decodePeriods(v); err != nil {
+		if all[seqOf(k)], err = decodeDaySet(v); err != nil {
 			return nil, err
 		}
 	}
@@ -22,11 +22,11 @@ func (r *ReadTx) otherKinds() (all map[uint64]attendance.Periods, err error) {
 
 // KeepKind makes the days up to today keep their kind, for a group whose kind changes.
 func (t *Tx) KeepKind(group uint64, today attendance.Day) error {
-	old, err := decodePeriods(t.value(bucketOtherKinds, keySeq(group)))
+	old, err := decodeDaySet(t.value(bucketOtherKinds, keySeq(group)))
 	if err != nil {
 		return err
 	}
-	days := attendance.Periods{{Until: today + 1}}
+	days := attendance.DaySet{{Until: today + 1}}
 	for _, p := range old {
 		days = days.Without(p)
 	}
@@ -50,9 +50,9 @@ func (t *Tx) EndOtherKinds(today attendance.Day) error {
 // ForgetKinds deletes the earlier kinds of a group.
 func (t *Tx) ForgetKinds(group uint64) error { return t.delete(bucketOtherKinds, keySeq(group)) }
 
-func (t *Tx) putOtherKind(group uint64, days attendance.Periods) error {
+func (t *Tx) putOtherKind(group uint64, days attendance.DaySet) error {
 	if len(days) == 0 {
 		return t.ForgetKinds(group)
 	}
-	return t.put(bucketOtherKinds, keySeq(group), encodePeriods(days))
+	return t.put(bucketOtherKinds, keySeq(group), encodeDaySet(days))
 }

@@ -18,19 +18,19 @@ func lessonsUnder(day attendance.Day, group uint64) uint64 {
 
 // Lessons yields the lessons of a period that keep selects, by day, group and id. It decodes only those, so it needs no
 // index of teachers. It ends after an error.
-func (r *ReadTx) Lessons(p attendance.Period, keep func(attendance.Slot) bool) iter.Seq2[attendance.Fact, error] {
+func (r *ReadTx) Lessons(p attendance.DayRange, keep func(attendance.Slot) bool) iter.Seq2[attendance.Fact, error] {
 	return decodeLessons(r.lessonRows(p), bySlot(keep))
 }
 
 // LessonsOf is Lessons for some groups, whose ids must ascend. It reads no lesson of another group.
 func (r *ReadTx) LessonsOf(
-	groups []uint64, p attendance.Period, keep func(attendance.Slot) bool,
+	groups []uint64, p attendance.DayRange, keep func(attendance.Slot) bool,
 ) iter.Seq2[attendance.Fact, error] {
 	return decodeLessons(r.lessonRowsOf(groups, p), bySlot(keep))
 }
 
 // LessonsOfGroup is Lessons for all lessons of one group.
-func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.Period) iter.Seq2[attendance.Fact, error] {
+func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.DayRange) iter.Seq2[attendance.Fact, error] {
 	return r.LessonsOf([]uint64{group}, p, func(attendance.Slot) bool { return true })
 }
 
@@ -55,7 +55,7 @@ func bySlot(keep func(attendance.Slot) bool) func([]byte) (bool, error) {
 }
 
 // lessonRows yields the keys and the stored lessons of a period.
-func (r *ReadTx) lessonRows(p attendance.Period) iter.Seq2[[]byte, []byte] {
+func (r *ReadTx) lessonRows(p attendance.DayRange) iter.Seq2[[]byte, []byte] {
 	from, until := lessonsUnder(max(p.Since, 0), 0), lessonsUnder(max(p.Until, 0), 0)
 	return func(yield func(k, v []byte) bool) {
 		for k, v := range r.rows(bucketFacts, keySeq(from), 0) {
@@ -67,7 +67,7 @@ func (r *ReadTx) lessonRows(p attendance.Period) iter.Seq2[[]byte, []byte] {
 }
 
 // lessonRowsOf is lessonRows for some groups.
-func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.Period) iter.Seq2[[]byte, []byte] {
+func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.DayRange) iter.Seq2[[]byte, []byte] {
 	return func(yield func(k, v []byte) bool) {
 		for day, ok := r.firstLessonDay(p); ok; day, ok = r.firstLessonDay(p.Within((day + 1).Onwards())) {
 			for _, group := range groups {
@@ -85,7 +85,7 @@ func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.Period) iter.Seq2[[]
 }
 
 // firstLessonDay returns the first day of a period that has a lesson, and reports whether there is one.
-func (r *ReadTx) firstLessonDay(p attendance.Period) (attendance.Day, bool) {
+func (r *ReadTx) firstLessonDay(p attendance.DayRange) (attendance.Day, bool) {
 	for k := range r.lessonRows(p) {
 		return dayOf(k[idLen:]) - 1, true
 	}

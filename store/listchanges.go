@@ -32,7 +32,7 @@ func decodeListChange(k, v []byte) (c listChange, err error) {
 }
 
 // listChanges returns the changes of a user in a period, for each day that has some.
-func (r *ReadTx) listChanges(user uint64, p attendance.Period) (days [][]attendance.ListChange, err error) {
+func (r *ReadTx) listChanges(user uint64, p attendance.DayRange) (days [][]attendance.ListChange, err error) {
 	for k, v := range r.rows(bucketListChanges, keyOnDay(user, p.Since, 0), idLen) {
 		c, err := decodeListChange(k, v)
 		if err != nil || c.Day >= p.Until {
@@ -79,7 +79,7 @@ func (r *ReadTx) factsOfEvents(user uint64, c listChange) ([]attendance.Fact, er
 
 // FormerMembers returns the users who were members of a group until a change on some day of a period, by id. The
 // Register decides for which groups such a day counts.
-func (r *ReadTx) FormerMembers(group uint64, p attendance.Period) (users []uint64) {
+func (r *ReadTx) FormerMembers(group uint64, p attendance.DayRange) (users []uint64) {
 	for k := range r.rows(bucketFormerMembers, keyOnDay(group, p.Since, 0), idLen) {
 		if dayOf(k[idLen:]) >= p.Until {
 			break
@@ -90,7 +90,7 @@ func (r *ReadTx) FormerMembers(group uint64, p attendance.Period) (users []uint6
 }
 
 // MembersDuring returns the users who may have a letter in a group on some day of a period, by id.
-func (r *ReadTx) MembersDuring(group uint64, p attendance.Period) ([]uint64, error) {
+func (r *ReadTx) MembersDuring(group uint64, p attendance.DayRange) ([]uint64, error) {
 	people, err := r.PeopleDuring(group, p)
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (r *ReadTx) ListedGroups(user uint64, day attendance.Day) (groups []uint64,
 		return nil, err
 	}
 	for _, m := range all {
-		if m.Part == Member && m.Periods.Overlaps(day.Only()) {
+		if m.Part == Member && m.Days.Overlaps(day.Only()) {
 			groups = append(groups, m.Group)
 		}
 	}
@@ -156,7 +156,7 @@ func (t *Tx) OverruleListChanges(m Membership, since attendance.Day) error {
 			return err
 		}
 		c.Before = attendance.Minus(c.Before, []uint64{m.Group})
-		if m.Periods.Overlaps(c.Day.Only()) {
+		if m.Days.Overlaps(c.Day.Only()) {
 			c.Before = attendance.Union(c.Before, []uint64{m.Group})
 		}
 		err = t.delete(bucketFormerMembers, keyOnDay(m.Group, c.Day, m.User))
@@ -168,7 +168,7 @@ func (t *Tx) OverruleListChanges(m Membership, since attendance.Day) error {
 }
 
 // DropListChanges deletes at most limit rows about changes in a period, and returns how many.
-func (t *Tx) DropListChanges(p attendance.Period, limit int) (n int, err error) {
+func (t *Tx) DropListChanges(p attendance.DayRange, limit int) (n int, err error) {
 	for _, bucket := range [][]byte{bucketListChanges, bucketFormerMembers} {
 		var keys [][]byte
 		for k := range t.rows(bucket, nil, 0) {
@@ -183,7 +183,7 @@ func (t *Tx) DropListChanges(p attendance.Period, limit int) (n int, err error) 
 }
 
 // settle applies the changes of a user to the days in f.Groups.
-func (g *Register) settle(u attendance.User, f *attendance.Facts) error {
+func (g *Register) settle(u attendance.User, f *attendance.JudgeInput) error {
 	days, err := g.tx.listChanges(u.ID, g.period.Widen(1).Within(g.first.Onwards()))
 	if err != nil {
 		return err
@@ -205,8 +205,8 @@ func (g *Register) settle(u attendance.User, f *attendance.Facts) error {
 
 // factsAround returns the facts of the day of some changes, also those about the earlier groups.
 func (g *Register) factsAround(
-	u attendance.User, groups map[uint64]attendance.Periods, changes []attendance.ListChange,
-) (f attendance.Facts, err error) {
+	u attendance.User, groups map[uint64]attendance.DaySet, changes []attendance.ListChange,
+) (f attendance.JudgeInput, err error) {
 	day := changes[0].Day
 	var earlier []uint64
 	for _, c := range changes {
@@ -229,8 +229,8 @@ func (g *Register) factsAround(
 
 // DaysIn returns the days of a period that a user spent in each group. A day with changes is judged, to find the groups
 // for which it counts.
-func (r *ReadTx) DaysIn(user uint64, p attendance.Period) (map[uint64]attendance.Periods, error) {
-	groups := make(map[uint64]attendance.Periods)
+func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendance.DaySet, error) {
+	groups := make(map[uint64]attendance.DaySet)
 	all, errAll := r.MembershipsOf(user)
 	days, err := r.listChanges(user, p)
 	if err := errors.Join(errAll, err); err != nil {
@@ -238,7 +238,7 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.Period) (map[uint64]attendance
 	}
 	for _, m := range all {
 		if m.Part == Member {
-			groups[m.Group] = m.Periods.Within(p)
+			groups[m.Group] = m.Days.Within(p)
 		}
 	}
 	for _, changes := range days {

@@ -27,7 +27,7 @@ func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedS
 	if err != nil || !g.HasNights() {
 		return nil, err
 	}
-	add := func(f attendance.Facts) {
+	add := func(f attendance.JudgeInput) {
 		if s := f.Running(now); s.Number != 0 && !slices.Contains(all, s) {
 			all = append(all, s)
 		}
@@ -41,7 +41,7 @@ func (r *ReadTx) runningSessions(now attendance.Millis) (all []attendance.DatedS
 	slices.Sort(groups)
 	for _, group := range slices.Compact(groups) {
 		f := g.site
-		f.Groups = map[uint64]attendance.Periods{group: {attendance.Always()}}
+		f.Groups = map[uint64]attendance.DaySet{group: {attendance.Always()}}
 		add(f)
 	}
 	for row := range r.FactRows(attendance.AssignmentFact, 1) {
@@ -96,11 +96,11 @@ func (r *ReadTx) dayOf(t attendance.Millis) attendance.Day {
 	return day
 }
 
-// HasNights is [attendance.Facts.HasNights] for everyone.
+// HasNights is [attendance.JudgeInput.HasNights] for everyone.
 func (g *Register) HasNights() bool { return g.site.HasNights() }
 
 // Schedule returns the facts that the sessions of a user depend on, or ErrNotFound; for the user 0, those of the site.
-func (g *Register) Schedule(user uint64) (attendance.Facts, error) {
+func (g *Register) Schedule(user uint64) (attendance.JudgeInput, error) {
 	if user == 0 {
 		return g.site, nil
 	}

@@ -43,7 +43,7 @@ func (r *ReadTx) Notice(id uint64) (Notice, error) {
 }
 
 // Notices returns the notices of a period by day, pupil and id. It omits the bulletins.
-func (r *ReadTx) Notices(p attendance.Period) ([]Notice, error) {
+func (r *ReadTx) Notices(p attendance.DayRange) ([]Notice, error) {
 	return r.notices(noticesUnder(max(p.Since, 0), 0), noticesUnder(p.Until, 0))
 }
 

@@ -3,7 +3,7 @@ package store
 import "github.com/hadir-school/hadir/attendance"
 
 // Observations returns the stored observations of a user on some days.
-func (r *ReadTx) Observations(user uint64, p attendance.Period) (attendance.Observations, error) {
+func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Observations, error) {
 	facts, err := r.factsOfDays(observationBit|user, p)
 	if err != nil {
 		return nil, err
@@ -12,7 +12,7 @@ func (r *ReadTx) Observations(user uint64, p attendance.Period) (attendance.Obse
 }
 
 // factsOfDays is FactsAbout for facts that last one day. It reads none after the period.
-func (r *ReadTx) factsOfDays(subject uint64, p attendance.Period) (all []attendance.Fact, _ error) {
+func (r *ReadTx) factsOfDays(subject uint64, p attendance.DayRange) (all []attendance.Fact, _ error) {
 	for k, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
 		if dayOf(k[idLen:]) > p.Until {
 			break
@@ -27,7 +27,7 @@ func (r *ReadTx) factsOfDays(subject uint64, p attendance.Period) (all []attenda
 }
 
 // observations returns the stored observations of a user, and those that follow from the roll calls of some groups.
-func (g *Register) observations(user uint64, groups map[uint64]attendance.Periods) (attendance.Observations, error) {
+func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet) (attendance.Observations, error) {
 	all, err := g.tx.Observations(user, g.period.Widen(1))
 	if err != nil {
 		return nil, err

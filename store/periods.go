@@ -11,10 +11,10 @@ import (
 
 // Membership is the days on which a user has a part in a group.
 type Membership struct {
-	Group   uint64
-	Part    Part
-	User    uint64
-	Periods attendance.Periods
+	Group uint64
+	Part  Part
+	User  uint64
+	Days  attendance.DaySet
 }
 
 // Day returns the local day whose memberships are in effect. dated is false until the first SetDay: memberships
@@ -54,14 +54,14 @@ func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, e
 	var err error
 	switch {
 	case r.dated():
-		m.Periods, err = decodePeriods(r.value(bucketPeriods, keyMember(group, part, user)))
+		m.Days, err = decodeDaySet(r.value(bucketPeriods, keyMember(group, part, user)))
 	case r.Belongs(group, part, user): // since the group was created
 		g, err := r.Group(group)
 		if err != nil {
 			return Membership{}, err
 		}
 		since, _ := r.params.Zone.Day(min(g.CreatedAt, r.meta.Clock))
-		m.Periods = attendance.Periods{since.Onwards()}
+		m.Days = attendance.DaySet{since.Onwards()}
 	}
 	return m, err
 }
@@ -76,7 +76,7 @@ func (r *ReadTx) MembershipsIn(group uint64) (all []Membership, err error) {
 
 	for k, v := range r.rows(bucketPeriods, keySeq(group), idLen) {
 		m := Membership{Group: group, Part: Part(k[idLen]), User: seqOf(k[idLen+1:])}
-		if m.Periods, err = decodePeriods(v); err != nil {
+		if m.Days, err = decodeDaySet(v); err != nil {
 			return nil, err
 		}
 		all = append(all, m)
@@ -109,14 +109,14 @@ func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (
 }
 
 // PeopleDuring returns the users who belong to a group on some day of a period, by part and id.
-func (r *ReadTx) PeopleDuring(group uint64, p attendance.Period) (map[Part][]uint64, error) {
+func (r *ReadTx) PeopleDuring(group uint64, p attendance.DayRange) (map[Part][]uint64, error) {
 	users := make(map[Part][]uint64)
 	all, err := r.MembershipsIn(group)
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range all {
-		if m.Periods.Overlaps(p) {
+		if m.Days.Overlaps(p) {
 			users[m.Part] = append(users[m.Part], m.User)
 		}
 	}
@@ -131,7 +131,7 @@ func (r *ReadTx) Teaches(user uint64) (bool, error) {
 		return false, err
 	}
 	return slices.ContainsFunc(all, func(m Membership) bool {
-		return m.Part == Responsible && m.Periods.Overlaps(day.Onwards()) && !r.IsArchived(m.Group)
+		return m.Part == Responsible && m.Days.Overlaps(day.Onwards()) && !r.IsArchived(m.Group)
 	}), nil
 }
 
@@ -139,25 +139,25 @@ func (r *ReadTx) Teaches(user uint64) (bool, error) {
 func (t *Tx) PutMembership(m Membership) error {
 	periods, index := t.tx.Bucket(bucketPeriods), t.tx.Bucket(bucketUserPeriods)
 	key, indexKey := keyMember(m.Group, m.Part, m.User), keyMember(m.User, m.Part, m.Group)
-	if len(m.Periods) == 0 {
+	if len(m.Days) == 0 {
 		return errors.Join(periods.Delete(key), index.Delete(indexKey))
 	}
-	return errors.Join(periods.Put(key, encodePeriods(m.Periods)), index.Put(indexKey, []byte{}))
+	return errors.Join(periods.Put(key, encodeDaySet(m.Days)), index.Put(indexKey, []byte{}))
 }
 
-func encodePeriods(all attendance.Periods) (v []byte) {
+func encodeDaySet(all attendance.DaySet) (v []byte) {
 	for _, p := range all {
 		v = appendDay(appendDay(v, p.Since), p.Until)
 	}
 	return v
 }
 
-func decodePeriods(v []byte) (all attendance.Periods, err error) {
+func decodeDaySet(v []byte) (all attendance.DaySet, err error) {
 	if len(v)%(2*dayLen) != 0 {
 		return nil, fmt.Errorf("%w: periods of %d bytes", ErrCorrupt, len(v))
 	}
 	for ; len(v) > 0; v = v[2*dayLen:] {
-		all = append(all, attendance.Period{Since: dayOf(v), Until: dayOf(v[dayLen:])})
+		all = append(all, attendance.DayRange{Since: dayOf(v), Until: dayOf(v[dayLen:])})
 	}
 	return all, nil
 }
@@ -172,7 +172,7 @@ func (t *Tx) deletePeriods(group uint64) error {
 		return err
 	}
 	for _, m := range all {
-		m.Periods = nil
+		m.Days = nil
 		if err := t.PutMembership(m); err != nil {
 			return err
 		}

@@ -13,9 +13,9 @@ const maxGap = 4
 
 // prefetched has the accepted times of some users, each in the order of userDay, day after day.
 type prefetched struct {
-	days  attendance.Period // in UTC
-	users []uint64          // ascending
-	rows  [][]timeRow       // by the index of the user
+	days  attendance.DayRange // in UTC
+	users []uint64            // ascending
+	rows  [][]timeRow         // by the index of the user
 }
 
 // Prefetch makes Read faster for some users, whose ids must ascend. The accepted times are ordered by day and user, so

@@ -14,24 +14,24 @@ type Register struct {
 	LettersOnly bool
 
 	tx     *ReadTx
-	period attendance.Period
-	site   attendance.Facts
+	period attendance.DayRange
+	site   attendance.JudgeInput
 	first  attendance.Day // see firstDay
 
-	staffPauses attendance.Periods
+	staffPauses attendance.DaySet
 
 	rollCalls map[uint64][]attendance.RollCall // see rollCallsOf
 
 	prefetched prefetched
-	classDays  attendance.Periods // see daysWithClasses; nil until it is read
+	classDays  attendance.DaySet // see daysWithClasses; nil until it is read
 
 	// The last argument and result of factsFor. The next person usually is in the same class.
-	lastGroups map[uint64]attendance.Periods
+	lastGroups map[uint64]attendance.DaySet
 	lastFacts  []attendance.Fact
 }
 
 // Register returns the register of a period.
-func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
+func (r *ReadTx) Register(p attendance.DayRange) (*Register, error) {
 	first, err := r.firstDay()
 	if err != nil {
 		return nil, err
@@ -50,14 +50,14 @@ func (r *ReadTx) Register(p attendance.Period) (*Register, error) {
 
 // SiteFacts returns the facts about groups and the site for the days of a period.
 // A transaction that only reads keeps them, because a page needs them for many of its rows.
-func (r *ReadTx) SiteFacts(p attendance.Period) (f attendance.Facts, err error) {
+func (r *ReadTx) SiteFacts(p attendance.DayRange) (f attendance.JudgeInput, err error) {
 	f, isKept := r.sites[p]
 	if !isKept {
 		if f, err = r.readSiteFacts(p); err != nil || r.tx.Writable() {
 			return f, err
 		}
 		if r.sites == nil {
-			r.sites = make(map[attendance.Period]attendance.Facts)
+			r.sites = make(map[attendance.DayRange]attendance.JudgeInput)
 		}
 		r.sites[p] = f
 	}
@@ -65,8 +65,8 @@ func (r *ReadTx) SiteFacts(p attendance.Period) (f attendance.Facts, err error) 
 	return f, nil
 }
 
-func (r *ReadTx) readSiteFacts(p attendance.Period) (f attendance.Facts, err error) {
-	f = attendance.Facts{Zone: r.params.Zone, CountsFrom: r.params.CountsFrom}
+func (r *ReadTx) readSiteFacts(p attendance.DayRange) (f attendance.JudgeInput, err error) {
+	f = attendance.JudgeInput{Zone: r.params.Zone, CountsFrom: r.params.CountsFrom}
 	if f.Entered, err = r.FactsBySeq(0, p); err != nil {
 		return f, err
 	}
@@ -75,7 +75,7 @@ func (r *ReadTx) readSiteFacts(p attendance.Period) (f attendance.Facts, err err
 }
 
 // readGroupKinds sets the fields of f about the kinds of the groups. They are the same for all periods.
-func (r *ReadTx) readGroupKinds(f *attendance.Facts) (err error) {
+func (r *ReadTx) readGroupKinds(f *attendance.JudgeInput) (err error) {
 	for _, kept := range r.sites {
 		f.OtherKind, f.Departments = kept.OtherKind, kept.Departments
 		return nil
@@ -112,7 +112,7 @@ func (r *ReadTx) Departments() (ids []uint64, err error) {
 }
 
 // FactsBySeq is FactsAbout in the order of the last change.
-func (r *ReadTx) FactsBySeq(subject uint64, p attendance.Period) ([]attendance.Fact, error) {
+func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance.Fact, error) {
 	all, err := r.FactsAbout(subject, p)
 	if err != nil {
 		return nil, err
@@ -124,20 +124,20 @@ func (r *ReadTx) FactsBySeq(subject uint64, p attendance.Period) ([]attendance.F
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 
 // Read returns a user with the facts, or ErrNotFound.
-func (g *Register) Read(user uint64) (attendance.User, attendance.Facts, error) {
+func (g *Register) Read(user uint64) (attendance.User, attendance.JudgeInput, error) {
 	u, err := g.tx.User(user)
 	if err != nil {
-		return u, attendance.Facts{}, err
+		return u, attendance.JudgeInput{}, err
 	}
 	f, err := g.facts(u)
 	return u, f, err
 }
 
 // ScheduleOf returns the facts that the sessions of a user in a period depend on; for the zero user, those of the site.
-func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.Period) (attendance.Facts, error) {
+func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendance.JudgeInput, error) {
 	g, err := r.Register(p)
 	if err != nil {
-		return attendance.Facts{}, err
+		return attendance.JudgeInput{}, err
 	}
 	if u.ID == 0 {
 		return g.site, nil
@@ -146,7 +146,7 @@ func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.Period) (attendance.
 }
 
 // entered returns the memberships of a user, and what people have entered for the user.
-func (g *Register) entered(u attendance.User) (f attendance.Facts, err error) {
+func (g *Register) entered(u attendance.User) (f attendance.JudgeInput, err error) {
 	f = g.site
 	if f.Groups, err = g.judgedDays(u); err != nil {
 		return f, err
@@ -162,7 +162,7 @@ func (g *Register) entered(u attendance.User) (f attendance.Facts, err error) {
 }
 
 // addEntered sets what people have entered for a user and for the groups in f.
-func (g *Register) addEntered(u attendance.User, f *attendance.Facts) (err error) {
+func (g *Register) addEntered(u attendance.User, f *attendance.JudgeInput) (err error) {
 	if f.Entered, err = g.tx.FactsAbout(u.ID, g.period.Widen(1)); err != nil {
 		return err
 	}
@@ -177,7 +177,7 @@ func (g *Register) addEntered(u attendance.User, f *attendance.Facts) (err error
 }
 
 // factsFor returns the facts about the site and some groups. Judge would skip those of other groups again for each day.
-func (g *Register) factsFor(groups map[uint64]attendance.Periods) []attendance.Fact {
+func (g *Register) factsFor(groups map[uint64]attendance.DaySet) []attendance.Fact {
 	if g.lastFacts != nil && maps.EqualFunc(groups, g.lastGroups, bothSet) {
 		return g.lastFacts
 	}
@@ -191,9 +191,9 @@ func (g *Register) factsFor(groups map[uint64]attendance.Periods) []attendance.F
 	return g.lastFacts
 }
 
-func bothSet(a, b attendance.Periods) bool { return (a != nil) == (b != nil) }
+func bothSet(a, b attendance.DaySet) bool { return (a != nil) == (b != nil) }
 
-func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
+func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error) {
 	if f, err = g.entered(u); err != nil {
 		return f, err
 	}
@@ -210,7 +210,7 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 	}
 	repeats, err := g.tx.repeatsOfDiscarded(f)
 	if err != nil {
-		return attendance.Facts{}, err
+		return attendance.JudgeInput{}, err
 	}
 	f.Records = append(f.Records, repeats...)
 	return f, nil
@@ -218,25 +218,25 @@ func (g *Register) facts(u attendance.User) (f attendance.Facts, err error) {
 
 // judgedDays returns the days of a user in each group, without those on which a check-in was impossible, was not
 // wanted, or may have been deleted.
-func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.Periods, error) {
+func (g *Register) judgedDays(u attendance.User) (map[uint64]attendance.DaySet, error) {
 	excluded, err := g.tx.InactiveDays(u)
 	if err != nil {
 		return nil, err
 	}
 	if g.first > 0 {
-		excluded = excluded.With(attendance.Period{Until: g.first})
+		excluded = excluded.With(attendance.DayRange{Until: g.first})
 	}
-	groups := make(map[uint64]attendance.Periods)
+	groups := make(map[uint64]attendance.DaySet)
 	all, err := g.tx.MembershipsOf(u.ID)
 	if err != nil {
 		return nil, err
 	}
 	for _, m := range all {
 		for _, p := range slices.Concat(excluded, g.pauses(u, m.Group)) {
-			m.Periods = m.Periods.Without(p)
+			m.Days = m.Days.Without(p)
 		}
-		if m.Part == Member && m.Periods.Overlaps(g.period.Widen(1)) {
-			groups[m.Group] = m.Periods
+		if m.Part == Member && m.Days.Overlaps(g.period.Widen(1)) {
+			groups[m.Group] = m.Days
 		}
 	}
 	return groups, nil
@@ -334,8 +334,8 @@ func (r *ReadTx) firstDay() (attendance.Day, error) {
 }
 
 // InactiveDays returns the days at whose end a user was deactivated.
-func (r *ReadTx) InactiveDays(u attendance.User) (attendance.Periods, error) {
-	days, err := decodePeriods(r.value(bucketInactive, keySeq(u.ID)))
+func (r *ReadTx) InactiveDays(u attendance.User) (attendance.DaySet, error) {
+	days, err := decodeDaySet(r.value(bucketInactive, keySeq(u.ID)))
 	if err != nil {
 		return nil, err
 	}
@@ -347,9 +347,9 @@ func (r *ReadTx) InactiveDays(u attendance.User) (attendance.Periods, error) {
 }
 
 // PutInactiveDays stores the result of InactiveDays, before a change of the user overwrites the time of deactivation.
-func (t *Tx) PutInactiveDays(user uint64, days attendance.Periods) error {
+func (t *Tx) PutInactiveDays(user uint64, days attendance.DaySet) error {
 	if len(days) == 0 {
 		return t.delete(bucketInactive, keySeq(user))
 	}
-	return t.put(bucketInactive, keySeq(user), encodePeriods(days))
+	return t.put(bucketInactive, keySeq(user), encodeDaySet(days))
 }

@@ -77,12 +77,12 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 // EraseUser deletes the password, the sessions, the phones, the guardians and the texts in the facts of a user, and
 // hides the user's personal data in all events. EraseEvents then deletes that.
 func (t *Tx) EraseUser(id uint64) error {
-	sessions, err := t.Sessions(id)
+	sessions, err := t.SignIns(id)
 	if err != nil {
 		return err
 	}
 	for _, s := range sessions {
-		if err := t.DeleteSession(s); err != nil {
+		if err := t.DeleteSignIn(s); err != nil {
 			return err
 		}
 	}

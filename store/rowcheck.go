@@ -109,11 +109,11 @@ var rowChecks = []struct {
 		return !slices.ContainsFunc(c.Before, unlisted)
 	}},
 	{bucketFormerMembers, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketUsers, k[idLen+dayLen:]) != nil }},
-	{bucketOtherKinds, decodes(decodePeriods)},
+	{bucketOtherKinds, decodes(decodeDaySet)},
 	{bucketMembers, mirroredIn(bucketMemberships)},
 	{bucketMemberships, mirroredIn(bucketMembers)},
 	{bucketPeriods, mirroredIn(bucketUserPeriods)},
-	{bucketPeriods, decodes(decodePeriods)},
+	{bucketPeriods, decodes(decodeDaySet)},
 	{bucketUserPeriods, mirroredIn(bucketPeriods)},
 	{bucketPromotions, decodes(attendance.DecodePromotion)},
 	{bucketTokens, func(_ *ReadTx, k, v []byte) bool {
@@ -129,7 +129,7 @@ var rowChecks = []struct {
 		return err == nil && s.Name == string(k)
 	}},
 	{bucketSessions, func(_ *ReadTx, k, v []byte) bool {
-		s, err := decodeSession(v)
+		s, err := decodeSignIn(v)
 		return err == nil && bytes.Equal(k, keyPair(s.UserID, uint64(s.ID)))
 	}},
 	{bucketFacts, func(r *ReadTx, k, v []byte) bool {
@@ -165,7 +165,7 @@ var rowChecks = []struct {
 		return attendance.DecodeRow(v, new(attendance.Shift).Fields()...) == nil
 	}},
 	{bucketStretches, func(_ *ReadTx, _, v []byte) bool {
-		return attendance.DecodeRow(v, new(attendance.Stretch).Fields()...) == nil
+		return attendance.DecodeRow(v, new(attendance.ClockRun).Fields()...) == nil
 	}},
 	{bucketWithdrawn, func(r *ReadTx, k, _ []byte) bool { return r.value(bucketEvents, k) != nil }},
 	{bucketDatings, decodes(decodeDating)},

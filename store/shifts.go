@@ -21,14 +21,14 @@ func (t *Tx) PutShifts(all []attendance.Shift) error {
 	return putList(t, bucketShifts, all, attendance.MaxShifts, (*attendance.Shift).Fields)
 }
 
-// Stretches returns the last stretches of the clock.
-func (r *ReadTx) Stretches() (attendance.Stretches, error) {
-	return readList(r, bucketStretches, (*attendance.Stretch).Fields)
+// ClockRuns returns the last runs of the clock.
+func (r *ReadTx) ClockRuns() (attendance.ClockRuns, error) {
+	return readList(r, bucketStretches, (*attendance.ClockRun).Fields)
 }
 
-// PutStretches replaces all stretches.
-func (t *Tx) PutStretches(all attendance.Stretches) error {
-	return putList(t, bucketStretches, all, attendance.MaxStretches, (*attendance.Stretch).Fields)
+// PutClockRuns replaces all runs.
+func (t *Tx) PutClockRuns(all attendance.ClockRuns) error {
+	return putList(t, bucketStretches, all, attendance.MaxClockRuns, (*attendance.ClockRun).Fields)
 }
 
 // readList reads a bucket whose keys are the indexes of a short list.
@@ -117,7 +117,7 @@ func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event,
 		if e, err = r.Event(by); err != nil {
 			return e, false, err
 		}
-	} else if by > s.Last && e.Type.IsDuplicate() && r.meta.Level >= attendance.StretchLevel {
+	} else if by > s.Last && e.Type.IsDuplicate() && r.meta.Level >= attendance.ClockRunLevel {
 		later, err := r.Event(by)
 		if err != nil {
 			return e, false, err
@@ -164,7 +164,7 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 	case attendance.Fact:
 		// A shift by 0 waits for its amount.
 		changesDay := s.By == 0 || r.dayOf(e.At+s.By) != r.dayOf(e.At)
-		return r.meta.Level >= attendance.StretchLevel && e.EntersToday(r.dayOf(e.At), changesDay), nil
+		return r.meta.Level >= attendance.ClockRunLevel && e.EntersToday(r.dayOf(e.At), changesDay), nil
 	case attendance.UserChange:
 		inactive, err := r.InactiveDays(d.User)
 		return len(inactive) > 0 && r.dayOf(e.At+s.By) < r.dayOf(e.At), err

@@ -32,7 +32,7 @@ func (t *Turnouts) signedLetter(user uint64, a attendance.Absence) (attendance.C
 }
 
 // closing returns the last revision of a month, or the zero value. It decodes each at most once.
-func (t *Turnouts) closing(group uint64, month attendance.Period) (x attendance.Closing, _ error) {
+func (t *Turnouts) closing(group uint64, month attendance.DayRange) (x attendance.Closing, _ error) {
 	key := during{group, month}
 	if x, ok := t.closings[key]; ok {
 		return x, nil
@@ -50,7 +50,7 @@ func (t *Turnouts) closing(group uint64, month attendance.Period) (x attendance.
 }
 
 // lastClosing returns the stored form of the last revision of a month, or nil.
-func (r *ReadTx) lastClosing(group uint64, month attendance.Period) (stored []byte) {
+func (r *ReadTx) lastClosing(group uint64, month attendance.DayRange) (stored []byte) {
 	for _, v := range r.rows(bucketFacts, keyFact(closingBit|group, month.Until, nil), idLen+dayLen) {
 		stored = v
 	}

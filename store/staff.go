@@ -11,21 +11,21 @@ const staffPausesItem = "staff-pauses"
 
 // StaffPauses returns the days on which the school keeps no attendance of its staff. On them, a teacher or an
 // administrator is judged like a person in no department.
-func (r *ReadTx) StaffPauses() (attendance.Periods, error) {
+func (r *ReadTx) StaffPauses() (attendance.DaySet, error) {
 	item, err := r.Item(staffPausesItem)
 	if err != nil {
 		return nil, err
 	}
-	return decodePeriods(item.Value)
+	return decodeDaySet(item.Value)
 }
 
 // PutStaffPauses stores the result of StaffPauses.
-func (t *Tx) PutStaffPauses(days attendance.Periods) error {
-	return t.PutItem(attendance.Item{Name: staffPausesItem, Value: encodePeriods(days), Version: t.meta.Seq})
+func (t *Tx) PutStaffPauses(days attendance.DaySet) error {
+	return t.PutItem(attendance.Item{Name: staffPausesItem, Value: encodeDaySet(days), Version: t.meta.Seq})
 }
 
 // pauses returns the days on which a user gets no letters as a member of a group.
-func (g *Register) pauses(u attendance.User, group uint64) attendance.Periods {
+func (g *Register) pauses(u attendance.User, group uint64) attendance.DaySet {
 	if u.Role == attendance.Student || !slices.Contains(g.site.Departments, group) {
 		return nil
 	}

@@ -19,13 +19,13 @@ type Turnouts struct {
 	Kept func(group uint64, day attendance.Day) (_ attendance.Turnouts, ok bool, _ error)
 
 	tx     *ReadTx
-	period attendance.Period
+	period attendance.DayRange
 	asOf   attendance.Millis
 
-	registers map[attendance.Period]*Register
+	registers map[attendance.DayRange]*Register
 	members   map[during][]uint64
-	entered   map[during]attendance.Facts // see ownTurnouts
-	judged    map[uint64]judgedUser       // the users of the last call of Letters
+	entered   map[during]attendance.JudgeInput // see ownTurnouts
+	judged    map[uint64]judgedUser            // the users of the last call of Letters
 	counted   map[during]attendance.Turnouts
 	inAny     map[attendance.Day]bool       // see workedInAnyClass
 	closings  map[during]attendance.Closing // the last one, by group and month; zero for an open month
@@ -35,34 +35,34 @@ type Turnouts struct {
 // Judged is a user with the letters of each day of a period.
 type Judged struct {
 	User    attendance.User
-	Facts   attendance.Facts
+	Facts   attendance.JudgeInput
 	Letters []attendance.Letters
 }
 
 // judgedUser is what the turnouts need of a user who was judged for the whole period.
 type judgedUser struct {
-	facts *attendance.Facts
+	facts *attendance.JudgeInput
 	own   []attendance.OwnTurnouts
 }
 
 // during is a group or a user on some days.
 type during struct {
 	id   uint64
-	days attendance.Period
+	days attendance.DayRange
 }
 
 // Turnouts returns the turnouts of a period, with the letters as of a time.
-func (r *ReadTx) Turnouts(p attendance.Period, asOf attendance.Millis) *Turnouts {
+func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnouts {
 	return &Turnouts{
-		tx: r, period: p, asOf: asOf, registers: make(map[attendance.Period]*Register),
-		members: make(map[during][]uint64), entered: make(map[during]attendance.Facts),
+		tx: r, period: p, asOf: asOf, registers: make(map[attendance.DayRange]*Register),
+		members: make(map[during][]uint64), entered: make(map[during]attendance.JudgeInput),
 		counted: make(map[during]attendance.Turnouts), inAny: make(map[attendance.Day]bool),
 		closings: make(map[during]attendance.Closing),
 	}
 }
 
 // Judge is [attendance.Judge] with the flag NotTaken. The day may be outside the period.
-func (t *Turnouts) Judge(u attendance.User, f attendance.Facts, day attendance.Day) (attendance.Verdict, error) {
+func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attendance.Day) (attendance.Verdict, error) {
 	v := attendance.Judge(f, day, t.asOf)
 	for i, m := range v.Marks {
 		if m.Code != attendance.Absent {
@@ -221,7 +221,7 @@ func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, e
 }
 
 // ClassesDuring returns the ids of the groups that are classes on one of some days, ascending.
-func (r *ReadTx) ClassesDuring(days attendance.Period) (ids []uint64, _ error) {
+func (r *ReadTx) ClassesDuring(days attendance.DayRange) (ids []uint64, _ error) {
 	groups, err := r.GroupsDuring(days)
 	if err != nil {
 		return nil, err
@@ -232,7 +232,7 @@ func (r *ReadTx) ClassesDuring(days attendance.Period) (ids []uint64, _ error) {
 	}
 
 	for _, g := range groups {
-		if len(site.DaysAsClass(g.ID, attendance.Periods{days})) > 0 {
+		if len(site.DaysAsClass(g.ID, attendance.DaySet{days})) > 0 {
 			ids = append(ids, g.ID)
 		}
 	}
@@ -312,14 +312,14 @@ func (t *Turnouts) ownTurnouts(user, group uint64, day attendance.Day) (none att
 }
 
 // around returns the period if it has a day, or else that day.
-func (t *Turnouts) around(day attendance.Day) attendance.Period {
+func (t *Turnouts) around(day attendance.Day) attendance.DayRange {
 	if t.period.Has(day) {
 		return t.period
 	}
 	return day.Only()
 }
 
-func (t *Turnouts) register(days attendance.Period) (*Register, error) {
+func (t *Turnouts) register(days attendance.DayRange) (*Register, error) {
 	if g := t.registers[days]; g != nil {
 		return g, nil
 	}

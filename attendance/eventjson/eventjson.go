@@ -256,10 +256,10 @@ func (w *writer) membership(d attendance.MembershipChange) {
 	w.uint("group_id", d.GroupID)
 	w.ids("users", d.Users)
 	w.flag("as_teachers", d.AsTeachers)
-	w.period(d.Period)
+	w.period(d.DayRange)
 }
 
-func (w *writer) period(p attendance.Period) {
+func (w *writer) period(p attendance.DayRange) {
 	w.string("since", p.Since.String())
 	if p.Until != attendance.Forever {
 		w.string("until", p.Until.String())

@@ -71,15 +71,17 @@ func examples() (out []attendance.Event) {
 		attendance.TokenRevoked:  {attendance.TokenChange{ID: 2, Name: "gate", Revoked: true}},
 		attendance.AuditNoted:    {attendance.AuditNote{Action: "backup.taken", Subject: "n1", Note: "by hand"}},
 		attendance.MembershipSet: {
-			attendance.MembershipChange{GroupID: 4, Users: []uint64{7}, Period: attendance.Day(20647).Onwards()},
-			attendance.MembershipChange{GroupID: 4, Users: []uint64{2}, AsTeachers: true, Period: attendance.Day(20647).Only()},
+			attendance.MembershipChange{GroupID: 4, Users: []uint64{7}, DayRange: attendance.Day(20647).Onwards()},
+			attendance.MembershipChange{
+				GroupID: 4, Users: []uint64{2}, AsTeachers: true, DayRange: attendance.Day(20647).Only(),
+			},
 		},
 		attendance.Promoted:   {attendance.Promotion{From: 4, To: 5, On: 20647, Users: []uint64{7, 8}}},
 		attendance.UserErased: {attendance.UserChange{User: attendance.User{ID: 7, Role: attendance.Student}.Erase(20)}},
 		attendance.SignedOut:  {attendance.SessionEnd{UserID: 7, ID: 0xab}},
 		attendance.FactCreated: facts(
 			attendance.Schedule{Name: "Pagi", Versions: []attendance.Version{{Since: 20647, Week: attendance.Week{{attendance.NewHours(1080, 1860)}}}}},
-			attendance.Assignment{ScheduleID: 1, GroupID: 4, Period: attendance.Day(20647).Only()},
+			attendance.Assignment{ScheduleID: 1, GroupID: 4, DayRange: attendance.Day(20647).Only()},
 			attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: 20647, Last: 20648}},
 		),
 		attendance.FactUpdated:     facts(attendance.Note{UserID: 7, Code: attendance.Sick, State: attendance.Approved, Text: "demam"}),

@@ -115,7 +115,7 @@ func (w *writer) assignment(a attendance.Assignment) {
 		w.uint("group_id", a.GroupID)
 	}
 	w.uint("schedule_id", a.ScheduleID)
-	w.period(a.Period)
+	w.period(a.DayRange)
 	w.classWeek(a.ClassWeek)
 }
 

@@ -39,7 +39,7 @@ type state struct {
 type anchor struct {
 	at     time.Time
 	uptime time.Duration
-	off    time.Duration // by which the time was ahead of the reading
+	offset time.Duration // by which the time was ahead of the reading
 }
 
 // New returns a clock that shows the time of its machine until it is adjusted. synchronized reports whether a time
@@ -78,12 +78,12 @@ func (c *Clock) anchorFor(reading time.Time, t attendance.Millis) anchor {
 
 // timeBy returns the time at a reading of the machine's clock.
 func (c *Clock) timeBy(a anchor, reading time.Time) time.Time {
-	return clock.Step(reading, a.off-c.setSince(a, reading))
+	return clock.Step(reading, a.offset-c.jumpSince(a, reading))
 }
 
-// setSince returns by how much the machine's clock was set ahead since an anchor. Sleep does not count, although the
+// jumpSince returns by how much the machine's clock was set ahead since an anchor. Sleep does not count, although the
 // monotonic clock stands still in it.
-func (c *Clock) setSince(a anchor, reading time.Time) time.Duration {
+func (c *Clock) jumpSince(a anchor, reading time.Time) time.Duration {
 	const noise = 100 * time.Millisecond // The two clocks are read one after the other.
 	passed := reading.Round(0).Sub(a.at.Round(0))
 	set := passed - reading.Sub(a.at)
@@ -98,9 +98,9 @@ func (c *Clock) setSince(a anchor, reading time.Time) time.Duration {
 	return set
 }
 
-// unlessSet returns the time of a person, or nil if the machine's clock was set since.
-func (c *Clock) unlessSet(person *anchor, reading time.Time) *anchor {
-	if person == nil || c.setSince(*person, reading).Abs() > time.Second {
+// unlessJumped returns the time of a person, or nil if the machine's clock was set since.
+func (c *Clock) unlessJumped(person *anchor, reading time.Time) *anchor {
+	if person == nil || c.jumpSince(*person, reading).Abs() > time.Second {
 		return nil
 	}
 	return person
@@ -111,9 +111,9 @@ func (c *Clock) change(f func(s *state, reading time.Time, now attendance.Millis
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	s, reading := *c.state.Load(), c.machine.Now()
-	s.anchor = c.anchorAt(reading, s.off-c.setSince(s.anchor, reading))
-	s.person = c.unlessSet(s.person, reading)
-	f(&s, reading, attendance.MillisOf(reading.Add(s.off)))
+	s.anchor = c.anchorAt(reading, s.offset-c.jumpSince(s.anchor, reading))
+	s.person = c.unlessJumped(s.person, reading)
+	f(&s, reading, attendance.MillisOf(reading.Add(s.offset)))
 	c.state.Store(&s)
 }
 
@@ -128,7 +128,7 @@ const personTrust = 24 * time.Hour
 // Reading returns what this node takes the time to be, without the others.
 func (c *Clock) Reading() Reading {
 	reading := c.machine.Now()
-	person := c.unlessSet(c.state.Load().person, reading)
+	person := c.unlessJumped(c.state.Load().person, reading)
 	own := Reading{Time: attendance.MillisOf(reading)}
 	if c.synchronized != nil && c.synchronized() {
 		own.Trust = BySource
@@ -141,7 +141,7 @@ func (c *Clock) Reading() Reading {
 	case own.Trust == BySource:
 		return own
 	}
-	own.Time = attendance.MillisOf(reading.Add(person.off))
+	own.Time = attendance.MillisOf(reading.Add(person.offset))
 	return own
 }
 
@@ -164,8 +164,8 @@ func (c *Clock) Status() Status {
 
 // Step is a start, a step or the first check of the time.
 type Step struct {
-	Shift attendance.Shift   // of the stretch that a step ends, without its last event
-	Next  attendance.Stretch // a check has only Checked
+	Shift attendance.Shift    // of the run that a step ends, without its last event
+	Next  attendance.ClockRun // a check has only Checked
 }
 
 // NextStep returns the oldest step that the leader has yet to store.

@@ -6,6 +6,6 @@
 // The time is the median of the clocks with the greatest [Trust]; a machine's clock must be plausible. If none counts,
 // or they are [Split], the time is in doubt. It runs on from the last stored time, and the leader decides nothing.
 //
-// Each start and each step of more than [Tolerance] begins an [attendance.Stretch], which the leader stores. A step
+// Each start and each step of more than [Tolerance] begins an [attendance.ClockRun], which the leader stores. A step
 // also suggests a shift. A person's time is not stored: it would be wrong after the next start with a flat battery.
 package siteclock

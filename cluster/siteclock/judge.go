@@ -21,7 +21,7 @@ const (
 	hour        = attendance.HourMillis
 	year        = 360 * attendance.DayMillis // a little less than a mistake in the year
 	maxStepBack = 2 * hour                   // a clock may have been so fast
-	youngFor    = 12 * hour                  // so long, a source alone may correct a stretch
+	youngFor    = 12 * hour                  // so long, a source alone may correct a run
 	longGap     = 14 * attendance.DayMillis
 	slack       = attendance.Millis(500) // is ignored, so a healthy node shows its machine's clock
 )
@@ -59,11 +59,11 @@ type View struct {
 	Trust   Trust             // of the clocks that count
 	Agreed  bool              // a majority has confirmed the time, or the one from which it runs on
 	Settles attendance.Millis // until then nothing may expire by this time
-	Stretch
+	CurrentRun
 }
 
-// Stretch is what a node knows about the current [attendance.Stretch].
-type Stretch struct {
+// CurrentRun is what a node knows about the current [attendance.ClockRun].
+type CurrentRun struct {
 	Began   attendance.Millis
 	Floor   attendance.Millis // the last stored time before it
 	First   uint64            // its first event
@@ -108,14 +108,14 @@ func (c *Clock) Judge(e Evidence) {
 		if s.history != e.History {
 			s.history = e.History
 			s.Agreed = s.Agreed && e.History <= 1 // A restore is judged like a start.
-			s.Stretch = Stretch{Began: now, Floor: max(now, e.Stored), First: e.Seq + 1}
+			s.CurrentRun = CurrentRun{Began: now, Floor: max(now, e.Stored), First: e.Seq + 1}
 		}
 		if s.Agreed && !e.Quorum {
 			return
 		}
 
-		earliest, latest := s.plausible(now, e, readings)
-		times, trust := s.counting(readings, now, e.Missing, earliest, latest)
+		earliest, latest := s.plausibleRange(now, e, readings)
+		times, trust := s.countedTimes(readings, now, e.Missing, earliest, latest)
 		if doubt := doubtOf(times, readings, earliest, !s.Agreed && e.Stored != 0); doubt != "" {
 			// A time that was not agreed on, or that a restore has overtaken, continues from the stored one.
 			if !s.Agreed && s.Doubt == "" || now < e.Stored-Tolerance {
@@ -128,15 +128,15 @@ func (c *Clock) Judge(e Evidence) {
 		if s.Agreed {
 			to = min(max(now, to), times[len(times)/2])
 		}
-		s.noteMove(now, to, attendance.Millis(reading.Sub(c.started).Milliseconds()), trust, e)
+		s.recordMove(now, to, attendance.Millis(reading.Sub(c.started).Milliseconds()), trust, e)
 		c.moveTo(s, reading, now, to)
 		s.Doubt, s.Trust = "", trust
 		s.Agreed, s.ahead = e.Quorum, e.Stored-to > e.Skew
 	})
 }
 
-// plausible returns the times that a clock may show without a source or a person.
-func (s *state) plausible(now attendance.Millis, e Evidence, all []Reading) (earliest, latest attendance.Millis) {
+// plausibleRange returns the times that a clock may show without a source or a person.
+func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Reading) (earliest, latest attendance.Millis) {
 	last, gap := e.Stored, MaxGap
 	if e.Trusted {
 		gap = 2 * year
@@ -149,26 +149,26 @@ func (s *state) plausible(now attendance.Millis, e Evidence, all []Reading) (ear
 	case e.Stored == 0:
 		return 0, attendance.MaxMillis
 	case s.Agreed:
-		return min(last-maxStepBack, s.lowest(now)) - Tolerance, max(e.Stored, now) + gap
+		return min(last-maxStepBack, s.earliestTime(now)) - Tolerance, max(e.Stored, now) + gap
 	case slices.ContainsFunc(all, fits): // At a start, a clock that needs no step back is the better one.
 		return last - Tolerance, e.Stored + gap
 	}
 	return last - maxStepBack - Tolerance, e.Stored + gap
 }
 
-// lowest returns the time if the stretch has really begun at its floor. After youngFor that is no longer assumed.
-func (s Stretch) lowest(now attendance.Millis) attendance.Millis {
+// earliestTime returns the time if the run has really begun at its floor. After youngFor that is no longer assumed.
+func (s CurrentRun) earliestTime(now attendance.Millis) attendance.Millis {
 	if now-s.Began >= youngFor {
 		return attendance.MaxMillis
 	}
 	return s.Floor + now - s.Began
 }
 
-// counting returns the times of the clocks that count, ascending, and what vouches for them.
+// countedTimes returns the times of the clocks that count, ascending, and what vouches for them.
 //
 // The loss of a voter or of its source must not move the time. So a missing voter counts as one that shows it, and a
 // time that was vouched for stays while any clock shows it.
-func (s *state) counting(
+func (s *state) countedTimes(
 	readings []Reading, now attendance.Millis, missing int, earliest, latest attendance.Millis,
 ) (times []attendance.Millis, trust Trust) {
 	isKnown := s.Agreed && s.Doubt == ""
@@ -210,31 +210,31 @@ func doubtOf(times []attendance.Millis, all []Reading, earliest attendance.Milli
 func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
 	switch {
 	case (attendance.MillisOf(reading) - to).Abs() <= slack:
-		s.off = 0
+		s.offset = 0
 	case (to - now).Abs() > slack:
 		s.anchor = c.anchorFor(reading, to)
 	}
 }
 
-// noteMove notes what a move of the time means for the stretch and for the stored times. The node has run for uptime.
-func (s *state) noteMove(now, to, uptime attendance.Millis, trust Trust, e Evidence) {
+// recordMove notes what a move of the time means for the run and for the stored times. The node has run for uptime.
+func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evidence) {
 	last, isChecked := now, trust != ByMachine
-	step := Step{Next: attendance.Stretch{Checked: isChecked && !s.Checked}}
+	step := Step{Next: attendance.ClockRun{Checked: isChecked && !s.Checked}}
 	switch by := to - now; {
 	case !s.Agreed:
 		last = cmp.Or(e.Stored, to)
 		began := max(to-uptime, min(to, last))
-		s.Stretch = Stretch{Began: began, Floor: min(last, began), First: e.Seq + 1, MayLag: e.Stored != 0}
-		step.Next = attendance.Stretch{Began: began, After: last, IsStart: true, Checked: isChecked}
+		s.CurrentRun = CurrentRun{Began: began, Floor: min(last, began), First: e.Seq + 1, MayLag: e.Stored != 0}
+		step.Next = attendance.ClockRun{Began: began, After: last, IsStart: true, Checked: isChecked}
 		if e.isLong(e.Gap.Until - e.Gap.From) {
 			s.Settles = e.Gap.Until + SettleFor
 		}
 	case by.Abs() <= Tolerance:
 		s.Began += min(by, 0)
 	default: // The floor carries over, because a clock is often set in two steps: its date, and then its time.
-		step = Step{s.shift(now, by, trust), attendance.Stretch{Began: to, After: now, Checked: isChecked}}
-		floor, mayLag := min(to, e.Stored, s.lowest(now)), by < 0 || s.MayLag && !isChecked
-		s.Stretch = Stretch{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
+		step = Step{s.suggestedShift(now, by, trust), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
+		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
+		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
 	}
 	if step != (Step{}) && e.Quorum && e.Keeps {
 		s.steps = append(s.steps, step)
@@ -251,8 +251,8 @@ func (s *state) noteMove(now, to, uptime attendance.Millis, trust Trust, e Evide
 	}
 }
 
-// shift returns the shift that a step of the time suggests for the stretch.
-func (s *state) shift(now, by attendance.Millis, trust Trust) attendance.Shift {
+// suggestedShift returns the shift that a step of the time suggests for the run.
+func (s *state) suggestedShift(now, by attendance.Millis, trust Trust) attendance.Shift {
 	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
 	shift.From, shift.Until = s.Began, now+1
 	switch {

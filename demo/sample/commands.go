@@ -128,7 +128,7 @@ func (b *builder) assign(a attendance.Assignment) {
 
 // addTodaysSchedules replaces the schedule of the history, for the site and for the early classes.
 func (b *builder) addTodaysSchedules(site, early attendance.Version) {
-	a := attendance.Assignment{Period: site.Since.Onwards()}
+	a := attendance.Assignment{DayRange: site.Since.Onwards()}
 	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Demo", Versions: []attendance.Version{site}})
 	b.assign(a)
 	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Jam ke-0", Versions: []attendance.Version{early}})

@@ -82,7 +82,9 @@ func twoClasses(history int) *School {
 }
 
 // letters applies commands, each at its own time, and returns the letters of the 50 pupils by day.
-func letters(t *testing.T, commands []cluster.Dated, days attendance.Period, now attendance.Millis) map[attendance.Day][]attendance.Code {
+func letters(
+	t *testing.T, commands []cluster.Dated, days attendance.DayRange, now attendance.Millis,
+) map[attendance.Day][]attendance.Code {
 	t.Helper()
 	state, err := store.OpenState(filepath.Join(t.TempDir(), "state.db"), store.Options{NoSync: true, MmapSize: 1 << 26})
 	must(t, err)
@@ -129,7 +131,9 @@ func must(t *testing.T, err error) {
 
 func TestHistoryHasAllLettersAndWorkForTheTeacher(t *testing.T) {
 	now := params.Zone.At(sunday, 10*60)
-	byDay := letters(t, twoClasses(30).Commands(params, now), attendance.Period{Since: sunday - 30, Until: sunday + 1}, now)
+	byDay := letters(
+		t, twoClasses(30).Commands(params, now), attendance.DayRange{Since: sunday - 30, Until: sunday + 1}, now,
+	)
 	count := make(map[attendance.Code]int)
 	for day := sunday - 30; day < sunday; day++ {
 		for _, code := range byDay[day] {

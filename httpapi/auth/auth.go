@@ -157,7 +157,7 @@ func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 
 // SignIn checks a password and starts a session, which it also stores in the browser. login is any identifier that
 // signs in. An unknown one gets the response of a wrong password, in the same time.
-func (a *Authenticator) SignIn(r *web.Request, login, password string) (Session, error) {
+func (a *Authenticator) SignIn(r *web.Request, login, password string) (SignIn, error) {
 	name := attendance.ParseLogin(login)
 	find := func(tx *store.ReadTx) (attendance.User, error) { return tx.Holder(name) }
 	acc, err := a.verify(r, password, func() (account, attempt, error) {
@@ -179,7 +179,7 @@ func (a *Authenticator) SignIn(r *web.Request, login, password string) (Session,
 		return acc, at, nil
 	})
 	if err != nil {
-		return Session{}, err
+		return SignIn{}, err
 	}
 	return a.startSession(r, acc)
 }

@@ -33,28 +33,28 @@ var errWrongCurrent = problem.New(problem.CodeWrongPassword, "Nothing was change
 
 // SetPassword changes a password and ends all sessions of the user. For the caller's own
 // password it returns a new session, or a zero one if this node cannot create it yet.
-func (a *Authenticator) SetPassword(r *Request, key string, change people.PasswordChange) (Session, error) {
+func (a *Authenticator) SetPassword(r *Request, key string, change people.PasswordChange) (SignIn, error) {
 	if change.Current != nil {
 		if err := a.confirm(r, change.User, *change.Current); err != nil {
-			return Session{}, err
+			return SignIn{}, err
 		}
 	}
 	if err := a.checkOwnChange(r, change); err != nil {
-		return Session{}, err
+		return SignIn{}, err
 	}
 	hash, err := a.Hash(r.Context(), change.Password)
 	if err != nil {
-		return Session{}, err
+		return SignIn{}, err
 	}
 	result, err := people.SetPassword(r.Context(), r.Caller, key, change.User, hash)
 	if err != nil || change.User != r.User.ID {
-		return Session{}, err
+		return SignIn{}, err
 	}
 	s, err := a.renew(r, change.Password, result)
 	if err != nil {
 		a.Log.Warn("password was set without a new session", "request", r.ID, "error", err)
 		DropCookie(r.Request)
-		return Session{}, nil
+		return SignIn{}, nil
 	}
 	return s, nil
 }
@@ -106,7 +106,7 @@ func (a *Authenticator) confirm(r *Request, id uint64, text string) error {
 
 // renew starts a session of the epoch that a change of password began. A later change that
 // ends the sessions ends this one too.
-func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (Session, error) {
+func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (SignIn, error) {
 	ctx, cancel := context.WithTimeout(r.Context(), a.Budget)
 	defer cancel()
 	how := cluster.Read{MinIndex: result.Index}
@@ -124,7 +124,7 @@ func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (S
 		return user, err
 	})
 	if err != nil {
-		return Session{}, err
+		return SignIn{}, err
 	}
 	return a.startSession(r.Request, acc)
 }

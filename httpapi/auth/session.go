@@ -105,8 +105,8 @@ func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
 	return err
 }
 
-// Session is a new session.
-type Session struct {
+// SignIn is a new session.
+type SignIn struct {
 	Token   string
 	User    attendance.User
 	Expires attendance.Millis
@@ -115,17 +115,17 @@ type Session struct {
 }
 
 // startSession returns a new session, and stores it in the browser.
-func (a *Authenticator) startSession(r *web.Request, acc account) (Session, error) {
+func (a *Authenticator) startSession(r *web.Request, acc account) (SignIn, error) {
 	id, err := access.NewSessionID(a.Rand, access.Marks{IsGuessable: acc.guessable, FromOutside: r.IsOutside})
 	if err != nil {
-		return Session{}, err
+		return SignIn{}, err
 	}
 	now := a.Clock.Now()
 	c := access.Claims{
 		User: acc.user.ID, Epoch: acc.user.SessionEpoch, Global: acc.global, Issued: attendance.MillisOf(now),
 		Expires: attendance.MillisOf(now.Add(access.SessionLife(acc.user))), ID: id,
 	}
-	s := Session{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
+	s := SignIn{Token: c.Sign(acc.secret.Value), User: acc.user, Expires: c.Expires}
 	s.MustChangePassword = acc.temporary || acc.guessable
 	setCookie(r, cookieName, s.Token, "/", access.SessionLife(acc.user))
 	setCookie(r, browserCookie, c.Sign(browserKey(acc.secret)), "/", maxCookieLife)

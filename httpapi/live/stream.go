@@ -275,7 +275,7 @@ func (s source) Events(ctx context.Context, after uint64, limit int, f func(stre
 
 // owner returns the person who may see an event: the one who checked in, or whom a personal fact is about.
 // Only administrators see all other events. days are those that the event is about.
-func owner(e attendance.Event) (user uint64, days attendance.Period) {
+func owner(e attendance.Event) (user uint64, days attendance.DayRange) {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		return d.UserID, d.Day.Only()

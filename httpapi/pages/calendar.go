@@ -65,7 +65,9 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 }
 
 // listSpecialDays adds all entries of the calendar to a month.
-func listSpecialDays(tx *access.Scope, site *attendance.Facts, month attendance.Period, d *ui.SchoolMonth) error {
+func listSpecialDays(
+	tx *access.Scope, site *attendance.JudgeInput, month attendance.DayRange, d *ui.SchoolMonth,
+) error {
 	groups, errGroups := tx.AllGroups()
 	archived, errArchived := tx.ArchivedGroups()
 	if err := errors.Join(errGroups, errArchived); err != nil {

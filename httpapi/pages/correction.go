@@ -75,7 +75,7 @@ func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm)
 
 // fixForm returns the form of a session with its standing correction.
 func (p personDay) fixForm(session uint8) ui.FixForm {
-	standing := p.facts.Standing(p.day, session)
+	standing := p.facts.Corrections(p.day, session)
 	form := ui.FixForm{Session: session, Inputs: ui.Inputs{Values: make(url.Values)}}
 	show := func(field, value string) {
 		form.Values.Set(field, value)

@@ -88,7 +88,7 @@ func (s *Site) openLink(r *request, in *form, d *ui.FamilyEntry) (next, error) {
 // readChildren runs f with the child of each of some guardians, and describes the state in l. days returns the days
 // that f needs. f may run twice for a child.
 func (s *Site) readChildren(
-	r *request, guardians []*access.Caller, days func(today attendance.Day) attendance.Period, l *ui.FamilyLive,
+	r *request, guardians []*access.Caller, days func(today attendance.Day) attendance.DayRange, l *ui.FamilyLive,
 	f func(i int, tx *access.Scope, child link.Child) error,
 ) error {
 	if err := r.query.Done(); err != nil {
@@ -207,15 +207,15 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	}
 
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
-	d.Month = drawMonth(tx, child.Verdict, attendance.Periods{child.Days}, day, href, false)
+	d.Month = drawMonth(tx, child.Verdict, attendance.DaySet{child.Days}, day, href, false)
 	semester := recap.Semester(today)
-	totals := child.Totals(attendance.Period{Since: semester.Since, Until: today + 1})
+	totals := child.Totals(attendance.DayRange{Since: semester.Since, Until: today + 1})
 	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
 	d.Standings = standingsOf(totals, limits)
 	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(totals[attendance.Unknown])}
 
 	// A lesson that is skipped on Monday shows from Tuesday on, so that the school has the day to add a permit.
-	ended := attendance.Period{Since: semester.Since, Until: min(today, child.Session.Day)}
+	ended := attendance.DayRange{Since: semester.Since, Until: min(today, child.Session.Day)}
 	d.Skipped, err = readSkipped(tx, tx.Viewer.ID, ended)
 	return err
 }

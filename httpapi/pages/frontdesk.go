@@ -173,7 +173,7 @@ func (b rows) foundRow(m register.Member) (ui.Pupil, error) {
 }
 
 // readTodaysHours reads the sessions of the site. It returns the running session as a form.
-func readTodaysHours(tx *access.Scope, site attendance.Facts, d *ui.DeskBoard) url.Values {
+func readTodaysHours(tx *access.Scope, site attendance.JudgeInput, d *ui.DeskBoard) url.Values {
 	running := site.Running(tx.Now())
 	day := running.Day
 	d.IsOff = len(site.Sessions(day)) == 0

@@ -296,7 +296,7 @@ func joinFromDay(r *request, in *form, group uint64, users []uint64) (next, erro
 		return nil, err
 	}
 
-	b := attendance.Join{GroupID: group, Users: users, AsTeachers: as == people.TeacherRole, Period: since.Onwards()}
+	b := attendance.Join{GroupID: group, Users: users, AsTeachers: as == people.TeacherRole, DayRange: since.Onwards()}
 	return done(groupPath(group), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
 }
 

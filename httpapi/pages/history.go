@@ -42,7 +42,7 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 
 // drawMonth is readMonth with the verdicts and the visible days of the person.
 func drawMonth(
-	tx *access.Scope, verdict func(attendance.Day) attendance.Verdict, visible attendance.Periods,
+	tx *access.Scope, verdict func(attendance.Day) attendance.Verdict, visible attendance.DaySet,
 	current attendance.Day, link func(attendance.Day) string, linkDays bool,
 ) *ui.Month {
 	days := current.Month()

@@ -41,14 +41,14 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	if unsent := r.HTTP.URL.Query().Get("unsent"); unsent != "" && unsent != "0" {
 		s.Devices.NoteBacklog(r.Device.ID, tx.Now())
 	}
-	days := attendance.Period{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
+	days := attendance.DayRange{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
 	f, err := tx.SiteFacts(days)
 	if err != nil {
 		return nil, err
 	}
-	f.Groups = make(map[uint64]attendance.Periods)
+	f.Groups = make(map[uint64]attendance.DaySet)
 	for _, group := range tx.OwnGroups() { // the kiosk of a group follows its schedule
-		f.Groups[group] = attendance.Periods{days}
+		f.Groups[group] = attendance.DaySet{days}
 	}
 	barcodes, err := people.AdmitsBarcodes(tx.ReadTx)
 	if err != nil {
@@ -60,7 +60,7 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 }
 
 // classesWithHours returns the classes of a kiosk that have pupils and a schedule of their own.
-func classesWithHours(tx *access.Scope, site attendance.Facts) (classes []uint64, err error) {
+func classesWithHours(tx *access.Scope, site attendance.JudgeInput) (classes []uint64, err error) {
 	assigned := make(map[uint64]bool)
 	for _, fact := range site.Entered {
 		if a, ok := fact.Content.(attendance.Assignment); ok {

@@ -80,7 +80,7 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 // lateDaysUntil returns the late days in a user's month as its calendar counts them, up to a day. It returns 0 if the
 // caller may not see all those days, or if the count has half a day.
 func lateDaysUntil(tx *access.Scope, user uint64, day attendance.Day) (int, error) {
-	days := attendance.Period{Since: day.Month().Since, Until: day + 1}
+	days := attendance.DayRange{Since: day.Month().Since, Until: day + 1}
 	visible, err := tx.ToView(days).DaysOf(user)
 	if err != nil {
 		return 0, err

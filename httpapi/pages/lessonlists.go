@@ -34,7 +34,7 @@ func pupilLessons(tx *access.Scope, all []lessons.Marked) (rows []ui.PupilLesson
 
 // readSkipped returns the lessons that a pupil has skipped on some days, the latest first. It returns none while
 // lessons are off.
-func readSkipped(tx *access.Scope, user uint64, days attendance.Period) ([]ui.PupilLesson, error) {
+func readSkipped(tx *access.Scope, user uint64, days attendance.DayRange) ([]ui.PupilLesson, error) {
 	if !tx.HasLessons() || days.IsEmpty() {
 		return nil, nil
 	}
@@ -82,7 +82,7 @@ func readTruants(tx *access.Scope) (rows []ui.Truant, _ error) {
 	if !tx.HasLessons() {
 		return nil, nil
 	}
-	truants, err := lessons.Truants(tx, attendance.Period{Since: tx.Today() - 6, Until: tx.Today() + 1})
+	truants, err := lessons.Truants(tx, attendance.DayRange{Since: tx.Today() - 6, Until: tx.Today() + 1})
 	if err != nil {
 		return nil, err
 	}

@@ -31,11 +31,11 @@ func (s *Site) monthEndRoutes() []auth.Route {
 	}
 }
 
-func monthEndOf(month attendance.Period) string {
+func monthEndOf(month attendance.DayRange) string {
 	return monthEndPath + "/" + month.Since.Time().Format(attendance.MonthLayout)
 }
 
-func pathMonth(r *request) (attendance.Period, error) {
+func pathMonth(r *request) (attendance.DayRange, error) {
 	month, ok := attendance.ParseMonth(r.Var("month"))
 	if !ok {
 		return month, problem.NotFound("A month is named like 2026-11.")
@@ -43,7 +43,7 @@ func pathMonth(r *request) (attendance.Period, error) {
 	return month, nil
 }
 
-func lastMonth(tx *access.Scope) attendance.Period { return (tx.Today().Month().Since - 1).Month() }
+func lastMonth(tx *access.Scope) attendance.DayRange { return (tx.Today().Month().Since - 1).Month() }
 
 // readMonthCard returns the card of a first page, or nil unless the last month waits for the caller to close it.
 func readMonthCard(tx *access.Scope) (*ui.MonthCard, error) {
@@ -194,7 +194,7 @@ func readOpenThings(tx *access.Scope, open monthend.Open, lang ui.Lang, d *ui.Mo
 }
 
 // readMonthQuestions reads the days of the month on which no class was taken. They may be holidays.
-func (s *Site) readMonthQuestions(r *request, tx *access.Scope, month attendance.Period, d *ui.MonthEnd) error {
+func (s *Site) readMonthQuestions(r *request, tx *access.Scope, month attendance.DayRange, d *ui.MonthEnd) error {
 	school, err := s.Untaken.School(tx)
 	if err != nil {
 		return err
@@ -244,7 +244,7 @@ func closeAll(r *request, in *form, d *ui.MonthEnd) (next, error) {
 }
 
 // readPapers returns the papers of the month in the path, or none if they are too many.
-func readPapers(r *request, tx *access.Scope) (month attendance.Period, p monthend.Papers, err error) {
+func readPapers(r *request, tx *access.Scope) (month attendance.DayRange, p monthend.Papers, err error) {
 	if month, err = pathMonth(r); err != nil {
 		return month, p, err
 	}
@@ -263,7 +263,7 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	if err := r.query.Done(); err != nil {
 		return err
 	}
-	var month attendance.Period
+	var month attendance.DayRange
 	var p monthend.Papers
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		d.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))

@@ -58,7 +58,7 @@ func sendKeptClasses(r *auth.Request) error {
 	var kept keptClassesJSON
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		kept = keptClassesJSON{User: fmt.Sprint(tx.Viewer.ID), Now: tx.Now(), IsFirst: !settings.Gate.IsOn(tx.ReadTx)}
-		plan, err := register.PlanRolls(tx, attendance.Period{Since: tx.Today(), Until: tx.Today() + keptDays})
+		plan, err := register.PlanRolls(tx, attendance.DayRange{Since: tx.Today(), Until: tx.Today() + keptDays})
 		if err != nil {
 			return err
 		}

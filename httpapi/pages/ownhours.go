@@ -251,7 +251,7 @@ func applyOwnHours(r *request, in *form, owner facts.Owner) error {
 }
 
 // readHoursDays reads the fields since and through. Without a last day the period has no end.
-func readHoursDays(in *form) (attendance.Period, error) {
+func readHoursDays(in *form) (attendance.DayRange, error) {
 	since, err := readDay(in.values, "since")
 	if err != nil || in.text("through") == "" {
 		return since.Onwards(), err
@@ -260,5 +260,5 @@ func readHoursDays(in *form) (attendance.Period, error) {
 	if err == nil && last < since {
 		err = invalid.New("through", invalid.OutOfRange)
 	}
-	return attendance.Period{Since: since, Until: last + 1}, err
+	return attendance.DayRange{Since: since, Until: last + 1}, err
 }

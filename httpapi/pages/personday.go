@@ -48,7 +48,7 @@ type personDay struct {
 	day   attendance.Day
 	class string
 	marks []attendance.Mark
-	facts attendance.Facts
+	facts attendance.JudgeInput
 }
 
 func pathDay(r *request) (user uint64, day attendance.Day, err error) {
@@ -84,7 +84,7 @@ func openDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error
 }
 
 // classOn returns the names of a person's classes on a day.
-func classOn(tx *access.Scope, f attendance.Facts, day attendance.Day) (string, error) {
+func classOn(tx *access.Scope, f attendance.JudgeInput, day attendance.Day) (string, error) {
 	var names []string
 	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
 		g, err := tx.AnyGroup(id)

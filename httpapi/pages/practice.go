@@ -74,7 +74,7 @@ func mayPractise(tx *access.Scope, class uint64) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	if charge.Periods.Overlaps(tx.Today().Onwards()) {
+	if charge.Days.Overlaps(tx.Today().Onwards()) {
 		return true, nil
 	}
 	return tx.MayTakeRoll(class, tx.Today())

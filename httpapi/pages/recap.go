@@ -151,7 +151,7 @@ func indexOf(sel recap.Selection, all bool) string {
 
 // linkPeriods links the other views and the adjacent months.
 func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
-	link := func(view recap.View, days attendance.Period) string {
+	link := func(view recap.View, days attendance.DayRange) string {
 		return recapOf(recap.Selection{GroupID: sel.GroupID, Days: days, View: view})
 	}
 	month, semester := min(max(today, sel.Days.Since), sel.Days.Until-1).Month(), sel.Days

@@ -49,7 +49,7 @@ func riskTabs(current string, params ...string) ui.Tabs {
 }
 
 // datesOf returns the pairs of parameters that select some days, and some more.
-func datesOf(days attendance.Period, more ...string) []string {
+func datesOf(days attendance.DayRange, more ...string) []string {
 	return append(more, "from", days.Since.String(), "to", (days.Until - 1).String())
 }
 

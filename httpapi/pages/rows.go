@@ -168,7 +168,7 @@ func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, err
 }
 
 // uiNotes returns a person's notes that have a day of a period, the latest first.
-func uiNotes(tx *access.Scope, user uint64, days attendance.Period, back string) (notes []ui.Note, err error) {
+func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back string) (notes []ui.Note, err error) {
 	all, err := tx.FactsAbout(user, days)
 	if err != nil {
 		return nil, err

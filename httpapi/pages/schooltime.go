@@ -78,7 +78,7 @@ func readSchoolTime(r *request, d *ui.SchoolTime) error {
 	})
 }
 
-func schoolHours(site *attendance.Facts, today attendance.Day) ui.SchoolHours {
+func schoolHours(site *attendance.JudgeInput, today attendance.Day) ui.SchoolHours {
 	terms := facts.Terms(site, today)
 	usual := terms[0].UsualDay()
 	var open, others attendance.Week
@@ -137,7 +137,7 @@ func monthParam(day attendance.Day) string {
 	return day.Time().Format(attendance.MonthLayout)
 }
 
-func drawDays(site *attendance.Facts, month attendance.Period, today attendance.Day) ui.SchoolMonth {
+func drawDays(site *attendance.JudgeInput, month attendance.DayRange, today attendance.Day) ui.SchoolMonth {
 	m := ui.SchoolMonth{First: month.Since.Time(), Previous: monthParam(month.Since - 1), Next: monthParam(month.Until)}
 	for day := month.Since; day < month.Until; day++ {
 		if day == month.Since || day.Weekday() == 0 {

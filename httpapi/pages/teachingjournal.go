@@ -143,7 +143,7 @@ func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs [
 
 // linkJournal links the adjacent periods, the semester, and the page above.
 func linkJournal(sel teaching.Selection, d *ui.TeachingJournal) {
-	during := func(days attendance.Period) string {
+	during := func(days attendance.DayRange) string {
 		other := sel
 		other.Days = days
 		return address(teachingJournalPath, journalParams(other)...)
@@ -165,7 +165,7 @@ func linkJournal(sel teaching.Selection, d *ui.TeachingJournal) {
 	}
 }
 
-func readJournalIndex(tx *access.Scope, days attendance.Period, d *ui.TeachingJournal) error {
+func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.TeachingJournal) error {
 	link := func(l teaching.Listed, to lessons.List) ui.JournalLink {
 		return ui.JournalLink{Link: ui.Link{Name: l.Name, Href: journalOf(to)}, Lessons: l.Lessons, Held: l.Held}
 	}

@@ -104,7 +104,7 @@ func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err err
 		if !settings.StaffAttendance.IsOn(tx.ReadTx) {
 			return nil
 		}
-		days := attendance.Period{Since: tx.Today() - attendance.NoteDaysBack, Until: tx.Today()}
+		days := attendance.DayRange{Since: tx.Today() - attendance.NoteDaysBack, Until: tx.Today()}
 		departments, err := timesheet.Departments(tx, days)
 		if err != nil || len(departments) == 0 {
 			return err

@@ -11,7 +11,7 @@ import (
 )
 
 // readHoursOfDay returns all that decides the hours of the site's running day besides its week.
-func readHoursOfDay(tx *access.Scope, site attendance.Facts) (d ui.HoursOfDay, err error) {
+func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfDay, err error) {
 	day := site.Running(tx.Now()).Day
 	if !tx.ToView(day.Only()).Everyone() {
 		day = tx.Today()

@@ -69,7 +69,7 @@ const announceStart, announceEnd attendance.Minute = 90, 15
 
 // wallSession returns the session that the wall announces: that of the most pupils among those that it is time for.
 // Without one, it returns any session of the groups, or else that of the site.
-func wallSession(rolls []register.Roll, site attendance.Facts, now attendance.Millis) attendance.DatedSession {
+func wallSession(rolls []register.Roll, site attendance.JudgeInput, now attendance.Millis) attendance.DatedSession {
 	best := site.Running(now)
 	pupils := make(map[attendance.DatedSession]int)
 	for _, roll := range rolls {

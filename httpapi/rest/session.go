@@ -19,7 +19,7 @@ type sessionJSON struct {
 	MustChangePassword bool `json:"must_change_password,omitempty"`
 }
 
-func jsonSession(s auth.Session) sessionJSON {
+func jsonSession(s auth.SignIn) sessionJSON {
 	return sessionJSON{s.Token, web.Time(s.Expires), jsonUser(s.User), s.MustChangePassword}
 }
 
@@ -42,7 +42,7 @@ func (a *API) postSession(r *auth.Request) error {
 }
 
 func (a *API) getSession(r *auth.Request) error {
-	s := auth.Session{User: r.User, Expires: r.Expires, MustChangePassword: r.MustChangePassword()}
+	s := auth.SignIn{User: r.User, Expires: r.Expires, MustChangePassword: r.MustChangePassword()}
 	return r.SendJSON(http.StatusOK, jsonSession(s))
 }
 

@@ -65,7 +65,7 @@ type Audience struct {
 	// without groups.
 	People map[uint64]struct{}
 	// Days are those of present and former members that the user may see.
-	Days  map[uint64]attendance.Periods
+	Days  map[uint64]attendance.DaySet
 	Epoch string // history that the rights were read from
 	AsOf  uint64 // newest event that they reflect
 }
@@ -90,7 +90,7 @@ func (a *Audience) Sees(user uint64) bool {
 }
 
 // seesOn is Sees for an event about some days. An event without days is about the person.
-func (a *Audience) seesOn(user uint64, days attendance.Period) bool {
+func (a *Audience) seesOn(user uint64, days attendance.DayRange) bool {
 	if days.IsEmpty() || a.All || user == a.Self {
 		return a.Sees(user)
 	}

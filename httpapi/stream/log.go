@@ -37,7 +37,7 @@ type chunk struct {
 type entry struct {
 	end  int    // of its frame in data
 	user uint64 // see Event.User
-	days attendance.Period
+	days attendance.DayRange
 	at   time.Duration // when it was applied; see Hub.now
 }
 

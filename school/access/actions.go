@@ -13,14 +13,16 @@ import (
 // days with it.
 //
 // On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
-func (s *Scope) ToView(days attendance.Period) *Scope { return s.with(s.granted(view, days)) }
+func (s *Scope) ToView(days attendance.DayRange) *Scope { return s.with(s.granted(view, days)) }
 
 // ToSeeRecaps is ToView for a recap, which a stand-in lacks.
-func (s *Scope) ToSeeRecaps(days attendance.Period) *Scope { return s.with(s.granted(seeRecaps, days)) }
+func (s *Scope) ToSeeRecaps(days attendance.DayRange) *Scope {
+	return s.with(s.granted(seeRecaps, days))
+}
 
 // ToSeeNumbers returns the scope for showing NIS and NISN, with which pupils sign in. It drops what ToView has added to
 // s, so the front desk keeps only its own groups.
-func (s *Scope) ToSeeNumbers(days attendance.Period) *Scope {
+func (s *Scope) ToSeeNumbers(days attendance.DayRange) *Scope {
 	numbers := *s
 	numbers.grant = s.granted(seeNumbers, days)
 	return &numbers
@@ -30,7 +32,7 @@ func (s *Scope) ToSeeNumbers(days attendance.Period) *Scope {
 func (s *Scope) ToOverseeStaff() *Scope { return s.with(s.granted(overseeStaff, attendance.Always())) }
 
 // ToChange returns the scope for a change that affects only these days. It leaves nights to ToChangeFor.
-func (s *Scope) ToChange(days attendance.Period) *Scope {
+func (s *Scope) ToChange(days attendance.DayRange) *Scope {
 	g := s.granted(change, days)
 	return s.with(grant{always: g.always, covered: g.covered})
 }
@@ -40,7 +42,7 @@ func (s *Scope) ToChange(days attendance.Period) *Scope {
 //
 // On Tuesday at 00:30, the front desk corrects Monday for a pupil who has school from Monday 22:00 to 06:00. The same
 // correction for a pupil of a day class is refused.
-func (s *Scope) ToChangeFor(days attendance.Period, users ...uint64) (*Scope, error) {
+func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, error) {
 	g, err := s.resolveNight(s.granted(change, days), users...)
 	return s.with(g), err
 }
@@ -112,7 +114,7 @@ func (s *Scope) mayAlways(what action) bool {
 }
 
 // SetsHours reports whether the caller may set the hours of the site on some days.
-func (s *Scope) SetsHours(days attendance.Period) (bool, error) {
+func (s *Scope) SetsHours(days attendance.DayRange) (bool, error) {
 	s.MarkChecked()
 	g, err := s.resolveNight(s.granted(setHours, days), 0)
 	if err != nil {
@@ -132,7 +134,7 @@ func (s *Scope) NeedNow(user uint64) error {
 }
 
 // granted returns whom the caller reaches for an action on some days.
-func (s *Scope) granted(what action, days attendance.Period) grant {
+func (s *Scope) granted(what action, days attendance.DayRange) grant {
 	return s.standings.grant(what, days, s.duties)
 }
 

@@ -147,8 +147,8 @@ func (c *Caller) Principal() attendance.Principal {
 }
 
 // Session returns the session of a person.
-func (c *Caller) Session() activity.Session {
-	return activity.Session{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
+func (c *Caller) Session() activity.SignIn {
+	return activity.SignIn{User: c.User.ID, ID: c.claims.ID, Issued: c.claims.Issued}
 }
 
 // IsSelf reports whether the caller is a person, whom every reach includes.

@@ -15,12 +15,12 @@ var errOtherDay = problem.Forbidden("Teachers see and act for the days that a pe
 // taughtPeriod is a period in which a teacher was or is in charge of a group.
 type taughtPeriod struct {
 	group uint64
-	attendance.Period
+	attendance.DayRange
 }
 
 // withEarlierDays returns the period, extended back to the 1 July on which its school year began.
-func (t taughtPeriod) withEarlierDays() attendance.Period {
-	return attendance.Period{Since: t.Since.FirstOfSchoolYear(), Until: t.Until}
+func (t taughtPeriod) withEarlierDays() attendance.DayRange {
+	return attendance.DayRange{Since: t.Since.FirstOfSchoolYear(), Until: t.Until}
 }
 
 // readTaught returns the past and present periods of a teacher. A present period has no end, even if its end is
@@ -37,7 +37,7 @@ func (s *Scope) readTaught() ([]taughtPeriod, error) {
 	today, dated := s.Day()
 	s.taught = []taughtPeriod{}
 	for _, m := range all {
-		for _, p := range m.Periods {
+		for _, p := range m.Days {
 			switch {
 			case m.Part != store.Responsible:
 			case p.Has(today) || !dated:
@@ -58,19 +58,19 @@ func (s *Scope) readTaught() ([]taughtPeriod, error) {
 //   - A teacher takes over 7A on Wednesday. The former teacher keeps the days up to Tuesday. The new teacher gets all
 //     days in 7A since 1 July, but only of the pupils who are still in 7A on Wednesday.
 //   - The days on which a person was in no group belong to the person's present teachers.
-func (s *Scope) DaysOf(user uint64) (attendance.Periods, error) {
+func (s *Scope) DaysOf(user uint64) (attendance.DaySet, error) {
 	return s.daysOf(user, attendance.Always())
 }
 
 // daysOf is DaysOf that reads only the person's groups during p. The result is valid only within p. It may lack the
 // earlier days that a teacher gets by taking over a class after p.
-func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Periods, err error) {
+func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DaySet, err error) {
 	s.MarkChecked()
 	if s, err = s.forPeople(user); err != nil {
 		return nil, err
 	}
 	if s.sees(s.grant.always, user) {
-		return attendance.Periods{attendance.Always()}, nil
+		return attendance.DaySet{attendance.Always()}, nil
 	}
 	if s.grant.inGroup == 0 {
 		return nil, nil
@@ -87,7 +87,7 @@ func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Period
 
 	// A present teacher gets the days in no group.
 	if s.sees(s.grant.inGroup, user) {
-		days = attendance.Periods{attendance.Always()}
+		days = attendance.DaySet{attendance.Always()}
 	}
 	for _, periods := range memberships {
 		for _, asMember := range periods {
@@ -97,7 +97,7 @@ func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Period
 
 	for _, t := range taught {
 		for _, asMember := range memberships[t.group] {
-			if !asMember.Within(t.Period).IsEmpty() {
+			if !asMember.Within(t.DayRange).IsEmpty() {
 				days = days.With(asMember.Within(t.withEarlierDays()))
 			}
 		}
@@ -111,13 +111,13 @@ func (s *Scope) daysOf(user uint64, p attendance.Period) (days attendance.Period
 }
 
 // NeedSome returns a problem unless the caller may see a person on some day of a period.
-func (s *Scope) NeedSome(user uint64, p attendance.Period) error {
-	return s.needDays(user, p, func(days attendance.Periods) bool { return days.Overlaps(p) })
+func (s *Scope) NeedSome(user uint64, p attendance.DayRange) error {
+	return s.needDays(user, p, func(days attendance.DaySet) bool { return days.Overlaps(p) })
 }
 
 // NeedAll returns a problem unless the caller may see a person on all days of a period.
-func (s *Scope) NeedAll(user uint64, p attendance.Period) error {
-	return s.needDays(user, p, func(days attendance.Periods) bool {
+func (s *Scope) NeedAll(user uint64, p attendance.DayRange) error {
+	return s.needDays(user, p, func(days attendance.DaySet) bool {
 		found, _ := days.Find(p)
 		return found.Within(p) == p
 	})
@@ -125,8 +125,8 @@ func (s *Scope) NeedAll(user uint64, p attendance.Period) error {
 
 // needDays returns a problem unless the days that the caller may see are enough. It first reads only the groups during
 // p, which is cheap and usually enough. Before it refuses, it reads the person's groups of all years.
-func (s *Scope) needDays(user uint64, p attendance.Period, enough func(attendance.Periods) bool) error {
-	for _, read := range []attendance.Period{p, attendance.Always()} {
+func (s *Scope) needDays(user uint64, p attendance.DayRange, enough func(attendance.DaySet) bool) error {
+	for _, read := range []attendance.DayRange{p, attendance.Always()} {
 		if days, err := s.daysOf(user, read); err != nil || enough(days) {
 			return err
 		}
@@ -136,7 +136,7 @@ func (s *Scope) needDays(user uint64, p attendance.Period, enough func(attendanc
 
 // OwnGroupsDuring is OwnGroups with the former groups of which the caller may see days in a period. A scope with all
 // pupils also has all classes of the period.
-func (s *Scope) OwnGroupsDuring(p attendance.Period) ([]uint64, error) {
+func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 	taught, err := s.readTaught()
 	if err != nil {
 		return nil, err
@@ -169,7 +169,7 @@ func (s *Scope) OwnGroupsDuring(p attendance.Period) ([]uint64, error) {
 //
 // One member in a running night opens the group. On Tuesday at 00:30, the front desk gets Monday of a class in which a
 // pupil has school from Monday 22:00 to 06:00, and is refused Monday of the other classes.
-func (s *Scope) NeedGroupDuring(group uint64, p attendance.Period) error {
+func (s *Scope) NeedGroupDuring(group uint64, p attendance.DayRange) error {
 	if s.grant.needsNight() {
 		members, err := s.MembersDuring(group, p)
 		if err != nil {
@@ -207,7 +207,7 @@ func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
 
 // TaughtDuring returns the people who are in OwnGroupsDuring now or in a period, by id. The caller may see no day of
 // some of them. It returns nil unless the Reach is Group.
-func (s *Scope) TaughtDuring(p attendance.Period) (people []uint64, _ error) {
+func (s *Scope) TaughtDuring(p attendance.DayRange) (people []uint64, _ error) {
 	groups, err := s.OwnGroupsDuring(p)
 	if err != nil || s.reach() != Group {
 		return nil, err
@@ -225,18 +225,18 @@ func (s *Scope) TaughtDuring(p attendance.Period) (people []uint64, _ error) {
 
 // DaysDuring returns DaysOf for those of TaughtDuring of whom the caller may see a day in the period. It returns nil
 // unless the Reach is Group.
-func (s *Scope) DaysDuring(p attendance.Period) (map[uint64]attendance.Periods, error) {
+func (s *Scope) DaysDuring(p attendance.DayRange) (map[uint64]attendance.DaySet, error) {
 	people, err := s.TaughtDuring(p)
 	if err != nil || s.reach() != Group {
 		return nil, err
 	}
 
-	all := make(map[uint64]attendance.Periods)
+	all := make(map[uint64]attendance.DaySet)
 	for _, id := range people {
 		if all[id], err = s.DaysOf(id); err != nil {
 			return nil, err
 		}
 	}
-	maps.DeleteFunc(all, func(_ uint64, days attendance.Periods) bool { return !days.Overlaps(p) })
+	maps.DeleteFunc(all, func(_ uint64, days attendance.DaySet) bool { return !days.Overlaps(p) })
 	return all, nil
 }

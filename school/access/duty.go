@@ -149,7 +149,7 @@ func (d Duties) atDesk(day attendance.Day) bool { return slices.Contains(d.deskD
 
 // isPresent reports whether the days are a single day: today, or the day of a running night. A night keeps running
 // while it takes departures. Monday's night from 22:00 to 06:00 makes Monday present until Tuesday 10:00.
-func (d Duties) isPresent(days attendance.Period) bool {
+func (d Duties) isPresent(days attendance.DayRange) bool {
 	return days == days.Since.Only() && (days.Since == d.today || d.nights.Has(days.Since))
 }
 
@@ -196,7 +196,7 @@ func (s *Scope) IsRunning(day attendance.Day, users ...uint64) (bool, error) {
 //
 // On Tuesday at 00:30, a note from Monday to Friday narrows to Tuesday. A note from Friday to Monday narrows to Monday,
 // if Monday's night is running.
-func (s *Scope) Narrow(days attendance.Period) attendance.Period {
+func (s *Scope) Narrow(days attendance.DayRange) attendance.DayRange {
 	today := s.duties.today
 	for _, day := range []attendance.Day{today, today - 1, today + 1} {
 		if days.Has(day) && s.duties.isPresent(day.Only()) {

@@ -93,7 +93,7 @@ func (s *Scope) replacesTeachingHead(l attendance.Lesson) (bool, error) {
 
 // HasTaught reports whether a teacher has a lesson in a group, on a day or within LessonLookBack before it.
 func (s *Scope) HasTaught(teacher, group uint64, day attendance.Day) (bool, error) {
-	days := attendance.Period{Since: day - LessonLookBack, Until: day + 1}
+	days := attendance.DayRange{Since: day - LessonLookBack, Until: day + 1}
 	isOfTeacher := func(slot attendance.Slot) bool { return slot.TeacherID == teacher }
 	for _, err := range s.LessonsOf([]uint64{group}, days, isOfTeacher) {
 		return err == nil, err

@@ -179,7 +179,7 @@ type grant struct {
 
 	// covered are the days for which the grant reaches the coveredClasses; empty for none. It reaches the class of each
 	// duty that has all of these days.
-	covered attendance.Period
+	covered attendance.DayRange
 }
 
 // all returns whom the grant reaches under any condition.
@@ -189,7 +189,7 @@ func (g grant) all() whom { return g.always | g.inGroup | g.atNight }
 func (g grant) needsNight() bool { return g.atNight&^g.always != 0 }
 
 // grant returns the sum of the rights that allow all of an action on all of some days.
-func (held standings) grant(what action, days attendance.Period, duties Duties) (g grant) {
+func (held standings) grant(what action, days attendance.DayRange, duties Duties) (g grant) {
 	for who, applies := range held {
 		if !applies {
 			continue

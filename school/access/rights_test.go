@@ -126,7 +126,7 @@ func TestDutyBeginsWhenItsSessionOpens(t *testing.T) {
 
 func TestFrontDeskSeesSingleDays(t *testing.T) {
 	s := newSchool(t)
-	week := attendance.Period{Since: monday, Until: friday + 1}
+	week := attendance.DayRange{Since: monday, Until: friday + 1}
 	s.At(monday, "09:00")
 	s.read(user(mondaysDesk), func(desk *Scope) {
 		if !desk.ToView(monday.Only()).Everyone() || desk.ToView(week).Everyone() || desk.ToChange(week).Everyone() {
@@ -136,8 +136,8 @@ func TestFrontDeskSeesSingleDays(t *testing.T) {
 
 	s.At(tuesday, "00:30")
 	s.read(user(tuesdaysDesk), func(desk *Scope) {
-		weekend := attendance.Period{Since: friday - 7, Until: monday}
-		for days, want := range map[attendance.Period]attendance.Period{
+		weekend := attendance.DayRange{Since: friday - 7, Until: monday}
+		for days, want := range map[attendance.DayRange]attendance.DayRange{
 			week: tuesday.Only(), weekend: weekend, {Since: friday - 7, Until: tuesday}: monday.Only(),
 		} {
 			if desk.Narrow(days) != want {
@@ -156,28 +156,28 @@ func TestFrontDeskSeesSingleDays(t *testing.T) {
 
 func TestDayBelongsToTheClassOfThatDay(t *testing.T) {
 	always := attendance.Always()
-	untilTuesday := attendance.Period{Since: monday, Until: wednesday}
-	beforeSchool := attendance.Period{Until: monday} // the days in no group
-	move := attendance.Join{GroupID: class7B, Users: []uint64{ani}, Period: wednesday.Onwards()}
+	untilTuesday := attendance.DayRange{Since: monday, Until: wednesday}
+	beforeSchool := attendance.DayRange{Until: monday} // the days in no group
+	move := attendance.Join{GroupID: class7B, Users: []uint64{ani}, DayRange: wednesday.Onwards()}
 	takeOver := attendance.PutGroup{
 		GroupID: class7A, AddTeachers: []uint64{dedi}, RemoveTeachers: []uint64{teacherOf7A},
 	}
 
 	for name, c := range map[string]struct {
 		onWednesday []attendance.Body
-		daysOfAni   map[uint64]attendance.Periods // by teacher
+		daysOfAni   map[uint64]attendance.DaySet // by teacher
 	}{
 		"the pupil moves": {
 			[]attendance.Body{move},
-			map[uint64]attendance.Periods{
+			map[uint64]attendance.DaySet{
 				teacherOf7A: {untilTuesday}, teacherOf7B: {beforeSchool, wednesday.Onwards()},
 			},
 		},
 		"a teacher takes over": {
-			[]attendance.Body{takeOver}, map[uint64]attendance.Periods{teacherOf7A: {untilTuesday}, dedi: {always}},
+			[]attendance.Body{takeOver}, map[uint64]attendance.DaySet{teacherOf7A: {untilTuesday}, dedi: {always}},
 		},
 		"both": {
-			[]attendance.Body{move, takeOver}, map[uint64]attendance.Periods{teacherOf7A: {untilTuesday}, dedi: nil},
+			[]attendance.Body{move, takeOver}, map[uint64]attendance.DaySet{teacherOf7A: {untilTuesday}, dedi: nil},
 		},
 	} {
 		s := newSchool(t)

@@ -28,8 +28,10 @@ type Claims struct {
 }
 
 // Session returns the session as the state lists it.
-func (c Claims) Session() attendance.Session {
-	return attendance.Session{UserID: c.User, ID: c.ID, Epoch: c.Epoch, Global: c.Global, Issued: c.Issued, Expires: c.Expires}
+func (c Claims) Session() attendance.SignIn {
+	return attendance.SignIn{
+		UserID: c.User, ID: c.ID, Epoch: c.Epoch, Global: c.Global, Issued: c.Issued, Expires: c.Expires,
+	}
 }
 
 // SessionLife returns how long the sessions of a user last.
@@ -41,7 +43,7 @@ func SessionLife(u attendance.User) time.Duration {
 }
 
 // expiry returns when a session expires. That is earlier than in its token if the user has become an administrator.
-func expiry(s attendance.Session, u attendance.User) attendance.Millis {
+func expiry(s attendance.SignIn, u attendance.User) attendance.Millis {
 	return min(s.Expires, attendance.MillisOf(s.Issued.Time().Add(SessionLife(u))))
 }
 
@@ -126,7 +128,7 @@ func userOf(tx *store.ReadTx, token string, now attendance.Millis) (identity, er
 	case err != nil:
 		return identity{}, err
 	}
-	stored, err := tx.Session(s.User, s.ID)
+	stored, err := tx.SignIn(s.User, s.ID)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return identity{}, err
 	}
@@ -153,7 +155,7 @@ func SessionSecret(tx *store.ReadTx) (attendance.Secret, error) {
 
 // ListedSession is a session in the list of a user.
 type ListedSession struct {
-	attendance.Session
+	attendance.SignIn
 	Current bool // the request belongs to it
 }
 
@@ -170,14 +172,14 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 	if user == c.User.ID && c.HasSession() {
 		own := c.claims.Session()
 		own.Expires, own.Device = c.Expires, device
-		valid = append(valid, ListedSession{Session: own, Current: true})
+		valid = append(valid, ListedSession{SignIn: own, Current: true})
 	}
-	stored, err := s.Sessions(user)
+	stored, err := s.SignIns(user)
 	for _, row := range stored {
-		row.Expires = expiry(row.Session, u)
+		row.Expires = expiry(row.SignIn, u)
 		over := row.Ended || row.Outdated(u, s.Meta().SessionEpoch) || row.Expires <= s.Now()
 		if !over && !c.IsCurrent(user, row.ID) {
-			valid = append(valid, ListedSession{Session: row.Session})
+			valid = append(valid, ListedSession{SignIn: row.SignIn})
 		}
 	}
 	return valid, err

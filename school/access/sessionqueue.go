@@ -46,7 +46,7 @@ func (q *SessionQueue) Close() {
 
 // ListSession adds a new session to the list of its user, later. A sign-in through a tunnel also enters the audit
 // trail. It does not block.
-func (q *SessionQueue) ListSession(s attendance.Session) {
+func (q *SessionQueue) ListSession(s attendance.SignIn) {
 	if MarksOf(s.ID).FromOutside {
 		q.add(q.signIns, s.UserID, "sign-in-"+s.ID.String(), useOf(SignInAction, s.UserID, s.Device))
 	}
@@ -54,7 +54,7 @@ func (q *SessionQueue) ListSession(s attendance.Session) {
 }
 
 // EndSession ends a session, later. It does not block.
-func (q *SessionQueue) EndSession(s attendance.Session) {
+func (q *SessionQueue) EndSession(s attendance.SignIn) {
 	q.add(q.signOuts, s.UserID, "", attendance.EndSession(s))
 }
 

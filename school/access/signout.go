@@ -40,15 +40,15 @@ func (c *Caller) EndSession(ctx context.Context, key string, user uint64, id str
 		return true, c.SignOut(ctx, key)
 	}
 
-	var stored store.Session
+	var stored store.SignIn
 	err = c.Find(ctx, func(s *Scope) (err error) {
-		stored, err = s.Session(user, attendance.SessionID(number))
+		stored, err = s.SignIn(user, attendance.SessionID(number))
 		return err
 	})
 	if err != nil {
 		return false, err
 	}
-	_, err = c.Change(ctx, key, attendance.EndSession(stored.Session))
+	_, err = c.Change(ctx, key, attendance.EndSession(stored.SignIn))
 	return false, err
 }
 

@@ -29,7 +29,7 @@ func StandInsOn(tx *store.ReadTx, day attendance.Day) ([]StandIn, error) {
 }
 
 // StandInsDuring is StandInsOn for any day of a period.
-func StandInsDuring(tx *store.ReadTx, days attendance.Period) ([]StandIn, error) {
+func StandInsDuring(tx *store.ReadTx, days attendance.DayRange) ([]StandIn, error) {
 	return standIns(tx, days, func(uint64) bool { return true })
 }
 
@@ -43,7 +43,7 @@ func (s *Scope) StandsInFor(pupil uint64) bool {
 
 // standIns returns the stand-ins of a period among some users. It leaves out those who can no longer take a roll, and
 // those of a deleted class.
-func standIns(tx *store.ReadTx, days attendance.Period, isWanted func(user uint64) bool) (all []StandIn, _ error) {
+func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool) (all []StandIn, _ error) {
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
 		if row.Until <= days.Since || !isWanted(row.Subject) {
 			continue
@@ -68,7 +68,7 @@ func standIns(tx *store.ReadTx, days attendance.Period, isWanted func(user uint6
 	return all, nil
 }
 
-func appliesDuring(duty attendance.Duty, days attendance.Period) bool {
+func appliesDuring(duty attendance.Duty, days attendance.DayRange) bool {
 	days = days.Within(duty.Days())
 	for day := days.Since; day < days.Until; day++ {
 		if duty.AppliesOn(day) {
@@ -144,7 +144,7 @@ func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
 }
 
 // classesOn returns the classes in which one of the present duties has all of some days, ascending.
-func (d Duties) classesOn(days attendance.Period) (classes []uint64) {
+func (d Duties) classesOn(days attendance.DayRange) (classes []uint64) {
 	for _, duty := range d.standIns {
 		isWhole := duty.Weekday == 0 || days == days.Since.Only()
 		if isWhole && !days.IsEmpty() && duty.AppliesOn(days.Since) && duty.AppliesOn(days.Until-1) {

@@ -201,8 +201,8 @@ func TestChangesHaveSentencesWithWhatWasBefore(t *testing.T) {
 	s.do(agus, decided, put(fix))
 	s.do(ratna,
 		attendance.PutUser{UserID: budi, Name: "Budi S"},
-		attendance.Join{GroupID: x2, Users: []uint64{citra}, Period: schooltest.Monday.Onwards()},
-		attendance.Join{GroupID: x2, Users: []uint64{ani}, Period: schooltest.Tuesday.Onwards()},
+		attendance.Join{GroupID: x2, Users: []uint64{citra}, DayRange: schooltest.Monday.Onwards()},
+		attendance.Join{GroupID: x2, Users: []uint64{ani}, DayRange: schooltest.Tuesday.Onwards()},
 		settings.Gate.Put(false), settings.WiderRights.Put(true), settings.Gate.Put(true),
 		attendance.PutItem{Name: "logo", Value: []byte("png")},
 		attendance.Audit{Action: "of.tomorrow"},
@@ -243,7 +243,7 @@ func TestStepsOfOneCallerAreOneActAmongOtherEvents(t *testing.T) {
 		}
 	}
 	s.under(ratna, "import.group", attendance.PutGroup{Name: "X-3", Kind: attendance.Class})
-	s.step(first, attendance.Join{GroupID: 3, Users: []uint64{6, 7}, Period: schooltest.Monday.Onwards()})
+	s.step(first, attendance.Join{GroupID: 3, Users: []uint64{6, 7}, DayRange: schooltest.Monday.Onwards()})
 	s.step(second, pupil("Dewi"))
 	s.step(second, pupil("Eka"))
 
@@ -274,7 +274,7 @@ func TestNoteForManyAndPromotionAreOneActEach(t *testing.T) {
 	s := newSchool(t)
 	trip := attendance.PutBatch{Note: note(0, attendance.Excused, attendance.Approved), Users: []uint64{ani, budi}}
 	s.DoAs(person(agus), trip, trip)
-	s.do(ratna, attendance.Join{GroupID: x2, Users: []uint64{citra}, Period: schooltest.Monday.Onwards()})
+	s.do(ratna, attendance.Join{GroupID: x2, Users: []uint64{citra}, DayRange: schooltest.Monday.Onwards()})
 	s.At(schooltest.Wednesday, "08:00")
 	s.under(ratna, "form.1", attendance.Promote{From: x1, To: x2, On: schooltest.Wednesday})
 	s.CheckIn(attendance.In, ani)
@@ -334,7 +334,7 @@ func TestErasedPeopleAndDeletedGroupsHaveNoName(t *testing.T) {
 	s.do(ani, put(sick))
 	s.do(ratna,
 		attendance.PutUser{UserID: ani, Name: "Ani Lestari"},
-		attendance.Join{GroupID: x2, Users: []uint64{budi}, Period: schooltest.Friday.Onwards()},
+		attendance.Join{GroupID: x2, Users: []uint64{budi}, DayRange: schooltest.Friday.Onwards()},
 		attendance.DeactivateUser{UserID: ani}, attendance.EraseUser{UserID: ani}, attendance.DeleteGroup{GroupID: x2},
 	)
 	s.want(changes,

@@ -27,7 +27,7 @@ func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 		}
 	case attendance.Assignment:
 		values = []phrase{w.target(x)}
-		l.add(w.days(x.Period))
+		l.add(w.days(x.DayRange))
 	case attendance.SpecialDay:
 		values = []phrase{name(x.Name)}
 		l.add(w.days(x.Days()), w.hours(x.Sessions))

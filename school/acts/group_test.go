@@ -77,7 +77,9 @@ func TestKeysOfAClientHideNothingBehindARoll(t *testing.T) {
 
 func TestTeachersAreNotCountedAsMembers(t *testing.T) {
 	s := newSchool(t)
-	join := attendance.Join{GroupID: x1, Users: []uint64{ratna}, AsTeachers: true, Period: schooltest.Monday.Onwards()}
+	join := attendance.Join{
+		GroupID: x1, Users: []uint64{ratna}, AsTeachers: true, DayRange: schooltest.Monday.Onwards(),
+	}
 	s.under(ratna, "page.heads.1", join)
 	join.GroupID = x2
 	s.under(ratna, "page.heads.2", join)

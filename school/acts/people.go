@@ -69,7 +69,7 @@ func (w *writer) membership(c command, m attendance.MembershipChange) Line {
 
 	l := Line{Group: m.GroupID}
 	l.Sentence = w.sentence(c.Event, deed, w.users(m.Users), w.group(m.GroupID), w.group(from))
-	l.add(w.days(m.Period))
+	l.add(w.days(m.DayRange))
 	return l
 }
 

@@ -197,7 +197,7 @@ func (w *writer) dayOf(e attendance.Event) attendance.Day {
 }
 
 // days returns the words for the days to which something applies.
-func (w *writer) days(p attendance.Period) string {
+func (w *writer) days(p attendance.DayRange) string {
 	first := p.Since.Time()
 	switch {
 	case p.Len() == 1:

@@ -23,7 +23,7 @@ func (svc *Service) withClaim(
 	}
 	user := cmp.Or(b.UserID, c.User.ID)
 	var level uint32
-	var facts attendance.Facts
+	var facts attendance.JudgeInput
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		level = s.Meta().Level
 		day, _ := s.Params().Zone.Day(at)

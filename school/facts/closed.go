@@ -43,7 +43,7 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 }
 
 // daysOf returns the days whose letters a fact sets. A span from 1 December 02:00 includes the night of 30 November.
-func daysOf(s *access.Scope, c attendance.Content) (attendance.Period, error) {
+func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) {
 	days, n := c.Days(), as[attendance.Note](c)
 	if !n.Continuous {
 		return days, nil
@@ -111,7 +111,7 @@ func differIn(s *access.Scope, months []recap.Selection, before, after attendanc
 // noteParts has the part of a note for each session of a day, without its text; zero for none.
 type noteParts [attendance.MaxSessions]attendance.Note
 
-func partsOn(f *attendance.Facts, n attendance.Note, day attendance.Day) (parts noteParts) {
+func partsOn(f *attendance.JudgeInput, n attendance.Note, day attendance.Day) (parts noteParts) {
 	n.Text = ""
 	for i := range parts {
 		if part, ok := f.NoteOn(n, day, uint8(i+1)); ok {
@@ -123,13 +123,13 @@ func partsOn(f *attendance.Facts, n attendance.Note, day attendance.Day) (parts 
 
 // scheduleOf returns the facts that the sessions of a user depend on. It returns none for an unknown user, whom the
 // state machine refuses.
-func scheduleOf(s *access.Scope, user uint64, days attendance.Period) (attendance.Facts, error) {
+func scheduleOf(s *access.Scope, user uint64, days attendance.DayRange) (attendance.JudgeInput, error) {
 	u, err := s.User(user)
 	switch {
 	case errors.Is(err, store.ErrNotFound):
-		return attendance.Facts{}, nil
+		return attendance.JudgeInput{}, nil
 	case err != nil:
-		return attendance.Facts{}, err
+		return attendance.JudgeInput{}, err
 	}
 	return s.ScheduleOf(u, days)
 }

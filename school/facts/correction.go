@@ -148,9 +148,9 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 //
 // The times are as on a clock, and the hours of the session place them: after a night from 22:00 to 06:00, a departure
 // at 06:10 is 30:10. Unlike the API, a form refuses a departure before the arrival. Until all nodes know partial
-// corrections, the result repeats the standing one.
+// corrections, the result repeats the earlier one.
 func (f Form) Correction(
-	s *access.Scope, person attendance.Facts, discards []attendance.Discard,
+	s *access.Scope, person attendance.JudgeInput, discards []attendance.Discard,
 ) (attendance.Correction, error) {
 	content, err := f.content(corrections, nil, s.Viewer.ID)
 	if err != nil {
@@ -174,13 +174,13 @@ func (f Form) Correction(
 	}
 
 	if s.Meta().Level < attendance.SequenceLevel {
-		c = person.Standing(c.Day, c.Session).Whole(c)
+		c = person.Corrections(c.Day, c.Session).Whole(c)
 	}
 	return c, nil
 }
 
 // checkOrder refuses a time that would put the corrected departure before the arrival, where it has no effect.
-func checkOrder(f attendance.Facts, c attendance.Correction) error {
+func checkOrder(f attendance.JudgeInput, c attendance.Correction) error {
 	if c.Session == 0 || (!c.In.Set && !c.Out.Set) {
 		return nil
 	}
@@ -190,7 +190,7 @@ func checkOrder(f attendance.Facts, c attendance.Correction) error {
 	if int(c.Session) > len(marks) {
 		return nil
 	}
-	out, arrived := f.Standing(c.Day, c.Session).Out(), marks[c.Session-1].ArrivedAt
+	out, arrived := f.Corrections(c.Day, c.Session).Out(), marks[c.Session-1].ArrivedAt
 	if !out.Set || out.At == attendance.NoTime || arrived < f.Zone.At(c.Day, out.At+1) {
 		return nil
 	}

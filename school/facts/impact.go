@@ -33,7 +33,7 @@ func (i Impact) Error() string {
 
 // impactOf returns the impact of replacing the entries of an owner.
 func impactOf(ctx context.Context, s *access.Scope, o Owner, old, changed Entries) (impact Impact, err error) {
-	days := attendance.Period{Since: firstDifference(old, changed) - 1, Until: s.Today() + 1} // a night reaches back
+	days := attendance.DayRange{Since: firstDifference(old, changed) - 1, Until: s.Today() + 1} // a night reaches back
 	if days.IsEmpty() {
 		return impact, nil
 	}
@@ -89,7 +89,7 @@ func firstDifference(old, changed Entries) attendance.Day {
 }
 
 // withEntries returns the facts of a person as they will be after a change of entries.
-func withEntries(f attendance.Facts, old, changed Entries) attendance.Facts {
+func withEntries(f attendance.JudgeInput, old, changed Entries) attendance.JudgeInput {
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
 		isStored := func(e Entry) bool { return e.seq == x.Seq }
 		return slices.ContainsFunc(old, isStored) && !slices.ContainsFunc(changed, isStored)
@@ -103,7 +103,9 @@ func withEntries(f attendance.Facts, old, changed Entries) attendance.Facts {
 }
 
 // differingDays returns the days on which two sets of facts result in other letters or minutes.
-func differingDays(a, b attendance.Facts, days attendance.Period, now attendance.Millis) (differing []attendance.Day) {
+func differingDays(
+	a, b attendance.JudgeInput, days attendance.DayRange, now attendance.Millis,
+) (differing []attendance.Day) {
 	same := func(x, y attendance.Mark) bool {
 		return x.Code == y.Code && x.Late == y.Late && x.LeftEarly == y.LeftEarly
 	}

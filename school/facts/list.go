@@ -34,7 +34,7 @@ func checkView(s *access.Scope, f attendance.Fact) error {
 }
 
 // needDays returns a problem unless the caller may see one of some days of a fact.
-func needDays(s *access.Scope, f attendance.Fact, days attendance.Period) error {
+func needDays(s *access.Scope, f attendance.Fact, days attendance.DayRange) error {
 	if c, ok := f.Content.(attendance.GroupContent); ok {
 		return s.NeedGroupDuring(c.Group(), days)
 	}
@@ -47,7 +47,7 @@ func needDays(s *access.Scope, f attendance.Fact, days attendance.Period) error 
 // List selects facts of one kind.
 type List struct {
 	Kind    Kind
-	Days    attendance.Period    // of which a fact has at least one
+	Days    attendance.DayRange  // of which a fact has at least one
 	UserID  uint64               // 0 for all
 	GroupID uint64               // of facts about a group; 0 for all
 	State   attendance.NoteState // 0 for all

@@ -101,7 +101,7 @@ func longerDays(s *access.Scope, special attendance.SpecialDay) (all LongerDays,
 }
 
 // distinctSchedules returns the facts of the site, and of one person for each combination of groups and own hours.
-func distinctSchedules(s *access.Scope, days attendance.Period) ([]attendance.Facts, error) {
+func distinctSchedules(s *access.Scope, days attendance.DayRange) ([]attendance.JudgeInput, error) {
 	register, err := s.Register(days)
 	if err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func distinctSchedules(s *access.Scope, days attendance.Period) ([]attendance.Fa
 		return nil, err
 	}
 
-	all, seen := []attendance.Facts{site}, make(map[string]bool)
+	all, seen := []attendance.JudgeInput{site}, make(map[string]bool)
 	for u, err := range s.AllUsers() {
 		if err != nil {
 			return nil, err
@@ -134,7 +134,7 @@ func distinctSchedules(s *access.Scope, days attendance.Period) ([]attendance.Fa
 
 // lengthens returns a day without names, and reports whether a change adds a minute outside its sessions. A person
 // without hours has no day that could grow.
-func lengthens(before, after *attendance.Facts, day attendance.Day) (LongerDay, bool) {
+func lengthens(before, after *attendance.JudgeInput, day attendance.Day) (LongerDay, bool) {
 	if before.Version(day) == nil || (len(before.Groups) > 0 && !before.IsMember(day)) {
 		return LongerDay{}, false
 	}
@@ -163,7 +163,9 @@ func covers(sessions []attendance.Hours, h attendance.Hours) bool {
 
 // ownerOfHours returns the name of the person or the group whose hours a person follows on a day. For those of the
 // site, it is the group through which a special day reaches the person, or else "".
-func ownerOfHours(s *access.Scope, f *attendance.Facts, x attendance.SpecialDay, day attendance.Day) (string, error) {
+func ownerOfHours(
+	s *access.Scope, f *attendance.JudgeInput, x attendance.SpecialDay, day attendance.Day,
+) (string, error) {
 	a := f.Assignment(day)
 	if a.To() == attendance.ToSite {
 		i := slices.IndexFunc(x.Groups, func(group uint64) bool { return f.InAny(day, group) })

@@ -182,7 +182,7 @@ func mayHaveBeenEdited(s *access.Scope, n attendance.Note, change attendance.Eve
 func mayHaveBeenRequested(n attendance.Note) bool { return n.Batch == 0 && !n.Reason.IsDeparture() }
 
 // LateNote returns a note about a user's late arrival in a session, with the latest reason among the user's facts.
-func LateNote(f attendance.Facts, user uint64, day attendance.Day, session uint8) attendance.Note {
+func LateNote(f attendance.JudgeInput, user uint64, day attendance.Day, session uint8) attendance.Note {
 	note := attendance.Note{
 		UserID: user, Dates: attendance.Dates{First: day, Last: day}, Session: session,
 		Code: attendance.Late, State: attendance.Approved,

@@ -46,7 +46,7 @@ type lessonObserver struct {
 	changes   attendance.ObservationChanges
 	rows      attendance.Rows
 	mustStore bool
-	confirmed []attendance.Observation // the misses that are always stored; see [attendance.Facts.Confirms]
+	confirmed []attendance.Observation // the misses that are always stored; see [attendance.JudgeInput.Confirms]
 }
 
 // observe replaces the lesson's observation of a user, if the row or the hours have changed.
@@ -128,7 +128,7 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 }
 
 // ObserveCaller adds to some changes what follows for a teacher who has saved the roll or the lesson of a slot, at a
-// time; see [attendance.Facts.AtWork]. The time 0 and a time ahead mean now.
+// time; see [attendance.JudgeInput.AtWork]. The time 0 and a time ahead mean now.
 func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attendance.Slot, at attendance.Millis) error {
 	if !s.IsInPerson() || s.Meta().Level < attendance.ObservationLevel {
 		return nil
@@ -170,10 +170,10 @@ func MakesCallerPresent(s *access.Scope, session attendance.DatedSession) (bool,
 }
 
 // ownFacts returns the caller's facts for a day and the two adjacent ones.
-func ownFacts(s *access.Scope, day attendance.Day) (attendance.Facts, error) {
+func ownFacts(s *access.Scope, day attendance.Day) (attendance.JudgeInput, error) {
 	register, err := s.Register(day.Only().Widen(1))
 	if err != nil {
-		return attendance.Facts{}, err
+		return attendance.JudgeInput{}, err
 	}
 	_, f, err := register.Read(s.Viewer.ID)
 	return f, err

@@ -78,10 +78,10 @@ func (all Entries) Of(o Owner) Entries {
 }
 
 // facts returns the entries of one owner as the facts of a person who follows them.
-func (all Entries) facts() *attendance.Facts {
-	f := attendance.Facts{Groups: make(map[uint64]attendance.Periods)}
+func (all Entries) facts() *attendance.JudgeInput {
+	f := attendance.JudgeInput{Groups: make(map[uint64]attendance.DaySet)}
 	for _, e := range all {
-		f.Groups[e.GroupID] = attendance.Periods{attendance.Always()}
+		f.Groups[e.GroupID] = attendance.DaySet{attendance.Always()}
 		f.Entered = append(f.Entered, e.facts()...)
 	}
 	return &f
@@ -127,11 +127,11 @@ type OwnerChange struct {
 
 // Set adds hours for some days. They replace the entries with the same first day that last no longer.
 func (h OwnerChange) Set(
-	ctx context.Context, c *access.Caller, days attendance.Period, version attendance.Version, replacesClass bool,
+	ctx context.Context, c *access.Caller, days attendance.DayRange, version attendance.Version, replacesClass bool,
 ) error {
 	version.Since = days.Since
 	schedule := attendance.Schedule{Name: nameOfWeek(version.Week), Versions: []attendance.Version{version}}
-	a := attendance.Assignment{GroupID: h.GroupID, UserID: h.UserID, Period: days}
+	a := attendance.Assignment{GroupID: h.GroupID, UserID: h.UserID, DayRange: days}
 	if replacesClass {
 		a.ClassWeek = attendance.ReplaceClass
 	}

@@ -39,11 +39,11 @@ func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Con
 }
 
 // begunDays returns the days up to today. The front desk reaches tomorrow only once a session of it has opened.
-func begunDays(s *access.Scope) attendance.Period {
+func begunDays(s *access.Scope) attendance.DayRange {
 	if s.Viewer.Role == attendance.Admin {
-		return attendance.Period{Until: s.Today() + 1}
+		return attendance.DayRange{Until: s.Today() + 1}
 	}
-	return attendance.Period{Until: s.Today() + 2}
+	return attendance.DayRange{Until: s.Today() + 2}
 }
 
 // changesOwnLetters reports whether replacing a special day could change a letter of the caller on a day that has
@@ -80,7 +80,7 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 }
 
 // mayDiffer reports whether two sets of facts give a person other letters on a day, now or after an arrival.
-func mayDiffer(a, b attendance.Facts, day attendance.Day, now attendance.Millis) bool {
+func mayDiffer(a, b attendance.JudgeInput, day attendance.Day, now attendance.Millis) bool {
 	marks := attendance.Judge(a, day, now).Marks
 	same := func(x, y attendance.Mark) bool { return x.Code == y.Code && x.Late == y.Late }
 	if !slices.EqualFunc(marks, attendance.Judge(b, day, now).Marks, same) {

@@ -116,7 +116,7 @@ func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool,
 		if err := cmp.Or(errUser, err); err != nil {
 			return false, err
 		}
-		taught, isPresent := m.Periods.Find(s.Today().Only())
+		taught, isPresent := m.Days.Find(s.Today().Only())
 		if u.Active && u.Role == attendance.Teacher && isPresent && taught.Since.FirstOfSchoolYear() <= first {
 			return true, nil
 		}

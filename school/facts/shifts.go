@@ -22,7 +22,7 @@ func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]Shift, error) {
 	if len(special.Sessions) == 0 || len(special.Groups) > 0 {
 		return nil, nil
 	}
-	return shifts(s, special.Days(), func(f *attendance.Facts, day attendance.Day) bool {
+	return shifts(s, special.Days(), func(f *attendance.JudgeInput, day attendance.Day) bool {
 		return f.KeepsOwnHours(special, day)
 	})
 }
@@ -33,7 +33,7 @@ func OtherHours(s *access.Scope, day attendance.Day) ([]Shift, error) {
 	if err != nil {
 		return nil, err
 	}
-	return shifts(s, day.Only(), func(f *attendance.Facts, _ attendance.Day) bool {
+	return shifts(s, day.Only(), func(f *attendance.JudgeInput, _ attendance.Day) bool {
 		return !slices.Equal(f.Timetable(day), site.Timetable(day))
 	})
 }
@@ -41,7 +41,7 @@ func OtherHours(s *access.Scope, day attendance.Day) ([]Shift, error) {
 // shifts returns the groups and people whose schedule someone follows on a day that selects accepts, in the order of
 // their assignments.
 func shifts(
-	s *access.Scope, days attendance.Period, selects func(*attendance.Facts, attendance.Day) bool,
+	s *access.Scope, days attendance.DayRange, selects func(*attendance.JudgeInput, attendance.Day) bool,
 ) (all []Shift, err error) {
 	if !s.ToView(days).Everyone() {
 		return nil, errAdminsOnly
@@ -81,8 +81,8 @@ func shifts(
 
 // firstSelected returns the hours of the first person and day that follow an assignment and that selects accepts.
 func firstSelected(
-	people iter.Seq2[attendance.Facts, error], a attendance.Assignment, days attendance.Period,
-	selects func(*attendance.Facts, attendance.Day) bool,
+	people iter.Seq2[attendance.JudgeInput, error], a attendance.Assignment, days attendance.DayRange,
+	selects func(*attendance.JudgeInput, attendance.Day) bool,
 ) (sessions []attendance.Hours, ok bool, err error) {
 	for f, err := range people {
 		if err != nil {
@@ -107,16 +107,16 @@ func firstSelected(
 
 // factsOfTarget yields the facts of each person to whom an assignment may apply in a period.
 func factsOfTarget(
-	tx *store.ReadTx, r *store.Register, a attendance.Assignment, days attendance.Period,
-) iter.Seq2[attendance.Facts, error] {
-	return func(yield func(attendance.Facts, error) bool) {
+	tx *store.ReadTx, r *store.Register, a attendance.Assignment, days attendance.DayRange,
+) iter.Seq2[attendance.JudgeInput, error] {
+	return func(yield func(attendance.JudgeInput, error) bool) {
 		if a.UserID != 0 {
 			yield(r.Schedule(a.UserID))
 			return
 		}
 		people, err := tx.PeopleDuring(a.GroupID, days)
 		if err != nil {
-			yield(attendance.Facts{}, err)
+			yield(attendance.JudgeInput{}, err)
 			return
 		}
 		for _, id := range people[store.Member] {

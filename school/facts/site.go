@@ -28,7 +28,7 @@ func NewSiteSchedule(v attendance.Version) attendance.Schedule {
 // from when on it applies, and any other assignment takes precedence.
 func SiteAssignment(schedule uint64) attendance.Assignment {
 	const year2000 attendance.Day = 10_957
-	return attendance.Assignment{ScheduleID: schedule, Period: year2000.Onwards()}
+	return attendance.Assignment{ScheduleID: schedule, DayRange: year2000.Onwards()}
 }
 
 // SiteSchedule returns the schedule that the site has on a day, else today, else in the end. id is 0 for none.

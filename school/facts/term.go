@@ -16,7 +16,7 @@ type Term struct {
 
 // Terms returns the term that contains a day, and those that follow it. Each differs from the one before, so hours that
 // were saved again unchanged begin no term.
-func Terms(f *attendance.Facts, from attendance.Day) []Term {
+func Terms(f *attendance.JudgeInput, from attendance.Day) []Term {
 	terms := []Term{{}}
 	for _, day := range changeDays(f) {
 		before := terms[len(terms)-1]
@@ -39,7 +39,7 @@ func Terms(f *attendance.Facts, from attendance.Day) []Term {
 }
 
 // changeDays returns the days on which another week may begin to apply, ascending.
-func changeDays(f *attendance.Facts) (days []attendance.Day) {
+func changeDays(f *attendance.JudgeInput) (days []attendance.Day) {
 	for _, fact := range f.Entered {
 		switch c := fact.Content.(type) {
 		case attendance.Assignment:
@@ -73,7 +73,7 @@ func (t Term) UsualDay() (usual []attendance.Hours) {
 }
 
 // IsForSome reports whether a special day for some groups sets other hours on a day than the site has.
-func IsForSome(site *attendance.Facts, day attendance.Day) bool {
+func IsForSome(site *attendance.JudgeInput, day attendance.Day) bool {
 	usual, isSpecial := site.Planned(day)
 	for _, fact := range site.Entered {
 		special, ok := fact.Content.(attendance.SpecialDay)
@@ -82,7 +82,7 @@ func IsForSome(site *attendance.Facts, day attendance.Day) bool {
 		}
 		for _, group := range special.Groups {
 			member := *site
-			member.Groups = map[uint64]attendance.Periods{group: {day.Only()}}
+			member.Groups = map[uint64]attendance.DaySet{group: {day.Only()}}
 			sessions, applies := member.Planned(day)
 			if applies && (!isSpecial || !slices.Equal(sessions, usual)) {
 				return true
@@ -93,7 +93,7 @@ func IsForSome(site *attendance.Facts, day attendance.Day) bool {
 }
 
 // NextDayOff returns the first day, within a year from one on, that the calendar takes from the site's school days.
-func NextDayOff(site *attendance.Facts, from attendance.Day) (day attendance.Day, ok bool) {
+func NextDayOff(site *attendance.JudgeInput, from attendance.Day) (day attendance.Day, ok bool) {
 	for day := from; day < from+attendance.MaxDates; day++ {
 		if sessions, isSpecial := site.Planned(day); !isSpecial || len(sessions) > 0 {
 			continue

@@ -21,7 +21,7 @@ const (
 func BenchmarkYear(b *testing.B) {
 	s := newSchool(b)
 	classes := s.addClasses()
-	semester := attendance.Period{Since: monday + (benchWeeks-22)*week, Until: monday + benchWeeks*week}
+	semester := attendance.DayRange{Since: monday + (benchWeeks-22)*week, Until: monday + benchWeeks*week}
 	var lessons []attendance.Body
 	for day := monday; day < semester.Until; day++ {
 		if day.Weekday() < 5 {

@@ -29,7 +29,7 @@ func courseTitle(s *access.Scope, l attendance.Lesson) (string, error) {
 	if isByOwner(l) {
 		return l.Title, nil
 	}
-	days := attendance.Period{Since: l.Day - lookBack, Until: l.Day + 1}
+	days := attendance.DayRange{Since: l.Day - lookBack, Until: l.Day + 1}
 	held, _, err := List{Days: days, GroupID: l.GroupID, TeacherID: l.ForID}.read(s, isByOwner)
 	if err != nil {
 		return "", err

@@ -142,7 +142,7 @@ func (d *Draft) fillTimes(s *access.Scope) {
 // readEarlier sets what follows from other lessons. It returns the earlier lessons of the course that have pupils, the
 // latest first.
 func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ error) {
-	days := attendance.Period{Since: d.Day - lookBack, Until: d.Day + 1}
+	days := attendance.DayRange{Since: d.Day - lookBack, Until: d.Day + 1}
 	ofGroup, _, errGroup := List{Days: days, GroupID: d.GroupID}.read(s, anyLesson)
 	ofTeacher, _, errTeacher := List{Days: days, TeacherID: d.TeacherID}.read(s, anyLesson)
 	sees, err := s.SeesLessons()
@@ -257,7 +257,7 @@ var expectedAnswers = map[attendance.Expectation]Answer{
 func (seat *Seat) AsPart() Answer { return expectedAnswers[seat.Expected] }
 
 // expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.
-func (seat *Seat) expect(s *access.Scope, f attendance.Facts, slot attendance.Slot, stored Marked) (err error) {
+func (seat *Seat) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
 	look, isDuring := f.LookAtLesson(slot, s.Now())
 	if !isDuring {
 		if attendance.Sick <= seat.Mark.Code && seat.Mark.Code <= attendance.OnDuty {

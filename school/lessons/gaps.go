@@ -128,7 +128,7 @@ func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen 
 	gap := Gap{Group: class.Group, Waiting: len(waiting), Pupils: len(pupils.Members), Lesson: l}
 	isOpen = gap.Waiting == gap.Pupils || attendance.ExceedsQuarter(gap.Waiting, gap.Pupils)
 	if usual.GroupID == 0 {
-		isInUse, err := w.hasLesson(l.GroupID, attendance.Period{Since: since, Until: l.Day + 1})
+		isInUse, err := w.hasLesson(l.GroupID, attendance.DayRange{Since: since, Until: l.Day + 1})
 		return gap, isOpen && isInUse, err
 	}
 
@@ -232,7 +232,7 @@ func (w watcher) usual(
 }
 
 // hasLesson reports whether a group has a lesson on some days.
-func (w watcher) hasLesson(group uint64, days attendance.Period) (bool, error) {
+func (w watcher) hasLesson(group uint64, days attendance.DayRange) (bool, error) {
 	for _, err := range w.LessonsOfGroup(group, days) {
 		return err == nil, err
 	}

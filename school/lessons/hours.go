@@ -19,20 +19,20 @@ const (
 
 // readHours returns the facts that the hours of the site and those of a group depend on. The pupils of an elective
 // follow their class, so a department has the hours of the class with most of its members, among those with school.
-func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.Facts, _ error) {
+func readHours(tx *store.ReadTx, group uint64, day attendance.Day) (site, own attendance.JudgeInput, _ error) {
 	site, err := tx.SiteFacts(day.Only().Widen(1))
 	if err != nil {
 		return site, own, err
 	}
-	inGroups := func(ids ...uint64) attendance.Facts {
+	inGroups := func(ids ...uint64) attendance.JudgeInput {
 		f := site
-		f.Groups = make(map[uint64]attendance.Periods)
+		f.Groups = make(map[uint64]attendance.DaySet)
 		for _, id := range ids {
-			f.Groups[id] = attendance.Periods{day.Only()}
+			f.Groups[id] = attendance.DaySet{day.Only()}
 		}
 		return f
 	}
-	isClass := func(id uint64) bool { return len(site.DaysAsClass(id, attendance.Periods{day.Only()})) > 0 }
+	isClass := func(id uint64) bool { return len(site.DaysAsClass(id, attendance.DaySet{day.Only()})) > 0 }
 	if isClass(group) {
 		return site, inGroups(group), nil
 	}
@@ -68,7 +68,7 @@ func countSharedMembers(tx *store.ReadTx, group uint64, day attendance.Day) (map
 			return nil, err
 		}
 		for _, m := range all {
-			if m.Part == store.Member && m.Periods.Overlaps(day.Only()) {
+			if m.Part == store.Member && m.Days.Overlaps(day.Only()) {
 				shared[m.Group]++
 			}
 		}
@@ -77,7 +77,7 @@ func countSharedMembers(tx *store.ReadTx, group uint64, day attendance.Day) (map
 }
 
 // usualHours returns the extent of a day without special hours; zero for a day off.
-func usualHours(f *attendance.Facts, day attendance.Day) attendance.Hours {
+func usualHours(f *attendance.JudgeInput, day attendance.Day) attendance.Hours {
 	if v := f.Version(day); v != nil {
 		return attendance.Extent(v.Week[day.Weekday()])
 	}

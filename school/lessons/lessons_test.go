@@ -120,7 +120,7 @@ func TestDraftFollowsTheLastLessonOfItsSubject(t *testing.T) {
 	}
 
 	s.At(monday+1, "06:55")
-	s.Do(attendance.Join{GroupID: class7A, Users: []uint64{dewi}, Period: (monday + 1).Onwards()})
+	s.Do(attendance.Join{GroupID: class7A, Users: []uint64{dewi}, DayRange: (monday + 1).Onwards()})
 	s.CheckIn(attendance.In, ani, budi, citra, dewi)
 	d := s.draft(inGroup(class7A))
 	wantSeats(t, d, "Ani present:present, Budi present:present, Citra present:not_part, Dewi present:present")

@@ -27,7 +27,7 @@ func Find(s *access.Scope, id uint64) (Marked, error) {
 
 // List selects lessons.
 type List struct {
-	Days               attendance.Period
+	Days               attendance.DayRange
 	GroupID, TeacherID uint64 // 0 for all
 	WithSubstitutes    bool   // TeacherID also selects the lessons that were held for that teacher
 	UserID             uint64 // who is in one of the lists; 0 for all
@@ -153,12 +153,12 @@ func anyLesson(attendance.Lesson) bool { return true }
 
 // OfPupil returns the lessons of a pupil on the days of a period on which the caller may see that pupil, in the order
 // of Page. Each has only the mark of that pupil, and no lists. So it also serves the pupil and the guardians.
-func OfPupil(s *access.Scope, user uint64, days attendance.Period) ([]Marked, error) {
+func OfPupil(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked, error) {
 	return ofPupil(s, user, days, nil)
 }
 
 // ofPupil is OfPupil for the lessons of some groups; nil for all.
-func ofPupil(s *access.Scope, user uint64, days attendance.Period, groups []uint64) ([]Marked, error) {
+func ofPupil(s *access.Scope, user uint64, days attendance.DayRange, groups []uint64) ([]Marked, error) {
 	s = s.ToView(days)
 	if err := s.NeedSome(user, days); err != nil {
 		return nil, err

@@ -62,7 +62,7 @@ func Counted(all []Marked) map[uint64][]Mark {
 type Marker struct {
 	tx       *store.ReadTx
 	turnouts *store.Turnouts
-	expects  bool // the facts serve attendance.Facts.Expect, which needs the remoteness of check-ins
+	expects  bool // the facts serve attendance.JudgeInput.Expect, which needs the remoteness of check-ins
 
 	day      attendance.Day
 	register *store.Register
@@ -72,20 +72,20 @@ type Marker struct {
 // pupil is a user with the facts of one day.
 type pupil struct {
 	attendance.User
-	facts attendance.Facts
+	facts attendance.JudgeInput
 }
 
 // NewMarker returns a marker for the lessons of some days. Those of other days cost more.
-func NewMarker(s *access.Scope, days attendance.Period) *Marker {
+func NewMarker(s *access.Scope, days attendance.DayRange) *Marker {
 	return &Marker{tx: s.ReadTx, turnouts: s.Turnouts(days, s.Now())}
 }
 
 // daysOf returns the days from the first to the last of some lessons, which are in the order of a list.
-func daysOf(all []Marked) attendance.Period {
+func daysOf(all []Marked) attendance.DayRange {
 	if len(all) == 0 {
-		return attendance.Period{}
+		return attendance.DayRange{}
 	}
-	return attendance.Period{Since: all[0].Day, Until: all[len(all)-1].Day + 1}
+	return attendance.DayRange{Since: all[0].Day, Until: all[len(all)-1].Day + 1}
 }
 
 // Marks returns the marks of some users in a lesson, in their order.

@@ -18,7 +18,7 @@ type Truant struct {
 
 // Truants returns the pupils with a sure B in the lessons of some days that the caller may read: those with the most
 // first, and then the latest. Entries about one time count once.
-func Truants(s *access.Scope, days attendance.Period) ([]Truant, error) {
+func Truants(s *access.Scope, days attendance.DayRange) ([]Truant, error) {
 	all, err := List{Days: days}.Unmarked(s)
 	if err != nil {
 		return nil, err
@@ -45,7 +45,7 @@ func Truants(s *access.Scope, days attendance.Period) ([]Truant, error) {
 
 // SkippedBy is OfPupil for the lessons in which the pupil has a sure B, with one for entries about one time. It reads
 // only the lessons of the groups that the pupil was ever in, so a semester takes a few milliseconds.
-func SkippedBy(s *access.Scope, user uint64, days attendance.Period) ([]Marked, error) {
+func SkippedBy(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked, error) {
 	memberships, err := s.MembershipsOf(user)
 	if err != nil {
 		return nil, err

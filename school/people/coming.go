@@ -32,7 +32,7 @@ func ReadComing(tx *store.ReadTx, g attendance.Group, today attendance.Day) (Com
 	c := Coming{Group: g, Since: turnover(all, today)}
 	var starts []attendance.Day
 	for _, m := range all {
-		stay, ok := m.Periods.Find(c.Since.Onwards())
+		stay, ok := m.Days.Find(c.Since.Onwards())
 		if !ok {
 			continue
 		}
@@ -72,7 +72,7 @@ func (c *Coming) add(tx *store.ReadTx, m store.Membership) error {
 		return nil
 	}
 
-	end := m.Periods[len(m.Periods)-1].Until
+	end := m.Days[len(m.Days)-1].Until
 	if c.Kind == attendance.Class && end != attendance.Forever {
 		stays, err := Memberships(tx, u.ID)
 		if err != nil || slices.ContainsFunc(stays, func(s Membership) bool { return s.isStay() && s.Since >= end }) {
@@ -89,7 +89,7 @@ func turnover(all []store.Membership, today attendance.Day) attendance.Day {
 	var ends []attendance.Day
 	hasPlanned := false
 	for _, m := range all {
-		stay, ok := m.Periods.Find(today.Onwards())
+		stay, ok := m.Days.Find(today.Onwards())
 		switch {
 		case !ok || m.Part != store.Member:
 		case stay.Has(today):

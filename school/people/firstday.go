@@ -19,7 +19,7 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 	if err != nil {
 		return c, false, err
 	}
-	if noRight != nil && !charge.Periods.Overlaps(s.Today().Onwards()) {
+	if noRight != nil && !charge.Days.Overlaps(s.Today().Onwards()) {
 		return c, false, noRight
 	}
 
@@ -35,8 +35,8 @@ func ReadBeforeFirstDay(s *access.Scope, group uint64) (c Coming, isBefore bool,
 	}
 
 	isBefore = g.Kind == attendance.Class && len(c.Pupils()) > 0 && c.First > s.Today()
-	untilFirst := attendance.Period{Since: s.Today(), Until: c.First + 1}
-	if isBefore && (noRight == nil || charge.Periods.Overlaps(untilFirst)) {
+	untilFirst := attendance.DayRange{Since: s.Today(), Until: c.First + 1}
+	if isBefore && (noRight == nil || charge.Days.Overlaps(untilFirst)) {
 		return c, true, nil
 	}
 	return Coming{}, false, noRight
@@ -50,7 +50,7 @@ func OwnBeforeFirstDay(s *access.Scope) (classes []Coming, _ error) {
 	}
 
 	all = slices.DeleteFunc(all, func(m store.Membership) bool {
-		return m.Part != store.Responsible || !m.Periods.Overlaps(s.Today().Onwards()) || s.IsArchived(m.Group)
+		return m.Part != store.Responsible || !m.Days.Overlaps(s.Today().Onwards()) || s.IsArchived(m.Group)
 	})
 	for _, m := range all {
 		c, isBefore, err := ReadBeforeFirstDay(s, m.Group)

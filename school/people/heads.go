@@ -75,7 +75,7 @@ func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
 			return nil, err
 		}
 		joins = append(joins, attendance.Join{
-			GroupID: h.Group, Users: []uint64{h.To}, AsTeachers: true, Period: day.Onwards(),
+			GroupID: h.Group, Users: []uint64{h.To}, AsTeachers: true, DayRange: day.Onwards(),
 		})
 	}
 	if h.From != 0 {
@@ -88,7 +88,7 @@ func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {
 func leaving(group, user uint64, part store.Part, day attendance.Day) attendance.Join {
 	return attendance.Join{
 		GroupID: group, Users: []uint64{user}, AsTeachers: part == store.Responsible,
-		Period: attendance.Period{Since: day, Until: day},
+		DayRange: attendance.DayRange{Since: day, Until: day},
 	}
 }
 

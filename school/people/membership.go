@@ -15,7 +15,7 @@ import (
 // Membership is a period of a user in a group.
 type Membership struct {
 	attendance.Group
-	attendance.Period
+	attendance.DayRange
 	As      string // MemberRole or TeacherRole
 	Current bool   // it is in effect
 
@@ -45,11 +45,11 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 		if err != nil {
 			return nil, err
 		}
-		current, _ := m.Periods.Find(today.Only())
+		current, _ := m.Days.Find(today.Only())
 		archived := tx.IsArchived(g.ID)
-		for _, p := range m.Periods {
+		for _, p := range m.Days {
 			all = append(all, Membership{
-				Group: g, Period: p, As: roleOf[m.Part], Archived: archived,
+				Group: g, DayRange: p, As: roleOf[m.Part], Archived: archived,
 				Current: !dated || (p == current && !archived),
 			})
 		}
@@ -86,7 +86,9 @@ func RequiredDay(in *input.Body, field string) attendance.Day {
 
 // ReadJoin reads who joins a group, and for which period.
 func ReadJoin(in *input.Body, group uint64) (attendance.Join, error) {
-	b := attendance.Join{GroupID: group, AsTeachers: in.Flag("as_teachers"), Period: RequiredDay(in, "since").Onwards()}
+	b := attendance.Join{
+		GroupID: group, AsTeachers: in.Flag("as_teachers"), DayRange: RequiredDay(in, "since").Onwards(),
+	}
 	b.Users, _ = in.IDs("users", MaxCommandIDs)
 	if until, ok := in.Day("until"); ok {
 		b.Until = until
@@ -114,7 +116,7 @@ func RemoveFromStart(ctx context.Context, c *access.Caller, key string, group ui
 			if err != nil {
 				return err
 			}
-			stay, ok := m.Periods.Find(s.Today().Onwards())
+			stay, ok := m.Days.Find(s.Today().Onwards())
 			if !ok {
 				continue
 			}
@@ -140,7 +142,7 @@ func firstOpenDay(s *access.Scope, group uint64, day attendance.Day) (attendance
 		return day, nil
 	}
 
-	closings, err := s.Closings(group, attendance.Period{Since: day, Until: s.Today() + 1})
+	closings, err := s.Closings(group, attendance.DayRange{Since: day, Until: s.Today() + 1})
 	for _, closing := range closings {
 		day = max(day, closing.Days().Until)
 	}

@@ -129,7 +129,7 @@ func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (move
 		return moved, nil
 	}
 
-	join := attendance.Join{GroupID: m.Class, Users: moved.IDs(), Period: moved.On.Onwards()}
+	join := attendance.Join{GroupID: m.Class, Users: moved.IDs(), DayRange: moved.On.Onwards()}
 	result, err := c.Change(ctx, fmt.Sprint(key, ".", m.Class), join)
 	if err != nil || !result.Outcome.Replayed {
 		return moved, err
@@ -161,5 +161,5 @@ func MoveToClass(
 	}); err != nil {
 		return Plans{}, problem.NotDone(key, err)
 	}
-	return cancelled, Join(ctx, c, key, attendance.Join{GroupID: class, Users: []uint64{user}, Period: on.Onwards()})
+	return cancelled, Join(ctx, c, key, attendance.Join{GroupID: class, Users: []uint64{user}, DayRange: on.Onwards()})
 }

@@ -138,7 +138,7 @@ func ClassesKnownTo(s *access.Scope, u attendance.User) ([]attendance.Group, err
 		if stay.As != TeacherRole || stay.Kind != attendance.Class || stay.Since > s.Today() {
 			continue
 		}
-		pupils, err := s.MembersDuring(stay.ID, stay.Period)
+		pupils, err := s.MembersDuring(stay.ID, stay.DayRange)
 		if err != nil {
 			return nil, err
 		}

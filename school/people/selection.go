@@ -114,7 +114,7 @@ func (sel Selection) single(s *access.Scope, g attendance.Group) (Coming, error)
 	}
 
 	today := s.Today()
-	stay, ok := m.Periods.Find(today.Onwards())
+	stay, ok := m.Days.Find(today.Onwards())
 	isListed := stay.Has(today) || s.Viewer.Role == attendance.Admin
 	if !ok || !isListed || !u.Active {
 		return Coming{}, store.ErrNotFound

@@ -99,7 +99,7 @@ func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 	return page, 0, nil
 }
 
-func (d Days) lists(f *attendance.Facts, day attendance.Day) bool {
+func (d Days) lists(f *attendance.JudgeInput, day attendance.Day) bool {
 	if d.GroupID != 0 {
 		return f.InAny(day, d.GroupID)
 	}

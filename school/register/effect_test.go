@@ -24,7 +24,7 @@ type judgement struct {
 }
 
 // judgeAll judges all pupils on some days, as of a fixed time.
-func (x *indexes) judgeAll(tx *store.ReadTx, days attendance.Period, asOf attendance.Millis) map[userDay]judgement {
+func (x *indexes) judgeAll(tx *store.ReadTx, days attendance.DayRange, asOf attendance.Millis) map[userDay]judgement {
 	judged, err := tx.Turnouts(days, asOf).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	x.Must(err)
 	all := make(map[userDay]judgement)
@@ -44,20 +44,20 @@ func (x *indexes) judgeAll(tx *store.ReadTx, days attendance.Period, asOf attend
 // rareEvent returns a change of people or groups that the other generators lack.
 func (x *indexes) rareEvent() attendance.Body {
 	day := x.Today() - attendance.Day(x.IntN(8))
-	leaving := attendance.Period{Since: day, Until: day}
+	leaving := attendance.DayRange{Since: day, Until: day}
 	return pick[attendance.Body](x.school,
 		attendance.PutUser{UserID: x.pupil(), Role: pick(x.school, attendance.Student, attendance.Teacher)},
 		attendance.PutGroup{GroupID: x.class(), Kind: pick(x.school, attendance.Class, attendance.Department)},
 		attendance.PutGroup{Name: "New", Kind: attendance.Class, AddMembers: []uint64{x.pupil()}},
-		attendance.Join{GroupID: x.class(), Users: []uint64{x.pupil()}, Period: day.Onwards()},
-		attendance.Join{GroupID: x.class(), Users: []uint64{x.pupil()}, Period: leaving},
+		attendance.Join{GroupID: x.class(), Users: []uint64{x.pupil()}, DayRange: day.Onwards()},
+		attendance.Join{GroupID: x.class(), Users: []uint64{x.pupil()}, DayRange: leaving},
 		attendance.Promote{From: 2, To: 3, On: day}, attendance.UndoPromotion{From: 2},
 	)
 }
 
 // checkEffects applies a command, and fails if a judgement changes outside the effects of its events.
 func (x *indexes) checkEffects(body attendance.Body) {
-	days := attendance.Period{Since: x.Today() - 18, Until: x.Today() + 3}
+	days := attendance.DayRange{Since: x.Today() - 18, Until: x.Today() + 3}
 	asOf := x.Now()
 	var before map[userDay]judgement
 	var seq uint64

@@ -120,7 +120,7 @@ func (s Seat) gets(want attendance.Code, roll attendance.PutRoll, l attendance.R
 	case attendance.NotYet, attendance.NoSchool: // The latter is a pupil in clubs alone.
 		return want == attendance.Absent
 	case attendance.Late:
-		return want == got || (want == attendance.Present && f.Standing(day, number).Code == 0)
+		return want == got || (want == attendance.Present && f.Corrections(day, number).Code == 0)
 	default:
 		return want == got
 	}

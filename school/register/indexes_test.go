@@ -138,7 +138,7 @@ func (x *indexes) readOlderState() {
 		x.Must(err)
 		x.totals(&x.counter, older)
 		x.recent(&x.untaken, older)
-		days := attendance.Period{Since: x.Today() - 20, Until: x.Today()}
+		days := attendance.DayRange{Since: x.Today() - 20, Until: x.Today()}
 		_, err = x.past.Read(older.ReadTx, []uint64{2, 3, 4, 5}, days, x.Now())
 		x.Must(err)
 	})
@@ -259,8 +259,8 @@ func TestPersonWhoLeavesARunningNightIsNoLongerCounted(t *testing.T) {
 		x.Do(attendance.PutFact{Content: a})
 	}
 	night, early := attendance.NewHours(22*60, 30*60), attendance.NewHours(30, 5*60)
-	assign(attendance.Assignment{ScheduleID: classes + 1, GroupID: 1, Period: day.Onwards()}, night)
-	assign(attendance.Assignment{ScheduleID: classes + 2, UserID: 2, Period: (day + 1).Only()}, early)
+	assign(attendance.Assignment{ScheduleID: classes + 1, GroupID: 1, DayRange: day.Onwards()}, night)
+	assign(attendance.Assignment{ScheduleID: classes + 2, UserID: 2, DayRange: (day + 1).Only()}, early)
 
 	x.Clock.Set(x.zone.At(day, 22*60).Time())
 	x.Do(attendance.CheckIn{UserID: 2, Kind: attendance.In})

@@ -66,7 +66,7 @@ func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 
 // decidingRemote returns the last remote check-in up to now, if the presence would be another without all of them.
 func decidingRemote(
-	f *attendance.Facts, day attendance.Day, now attendance.Millis, p attendance.Presence,
+	f *attendance.JudgeInput, day attendance.Day, now attendance.Millis, p attendance.Presence,
 ) (last attendance.Sighting) {
 	for _, x := range f.RemoteCheckIns() {
 		if last.At < x.At && x.At <= p.Since {

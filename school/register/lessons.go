@@ -131,7 +131,7 @@ func (all attendees) withLessons(a Attendee) (Member, error) {
 
 // addLessons counts the marks of the session. Two teachers who miss the pupil in one lesson, at 07:05 and at 07:50,
 // have one miss. They have none if one of them has ticked the pupil.
-func (m *Member) addLessons(f attendance.Facts, marks []InLesson) {
+func (m *Member) addLessons(f attendance.JudgeInput, marks []InLesson) {
 	for _, x := range marks {
 		m.Lessons.Add(*x.Lesson, x.Mark, f.Zone)
 	}
@@ -152,7 +152,7 @@ func (all attendees) lessonsOf(a Attendee) (marks []InLesson, _ error) {
 	day := a.Session.Day
 	stored, isRead := all.lessons[day]
 	if !isRead {
-		days := attendance.Period{Since: day, Until: day + 2}
+		days := attendance.DayRange{Since: day, Until: day + 2}
 		for f, err := range all.s.Lessons(days, func(attendance.Slot) bool { return true }) {
 			if err != nil {
 				return nil, err

@@ -75,7 +75,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 		l.UserID = s.Viewer.ID
 	}
 	if l.UserID != 0 && !s.Sees(l.UserID) {
-		if err := s.NeedSome(l.UserID, attendance.Period{Since: l.From, Until: l.To + 1}); err != nil {
+		if err := s.NeedSome(l.UserID, attendance.DayRange{Since: l.From, Until: l.To + 1}); err != nil {
 			return nil, store.Cursor{}, err
 		}
 	}
@@ -85,7 +85,7 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	if l.Among, err = peopleOf(s, taught); err != nil {
 		return nil, store.Cursor{}, err
 	}
-	limit, keeps := l.Limit, make(map[uint64]attendance.Periods)
+	limit, keeps := l.Limit, make(map[uint64]attendance.DaySet)
 	l.Limit = store.MaxPage
 	for range input.MaxPages {
 		rows, after, err := s.Attendances(l.Query)
@@ -138,7 +138,7 @@ func peopleOf(s *access.Scope, groups []uint64) ([]uint64, error) {
 }
 
 // keeps returns the days on which the list contains records of a person.
-func (l List) keeps(s *access.Scope, user uint64) (attendance.Periods, error) {
+func (l List) keeps(s *access.Scope, user uint64) (attendance.DaySet, error) {
 	days, err := s.DaysOf(user)
 	if err != nil || len(days) == 0 || l.Name == "" {
 		return days, err
@@ -154,7 +154,7 @@ func (l List) keeps(s *access.Scope, user uint64) (attendance.Periods, error) {
 }
 
 // dayOf returns the local day of a record.
-func dayOf(s *access.Scope, r attendance.Record) attendance.Period {
+func dayOf(s *access.Scope, r attendance.Record) attendance.DayRange {
 	day, _ := s.Params().Zone.Day(r.At)
 	return day.Only()
 }

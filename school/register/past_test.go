@@ -13,7 +13,7 @@ import (
 
 // checkPast reads some of the pupils in some period, and fails unless the result is that of a new computation.
 func (x *indexes) checkPast(s *access.Scope) {
-	days := attendance.Period{
+	days := attendance.DayRange{
 		Since: x.Today() - pick[attendance.Day](x.school, 20, 20, 20, 12, 30, 3),
 		Until: x.Today() + pick[attendance.Day](x.school, 1, 1, 1, -2),
 	}

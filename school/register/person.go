@@ -10,7 +10,7 @@ import (
 // Person is a user with the facts that decide their letters in a period.
 type Person struct {
 	User  attendance.User
-	Facts attendance.Facts
+	Facts attendance.JudgeInput
 
 	now     attendance.Millis
 	since   attendance.Day
@@ -20,7 +20,7 @@ type Person struct {
 
 // ReadPerson returns a user with the facts of a period. It checks no rights: a kiosk shows the result of a card
 // without seeing its holder. Call Scope.Need first for any other use.
-func ReadPerson(s *access.Scope, user uint64, days attendance.Period) (Person, error) {
+func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person, error) {
 	register, err := s.Register(days)
 	if err != nil {
 		return Person{}, err

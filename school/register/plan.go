@@ -19,7 +19,7 @@ type PlannedRoll struct {
 
 // PlanRolls returns the sessions on some days of the caller's own classes, and of those in which the caller stands in.
 // Those of a class are in the order of time. Like a roll call, each leaves out the caller.
-func PlanRolls(s *access.Scope, days attendance.Period) (plan []PlannedRoll, _ error) {
+func PlanRolls(s *access.Scope, days attendance.DayRange) (plan []PlannedRoll, _ error) {
 	all := newAttendees(s, s.Now())
 	for day := days.Since; day < days.Until; day++ {
 		groups := s.GroupsOf(s.Viewer.ID, store.Responsible)

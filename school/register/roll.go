@@ -91,7 +91,7 @@ type Member struct {
 	remote   attendance.Sighting // see RemoteCheckIn
 	steady   attendance.Span     // in which only an event changes the member
 
-	lostSince  attendance.Millis   // see attendance.Facts.LostSince
+	lostSince  attendance.Millis   // see attendance.JudgeInput.LostSince
 	absence    *attendance.Absence // nil unless the code is Absent
 	observedAt attendance.Millis   // when a teacher first ticked or missed the person in the session; 0 for never
 
@@ -254,7 +254,7 @@ func (all attendees) member(a Attendee) Member {
 			m.Notes = append(m.Notes, f)
 		}
 	}
-	m.HasCorrectedLetter = a.Facts.Standing(day, m.Session.Number).Code != 0
+	m.HasCorrectedLetter = a.Facts.Corrections(day, m.Session.Number).Code != 0
 	m.presence = a.Facts.Presence(day, all.at)
 	m.remote = decidingRemote(&a.Facts, day, all.at, m.presence)
 	if at := m.presence.NextChange; at != 0 && (m.NextChange == 0 || at < m.NextChange) {

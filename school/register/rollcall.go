@@ -339,8 +339,8 @@ func whyNoSession(s *access.Scope, group uint64, day attendance.Day) (Obstacle, 
 
 	first := attendance.Forever
 	for _, m := range all {
-		if m.Part == store.Member && len(m.Periods) > 0 {
-			first = min(first, m.Periods[0].Since)
+		if m.Part == store.Member && len(m.Days) > 0 {
+			first = min(first, m.Days[0].Since)
 		}
 	}
 	if day < s.Params().CountsFrom || (day < first && first != attendance.Forever) {

@@ -50,7 +50,7 @@ func newSchool(t *testing.T, seed uint64) *school {
 		s.AddGroup(s.name(), attendance.Class, []uint64{2 + 2*id, 3 + 2*id})
 		s.Do(s.schedule())
 	}
-	s.Put(attendance.Assignment{ScheduleID: 1, Period: s.Today().Onwards()})
+	s.Put(attendance.Assignment{ScheduleID: 1, DayRange: s.Today().Onwards()})
 	return s
 }
 
@@ -102,8 +102,8 @@ func (s *school) fact() attendance.Content {
 		attendance.Correction{UserID: user, Day: day, Session: 1, Code: letter, Reason: "r"},
 		attendance.RollCall{GroupID: s.class(), Day: day, Session: 1, Missing: missing},
 		attendance.SpecialDay{Name: "D", Dates: dates, Groups: groups, Sessions: s.sessions()},
-		attendance.Assignment{ScheduleID: s.class(), GroupID: s.class(), Period: day.Onwards()},
-		attendance.Assignment{ScheduleID: s.class(), UserID: user, Period: day.Only()},
+		attendance.Assignment{ScheduleID: s.class(), GroupID: s.class(), DayRange: day.Onwards()},
+		attendance.Assignment{ScheduleID: s.class(), UserID: user, DayRange: day.Only()},
 		attendance.Guardian{UserID: user, Name: "G"},
 	)
 }
@@ -125,7 +125,7 @@ func (s *school) event() (body attendance.Body) {
 		attendance.PutUser{UserID: user, Active: new(true)}, attendance.PutUser{UserID: user, Active: new(true)},
 		attendance.PutGroup{GroupID: s.class(), AddMembers: []uint64{user}},
 		attendance.PutGroup{GroupID: s.class(), RemoveMembers: []uint64{user}},
-		attendance.Join{GroupID: s.class(), Users: []uint64{user}, Period: s.day().Onwards()},
+		attendance.Join{GroupID: s.class(), Users: []uint64{user}, DayRange: s.day().Onwards()},
 	)
 	return pick[attendance.Body](s,
 		attendance.CheckIn{UserID: user, Kind: kind}, attendance.CheckIn{UserID: user, Kind: kind},

@@ -11,7 +11,7 @@ type Attendee struct {
 	Person
 	Session attendance.DatedSession
 
-	steady attendance.Span // of a running session; see attendance.Facts.Steady
+	steady attendance.Span // of a running session; see attendance.JudgeInput.Steady
 }
 
 // ReadAttendee returns a person in the session that is running at a time. Like ReadPerson, it checks no rights.

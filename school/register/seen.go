@@ -51,7 +51,7 @@ func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attend
 // roll or lesson has stored. The first check-in at school outdates what came before it. It checks no
 // rights.
 func SeenByOthers(
-	tx *store.ReadTx, f attendance.Facts, look attendance.Look, isOwn func(attendance.Observed) bool,
+	tx *store.ReadTx, f attendance.JudgeInput, look attendance.Look, isOwn func(attendance.Observed) bool,
 ) (Seen, error) {
 	for _, o := range slices.Backward(f.Observations.In(look.Session.Day, look.Session.Number)) {
 		if o.At > look.At || o.Saw == 0 || isOwn(o) {

@@ -73,8 +73,8 @@ type keptStreak struct {
 }
 
 // firstDays returns the days that AbsentDays reads first.
-func firstDays(day attendance.Day) attendance.Period {
-	return attendance.Period{Since: day + 1 - firstLook, Until: day + 1}
+func firstDays(day attendance.Day) attendance.DayRange {
+	return attendance.DayRange{Since: day + 1 - firstLook, Until: day + 1}
 }
 
 func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]*streak, error) {
@@ -101,13 +101,13 @@ func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (ma
 			k := streaks[id]
 			return k.ended || k.floor >= days.Since
 		})
-		days = attendance.Period{Since: days.Since - attendance.Day(2*days.Len()), Until: days.Since}
+		days = attendance.DayRange{Since: days.Since - attendance.Day(2*days.Len()), Until: days.Since}
 	}
 	return streaks, nil
 }
 
 // extend continues the count through the letters of earlier days. Today can end it, and does not count.
-func (k *streak) extend(letters []attendance.Letters, days attendance.Period, today attendance.Day) {
+func (k *streak) extend(letters []attendance.Letters, days attendance.DayRange, today attendance.Day) {
 	for day := days.Until - 1; day >= max(days.Since, k.floor) && !k.ended; day-- {
 		var t attendance.Totals
 		t.Add(letters[day-days.Since])
@@ -128,8 +128,8 @@ func firstDayInAGroup(tx *store.ReadTx, user uint64, today attendance.Day) (atte
 	first := today
 	all, err := tx.MembershipsOf(user)
 	for _, m := range all {
-		if m.Part == store.Member && len(m.Periods) > 0 {
-			first = min(first, m.Periods[0].Since)
+		if m.Part == store.Member && len(m.Days) > 0 {
+			first = min(first, m.Days[0].Since)
 		}
 	}
 	return first, err

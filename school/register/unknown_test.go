@@ -15,7 +15,7 @@ func (s *school) gather() {
 	everyone := []uint64{2, 3, 4, 5, 6, 7, 8, 9}
 	for _, body := range []attendance.Body{
 		attendance.PutGroup{GroupID: classes, Kind: attendance.Department},
-		attendance.Join{GroupID: 1, Users: everyone, Period: (s.Today() - 2).Onwards()},
+		attendance.Join{GroupID: 1, Users: everyone, DayRange: (s.Today() - 2).Onwards()},
 	} {
 		if !s.Try(body) {
 			s.T.Fatalf("refused: %+v", body)
@@ -49,7 +49,7 @@ func (s *school) plainVerdict(scope *access.Scope, p Person, day attendance.Day)
 }
 
 // compareDays fails unless each reader has the plain verdicts of some days. It adds them to totals.
-func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals *attendance.Totals) {
+func (s *school) compareDays(scope *access.Scope, days attendance.DayRange, totals *attendance.Totals) {
 	together, err := scope.Turnouts(days, scope.Now()).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	s.Must(err)
 	shared := scope.Turnouts(s.Today().Only(), scope.Now())
@@ -71,7 +71,7 @@ func (s *school) compareDays(scope *access.Scope, days attendance.Period, totals
 }
 
 // compareTurnouts fails unless each group has the plain turnouts.
-func (s *school) compareTurnouts(scope *access.Scope, days attendance.Period) {
+func (s *school) compareTurnouts(scope *access.Scope, days attendance.DayRange) {
 	turnouts := scope.Turnouts(days, scope.Now())
 	for group := uint64(1); group <= classes; group++ {
 		for day := days.Since; day < days.Until; day++ {
@@ -112,7 +112,7 @@ func TestAllReadersAgreeOnUnknownAbsences(t *testing.T) {
 				s.Try(attendance.CheckIn{UserID: s.pupil(), Kind: attendance.In})
 			}
 			s.view(func(scope *access.Scope) {
-				days := attendance.Period{Since: s.Today() - 2, Until: s.Today() + 1}
+				days := attendance.DayRange{Since: s.Today() - 2, Until: s.Today() + 1}
 				s.compareDays(scope, days, &totals)
 				s.compareTurnouts(scope, days)
 				s.compareMembers(kept, scope)

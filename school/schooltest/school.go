@@ -206,7 +206,7 @@ func (s *School) AddSchedule(group uint64, week attendance.Week) {
 	s.T.Helper()
 	today := s.Today()
 	schedule := s.Put(attendance.Schedule{Name: "Reguler", Versions: []attendance.Version{{Since: today, Week: week}}})
-	s.Put(attendance.Assignment{ScheduleID: schedule.ID, GroupID: group, Period: today.Onwards()})
+	s.Put(attendance.Assignment{ScheduleID: schedule.ID, GroupID: group, DayRange: today.Onwards()})
 }
 
 // CheckIn checks users in or out now.

@@ -245,7 +245,7 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.observations()
 		w.staffPause()
 	}
-	if level >= attendance.StretchLevel {
+	if level >= attendance.ClockRunLevel {
 		w.stretches()
 	}
 	if level >= attendance.DoubtLevel {
@@ -615,8 +615,10 @@ func (w *writer) newYear() {
 
 	today, _ := berlin.Day(w.now)
 	next := w.mustDo(admin, "", attendance.PutGroup{Name: "Kelas 9", Kind: attendance.Class, AddMembers: []uint64{3, ani}}).ID
-	w.mustDo(admin, "move", attendance.Join{GroupID: 1, Users: []uint64{ani}, Period: (today - 3).Onwards()})
-	w.mustDo(admin, "", attendance.Join{GroupID: next, Users: []uint64{2}, AsTeachers: true, Period: (today + 1).Only()})
+	w.mustDo(admin, "move", attendance.Join{GroupID: 1, Users: []uint64{ani}, DayRange: (today - 3).Onwards()})
+	w.mustDo(
+		admin, "", attendance.Join{GroupID: next, Users: []uint64{2}, AsTeachers: true, DayRange: (today + 1).Only()},
+	)
 	w.mustDo(admin, "promote", attendance.Promote{From: 1, To: next, On: today + 1, Except: []uint64{4}})
 	w.mustDo(admin, "", attendance.Promote{From: next, On: today + 1})
 	w.mustReject(admin, "", attendance.Promote{From: next, On: today + 1}, attendance.NoMembers)
@@ -630,7 +632,9 @@ func (w *writer) newYear() {
 // accounts covers stored sessions and temporary passwords.
 func (w *writer) accounts() {
 	w.mustDo(admin, "", attendance.SetPassword{UserID: 4, PasswordHash: "temporary"})
-	s := attendance.Session{UserID: 3, Epoch: 99, Global: 99, Issued: w.now, Expires: w.now + day, Device: "Chrome, Android"}
+	s := attendance.SignIn{
+		UserID: 3, Epoch: 99, Global: 99, Issued: w.now, Expires: w.now + day, Device: "Chrome, Android",
+	}
 	for s.ID = range 2 {
 		w.mustDo(system, "", attendance.ListSession(s))
 	}
@@ -665,7 +669,7 @@ func (w *writer) schoolDay() {
 	from := func(since attendance.Day) attendance.Schedule {
 		return attendance.Schedule{Name: "Pagi", Versions: []attendance.Version{{Since: since, Week: attendance.Week{hours}}}}
 	}
-	assign := attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, GroupID: 1, Period: today.Onwards()}}
+	assign := attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, GroupID: 1, DayRange: today.Onwards()}}
 	w.mustReject(admin, "", assign, attendance.UnknownSchedule)
 	change := attendance.PutFact{ID: 1, Content: from(today + 7)}
 	change.Seq = w.mustDo(admin, "schedule", attendance.PutFact{Content: from(today)}).Seq

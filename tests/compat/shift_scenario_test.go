@@ -13,8 +13,8 @@ func (w *writer) stretches() {
 	group := attendance.PutGroup{Name: "Baterai", Kind: attendance.Class, AddMembers: []uint64{pupil}}
 	class := w.mustDo(admin, "", group).ID
 	gate := w.mustDo(admin, "", attendance.PutToken{Name: "Pintu", Hash: bytes.Repeat([]byte{61}, 32)}).ID
-	start := attendance.Stretch{First: w.meta().Seq + 1, Began: w.now, After: w.now, IsStart: true}
-	w.mustDo(system, "", attendance.PutStretch{Stretch: start})
+	start := attendance.ClockRun{First: w.meta().Seq + 1, Began: w.now, After: w.now, IsStart: true}
+	w.mustDo(system, "", attendance.PutClockRun{ClockRun: start})
 
 	today, _ := attendance.DefaultParams().Zone.Day(w.now)
 	call := attendance.RollCall{GroupID: class, Day: today, Session: 1, Missing: []uint64{pupil}, IsObserved: true}
@@ -22,14 +22,14 @@ func (w *writer) stretches() {
 	roll.Letters = []attendance.RollLetter{{UserID: pupil, Note: attendance.Sick}}
 	w.mustDo(admin, "stood-still", roll)
 
-	step := attendance.Stretch{First: w.meta().Seq + 1, Began: w.now + day, After: w.now}
+	step := attendance.ClockRun{First: w.meta().Seq + 1, Began: w.now + day, After: w.now}
 	w.now += day
-	w.mustDo(system, "", attendance.PutStretch{Stretch: step})
-	w.mustDo(system, "", attendance.PutStretch{Stretch: attendance.Stretch{Checked: true}})
+	w.mustDo(system, "", attendance.PutClockRun{ClockRun: step})
+	w.mustDo(system, "", attendance.PutClockRun{ClockRun: attendance.ClockRun{Checked: true}})
 	card := attendance.CheckIn{UserID: pupil, Kind: attendance.In, ClientTime: step.After, Offline: true}
 	w.propose(device(gate), "old-clock", card, attendance.AcceptedStatus, attendance.NoReason)
 
-	shift := attendance.Stretches{start, step}.Offer(0, day)
+	shift := attendance.ClockRuns{start, step}.Offer(0, day)
 	shift.State = attendance.ShiftRunning
 	w.mustDo(admin, "", attendance.PutShift{Shift: shift})
 }
@@ -43,7 +43,7 @@ func (w *writer) shifts() {
 	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Jam", Kind: attendance.Class}).ID
 	gate := w.mustDo(admin, "", attendance.PutToken{Name: "Gerbang", Hash: bytes.Repeat([]byte{15}, 32)}).ID
 	planned := attendance.UTCDay(w.now) + 10
-	w.mustDo(admin, "", attendance.Join{GroupID: class, Users: []uint64{pupil}, Period: planned.Onwards()})
+	w.mustDo(admin, "", attendance.Join{GroupID: class, Users: []uint64{pupil}, DayRange: planned.Onwards()})
 
 	w.now += 30 * day
 	s := attendance.Shift{First: w.meta().Seq + 1, Span: attendance.Span{From: w.now}, By: -30 * day}

@@ -81,11 +81,11 @@ func (w *writer) lists() {
 	old, next := w.mustDo(admin, "", create).ID, w.mustDo(admin, "", create).ID
 	today, _ := berlin.Day(w.now)
 	w.mustDo(admin, "", attendance.PutGroup{GroupID: old, AddMembers: []uint64{pupil}})
-	w.mustDo(admin, "", attendance.Join{GroupID: old, Users: []uint64{pupil}, Period: (today - 3).Onwards()})
+	w.mustDo(admin, "", attendance.Join{GroupID: old, Users: []uint64{pupil}, DayRange: (today - 3).Onwards()})
 	w.mustDo(admin, "", attendance.DeleteGroup{GroupID: old})
 	w.mustReject(admin, "", attendance.DeleteGroup{GroupID: old}, attendance.UnknownGroup)
 
-	w.mustDo(admin, "", attendance.Join{GroupID: next, Users: []uint64{pupil}, Period: (today - 1).Onwards()})
+	w.mustDo(admin, "", attendance.Join{GroupID: next, Users: []uint64{pupil}, DayRange: (today - 1).Onwards()})
 	w.mustDo(admin, "", attendance.DeactivateUser{UserID: pupil})
 	w.mustDo(admin, "", attendance.PutGroup{GroupID: next, Kind: attendance.Department})
 	w.mustDo(admin, "", attendance.DeleteGroup{GroupID: w.mustDo(admin, "", create).ID})
@@ -97,7 +97,7 @@ func (w *writer) directions() {
 	var week attendance.Week
 	week[(today + 2).Weekday()] = []attendance.Hours{attendance.NewHours(795, 1065)}
 	schedule := attendance.Schedule{Name: "Siang", Versions: []attendance.Version{{Since: today, Week: week}}}
-	own := attendance.Assignment{UserID: 3, Period: today.Onwards()}
+	own := attendance.Assignment{UserID: 3, DayRange: today.Onwards()}
 	own.ScheduleID = w.mustDo(admin, "", attendance.PutFact{Content: schedule}).ID
 	w.mustDo(admin, "", attendance.PutFact{Content: own})
 	token := attendance.PutToken{Name: "Siang", Hash: bytes.Repeat([]byte{44}, 32)}
@@ -121,7 +121,7 @@ func (w *writer) hours() {
 	club := w.mustDo(admin, "", attendance.PutGroup{Name: "Pramuka", Kind: attendance.Department}).ID
 	schedule := enter(attendance.Schedule{Name: "Sore", Versions: []attendance.Version{{Since: today}}})
 	enter(attendance.Assignment{
-		ScheduleID: schedule, GroupID: club, Period: today.Onwards(), ClassWeek: attendance.KeepClass,
+		ScheduleID: schedule, GroupID: club, DayRange: today.Onwards(), ClassWeek: attendance.KeepClass,
 	})
 	enter(attendance.SpecialDay{
 		Name: "PKL", Dates: attendance.Dates{First: today, Last: today}, Groups: []uint64{club},

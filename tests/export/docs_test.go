@@ -131,7 +131,7 @@ func smallSchool(t *testing.T) *exporttest.School {
 	schedule := attendance.Schedule{Name: "Reguler", Versions: []attendance.Version{{Since: monday, Week: attendance.Week{day, day, day}}}}
 	tuesday := attendance.Dates{First: monday + 1, Last: monday + 1}
 	decide(attendance.PutFact{Content: schedule},
-		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: monday.Onwards()}},
+		attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, DayRange: monday.Onwards()}},
 		attendance.PutFact{Content: attendance.Note{UserID: 4, Dates: tuesday, Code: attendance.Sick, State: attendance.Approved}})
 	clock(2, 7, 0)
 	decide(attendance.Audit{Action: "day.over"})

@@ -450,7 +450,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "correction-replaces-all", breaks: "a correction takes back the times that it does not name",
-		edits: []edit{{"attendance/standing.go", "case clears, o.Set && t.isTime():", "case clears, t.isTime():"}},
+		edits: []edit{{"attendance/corrections.go", "case clears, o.Set && t.isTime():", "case clears, t.isTime():"}},
 		pkgs:  []string{"./attendance"}, run: "TestCorrectionChangesOnlyWhatItNames",
 	},
 	{

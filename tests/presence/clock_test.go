@@ -80,8 +80,8 @@ func TestShiftGivesBothDaysTheirLetters(t *testing.T) {
 			p := newPlay(t, c.group, c.monday+"; 16:20")
 			shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
 			shift.From, shift.By = p.Now(), p.zone.At(p.day+1, started)-p.zone.At(p.day, stopped)
-			start := attendance.Stretch{First: shift.First, Began: p.Now(), After: p.Now(), IsStart: true}
-			p.Do(attendance.PutStretch{Stretch: start})
+			start := attendance.ClockRun{First: shift.First, Began: p.Now(), After: p.Now(), IsStart: true}
+			p.Do(attendance.PutClockRun{ClockRun: start})
 			p.run(c.tuesday, stopped-started)
 			p.sendMessages()
 

@@ -44,7 +44,7 @@ type sample struct {
 
 type membership struct {
 	Group uint64
-	attendance.Period
+	attendance.DayRange
 }
 
 type version struct {
@@ -156,9 +156,11 @@ func (g *generator) near() attendance.Day {
 	return g.day + pick[attendance.Day](g, -2, -1, -1, 0, 0, 0, 0, 0, 0, 1, 1, 2)
 }
 
-func (g *generator) period() attendance.Period {
+func (g *generator) period() attendance.DayRange {
 	since := pick(g, g.day-9, g.day-9, g.near())
-	return attendance.Period{Since: since, Until: pick(g, attendance.Forever, attendance.Forever, max(since, g.near())+1)}
+	return attendance.DayRange{
+		Since: since, Until: pick(g, attendance.Forever, attendance.Forever, max(since, g.near())+1),
+	}
 }
 
 func (g *generator) dates() attendance.Dates {
@@ -252,7 +254,7 @@ func (g *generator) sample() sample {
 	s.Assignments = some(1+g.IntN(6), func() attendance.Assignment {
 		toGroup := attendance.Assignment{GroupID: g.id(), ClassWeek: attendance.ClassWeek(g.IntN(3))}
 		a := pick(g, attendance.Assignment{}, toGroup, attendance.Assignment{UserID: 1})
-		a.ScheduleID, a.Period = g.id(), g.period()
+		a.ScheduleID, a.DayRange = g.id(), g.period()
 		return a
 	})
 	s.Specials = some(g.IntN(4), func() attendance.SpecialDay {
@@ -275,7 +277,7 @@ func (g *generator) sample() sample {
 	return s
 }
 
-func enter[C attendance.Content](f *attendance.Facts, all []C) {
+func enter[C attendance.Content](f *attendance.JudgeInput, all []C) {
 	for _, c := range all {
 		f.Entered = append(f.Entered, attendance.Fact{Content: c})
 	}
@@ -292,15 +294,15 @@ func (g *generator) judge(s sample) []mark {
 		}
 		return int(t)/60_000 + offset
 	}
-	f := attendance.Facts{Groups: make(map[uint64]attendance.Periods)}
+	f := attendance.JudgeInput{Groups: make(map[uint64]attendance.DaySet)}
 	f.Departments, f.CountsFrom = s.Departments, s.CountsFrom
 	f.Zone.Changes = []attendance.ZoneChange{{OffsetS: int32(60 * offset)}}
 	for _, m := range s.Memberships {
-		f.Groups[m.Group] = f.Groups[m.Group].With(m.Period)
+		f.Groups[m.Group] = f.Groups[m.Group].With(m.DayRange)
 	}
-	f.OtherKind = make(map[uint64]attendance.Periods)
+	f.OtherKind = make(map[uint64]attendance.DaySet)
 	for _, m := range s.OtherKinds {
-		f.OtherKind[m.Group] = f.OtherKind[m.Group].With(m.Period)
+		f.OtherKind[m.Group] = f.OtherKind[m.Group].With(m.DayRange)
 	}
 	var schedules [4]attendance.Schedule
 	for _, v := range s.Versions {

@@ -209,7 +209,7 @@ func (w *world) checkDays() error {
 
 // storedDays returns the letters of all pupils on days that the workload leaves alone, and the planned lists.
 func storedDays(tx *store.ReadTx) (text string, err error) {
-	past := attendance.Period{Since: lastDay - 6, Until: lastDay - 1}
+	past := attendance.DayRange{Since: lastDay - 6, Until: lastDay - 1}
 	register, err := tx.Register(past)
 	if err != nil {
 		return "", err

@@ -176,10 +176,10 @@ func (p *past) addLastWeek() {
 	p.add(attendance.PutFact{Content: attendance.Schedule{
 		Name: "Daily", Versions: []attendance.Version{{Since: first, Week: week}},
 	}})
-	p.add(attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, Period: first.Onwards()}})
+	p.add(attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, DayRange: first.Onwards()}})
 	p.add(attendance.PutGroup{Name: "7A", Kind: attendance.Class})
-	for i, days := range []attendance.Period{first.Onwards(), {Since: first, Until: first + 3}, (first + 3).Onwards()} {
-		p.add(attendance.Join{GroupID: 1, Users: []uint64{firstPupil + uint64(i)}, Period: days})
+	for i, days := range []attendance.DayRange{first.Onwards(), {Since: first, Until: first + 3}, (first + 3).Onwards()} {
+		p.add(attendance.Join{GroupID: 1, Users: []uint64{firstPupil + uint64(i)}, DayRange: days})
 	}
 	p.add(attendance.Promote{From: 1, On: promotionDay})
 }

@@ -219,7 +219,7 @@ func (t *truth) checkLetters(tx *store.ReadTx, all []checkIn) error {
 		}
 	}
 
-	days := attendance.Period{Since: lastDay - 1, Until: lastDay + attendance.Day(len(t.days)) + 1}
+	days := attendance.DayRange{Since: lastDay - 1, Until: lastDay + attendance.Day(len(t.days)) + 1}
 	register, err := tx.Register(days)
 	if err != nil {
 		return err

@@ -24,8 +24,8 @@ type Peers interface {
 	Answer(question string, f cluster.Answerer)
 }
 
-// Session identifies a browser or a program in which a user has signed in.
-type Session struct {
+// SignIn identifies a browser or a program in which a user has signed in.
+type SignIn struct {
 	User   uint64
 	ID     attendance.SessionID
 	Issued attendance.Millis
@@ -51,19 +51,19 @@ type Log struct {
 	log   *slog.Logger
 
 	mu        sync.Mutex
-	bySession map[Session]times
+	bySession map[SignIn]times
 	sweepAt   int
 }
 
 // New returns an empty log, which answers the other nodes from now on.
 func New(peers Peers, log *slog.Logger) *Log {
-	l := &Log{peers: peers, log: log, bySession: make(map[Session]times), sweepAt: minSweep}
+	l := &Log{peers: peers, log: log, bySession: make(map[SignIn]times), sweepAt: minSweep}
 	peers.Answer(question, l.answer)
 	return l
 }
 
 // Note records a request. It is kept for at least attendance.MaxClaimAge after the last one of its session.
-func (l *Log) Note(s Session, now attendance.Millis) {
+func (l *Log) Note(s SignIn, now attendance.Millis) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	t := l.bySession[s]
@@ -76,7 +76,7 @@ func (l *Log) Note(s Session, now attendance.Millis) {
 	t[0] = now
 	l.bySession[s] = t
 	if len(l.bySession) >= l.sweepAt {
-		maps.DeleteFunc(l.bySession, func(_ Session, t times) bool { return now-t[0] > attendance.MaxClaimAge })
+		maps.DeleteFunc(l.bySession, func(_ SignIn, t times) bool { return now-t[0] > attendance.MaxClaimAge })
 		l.sweepAt = max(minSweep, 2*len(l.bySession))
 	}
 }
@@ -85,7 +85,7 @@ func (l *Log) Note(s Session, now attendance.Millis) {
 // ignores a minute at each end, in which an honest phone loses and regains its connection. It waits for the other nodes.
 //
 // The sign-in counts up to the receipt. Otherwise a pupil would only have to sign in again.
-func (l *Log) OnlineAt(ctx context.Context, s Session, claimed, received attendance.Millis) (last attendance.Millis) {
+func (l *Log) OnlineAt(ctx context.Context, s SignIn, claimed, received attendance.Millis) (last attendance.Millis) {
 	from, until := claimed+minute, received-minute
 	if from < s.Issued && s.Issued < received+minute {
 		last = s.Issued
@@ -108,13 +108,13 @@ func (l *Log) OnlineAt(ctx context.Context, s Session, claimed, received attenda
 	return last
 }
 
-func (l *Log) timesOf(s Session) times {
+func (l *Log) timesOf(s SignIn) times {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	return l.bySession[s]
 }
 
-func (l *Log) askPeers(ctx context.Context, s Session) ([]times, error) {
+func (l *Log) askPeers(ctx context.Context, s SignIn) ([]times, error) {
 	body, err := json.Marshal(s)
 	if err != nil {
 		return nil, err
@@ -125,7 +125,7 @@ func (l *Log) askPeers(ctx context.Context, s Session) ([]times, error) {
 }
 
 func (l *Log) answer(_ context.Context, body []byte) ([]byte, error) {
-	var s Session
+	var s SignIn
 	if err := json.Unmarshal(body, &s); err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ const claimed = 1_000_000 * minute
 
 func TestOnlineAtFindsARequestAtAnyNodeBetweenClaimAndReceipt(t *testing.T) {
 	const received = claimed + 60*minute
-	phone := Session{User: 1, ID: 1}
+	phone := SignIn{User: 1, ID: 1}
 	for name, tc := range map[string]struct {
 		atA, atB []attendance.Millis
 		hanging  bool
@@ -61,7 +61,7 @@ func TestOnlineAtFindsARequestAtAnyNodeBetweenClaimAndReceipt(t *testing.T) {
 	} {
 		a, b := newLogs(tc.hanging)
 		for log, times := range map[*Log][]attendance.Millis{a: tc.atA, b: tc.atB} {
-			log.Note(Session{User: 1, ID: 2}, claimed+30*minute) // the same user's laptop
+			log.Note(SignIn{User: 1, ID: 2}, claimed+30*minute) // the same user's laptop
 			for _, at := range times {
 				log.Note(phone, at)
 			}
@@ -75,7 +75,7 @@ func TestOnlineAtFindsARequestAtAnyNodeBetweenClaimAndReceipt(t *testing.T) {
 func TestSignInAfterTheClaimedTimeCountsAsOnline(t *testing.T) {
 	l, _ := newLogs(false)
 	const received = claimed + 60*minute
-	if got := l.OnlineAt(t.Context(), Session{User: 1, Issued: received - 1}, claimed, received); got != received-1 {
+	if got := l.OnlineAt(t.Context(), SignIn{User: 1, Issued: received - 1}, claimed, received); got != received-1 {
 		t.Errorf("online at %d, want %d", got, received-1)
 	}
 }
@@ -83,10 +83,10 @@ func TestSignInAfterTheClaimedTimeCountsAsOnline(t *testing.T) {
 func TestIdleSessionsAreRemoved(t *testing.T) {
 	l, _ := newLogs(false)
 	for id := range attendance.SessionID(minSweep - 2) {
-		l.Note(Session{User: 1, ID: id}, claimed-1)
+		l.Note(SignIn{User: 1, ID: id}, claimed-1)
 	}
-	l.Note(Session{User: 2}, claimed)
-	l.Note(Session{User: 3}, claimed+attendance.MaxClaimAge)
+	l.Note(SignIn{User: 2}, claimed)
+	l.Note(SignIn{User: 3}, claimed+attendance.MaxClaimAge)
 	if len(l.bySession) != 2 {
 		t.Errorf("%d sessions are left, want 2", len(l.bySession))
 	}

@@ -257,7 +257,7 @@ func (m move) command(users []uint64, on attendance.Day) attendance.Body {
 		return attendance.PutGroup{GroupID: m.group.ID, AddMembers: users}
 	}
 	b := attendance.Join{
-		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, Period: on.Onwards(),
+		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, DayRange: on.Onwards(),
 	}
 	if m.leave {
 		b.Until = b.Since

@@ -362,9 +362,9 @@ func classNames(moves []move) (names []string) {
 }
 
 // during returns the memberships that have a day of a period, as the moves that join their groups.
-func (p *planner) during(all []store.Membership, period attendance.Period) (moves []move) {
+func (p *planner) during(all []store.Membership, period attendance.DayRange) (moves []move) {
 	for _, m := range all {
-		if m.Periods.Overlaps(period) && !p.tx.IsArchived(m.Group) {
+		if m.Days.Overlaps(period) && !p.tx.IsArchived(m.Group) {
 			moves = append(moves, move{group: p.byID[m.Group], part: m.Part})
 		}
 	}
@@ -392,7 +392,7 @@ func (p *planner) findMissing() error {
 		if err != nil {
 			return err
 		}
-		hasBegun := func(m store.Membership) bool { return m.Periods.Overlaps(attendance.Period{Until: p.On + 1}) }
+		hasBegun := func(m store.Membership) bool { return m.Days.Overlaps(attendance.DayRange{Until: p.On + 1}) }
 		if len(all) > 0 && !slices.ContainsFunc(all, hasBegun) {
 			continue // joins the school later
 		}

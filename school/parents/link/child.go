@@ -25,7 +25,7 @@ type Child struct {
 
 	SentHomeAt attendance.Millis // when the child was sent home ill on that day; 0 for never
 
-	Days attendance.Period // that have a Verdict
+	Days attendance.DayRange // that have a Verdict
 
 	hasEnded bool // the day has no further session
 	person   register.Person
@@ -33,7 +33,9 @@ type Child struct {
 
 // ReadChild returns the child of the caller, who must be a guardian, with some days around today. incomplete means that
 // check-ins may be missing from the state. The report is from [notices.Sender.LeadersReport].
-func ReadChild(s *access.Scope, days attendance.Period, incomplete bool, report *notices.Report) (c Child, err error) {
+func ReadChild(
+	s *access.Scope, days attendance.DayRange, incomplete bool, report *notices.Report,
+) (c Child, err error) {
 	running, err := register.ReadAttendee(s, s.Viewer.ID, s.Now())
 	if err != nil {
 		return c, err
@@ -78,7 +80,7 @@ func (c Child) Verdict(day attendance.Day) attendance.Verdict {
 }
 
 // Totals returns the totals of some of the child's Days.
-func (c Child) Totals(days attendance.Period) (t attendance.Totals) {
+func (c Child) Totals(days attendance.DayRange) (t attendance.Totals) {
 	for day := days.Since; day < days.Until; day++ {
 		t.Add(c.Verdict(day).Letters())
 	}

@@ -7,14 +7,14 @@ import (
 )
 
 // Year returns the days that a guardian can look up: from the start of the school year to the end of this month.
-func Year(today attendance.Day) attendance.Period {
-	return attendance.Period{Since: today.FirstOfSchoolYear(), Until: today.Month().Until}
+func Year(today attendance.Day) attendance.DayRange {
+	return attendance.DayRange{Since: today.FirstOfSchoolYear(), Until: today.Month().Until}
 }
 
 // Weeks returns the days that [Child.PastDays] and [Child.ComingDays] need. The coming ones reach over the longest
 // holiday, such as Ramadan with Lebaran next to the end of a school year.
-func Weeks(today attendance.Day) attendance.Period {
-	return attendance.Period{Since: today - 21, Until: today + 100}
+func Weeks(today attendance.Day) attendance.DayRange {
+	return attendance.DayRange{Since: today - 21, Until: today + 100}
 }
 
 // PastDays returns the last n school days up to that of the running session, the earliest first.

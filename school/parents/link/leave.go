@@ -152,7 +152,7 @@ func (r Request) Covers(day attendance.Day) bool {
 }
 
 // requestsOf returns the requests of the viewer's guardians that have a day of a period, the newest first.
-func requestsOf(s *access.Scope, days attendance.Period) (all []Request, err error) {
+func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err error) {
 	facts, err := s.FactsAbout(s.Viewer.ID, days)
 	for _, f := range facts {
 		if n, _ := f.Content.(attendance.Note); n.ByGuardian {
@@ -165,7 +165,7 @@ func requestsOf(s *access.Scope, days attendance.Period) (all []Request, err err
 
 // Requests returns the requests of the caller's family that have a day of a period, the newest first. A teacher may
 // have rewritten the text of a note, so a request has its text only while a guardian made the last change.
-func Requests(s *access.Scope, days attendance.Period) ([]Request, error) {
+func Requests(s *access.Scope, days attendance.DayRange) ([]Request, error) {
 	all, err := requestsOf(s, days)
 	if err != nil {
 		return nil, err

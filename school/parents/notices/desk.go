@@ -62,7 +62,7 @@ var errNotCurrent = problem.Forbidden("Teachers see the messages of today only."
 // Filter selects notices. Its zero value selects the current ones: those of today and of a running night, those that
 // have changed today, and the open ones.
 type Filter struct {
-	Days            attendance.Period
+	Days            attendance.DayRange
 	UserID, GroupID uint64
 	Type            string
 	State           State
@@ -94,7 +94,7 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 		return nil, err
 	}
 
-	isDated, days := f.Days != attendance.Period{}, f.Days
+	isDated, days := f.Days != attendance.DayRange{}, f.Days
 	if !isDated {
 		days = window(s.Today()).Widen(1)
 	}

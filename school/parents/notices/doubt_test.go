@@ -118,7 +118,8 @@ func TestLatenessIsCountedAmongThoseWhoAreDue(t *testing.T) {
 			versions := []attendance.Version{{Since: s.monday, Week: week}}
 			hours := s.Put(attendance.Schedule{Name: "late", Versions: versions})
 			s.Put(attendance.Assignment{
-				GroupID: group.ID, ScheduleID: hours.ID, Period: s.monday.Onwards(), ClassWeek: attendance.ReplaceClass,
+				GroupID: group.ID, ScheduleID: hours.ID, DayRange: s.monday.Onwards(),
+				ClassWeek: attendance.ReplaceClass,
 			})
 
 			s.arrive(allBut(slices.Concat(c.late, c.sick, c.afternoon)...)...)

@@ -45,7 +45,7 @@ func (v *view) waitsForClock(n store.Notice) (bool, error) {
 	if err != nil || !l.has(n.Session) {
 		return false, err
 	}
-	stretches, err := v.Stretches()
+	stretches, err := v.ClockRuns()
 	if err != nil {
 		return false, err
 	}

@@ -202,7 +202,7 @@ func (x *suspects) rebuild(v *view) error {
 }
 
 // addDays adds the notices of all pupils on some days.
-func (x *suspects) addDays(v *view, days attendance.Period) error {
+func (x *suspects) addDays(v *view, days attendance.DayRange) error {
 	if days.IsEmpty() {
 		return nil
 	}
@@ -246,7 +246,7 @@ func (x *suspects) apply(v *view, e attendance.Event) error {
 
 	// The index has forgotten the settled days. No notice is about a day after the next one.
 	decidedOn, _ := v.Params().Zone.Day(e.At)
-	days := effect.Days.Within(attendance.Period{Since: v.today - keptDays, Until: decidedOn + 2})
+	days := effect.Days.Within(attendance.DayRange{Since: v.today - keptDays, Until: decidedOn + 2})
 	if effect.Everyone && effect.Letters {
 		return x.addDays(v, days)
 	}

@@ -24,8 +24,8 @@ const (
 
 // window returns the days whose notices can still change: today and the seven days before it. A teacher may change the
 // letters of the same days.
-func window(today attendance.Day) attendance.Period {
-	return attendance.Period{Since: today - attendance.NoteDaysBack, Until: today + 1}
+func window(today attendance.Day) attendance.DayRange {
+	return attendance.DayRange{Since: today - attendance.NoteDaysBack, Until: today + 1}
 }
 
 // view judges pupils in one state at one time. It is valid as long as its transaction.
@@ -65,7 +65,7 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 type letters struct {
 	user  attendance.User
 	day   attendance.Day
-	facts attendance.Facts
+	facts attendance.JudgeInput
 	hours []attendance.Hours
 	attendance.Verdict
 }

@@ -257,7 +257,9 @@ func TestPupilWhoJoinsAfterTheCutOffNeedsAPerson(t *testing.T) {
 		func(s *school) {
 			s.Do(attendance.PutGroup{Name: "X-3", Kind: attendance.Class, AddMembers: append(allBut(), pupil)})
 		},
-		func(s *school) { s.Do(attendance.Join{GroupID: 1, Users: []uint64{pupil}, Period: s.monday.Onwards()}) },
+		func(s *school) {
+			s.Do(attendance.Join{GroupID: 1, Users: []uint64{pupil}, DayRange: s.monday.Onwards()})
+		},
 	} {
 		s := newSchool(t)
 		s.morning()

@@ -140,13 +140,13 @@ func (t tally) hasCheckIn(times map[uint64]attendance.Millis, passes func(attend
 // Two school days before a Monday that follows a free weekend, that is Thursday at 00:00. So a gate that was switched
 // off before a holiday still counts after the holiday.
 func schoolDaysBefore(v *view, s sitting, number int) (attendance.Millis, error) {
-	days := attendance.Period{Since: s.day - maxHoliday, Until: s.day}
+	days := attendance.DayRange{Since: s.day - maxHoliday, Until: s.day}
 	f, err := v.SiteFacts(days)
 	if err != nil {
 		return 0, err
 	}
 
-	f.Groups = map[uint64]attendance.Periods{s.class: {days}}
+	f.Groups = map[uint64]attendance.DaySet{s.class: {days}}
 	since, found := s.day-attendance.Day(number), 0
 	for day := s.day - 1; day >= days.Since && found < number; day-- {
 		if len(f.Timetable(day)) > 0 {

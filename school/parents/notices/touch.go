@@ -21,7 +21,7 @@ func (ts touches) addTap(at attendance.Millis, pupil uint64, tap attendance.Tap)
 }
 
 // addDays records an event about whole days.
-func (ts touches) addDays(at attendance.Millis, pupil uint64, zone attendance.Zone, days attendance.Period) {
+func (ts touches) addDays(at attendance.Millis, pupil uint64, zone attendance.Zone, days attendance.DayRange) {
 	from, until := zone.Bounds(days)
 	ts[pupil] = append(ts[pupil], touch{at, from, until})
 }

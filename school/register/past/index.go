@@ -37,19 +37,19 @@ type deletions struct {
 type Days struct {
 	Since   attendance.Day
 	Letters []attendance.Letters
-	Groups  map[uint64]attendance.Periods // see attendance.Facts; valid only for these days
+	Groups  map[uint64]attendance.DaySet // see attendance.JudgeInput; valid only for these days
 }
 
 func (d Days) until() attendance.Day { return d.Since + attendance.Day(len(d.Letters)) }
 
 // Within returns the part of the days in a period, which must lie within them.
-func (d Days) Within(p attendance.Period) Days {
+func (d Days) Within(p attendance.DayRange) Days {
 	return Days{p.Since, d.Letters[p.Since-d.Since : p.Until-d.Since], d.Groups}
 }
 
 // join returns d up to the first of some later days, followed by those.
 func (d Days) join(later Days) Days {
-	groups := make(map[uint64]attendance.Periods, len(later.Groups))
+	groups := make(map[uint64]attendance.DaySet, len(later.Groups))
 	for id, days := range d.Groups {
 		groups[id] = days.Without(later.Since.Onwards())
 	}
@@ -70,7 +70,7 @@ type Person struct {
 // Read is [store.Turnouts.Letters] for a period of at least one day. It checks no rights. For a state that is older
 // than that of another caller, the past days may be those of the newer state.
 func (x *Index) Read(
-	tx *store.ReadTx, users []uint64, days attendance.Period, now attendance.Millis,
+	tx *store.ReadTx, users []uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]Person, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -80,7 +80,7 @@ func (x *Index) Read(
 
 	today, _ := tx.Params().Zone.Day(min(now, tx.Meta().Clock))
 	over := min(today-reach, days.Until)
-	open := attendance.Period{Since: max(days.Since, min(over, days.Until-1)), Until: days.Until}
+	open := attendance.DayRange{Since: max(days.Since, min(over, days.Until-1)), Until: days.Until}
 	for _, id := range users {
 		open.Since = min(open.Since, x.kept(id, days.Since).until())
 	}
@@ -95,7 +95,7 @@ func (x *Index) Read(
 		whole := x.kept(j.User.ID, days.Since).join(Days{open.Since, j.Letters, j.Facts.Groups})
 		all[i] = Person{j.User, whole.Within(days)}
 		if mayKeep && over >= x.people[j.User.ID].until() { // An earlier period does not displace the present one.
-			x.people[j.User.ID] = whole.Within(attendance.Period{Since: whole.Since, Until: over})
+			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: over})
 			x.until = max(x.until, over)
 		}
 	}
@@ -137,7 +137,7 @@ func (x *Index) discard(since attendance.Day) {
 		if since <= d.Since {
 			delete(x.people, id)
 		} else if since < d.until() {
-			x.people[id] = d.Within(attendance.Period{Since: d.Since, Until: since})
+			x.people[id] = d.Within(attendance.DayRange{Since: d.Since, Until: since})
 		}
 	}
 }

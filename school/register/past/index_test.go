@@ -27,7 +27,7 @@ func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 				return err
 			}
 			kept = len(x.people[1].Letters)
-			_, err := x.Read(tx, []uint64{1}, attendance.Period{Since: first, Until: today + 1}, s.Now())
+			_, err := x.Read(tx, []uint64{1}, attendance.DayRange{Since: first, Until: today + 1}, s.Now())
 			return err
 		}))
 		return kept

@@ -191,7 +191,7 @@ func (c *count) addCorrections(tx source, user uint64) error {
 		}
 		day = f.Running(tx.now).Day
 	}
-	called := isCalled(attendance.Facts{Entered: entered, Observations: observed}, day)
+	called := isCalled(attendance.JudgeInput{Entered: entered, Observations: observed}, day)
 	if called || c.people[user] != nil {
 		c.change(tx, user, func(p *person) { p.called = called })
 	}
@@ -199,9 +199,9 @@ func (c *count) addCorrections(tx source, user uint64) error {
 }
 
 // isCalled reports whether a day has a tick for a person, or corrections with the letter H or T or with an arrival.
-func isCalled(f attendance.Facts, day attendance.Day) bool {
+func isCalled(f attendance.JudgeInput, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
-		s := f.Standing(day, session+1)
+		s := f.Corrections(day, session+1)
 		hasArrival := s.Code == 0 && s.In().Set && s.In().At != attendance.NoTime
 		isTicked := s.Code == 0 && f.IsTicked(day, session+1)
 		if s.Code == attendance.Present || s.Code == attendance.Late || hasArrival || isTicked {
@@ -213,7 +213,7 @@ func isCalled(f attendance.Facts, day attendance.Day) bool {
 
 // scheduleOf returns the facts that decide the running session of a user. The count then holds only while that session
 // stays the same.
-func (c *count) scheduleOf(tx source, user uint64) (attendance.Facts, error) {
+func (c *count) scheduleOf(tx source, user uint64) (attendance.JudgeInput, error) {
 	f, err := tx.register.Schedule(user)
 	if err != nil {
 		return f, err

@@ -12,7 +12,7 @@ import (
 )
 
 // schoolDays has the days for which an administrator has said that there was school. No letter depends on it.
-var schoolDays = items.Plain[attendance.Periods]("school-days")
+var schoolDays = items.Plain[attendance.DaySet]("school-days")
 
 // ErrNotAsked refuses an answer about days that are in no question, or no longer.
 var ErrNotAsked = problem.New(problem.CodeNotNow, "A class was taken on one of these days, or they have an answer.")
@@ -20,7 +20,7 @@ var ErrNotAsked = problem.New(problem.CodeNotNow, "A class was taken on one of t
 // ConfirmSchool stores that there was school on some days of a question. Their classes are then asked for one by one.
 // The caller must be an administrator.
 func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates) error {
-	var listed attendance.Period
+	var listed attendance.DayRange
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		listed = listedDays(s.Today())
 		return nil
@@ -31,8 +31,8 @@ func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates
 		return ErrNotAsked
 	}
 
-	return schoolDays.Update(ctx, items.For(c), func(days *attendance.Periods) error {
-		*days = days.With(dates.Days()).Without(attendance.Period{Until: listed.Since})
+	return schoolDays.Update(ctx, items.For(c), func(days *attendance.DaySet) error {
+		*days = days.With(dates.Days()).Without(attendance.DayRange{Until: listed.Since})
 		return nil
 	})
 }

@@ -45,7 +45,7 @@ func minuteOf(tx *store.ReadTx, day attendance.Day, now attendance.Millis) atten
 
 // read returns the state of a class on each day of a period.
 func (x *Index) read(
-	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis,
+	tx *store.ReadTx, class uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]classDay, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -61,7 +61,7 @@ func (x *Index) read(
 		kept = maps.Clone(kept)
 	}
 
-	var outdated attendance.Periods
+	var outdated attendance.DaySet
 	for day := days.Since; day < days.Until; day++ {
 		if old, ok := kept[day]; !ok || old.minute != minuteOf(tx, day, now) {
 			outdated = outdated.With(day.Only())
@@ -85,7 +85,7 @@ func (x *Index) read(
 
 // judge puts the state of a class on some days into a map.
 func judge(
-	tx *store.ReadTx, class uint64, days attendance.Period, now attendance.Millis, into map[attendance.Day]classDay,
+	tx *store.ReadTx, class uint64, days attendance.DayRange, now attendance.Millis, into map[attendance.Day]classDay,
 ) error {
 	members, err := tx.MembersDuring(class, days)
 	if err != nil {
@@ -223,6 +223,6 @@ func dayOfArrival(tx *store.ReadTx, e attendance.Event) (day attendance.Day, ok 
 	return day, !site.HasNights(), nil
 }
 
-func (x *Index) forget(class uint64, days attendance.Period) {
+func (x *Index) forget(class uint64, days attendance.DayRange) {
 	maps.DeleteFunc(x.classes[class], func(day attendance.Day, _ classDay) bool { return days.Has(day) })
 }

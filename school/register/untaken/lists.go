@@ -22,7 +22,7 @@ type Session struct {
 // Recent returns the sessions of a class that its teacher can still enter, the latest first: those of today and of the
 // seven days before, unless their month is closed. It checks no rights.
 func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, error) {
-	days := attendance.Period{Since: s.Today() - attendance.NoteDaysBack, Until: s.Today() + 1}
+	days := attendance.DayRange{Since: s.Today() - attendance.NoteDaysBack, Until: s.Today() + 1}
 	if class.Kind != attendance.Class {
 		return nil, nil
 	}
@@ -62,8 +62,8 @@ func (d classDay) appendSessions(all []Session, class attendance.Group, day atte
 }
 
 // openDays returns the days of a period whose month is not closed for a class.
-func openDays(tx *store.ReadTx, class uint64, days attendance.Period) (attendance.Periods, error) {
-	open := attendance.Periods{days}
+func openDays(tx *store.ReadTx, class uint64, days attendance.DayRange) (attendance.DaySet, error) {
+	open := attendance.DaySet{days}
 	closings, err := tx.Closings(class, days)
 	for _, c := range closings {
 		open = open.Without(c.Days())
@@ -83,8 +83,8 @@ type School struct {
 const graceDays = 62
 
 // listedDays returns the days of the administrator's list.
-func listedDays(today attendance.Day) attendance.Period {
-	return attendance.Period{Since: (today - graceDays).FirstOfSchoolYear(), Until: today + 1}
+func listedDays(today attendance.Day) attendance.DayRange {
+	return attendance.DayRange{Since: (today - graceDays).FirstOfSchoolYear(), Until: today + 1}
 }
 
 // schoolDay is the state of all classes on one day.
@@ -128,7 +128,7 @@ func (x *Index) School(s *access.Scope) (school School, err error) {
 
 // readSchool returns the state of each day of a period. It judges no month that a class has closed. Those days count
 // as school days, so no answer puts a holiday into a signed sheet.
-func (x *Index) readSchool(s *access.Scope, days attendance.Period) ([]schoolDay, error) {
+func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolDay, error) {
 	classes, err := s.GroupsDuring(days)
 	if err != nil {
 		return nil, err

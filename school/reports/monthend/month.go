@@ -15,13 +15,13 @@ import (
 
 // Month has the sheets of a month.
 type Month struct {
-	Days   attendance.Period
+	Days   attendance.DayRange
 	Sheets []recap.Sheet // of all groups that had school or are closed, in the order of a school
 	Staff  []recap.Sheet // those among them that have a timesheet
 }
 
 // Read returns a month. The caller must be one who may close it.
-func Read(ctx context.Context, s *access.Scope, days attendance.Period) (m Month, err error) {
+func Read(ctx context.Context, s *access.Scope, days attendance.DayRange) (m Month, err error) {
 	m.Days = days
 	m.Sheets, err = recap.ReadEach(s, recap.Selection{Days: days, View: recap.Days}, ctx.Err)
 	if err != nil {
@@ -61,7 +61,7 @@ type Shown struct {
 
 // Close is [recap.Close] for all groups. If more is open than was shown, or a request is newer, it returns ErrMoreOpen
 // and stores nothing.
-func Close(ctx context.Context, c *access.Caller, days attendance.Period, shown Shown, reason string) error {
+func Close(ctx context.Context, c *access.Caller, days attendance.DayRange, shown Shown, reason string) error {
 	var open Open
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		m, err := Read(ctx, s, days)

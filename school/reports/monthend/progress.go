@@ -15,7 +15,7 @@ type Progress struct {
 
 // ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so a first
 // page may call it. It checks no rights.
-func ReadProgress(tx *store.ReadTx, month attendance.Period) (p Progress, err error) {
+func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err error) {
 	if tx.Params().CountsFrom >= month.Until {
 		return p, nil
 	}
@@ -45,7 +45,7 @@ func ReadProgress(tx *store.ReadTx, month attendance.Period) (p Progress, err er
 }
 
 // canBeClosed reports whether a group had school in a month, and is small enough for a revision.
-func canBeClosed(tx *store.ReadTx, group uint64, month attendance.Period) (bool, error) {
+func canBeClosed(tx *store.ReadTx, group uint64, month attendance.DayRange) (bool, error) {
 	members, err := tx.MembersDuring(group, month)
 	if err != nil || len(members) > attendance.MaxLines {
 		return false, err

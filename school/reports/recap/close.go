@@ -33,7 +33,7 @@ func (s Sheet) IsTooLong() bool { return len(s.Rows) > attendance.MaxLines }
 
 // IsUnfinished reports whether a school day is today or later.
 func (s Sheet) IsUnfinished() bool {
-	past := min(attendance.Period{Since: s.Days.Since, Until: s.today}.Len(), s.Days.Len())
+	past := min(attendance.DayRange{Since: s.Days.Since, Until: s.today}.Len(), s.Days.Len())
 	return slices.ContainsFunc(s.Rows, func(r Row) bool {
 		return slices.ContainsFunc(r.Days[past:], func(l attendance.Letters) bool { return l[0] != 0 && l[0] != attendance.NoSchool })
 	})
@@ -155,7 +155,7 @@ func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string
 }
 
 // ClosedMonths returns the closed months in which a person has one of some days.
-func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.Period) (months []Selection, err error) {
+func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (months []Selection, err error) {
 	groups, err := tx.DaysIn(user, days)
 	for _, group := range slices.Sorted(maps.Keys(groups)) {
 		if len(groups[group]) == 0 {

@@ -24,7 +24,7 @@ const (
 // Selection selects sheets.
 type Selection struct {
 	GroupID  uint64 // 0 for all groups that the caller may see
-	Days     attendance.Period
+	Days     attendance.DayRange
 	View     View
 	Revision uint32 // 0 for the present letters
 }
@@ -68,7 +68,7 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 }
 
 // ReadDates reads from and to. A missing one is the bound of the other's semester.
-func ReadDates(q *input.Query, today attendance.Day) attendance.Period {
+func ReadDates(q *input.Query, today attendance.Day) attendance.DayRange {
 	from, _ := attendance.ParseDay(q.Text("from")) // Dates reports the errors
 	to, _ := attendance.ParseDay(q.Text("to"))
 	semester := Semester(cmp.Or(from, to, today))
@@ -83,10 +83,10 @@ func ReadDates(q *input.Query, today attendance.Day) attendance.Period {
 }
 
 // Semester returns the half of the year that has a day.
-func Semester(day attendance.Day) attendance.Period {
+func Semester(day attendance.Day) attendance.DayRange {
 	t := day.Month().Since.Time()
 	first := t.AddDate(0, -(int(t.Month())-1)%6, 0)
-	return attendance.Period{Since: attendance.DateOf(first), Until: attendance.DateOf(first.AddDate(0, 6, 0))}
+	return attendance.DayRange{Since: attendance.DateOf(first), Until: attendance.DateOf(first.AddDate(0, 6, 0))}
 }
 
 // Filename returns the name of the file in a form.

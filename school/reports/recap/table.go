@@ -21,7 +21,7 @@ func Warning(missing incomplete.Reasons, l sheet.Language) string {
 }
 
 // PeriodName returns some days in words: a month, or two dates.
-func PeriodName(days attendance.Period, l sheet.Language) string {
+func PeriodName(days attendance.DayRange, l sheet.Language) string {
 	if days == days.Since.Month() {
 		return l.Month(days.Since.Time())
 	}

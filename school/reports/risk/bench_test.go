@@ -23,7 +23,7 @@ func BenchmarkSemester(b *testing.B) {
 			pupils = append(pupils, s.AddUser(fmt.Sprint("Siswa ", len(pupils)), attendance.Student))
 		}
 		group := s.addClass(fmt.Sprint("X-", class), pupils[class*classSize:]...)
-		s.Put(attendance.Assignment{ScheduleID: 1, GroupID: group, Period: first.Onwards()})
+		s.Put(attendance.Assignment{ScheduleID: 1, GroupID: group, DayRange: first.Onwards()})
 	}
 	for day := first; day < first+days; day++ {
 		if day.Weekday() < 5 {
@@ -47,7 +47,7 @@ func BenchmarkSemester(b *testing.B) {
 	}
 	b.Run("recap", func(b *testing.B) {
 		b.ReportAllocs()
-		sel := recap.Selection{Days: attendance.Period{Since: first, Until: first + days}, View: recap.Totals}
+		sel := recap.Selection{Days: attendance.DayRange{Since: first, Until: first + days}, View: recap.Totals}
 		for b.Loop() {
 			if _, err := s.Caller(admin).Read(b.Context(), cluster.Read{}, func(scope *access.Scope) error {
 				_, err := recap.Read(b.Context(), scope, sel)

@@ -89,7 +89,7 @@ func (l *List) add(m *member) {
 		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], LastDay: last, classRank: rank,
 		Left: !m.Active || last < l.Judged.Until-1,
 	}
-	days := attendance.Period{Since: l.Judged.Since, Until: last + 1}
+	days := attendance.DayRange{Since: l.Judged.Since, Until: last + 1}
 	p.Figures = l.rule.figuresOf(m.letters(days))
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
 	if p.Totals[attendance.Unknown] > 0 {
@@ -118,7 +118,7 @@ func (l *List) add(m *member) {
 
 // lastClasses returns the last day of a period on which the member was in a class, with the ids of the classes of that
 // day, ascending. There are none for a person who was in no class.
-func (m *member) lastClasses(days attendance.Period) (last attendance.Day, classes []uint64) {
+func (m *member) lastClasses(days attendance.DayRange) (last attendance.Day, classes []uint64) {
 	for _, id := range slices.Sorted(maps.Keys(m.Groups)) {
 		if slices.Contains(m.departments, id) {
 			continue

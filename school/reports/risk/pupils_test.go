@@ -58,11 +58,11 @@ func newStory(t *testing.T) story {
 		attendance.PutGroup{GroupID: s.x1, AddTeachers: []uint64{s.id["Wali 1"]}},
 		attendance.PutGroup{GroupID: s.x2, AddTeachers: []uint64{s.id["Wali 2"]}},
 		attendance.SetParams{Params: params},
-		attendance.Join{GroupID: s.x2, Users: []uint64{s.id["Dewi"]}, Period: (first + 16).Onwards()})
+		attendance.Join{GroupID: s.x2, Users: []uint64{s.id["Dewi"]}, DayRange: (first + 16).Onwards()})
 	two := []attendance.Hours{attendance.NewHours(7*60, 11*60), attendance.NewHours(13*60, 15*60)}
 	year := attendance.Dates{First: first, Last: first + 300}
 	s.Put(facts.NewSiteSchedule(attendance.Version{Since: first, Week: attendance.Week{two, two, two, two, two}}),
-		attendance.Assignment{ScheduleID: 2, GroupID: s.x2, Period: first.Onwards()},
+		attendance.Assignment{ScheduleID: 2, GroupID: s.x2, DayRange: first.Onwards()},
 		attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: first + 7, Last: first + 7}},
 		attendance.Duty{UserID: s.id["BK"], Post: attendance.CounsellorDuty, Dates: year},
 		attendance.Duty{UserID: s.id["Kepala"], Post: attendance.PrincipalDuty, Dates: year},
@@ -113,7 +113,7 @@ func (s story) pass(day attendance.Day) {
 
 const storyPeriod = "from=2026-11-01&to=2027-01-31"
 
-func (s story) sheets(view recap.View, days attendance.Period) (sheets []recap.Sheet) {
+func (s story) sheets(view recap.View, days attendance.DayRange) (sheets []recap.Sheet) {
 	s.T.Helper()
 	if _, err := s.Caller(s.admin).Read(s.T.Context(), cluster.Read{}, func(tx *access.Scope) (err error) {
 		sheets, err = recap.Read(s.T.Context(), tx, recap.Selection{Days: days, View: view})
@@ -193,7 +193,7 @@ func (s story) testReasons(t *testing.T) {
 }
 
 func (s story) testRecap(t *testing.T) {
-	for _, days := range []attendance.Period{
+	for _, days := range []attendance.DayRange{
 		recap.Semester(today), first.Month(), today.Only(), {Since: first + 15, Until: first + 18},
 	} {
 		query := fmt.Sprintf("from=%s&to=%s", days.Since, days.Until-1)
@@ -215,7 +215,7 @@ func (s story) testRecap(t *testing.T) {
 			t.Fatalf("%s: %d pupils, classes %v: %v", query, len(l.Pupils), w.ByClass, err)
 		}
 		for i, total := range w.Total {
-			week := attendance.Period{Since: w.Monday(i), Until: w.Monday(i + 1)}.Within(days)
+			week := attendance.DayRange{Since: w.Monday(i), Until: w.Monday(i + 1)}.Within(days)
 			want := make(map[uint64]attendance.Totals)
 			for _, sheet := range s.sheets(recap.Totals, week) {
 				want[sheet.GroupID] = decided(sheet.Totals)
@@ -311,7 +311,7 @@ func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
 	s.at(first+1, 9*60)
 	for class := range slices.Chunk(members, 49) { // Two classes fit in one read.
 		id := s.addClass(fmt.Sprint("X-", class[0]), class...)
-		s.Do(attendance.Join{GroupID: id, Users: class, Period: first.Onwards()})
+		s.Do(attendance.Join{GroupID: id, Users: class, DayRange: first.Onwards()})
 		s.Put(attendance.RollCall{GroupID: id, Day: first, Session: 1, Missing: class},
 			attendance.RollCall{GroupID: id, Day: first + 1, Session: 1, Missing: class})
 	}

@@ -32,7 +32,7 @@ type Survey struct {
 	Today  attendance.Day
 	Params attendance.Params
 	// Judged are the selected days up to today.
-	Judged attendance.Period
+	Judged attendance.DayRange
 	// Classes are all that the caller may select, in the order of a school.
 	Classes []attendance.Group
 	// Fresh describes the first state that was read. It is stale if any was.
@@ -66,7 +66,7 @@ func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 	v.now, v.Params = s.Now(), s.Params()
 	v.Today, _ = v.Params.Zone.Day(v.now)
 	v.Selection = readSelection(q, v.Today)
-	v.Judged = v.Days.Within(attendance.Period{Until: v.Today + 1})
+	v.Judged = v.Days.Within(attendance.DayRange{Until: v.Today + 1})
 	if v.Classes, err = visibleClasses(view, v.Days); err != nil {
 		return err
 	}
@@ -105,24 +105,26 @@ func (v *Survey) addToBatch(ids []uint64) {
 // member is a person with the letters of the judged days.
 type member struct {
 	past.Person
-	visible     attendance.Periods // the days that the caller may see
-	departments []uint64           // of the school
+	visible     attendance.DaySet // the days that the caller may see
+	departments []uint64          // of the school
 }
 
 // letters returns those of some judged days.
-func (m *member) letters(days attendance.Period) []attendance.Letters { return m.Within(days).Letters }
+func (m *member) letters(days attendance.DayRange) []attendance.Letters {
+	return m.Within(days).Letters
+}
 
 // addNotTaken adds the unknown letters of some days, as far as the caller may see them.
-func (m *member) addNotTaken(to *recap.NotTaken, days attendance.Period) {
+func (m *member) addNotTaken(to *recap.NotTaken, days attendance.DayRange) {
 	for _, p := range m.visible.Within(days) {
 		to.Add(p.Since, m.letters(p)...)
 	}
 }
 
 // addWeeks adds the letters of some judged days to their weeks.
-func (v *Survey) addWeeks(to []Week, m *member, days attendance.Period) {
+func (v *Survey) addWeeks(to []Week, m *member, days attendance.DayRange) {
 	for week := v.weekOf(days.Since); v.Monday(week) < days.Until; week++ {
-		to[week].add(m.letters(days.Within(attendance.Period{Since: v.Monday(week), Until: v.Monday(week + 1)})))
+		to[week].add(m.letters(days.Within(attendance.DayRange{Since: v.Monday(week), Until: v.Monday(week + 1)})))
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 // Selection selects classes and days.
 type Selection struct {
 	GroupID uint64 // 0 for all classes that the caller may see
-	Days    attendance.Period
+	Days    attendance.DayRange
 }
 
 // Params returns the parameters of a Selection, and some more.
@@ -32,7 +32,7 @@ func readSelection(q *input.Query, today attendance.Day) Selection {
 func viewOf(s *access.Scope) *access.Scope { return s.ToView(attendance.Always()) }
 
 // visibleClasses returns the classes of a period that the caller may see, in the order of a school.
-func visibleClasses(view *access.Scope, days attendance.Period) ([]attendance.Group, error) {
+func visibleClasses(view *access.Scope, days attendance.DayRange) ([]attendance.Group, error) {
 	groups, errGroups := view.GroupsDuring(days)
 	own, err := view.OwnGroupsDuring(days)
 	everyone := view.Everyone()

@@ -21,8 +21,8 @@ type Summons struct {
 	Class     string // "" for a pupil who was in no class
 	Guardians []string
 
-	Days   attendance.Period // that were selected
-	Judged attendance.Period // those up to today
+	Days   attendance.DayRange // that were selected
+	Judged attendance.DayRange // those up to today
 	Totals attendance.Totals
 	// NotTaken has the sessions that are left out, as far as the caller may see them.
 	NotTaken recap.NotTaken
@@ -53,7 +53,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	if out.Days = recap.ReadDates(q, today); q.Done() != nil {
 		out.Days = recap.Semester(today)
 	}
-	out.Judged = out.Days.Within(attendance.Period{Until: today + 1})
+	out.Judged = out.Days.Within(attendance.DayRange{Until: today + 1})
 	if out.Judged.IsEmpty() {
 		out.Judged = today.Only()
 	}
@@ -75,7 +75,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 		return out, err
 	}
 	out.Pupil = m.User
-	days := attendance.Period{Since: out.Judged.Since, Until: last + 1}
+	days := attendance.DayRange{Since: out.Judged.Since, Until: last + 1}
 	out.count(m.letters(days), m.visible)
 	m.addNotTaken(&out.NotTaken, days)
 	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {
@@ -85,7 +85,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 }
 
 // count sums up the letters from the first judged day on, and finds the dates.
-func (out *Summons) count(letters []attendance.Letters, visible attendance.Periods) {
+func (out *Summons) count(letters []attendance.Letters, visible attendance.DaySet) {
 	out.Totals.Add(letters...)
 	out.Code = attendance.Absent
 	if out.Totals[attendance.Absent] == 0 {
@@ -167,7 +167,7 @@ func signer(users []attendance.User, caller uint64) attendance.User {
 
 // nextSchoolDay returns the first day after today on which a user has school; tomorrow if a month has none.
 func nextSchoolDay(tx *store.ReadTx, u attendance.User, today attendance.Day) (attendance.Day, error) {
-	days := attendance.Period{Since: today + 1, Until: today + 32}
+	days := attendance.DayRange{Since: today + 1, Until: today + 32}
 	f, err := tx.ScheduleOf(u, days)
 	if err != nil {
 		return 0, err

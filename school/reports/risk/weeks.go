@@ -46,7 +46,7 @@ func (w *Weeks) prepare(*access.Scope) error {
 
 // add counts each day of a member for the classes of that day.
 func (w *Weeks) add(m *member) {
-	var counted attendance.Periods
+	var counted attendance.DaySet
 	for id, stays := range m.Groups {
 		class := w.byID[id]
 		if class == nil {

@@ -220,7 +220,7 @@ func (j *Journal) readNames(s *access.Scope) error {
 
 // readLeave sets Entry.IsInLeave. It needs the names.
 func (j *Journal) readLeave(s *access.Scope) error {
-	teachers := make(map[uint64]attendance.Facts)
+	teachers := make(map[uint64]attendance.JudgeInput)
 	for i, e := range j.Entries {
 		f, isRead := teachers[e.TeacherID]
 		if !isRead {
@@ -272,7 +272,7 @@ type Listed struct {
 }
 
 // ReadIndex returns the teachers and the groups of the lessons that the caller may read on some days, each by name.
-func ReadIndex(s *access.Scope, days attendance.Period) (teachers, groups []Listed, _ error) {
+func ReadIndex(s *access.Scope, days attendance.DayRange) (teachers, groups []Listed, _ error) {
 	all, err := lessons.List{Days: days}.Unmarked(s)
 	if err != nil {
 		return nil, nil, err

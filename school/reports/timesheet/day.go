@@ -149,7 +149,7 @@ func (t Totals) minutes() attendance.WorkMinutes {
 }
 
 // dayOf returns a day of a person as it stands at a time.
-func dayOf(f attendance.Facts, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
+func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
 	today, _ := f.Zone.Day(now)
 	letters := recap.LettersOf(verdict, date > today)
 	d := Day{Date: date, Groups: f.GroupsOn(date)}
@@ -172,7 +172,7 @@ func dayOf(f attendance.Facts, verdict attendance.Verdict, date attendance.Day, 
 	return d
 }
 
-// explain sets the kind and the leave from the result of attendance.Facts.NotesOn.
+// explain sets the kind and the leave from the result of attendance.JudgeInput.NotesOn.
 func (s *Session) explain(notes []attendance.Note) {
 	s.Kind = KindOf(s.Letter(), 0)
 	if i := slices.IndexFunc(notes, func(n attendance.Note) bool { return n.Code == s.Code }); i >= 0 {

@@ -43,7 +43,7 @@ func TestLeaveForSomeHours(t *testing.T) {
 		{one, "06:30", entered{leave("06:50", "", attendance.SentHome)}, "excused 20"},
 		{two, "07:00", entered{leave("10:00", "", attendance.SentHome)}, "excused 180, excused 0"},
 	} {
-		f := attendance.Facts{Zone: zone, Groups: map[uint64]attendance.Periods{1: {attendance.Always()}}}
+		f := attendance.JudgeInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
 		f.Entered = []attendance.Fact{{Content: attendance.SpecialDay{Dates: dates, Sessions: c.sessions}}}
 		for i, content := range c.entered {
 			f.Entered = append(f.Entered, attendance.Fact{Seq: uint64(10 + i), Content: content})
@@ -67,7 +67,7 @@ func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
 	at := zone.At(date, 9*60)
 	sick := attendance.Note{Code: attendance.Sick, State: attendance.Approved}
 	sick.First, sick.Last = date-2, date+2
-	f := attendance.Facts{Zone: zone, Groups: map[uint64]attendance.Periods{1: {attendance.Always()}}}
+	f := attendance.JudgeInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
 	f.Entered = []attendance.Fact{{Seq: 1, Content: sick}}
 
 	f.Records = []attendance.Sighting{{Seq: 2, Kind: attendance.In, At: at}}
@@ -82,6 +82,6 @@ func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
 }
 
 // judgedDay is dayOf for a person without a class or a closed month.
-func judgedDay(f attendance.Facts, date attendance.Day, now attendance.Millis) Day {
+func judgedDay(f attendance.JudgeInput, date attendance.Day, now attendance.Millis) Day {
 	return dayOf(f, attendance.Judge(f, date, now), date, now)
 }

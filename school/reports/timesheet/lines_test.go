@@ -18,9 +18,9 @@ var (
 )
 
 // withHours returns a member of a group, with the sessions of the days from someDay − 1 on.
-func withHours(days ...[]attendance.Hours) attendance.Facts {
-	f := attendance.Facts{Zone: attendance.DefaultParams().Zone}
-	f.Groups = map[uint64]attendance.Periods{1: {attendance.Always()}}
+func withHours(days ...[]attendance.Hours) attendance.JudgeInput {
+	f := attendance.JudgeInput{Zone: attendance.DefaultParams().Zone}
+	f.Groups = map[uint64]attendance.DaySet{1: {attendance.Always()}}
 	for i, sessions := range days {
 		day := someDay + attendance.Day(i-1)
 		special := attendance.SpecialDay{Dates: attendance.Dates{First: day, Last: day}, Sessions: sessions}
@@ -98,10 +98,10 @@ func TestAdjacentPeriods(t *testing.T) {
 		{"2026-07-01", "2027-01-01", "2027-07-01", "2028-01-01"},
 		{"2026-11-16", "2026-11-23", "2026-11-30", "2026-12-07"},
 	} {
-		period := func(i int) attendance.Period {
+		period := func(i int) attendance.DayRange {
 			since, _ := attendance.ParseDay(days[i])
 			until, _ := attendance.ParseDay(days[i+1])
-			return attendance.Period{Since: since, Until: until}
+			return attendance.DayRange{Since: since, Until: until}
 		}
 		previous, next := Selection{Days: period(1)}.Adjacent()
 		if previous.Days != period(0) || next.Days != period(2) {

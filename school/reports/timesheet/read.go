@@ -197,7 +197,7 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 }
 
 // isInDoubt returns Day.InDoubt.
-func (r reader) isInDoubt(f *attendance.Facts, d Day) (bool, error) {
+func (r reader) isInDoubt(f *attendance.JudgeInput, d Day) (bool, error) {
 	i := slices.IndexFunc(d.Sessions, func(s Session) bool { return s.Kind == Absent })
 	if i < 0 || !settings.Gate.IsOn(r.ReadTx) {
 		return false, nil
@@ -216,7 +216,7 @@ func (r reader) isInDoubt(f *attendance.Facts, d Day) (bool, error) {
 }
 
 // describeGroups sets the groups of a sheet, and its status among their closed months.
-func (r reader) describeGroups(s *Sheet, f attendance.Facts) error {
+func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	var all []Status
 	for _, id := range slices.Sorted(maps.Keys(f.Groups)) {
 		isShown := func(d Day) bool { return len(d.Sessions) > 0 && f.InAny(d.Date, id) }
@@ -248,7 +248,7 @@ func (r reader) describeGroups(s *Sheet, f attendance.Facts) error {
 }
 
 // statusAmong compares the figures of a sheet with the last revision of a group's month.
-func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.Facts) Status {
+func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.JudgeInput) Status {
 	if len(revisions) == 0 || revisions[0].Revision != 1 { // else the retention is deleting them
 		return Status{}
 	}
@@ -292,7 +292,7 @@ func (r reader) describeDepartment(ctx context.Context, report *Report) error {
 }
 
 // Departments returns those with staff that the caller may see on some days, in the order of a school.
-func Departments(s *access.Scope, days attendance.Period) (all []attendance.Group, err error) {
+func Departments(s *access.Scope, days attendance.DayRange) (all []attendance.Group, err error) {
 	s = s.ToOverseeStaff()
 	groups, errGroups := s.GroupsDuring(days)
 	own, err := s.OwnGroupsDuring(days)

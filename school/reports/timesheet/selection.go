@@ -23,7 +23,7 @@ const (
 // Selection selects sheets. Without a user and a group, it selects all of the staff that the caller may see.
 type Selection struct {
 	UserID, GroupID uint64
-	Days            attendance.Period
+	Days            attendance.DayRange
 	View            View
 }
 
@@ -50,7 +50,7 @@ func ReadSelection(q *input.Query, today attendance.Day) Selection {
 }
 
 // readDays reads month, or from and to.
-func readDays(q *input.Query, today attendance.Day) attendance.Period {
+func readDays(q *input.Query, today attendance.Day) attendance.DayRange {
 	hasMonth, hasDates := q.Text("month") != "", q.Text("from")+q.Text("to") != ""
 	month, isMonth := attendance.ParseMonth(q.Text("month"))
 	switch {
@@ -86,8 +86,8 @@ func (sel Selection) MonthName() string {
 func (sel Selection) Adjacent() (previous, next Selection) {
 	previous, next = sel, sel
 	since, until := sel.Days.Since.Time(), sel.Days.Until.Time()
-	previous.Days = attendance.Period{Since: 2*sel.Days.Since - sel.Days.Until, Until: sel.Days.Since}
-	next.Days = attendance.Period{Since: sel.Days.Until, Until: 2*sel.Days.Until - sel.Days.Since}
+	previous.Days = attendance.DayRange{Since: 2*sel.Days.Since - sel.Days.Until, Until: sel.Days.Since}
+	next.Days = attendance.DayRange{Since: sel.Days.Until, Until: 2*sel.Days.Until - sel.Days.Since}
 
 	const shortestMonth = 28
 	if since.Day() == until.Day() && since.Day() <= shortestMonth {

@@ -78,12 +78,12 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 	slices.Sort(o.Rolls)
 	o.Rolls = slices.Compact(o.Rolls)
 
-	stretches, err := tx.Stretches()
+	runs, err := tx.ClockRuns()
 	if err != nil {
 		return o, err
 	}
-	next := stretches.After(s)
-	o.BeforeRestart = next >= 0 && stretches[next].IsStart
+	next := runs.After(s)
+	o.BeforeRestart = next >= 0 && runs[next].IsStart
 	return o, nil
 }
 

@@ -73,7 +73,7 @@ type Vacancy struct {
 func Vacancies(s *access.Scope) ([]Vacancy, error) {
 	today := s.Today()
 	duties, errDuties := RecentDuties(s)
-	site, err := s.SiteFacts(attendance.Period{Since: today, Until: today + noticeDays + maxHolidayDays + 1})
+	site, err := s.SiteFacts(attendance.DayRange{Since: today, Until: today + noticeDays + maxHolidayDays + 1})
 	if err := errors.Join(errDuties, err); err != nil {
 		return nil, err
 	}
@@ -96,7 +96,7 @@ var posts = []attendance.DutyKind{attendance.PrincipalDuty, attendance.Counsello
 // roster has the recent duties of a school, and its days.
 type roster struct {
 	duties []Duty
-	site   *attendance.Facts
+	site   *attendance.JudgeInput
 	today  attendance.Day
 }
 

@@ -60,7 +60,7 @@ func ReadYear(s *access.Scope) (Year, error) {
 func (y *Year) add(members []store.Membership) {
 	var ends []attendance.Day
 	for _, m := range members {
-		stay, ok := m.Periods.Find(y.before.Only())
+		stay, ok := m.Days.Find(y.before.Only())
 		if ok && m.Part == store.Member {
 			ends = append(ends, stay.Until)
 		}
@@ -93,7 +93,7 @@ func NewPupils(s School) (Progress, error) {
 
 	var known []uint64
 	for _, class := range s.classes {
-		old, err := s.PeopleDuring(class.ID, attendance.Period{Since: s.Year.before, Until: s.Year.FirstDay})
+		old, err := s.PeopleDuring(class.ID, attendance.DayRange{Since: s.Year.before, Until: s.Year.FirstDay})
 		if err != nil {
 			return Progress{}, err
 		}

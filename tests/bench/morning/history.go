@@ -76,7 +76,7 @@ func (s *school) beginYear(day attendance.Day) {
 }
 
 // closeMonth stores a revision for each class. It has no letters, which only a judge could fill in.
-func (s *school) closeMonth(month attendance.Period) {
+func (s *school) closeMonth(month attendance.DayRange) {
 	for class := uint64(1); class <= uint64(s.classes()); class++ {
 		x := attendance.Closing{GroupID: class, Month: month.Since, Revision: 1, Name: fmt.Sprint("X-", class)}
 		for _, id := range s.members(class, month.Since) {

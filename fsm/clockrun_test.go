@@ -10,14 +10,14 @@ import (
 )
 
 // beginStretch moves the clock, and stores that as a start or as a step.
-func (c *client) beginStretch(by attendance.Millis, isStart bool) attendance.Stretch {
+func (c *client) beginStretch(by attendance.Millis, isStart bool) attendance.ClockRun {
 	c.t.Helper()
-	s := attendance.Stretch{First: c.meta().Seq + 1, After: c.now, Began: c.now + by, IsStart: isStart}
+	s := attendance.ClockRun{First: c.meta().Seq + 1, After: c.now, Began: c.now + by, IsStart: isStart}
 	c.now += by
 	if by < 0 {
 		c.done(attendance.SetClock{Clock: c.now})
 	}
-	c.done(attendance.PutStretch{Stretch: s})
+	c.done(attendance.PutClockRun{ClockRun: s})
 	return s
 }
 
@@ -29,17 +29,17 @@ func (c *client) sendCardOf(key string, at attendance.Millis) attendance.Outcome
 
 func TestStateKeepsTheLastStretches(t *testing.T) {
 	c := newGate(t)
-	var want attendance.Stretches
-	for range attendance.MaxStretches + 2 {
+	var want attendance.ClockRuns
+	for range attendance.MaxClockRuns + 2 {
 		want = append(want, c.beginStretch(anHour, true))
 	}
-	c.done(attendance.PutStretch{Stretch: attendance.Stretch{Checked: true}})
+	c.done(attendance.PutClockRun{ClockRun: attendance.ClockRun{Checked: true}})
 	want[len(want)-1].Checked = true
-	future := attendance.Stretch{First: c.meta().Seq + 2, Began: c.now, After: c.now}
-	c.refused(attendance.PutStretch{Stretch: future}, attendance.UnknownSeq)
+	future := attendance.ClockRun{First: c.meta().Seq + 2, Began: c.now, After: c.now}
+	c.refused(attendance.PutClockRun{ClockRun: future}, attendance.UnknownSeq)
 
 	view(t, c.Machine, func(r *store.ReadTx) {
-		if got, err := r.Stretches(); err != nil || !slices.Equal(got, want[2:]) {
+		if got, err := r.ClockRuns(); err != nil || !slices.Equal(got, want[2:]) {
 			t.Errorf("stretches %+v, want %+v: %v", got, want[2:], err)
 		}
 	})
@@ -99,9 +99,9 @@ func TestDecliningTheTimesBeforeAStepOffersThoseUntilTheNextStart(t *testing.T) 
 
 		var want []attendance.Shift
 		if isRestarted {
-			want = append(want, attendance.Stretches{step, c.beginStretch(aDay, true)}.Offer(0, anHour))
+			want = append(want, attendance.ClockRuns{step, c.beginStretch(aDay, true)}.Offer(0, anHour))
 		}
-		c.decline(attendance.Stretches{first, step}.Offer(0, -anHour))
+		c.decline(attendance.ClockRuns{first, step}.Offer(0, -anHour))
 		if got := c.shifts(); !slices.Equal(got, want) {
 			t.Errorf("restarted %t: offers %+v, want %+v", isRestarted, got, want)
 		}
@@ -111,7 +111,7 @@ func TestDecliningTheTimesBeforeAStepOffersThoseUntilTheNextStart(t *testing.T) 
 func TestDecliningTheTimesBetweenTwoOppositeStepsOffersThoseBefore(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
-	all := attendance.Stretches{c.beginStretch(anHour, true)}
+	all := attendance.ClockRuns{c.beginStretch(anHour, true)}
 	for _, by := range []attendance.Millis{-anHour, anHour} {
 		c.readCard(1, fmt.Sprint(by), aCard)
 		all = append(all, c.beginStretch(by, false))
@@ -126,7 +126,7 @@ func TestDecliningTheTimesBetweenTwoOppositeStepsOffersThoseBefore(t *testing.T)
 func TestDecliningAStretchEndsTheOpenQuestionsAboutEarlierOnes(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
-	var all attendance.Stretches
+	var all attendance.ClockRuns
 	for day := range 4 {
 		all = append(all, c.beginStretch(aDay, true))
 		c.readCard(1, fmt.Sprint(day), aCard)
@@ -152,7 +152,7 @@ func TestShiftFindsADuplicateThatAnotherShiftHasDecidedAgain(t *testing.T) {
 	const by = 15 * anHour
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
-	all := attendance.Stretches{c.beginStretch(anHour, true)}
+	all := attendance.ClockRuns{c.beginStretch(anHour, true)}
 	first := c.readCard(1, "before the restart", aCard)
 	all = append(all, c.beginStretch(aMinute, true))
 	second := c.now
@@ -176,7 +176,7 @@ func TestOfferOfADeviceLeavesOutWhatAShiftHasMoved(t *testing.T) {
 	c.now += anHour
 	step := c.beginStretch(-anHour, false)
 	c.sendCardOf("first kept", start.Began+10*aMinute)
-	accepted := attendance.Stretches{start, step}.Offer(0, -anHour)
+	accepted := attendance.ClockRuns{start, step}.Offer(0, -anHour)
 	accepted.State = attendance.ShiftRunning
 	c.done(attendance.PutShift{Shift: accepted})
 	c.sendCardOf("second kept", start.Began+90*aMinute)

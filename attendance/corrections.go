@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Standing is what all corrections of one session say together.
-type Standing struct {
+// Corrections is what all corrections of one session say together.
+type Corrections struct {
 	Code     Code // 0 leaves the letter to the times
 	Discards []Discard
 
@@ -15,7 +15,7 @@ type Standing struct {
 	codeAfter uint64 // see correctedTime.after
 }
 
-// correctedTime is a standing arrival or departure. It has NoTime only if it is final.
+// correctedTime is a corrected arrival or departure. It has NoTime only if it is final.
 type correctedTime struct {
 	Override
 	after uint64 // the newest event that its author could know
@@ -24,14 +24,14 @@ type correctedTime struct {
 
 func (o Override) isTime() bool { return o.Set && o.At != NoTime }
 
-// In returns the standing arrival.
-func (s Standing) In() Override { return s.in.Override }
+// In returns the corrected arrival.
+func (s Corrections) In() Override { return s.in.Override }
 
-// Out returns the standing departure.
-func (s Standing) Out() Override { return s.out.Override }
+// Out returns the corrected departure.
+func (s Corrections) Out() Override { return s.out.Override }
 
-// Standing returns the corrections of a session, applied in the order of their entry.
-func (f *Facts) Standing(day Day, session uint8) (s Standing) {
+// Corrections returns the corrections of a session, applied in the order of their entry.
+func (f *JudgeInput) Corrections(day Day, session uint8) (s Corrections) {
 	var partial []Correction
 	for _, fact := range f.Entered {
 		switch c, ok := fact.Content.(Correction); {
@@ -40,7 +40,7 @@ func (f *Facts) Standing(day Day, session uint8) (s Standing) {
 			partial = append(partial, c)
 		default:
 			in, out := correctedTime{c.In, fact.Seq, true}, correctedTime{c.Out, fact.Seq, true}
-			s = Standing{Code: c.Code, exists: true, in: in, out: out, codeAfter: fact.Seq}
+			s = Corrections{Code: c.Code, exists: true, in: in, out: out, codeAfter: fact.Seq}
 		}
 	}
 	slices.SortStableFunc(partial, func(a, b Correction) int { return cmp.Compare(a.After, b.After) })
@@ -51,7 +51,7 @@ func (f *Facts) Standing(day Day, session uint8) (s Standing) {
 }
 
 // apply changes the parts that a correction names.
-func (s *Standing) apply(c Correction) {
+func (s *Corrections) apply(c Correction) {
 	s.exists = true
 	if c.Clears&CodePart != 0 || (c.In.isTime() && c.In != s.In()) {
 		s.Code = 0
@@ -77,16 +77,16 @@ func (t *correctedTime) apply(o Override, after uint64, clears bool) {
 	}
 }
 
-// Whole returns a correction together with the standing parts that it leaves alone, for a cluster below SequenceLevel.
+// Whole returns a correction together with the earlier parts that it leaves alone, for a cluster below SequenceLevel.
 // There, a discard is of all check-ins of its kind.
-func (s Standing) Whole(c Correction) Correction {
+func (s Corrections) Whole(c Correction) Correction {
 	s.apply(c)
-	whole := func(kind Kind, named, standing Override) Override {
+	whole := func(kind Kind, named, earlier Override) Override {
 		discards := slices.ContainsFunc(c.Discards, func(d Discard) bool { return d.Kind == kind })
-		if !standing.Set && (named.Set || discards) {
+		if !earlier.Set && (named.Set || discards) {
 			return Override{true, NoTime}
 		}
-		return standing
+		return earlier
 	}
 	c.In, c.Out, c.Code = whole(In, c.In, s.In()), whole(Out, c.Out, s.Out()), s.Code
 	c.After, c.Clears, c.Discards = 0, 0, nil

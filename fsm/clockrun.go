@@ -6,9 +6,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// putStretch begins a stretch, or marks the current one as checked.
-func (a *applier) putStretch(b attendance.PutStretch) (attendance.Reason, error) {
-	all, err := a.Stretches()
+// putClockRun begins a run, or marks the current one as checked.
+func (a *applier) putClockRun(b attendance.PutClockRun) (attendance.Reason, error) {
+	all, err := a.ClockRuns()
 	if err != nil {
 		return attendance.NoReason, err
 	}
@@ -17,17 +17,17 @@ func (a *applier) putStretch(b attendance.PutStretch) (attendance.Reason, error)
 	}
 
 	if b.Began != 0 {
-		all = append(all, b.Stretch)
+		all = append(all, b.ClockRun)
 	} else if len(all) > 0 {
 		all[len(all)-1].Checked = true
 	}
-	return attendance.NoReason, a.PutStretches(all[max(0, len(all)-attendance.MaxStretches):])
+	return attendance.NoReason, a.PutClockRuns(all[max(0, len(all)-attendance.MaxClockRuns):])
 }
 
-// afterDecline returns the shifts after a person has declined the offer for a stretch. The offers without a suggestion
+// afterDecline returns the shifts after a person has declined the offer for a run. The offers without a suggestion
 // for the earlier starts of that clock end with it, and a neighbour across a step may get one.
 func (a *applier) afterDecline(shifts []attendance.Shift, declined attendance.Shift) ([]attendance.Shift, error) {
-	all, err := a.Stretches()
+	all, err := a.ClockRuns()
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +36,7 @@ func (a *applier) afterDecline(shifts []attendance.Shift, declined attendance.Sh
 		return shifts, nil
 	}
 	shifts = slices.DeleteFunc(shifts, func(s attendance.Shift) bool {
-		stepsBetween := slices.ContainsFunc(all, func(x attendance.Stretch) bool {
+		stepsBetween := slices.ContainsFunc(all, func(x attendance.ClockRun) bool {
 			return x.Step() != 0 && s.Last < x.First && x.First <= declined.First
 		})
 		isEarlier := s.Last < declined.First && all.After(s) >= 0 && !stepsBetween
@@ -50,13 +50,13 @@ func (a *applier) afterDecline(shifts []attendance.Shift, declined attendance.Sh
 	return append(slices.DeleteFunc(shifts, offer.Answers), offer), nil
 }
 
-// wrongNeighbour returns the offer that follows if the stretch before the one with an index was right, or the zero
+// wrongNeighbour returns the offer that follows if the run before the one with an index was right, or the zero
 // value.
 //
 // A right clock is set back at 08:35, and has the right time again at the next start. So the times from the step to
 // that start are wrong. If two steps cancel out, the leader ends the offer before the first. But if the times between
 // them were right, that offer was due.
-func wrongNeighbour(all attendance.Stretches, next int) attendance.Shift {
+func wrongNeighbour(all attendance.ClockRuns, next int) attendance.Shift {
 	step := all[next].Step()
 	if step == 0 {
 		return attendance.Shift{}
@@ -77,16 +77,16 @@ func wrongNeighbour(all attendance.Stretches, next int) attendance.Shift {
 // card with 15:25. A card that it has kept since Monday 15:25 looks the same, so a person decides.
 func (a *applier) offerIfByOldClock(tap attendance.Tap, seq uint64) error {
 	const minDelay = attendance.MinuteMillis
-	if a.level < attendance.StretchLevel || !tap.ClaimTrusted || tap.At > tap.Claim-minDelay {
+	if a.level < attendance.ClockRunLevel || !tap.ClaimTrusted || tap.At > tap.Claim-minDelay {
 		return nil
 	}
-	stretches, err := a.Stretches()
-	if err != nil || len(stretches) < 2 {
+	runs, err := a.ClockRuns()
+	if err != nil || len(runs) < 2 {
 		return err
 	}
 
-	old, by := beforeLastSteps(stretches)
-	now := stretches.Current()
+	old, by := beforeLastSteps(runs)
+	now := runs.Current()
 	fitsOld := old.Began <= tap.At && tap.At+by <= tap.Claim+minDelay
 	if by == 0 || !fitsOld || tap.At >= now.Began || tap.Claim-now.Began > attendance.DayMillis {
 		return nil
@@ -97,9 +97,9 @@ func (a *applier) offerIfByOldClock(tap attendance.Tap, seq uint64) error {
 	return a.addToOffer(offer, now.First)
 }
 
-// beforeLastSteps returns the stretch before the last step, and by how much the clock was set ahead since. That is 0
+// beforeLastSteps returns the run before the last step, and by how much the clock was set ahead since. That is 0
 // after a start. Steps within a few seconds are one for a kiosk, which reads the time three times a minute.
-func beforeLastSteps(all attendance.Stretches) (old attendance.Stretch, by attendance.Millis) {
+func beforeLastSteps(all attendance.ClockRuns) (old attendance.ClockRun, by attendance.Millis) {
 	const unseen = 10_000
 	for i := len(all) - 1; i > 0 && !all[i].IsStart; i-- {
 		old, by = all[i-1], by+all[i].Step()
