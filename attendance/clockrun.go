@@ -78,7 +78,7 @@ func (all ClockRuns) After(s Shift) int {
 	return i
 }
 
-// PutClockRun begins a run. Without Began, it marks the current one as checked.
+// PutClockRun begins a run of the clock. Without Began, it marks the current one as checked.
 type PutClockRun struct{ ClockRun }
 
 // Op implements Body.
@@ -89,7 +89,7 @@ func (b PutClockRun) check() error {
 		return nil
 	}
 	if b.First == 0 || min(b.Began, b.After) <= 0 || max(b.Began, b.After) > MaxMillis {
-		return errors.New("stretch is out of range")
+		return errors.New("run of the clock is out of range")
 	}
 	return nil
 }

@@ -5,7 +5,7 @@ import "strings"
 // People type a time as a clock shows it, from 00:00 to 23:59. A Minute counts on through the following night, where
 // 06:00 is 30:00. The functions of this file decide which of the two days a typed time means.
 
-// ParseTypedMinute is ParseMinute for a time that a person has typed. It also accepts 7:30 and 07.30.
+// ParseTypedMinute parses a time of day that a person has typed. Besides 07:30 it accepts 7:30 and 07.30.
 func ParseTypedMinute(s string) (Minute, bool) {
 	s = strings.Replace(strings.TrimSpace(s), ".", ":", 1)
 	if len(s) == len("7:30") {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Corrections is what all corrections of one session say together.
+// Corrections is the combined effect of all corrections of one session.
 type Corrections struct {
 	Code     Code // 0 leaves the letter to the times
 	Discards []Discard

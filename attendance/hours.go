@@ -17,7 +17,8 @@ func (f *JudgeInput) Assigned(day Day) uint64 { return f.Assignment(day).Schedul
 // Assignment returns the assignment that applies to the person on a day; zero for none.
 func (f *JudgeInput) Assignment(day Day) Assignment { return f.assignmentUpTo(ToPerson, day) }
 
-// assignmentUpTo is Assignment without those to a higher target. Of equal ones, the last entered wins.
+// assignmentUpTo returns the assignment that applies on a day, ignoring those to a target above limit. Of equal ones,
+// the last entered wins.
 func (f *JudgeInput) assignmentUpTo(limit Target, day Day) (best Assignment) {
 	for _, fact := range f.Entered {
 		a, ok := fact.Content.(Assignment)

@@ -141,7 +141,7 @@ func (u User) HasBadge() bool {
 	return slices.ContainsFunc(u.Identifiers(), func(id Identifier) bool { return id.Kind.IsBadge() })
 }
 
-// OtherIdentifiers is Identifiers without the email address, which has a field of its own in JSON.
+// OtherIdentifiers returns the identifiers except the email address, which has a field of its own in JSON.
 func (u User) OtherIdentifiers() []Identifier {
 	u.Email = ""
 	return u.Identifiers()

@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// JudgeInput are what the letters of one person depend on.
+// JudgeInput is everything that the letters of one person depend on.
 type JudgeInput struct {
 	Zone    Zone
 	Groups  map[uint64]DaySet // days of membership, by group

@@ -234,7 +234,8 @@ func (l Lesson) checkReports() error {
 	return checkIDs(users)
 }
 
-// checkCharacters is CheckText with a limit in characters, so that a topic in Arabic may be as long as any other.
+// checkCharacters validates a text against a limit in characters, so that a topic in Arabic may be as long as any
+// other.
 func checkCharacters(field, s string, limit int) error {
 	if utf8.RuneCountInString(s) > limit {
 		return invalid.New(field, invalid.ManyCharacters, limit)

@@ -14,22 +14,22 @@ const Forever = Day(MaxMillis/DayMillis + 1)
 // DayRange is the days from Since up to the day before Until.
 type DayRange struct{ Since, Until Day }
 
-// Only returns the period of this day alone.
+// Only returns the range of this day alone.
 func (d Day) Only() DayRange { return DayRange{d, d + 1} }
 
-// Onwards returns the period that begins on this day and has no end.
+// Onwards returns the range that begins on this day and has no end.
 func (d Day) Onwards() DayRange { return DayRange{d, Forever} }
 
-// Always returns the period of all days.
+// Always returns the range of all days.
 func Always() DayRange { return DayRange{0, Forever} }
 
-// Has reports whether a day is in the period.
+// Has reports whether a day is in the range.
 func (p DayRange) Has(d Day) bool { return p.Since <= d && d < p.Until }
 
-// Widen returns the period with n more days at each end.
+// Widen returns the range with n more days at each end.
 func (p DayRange) Widen(n Day) DayRange { return DayRange{p.Since - n, p.Until + n} }
 
-// Within returns the days that the period has in common with another one. The result may be empty.
+// Within returns the days that the range has in common with another one. The result may be empty.
 func (p DayRange) Within(q DayRange) DayRange {
 	return DayRange{max(p.Since, q.Since), min(p.Until, q.Until)}
 }
@@ -37,10 +37,10 @@ func (p DayRange) Within(q DayRange) DayRange {
 // Len returns the number of days.
 func (p DayRange) Len() int { return max(0, int(p.Until-p.Since)) }
 
-// IsEmpty reports whether the period has no day.
+// IsEmpty reports whether the range has no day.
 func (p DayRange) IsEmpty() bool { return p.Since >= p.Until }
 
-// DaySet is a set of days. Its periods are ascending and have at least one day in and between them, so one set has
+// DaySet is a set of days. Its ranges are ascending and have at least one day in and between them, so one set has
 // one form. Methods leave the receiver unchanged.
 type DaySet []DayRange
 
@@ -54,7 +54,7 @@ func (s DaySet) Within(p DayRange) (common DaySet) {
 	return common
 }
 
-// Find returns the first period that has a day in common with p.
+// Find returns the first range that has a day in common with p.
 func (s DaySet) Find(p DayRange) (found DayRange, ok bool) {
 	for _, q := range s {
 		if !p.Within(q).IsEmpty() {

@@ -35,7 +35,7 @@ func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts)
 	return letters, turnouts
 }
 
-// letters is JudgeDays for one day.
+// letters returns the letters of one day, and the turnouts to which the person counts on it.
 func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
 	if !f.IsMember(day) {
 		return l, own

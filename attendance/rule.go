@@ -24,8 +24,8 @@ func (p Params) DecisionTime(claim, clock, floor Millis) (t Millis, reason Reaso
 	return t, NoReason
 }
 
-// OwnTime is DecisionTime for a check-in that a client made offline. The time is never after its receipt. The
-// client's clock may be ahead by W.
+// OwnTime returns the time that counts for a check-in that a client made offline. The time is never after its receipt.
+// The client's clock may be ahead by W.
 func (p Params) OwnTime(client, received, clock, floor Millis) (t Millis, reason Reason) {
 	if client > received+p.Window {
 		return received, ClockSuspect

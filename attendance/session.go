@@ -19,7 +19,8 @@ type SessionID uint64
 // String returns the id in hexadecimal, as in the API.
 func (id SessionID) String() string { return fmt.Sprintf("%016x", uint64(id)) }
 
-// SignIn is one sign-in of a user. Its signed token makes it valid, so it needs no command.
+// SignIn is one sign-in of a user, which the API calls a session. Its signed token makes it valid, so it needs no
+// command.
 type SignIn struct {
 	UserID  uint64
 	ID      SessionID

@@ -113,8 +113,8 @@ func (z Zone) resolve(wall Millis) (reached, shown Millis) {
 	return t, t
 }
 
-// InstantFor is Instant for a decision at a command level. Below ZoneLevel, a time that is skipped or shown twice may
-// be off by the size of the change.
+// InstantFor converts a wall time to an instant, by the rule of a command level. Below ZoneLevel, a time that is
+// skipped or shown twice may be off by the size of the change.
 func (z Zone) InstantFor(level uint32, wall Millis) Millis {
 	if level < ZoneLevel {
 		return wall - z.Offset(wall-z.Offset(wall))
@@ -122,7 +122,7 @@ func (z Zone) InstantFor(level uint32, wall Millis) Millis {
 	return z.Instant(wall)
 }
 
-// StartFor is Start for a decision at a command level. See InstantFor.
+// StartFor returns the instant at which a day begins, by the rule of a command level. See InstantFor.
 func (z Zone) StartFor(level uint32, d Day) Millis {
 	if level < ZoneLevel {
 		return z.InstantFor(level, Millis(d)*DayMillis)

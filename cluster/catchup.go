@@ -101,7 +101,8 @@ func (r *replica) limitCatchUp(ctx context.Context) (context.Context, context.Ca
 	}
 }
 
-// hurry is waitApplied that also shortens the pause between commits. Its error is ErrBehind.
+// hurry waits until this node has applied an index, and shortens the pause between commits meanwhile. Its error is
+// ErrBehind.
 func (r *replica) hurry(ctx context.Context, index uint64) error {
 	r.wanted.raise(index)
 	if applied := r.appliedIndex.Load(); applied < index && applied < r.decided.Load() {

@@ -137,8 +137,8 @@ func (n *Node) noteRefusal(err error) {
 	}
 }
 
-// callLeader is call to the leader that this node knows. It gives up when the leader changes:
-// one that was cut off or stopped never answers.
+// callLeader calls a method of the leader that this node knows. It gives up when the leader changes: one that was cut
+// off or stopped never answers.
 func (n *Node) callLeader(ctx context.Context, method string, body []byte) ([]byte, error) {
 	l := n.following.Load()
 	if l == nil {

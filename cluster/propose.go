@@ -104,8 +104,8 @@ func (l *leaderLoop) propose(batch []*pending) {
 	l.proposeIn(0, batch)
 }
 
-// proposeIn is propose for commands that depend on the state of an epoch: none is decided after
-// a restore has replaced that state. Epoch 0 is any.
+// proposeIn appends a batch whose commands depend on the state of an epoch: none is decided after a restore has
+// replaced that state. Epoch 0 is any.
 func (l *leaderLoop) proposeIn(epoch uint64, batch []*pending) {
 	batch, start, future, err := l.appendEntry(epoch, batch)
 	if err != nil {

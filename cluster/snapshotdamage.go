@@ -79,7 +79,8 @@ func (s unverified) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return nil, in, err
 }
 
-// checkFiles is fsm.CheckStart. It leaves the checksum of a snapshot to verifySnapshot if the state has all of its
+// checkFiles checks with fsm.CheckStart that the files of the node fit together, and reports whether the state must be
+// restored from the snapshot. It leaves the checksum of a snapshot to verifySnapshot if the state has all of its
 // entries, and the start finds nothing wrong.
 func (n *Node) checkFiles(logExisted bool, newest snapshotName) (restore bool, err error) {
 	m, err := n.meta()
@@ -95,7 +96,8 @@ func (n *Node) checkFiles(logExisted bool, newest snapshotName) (restore bool, e
 	return fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
 }
 
-// checkStart is checkFiles that first replaces a damaged snapshot, if state.db and the log allow it.
+// checkStart checks the files of the node before a start. It first replaces a damaged snapshot, if state.db and the log
+// allow it.
 func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	newest, err := n.snapshots.newest()
 	if err != nil {

@@ -7,35 +7,36 @@ import (
 	"time"
 )
 
-// Heartbeats need neither a disk nor the state machine, so raft keeps a leader that decides nothing. Each node
-// therefore watches whether its work moves. A leader whose work stands still resigns, if another voter could do better.
+// This file detects a node that runs but makes no progress. Raft cannot: its heartbeats need neither a disk nor the
+// state machine, so it keeps a leader that decides nothing. Each node therefore samples its own counters four times a
+// second. A leader that makes no progress resigns, if another voter could do better.
 
-// Stall is why the work of a running node stands still. It is empty while the work moves.
+// Stall is the reason why a running node makes no progress. It is empty while the node is healthy.
 type Stall string
 
 // The stalls.
 const (
-	// StallDisk: a write to state.db or to the log hangs.
+	// StallDisk means that a write to state.db or to the log hangs.
 	StallDisk Stall = "disk"
-	// StallUndecided: the node leads and has work, but decides nothing.
+	// StallUndecided means that the leader has work, but decides nothing.
 	StallUndecided Stall = "undecided"
-	// StallBehind: the node follows, but applies none of the entries that it lacks.
+	// StallBehind means that a follower lacks entries, but applies none.
 	StallBehind Stall = "behind"
 )
 
 const (
-	// defaultPatience is how long work may stand still, times Config.RaftMultiplier. A hanging write is reported
-	// after half of it, so that the leader knows of it when it decides whether to resign.
+	// defaultPatience is how long a node may make no progress; Config.RaftMultiplier scales it. A hanging write is
+	// reported after half of it, so that the leader knows of it when it decides whether to resign.
 	defaultPatience = 5 * time.Second
-	// watchEvery is the interval of the samples. Each counts as that much time, however late it comes: the time in
-	// which the process was frozen does not count as a stall.
+	// watchEvery is the interval of the samples. A late sample still counts as one interval, so the time in which the
+	// process was frozen is no stall.
 	watchEvery = 250 * time.Millisecond
-	// abstainElections is how many election timeouts without a leader a node leaves to the others. Then it stands
-	// for election again: it may be the only one with the newest entries.
+	// abstainElections is for how many election timeouts without a leader an unfit node stays out of elections. Then it
+	// is a candidate again, because it may be the only node with the newest entries.
 	abstainElections = 10
 )
 
-// progressSample is what a node sees of its own work at one moment. Of the counters only changes matter.
+// progressSample is the state of a node and its peers at one moment. A counter is only compared with its last value.
 type progressSample struct {
 	term            uint64
 	leads           bool
@@ -54,28 +55,29 @@ type progressSample struct {
 	installing             bool   // a follower receives or installs a snapshot
 }
 
-// stallFinding is what follows from the samples so far.
+// stallFinding is what the watchdog concludes from the samples so far.
 type stallFinding struct {
 	stall   Stall
-	resign  bool // this leader gives way
+	resign  bool // this leader must step down now
 	abstain bool // this node must not become the leader
 }
 
-// watchdog judges the samples of one node.
+// watchdog finds stalls in the successive samples of one node. It reads no clock and does no I/O.
 type watchdog struct {
 	patience, abstainFor time.Duration
 
 	last             progressSample
-	resignedTerm     uint64        // 0 once a later term has a leader
-	starved          time.Duration // for which a voter has stood still under this leader
+	resignedTerm     uint64        // the term in which this node has resigned; 0 once a later one has a leader
+	starved          time.Duration // for how long a voter has been stalled under this leader
 	resignedForVoter bool          // this node has resigned for that voter
 
 	stateHangs, logHangs, noProgress, blocksOthers, leaderless, allFollow, recovers streak
 }
 
-// streak is for how long a condition has held in all samples.
+// streak measures for how long a condition has held without a break.
 type streak time.Duration
 
+// update adds a sample, and returns the length of the streak. That is 0 if the condition does not hold.
 func (s *streak) update(holds bool) time.Duration {
 	*s += streak(watchEvery)
 	if !holds {
@@ -84,6 +86,7 @@ func (s *streak) update(holds bool) time.Duration {
 	return time.Duration(*s)
 }
 
+// judge takes the next sample, and returns the node's stall and whether it must resign or stay out of elections.
 func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	last := w.last
 	w.last = s
@@ -91,7 +94,7 @@ func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	logHangs := w.logHangs.update(s.logWrites%2 == 1 && s.logWrites == last.logWrites)
 	hangs := max(stateHangs, logHangs) >= w.patience/2
 
-	// A follower that catches up may be the one that the majority needs. It does not excuse the leader's own disk.
+	// Bringing a follower up to date counts as progress, because the quorum may need it. A hanging disk never does.
 	catchUp := s.leads && !hangs && (s.installing || s.replicated != last.replicated)
 	moved := s.commits != last.commits || s.term != last.term || catchUp
 	stands := (s.hasWork || stateHangs > 0) && !moved
@@ -107,7 +110,7 @@ func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	if s.leaderKnown && s.term != w.resignedTerm { // A split vote also raises the term.
 		w.resignedTerm = 0
 	}
-	// A majority that needs this node's vote also needs its log.
+	// If the quorum needs this node and its log hangs, another leader could commit nothing either.
 	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
 	blocks := w.blocksOthers.update(s.leads && stands && othersCould) >= w.patience
 	if starves := w.starvesVoter(s); (blocks || starves) && w.resignedTerm != s.term {
@@ -118,19 +121,19 @@ func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	return v
 }
 
-// starvesVoter reports whether this leader should leave a voter that does not catch up to another leader. Only the
-// leader sends entries and snapshots, and its own link may be the cause. The voter may also be the cause, so a node
-// tries this once, until all voters follow again. It waits longer than raft does between two attempts.
+// starvesVoter reports whether this leader should resign because a voter does not catch up. Only the leader sends
+// entries and snapshots, so its own link may be the cause. The voter may also be the cause, so a node resigns only once
+// for this, until all voters are up to date again. It waits longer than raft does between two attempts to send.
 func (w *watchdog) starvesVoter(s progressSample) bool {
-	// Each new term clears the stall of the voter for a while, but not its lag.
+	// A new term clears the voter's stall for a while, so its lag must have ended, too.
 	if w.allFollow.update(!s.voterStalled && !s.voterLags) >= w.patience {
 		w.resignedForVoter = false
 	}
-	recovered := w.recovers.update(!s.voterStalled) >= w.patience // A lost probe does not count.
+	recovered := w.recovers.update(!s.voterStalled) >= w.patience // One lost probe is no recovery.
 	switch {
 	case recovered || !s.leads:
 		w.starved = 0
-	case s.voterStalled && !s.installing: // A transfer that breaks is no progress, so it only stops the count.
+	case s.voterStalled && !s.installing: // A snapshot's transfer may still break, so it only pauses the count.
 		w.starved += watchEvery
 	}
 	if w.starved < 2*w.patience || !s.hasSuccessor || w.resignedForVoter {
@@ -140,7 +143,7 @@ func (w *watchdog) starvesVoter(s progressSample) bool {
 	return true
 }
 
-// watchProgress samples this node's work and acts on the findings, until ctx ends. It never waits for a disk.
+// watchProgress samples this node and acts on the watchdog's findings, until ctx ends. It never waits for a disk.
 func (n *Node) watchProgress(ctx context.Context) {
 	w := watchdog{patience: n.cfg.patience, abstainFor: abstainElections * n.raftConfig(false).ElectionTimeout}
 	for n.pause(ctx, watchEvery, nil) == nil {
@@ -158,6 +161,7 @@ func (n *Node) watchProgress(ctx context.Context) {
 	}
 }
 
+// sample reads the counters of this node and the last probes of its peers.
 func (n *Node) sample() progressSample {
 	s := progressSample{
 		stateWrites: n.machine.Writes(), logWrites: n.logs.Writes(), commits: uint64(n.committedAt.Load()),
@@ -182,7 +186,7 @@ func (n *Node) sample() progressSample {
 	return s
 }
 
-// fitVoter returns another voter that answers and whose last answer fits.
+// fitVoter returns another voter that is reachable and whose last probe satisfies fits.
 func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 	for _, s := range m.servers() {
 		if p := m.peers.get(s.target.ID); s.voter && !s.self && p.reachable(m.clock.Now()) && fits(p) {
@@ -192,13 +196,13 @@ func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 	return server{}, false
 }
 
-// transferTarget returns a fit voter that is not behind. raft refuses all entries while a transfer of leadership waits for
-// its target to catch up, and then fails after an election timeout.
+// transferTarget returns a fit voter that is up to date. With any other, raft would refuse all entries while the
+// transfer of leadership waits for it, and then fail after an election timeout.
 func (m *membership) transferTarget(fits func(peerProbe) bool) (server, bool) {
 	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) })
 }
 
-// nextLeader returns a fit voter for a leader that must go: if possible one that is not behind.
+// nextLeader returns a fit voter to replace a leader that must step down. It prefers one that is up to date.
 func (m *membership) nextLeader(fits func(peerProbe) bool) (server, bool) {
 	if s, ok := m.transferTarget(fits); ok {
 		return s, true
@@ -219,7 +223,7 @@ func (n *Node) logStall(s Stall) {
 	}
 }
 
-// ownStall is the stall of this node.
+// ownStall holds the stall of this node. It is safe for concurrent use.
 type ownStall struct{ v atomic.Value }
 
 func (o *ownStall) get() Stall {

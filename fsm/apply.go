@@ -252,7 +252,7 @@ func (a *applier) refuse(reason attendance.Reason, subject uint64) (attendance.O
 	return a.decide(attendance.CommandRefused, attendance.Refusal{Op: a.Body.Op(), Reason: reason, Subject: subject})
 }
 
-// refuseOrFail is refuse, unless the check that found the reason has failed.
+// refuseOrFail returns err if the check that found the reason has failed. Otherwise it refuses the command.
 func (a *applier) refuseOrFail(reason attendance.Reason, subject uint64, err error) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err

@@ -58,7 +58,8 @@ func (a *applier) replaceClaim(old attendance.Claim, tap attendance.Tap) (attend
 	return out, err
 }
 
-// claimOfDay is claim without a session, as below attendance.ClaimLevel.
+// claimOfDay decides a claim that names no session, as all do below attendance.ClaimLevel. Its limits apply to the
+// whole day.
 func (a *applier) claimOfDay(tap attendance.Tap) (attendance.Outcome, error) {
 	zone := a.Params().Zone
 	open, err := a.Claims(tap.UserID, zone.StartFor(a.level, tap.Day), zone.StartFor(a.level, tap.Day+1))

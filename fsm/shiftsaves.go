@@ -96,7 +96,7 @@ func (a *applier) historyOf(x misdated, id uint64) (history, error) {
 	return h, nil
 }
 
-// otherHistory is historyOf, unless a history that was read has the id.
+// otherHistory returns the history with an id. It reads it only if it is another than the one already read.
 func (a *applier) otherHistory(x misdated, read history, id uint64) (history, error) {
 	if id == read.stored.ID {
 		return read, nil

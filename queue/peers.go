@@ -31,8 +31,8 @@ type Found struct {
 	Node string
 }
 
-// FindAnywhere is Find on all nodes that answer within half a second. It prefers a decision to a waiting entry, and
-// this node to others.
+// FindAnywhere looks for the entry of a key on all nodes that answer within half a second. It prefers a decision to a
+// waiting entry, and this node to others.
 func (q *Queue) FindAnywhere(ctx context.Context, p attendance.Principal, key string) (Found, error) {
 	e, err := q.Find(p, key)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
@@ -135,7 +135,7 @@ func decodeFound(b []byte) (e store.OutboxEntry, err error) {
 	return e, err
 }
 
-// FindAt is Find on another node.
+// FindAt returns the entry of a key in the outbox of another node, or store.ErrNotFound.
 func (q *Queue) FindAt(ctx context.Context, node string, p attendance.Principal, key string) (store.OutboxEntry, error) {
 	raw, err := q.cfg.Peers.Ask(ctx, node, questionFind, encodeFind(p, key))
 	if err != nil {

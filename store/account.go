@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// SignIn is a session that is listed or has ended.
+// SignIn is a stored sign-in: one that is listed or has ended.
 type SignIn struct {
 	attendance.SignIn
 	Ended bool
@@ -23,7 +23,7 @@ func decodeSignIn(b []byte) (s SignIn, err error) {
 	return s, err
 }
 
-// SignIn returns a session of a user, or ErrNotFound.
+// SignIn returns a sign-in of a user, or ErrNotFound.
 func (r *ReadTx) SignIn(user uint64, id attendance.SessionID) (SignIn, error) {
 	if r.tx.Bucket(bucketSessions) == nil {
 		return SignIn{}, ErrNotFound
@@ -31,7 +31,7 @@ func (r *ReadTx) SignIn(user uint64, id attendance.SessionID) (SignIn, error) {
 	return get(r.tx, bucketSessions, keyPair(user, uint64(id)), decodeSignIn)
 }
 
-// SignIns returns the sessions of a user, newest first. Some may be expired or outdated.
+// SignIns returns the sign-ins of a user, newest first. Some may be expired or outdated.
 func (r *ReadTx) SignIns(user uint64) (all []SignIn, err error) {
 	for _, v := range r.rows(bucketSessions, keySeq(user), idLen) {
 		s, err := decodeSignIn(v)
@@ -44,7 +44,7 @@ func (r *ReadTx) SignIns(user uint64) (all []SignIn, err error) {
 	return all, nil
 }
 
-// PutSignIn stores a session.
+// PutSignIn stores a sign-in.
 func (t *Tx) PutSignIn(s SignIn) error {
 	if s.Ended {
 		t.principals = nil

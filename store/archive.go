@@ -20,7 +20,7 @@ func (r *ReadTx) ArchivedGroups() ([]attendance.Group, error) {
 // IsArchived reports whether a group was deleted and has a history.
 func (r *ReadTx) IsArchived(group uint64) bool { return r.value(bucketArchive, keySeq(group)) != nil }
 
-// AnyGroup is Group, and also finds an archived one.
+// AnyGroup returns a group, even if it is archived, or ErrNotFound.
 func (r *ReadTx) AnyGroup(id uint64) (attendance.Group, error) {
 	if r.IsArchived(id) {
 		return get(r.tx, bucketArchive, keySeq(id), attendance.DecodeGroup)
@@ -28,7 +28,7 @@ func (r *ReadTx) AnyGroup(id uint64) (attendance.Group, error) {
 	return r.Group(id)
 }
 
-// GroupDuring is Group, and also finds an archived one that had members in a period.
+// GroupDuring returns a group, or ErrNotFound. An archived one is found only if it had members on those days.
 func (r *ReadTx) GroupDuring(id uint64, p attendance.DayRange) (attendance.Group, error) {
 	if !r.IsArchived(id) {
 		return r.Group(id)
@@ -80,8 +80,8 @@ func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 	return false, nil
 }
 
-// ArchiveGroup is DeleteGroup, and keeps the group with its memberships before today. The members may still have a
-// letter for today, so the teachers keep that day, too.
+// ArchiveGroup deletes a group, and keeps a copy with its memberships before today. The members may still have a letter
+// for today, so the teachers keep that day, too.
 func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 	all, err := t.MembershipsIn(g.ID)
 	if err := errors.Join(err, t.DeleteGroup(g.ID)); err != nil {

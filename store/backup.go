@@ -295,7 +295,7 @@ func (c *backupReader) decompress(w io.Writer) error {
 	return c.drain()
 }
 
-// unpack is decompress that also checks the pages of the state.
+// unpack decompresses the state into f, and checks its pages.
 func (c *backupReader) unpack(f *os.File) error {
 	if err := c.decompress(f); err != nil || c.header.Level > attendance.Level { // a later level may have more buckets
 		return err

@@ -48,7 +48,7 @@ func (r *ReadTx) HolderID(badge attendance.Identifier) (uint64, error) {
 	return r.HolderIDFor(r.meta.Level, badge)
 }
 
-// HolderIDFor is HolderID as a command level decides it.
+// HolderIDFor returns the id of the user who holds a badge, by the rule of a command level.
 func (r *ReadTx) HolderIDFor(level uint32, badge attendance.Identifier) (uint64, error) {
 	u, err := r.Holder(badge)
 	if !errors.Is(err, ErrNotFound) {
@@ -126,7 +126,8 @@ func (r *ReadTx) UnknownBadges(day attendance.Day, only attendance.Identifier) i
 	}
 }
 
-// DataSubject is attendance.Event.DataSubject. For an unknown badge it returns the user of the later decision.
+// DataSubject returns the user whose personal data an event has. For an unknown badge it returns the user of the later
+// decision.
 func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	if tap, _ := e.Detail.(attendance.Tap); tap.ByBadge() && tap.UserID == 0 {
 		if by, resolved := r.ResolvedBy(e.Seq); resolved {
@@ -137,7 +138,7 @@ func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	return e.DataSubject()
 }
 
-// OpenBadge is OpenReview for the check-in of an unknown badge.
+// OpenBadge opens the review of the check-in of an unknown badge.
 func (t *Tx) OpenBadge(seq uint64, tap attendance.Tap) error {
 	return errors.Join(t.put(bucketOpen, keySeq(seq), appendDay(nil, tap.Day)), t.put(bucketCards, keyBadge(seq, tap), []byte{}))
 }

@@ -99,7 +99,7 @@ func (s *Snapshot) Check(ctx context.Context) error {
 	return s.tx.file.damaged()
 }
 
-// Check is Snapshot.Check of the current state.
+// Check checks a snapshot of the current state; see [Snapshot.Check].
 func (s *State) Check() error {
 	snapshot, err := s.Snapshot()
 	if err != nil {
@@ -109,8 +109,8 @@ func (s *State) Check() error {
 	return snapshot.Check(context.Background())
 }
 
-// Scrub is Check in many short transactions. It calls pause after each, and stops at its first error. If the file is
-// replaced meanwhile, it begins again.
+// Scrub checks the whole state in many short transactions. It calls pause after each, and stops at its first error. If
+// the file is replaced meanwhile, it begins again.
 func (s *State) Scrub(pause func() error) error {
 	var p progress
 	var checking *file

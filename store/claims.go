@@ -41,7 +41,7 @@ func (r *ReadTx) OpenSince(after uint64, oldest attendance.Day) iter.Seq[uint64]
 	}
 }
 
-// OpenClaim is OpenReview for a claim.
+// OpenClaim opens the review of a claim.
 func (t *Tx) OpenClaim(seq uint64, tap attendance.Tap) error {
 	return errors.Join(
 		t.put(bucketOpen, keySeq(seq), appendDay(nil, tap.Day)),

@@ -27,7 +27,7 @@ func (f Fingerprint) String() string { return hex.EncodeToString(f[:]) }
 // workFactor is the lowest cost of scrypt. The key is the passphrase of the age file, and too random to guess.
 const workFactor = 1
 
-// WriteEncrypted is Write for a backup that is encrypted with a random key of 32 bytes.
+// WriteEncrypted writes a backup that is encrypted with a random key of 32 bytes.
 func (s *Snapshot) WriteEncrypted(ctx context.Context, w io.Writer, key []byte) error {
 	recipient, err := age.NewScryptRecipient(hex.EncodeToString(key))
 	if err != nil {

@@ -33,8 +33,9 @@ func InspectState(path string, f func(*ReadTx) error) error {
 	})
 }
 
-// InspectSnapshot is InspectState with a snapshot of the file as it is, which f must not release. The file may have an
-// older schema, so the snapshot is written without a check: f must check the result with Receive.
+// InspectSnapshot opens the state at path without changing it, and calls f with a snapshot of the file as it is, which
+// f must not release. The file may have an older schema, so the snapshot is written without a check: f must check the
+// result with Receive.
 func InspectSnapshot(path string, f func(*ReadTx, *Snapshot) error) error {
 	return InspectState(path, func(r *ReadTx) error {
 		s := &Snapshot{
@@ -101,7 +102,7 @@ func InspectNode(path string) (info NodeInfo, err error) {
 	return info, err
 }
 
-// InspectAddresses is [Node.Addresses] for the node.db at path, which it does not change.
+// InspectAddresses returns the addresses of the nodes, by id, from the node.db at path, which it does not change.
 func InspectAddresses(path string) (map[string]string, error) {
 	byID := make(map[string]string)
 	return byID, inspect(path, func(tx *bbolt.Tx) error {

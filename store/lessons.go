@@ -22,14 +22,15 @@ func (r *ReadTx) Lessons(p attendance.DayRange, keep func(attendance.Slot) bool)
 	return decodeLessons(r.lessonRows(p), bySlot(keep))
 }
 
-// LessonsOf is Lessons for some groups, whose ids must ascend. It reads no lesson of another group.
+// LessonsOf yields the lessons of some groups, whose ids must ascend, if keep accepts their slot. It reads no lesson of
+// another group.
 func (r *ReadTx) LessonsOf(
 	groups []uint64, p attendance.DayRange, keep func(attendance.Slot) bool,
 ) iter.Seq2[attendance.Fact, error] {
 	return decodeLessons(r.lessonRowsOf(groups, p), bySlot(keep))
 }
 
-// LessonsOfGroup is Lessons for all lessons of one group.
+// LessonsOfGroup yields all lessons of one group on some days.
 func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.DayRange) iter.Seq2[attendance.Fact, error] {
 	return r.LessonsOf([]uint64{group}, p, func(attendance.Slot) bool { return true })
 }
@@ -66,7 +67,7 @@ func (r *ReadTx) lessonRows(p attendance.DayRange) iter.Seq2[[]byte, []byte] {
 	}
 }
 
-// lessonRowsOf is lessonRows for some groups.
+// lessonRowsOf yields the keys and the stored lessons of some groups.
 func (r *ReadTx) lessonRowsOf(groups []uint64, p attendance.DayRange) iter.Seq2[[]byte, []byte] {
 	return func(yield func(k, v []byte) bool) {
 		for day, ok := r.firstLessonDay(p); ok; day, ok = r.firstLessonDay(p.Within((day + 1).Onwards())) {

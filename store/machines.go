@@ -190,7 +190,7 @@ func (t *Tx) CloseLine(machine uint64, key string) error {
 	return t.closeLine(machine, key, lineDecided)
 }
 
-// DismissLine is CloseLine for a line that came ahead of its time. The real one may follow under the same key.
+// DismissLine takes a line that came ahead of its time out of the bundle. The real one may follow under the same key.
 func (t *Tx) DismissLine(machine uint64, key string) error {
 	return t.closeLine(machine, key, lineDismissed)
 }

@@ -96,7 +96,7 @@ func (r *ReadTx) dayOf(t attendance.Millis) attendance.Day {
 	return day
 }
 
-// HasNights is [attendance.JudgeInput.HasNights] for everyone.
+// HasNights reports whether anyone in the school may have a session that is open at midnight.
 func (g *Register) HasNights() bool { return g.site.HasNights() }
 
 // Schedule returns the facts that the sessions of a user depend on, or ErrNotFound; for the user 0, those of the site.

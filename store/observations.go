@@ -11,7 +11,8 @@ func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Ob
 	return attendance.ObservationsIn(facts), nil
 }
 
-// factsOfDays is FactsAbout for facts that last one day. It reads none after the period.
+// factsOfDays returns the facts with a subject on some days. Each such fact must last one day. It reads none after the
+// period.
 func (r *ReadTx) factsOfDays(subject uint64, p attendance.DayRange) (all []attendance.Fact, _ error) {
 	for k, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
 		if dayOf(k[idLen:]) > p.Until {

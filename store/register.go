@@ -111,7 +111,7 @@ func (r *ReadTx) Departments() (ids []uint64, err error) {
 	return ids, nil
 }
 
-// FactsBySeq is FactsAbout in the order of the last change.
+// FactsBySeq returns the facts with a subject on some days, in the order of their last change.
 func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance.Fact, error) {
 	all, err := r.FactsAbout(subject, p)
 	if err != nil {
@@ -291,7 +291,7 @@ func (r *ReadTx) withDuplicates(x attendance.Sighting, user uint64) (attendance.
 	return x, nil
 }
 
-// claims is ReadTx.Claims with the remoteness of each.
+// claims returns the open claims of a user between two times, with the remoteness of each.
 func (g *Register) claims(user uint64, from, until attendance.Millis) ([]attendance.Claim, error) {
 	all, err := g.tx.Claims(user, from, until)
 	if err != nil || g.LettersOnly {

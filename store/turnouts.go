@@ -61,7 +61,8 @@ func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnou
 	}
 }
 
-// Judge is [attendance.Judge] with the flag NotTaken. The day may be outside the period.
+// Judge returns the letters of a person on a day, and sets the flag NotTaken on absences that are unknown. The day may
+// be outside the period.
 func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attendance.Day) (attendance.Verdict, error) {
 	v := attendance.Judge(f, day, t.asOf)
 	for i, m := range v.Marks {

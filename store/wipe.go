@@ -34,7 +34,7 @@ func (s *State) Wipe(ctx context.Context) error {
 	})
 }
 
-// Wipe is State.Wipe for node.db. A failed write breaks the outbox.
+// Wipe overwrites the free pages of node.db, as [State.Wipe] does in state.db. A failed write breaks the outbox.
 func (o *Outbox) Wipe(ctx context.Context) error {
 	tx, err := o.db.Begin(true)
 	if err != nil {

@@ -40,7 +40,7 @@ func AppendData(dst []byte, e attendance.Event) []byte {
 	return w.b
 }
 
-// AppendUnmasked is AppendData with whole cards and PINs, as versions up to 0.3.0 write it.
+// AppendUnmasked appends the data of an event with whole cards and PINs, as versions up to 0.3.0 write it.
 func AppendUnmasked(dst []byte, e attendance.Event) []byte {
 	change, isAboutUser := e.Detail.(attendance.UserChange)
 	if !isAboutUser {

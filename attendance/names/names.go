@@ -110,7 +110,7 @@ func Find(search, name string) Fit {
 	return None
 }
 
-// beginsWith is strings.HasPrefix without regard to spaces, except that they keep numbers apart: X 1 2 is not X 12.
+// beginsWith reports whether s has a prefix. It ignores spaces, except that they keep numbers apart: X 1 2 is not X 12.
 func beginsWith(s, prefix string) bool {
 	for s != "" && prefix != "" {
 		a, b := s[0], prefix[0]

@@ -32,7 +32,7 @@ func Parse(field, text string) (attendance.PhoneNumber, error) {
 	return all[0], nil
 }
 
-// ParseAll is Parse for a text that may have several numbers. It returns them only if it understands all of them.
+// ParseAll parses a text that may have several numbers. It returns them only if it understands all of them.
 func ParseAll(field, text string) (all []attendance.PhoneNumber, err error) {
 	if len(text) > MaxText {
 		return nil, invalid.New(field, invalid.NotPhone)

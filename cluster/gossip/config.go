@@ -91,7 +91,7 @@ func (c *Config) check() error {
 	return nil
 }
 
-// splitHostPort is net.SplitHostPort with a default port.
+// splitHostPort splits an address into host and port. It returns the given port if the address has none.
 func splitHostPort(s string, port int) (string, int, error) {
 	if hasNoPort(s) {
 		return s, port, nil

@@ -25,25 +25,25 @@ type Clock struct {
 	state atomic.Pointer[state]
 }
 
-// state is never changed after it was stored.
+// state is an immutable snapshot of a Clock. A change stores a new copy, so readers need no lock.
 type state struct {
 	anchor
 	View
-	history uint64 // the epoch of the stored data
-	ahead   bool   // the replicated clock is ahead
-	steps   []Step
+	history uint64  // the epoch of the stored data
+	ahead   bool    // the last stored time is later than the time of the site
+	steps   []Step  // that the leader has yet to store, the oldest first
 	person  *anchor // the time that a person has set
 }
 
-// anchor ties a time to a reading of the machine's clock.
+// anchor records the offset between the time of the site and the machine's clock, at one reading of that clock.
 type anchor struct {
 	at     time.Time
 	uptime time.Duration
-	offset time.Duration // by which the time was ahead of the reading
+	offset time.Duration // the time of the site minus the reading
 }
 
 // New returns a clock that shows the time of its machine until it is adjusted. synchronized reports whether a time
-// source keeps that right, and may be nil.
+// source, such as NTP, keeps the machine's clock right. It may be nil.
 func New(machine clock.Clock, synchronized func() bool) *Clock {
 	c := &Clock{machine: machine, synchronized: synchronized, started: machine.Now()}
 	c.state.Store(&state{anchor: c.anchorAt(c.started, 0)})
@@ -71,18 +71,18 @@ func (c *Clock) anchorAt(reading time.Time, off time.Duration) anchor {
 	return anchor{reading, uptime, off}
 }
 
-// anchorFor returns an anchor by which the time is t at a reading.
+// anchorFor returns the anchor that maps a reading of the machine's clock to the time t.
 func (c *Clock) anchorFor(reading time.Time, t attendance.Millis) anchor {
 	return c.anchorAt(reading, (t - attendance.MillisOf(reading)).Duration())
 }
 
-// timeBy returns the time at a reading of the machine's clock.
+// timeBy converts a reading of the machine's clock to the time of the site, ignoring any jump since the anchor.
 func (c *Clock) timeBy(a anchor, reading time.Time) time.Time {
 	return clock.Step(reading, a.offset-c.jumpSince(a, reading))
 }
 
-// jumpSince returns by how much the machine's clock was set ahead since an anchor. Sleep does not count, although the
-// monotonic clock stands still in it.
+// jumpSince returns by how much the machine's clock was set forward since an anchor, or backward if negative. Sleep is
+// no jump, although the monotonic clock stands still in it.
 func (c *Clock) jumpSince(a anchor, reading time.Time) time.Duration {
 	const noise = 100 * time.Millisecond // The two clocks are read one after the other.
 	passed := reading.Round(0).Sub(a.at.Round(0))
@@ -98,7 +98,8 @@ func (c *Clock) jumpSince(a anchor, reading time.Time) time.Duration {
 	return set
 }
 
-// unlessJumped returns the time of a person, or nil if the machine's clock was set since.
+// unlessJumped returns the anchor of the time that a person has set. It returns nil if the machine's clock has jumped
+// since, because that is the newer setting.
 func (c *Clock) unlessJumped(person *anchor, reading time.Time) *anchor {
 	if person == nil || c.jumpSince(*person, reading).Abs() > time.Second {
 		return nil
@@ -106,7 +107,8 @@ func (c *Clock) unlessJumped(person *anchor, reading time.Time) *anchor {
 	return person
 }
 
-// change stores the state that f makes of a copy. now is the time by the present state.
+// change copies the state, lets f modify the copy, and stores it. f gets a reading of the machine's clock, and the time
+// of the site before the change.
 func (c *Clock) change(f func(s *state, reading time.Time, now attendance.Millis)) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -117,15 +119,17 @@ func (c *Clock) change(f func(s *state, reading time.Time, now attendance.Millis
 	c.state.Store(&s)
 }
 
-// Set makes t the reading of this node, as the word of a person. It takes effect with the next adjustment.
+// Set records that a person has entered the time t. [Clock.Reading] then reports it with the greatest trust, so the
+// time of the site follows at the next adjustment.
 func (c *Clock) Set(t attendance.Millis) {
 	c.change(func(s *state, reading time.Time, _ attendance.Millis) { s.person = new(c.anchorFor(reading, t)) })
 }
 
-// personTrust is how long the time of a person outranks other clocks. It drifts like that of its machine.
+// personTrust is how long the time that a person has set outranks other clocks. It drifts with its machine.
 const personTrust = 24 * time.Hour
 
-// Reading returns what this node takes the time to be, without the others.
+// Reading returns the time by this node alone, and what has confirmed it. A time that a person has set comes first.
+// After personTrust it yields to a time source, and otherwise counts like a machine's clock.
 func (c *Clock) Reading() Reading {
 	reading := c.machine.Now()
 	person := c.unlessJumped(c.state.Load().person, reading)
@@ -149,8 +153,8 @@ func (c *Clock) Reading() Reading {
 type Status struct {
 	View
 	Machine attendance.Millis // what the clock of this machine shows
-	Paused  bool              // a leader must wait: for the end of a doubt, or until it has stored the steps
-	Jumped  bool              // it has yet to store a step of more than drift, or to set back the replicated clock
+	Paused  bool              // a leader must decide nothing: the time is in doubt, or a step is not stored yet
+	Jumped  bool              // the leader has yet to store a step, or to set back the replicated clock
 }
 
 // Status returns the present state.
@@ -162,10 +166,10 @@ func (c *Clock) Status() Status {
 	return Status{v, attendance.MillisOf(reading), v.Doubt != "" || s.ahead || len(s.steps) > 0, jumped}
 }
 
-// Step is a start, a step or the first check of the time.
+// Step is a change that the leader must store: a start, a step of the time, or its first confirmation.
 type Step struct {
-	Shift attendance.Shift    // of the run that a step ends, without its last event
-	Next  attendance.ClockRun // a check has only Checked
+	Shift attendance.Shift    // suggested for the run that ends; the leader fills in its last event
+	Next  attendance.ClockRun // the run that begins; for a confirmation, only Checked is set
 }
 
 // NextStep returns the oldest step that the leader has yet to store.
@@ -176,7 +180,7 @@ func (c *Clock) NextStep() (step Step, ok bool) {
 	return step, false
 }
 
-// Stored forgets a step that NextStep has returned.
+// Stored removes a step that NextStep has returned, after the leader has stored it.
 func (c *Clock) Stored(step Step) {
 	c.change(func(s *state, _ time.Time, _ attendance.Millis) {
 		if len(s.steps) > 0 && s.steps[0] == step {

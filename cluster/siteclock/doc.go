@@ -1,11 +1,16 @@
-// Package siteclock keeps the time of the site. That is not always what the clock of a machine shows: a battery may be
-// flat, a BIOS may have local time, and machines without a network drift apart.
+// Package siteclock keeps the time of the site: the one time that all nodes use. It can differ from the clock of a
+// machine, because a battery may be flat, a BIOS may have local time, and machines without a network drift apart.
 //
 // Each node has one [Clock], and everything on the node reads it. It runs on the monotonic clock, and is adjusted twice
-// a second: a follower takes the time of its leader, and any other node judges the clocks of the voters that answer.
-// The time is the median of the clocks with the greatest [Trust]; a machine's clock must be plausible. If none counts,
-// or they are [Split], the time is in doubt. It runs on from the last stored time, and the leader decides nothing.
+// a second. A follower copies the time of its leader ([Clock.Follow]). Any other node compares the clocks of the voters
+// that answer ([Clock.Judge]): it takes those with the greatest [Trust], and uses their median. A clock that neither a
+// time source nor a person has confirmed counts only if it is plausible beside the last stored time.
 //
-// Each start and each step of more than [Tolerance] begins an [attendance.ClockRun], which the leader stores. A step
-// also suggests a shift. A person's time is not stored: it would be wrong after the next start with a flat battery.
+// If no clock counts, or they disagree at a start, the time is in [Doubt]. It then continues from the last stored time,
+// and the leader decides nothing.
+//
+// A step is a change of the time by more than [Tolerance]. Each start and each step begins an [attendance.ClockRun],
+// which the leader stores. A step also suggests an [attendance.Shift], which corrects the times stored before it.
+//
+// A time that a person has set is kept only in memory: after the next start with a flat battery it would be wrong.
 package siteclock

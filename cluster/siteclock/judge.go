@@ -9,24 +9,25 @@ import (
 )
 
 const (
-	// Tolerance is the difference that drift explains. The time follows such a change without a question.
+	// Tolerance is the largest difference that drift explains. A change up to this size is no step.
 	Tolerance = attendance.MaxDrift
-	// MaxSplit is the difference of two clocks from which one has a wrong hour, so that neither may win unasked.
+	// MaxSplit is the difference above which one of two clocks must be set wrongly. At a start, neither is believed.
 	MaxSplit = 5 * Tolerance
-	// MaxGap is the longest time for which a site may have been off without a question: longer than any holiday.
+	// MaxGap is the longest time for which a site can plausibly have been switched off: longer than any holiday.
 	MaxGap = 100 * attendance.DayMillis
-	// SettleFor is how long nothing expires after a gap of more than two weeks that only a machine vouches for.
+	// SettleFor is how long no data expires after a gap of more than two weeks that no source or person has confirmed.
 	SettleFor = 7 * attendance.DayMillis
 
 	hour        = attendance.HourMillis
 	year        = 360 * attendance.DayMillis // a little less than a mistake in the year
-	maxStepBack = 2 * hour                   // a clock may have been so fast
-	youngFor    = 12 * hour                  // so long, a source alone may correct a run
+	maxStepBack = 2 * hour                   // the most by which a clock can plausibly have been ahead
+	youngFor    = 12 * hour                  // a time source corrects a younger run without asking a person
 	longGap     = 14 * attendance.DayMillis
-	slack       = attendance.Millis(500) // is ignored, so a healthy node shows its machine's clock
+	slack       = attendance.Millis(500) // a smaller offset is dropped, so a healthy node shows its own clock
 )
 
-// Trust is what vouches for a time. The numbers are sent to other nodes, and the greatest counts.
+// Trust is what has confirmed a time: nothing but the machine, a time source, or a person. The greatest wins. The
+// numbers are sent to other nodes.
 type Trust uint8
 
 // The levels of trust.
@@ -52,13 +53,13 @@ const (
 	Split  Doubt = "split"  // at a start, the clocks that count are too far apart for a majority
 )
 
-// View is the time of the site, with what a follower needs to continue it as a leader.
+// View is the time of the site, with all that a follower needs to continue it if it becomes the leader.
 type View struct {
 	Time    attendance.Millis
 	Doubt   Doubt
 	Trust   Trust             // of the clocks that count
-	Agreed  bool              // a majority has confirmed the time, or the one from which it runs on
-	Settles attendance.Millis // until then nothing may expire by this time
+	Agreed  bool              // a quorum has confirmed this time, or the earlier one that it continues
+	Settles attendance.Millis // no data may expire before this time
 	CurrentRun
 }
 
@@ -68,7 +69,7 @@ type CurrentRun struct {
 	Floor   attendance.Millis // the last stored time before it
 	First   uint64            // its first event
 	MayLag  bool              // a start on stored data or a step back may have left the clock behind
-	Checked bool              // a source or a person has vouched for one of its times
+	Checked bool              // a source or a person has confirmed one of its times
 }
 
 // IsSettled reports whether data may be deleted because of its age.
@@ -77,21 +78,21 @@ func (v View) IsSettled() bool { return v.Doubt == "" && v.Time >= v.Settles }
 // Evidence is what a node knows about the time besides its own clock.
 type Evidence struct {
 	Stored  attendance.Millis // the replicated clock; 0 for a new node
-	Skew    attendance.Millis // by which that may be ahead
+	Skew    attendance.Millis // by how much the replicated clock may be ahead
 	Seq     uint64            // the last event
 	History uint64            // changes when a restore replaces the stored data
 	Gap     attendance.Span   // between the stored events before and after the time Stored - SettleFor
 	Others  []Reading         // of the other voters that answer
-	Missing int               // the number of the others
-	Quorum  bool              // with this node they are a majority
+	Missing int               // the number of voters that do not answer
+	Quorum  bool              // this node and those that answer are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
-	Keeps   bool              // the state can keep steps
+	Keeps   bool              // the command level allows steps to be stored
 }
 
-// isLong reports whether nothing may expire in the week after a gap that only a machine vouches for.
+// isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor.
 func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
-// Follow takes the time of the leader, or its doubt.
+// Follow copies the time of the leader, or its doubt.
 func (c *Clock) Follow(leader View, e Evidence) {
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
 		c.moveTo(s, reading, now, leader.Time)
@@ -101,7 +102,8 @@ func (c *Clock) Follow(leader View, e Evidence) {
 	})
 }
 
-// Judge adjusts the time by the clocks that count. Without a quorum, a time that was agreed on runs on.
+// Judge adjusts the time to the median of the clocks that count, or puts it in doubt. Without a quorum, a time that was
+// agreed on continues unchanged.
 func (c *Clock) Judge(e Evidence) {
 	readings := append(slices.Clone(e.Others), c.Reading())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
@@ -135,7 +137,7 @@ func (c *Clock) Judge(e Evidence) {
 	})
 }
 
-// plausibleRange returns the times that a clock may show without a source or a person.
+// plausibleRange returns the earliest and the latest time that an unconfirmed clock may show and still count.
 func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Reading) (earliest, latest attendance.Millis) {
 	last, gap := e.Stored, MaxGap
 	if e.Trusted {
@@ -156,7 +158,8 @@ func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Reading)
 	return last - maxStepBack - Tolerance, e.Stored + gap
 }
 
-// earliestTime returns the time if the run has really begun at its floor. After youngFor that is no longer assumed.
+// earliestTime returns the earliest that the true time can be: the last stored time before the run, plus the run's
+// length. For a run older than youngFor it returns MaxMillis, which sets no bound.
 func (s CurrentRun) earliestTime(now attendance.Millis) attendance.Millis {
 	if now-s.Began >= youngFor {
 		return attendance.MaxMillis
@@ -164,10 +167,11 @@ func (s CurrentRun) earliestTime(now attendance.Millis) attendance.Millis {
 	return s.Floor + now - s.Began
 }
 
-// countedTimes returns the times of the clocks that count, ascending, and what vouches for them.
+// countedTimes returns the times of the clocks with the greatest trust, ascending, and that trust. It leaves out
+// unconfirmed clocks outside the range from earliest to latest.
 //
-// The loss of a voter or of its source must not move the time. So a missing voter counts as one that shows it, and a
-// time that was vouched for stays while any clock shows it.
+// The loss of a voter or of its time source must not move the time. So a missing voter counts as one that shows the
+// present time, and a confirmed time stays while any clock shows it.
 func (s *state) countedTimes(
 	readings []Reading, now attendance.Millis, missing int, earliest, latest attendance.Millis,
 ) (times []attendance.Millis, trust Trust) {
@@ -192,7 +196,8 @@ func (s *state) countedTimes(
 	return times, trust
 }
 
-// doubtOf returns why the sorted times that count are not enough. At a start, over half must be near their median.
+// doubtOf returns why the counted times, which are sorted, do not determine the time, or "". At a start, over half of
+// them must be within MaxSplit of their median.
 func doubtOf(times []attendance.Millis, all []Reading, earliest attendance.Millis, isStart bool) Doubt {
 	isFar := func(t attendance.Millis) bool { return (t - times[len(times)/2]).Abs() > MaxSplit }
 	switch {
@@ -206,7 +211,7 @@ func doubtOf(times []attendance.Millis, all []Reading, earliest attendance.Milli
 	return ""
 }
 
-// moveTo sets the time, which is now, to another one.
+// moveTo changes the time of the site from now to another one. It ignores a difference of up to slack.
 func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
 	switch {
 	case (attendance.MillisOf(reading) - to).Abs() <= slack:
@@ -216,7 +221,8 @@ func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
 	}
 }
 
-// recordMove notes what a move of the time means for the run and for the stored times. The node has run for uptime.
+// recordMove updates the current run for a change of the time from now to another one. It queues a Step for the leader
+// at a start, a step or a first confirmation, and sets until when no data may expire. The node has run for uptime.
 func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evidence) {
 	last, isChecked := now, trust != ByMachine
 	step := Step{Next: attendance.ClockRun{Checked: isChecked && !s.Checked}}
@@ -251,7 +257,8 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	}
 }
 
-// suggestedShift returns the shift that a step of the time suggests for the run.
+// suggestedShift returns the correction of the current run's stored times that a step suggests. Usually it is an offer,
+// which a person must accept. It runs at once if a time source corrects a young run that was never confirmed.
 func (s *state) suggestedShift(now, by attendance.Millis, trust Trust) attendance.Shift {
 	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
 	shift.From, shift.Until = s.Began, now+1
@@ -260,7 +267,7 @@ func (s *state) suggestedShift(now, by attendance.Millis, trust Trust) attendanc
 		shift.State = attendance.ShiftRunning
 	case trust == ByMachine && by > 0 && !s.MayLag:
 		shift.Until = shift.From
-	case s.Trust == BySource: // It has answered within the last hour.
+	case s.Trust == BySource: // The source has confirmed the time within the last hour.
 		shift.From = max(s.Began, now-hour)
 	}
 	return shift

@@ -52,8 +52,8 @@ func (l *Listener) Call(ctx context.Context, target Target, method string, body 
 	return c.conn.Call(ctx, method, body)
 }
 
-// CallAt is Call to whichever node has an address, over a connection of its own. It returns that node if the handshake
-// has succeeded, even with an error.
+// CallAt calls a method of whichever node has an address, over a connection of its own. It returns that node if the
+// handshake has succeeded, even with an error.
 func (l *Listener) CallAt(ctx context.Context, addr, method string, body []byte) (Peer, []byte, error) {
 	conn, err := l.Dial(ctx, ProtocolRPC, Target{Addr: addr}, rpcDialTimeout)
 	if err != nil {

@@ -33,8 +33,7 @@ func (l *Limit) Allow(key string) bool {
 	return ok
 }
 
-// Take is like Allow, and also returns how many lines with this key were dropped since the last
-// one.
+// Take reports whether a line with this key may be logged now, and returns how many were dropped since the last one.
 func (l *Limit) Take(key string) (dropped int, ok bool) {
 	now := l.now()
 	l.mu.Lock()

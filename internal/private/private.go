@@ -7,8 +7,8 @@ import (
 	"os"
 )
 
-// MkdirAll is os.MkdirAll with mode 0700. Windows ignores modes, so there a new directory gets an access list, which
-// its files inherit. A directory that exists stays as it is.
+// MkdirAll creates a directory and its parents with mode 0700. Windows ignores modes, so there a new directory gets an
+// access list, which its files inherit. A directory that exists stays as it is.
 func MkdirAll(dir string) error {
 	_, err := os.Stat(dir)
 	isNew := errors.Is(err, fs.ErrNotExist)

@@ -114,7 +114,7 @@ func fillAndCheck(part *os.File, fill func(io.Writer) error, check func(io.Reade
 	return check(part)
 }
 
-// syncDir is fsync.Dir for any file system. Some network shares cannot sync a directory.
+// syncDir syncs a directory if its file system can. Some network shares cannot sync a directory.
 func syncDir(dir string) error {
 	if err := fsync.Dir(dir); !errors.Is(err, syscall.EINVAL) && !errors.Is(err, errors.ErrUnsupported) {
 		return err

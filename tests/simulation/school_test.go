@@ -178,7 +178,8 @@ func (p *past) addLastWeek() {
 	}})
 	p.add(attendance.PutFact{Content: attendance.Assignment{ScheduleID: 1, DayRange: first.Onwards()}})
 	p.add(attendance.PutGroup{Name: "7A", Kind: attendance.Class})
-	for i, days := range []attendance.DayRange{first.Onwards(), {Since: first, Until: first + 3}, (first + 3).Onwards()} {
+	spans := []attendance.DayRange{first.Onwards(), {Since: first, Until: first + 3}, (first + 3).Onwards()}
+	for i, days := range spans {
 		p.add(attendance.Join{GroupID: 1, Users: []uint64{firstPupil + uint64(i)}, DayRange: days})
 	}
 	p.add(attendance.Promote{From: 1, On: promotionDay})
