@@ -141,6 +141,26 @@ func TestDecliningAStretchEndsTheOpenQuestionsAboutEarlierOnes(t *testing.T) {
 	}
 }
 
+func TestOperatorsDeclineActsAsAPersonsAndTheLeadersDoesNot(t *testing.T) {
+	for key, left := range map[string]int{"operator": 0, "": 1} {
+		c := newGate(t)
+		c.done(identify(2, attendance.Card, aCard))
+		var all attendance.ClockRuns
+		for day := range 3 {
+			all = append(all, c.beginStretch(aDay, true))
+			c.readCard(1, fmt.Sprint(day), aCard)
+		}
+		c.done(attendance.PutShift{Shift: all.Offer(0, 0)})
+
+		declined := all.Offer(1, 0)
+		declined.State = attendance.ShiftDeclined
+		c.send(attendance.SystemCommand("n1", key, attendance.PutShift{Shift: declined}))
+		if got := c.shifts(); len(got) != left {
+			t.Errorf("key %q: offers %+v, want %d", key, got, left)
+		}
+	}
+}
+
 func (c *client) decline(s attendance.Shift) {
 	s.State = attendance.ShiftDeclined
 	answer := command(attendance.PutShift{Shift: s})

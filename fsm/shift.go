@@ -30,7 +30,9 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 	if b.State == attendance.ShiftOffered || b.State == attendance.ShiftRunning {
 		all = append(all, b.Shift)
 	}
-	if b.State == attendance.ShiftDeclined && a.Principal.Kind != attendance.SystemPrincipal {
+	// The leader's own commands have no key. The answer of a machine's operator has one.
+	isAnswer := a.Principal.Kind != attendance.SystemPrincipal || a.Key != ""
+	if b.State == attendance.ShiftDeclined && isAnswer {
 		if all, err = a.afterDecline(all, b.Shift); err != nil {
 			return attendance.NoReason, err
 		}
