@@ -34,13 +34,22 @@ func (r *Request) peer() netip.Addr {
 // Address returns the address of the client: the nearest one that is not a trusted proxy. Outside it is the one that
 // the tunnel has appended, or invalid; it then serves only limits and logs.
 func (r *Request) Address() netip.Addr {
-	hops := strings.Split(strings.Join(r.HTTP.Header.Values("X-Forwarded-For"), ","), ",")
 	if r.IsOutside {
+		hops := hopsOf(r.HTTP)
 		return visitorAddress(hops[len(hops)-1])
 	}
+	return r.config.Client(r.HTTP)
+}
 
-	at := r.peer()
-	for i := len(hops) - 1; i >= 0 && r.config.trusts(at); i-- {
+func hopsOf(r *http.Request) []string {
+	return strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
+}
+
+// Client returns the nearest address of a request that is not one of the proxies; invalid if the connection has none.
+func (p Proxies) Client(r *http.Request) netip.Addr {
+	peer, _ := netip.ParseAddrPort(r.RemoteAddr)
+	at, hops := peer.Addr().Unmap().WithZone(""), hopsOf(r)
+	for i := len(hops) - 1; i >= 0 && p.trusts(at); i-- {
 		hop, err := netip.ParseAddr(strings.TrimSpace(hops[i]))
 		if err != nil {
 			break

@@ -28,7 +28,6 @@ func Find(dataDir string, now time.Time) (all []Found) {
 			if err != nil || file.Damaged {
 				continue
 			}
-			const maxZone = 14 * time.Hour
 			file.Future = file.At.After(now.Add(maxZone + clockSlack))
 			all = append(all, Found{File: file, Dir: dir})
 		}
@@ -50,10 +49,10 @@ func usualFolders(dataDir string) (dirs []string) {
 	beside, _ := os.ReadDir(parent) // the node's user need not be allowed to list it
 	for _, e := range beside {
 		if strings.HasPrefix(e.Name(), name+".") {
-			dirs = append(dirs, filepath.Join(parent, e.Name(), defaultName))
+			dirs = append(dirs, filepath.Join(parent, e.Name(), DefaultFolder))
 		}
 	}
-	return append(dirs, filepath.Join(dataDir, defaultName))
+	return append(dirs, filepath.Join(dataDir, DefaultFolder))
 }
 
 // ownerOf returns the owner in the name of a backup. For other names the result has no meaning.

@@ -60,7 +60,7 @@ type folder struct {
 
 // inDefault returns the default folder of the same owner.
 func (f folder) inDefault(dataDir string) folder {
-	f.dir = filepath.Join(dataDir, defaultName)
+	f.dir = filepath.Join(dataDir, DefaultFolder)
 	return f
 }
 

@@ -66,6 +66,8 @@ type Config struct {
 	Free func(dir string) (uint64, error)
 	// Nightly reports whether a state asks for nightly backups.
 	Nightly func(*store.ReadTx) (bool, error)
+	// Offset moves the nightly backup away from Hour, so that the schools on one machine take turns.
+	Offset time.Duration
 
 	sameVolume func(a, b string) bool // other than the function, in tests
 }
@@ -76,6 +78,7 @@ type Result struct {
 
 	Good     time.Time `json:"good,omitzero"`      // when the last good backup began
 	History  string    `json:"history,omitempty"`  // of its state
+	Seq      uint64    `json:"seq,omitzero"`       // of its last event; 0.4.0 does not store it
 	Size     int64     `json:"size,omitzero"`      // bytes of its file
 	SameDisk bool      `json:"same_disk,omitzero"` // it is on the disk of the data directory
 	Alone    bool      `json:"alone,omitzero"`     // it was made without a leader, and may lack decisions
@@ -231,7 +234,7 @@ func (k *Keeper) isDue(ctx context.Context) (bool, error) {
 		last.Good = time.Time{}
 	}
 	night := func(t time.Time) attendance.Day {
-		day, _ := zone.Day(attendance.MillisOf(t.Add(-Hour * time.Hour)))
+		day, _ := zone.Day(attendance.MillisOf(t.Add(-Hour*time.Hour - k.cfg.Offset)))
 		return day
 	}
 	status := k.cfg.Cluster.Status()
@@ -274,7 +277,7 @@ func (k *Keeper) attempt(ctx context.Context) {
 	}
 	good := Result{
 		Good: began, Tried: began, History: h.Cluster.History(h.Epoch), Alone: behind != nil,
-		Size: file.Size, SameDisk: sameDisk(f.dir, k.cfg.DataDir),
+		Seq: h.Seq, Size: file.Size, SameDisk: sameDisk(f.dir, k.cfg.DataDir),
 	}
 	k.note(func(r *Result) {
 		good.Since = r.Since

@@ -244,7 +244,7 @@ func TestBackupLeavesTheNodeItsDiskSpace(t *testing.T) {
 		n.after(startDelay, "", "1 07:00")
 		n.free.Store(500 << 20)
 		n.after(20*time.Hour, ErrDataFull, "1 07:00")
-		if got := namesIn(t, filepath.Join(n.dir, defaultName)); len(got) != 1 {
+		if got := namesIn(t, filepath.Join(n.dir, DefaultFolder)); len(got) != 1 {
 			t.Errorf("folder: %q", got)
 		}
 		n.free.Store(600 << 20)
@@ -316,12 +316,12 @@ func TestOldFilesAreDeletedOnlyAfterAGoodOne(t *testing.T) {
 		n.free.Store(0)
 		n.start()
 		n.after(startDelay, ErrDataFull, "1 07:06")
-		if got := namesIn(t, filepath.Join(n.dir, defaultName)); len(got) != 4 {
+		if got := namesIn(t, filepath.Join(n.dir, DefaultFolder)); len(got) != 4 {
 			t.Errorf("the default folder after a failure: %q", got)
 		}
 		n.free.Store(1 << 40)
 		n.BackUp(t.Context())
-		if got := namesIn(t, filepath.Join(n.dir, defaultName)); got != nil {
+		if got := namesIn(t, filepath.Join(n.dir, DefaultFolder)); got != nil {
 			t.Errorf("the default folder after a year: %q", got)
 		}
 	})
@@ -456,4 +456,48 @@ func TestBackupBeforeAnUpgradeIsTheNewestUnderAnyClock(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestOffsetMovesTheNightlyBackup(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		n.stop()
+		n.change = func(c *Config) { c.Offset = -95 * time.Minute }
+		n.start()
+		n.after(24*time.Hour, "", "1 07:00", "2 00:25")
+	})
+}
+
+func TestCurrentBackupHasEveryEventAndIsMadeOnlyAfterOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		n := startNode(t, "n1")
+		current := func() Found {
+			t.Helper()
+			file, err := n.Current(t.Context())
+			must(t, err)
+			return file
+		}
+
+		first := current()
+		if again := current(); again != first {
+			t.Errorf("without a change: %s after %s", again.Name, first.Name)
+		}
+
+		n.note(func(r *Result) { r.Seq++ }) // as if the state had another event than the backup
+		second := current()
+		if second.Name <= first.Name {
+			t.Errorf("after a change in the same second: %s after %s", second.Name, first.Name)
+		}
+
+		must(t, os.Truncate(second.Path(), second.Size-10))
+		if third := current(); third.Name <= second.Name {
+			t.Errorf("after damage: %s after %s", third.Name, second.Name)
+		}
+
+		n.note(func(r *Result) { r.Seq++ })
+		n.free.Store(0)
+		if file, err := n.Current(t.Context()); err == nil {
+			t.Errorf("on a full disk: %s", file.Name)
+		}
+	})
 }

@@ -248,7 +248,7 @@ func (k *Keeper) report(ctx context.Context) Report {
 	k.mu.Unlock()
 	r.Node, r.Key = k.cfg.Cluster.Name(), store.FingerprintOf(k.cfg.Key)
 	if r.Dir == "" {
-		r.Dir, r.Default = filepath.Join(k.cfg.DataDir, defaultName), true
+		r.Dir, r.Default = filepath.Join(k.cfg.DataDir, DefaultFolder), true
 	}
 
 	f, err := k.folder(ctx)

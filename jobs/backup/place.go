@@ -12,9 +12,9 @@ import (
 )
 
 const (
-	// defaultName is the folder in the data directory, and chosenName the one that is created in a chosen directory.
-	defaultName = "backups"
-	chosenName  = "hadir-backups"
+	// DefaultFolder is the folder in the data directory, and chosenName the one that is created in a chosen directory.
+	DefaultFolder = "backups"
+	chosenName    = "hadir-backups"
 	// markPrefix and a random id are the name of an empty file in a chosen folder.
 	markPrefix = ".hadir-"
 )
@@ -28,7 +28,7 @@ type place struct {
 // find returns the directory of a place, or ErrMissing. Only the default one is created.
 func (p place) find(dataDir string) (string, error) {
 	if p.Dir == "" {
-		dir := filepath.Join(dataDir, defaultName)
+		dir := filepath.Join(dataDir, DefaultFolder)
 		return dir, os.MkdirAll(dir, 0o700)
 	}
 	_, err := os.Lstat(filepath.Join(p.Dir, p.Mark))

@@ -64,7 +64,7 @@ func (n *node) onDisks(second string, onFirst ...string) (data, other *disk) {
 	return data, other
 }
 
-func (n *node) defaultDir() string { return filepath.Join(n.dir, defaultName) }
+func (n *node) defaultDir() string { return filepath.Join(n.dir, DefaultFolder) }
 
 // sixDays are the files of a node after sixDaysLong.
 var sixDays = []string{"1 07:00", "2 02:00", "3 02:00", "4 02:00", "5 02:00", "6 02:00"}

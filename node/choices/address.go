@@ -45,6 +45,10 @@ func Propose(dir string, given Choices) (Choices, error) {
 		}
 		c.HTTPAddr = pass.Addr
 	}
+	if c.PeerAddr != "" && c.GossipAddr != "" {
+		return c, cmp.Or(checkFree(c.PeerAddr), checkFree(c.GossipAddr))
+	}
+
 	host, portText, err := net.SplitHostPort(c.HTTPAddr)
 	if err != nil {
 		return c, err

@@ -67,6 +67,8 @@ type Founding struct {
 	NoStaff bool `json:"no_staff_attendance,omitempty"`
 	// Restore means that the school comes from the backup at [BackupPath], and has no name or administrator before.
 	Restore bool `json:"restore,omitempty"`
+	// Confirm means that the restored school is no copy, because its former server is known to be gone.
+	Confirm bool `json:"confirm,omitempty"`
 }
 
 // Load reads the choices of a data directory. The error is ErrNone if it has none.

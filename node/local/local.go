@@ -1,5 +1,5 @@
-// Package local lets the owner of a node's data directory list the administrators and set a password, without signing
-// in. That owner can read all secrets of the cluster already.
+// Package local lets the owner of a node's data directory act without signing in: set a password, read the verdict,
+// make a backup, and answer questions about the clock. That owner can read all secrets of the cluster already.
 //
 // The node listens on a loopback port, and writes its address and a random token to a file of mode 0600. A Unix socket
 // would limit the length of the directory's path, and break programs that copy the directory.
@@ -45,12 +45,12 @@ type Node interface {
 }
 
 // Serve starts serving the owner of a data directory, until stop is called.
-func Serve(dir string, node Node) (stop func() error, err error) {
+func Serve(dir string, node Node, upkeep Upkeep) (stop func() error, err error) {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return nil, err
 	}
-	h, path := handler{node, rand.Text()}, filepath.Join(dir, fileName)
+	h, path := handler{node, upkeep, rand.Text()}, filepath.Join(dir, fileName)
 	// A file of an earlier run would keep its mode.
 	if err := errors.Join(os.RemoveAll(path), os.WriteFile(path, []byte(l.Addr().String()+" "+h.token), 0o600)); err != nil {
 		return nil, errors.Join(err, l.Close())
@@ -61,14 +61,19 @@ func Serve(dir string, node Node) (stop func() error, err error) {
 }
 
 type handler struct {
-	node  Node
-	token string
+	node   Node
+	upkeep Upkeep
+	token  string
 }
 
 // ServeHTTP implements http.Handler.
 func (h handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if subtle.ConstantTimeCompare([]byte(r.Header.Get("Authorization")), []byte("Bearer "+h.token)) != 1 {
 		http.Error(w, "wrong token: check --data-dir", http.StatusUnauthorized)
+		return
+	}
+	if name, ok := strings.CutPrefix(r.URL.Path, upkeepPath); ok {
+		h.serveUpkeep(w, r, name)
 		return
 	}
 	if r.URL.Path == namesPath && r.Method == http.MethodGet {
@@ -113,7 +118,7 @@ func (h handler) sendRefusedNames(w http.ResponseWriter, r *http.Request) {
 	var own password.Names
 	_, err := h.node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		user, err := tx.Holder(attendance.ParseLogin(r.FormValue("login")))
-		if err != nil || !settings.GuardPasswords.IsOn(tx) {
+		if err != nil || !h.upkeep.IsHosted && !settings.GuardPasswords.IsOn(tx) {
 			return err
 		}
 		own, err = people.OwnNames(tx, user)
@@ -140,7 +145,12 @@ func (h handler) setHash(ctx context.Context, login, hash string) error {
 	if !user.Active {
 		return fmt.Errorf("no active user signs in as %s: leave the login out to list the administrators", login)
 	}
-	command := attendance.SystemCommand(h.node.Name(), "", attendance.SetPassword{UserID: user.ID, PasswordHash: hash})
+	return h.propose(ctx, "", attendance.SetPassword{UserID: user.ID, PasswordHash: hash})
+}
+
+// propose submits a command in the name of the node, and returns an error if it is refused.
+func (h handler) propose(ctx context.Context, key string, body attendance.Body) error {
+	command := attendance.SystemCommand(h.node.Name(), key, body)
 	result, err := h.node.Propose(ctx, cluster.Request{Command: command, ReceivedAt: time.Now()})
 	if err != nil {
 		return err
@@ -197,7 +207,11 @@ func call(ctx context.Context, dir, method, path string, form url.Values) (strin
 	req.Header.Set("Authorization", "Bearer "+token)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 
-	resp, err := (&http.Client{Timeout: 2 * timeout}).Do(req)
+	client := http.Client{Timeout: 2 * timeout}
+	if path == upkeepPath+"backup" {
+		client.Timeout = backupTimeout
+	}
+	resp, err := client.Do(req)
 	if err != nil {
 		return "", fmt.Errorf("cannot reach the node: %w: start it, and run this on its machine or in its container",
 			err)

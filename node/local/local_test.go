@@ -14,7 +14,7 @@ func TestResetNeverSetsAPasswordThatCountsAsWrong(t *testing.T) {
 	const login = "kepala@sekolah.example"
 	s, dir := schooltest.New(t), t.TempDir()
 	s.Do(attendance.PutUser{Name: "Siti Aminah", Email: login, Role: attendance.Admin, Active: new(true)})
-	stop, err := local.Serve(dir, s)
+	stop, err := local.Serve(dir, s, local.Upkeep{})
 	s.Must(err)
 	defer func() { s.Must(stop()) }()
 

@@ -40,7 +40,7 @@ func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 
 // newBackups creates the keeper of this node's backups, and returns the actions on them.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
-	b := &backups.Backups{Log: n.log, ByDefault: n.Chosen != nil}
+	b := &backups.Backups{Log: n.log, ByDefault: n.Chosen != nil, IsAlwaysOn: n.Hosted != ""}
 	if !n.keys.Insecure() {
 		for i, groups := range n.keys.Paper() {
 			key := backups.Key{ID: store.FingerprintOf(keys[i]), Groups: func() []string { return groups }}
@@ -49,7 +49,7 @@ func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.
 	}
 
 	config := n.backupConfig(n.clock, keys[0])
-	config.Cluster = n.node
+	config.Cluster, config.Offset = n.node, n.backupOffset()
 	config.Nightly = func(tx *store.ReadTx) (bool, error) {
 		// The files of a copy would have old data under new dates, and the next restore would take them for the newest.
 		isCopy, errCopy := backups.IsCopy(tx)

@@ -49,6 +49,9 @@ func (o *Options) namesCluster() bool {
 
 // prepare runs the setup if the node needs one, and returns its settings. The error is errStopped after a signal.
 func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*settings, error) {
+	if err := o.applyHosting(); err != nil {
+		return nil, err
+	}
 	done, err := o.awaitSetup(ctx, proc, hostname)
 	if err != nil {
 		return nil, err
@@ -161,10 +164,12 @@ func (o *Options) applyChoices() error {
 	if err := choices.RemovePass(o.DataDir); err != nil {
 		return err
 	}
-	if err := c.RememberHost(o.DataDir); err != nil {
-		return err
-	}
 	o.Chosen = &c
+	if o.isPC() {
+		if err := c.RememberHost(o.DataDir); err != nil {
+			return err
+		}
+	}
 	o.NodeID = cmp.Or(o.ifGiven("node-id", o.NodeID), c.Node)
 	o.HTTPAddr = cmp.Or(o.ifGiven("http-addr", o.HTTPAddr), c.HTTPAddr)
 	o.PeerAddr = cmp.Or(o.ifGiven("peer-addr", o.PeerAddr), c.PeerAddr)
@@ -184,10 +189,14 @@ func (o *Options) applyChoices() error {
 	return nil
 }
 
+// isPC reports whether the node was set up in a browser, and is not hosted. Such a node finds its own address, and
+// makes its own certificate.
+func (o *Options) isPC() bool { return o.Chosen != nil && o.Hosted == "" }
+
 // ownHost returns the host under which this machine announces itself. Other computers of a school cannot resolve its
 // name, so a node that was set up uses its present address.
 func (o *Options) ownHost(hostname string) (string, error) {
-	if o.Chosen == nil {
+	if !o.isPC() {
 		return hostname, nil
 	}
 	addr, err := o.Chosen.Advertise(":0")

@@ -18,12 +18,17 @@ import (
 )
 
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
-func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.Chosen != nil }
+func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.isPC() }
 
 // front returns the proxies in front of the node. A proxy makes the school's TLS if one is trusted, and the advertised
 // URL has HTTPS at another port than the node's. In a cluster that flags define, each node advertises only itself.
 func (p *settings) front() setup.Front {
 	f := setup.Front{Trusted: p.proxies}
+	if p.Hosted != "" {
+		f.Origin, f.Hosting = p.Hosted, p.hosting()
+		return f
+	}
+
 	u, err := url.Parse(p.HTTPAdvertise)
 	if err != nil || u.Scheme != "https" || strings.Trim(u.Path, "/") != "" {
 		return f
@@ -39,6 +44,10 @@ func (p *settings) front() setup.Front {
 
 // open listens on the address of a flag. Another program may have the port at any address but the school's.
 func (n *running) open(addr string) (net.Listener, error) {
+	if n.Hosted != "" {
+		return setup.OpenPort(addr)
+	}
+
 	school, err := cmp.Or(n.Chosen, &choices.Choices{}).Advertise(":0")
 	if err != nil {
 		n.log.Debug("cannot read the address of this machine", "error", err)
@@ -57,7 +66,7 @@ func (n *running) newAddress() (s domain.Service, err error) {
 			leaf := n.cert.Load().Leaf
 			return domain.Served{File: domain.Validity{From: leaf.NotBefore, Until: leaf.NotAfter}, Proxy: proxy}
 		}
-	} else if n.Chosen != nil {
+	} else if n.isPC() {
 		n.certs, err = https.New(https.Config{
 			Items: n.items, Log: n.log, Dir: n.DataDir, Addr: n.boundAddr(), Ports: cmp.Or(n.webPorts, https.Standard),
 			Hosts: n.ownHosts, Members: n.memberHosts, Serve: n.serveAlso, Proxy: proxy,
@@ -79,7 +88,7 @@ func (n *running) boundAddr() *net.TCPAddr {
 
 // redirect sends plain HTTP to HTTPS, on a node that was set up.
 func (n *running) redirect(next http.Handler) http.Handler {
-	if n.Chosen == nil {
+	if !n.isPC() {
 		return next
 	}
 	return https.Redirect{

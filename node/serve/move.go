@@ -24,7 +24,7 @@ func (n *running) addresses(host string) cluster.Addresses {
 // followHost moves a node that was set up whenever its machine gets another address, until the shutdown. It stores
 // nothing, so a machine with two networks returns to the stored address as soon as it has that again.
 func (n *running) followHost() {
-	if n.Chosen == nil {
+	if !n.isPC() {
 		return
 	}
 	poll := time.NewTicker(hostPoll)

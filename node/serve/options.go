@@ -36,9 +36,13 @@ const RedisHelp = "Redis for second copies of queued check-ins, for jobs, and fo
 type Options struct {
 	NodeID            string        `help:"Name of this node, unique in the cluster." default:"${hostname}"`
 	DataDir           string        `help:"Directory for the data of this node." default:"./data"`
-	HTTPAddr          string        `help:"Address of the pages and the API." default:":8080"`
+	HTTPAddr          string        `help:"Address of the pages and the API. Hosted: or unix:PATH." default:":8080"`
 	HTTPAdvertise     string        `help:"URL at which people reach this node. Default: --http-addr with the host name." placeholder:"URL"`
 	MachineAddr       string        `help:"Address for attendance machines (ZKTeco ADMS), such as :8090. It is plain HTTP without a secret: let only the machines reach it. Default: none." placeholder:"HOST:PORT"`
+	MachinesFrom      []string      `help:"Networks of machines. Default: all; hosted: none." placeholder:"CIDR"`
+	Hosted            string        `help:"URL of a school that hadir host runs behind a proxy." placeholder:"URL"`
+	Operator          string        `help:"Whom a hosted school calls: a name and a number." placeholder:"TEXT"`
+	PrivateGateway    bool          `help:"Let a hosted school use a gateway at a private address."`
 	OutsideAddr       string        `help:"Loopback address for the tunnel of From home." default:"127.0.0.1:8480"`
 	PeerAddr          string        `help:"Address for the other nodes (raft and node RPC)." default:":7400"`
 	PeerAdvertise     string        `help:"Address at which the other nodes reach --peer-addr." placeholder:"HOST:PORT"`
@@ -100,6 +104,7 @@ type settings struct {
 	cert     atomic.Pointer[tls.Certificate] // replaced by SIGHUP
 	proxies  []netip.Prefix
 	scrapers []netip.Prefix
+	gates    []netip.Prefix // networks of the attendance machines
 	redis    *redis.Options // nil without Redis
 	targets  []export.Target
 	hooks    []webhook.Hook
@@ -131,6 +136,9 @@ func (o Options) resolve(hostname string) (*settings, error) {
 		return nil, err
 	}
 	if p.scrapers, err = parseNetworks("--metrics-allow", o.MetricsAllow); err != nil {
+		return nil, err
+	}
+	if p.gates, err = parseNetworks("--machines-from", o.MachinesFrom); err != nil {
 		return nil, err
 	}
 	if err := errors.Join(p.readAdmin(), p.readCertificate(), p.readExports(), p.readWebhooks()); err != nil {

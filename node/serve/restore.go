@@ -25,6 +25,9 @@ func (n *running) restoreFounding(ctx context.Context) error {
 		return fmt.Errorf("cannot restore the backup of the setup: %w: mend that and start again, "+
 			"or move %s away to begin anew", err, n.DataDir)
 	}
+	if n.founding().Confirm {
+		return backups.ConfirmAsSystem(ctx, n.items)
+	}
 	return nil
 }
 

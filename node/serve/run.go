@@ -10,8 +10,10 @@ import (
 	"net"
 	"net/http"
 	"net/http/pprof"
+	"net/netip"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -27,6 +29,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/journal"
 	"github.com/hadir-school/hadir/httpapi/metrics"
 	"github.com/hadir-school/hadir/httpapi/stream"
+	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/jobs/backup"
@@ -241,7 +244,6 @@ func (n *running) start(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	n.startLocal()
 	if err := n.startHTTP(measure); err != nil {
 		return err
 	}
@@ -249,7 +251,9 @@ func (n *running) start(ctx context.Context) error {
 	warnOfMissingScripts(n.log)
 	n.warnOfPlainHTTP(n.listener.Addr().String())
 	go n.followHost()
-	go n.outside.follow(ctx, n.stopping)
+	if n.Hosted == "" {
+		go n.outside.follow(ctx, n.stopping)
+	}
 	go func() {
 		select {
 		case <-n.node.Ready():
@@ -284,8 +288,11 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Incomplete:   n.incomplete.Reasons,
 		ItemKeys:     n.items.Keys,
 		SourceDate:   n.proc.SourceDate,
-		Outside:      n.outside.update,
+		Hosting:      n.hosting(),
 		DevicesFile:  filepath.Join(n.DataDir, "devices.json"),
+	}
+	if n.Hosted == "" {
+		config.Outside = n.outside.update
 	}
 	if config.Backups, err = n.newBackups(backupKeys, measure); err != nil {
 		return err
@@ -320,6 +327,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		return err
 	}
 	n.runJobs()
+	n.startLocal()
 	handler, err := n.welcome(n.redirect(n.unlessDraining(n.api)))
 	if err != nil {
 		return err
@@ -351,9 +359,19 @@ func (n *running) startMachines() error {
 	if err != nil {
 		return fmt.Errorf("--machine-addr %s: %w", n.MachineAddr, err)
 	}
-	n.machines = httpapi.NewServer(http.HandlerFunc(n.api.ServeMachine), n.log)
+	n.machines = httpapi.NewServer(http.HandlerFunc(n.serveMachine), n.log)
 	go n.serve("HTTP server for machines", n.machines, l)
 	return nil
+}
+
+// serveMachine serves an attendance machine, unless it calls from outside of --machines-from.
+func (n *running) serveMachine(w http.ResponseWriter, r *http.Request) {
+	from := web.Proxies(n.proxies).Client(r)
+	if len(n.gates) > 0 && !slices.ContainsFunc(n.gates, func(p netip.Prefix) bool { return p.Contains(from) }) {
+		http.Error(w, "machines may not call from "+from.String(), http.StatusForbidden)
+		return
+	}
+	n.api.ServeMachine(w, r)
 }
 
 // unlessDraining makes /readyz fail as soon as the shutdown starts.
@@ -367,16 +385,16 @@ func (n *running) unlessDraining(next http.Handler) http.Handler {
 	})
 }
 
-// startLocal serves hadir user passwd --local. The node also runs without it, such as on a full disk.
+// startLocal serves hadir user passwd --local and hadir host. The node also runs without it, such as on a full disk.
 func (n *running) startLocal() {
-	stop, err := local.Serve(n.DataDir, n.node)
+	stop, err := local.Serve(n.DataDir, n.node, n.upkeep())
 	if err != nil {
-		n.log.Warn("cannot serve hadir user passwd --local", "error", err)
+		n.log.Warn("cannot serve the commands of this machine", "error", err)
 		return
 	}
 	n.stopLocal = func() {
 		if err := stop(); err != nil {
-			n.log.Debug("cannot stop serving hadir user passwd --local", "error", err)
+			n.log.Debug("cannot stop serving the commands of this machine", "error", err)
 		}
 	}
 }

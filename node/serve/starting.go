@@ -18,7 +18,7 @@ func (n *running) servePages() {
 	n.starting = setup.NewStarting(n.log)
 	n.server = httpapi.NewServer(n.starting, n.log)
 	l := n.listener
-	if n.Chosen == nil {
+	if !n.isPC() {
 		n.server.TLSConfig = n.tls
 	} else {
 		if n.TLSCert == "" {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/node/setup"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/store"
@@ -85,7 +86,7 @@ func (n *running) compareAdmin(user attendance.User, hash string) {
 
 // warnOfPlainHTTP logs that other machines can connect to the bound address without TLS.
 func (n *running) warnOfPlainHTTP(bound string) {
-	if n.tls == nil && !isLoopback(bound) {
+	if n.tls == nil && !isLoopback(bound) && !setup.IsSocket(n.HTTPAddr) {
 		n.log.Warn("serving plain HTTP, which shows passwords to the network: "+
 			"set --tls-cert and --tls-key, or let only a proxy with TLS reach this address", "addr", bound)
 	}

@@ -8,7 +8,7 @@ import (
 
 // keptOpen is a listener whose Close only ends Accept. New connections wait for the next server.
 type keptOpen struct {
-	*net.TCPListener
+	Port
 	accepting sync.Mutex
 }
 
@@ -16,7 +16,7 @@ type keptOpen struct {
 func (l *keptOpen) Accept() (net.Conn, error) {
 	l.accepting.Lock()
 	defer l.accepting.Unlock()
-	return l.TCPListener.Accept()
+	return l.Port.Accept()
 }
 
 // Close waits for a running Accept, which may have checked the deadline already.

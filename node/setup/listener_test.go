@@ -13,7 +13,7 @@ func TestConnectionAfterCloseWaitsForTheNextServer(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer port.Close()
-	l := &keptOpen{TCPListener: port}
+	l := &keptOpen{Port: port}
 
 	for round := range 300 {
 		begun, taken := make(chan struct{}), make(chan bool)

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -38,7 +39,7 @@ type Server struct {
 	Config
 	*site
 	pass     choices.Pass
-	listener *net.TCPListener
+	listener Port
 	own      keptOpen // listener, for this server
 	lost     bool     // a node has run in this directory, and its data is gone
 
@@ -96,16 +97,12 @@ func (s *Server) bind() (err error) {
 			return fmt.Errorf("--http-addr: %w", err)
 		}
 	}
-	local, err := net.ResolveTCPAddr("tcp", addr)
-	if err == nil {
-		s.listener, err = net.ListenTCP("tcp", local)
-	}
-	if err != nil {
+	if s.listener, err = OpenPort(addr); err != nil {
 		return fmt.Errorf("--http-addr %s: %w", addr, err)
 	}
-	s.own.TCPListener = s.listener
+	s.own.Port = s.listener
 	s.pass.Addr = addr
-	if local.Port == 0 {
+	if strings.HasSuffix(addr, ":0") || strings.HasSuffix(addr, ":") {
 		s.pass.Addr = s.listener.Addr().String()
 	}
 	return nil

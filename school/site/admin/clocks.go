@@ -26,6 +26,9 @@ var (
 	latest   = attendance.MillisOf(time.Date(2100, 1, 1, 0, 0, 0, 0, time.UTC))
 )
 
+// IsPossibleTime reports whether a person can mean that it is t now.
+func IsPossibleTime(t attendance.Millis) bool { return earliest <= t && t < latest }
+
 // The differences from which a person has to confirm a time.
 const (
 	typedFarOff  = 20 * 60 * minute // A clock that has stood still overnight is less behind.
@@ -55,7 +58,7 @@ func (g Given) isFarOff(site siteclock.Status) bool {
 // error of this step.
 func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g Given) (unrecorded, err error) {
 	t := g.Time
-	if t < earliest || t >= latest {
+	if !IsPossibleTime(t) {
 		return nil, problem.InvalidField("now", invalid.Malformed)
 	}
 	status := n.Status()
@@ -67,9 +70,13 @@ func SetTime(ctx context.Context, c *access.Caller, n Timekeeper, key string, g 
 	}
 
 	n.SetTime(ctx, t)
-	note := attendance.Audit{Action: "clock.confirmed", Subject: t.Time().UTC().Format(time.RFC3339)}
-	_, unrecorded = c.AuditChange(ctx, key, note)
+	_, unrecorded = c.AuditChange(ctx, key, TimeNote(t))
 	return unrecorded, nil
+}
+
+// TimeNote returns the entry of the audit trail for a time that a person has given.
+func TimeNote(t attendance.Millis) attendance.Audit {
+	return attendance.Audit{Action: "clock.confirmed", Subject: t.Time().UTC().Format(time.RFC3339)}
 }
 
 // checkUpgrade refuses a time that the replicated clock cannot take, or cannot come back from, before the last server

@@ -149,7 +149,7 @@ func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first at
 		if i < 0 {
 			return ErrAnswered
 		}
-		s, err = offers[i].answered(first, tx.Now())
+		s, err = offers[i].Answer(first, tx.Now())
 		return err
 	})
 	if err != nil {
@@ -164,14 +164,20 @@ func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first at
 
 const minute = attendance.MinuteMillis
 
-func (o ShiftOffer) answered(first, now attendance.Millis) (attendance.Shift, error) {
+// Suggested returns the minute into which the offer would move its earliest time.
+func (o ShiftOffer) Suggested() attendance.Millis {
+	at := o.Earliest + o.By
+	return at - at%minute
+}
+
+// Answer returns the shift after an answer, which is first as for AnswerShift.
+func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, error) {
 	s := o.Shift
 	if first == 0 || first == o.Earliest-o.Earliest%minute {
 		s.State = attendance.ShiftDeclined
 		return s, nil
 	}
-	suggested := o.Earliest + o.By
-	s.By += first - (suggested - suggested%minute)
+	s.By += first - o.Suggested()
 	s.State = attendance.ShiftRunning
 	if first < earliest || o.Latest+s.By > now+minute {
 		return s, problem.InvalidField("really", invalid.Malformed)

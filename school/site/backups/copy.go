@@ -95,3 +95,13 @@ func Confirm(ctx context.Context, c *access.Caller, key string) error {
 	_, err = c.Change(ctx, key, put)
 	return err
 }
+
+// ConfirmAsSystem makes a copy the school, after the operator of its machine has restored it.
+func ConfirmAsSystem(ctx context.Context, s *items.System) error {
+	put, err := confirmed.Put(true)
+	if err != nil {
+		return err
+	}
+	_, err = s.Write(ctx, put)
+	return err
+}

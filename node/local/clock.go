@@ -1,0 +1,127 @@
+package local
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
+)
+
+// MinuteLayout is the form of the times of a Clock. They are in the school's time zone.
+const MinuteLayout = "2006-01-02T15:04"
+
+// Clock describes the time of a node, and its questions.
+type Clock struct {
+	Zone      string  `json:"zone"`
+	Now       string  `json:"now"`     // of the site
+	Machine   string  `json:"machine"` // what the machine's clock shows
+	IsUnknown bool    `json:"is_unknown"`
+	Offers    []Offer `json:"offers"`
+}
+
+// Offer is a shift that waits for an answer.
+type Offer struct {
+	ID       string `json:"id"`
+	CheckIns int    `json:"check_ins"`
+	Others   int    `json:"others"`   // rolls, lessons and changes
+	Earliest string `json:"earliest"` // of their times
+	Really   string `json:"really"`   // the suggestion for Earliest; "" if there is none
+}
+
+// ReadClock returns the clock of the node that runs on a data directory.
+func ReadClock(ctx context.Context, dir string) (Clock, error) {
+	return ask[Clock](ctx, dir, "clock", nil)
+}
+
+// ConfirmTime makes the time of the machine that of the site, as the page of the clock does for a person's time.
+func ConfirmTime(ctx context.Context, dir string) error {
+	_, err := ask[any](ctx, dir, "confirm-time", nil)
+	return err
+}
+
+// AnswerOffer carries out an offer, so that its earliest time becomes really. An empty really declines the offer.
+func AnswerOffer(ctx context.Context, dir, id, really string) error {
+	_, err := ask[any](ctx, dir, "answer-offer", url.Values{"offer": {id}, "really": {really}})
+	return err
+}
+
+func (h handler) readClock(ctx context.Context) (Clock, error) {
+	var c Clock
+	state := h.upkeep.Time.Status().Time
+	_, err := h.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		offers, _, err := admin.ShiftOffers(tx)
+		if err != nil {
+			return err
+		}
+
+		zone := tx.Params().Zone
+		format := func(t attendance.Millis) string { return (t + zone.Offset(t)).Time().UTC().Format(MinuteLayout) }
+		c = Clock{Zone: zone.Name, Now: format(state.Time), Machine: format(state.Machine)}
+		c.IsUnknown = state.Doubt != ""
+		for _, o := range offers {
+			offer := Offer{
+				ID: o.ID(), CheckIns: o.CheckIns, Others: len(o.Rolls) + len(o.Lessons) + o.Changes,
+				Earliest: format(o.Earliest),
+			}
+			if o.By != 0 {
+				offer.Really = format(o.Suggested())
+			}
+			c.Offers = append(c.Offers, offer)
+		}
+		return nil
+	})
+	return c, err
+}
+
+func (h handler) confirmTime(ctx context.Context) error {
+	now := h.upkeep.Time.Status().Time.Machine
+	if !admin.IsPossibleTime(now) {
+		return fmt.Errorf("the machine's clock shows the year %d: set it first", now.Time().Year())
+	}
+	h.upkeep.Time.SetTime(ctx, now)
+	if err := h.propose(ctx, "", admin.TimeNote(now)); err != nil {
+		return fmt.Errorf("the time is set, but the activity log lacks that: %w", err)
+	}
+	return nil
+}
+
+func (h handler) answerOffer(ctx context.Context, id, really string) error {
+	var shift attendance.Shift
+	_, err := h.node.Read(ctx, access.Strong, func(tx *store.ReadTx) error {
+		offers, _, err := admin.ShiftOffers(tx)
+		if err != nil {
+			return err
+		}
+		i := slices.IndexFunc(offers, func(o admin.ShiftOffer) bool { return o.ID() == id })
+		if i < 0 {
+			return fmt.Errorf("there is no offer %s", id)
+		}
+
+		var first attendance.Millis
+		if really != "" {
+			wall, err := time.Parse(MinuteLayout, really)
+			if err != nil || wall.Year() <= 1970 {
+				return fmt.Errorf("%q is not a time: give it as 2027-01-04T07:05", really)
+			}
+			first = tx.Params().Zone.Instant(attendance.MillisOf(wall))
+		}
+		if shift, err = offers[i].Answer(first, h.upkeep.Time.Status().Time.Time); err != nil {
+			return errors.New("this time would move a check-in into the future, or before 2025")
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	// The key marks the command as the answer of a person.
+	return h.propose(ctx, rand.Text(), attendance.PutShift{Shift: shift})
+}

@@ -1,0 +1,119 @@
+package local
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/url"
+	"time"
+
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/health"
+	"github.com/hadir-school/hadir/store"
+)
+
+const (
+	// upkeepPath begins the paths of hadir host. That command also asks nodes of older versions, so their JSON stays.
+	upkeepPath    = "/upkeep/"
+	backupTimeout = 30 * time.Minute
+)
+
+// Upkeep has the parts of a node that the operator of its machine uses.
+type Upkeep struct {
+	Version  string
+	IsHosted bool // a guessable password then counts as wrong under any setting
+	Time     admin.Timekeeper
+	Findings func(context.Context) []Finding             // returns the verdict, the worst first
+	Backup   func(context.Context) (backup.Found, error) // is backup.Keeper.Current
+}
+
+// Finding is a part of the verdict, with its text in English.
+type Finding struct {
+	Key   string       `json:"key"`
+	Level health.Level `json:"level"`
+	Text  string       `json:"text"`
+}
+
+// Status describes a running node.
+type Status struct {
+	Version  string    `json:"version"`
+	Findings []Finding `json:"findings"` // the worst first
+}
+
+// Backup describes a backup that has the present state of a node.
+type Backup struct {
+	Path   string `json:"path"`
+	IsCopy bool   `json:"is_copy"` // the state is a restored copy that no administrator has confirmed
+}
+
+// ReadStatus returns the status of the node that runs on a data directory. It needs no leader.
+func ReadStatus(ctx context.Context, dir string) (Status, error) {
+	return ask[Status](ctx, dir, "status", nil)
+}
+
+// BackUp returns a backup with every event of the node that runs on a data directory. The node makes one if needed.
+func BackUp(ctx context.Context, dir string) (Backup, error) {
+	return ask[Backup](ctx, dir, "backup", nil)
+}
+
+func ask[T any](ctx context.Context, dir, name string, form url.Values) (T, error) {
+	var result T
+	text, err := call(ctx, dir, http.MethodPost, upkeepPath+name, form)
+	if err != nil {
+		return result, err
+	}
+	if err := json.Unmarshal([]byte(text), &result); err != nil {
+		return result, fmt.Errorf("cannot read the response of the node: %w", err)
+	}
+	return result, nil
+}
+
+func (h handler) serveUpkeep(w http.ResponseWriter, r *http.Request, name string) {
+	result, err := h.perform(r, name)
+	if err != nil {
+		http.Error(w, err.Error(), http.StatusConflict)
+		return
+	}
+	json.NewEncoder(w).Encode(result) //nolint:errcheck // the client reports a broken response
+}
+
+func (h handler) perform(r *http.Request, name string) (any, error) {
+	if name == "backup" {
+		return h.backUp(r.Context())
+	}
+
+	ctx, cancel := context.WithTimeout(r.Context(), timeout)
+	defer cancel()
+	switch name {
+	case "status":
+		return Status{Version: h.upkeep.Version, Findings: h.upkeep.Findings(ctx)}, nil
+	case "clock":
+		return h.readClock(ctx)
+	case "confirm-time":
+		return nil, h.confirmTime(ctx)
+	case "answer-offer":
+		return nil, h.answerOffer(ctx, r.PostFormValue("offer"), r.PostFormValue("really"))
+	}
+	return nil, fmt.Errorf("this version does not know the request %q: upgrade it", name)
+}
+
+func (h handler) backUp(ctx context.Context) (Backup, error) {
+	var isCopy bool
+	_, err := h.node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		isCopy, err = backups.IsCopy(tx)
+		return err
+	})
+	if err != nil {
+		return Backup{}, err
+	}
+
+	file, err := h.upkeep.Backup(ctx)
+	if err != nil {
+		return Backup{}, err
+	}
+	return Backup{Path: file.Path(), IsCopy: isCopy}, nil
+}
