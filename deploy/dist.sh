@@ -47,7 +47,7 @@ licenses() {
 # package writes the .deb of a program.
 package() { # program, processor
 	cp "$1" "$stage/hadir"
-	cp -r deploy/deb/* deploy/tunnel "$stage/"
+	cp -r deploy/deb/* deploy/tunnel deploy/host "$stage/"
 	sed 's|/usr/local/bin/hadir|/usr/bin/hadir|' deploy/systemd/hadir.service >"$stage/hadir.service"
 	gzip -9n <CHANGELOG.md >"$stage/CHANGELOG.md.gz"
 	printf 'hadir (%s) unstable; urgency=medium\n\n  * See CHANGELOG.md.gz.\n\n -- %s  %s\n' \

@@ -32,6 +32,8 @@ type cli struct {
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
 	Recover recoverCmd `cmd:"" help:"Continue with one node when the others are lost for good."`
 
+	Host hostCmd `cmd:"" help:"Run many schools on this machine, each at its own address."`
+
 	SetupLink setupLinkCmd `cmd:"" help:"Show the link to the setup of the node on this machine again."`
 	SetAside  setAsideCmd  `cmd:"" help:"Empty the data directory of a removed node, and keep its data in a folder."`
 

@@ -55,8 +55,9 @@ func child(parent *kong.Node, name string) *kong.Node {
 
 func TestReferencePagesAreUpToDate(t *testing.T) {
 	root := model(t)
-	commands, tools := commandPages(root)
-	for name, want := range map[string]string{"flags.md": flagsPage(root), "commands.md": commands, "tools.md": tools} {
+	pages := commandPages(root)
+	pages["flags.md"] = flagsPage(root)
+	for name, want := range pages {
 		path := filepath.Join(manualDir, name)
 		head, got, found := strings.Cut(readText(t, path), generatedMark)
 		if !found {
@@ -85,21 +86,25 @@ func flagsPage(root *kong.Node) string {
 	return table(nil, shown) + "\n`--help` omits the flags that exist for tests and the demo:\n" + table(nil, hidden)
 }
 
-// commandPages returns the references of the other commands: those that operate a cluster, and the tools that try one.
-// The flags of access stand there once.
-func commandPages(root *kong.Node) (commands, tools string) {
+// commandPages returns the references of the other commands by their files: those that operate a cluster, those of a
+// host, and the tools that try a cluster. The flags of access stand there once.
+func commandPages(root *kong.Node) map[string]string {
 	_, signIn := splitAccess(child(root, "backup"))
-	commands = "\n## Signing in\n\nEvery command that signs in has these flags.\n" + table(nil, signIn)
+	pages := map[string]string{
+		"commands.md": "\n## Signing in\n\nEvery command that signs in has these flags.\n" + table(nil, signIn),
+	}
 	for _, c := range root.Leaves(false) {
 		switch strings.Fields(c.Path())[0] {
 		case "serve":
 		case "demo", "chaos", "bench":
-			tools += section(c)
+			pages["tools.md"] += section(c)
+		case "host":
+			pages["host-commands.md"] += section(c)
 		default:
-			commands += section(c)
+			pages["commands.md"] += section(c)
 		}
 	}
-	return commands, tools
+	return pages
 }
 
 // section returns the reference of one command.

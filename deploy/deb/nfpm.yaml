@@ -14,6 +14,7 @@ depends: [passwd]
 recommends:
   - ca-certificates
   - systemd-timesyncd | time-daemon
+suggests: [nginx, rclone]
 contents:
   - {src: hadir, dst: /usr/bin/hadir, file_info: {mode: 0755}}
   - {src: hadir.service, dst: /lib/systemd/system/hadir.service, file_info: {mode: 0644}}
@@ -24,6 +25,12 @@ contents:
   - {src: tunnel/hadir-tunnel.service, dst: /usr/share/hadir/deploy/tunnel/hadir-tunnel.service, file_info: {mode: 0644}}
   - {src: tunnel/nginx.conf, dst: /usr/share/hadir/deploy/tunnel/nginx.conf, file_info: {mode: 0644}}
   - {src: tunnel/sshd.conf, dst: /usr/share/hadir/deploy/tunnel/sshd.conf, file_info: {mode: 0644}}
+  - {src: host/hadir@.service, dst: /lib/systemd/system/hadir@.service, file_info: {mode: 0644}}
+  - {src: host/hadir-copy.service, dst: /lib/systemd/system/hadir-copy.service, file_info: {mode: 0644}}
+  - {src: host/hadir-copy.timer, dst: /lib/systemd/system/hadir-copy.timer, file_info: {mode: 0644}}
+  - {src: host/tmpfiles.conf, dst: /usr/lib/tmpfiles.d/hadir-host.conf, file_info: {mode: 0644}}
+  - {src: host/nginx.conf, dst: /usr/share/hadir/deploy/host/nginx.conf, file_info: {mode: 0644}}
+  - {src: host/down.html, dst: /usr/share/hadir/deploy/host/down.html, file_info: {mode: 0644}}
   - {src: copyright, dst: /usr/share/doc/hadir/copyright, file_info: {mode: 0644}}
   - {src: changelog.gz, dst: /usr/share/doc/hadir/changelog.gz, file_info: {mode: 0644}}
   - {src: CHANGELOG.md.gz, dst: /usr/share/doc/hadir/CHANGELOG.md.gz, file_info: {mode: 0644}}

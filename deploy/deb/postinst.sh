@@ -55,6 +55,11 @@ if [ -e $disk ] && ! mountpoint -q /media/hadir && ! mount_disk; then
 fi
 
 systemctl daemon-reload || true
+if [ -e /etc/hadir/host.json ]; then
+	echo "Setiap sekolah tetap memakai program lamanya sampai: sudo hadir host upgrade"
+	echo "Each school keeps its former program until: sudo hadir host upgrade"
+	systemctl --quiet is-enabled hadir.service || exit 0
+fi
 if ! deb-systemd-invoke restart hadir.service || ! systemctl --quiet is-active hadir.service; then
 	echo "hadir terpasang, tetapi tidak berjalan. Mulai: sudo systemctl start hadir. Log: journalctl -u hadir"
 	echo "hadir is installed, but does not run. To start it: sudo systemctl start hadir. Its log: journalctl -u hadir"

@@ -35,10 +35,10 @@ fi
 
 if command -v systemd-analyze >/dev/null; then
 	mkdir "$tmp/units"
-	cp deploy/systemd/*.service deploy/systemd/*.timer "$tmp/units/"
-	sed -i 's#/usr/local/bin/hadir#/bin/true#' "$tmp"/units/*
+	cp deploy/{systemd,host}/*.{service,timer} "$tmp/units/"
+	sed -i -E 's#^ExecStart=[^ ]*/hadir #ExecStart=/bin/true #; s#/usr/local/bin/hadir#/bin/true#' "$tmp"/units/*
 	systemd-analyze verify "$tmp"/units/*
-	echo "deploy/systemd is valid"
+	echo "the units of deploy/systemd and deploy/host are valid"
 else
 	skip systemd-analyze "systemd-analyze verify"
 fi

@@ -32,7 +32,7 @@ func TestSlotIsDueWhenItsFilesChange(t *testing.T) {
 		"README.md":                  "",
 		"deploy/debug/notes.txt":     "",
 		"deploy/systemd/x.service":   "package",
-		"deploy/deb/postinst":        "dist package",
+		"deploy/deb/postinst":        "dist package hosting",
 		"tests/system/chaos_test.go": "chaos",
 		"cmd/hadir/new_windows.go":   "windows race-commands",
 		"school/lessons/save.go":     "teaching weeks race-rest",

@@ -54,6 +54,10 @@ var All = []Slot{
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),
+	long("hosting", "./tests/system", "TestTwentyHostedSchoolsOutliveAKillAndTheirServer").
+		with("systemd", "systemd-container", "dbus", "rclone").
+		checks("deploy/host deploy/deb node/host node/local node/serve/hosted.go node/setup/port.go " +
+			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").
 		checks("go.mod cmd/hadir/version.go ui/ui.go ui/assets.go ui/dist docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",

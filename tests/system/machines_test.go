@@ -1,6 +1,7 @@
 package system_test
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
@@ -37,6 +38,8 @@ type machine struct {
 	t   *testing.T
 	pid string
 	dir string // in which scripts run
+
+	patience time.Duration // bounds a script; a minute by default
 }
 
 func bootMachine(t *testing.T, dir string) machine {
@@ -57,7 +60,8 @@ func boot(t *testing.T, dir, script string, options ...string) machine {
 
 // try runs a script on the machine and returns its output.
 func (m machine) try(script string) (string, error) {
-	cmd := exec.CommandContext(within(m.t, time.Minute), "nsenter", "--target", m.pid, "--net", "--mount",
+	ctx := within(m.t, cmp.Or(m.patience, time.Minute))
+	cmd := exec.CommandContext(ctx, "nsenter", "--target", m.pid, "--net", "--mount",
 		"--pid=/proc/"+m.pid+"/ns/pid_for_children", "env", "--chdir", m.dir, "sh", "-euc", script)
 	cmd.Env = []string{"PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "GORACE=atexit_sleep_ms=0"}
 	cmd.WaitDelay = 5 * time.Second // after a timeout, the script may still hold the pipe

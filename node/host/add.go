@@ -1,0 +1,132 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/hadir-school/hadir/node/choices"
+)
+
+// Add starts new schools, and prints the name and the link to the setup of each. For a school that exists it prints its
+// link again, or its address after the setup. It checks everything first, and takes back a school that does not start.
+func (h *Host) Add(ctx context.Context, given []string) error {
+	names, err := checkNames(given)
+	if err != nil {
+		return err
+	}
+	s, err := h.settings()
+	if err != nil {
+		return err
+	}
+	known, err := h.schools()
+	if err != nil {
+		return err
+	}
+	fresh := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(known, name) })
+	for _, name := range names {
+		if isLost, err := h.isLost(name); err != nil {
+			return err
+		} else if isLost {
+			return fmt.Errorf("the data of %s is gone: run hadir host restore, or hadir host remove %s", name, name)
+		}
+	}
+	if err := h.checkRoomFor(ctx, s, fresh); err != nil {
+		return err
+	}
+	program, err := h.keepProgram()
+	if err != nil {
+		return err
+	}
+
+	for i, name := range names {
+		if len(names) > 1 {
+			h.note("%d of %d: %s", i+1, len(names), name)
+		}
+		found, err := h.enable(ctx, name, program)
+		if err != nil && slices.Contains(fresh, name) {
+			return errors.Join(err, h.takeBack(context.WithoutCancel(ctx), name))
+		} else if err != nil {
+			return err
+		}
+
+		if found.link == "" {
+			h.print("%s\t%s\tis set up already", name, s.url(name))
+		} else {
+			h.print("%s\t%s", name, found.link)
+		}
+	}
+	return nil
+}
+
+// checkRoomFor returns an error unless this machine may take some new schools.
+func (h *Host) checkRoomFor(ctx context.Context, s Settings, names []string) error {
+	if len(names) == 0 {
+		return nil
+	}
+	if err := h.checkCertificate(s); err != nil {
+		return err
+	}
+	if err := h.checkDisk(); err != nil {
+		return err
+	}
+
+	// The copies of a new school would displace those of a lost one.
+	r, err := h.remote(s)
+	if err != nil {
+		return err
+	}
+	copies, err := r.list(ctx)
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		if len(copies[name]) > 0 {
+			return fmt.Errorf("%s has backups of a school %s: run hadir host restore, or hadir host remove %s",
+				s.CopyTo, name, name)
+		}
+	}
+	return nil
+}
+
+// enable starts a school now and at each boot. A school that has no program yet gets the given one.
+func (h *Host) enable(ctx context.Context, school, program string) (state, error) {
+	linked, err := h.linked(school)
+	if err != nil {
+		return state{}, err
+	}
+	if linked == "" {
+		if err := h.link(school, program); err != nil {
+			return state{}, err
+		}
+	}
+
+	// A reload costs more with each school, and only the next boot needs the change.
+	if err := systemctl(ctx, "enable", "--no-reload", unit(school)); err != nil {
+		return state{}, err
+	}
+	return h.start(ctx, "start", school)
+}
+
+// takeBack removes a new school from the list. Its data directory stays if it has the data of a node.
+func (h *Host) takeBack(ctx context.Context, school string) error {
+	if err := h.disable(ctx, school); err != nil {
+		return err
+	}
+	isEmpty, err := choices.NeedsSetup(h.dataDir(school))
+	if err != nil {
+		return err
+	}
+	if isEmpty {
+		if _, err := h.setAside(school); err != nil {
+			return err
+		}
+	}
+	return os.RemoveAll(h.path(schoolsDir, school))
+}
+
+func (h *Host) disable(ctx context.Context, school string) error {
+	return systemctl(ctx, "disable", "--no-reload", "--now", unit(school))
+}

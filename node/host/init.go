@@ -1,0 +1,134 @@
+package host
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/textfile"
+)
+
+const copyTimer = "hadir-copy.timer"
+
+// Init makes this machine a host, or changes its settings. Running schools restart if the domain or the operator has
+// changed. It checks the settings, the certificate and the remote before it changes anything on this machine.
+func (h *Host) Init(ctx context.Context, s Settings) error {
+	s = s.withDefaults()
+	if err := h.checkMachine(s); err != nil {
+		return err
+	}
+
+	text, err := textfile.ReadValues(h.path(keyFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		text, err = transport.GenerateKey(rand.Reader)
+	}
+	if err != nil {
+		return err
+	}
+	r, err := newRemote(s.CopyTo, text)
+	if err != nil {
+		return err
+	}
+	copies, err := r.list(ctx)
+	if err != nil {
+		return err
+	}
+	if err := r.claim(ctx, s, copies); err != nil {
+		return err
+	}
+	if err := h.install(ctx, s, text); err != nil {
+		return err
+	}
+
+	h.print("This machine hosts *.%s. Add a school with: sudo hadir host add NAME", s.Domain)
+	h.print("Keep a copy of %s on another computer, and not in %s. A restore needs it.", keyFile, s.CopyTo)
+	return nil
+}
+
+// checkMachine returns an error unless this machine has all that the settings need.
+func (h *Host) checkMachine(s Settings) error {
+	if err := s.validate(); err != nil {
+		return err
+	}
+	if err := h.checkCertificate(s); err != nil {
+		return err
+	}
+	if _, err := os.Stat(h.path(templateDir)); err != nil {
+		return fmt.Errorf("cannot find the files of the package: %w: install hadir from its .deb file", err)
+	}
+	return h.checkDisk()
+}
+
+// install writes the files of a host, and starts nginx and the copies. The settings come last, so a repeated run sees
+// the same changes.
+func (h *Host) install(ctx context.Context, s Settings, key string) error {
+	if err := h.configureNginx(ctx, s); err != nil {
+		return err
+	}
+	if err := h.disableSingleServer(ctx); err != nil {
+		return err
+	}
+
+	if err := makeDir(h.path(envDir), 0o700); err != nil {
+		return err
+	}
+	if err := fsync.WriteFile(h.path(envFile), []byte(s.env())); err != nil {
+		return err
+	}
+	if _, err := os.Stat(h.path(keyFile)); err != nil {
+		if err := fsync.WriteFile(h.path(keyFile), []byte(key+"\n")); err != nil {
+			return err
+		}
+	}
+	if err := systemctl(ctx, "enable", "--now", copyTimer); err != nil {
+		return err
+	}
+
+	if err := h.applyToSchools(ctx, s); err != nil {
+		return err
+	}
+
+	raw, err := json.MarshalIndent(s, "", "  ")
+	if err != nil {
+		return err
+	}
+	return fsync.WriteFile(h.path(settingsFile), raw)
+}
+
+// applyToSchools restarts the running schools if new settings concern them. Another remote has no copies of them yet.
+func (h *Host) applyToSchools(ctx context.Context, s Settings) error {
+	former, _ := h.settings() // Settings that cannot be read count as changed.
+	schools, err := h.schools()
+	if err != nil {
+		return err
+	}
+
+	if former.CopyTo != s.CopyTo {
+		for _, school := range schools {
+			if err := ignoreMissing(os.Remove(h.path(schoolsDir, school, copiedFile))); err != nil {
+				return err
+			}
+		}
+	}
+	if former.env() == s.env() {
+		return nil
+	}
+	return systemctl(ctx, "try-restart", unit("*"))
+}
+
+// disableSingleServer stops the package's own service if it only waits for its setup, at a port that is public here.
+func (h *Host) disableSingleServer(ctx context.Context) error {
+	isUnused, err := choices.NeedsSetup(filepath.Join(h.Root, choices.PackageDir))
+	if err != nil || !isUnused {
+		return err
+	}
+	return systemctl(ctx, "disable", "--now", "hadir.service")
+}

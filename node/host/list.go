@@ -1,0 +1,231 @@
+package host
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/hadir-school/hadir/internal/progress"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/local"
+	"github.com/hadir-school/hadir/school/site/health"
+)
+
+const (
+	// A copy is due each hour. One that is older than lateCopy gets a warning, and after lostCopy it is grave.
+	lateCopy = 3 * time.Hour
+	lostCopy = 24 * time.Hour
+	// certificateWarning is how long before its end a certificate gets a warning. certbot renews earlier.
+	certificateWarning = 14 * 24 * time.Hour
+	// connectionsPerSchool allows for 25 open pages. Each takes two of nginx's connections.
+	connectionsPerSchool = 50
+)
+
+// ErrHarm means that a list has a finding which does harm now.
+var ErrHarm = errors.New("a school or the machine needs attention now")
+
+var levelNames = map[health.Level]string{
+	health.Good: "good", health.Warning: "warning", health.Grave: "grave", health.Stopping: "stopped",
+}
+
+// row is a school in the list.
+type row struct {
+	name     string
+	version  string
+	isNew    bool // it waits for its setup
+	size     int64
+	founded  time.Time // when it got its key
+	copied   time.Time
+	findings findings
+}
+
+// findings has the worst one first.
+type findings []local.Finding
+
+func (f *findings) add(level health.Level, format string, args ...any) {
+	*f = append(*f, local.Finding{Level: level, Text: fmt.Sprintf(format, args...)})
+	slices.SortStableFunc(*f, func(a, b local.Finding) int { return cmp.Compare(b.Level, a.Level) })
+}
+
+func (f findings) level() health.Level {
+	if len(f) == 0 {
+		return health.Good
+	}
+	return f[0].Level
+}
+
+// List prints the verdicts of the machine and of each school, the worst first. It returns ErrHarm if one is worse than
+// a warning.
+func (h *Host) List(ctx context.Context) error {
+	s, err := h.settings()
+	if err != nil {
+		return err
+	}
+	schools, err := h.schools()
+	if err != nil {
+		return err
+	}
+
+	rows := make([]row, len(schools))
+	var group errgroup.Group
+	group.SetLimit(4 * parallel) // a school that hangs takes its whole timeout
+	for i, school := range schools {
+		group.Go(func() error {
+			rows[i] = h.readRow(ctx, school)
+			return ctx.Err()
+		})
+	}
+	if err := group.Wait(); err != nil {
+		return err
+	}
+	slices.SortStableFunc(rows, func(a, b row) int { return cmp.Compare(b.findings.level(), a.findings.level()) })
+
+	machine := h.machineFindings(ctx, s, len(schools))
+	if err := h.printList(machine, rows); err != nil {
+		return err
+	}
+	if machine.level() > health.Warning || len(rows) > 0 && rows[0].findings.level() > health.Warning {
+		return ErrHarm
+	}
+	return nil
+}
+
+func (h *Host) readRow(ctx context.Context, school string) row {
+	found, failure := h.probe(ctx, school)
+	r := row{name: school, version: found.Version, isNew: found.link != "", findings: found.Findings}
+	if isLost, _ := h.isLost(school); isLost { // The probe or the time of the copy has the same error.
+		r.findings.add(health.Stopping, "Its data is gone. Run hadir host restore.")
+	} else if failure != nil {
+		r.findings.add(health.Stopping, "It does not answer. Read journalctl -u %s.", unit(school))
+	}
+	if key, err := os.Stat(choices.KeyPath(h.dataDir(school))); err == nil {
+		r.founded = key.ModTime()
+	}
+
+	var errSize, errCopied error
+	r.size, errSize = sizeOf(h.dataDir(school))
+	r.copied, errCopied = h.copied(school)
+	if err := errors.Join(errSize, errCopied); err != nil {
+		r.findings.add(health.Warning, "Its files cannot be read: %s", err)
+	}
+	r.judgeCopy(h.Clock.Now())
+	return r
+}
+
+func (r *row) judgeCopy(now time.Time) {
+	const advice = "Run hadir host copy, and read its errors."
+	since := cmp.Or(r.copied, r.founded)
+	if since.IsZero() {
+		return
+	}
+
+	if age := now.Sub(since).Abs(); age > lostCopy {
+		r.findings.add(health.Grave, "No backup was copied for a day. %s", advice)
+	} else if age > lateCopy {
+		r.findings.add(health.Warning, "No backup was copied for hours. %s", advice)
+	} else if r.copied.IsZero() {
+		r.findings.add(health.Warning, "No backup is copied yet. The timer does that within an hour.")
+	}
+}
+
+// sizeOf returns the bytes of the files in a directory, which a running school may change meanwhile.
+func sizeOf(dir string) (int64, error) {
+	var size int64
+	err := filepath.WalkDir(dir, func(_ string, e fs.DirEntry, err error) error {
+		if err != nil {
+			return ignoreMissing(err)
+		}
+		info, err := e.Info()
+		if err != nil {
+			return ignoreMissing(err)
+		}
+		size += info.Size()
+		return nil
+	})
+	return size, err
+}
+
+func (h *Host) machineFindings(ctx context.Context, s Settings, schools int) (f findings) {
+	now := h.Clock.Now()
+	if leaf, err := servedCertificate(ctx, s); err != nil {
+		f.add(health.Stopping, "No school can be reached: %s.", err)
+	} else if left := leaf.NotAfter.Sub(now); left < certificateWarning {
+		level := health.Warning
+		if left < 0 {
+			level = health.Stopping
+		}
+		f.add(level, "The certificate is valid until %s. Renew it, and run systemctl reload nginx.",
+			leaf.NotAfter.Format(time.DateOnly))
+	}
+
+	if percent, err := h.diskUse(); err != nil {
+		f.add(health.Warning, "The use of the disk is unknown: %s.", err)
+	} else if percent > maxDiskUse {
+		level := health.Warning
+		if percent > graveDiskUse {
+			level = health.Grave
+		}
+		f.add(level, "The disk is %d %% full. When it is full, all schools stop.", percent)
+	}
+
+	if have, err := nginxConnections(ctx); err != nil {
+		f.add(health.Warning, "The settings of nginx cannot be read: %s.", err)
+	} else if have < schools*connectionsPerSchool {
+		f.add(health.Warning, "nginx takes %d connections, and a morning may need %d. Raise worker_connections.",
+			have, schools*connectionsPerSchool)
+	}
+
+	if systemctl(ctx, "is-active", "--quiet", copyTimer) != nil {
+		f.add(health.Grave, "Backups are not copied. Run systemctl enable --now %s.", copyTimer)
+	}
+	return f
+}
+
+func (h *Host) printList(machine findings, rows []row) error {
+	table := tabwriter.NewWriter(h.Out, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "SCHOOL\tVERDICT\tVERSION\tDISK\tCOPIED")
+	for _, r := range rows {
+		verdict, copied := levelNames[r.findings.level()], "never"
+		if r.isNew && len(r.findings) == 0 {
+			verdict = "waits for its setup"
+		}
+		if !r.copied.IsZero() {
+			copied = fmt.Sprintf("%d min ago", h.Clock.Now().Sub(r.copied)/time.Minute)
+		}
+		version, size := cmp.Or(r.version, "-"), progress.Bytes(r.size)
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\n", r.name, verdict, version, size, copied)
+	}
+	if err := table.Flush(); err != nil {
+		return err
+	}
+
+	// A fault of the machine gives all schools the same finding, which stands once.
+	h.print("\nThe machine: %s", levelNames[machine.level()])
+	for _, f := range machine {
+		h.print("  %s", f.Text)
+	}
+	var texts []string
+	affected := make(map[string][]string)
+	for _, r := range rows {
+		for _, f := range r.findings {
+			if affected[f.Text] == nil {
+				texts = append(texts, f.Text)
+			}
+			affected[f.Text] = append(affected[f.Text], r.name)
+		}
+	}
+	for _, text := range texts {
+		h.print("%s:\n  %s", strings.Join(affected[text], ", "), text)
+	}
+	return nil
+}

@@ -1,0 +1,66 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/hadir-school/hadir/internal/clock"
+)
+
+// Above maxDiskUse percent a host takes no further school, and above graveDiskUse its schools are in danger.
+const (
+	maxDiskUse   = 70
+	graveDiskUse = 90
+)
+
+// diskUse returns how full the disk of the schools is, in percent, as df counts it.
+func (h *Host) diskUse() (int, error) {
+	for dir := h.path(dataParent); ; dir = filepath.Dir(dir) {
+		used, free, err := diskSpace(dir)
+		if errors.Is(err, fs.ErrNotExist) && dir != filepath.Dir(dir) {
+			continue
+		} else if err != nil {
+			return 0, fmt.Errorf("cannot read the free space of %s: %w", dir, err)
+		}
+		return int(100 * used / max(1, used+free)), nil
+	}
+}
+
+func (h *Host) checkDisk() error {
+	percent, err := h.diskUse()
+	if err != nil {
+		return err
+	}
+	if percent > maxDiskUse {
+		return fmt.Errorf("the disk of %s is %d %% full, and the schools need room to grow: "+
+			"free it to %d %%, or use another machine", dataParent, percent, maxDiskUse)
+	}
+	return nil
+}
+
+// lock waits until no other command copies, upgrades, removes or restores. The end of the process also unlocks.
+func (h *Host) lock(ctx context.Context) (unlock func(), err error) {
+	dir, err := os.Open(h.path(stateDir))
+	if err != nil {
+		return nil, err
+	}
+	unlock = func() { dir.Close() } //nolint:errcheck // nothing was written
+
+	for tries := 0; ; tries++ {
+		isLocked, err := tryLock(dir)
+		if err == nil && isLocked {
+			return unlock, nil
+		}
+		if err == nil && tries == 0 {
+			h.note("waiting for another hadir host command, perhaps the hourly copy")
+		}
+		if err := errors.Join(err, clock.Sleep(ctx, h.Clock, pollEvery, nil)); err != nil {
+			unlock()
+			return nil, err
+		}
+	}
+}

@@ -1,0 +1,12 @@
+//go:build !linux
+
+package host
+
+import (
+	"errors"
+	"os"
+)
+
+func diskSpace(string) (used, free uint64, err error) { return 0, 0, errors.ErrUnsupported }
+
+func tryLock(*os.File) (bool, error) { return false, errors.ErrUnsupported }

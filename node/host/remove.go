@@ -1,0 +1,142 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/local"
+	"github.com/hadir-school/hadir/school/site/health"
+)
+
+// dataLinks is where systemd links to the data directories.
+const dataLinks = "/var/lib/hadir-schools"
+
+// Remove closes a school, copies a last backup, and sets its data and its copies aside. With force it skips the backup,
+// for a school that does not start.
+func (h *Host) Remove(ctx context.Context, given string, force bool) error {
+	names, err := checkNames([]string{given})
+	if err != nil {
+		return err
+	}
+	return h.withRemote(ctx, func(r remote, copies map[string][]string) error {
+		return h.remove(ctx, r, names[0], copies[names[0]], force)
+	})
+}
+
+func (h *Host) remove(ctx context.Context, r remote, school string, copied []string, force bool) error {
+	known, err := h.schools()
+	if err != nil {
+		return err
+	}
+	if !slices.Contains(known, school) && len(copied) == 0 {
+		return unknownSchool(school)
+	}
+	if force {
+		return h.retire(ctx, r, school, "", len(copied) > 0)
+	}
+	if isEmpty, err := choices.NeedsSetup(h.dataDir(school)); err != nil {
+		return err
+	} else if isEmpty {
+		return h.retire(ctx, r, school, "", len(copied) > 0)
+	}
+
+	h.note("%s: copying a last backup", school)
+	last, err := h.copyLast(ctx, r, school, copied)
+	if err != nil {
+		reopened := systemctl(context.WithoutCancel(ctx), "restart", unit(school))
+		return errors.Join(fmt.Errorf("cannot copy a last backup: %w: mend that, or add --force", err), reopened)
+	}
+	return h.retire(ctx, r, school, last, true)
+}
+
+// copyLast cuts a school off from nginx, and copies a backup with all that it has acknowledged. It returns that name.
+func (h *Host) copyLast(ctx context.Context, r remote, school string, copied []string) (string, error) {
+	if _, err := h.start(ctx, "start", school); err != nil {
+		return "", err
+	}
+	for _, socket := range []string{"http", "machines"} {
+		if err := ignoreMissing(os.Remove(h.path(socketParent, school, socket))); err != nil {
+			return "", err
+		}
+	}
+	// Requests that have begun end meanwhile, and the next backup has them.
+	if _, err := local.BackUp(ctx, h.dataDir(school)); err != nil {
+		return "", err
+	}
+
+	status, err := local.ReadStatus(ctx, h.dataDir(school))
+	if err != nil {
+		return "", err
+	}
+	for _, f := range status.Findings {
+		if f.Level == health.Stopping || f.Key == "queued" || f.Key == "set_aside" {
+			return "", fmt.Errorf("it would lack queued check-ins (%s)", f.Text)
+		}
+	}
+	return h.copySchool(ctx, r, school, copied)
+}
+
+// retire stops a school, and sets its files aside. It leaves the list last, so that a repeated command finds it.
+func (h *Host) retire(ctx context.Context, r remote, school, lastBackup string, hasCopies bool) error {
+	if err := h.disable(ctx, school); err != nil {
+		return err
+	}
+	aside, err := h.setAside(school)
+	if err != nil {
+		return err
+	}
+	if aside != "" {
+		h.print("The data of %s is in %s, with its key.", school, aside)
+	}
+	if lastBackup != "" {
+		h.print("Send the school its last backup: %s", filepath.Join(aside, backup.DefaultFolder, lastBackup))
+	}
+	if hasCopies {
+		moved, err := r.setAside(ctx, school, h.stamp())
+		if err != nil {
+			return err
+		}
+		h.print("Its copies are in %s.", moved)
+	}
+
+	if err := ignoreMissing(os.Remove(h.envPath(school))); err != nil {
+		return err
+	}
+	if err := os.RemoveAll(h.path(schoolsDir, school)); err != nil {
+		return err
+	}
+	h.print("%s is removed.", school)
+	return nil
+}
+
+func (h *Host) stamp() string { return h.Clock.Now().UTC().Format(stampLayout) }
+
+func (h *Host) envPath(school string) string { return h.path(envDir, school+".env") }
+
+// setAside moves the data directory of a stopped school to where only root can read it, and returns that path. The
+// path is "" if there is no such directory.
+func (h *Host) setAside(school string) (string, error) {
+	if err := ignoreMissing(os.Remove(h.path(dataLinks, school))); err != nil {
+		return "", err
+	}
+	if err := makeDir(h.path(asideDir), 0o700); err != nil {
+		return "", err
+	}
+
+	aside := h.path(asideDir, school+"-"+h.stamp())
+	err := os.Rename(h.dataDir(school), aside)
+	if errors.Is(err, fs.ErrNotExist) {
+		return "", nil
+	} else if err != nil {
+		return "", err
+	}
+	return aside, errors.Join(fsync.Dir(filepath.Dir(aside)), fsync.Dir(h.path(dataParent)))
+}

@@ -1,0 +1,178 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/hadir-school/hadir/node/local"
+	"github.com/hadir-school/hadir/school/site/health"
+)
+
+// settleTime is how long a school may show a new fault after its start.
+const settleTime = 30 * time.Second
+
+// Upgrade restarts some schools, or all, with the running program: one first, and then four at a time. Each makes a
+// backup before. After a failure it begins no further school, and the failed one gets its former program back. A school
+// that the operator has stopped stays as it is.
+func (h *Host) Upgrade(ctx context.Context, given []string) error {
+	schools, err := h.selectSchools(given)
+	if err != nil {
+		return err
+	}
+	s, err := h.settings()
+	if err != nil {
+		return err
+	}
+	unlock, err := h.lock(ctx)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+
+	program, err := h.keepProgram()
+	if err != nil {
+		return err
+	}
+	if err := h.configureNginx(ctx, s); err != nil {
+		return err
+	}
+	due, err := h.notRunning(ctx, schools, program)
+	if err != nil {
+		return err
+	}
+
+	var done atomic.Int32
+	step := func(u upgrade) error {
+		if err := h.upgradeSchool(ctx, u); err != nil {
+			return err
+		}
+		h.note("%d of %d: %s is upgraded", done.Add(1), len(due), u.school)
+		return nil
+	}
+	trial := min(1, len(due))
+	for _, batch := range [][]upgrade{due[:trial], due[trial:]} {
+		if err := untilFailure(batch, step); err != nil {
+			return fmt.Errorf("%w; %d of %d schools are upgraded, and the others keep their program",
+				err, done.Load(), len(due))
+		}
+	}
+
+	h.print("%d schools were upgraded to %s.", len(due), h.Version)
+	return h.prunePrograms(program)
+}
+
+// untilFailure calls f for several items at a time. After an error it begins no further one, and lets the others end.
+func untilFailure[T any](items []T, f func(T) error) error {
+	group, failed := errgroup.WithContext(context.Background())
+	group.SetLimit(parallel)
+	for _, item := range items {
+		group.Go(func() error {
+			if failed.Err() != nil {
+				return nil //nolint:nilerr // the group has the first error
+			}
+			return f(item)
+		})
+	}
+	return group.Wait()
+}
+
+// upgrade is the change of one school's program.
+type upgrade struct {
+	school   string
+	from, to string
+}
+
+// notRunning returns the upgrades of the schools that do not answer with a program yet. It asks the processes, because
+// an interrupted upgrade may have changed only the link.
+func (h *Host) notRunning(ctx context.Context, schools []string, program string) ([]upgrade, error) {
+	var due []upgrade
+	for _, school := range schools {
+		active, err := property(ctx, unit(school), "ActiveState")
+		if err != nil {
+			return nil, err
+		}
+		if active == "inactive" {
+			h.note("%s is stopped, and keeps its program", school)
+			continue
+		}
+
+		from, err := h.runningProgram(ctx, school)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := h.probe(ctx, school); from != program || err != nil {
+			due = append(due, upgrade{school: school, from: from, to: program})
+		}
+	}
+	return due, nil
+}
+
+// runningProgram returns the program of a school's process, or that of its link while it has no process.
+func (h *Host) runningProgram(ctx context.Context, school string) (string, error) {
+	pid, err := property(ctx, unit(school), "MainPID")
+	if err != nil {
+		return "", err
+	}
+	if program, err := os.Readlink("/proc/" + pid + "/exe"); err == nil && h.isKept(program) {
+		return program, nil
+	}
+	return h.linked(school)
+}
+
+func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
+	// A school that does not answer may need the new program. That makes a backup of the stopped state at its start.
+	before, err := h.probe(ctx, u.school)
+	if err == nil && before.link == "" {
+		if _, err := local.BackUp(ctx, h.dataDir(u.school)); err != nil {
+			return fmt.Errorf("cannot back up %s: %w", u.school, err)
+		}
+	}
+
+	failure := h.restartWith(ctx, u.school, u.to)
+	if failure == nil {
+		failure = h.await(ctx, settleTime, func(ctx context.Context) error {
+			after, err := h.probe(ctx, u.school)
+			if err != nil {
+				return fmt.Errorf("%s does not answer: %w", u.school, err)
+			}
+			if err := newHarm(before.Findings, after.Findings); err != nil {
+				return fmt.Errorf("%s has a new fault: %w", u.school, err)
+			}
+			return nil
+		})
+	}
+	if failure == nil || ctx.Err() != nil {
+		return failure
+	}
+	if err := h.restartWith(ctx, u.school, u.from); err != nil {
+		return fmt.Errorf("%w; it is down with its former program, too: its backup from before is in %s/backups",
+			failure, h.dataDir(u.school))
+	}
+	return fmt.Errorf("%w; it runs its former program again", failure)
+}
+
+// newHarm returns the first finding that is worse than a warning, and that a school lacked before.
+func newHarm(before, after []local.Finding) error {
+	for _, f := range after {
+		isOld := slices.ContainsFunc(before, func(old local.Finding) bool { return old.Key == f.Key })
+		if f.Level > health.Warning && !isOld {
+			return errors.New(f.Text)
+		}
+	}
+	return nil
+}
+
+func (h *Host) restartWith(ctx context.Context, school, program string) error {
+	if err := h.link(school, program); err != nil {
+		return err
+	}
+	_, err := h.start(ctx, "restart", school)
+	return err
+}
