@@ -66,14 +66,17 @@ func newPages(isBundled, isHosted bool) (*Pages, error) {
 func (p *Pages) funcs(lang Lang) template.FuncMap {
 	clockSeparator, thousandsSeparator := lang.Text("separator.clock"), lang.Text("separator.thousands")
 	known := func(key string) bool { _, ok := lang.catalogue()[key]; return ok }
+	shown := func(key string) string {
+		if p.isHosted && known(hostedPrefix+key) {
+			return hostedPrefix + key
+		}
+		return key
+	}
 	text := func(key string, args ...any) (string, error) {
 		if !known(key) {
 			return "", fmt.Errorf("no text %q", key)
 		}
-		if p.isHosted && known(hostedPrefix+key) {
-			key = hostedPrefix + key
-		}
-		return lang.Text(key, args...), nil
+		return lang.Text(shown(key), args...), nil
 	}
 	clock := func(t time.Time) string {
 		return strings.ReplaceAll(t.Format("15:04:05"), ":", clockSeparator) + " " + zoneName(t)
@@ -170,7 +173,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
-		"warning":    func(w Warning) string { return w.Text(lang) },
+		"warning":    func(w Warning) string { return lang.Text(shown("warning."+w.Key), w.written(lang)...) },
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/school/site/hosting"
 )
@@ -97,4 +98,16 @@ func TestFounderOfAHostedSchoolIsSignedIn(t *testing.T) {
 	if login != schoolForm().Get("email") {
 		t.Errorf("the node has signed in %q", login)
 	}
+}
+
+func TestLastPageOfAMoveNamesNoMachine(t *testing.T) {
+	s := listening(t, hostedConfig(t))
+	h, err := Welcome{Log: s.Log, Front: s.Front, Restored: Restored{At: time.Unix(1e9, 0)}}.Handler()
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	done := exchange(h, donePath, nil)
+	expect(t, done, http.StatusOK, "The data comes from a backup")
+	expectNoMachine(t, s, done)
 }
