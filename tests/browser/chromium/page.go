@@ -331,11 +331,16 @@ func (p *Page) Screenshot() ([]byte, error) {
 	return shot.Data, err
 }
 
-// PDF returns the page as it is printed, on the paper that its style sheet names.
+// printTimeout bounds a print. It is a computation, which takes ten times as long on a busy machine.
+const printTimeout = 2 * time.Minute
+
+// PDF returns the page as it is printed, on the paper that its style sheet names. It leaves out the tags for screen
+// readers, which are two thirds of the file of a recap.
 func (p *Page) PDF() ([]byte, error) {
-	ctx, cancel := context.WithTimeout(p.ctx, actionTimeout)
+	ctx, cancel := context.WithTimeout(p.ctx, printTimeout)
 	defer cancel()
-	printed, err := chromedp.Call(ctx, page.PrintToPDF, page.PrintToPDFParams{PreferCSSPageSize: new(true)})
+	params := page.PrintToPDFParams{PreferCSSPageSize: new(true), GenerateTaggedPDF: new(false)}
+	printed, err := chromedp.Call(ctx, page.PrintToPDF, params)
 	return printed.Data, err
 }
 
