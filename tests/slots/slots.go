@@ -28,6 +28,12 @@ type Slot struct {
 const formats = "internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
 	"tests/compat/promises tests/released"
 
+// scripts are the folders that decide whether the pages work in another browser.
+const scripts = "ui/src ui/build httpapi/web/request.go tests/browser/webdriver"
+
+// webKit has the packages with which the tests control WebKitGTK.
+var webKit = []string{"webkit2gtk-driver", "gir1.2-webkit2-4.1", "python3-gi", "xvfb"}
+
 // All has the slots in the order of the rotation.
 var All = []Slot{
 	long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
@@ -88,6 +94,8 @@ var All = []Slot{
 		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
 		"TestTripOfAClassTakesTwoTapsAndIsOneRow").
 		checks("ui/src school/checkin"),
+	long("firefox", "./tests/browser", "TestMorningWithOutagesInFirefox").with("firefox-esr").checks(scripts),
+	long("webkit", "./tests/browser", "TestMorningWithOutagesInWebKit").with(webKit...).checks(scripts),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
 		checks("school/lessons ui/lesson.go ui/src/lib/rollform.ts httpapi/pages/lesson*.go " +
