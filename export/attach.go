@@ -76,10 +76,13 @@ func (r *runner) refuseCopy(ctx context.Context) error {
 			return errNotJoined
 		}
 		isCopy, err := r.cfg.IsCopy(tx)
+		if err != nil {
+			return err
+		}
 		if isCopy {
 			return stopErrorf(report.Copy, "a restored copy exports nothing")
 		}
-		return err
+		return nil
 	})
 	return err
 }

@@ -217,10 +217,10 @@ func (w *writer) writeOrPark(
 	half := len(events) / 2
 	for _, part := range [][]attendance.Event{events[:half], events[half:]} {
 		n, err := w.writeOrPark(ctx, tx, part, level, limit-parked)
-		parked += n
 		if err != nil {
-			return parked, err
+			return parked + n, err
 		}
+		parked += n
 	}
 	return parked, nil
 }

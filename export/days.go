@@ -116,8 +116,11 @@ type dayColumn attendance.Day
 // Scan implements sql.Scanner.
 func (d *dayColumn) Scan(value any) error {
 	day, err := attendance.ParseDay(canonical(date, value))
+	if err != nil {
+		return err
+	}
 	*d = dayColumn(day)
-	return err
+	return nil
 }
 
 // planDays returns the step after a cursor: it examines new events, and then continues the sweep over finished days.
@@ -158,6 +161,9 @@ func planDays(tx *store.ReadTx, c daysCursor) (step daysStep, err error) {
 // and returns the ranges of the users whose own facts have changed. Those have no end yet.
 func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange, err error) {
 	events, err := readEvents(tx, c.seq, maxDayEvents)
+	if err != nil {
+		return nil, err
+	}
 	for _, e := range events {
 		own, all := cal.firstChange(e)
 		if own <= c.through && own < all {
@@ -168,7 +174,7 @@ func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange,
 		}
 		c.seq, c.through = e.Seq, min(c.through, max(0, all-1))
 	}
-	return ranges, err
+	return ranges, nil
 }
 
 // calendar bounds the days that have letters.
@@ -187,6 +193,9 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 		}
 	}
 	site, err := tx.FactsAbout(0, attendance.Always())
+	if err != nil {
+		return calendar{}, err
+	}
 	for _, f := range site {
 		switch c := f.Content.(type) {
 		case attendance.SpecialDay:
@@ -201,7 +210,7 @@ func readCalendar(tx *store.ReadTx) (calendar, error) {
 	// A school year is deleted a week after it is due. The bound keeps a schedule since 1970 from taking hours.
 	today, _ := cal.zone.Day(tx.Meta().Clock)
 	cal.first = max(cal.first, tx.Params().FirstKeptDay(today)-attendance.MaxDates)
-	return cal, err
+	return cal, nil
 }
 
 // lastFinished returns the last day for which no arrival after a time counts.

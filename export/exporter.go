@@ -194,5 +194,8 @@ func (c *Config) propose(ctx context.Context, key string, body attendance.Body) 
 		Command:    attendance.SystemCommand(c.Cluster.Name(), key, body),
 		ReceivedAt: c.Clock.Now(),
 	})
-	return result.Outcome, err
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	return result.Outcome, nil
 }

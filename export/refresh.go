@@ -61,8 +61,11 @@ func readRetryItem(tx *store.ReadTx, seq uint64) (retryItem, error) {
 
 func (p *plan) readUser(tx *store.ReadTx, id uint64) error {
 	u, err := tx.User(id)
+	if err != nil {
+		return err
+	}
 	p.users[id] = userRow(u)
-	return err
+	return nil
 }
 
 // readGroup adds a group, its members and their users: the events of these users may be parked, too.

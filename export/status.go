@@ -81,8 +81,11 @@ func (r *runner) requestRetry(ctx context.Context, seqs []uint64) (n int, err er
 			return err
 		}
 		found, err := res.RowsAffected()
+		if err != nil {
+			return err
+		}
 		n = int(found)
-		return err
+		return nil
 	})
 	return n, err
 }

@@ -58,15 +58,18 @@ func (c Client) Users(ctx context.Context) ([]User, error) {
 // there is none.
 func (c Client) People(ctx context.Context) (ids []uint64, err error) {
 	all, err := c.Users(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, u := range all {
 		if u.Active && u.Role != "admin" {
 			ids = append(ids, u.ID)
 		}
 	}
-	if err == nil && len(ids) == 0 {
-		err = errors.New("no user can check in: every active user is an administrator")
+	if len(ids) == 0 {
+		return nil, errors.New("no user can check in: every active user is an administrator")
 	}
-	return ids, err
+	return ids, nil
 }
 
 // OnLeave returns the users who are sick, excused or on duty in some session of today.
@@ -78,6 +81,9 @@ func (c Client) OnLeave(ctx context.Context) (map[uint64]bool, error) {
 		} `json:"sessions"`
 	}
 	days, err := list(ctx, c, "/api/v1/days", url.Values{"limit": {"5000"}}, func(day) bool { return false })
+	if err != nil {
+		return nil, err
+	}
 	away := make(map[uint64]bool)
 	for _, d := range days {
 		for _, s := range d.Sessions {
@@ -86,7 +92,7 @@ func (c Client) OnLeave(ctx context.Context) (map[uint64]bool, error) {
 			}
 		}
 	}
-	return away, err
+	return away, nil
 }
 
 // Me returns the user who is signed in.

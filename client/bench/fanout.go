@@ -111,6 +111,7 @@ func Fanout(ctx context.Context, cfg FanoutConfig) (FanoutResult, error) {
 		}
 		r.Nodes = append(r.Nodes, FanoutNode{URL: node.Base, before: before})
 	}
+	// Valid with an error: the clients that are connected must be closed.
 	watchers, err := cfg.connect(ctx)
 	defer func() {
 		for _, w := range watchers {
@@ -253,8 +254,11 @@ func (cfg FanoutConfig) checkIn(ctx context.Context) (c checkIns, err error) {
 	c.took = time.Since(start)
 	c.ack = percentiles(times)
 	after, err := scrape(ctx, cfg.Leader)
+	if err != nil {
+		return checkIns{}, err
+	}
 	c.server = after.since(before).quantiles(requestMetric, checkInRoute)
-	return c, err
+	return c, nil
 }
 
 // evaluate compares the decided check-ins with the events that the clients received.

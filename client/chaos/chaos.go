@@ -315,6 +315,7 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 
 	judging, cancel := context.WithTimeout(ctx, judgeTimeout)
 	defer cancel()
+	// Valid with an error: the report lists the faults that were found before it.
 	returned, err := c.revoked.Check(judging, c.Admin, c.nodes)
 	r.Revocations = c.revoked.Counts()
 	add("rights", fmt.Sprintf("%d administrators were revoked; %d of their changes were refused",
@@ -348,6 +349,7 @@ func (c *run) check(ctx context.Context, r *report.Report, ended time.Time) {
 	faults, err := c.checkStreams(judging, r)
 	add("streams", "every stream client received each event once, in order, as it is in the log", faults, err)
 	add("leaders", fmt.Sprintf("%d elections, one leader in each term", len(r.Elections)), judge.Elections(elections), nil)
+	// Valid with an error: the report also names the nodes that have not answered.
 	compared, err := c.Admin.Verify(judging)
 	add("hashes", "the hashes of history and state are equal on all nodes", judge.Hashes(compared.Nodes, len(c.nodes)), err)
 	note, faults, err := c.checkExports(judging)

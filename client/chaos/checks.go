@@ -175,5 +175,8 @@ func (c *run) runningExports(ctx context.Context, seq uint64) (exports []export,
 // configuredExports returns the exports in the configuration of a node.
 func configuredExports(ctx context.Context, at api.Client) ([]api.Export, error) {
 	all, err := at.Exports(ctx)
-	return slices.DeleteFunc(all, func(t api.Export) bool { return t.State == "unknown" }), err
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(t api.Export) bool { return t.State == "unknown" }), nil
 }

@@ -64,10 +64,13 @@ func (c *run) checkRestore(ctx context.Context) (note string, faults []string, e
 		return "", nil, err
 	}
 	compared, err := c.Admin.Verify(ctx)
+	if err != nil {
+		return "", nil, err
+	}
 	faults = slices.Concat(unanswered(ops), judge.Judge(evidence).Faults, judge.Hashes(compared.Nodes, len(c.nodes)),
 		returned.Rights, returned.Erasures)
 	note = fmt.Sprintf("every node lost its disk; all %d check-ins in the backup or after the restore have their decision", len(ops))
-	return note, faults, err
+	return note, faults, nil
 }
 
 // startDevice starts the load of a new device for new people, and returns the device's token.

@@ -109,8 +109,12 @@ func (c *benchCheckinCmd) Run(proc *process) error {
 	for i := 0; err == nil && i < len(c.Clients); i++ {
 		n := c.Clients[i]
 		var r bench.Result
-		r, err = bench.Run(ctx, bench.Config{Clients: n, Duration: c.Duration, Send: bench.CheckIns(devices[:n], urls, next), Nodes: nodes})
-		result.Runs = append(result.Runs, r)
+		cfg := bench.Config{
+			Clients: n, Duration: c.Duration, Send: bench.CheckIns(devices[:n], urls, next), Nodes: nodes,
+		}
+		if r, err = bench.Run(ctx, cfg); err == nil {
+			result.Runs = append(result.Runs, r)
+		}
 	}
 	if err := errors.Join(err, remove()); err != nil {
 		return err

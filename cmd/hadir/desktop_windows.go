@@ -86,7 +86,7 @@ func (openCmd) Run(proc *process) error {
 	defer close(ended)
 	go func() {
 		url, err := awaitPages(dir, ended, nil)
-		if url != "" {
+		if err == nil && url != "" {
 			fmt.Fprintln(proc.stdout, "Alamat / address:", url)
 			err = desktop.Browse(url)
 		}

@@ -116,8 +116,11 @@ func (c *userImportCmd) addMapping(options url.Values) error {
 		columns[pair[:at]] = pair[at+1:]
 	}
 	text, err := json.Marshal(columns)
+	if err != nil {
+		return err
+	}
 	options.Set("columns", string(text))
-	return err
+	return nil
 }
 
 // describe returns the first rows of each outcome, and a summary. page is the address of the report.

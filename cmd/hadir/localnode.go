@@ -49,7 +49,7 @@ func useLocalNode(parsed *kong.Context) error {
 	}
 
 	addr, err := localAddr(dir)
-	if addr == "" {
+	if err != nil || addr == "" {
 		return err
 	}
 	set("http-addr", addr)
@@ -71,8 +71,9 @@ func localAddr(dir string) (string, error) {
 	pass, err := choices.LoadPass(dir)
 	if errors.Is(err, choices.ErrNoPass) {
 		var c choices.Choices
-		c, err = choices.Load(dir)
-		pass.Addr = c.HTTPAddr
+		if c, err = choices.Load(dir); err == nil {
+			pass.Addr = c.HTTPAddr
+		}
 	}
 	if errors.Is(err, choices.ErrNone) || errors.Is(err, fs.ErrPermission) {
 		return "", nil
@@ -83,11 +84,14 @@ func localAddr(dir string) (string, error) {
 // dialable returns the address at which this machine reaches a bound one.
 func dialable(bound string) (string, error) {
 	host, port, err := net.SplitHostPort(bound)
+	if err != nil {
+		return "", err
+	}
 	if ip, err := netip.ParseAddr(host); host == "" || err == nil && ip.IsUnspecified() {
 		host = "127.0.0.1"
 		if ip.Is6() && !ip.Is4In6() {
 			host = "::1"
 		}
 	}
-	return net.JoinHostPort(host, port), err
+	return net.JoinHostPort(host, port), nil
 }

@@ -35,7 +35,7 @@ func otherOwner(dir string) (*syscall.Stat_t, error) {
 // writes.
 func actAsOwner(dir string) error {
 	owner, err := otherOwner(dir)
-	if owner == nil {
+	if err != nil || owner == nil {
 		return err
 	}
 	if err := errors.Join(syscall.Setgid(int(owner.Gid)), syscall.Setuid(int(owner.Uid))); err != nil {
@@ -66,7 +66,7 @@ func giveToOwner(path string) error {
 		return nil
 	}
 	owner, err := otherOwner(dir)
-	if owner == nil {
+	if err != nil || owner == nil {
 		return err
 	}
 

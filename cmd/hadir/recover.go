@@ -96,6 +96,7 @@ const dialTimeout = time.Second
 // otherServers returns a line for each address of each other member: where it was admitted, and where it was last
 // seen. If one accepts a connection, the cluster may be alive.
 func otherServers(ctx context.Context, in offline.Inspection) []string {
+	// Valid with an error: seen has the addresses that could be read.
 	seen, err := store.InspectAddresses(filepath.Join(in.Dir, datadir.Node))
 	var others []transport.Target
 	for _, s := range in.Configuration.Servers {

@@ -168,10 +168,13 @@ func (r *runner) refuseCopy(tx *store.ReadTx) error {
 		return nil
 	}
 	isCopy, err := r.cfg.IsCopy(tx)
+	if err != nil {
+		return err
+	}
 	if isCopy {
 		return errCopy
 	}
-	return err
+	return nil
 }
 
 // same reports whether the history is still that of pos: a restore replaces both the history and the mark.
@@ -262,9 +265,12 @@ func (r *runner) propose(ctx context.Context, key string, body attendance.Body) 
 		Command:    attendance.SystemCommand(r.cfg.Cluster.Name(), key, body),
 		ReceivedAt: r.cfg.Clock.Now(),
 	})
-	switch out := result.Outcome; {
-	case err != nil || out.Status != attendance.RejectedStatus:
+	if err != nil {
 		return err
+	}
+	switch out := result.Outcome; {
+	case out.Status != attendance.RejectedStatus:
+		return nil
 	case out.Reason == attendance.KeyReused:
 		return errKeyReused
 	default:

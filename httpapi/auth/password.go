@@ -120,8 +120,11 @@ func (a *Authenticator) renew(r *Request, text string, result cluster.Result) (S
 			return attendance.User{}, fmt.Errorf("event %d sets no password", e.Seq)
 		}
 		user, err := tx.User(r.User.ID)
+		if err != nil {
+			return attendance.User{}, err
+		}
 		user.SessionEpoch = change.Epoch
-		return user, err
+		return user, nil
 	})
 	if err != nil {
 		return SignIn{}, err

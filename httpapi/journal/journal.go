@@ -225,10 +225,13 @@ func (j *Journal) Page(below uint64, limit int) (rows []store.JournalRow, next u
 		return nil, 0, nil
 	}
 	rows, err = j.store.Journal(below, limit)
+	if err != nil {
+		return nil, 0, err
+	}
 	oldest := j.oldest()
 	rows = slices.DeleteFunc(rows, func(r store.JournalRow) bool { return r.Last < oldest })
 	if len(rows) == limit && rows[limit-1].No > 1 {
 		next = rows[limit-1].No
 	}
-	return rows, next, err
+	return rows, next, nil
 }

@@ -23,10 +23,13 @@ func factChange(tx *store.ReadTx, e attendance.Event) (c stream.FactChange, err 
 	} else if f.Kind().IsPersonal() {
 		c.Groups = []uint64{}
 		memberships, err := tx.MembershipsOf(f.Subject())
+		if err != nil {
+			return stream.FactChange{}, err
+		}
 		for _, m := range memberships {
 			c.Groups = append(c.Groups, m.Group)
 		}
-		return c, err
+		return c, nil
 	}
 	return c, nil
 }

@@ -70,13 +70,16 @@ func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 		}
 
 		sessions, err := r.Sessions(tx, r.User.ID)
+		if err != nil {
+			return err
+		}
 		for _, one := range sessions {
 			d.Sessions = append(d.Sessions, ui.Session{
 				ID: one.ID.String(), Device: one.Device, Since: zone.local(one.Issued), Current: one.Current,
 				FromHome: access.MarksOf(one.ID).FromOutside,
 			})
 		}
-		return err
+		return nil
 	})
 }
 

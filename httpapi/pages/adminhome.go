@@ -64,11 +64,19 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 
 // readToReview counts the check-ins and the requests that wait for a decision.
 func (s *Site) readToReview(tx *access.Scope, d *ui.AdminHome) error {
-	open, next, errReviews := checkin.Reviews(tx, 0, store.MaxPage, false)
+	open, next, err := checkin.Reviews(tx, 0, store.MaxPage, false)
+	if err != nil {
+		return err
+	}
 	requests, err := s.Requests.CountOpen(tx)
+	if err != nil {
+		return err
+	}
+
 	d.Reviews = reviewsItem
-	d.Reviews.Count, d.Reviews.More = uint64(len(open)+requests), next != 0
-	return cmp.Or(errReviews, err)
+	d.Reviews.Count = uint64(len(open) + requests)
+	d.Reviews.More = next != 0
+	return nil
 }
 
 // readPreparation reads the checklist that is due with the classes, the duties that lapse, and the missing cards.

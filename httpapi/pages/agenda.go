@@ -317,9 +317,12 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 // readDuties reads the figures of the school for a teacher with a duty, and for the front desk the first who need it.
 func (s *Site) readDuties(b rows, d *ui.AgendaBoard) error {
 	duties, err := access.DutiesAt(b.tx.ReadTx, b.tx.Viewer, b.tx.Now())
-	d.IsDesk = duties.Has(attendance.FrontDeskDuty)
-	if err != nil || !d.IsDesk && !duties.Has(attendance.CounsellorDuty) {
+	if err != nil {
 		return err
+	}
+	d.IsDesk = duties.Has(attendance.FrontDeskDuty)
+	if !d.IsDesk && !duties.Has(attendance.CounsellorDuty) {
+		return nil
 	}
 	classes, _, err := s.readClasses(b.tx)
 	if err != nil {

@@ -38,6 +38,9 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 	reports := s.Backups.Reports(r.Context())
 	return r.readState(func(tx *access.Scope) error {
 		sum, err := s.Backups.Summary(tx.ReadTx, r.Began, reports...)
+		if err != nil {
+			return err
+		}
 		d.Nightly, d.Overdue = sum.Nightly, sum.Overdue
 		d.Sheet, d.OldSheet = sum.Sheet, sum.OldSheet
 		d.OneDisk = sum.Recent > 0 && !sum.Apart
@@ -47,7 +50,7 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 		if s.Hosting.IsOn() {
 			dropMachine(d)
 		}
-		return err
+		return nil
 	})
 }
 
@@ -145,12 +148,18 @@ func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error)
 
 func (s *Site) backupProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
-	return checklist.Progress{Done: sum.Nightly && sum.Apart}, err
+	if err != nil {
+		return checklist.Progress{}, err
+	}
+	return checklist.Progress{Done: sum.Nightly && sum.Apart}, nil
 }
 
 func (s *Site) sheetProgress(tx checklist.School) (checklist.Progress, error) {
 	sum, err := s.Backups.Summary(tx.ReadTx, s.Clock.Now())
-	return checklist.Progress{Done: sum.Sheet || len(s.Backups.Keys) == 0}, err
+	if err != nil {
+		return checklist.Progress{}, err
+	}
+	return checklist.Progress{Done: sum.Sheet || len(s.Backups.Keys) == 0}, nil
 }
 
 // readSheet asks for the password. The keys come only from revealSheet.

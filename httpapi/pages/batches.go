@@ -156,7 +156,10 @@ func addBatch(r *request, in *form, _ *ui.NewBatch) (next, error) {
 	fields := in.sharedNote()
 	fields["user_ids"], fields["group_ids"] = users, groups
 	batch, err := facts.PutBatchForm(r.Context(), r.Caller, in.key, 0, 0, fields)
-	return done(batchAt(batch.ID), "fact_saved"), err
+	if err != nil {
+		return nil, err
+	}
+	return done(batchAt(batch.ID), "fact_saved"), nil
 }
 
 // changeBatch sets the state of the batch in the path, or the other fields.
@@ -212,13 +215,20 @@ func readBatchForms(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		act, toggled.State = "approve", attendance.Approved
 	}
 	longer.Last++
-	mayToggle, errToggle := facts.MayChangeBatch(tx, b.ID, toggled)
+	mayToggle, err := facts.MayChangeBatch(tx, b.ID, toggled)
+	if err != nil {
+		return err
+	}
 	mayExtend, err := facts.MayChangeBatch(tx, b.ID, longer)
+	if err != nil {
+		return err
+	}
+
 	if mayToggle {
 		d.Note.Acts = []ui.NoteAct{{Key: act, State: toggled.State.String()}}
 	}
 	d.MayChange = mayToggle || mayExtend
-	return errors.Join(errToggle, err)
+	return nil
 }
 
 // readBatchPeople reads the people of a batch by name, and by their class on its first day.
@@ -252,13 +262,16 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 // otherLeave returns the approved notes of a person that share a day with one of their notes.
 func otherLeave(tx *access.Scope, note attendance.Fact) (others []ui.Note, err error) {
 	all, err := tx.FactsAbout(note.Subject(), note.Days())
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range all {
 		isOther := f.Kind() == attendance.NoteFact && f.ID != note.ID
 		if isOther && attendance.SetsLetters(f.Content) && facts.Sees(tx, f) {
 			others = append(others, plainNote(f))
 		}
 	}
-	return others, err
+	return others, nil
 }
 
 // withBatches counts one person in the rows of their approved batches that last until a day or longer.

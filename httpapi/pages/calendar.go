@@ -121,13 +121,19 @@ func readSpecialDay(
 		}
 	}
 	keeping, err := facts.OwnHours(tx, day)
+	if err != nil {
+		return ui.SpecialDay{}, err
+	}
 	row.OwnHours = namesOfShifts(keeping)
-	if err != nil || day.Except.Until <= day.First {
-		return row, err
+	if day.Except.Until <= day.First {
+		return row, nil
 	}
 	author, err := tx.User(day.Except.UserID)
+	if err != nil {
+		return ui.SpecialDay{}, err
+	}
 	row.Author, row.AuthorThrough = author.Name, min(day.Except.Until-1, day.Last).Time()
-	return row, err
+	return row, nil
 }
 
 // uiEnds returns the weekdays that have an end of their own.

@@ -96,6 +96,9 @@ func readPreview(r *request, d *ui.CalendarPreview, c calendar.Calendar) error {
 	d.Unlisted = len(c.Others) - len(others)
 	return r.readState(func(tx *access.Scope) error {
 		off, err := facts.DaysOff(tx)
+		if err != nil {
+			return err
+		}
 		for _, e := range slices.Concat(c.Entries, others) {
 			row := ui.Holiday{
 				Name: input.Shorten(e.Name, attendance.MaxName), Dates: uiDates(e.Dates), Sheet: e.Sheet, Line: e.Line,
@@ -114,7 +117,7 @@ func readPreview(r *request, d *ui.CalendarPreview, c calendar.Calendar) error {
 				d.New = append(d.New, row)
 			}
 		}
-		return err
+		return nil
 	})
 }
 

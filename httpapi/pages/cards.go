@@ -86,13 +86,16 @@ func readCards(r *request, d *ui.Cards) error {
 	return r.readState(func(tx *access.Scope) error {
 		d.Counting = countingOn(tx.Params(), tx.Today())
 		groups, err := people.Selection{}.Read(tx)
+		if err != nil {
+			return err
+		}
 		for _, g := range groups {
 			if len(g.People) > 0 {
 				d.Groups = append(d.Groups, cardGroup(g))
 			}
 		}
 		d.Missing = lacking(allCardsPath, people.WithoutCard(groups...))
-		return err
+		return nil
 	})
 }
 
@@ -144,8 +147,11 @@ func readEnrolment(r *request, d *ui.Enrolment) error {
 		}
 
 		printed, enrolled, err := people.CountCards(tx.ReadTx)
+		if err != nil {
+			return err
+		}
 		d.Prints = printed > enrolled
-		return err
+		return nil
 	})
 	if err != nil || d.Prints {
 		return err
@@ -244,11 +250,14 @@ func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge at
 		return row, badge, err
 	}
 	device, err := tx.Token(sender)
+	if err != nil {
+		return ui.UnknownCard{}, attendance.Identifier{}, err
+	}
 	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
 	if tap.Badge.Kind.IsScanned() {
 		row.ByHand = tap.Day.String()
 	}
-	return row, tap.Badge, err
+	return row, tap.Badge, nil
 }
 
 // readCardOwner finds the owner of an unknown card.
@@ -272,6 +281,9 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 		}
 		mayLink := func(u attendance.User) bool { return people.MayLinkBadge(r.Caller, u) }
 		found, err := people.Search(tx.ToView(tx.Today().Only()), text, mayLink)
+		if err != nil {
+			return err
+		}
 		d.More = found.More
 		for _, u := range found.Users {
 			class, err := classOf(tx.ReadTx, u.ID)
@@ -289,7 +301,7 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 			holder.Class = class
 			d.Found = append(d.Found, holder)
 		}
-		return err
+		return nil
 	})
 }
 

@@ -266,11 +266,14 @@ func (s *Site) addNextStep(r *request) error {
 			return err
 		}
 		list, err := s.readDueList(school)
+		if err != nil {
+			return err
+		}
 		st := list.Next()
 		if st != nil && st.Href != here {
 			r.inputs.Form.NextStep = st
 		}
-		return err
+		return nil
 	})
 	return err
 }

@@ -92,10 +92,13 @@ func (s *Site) readPupils(tx *access.Scope, day attendance.Day, roll register.Ro
 		if d.Show != "" && !filters[d.Show](m) {
 			continue
 		}
-		entered, errFacts := tx.FactsBySeq(m.ID, (day - attendance.NoteDaysBack).Onwards())
+		entered, err := tx.FactsBySeq(m.ID, (day - attendance.NoteDaysBack).Onwards())
+		if err != nil {
+			return err
+		}
 		entered = slices.DeleteFunc(entered, func(f attendance.Fact) bool { return !facts.Sees(tx, f) })
 		p, err := b.pupil(m, entered)
-		if err := errors.Join(errFacts, err); err != nil {
+		if err != nil {
 			return err
 		}
 		if p.Contact, err = b.contact(m, roll.Group.Name); err != nil {
@@ -160,11 +163,14 @@ func readOwnGroups(tx *access.Scope, d *ui.Class) error {
 		return nil
 	}
 	groups, err := tx.VisibleGroups()
+	if err != nil {
+		return err
+	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	for _, g := range groups {
 		if g.ID != d.ID {
 			d.Others = append(d.Others, ui.Link{Name: g.Name, Href: classPath(g.ID)})
 		}
 	}
-	return err
+	return nil
 }

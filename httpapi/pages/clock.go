@@ -52,6 +52,9 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 		}
 
 		offers, running, err := admin.ShiftOffers(tx.ReadTx)
+		if err != nil {
+			return err
+		}
 		d.Running = running
 		for _, o := range offers {
 			d.Offers = append(d.Offers, ui.ShiftOffer{
@@ -60,7 +63,7 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 				Earliest: zone.local(o.Earliest), Latest: zone.local(o.Latest), Really: zone.local(o.Earliest + o.By),
 			})
 		}
-		return err
+		return nil
 	})
 }
 

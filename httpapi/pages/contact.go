@@ -60,7 +60,7 @@ func (b rows) contact(m register.Member, class string) (*ui.ContactButton, error
 
 // anyContact is contact for any pupil. The chat opens with a text.
 func (b rows) anyContact(m register.Member, text string) (*ui.ContactButton, error) {
-	if sees, err := b.tx.SeesGuardians(m.ID); !sees {
+	if sees, err := b.tx.SeesGuardians(m.ID); err != nil || !sees {
 		return nil, err
 	}
 	if b.tooMany {

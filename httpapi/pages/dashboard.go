@@ -129,6 +129,9 @@ func readOutlook(r *request, today attendance.Day, d *ui.Dashboard) error {
 // groups. Without pupils, as in a company, all groups count as classes.
 func (s *Site) readClasses(tx *access.Scope) (classes, others []register.Roll, err error) {
 	rolls, err := s.Rolls.All(tx)
+	if err != nil {
+		return nil, nil, err
+	}
 	for _, roll := range rolls {
 		if roll.Group.Kind == attendance.Class {
 			classes = append(classes, roll)
@@ -137,9 +140,9 @@ func (s *Site) readClasses(tx *access.Scope) (classes, others []register.Roll, e
 		}
 	}
 	if !slices.ContainsFunc(classes, func(class register.Roll) bool { return len(class.Members) > 0 }) {
-		return rolls, nil, err
+		return rolls, nil, nil
 	}
-	return classes, others, err
+	return classes, others, nil
 }
 
 // refreshAt makes a page refresh when the first member becomes absent.

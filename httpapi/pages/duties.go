@@ -49,10 +49,13 @@ const maxTeachers = 1_000
 func readTeachers(tx *access.Scope, d *ui.Duties) error {
 	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
 	teachers, _, err := people.UsersByName(tx, active, 0, maxTeachers)
+	if err != nil {
+		return err
+	}
 	for _, u := range teachers {
 		d.Teachers = append(d.Teachers, ui.Choice{ID: u.ID, Name: u.Name, Picked: d.Values.Get("user_id") == fmt.Sprint(u.ID)})
 	}
-	return err
+	return nil
 }
 
 // readClassChoices reads the classes that a stand-in can get.
@@ -71,6 +74,9 @@ func readClassChoices(tx *access.Scope, d *ui.Duties) error {
 // readVacancies reads a field for each post that needs a teacher. It proposes the one whose duty ends.
 func readVacancies(tx *access.Scope, d *ui.Duties) error {
 	all, err := checklist.Vacancies(tx)
+	if err != nil {
+		return err
+	}
 	for _, v := range all {
 		row := ui.Vacancy{Lapse: uiLapse(v), From: v.From.Time()}
 		row.Key = fmt.Sprintf("%s.%d.%d", v.Post, v.Weekday, v.Duty)
@@ -82,7 +88,7 @@ func readVacancies(tx *access.Scope, d *ui.Duties) error {
 		}
 		d.Vacancies = append(d.Vacancies, row)
 	}
-	return err
+	return nil
 }
 
 func uiLapse(v checklist.Vacancy) ui.Lapse {
@@ -95,6 +101,9 @@ func uiLapse(v checklist.Vacancy) ui.Lapse {
 
 func readDuties(tx *access.Scope, d *ui.Duties) error {
 	all, err := checklist.RecentDuties(tx)
+	if err != nil {
+		return err
+	}
 	today := tx.Today()
 	for _, duty := range all {
 		item := ui.Duty{
@@ -111,7 +120,7 @@ func readDuties(tx *access.Scope, d *ui.Duties) error {
 			d.Coming = append(d.Coming, item)
 		}
 	}
-	return err
+	return nil
 }
 
 func addDuty(r *request, in *form, _ *ui.Duties) (next, error) {

@@ -71,12 +71,16 @@ func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
 }
 
 func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, error) {
+	// Valid with an error: the page names the fault even if it could not be stored.
 	fault, err := s.Home.SetAddress(r.Context(), r.Caller, in.text("public_address"))
-	if fault == "" {
-		return done(fromHomePath, "home_checked"), err
-	}
 	d.Refused = string(fault)
-	return stay(http.StatusBadRequest), err
+	if err != nil {
+		return nil, err
+	}
+	if fault != "" {
+		return stay(http.StatusBadRequest), nil
+	}
+	return done(fromHomePath, "home_checked"), nil
 }
 
 // homeProgress is the step of the checklist. It is done when an address has passed its check.

@@ -35,10 +35,13 @@ func (s *Site) deskRoutes() []auth.Route {
 
 func (s *Site) readFrontDesk(r *request, d *ui.FrontDesk) error {
 	hours, err := s.readDesk(r, &d.Board)
+	if err != nil {
+		return err
+	}
 	if d.Values == nil {
 		d.Values = hours
 	}
-	return err
+	return nil
 }
 
 func (s *Site) readDeskBoard(r *request, d *ui.DeskBoard) error {

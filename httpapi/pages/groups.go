@@ -90,7 +90,10 @@ func createGroup(r *request, in *form, d *ui.GroupList) (next, error) {
 		return nil, err
 	}
 	g, err := people.CreateGroup(r.Context(), r.Caller, in.key, change)
-	return done(groupPath(g.ID), "created"), err
+	if err != nil {
+		return nil, err
+	}
+	return done(groupPath(g.ID), "created"), nil
 }
 
 // readGroupPage reads a group with several forms, one of which may have been sent.
@@ -165,10 +168,13 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 // personRows returns a page of some users by name, and the id after which the next one starts, or 0.
 func personRows(tx *store.ReadTx, ids []uint64, after uint64) (rows []ui.Person, next uint64, err error) {
 	users, next, err := people.ByName(tx, ids, after, store.MaxPage)
+	if err != nil {
+		return nil, 0, err
+	}
 	for _, u := range users {
 		rows = append(rows, uiPerson(u))
 	}
-	return rows, next, err
+	return rows, next, nil
 }
 
 // editGroup changes the name and the kind.
@@ -209,10 +215,13 @@ func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, err
 	}
 	kept, err := people.RemoveFromStart(r.Context(), r.Caller, in.keyFor("undo"), id, ids)
-	if kept {
-		return done(groupPath(id), "removed_after_closing"), err
+	if err != nil {
+		return nil, err
 	}
-	return done(groupPath(id), "changed"), err
+	if kept {
+		return done(groupPath(id), "removed_after_closing"), nil
+	}
+	return done(groupPath(id), "changed"), nil
 }
 
 var errNoPart = invalid.New("as", invalid.Choice, "member, teacher")

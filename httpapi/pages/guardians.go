@@ -36,6 +36,9 @@ func uiGuardians(tx *access.Scope, pupil uint64) (all []ui.Guardian, err error) 
 		return nil, err
 	}
 	stored, err := tx.Guardians(pupil)
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range stored {
 		g, _ := f.Content.(attendance.Guardian)
 		all = append(all, ui.Guardian{
@@ -43,7 +46,7 @@ func uiGuardians(tx *access.Scope, pupil uint64) (all []ui.Guardian, err error) 
 			Phone: g.Phone.Display(), Digits: string(g.Phone), IsMobile: g.Phone.IsMobile(),
 		})
 	}
-	return all, err
+	return all, nil
 }
 
 func (s *Site) readGuardiansPage(r *request, d *ui.GuardiansPage) (err error) {

@@ -158,8 +158,11 @@ func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error 
 		d.Older = next.String()
 	}
 	rows, err := uiRows(tx.ReadTx, page)
+	if err != nil {
+		return err
+	}
 	d.Days = byDay(rows)
-	return err
+	return nil
 }
 
 func requestLeave(r *request, in *form, _ *ui.History) (next, error) {

@@ -278,6 +278,9 @@ func readOwnMark(tx *access.Scope, me register.Attendee, now attendance.Millis, 
 // withClaims returns records and the caller's open claims from a time up to before another, newest first.
 func withClaims(tx *access.Scope, page []attendance.Record, from, until attendance.Millis) ([]attendance.Record, error) {
 	claims, err := tx.Claims(tx.Viewer.ID, from, until)
+	if err != nil {
+		return nil, err
+	}
 	for _, c := range claims {
 		repeats := func(r attendance.Record) bool {
 			return r.Kind == c.Kind && r.At <= c.At && c.At-r.At < tx.Params().Window
@@ -292,7 +295,7 @@ func withClaims(tx *access.Scope, page []attendance.Record, from, until attendan
 		page = append(page, register.RowOf(e))
 	}
 	slices.SortStableFunc(page, func(a, b attendance.Record) int { return cmp.Compare(b.At, a.At) })
-	return page, err
+	return page, nil
 }
 
 // classesOf returns the names of a student's classes.
@@ -312,7 +315,10 @@ func classesOf(tx *store.ReadTx, user uint64) (names []string, err error) {
 // classOf returns classesOf as one text.
 func classOf(tx *store.ReadTx, user uint64) (string, error) {
 	names, err := classesOf(tx, user)
-	return strings.Join(names, ", "), err
+	if err != nil {
+		return "", err
+	}
+	return strings.Join(names, ", "), nil
 }
 
 func (s *Site) pulsePart(r *auth.Request) error {

@@ -208,7 +208,10 @@ func (s *Site) confirmImport(r *request, in *form, _ *ui.ImportJob) (next, error
 	} else {
 		job, err = s.Importer.Confirm(r.Context(), r.Caller, dryRun, in.values.Get("confirm") != "")
 	}
-	return goTo(importsPath + job.ID), err
+	if err != nil {
+		return nil, err
+	}
+	return goTo(importsPath + job.ID), nil
 }
 
 // readMapping returns the mapping of a dry run with the changes that its form has made, and whether there are any.
@@ -255,11 +258,17 @@ func importTemplate(r *request) (attachment, error) {
 		return !hasGate && strings.EqualFold(title, lang.Text("field.card"))
 	})
 	file, err := roster.Template(titles)
-	return attachment{name, web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, err
+	if err != nil {
+		return attachment{}, err
+	}
+	return attachment{name, web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
 }
 
 func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 	on, err := attendance.ParseDay(r.On)
+	if err != nil {
+		return nil, err
+	}
 	out := &ui.Report{
 		DryRun: r.DryRun, On: on.Time(), KeptActive: r.KeptActive, Slips: r.Slips, NewGroups: r.NewGroups,
 		IgnoredColumns: r.IgnoredColumns, IgnoredSheets: r.IgnoredSheets,
@@ -291,7 +300,7 @@ func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 		out.Whose = &ui.WhosePhone{Columns: r.PhoneColumns, Owner: r.Mapping.PhoneOwner, Owners: roster.PhoneOwners()}
 	}
 	out.Guardians = r.Guardians
-	return out, err
+	return out, nil
 }
 
 func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {

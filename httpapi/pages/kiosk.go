@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"net/http"
 	"strings"
 	"time"
@@ -55,8 +54,11 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 		return nil, err
 	}
 	classes, err := classesWithHours(tx, f)
+	if err != nil {
+		return nil, err
+	}
 	bySchedule := tx.Meta().Level >= attendance.DirectionLevel
-	return kioskStateJSON{common, keepReader(r), f.Departures(days, classes...), bySchedule, barcodes}, err
+	return kioskStateJSON{common, keepReader(r), f.Departures(days, classes...), bySchedule, barcodes}, nil
 }
 
 // classesWithHours returns the classes of a kiosk that have pupils and a schedule of their own.
@@ -68,12 +70,15 @@ func classesWithHours(tx *access.Scope, site attendance.JudgeInput) (classes []u
 		}
 	}
 	groups, err := tx.VisibleGroups()
+	if err != nil {
+		return nil, err
+	}
 	for _, g := range groups {
 		if assigned[g.ID] && g.Kind == attendance.Class && g.Members > 0 {
 			classes = append(classes, g.ID)
 		}
 	}
-	return classes, err
+	return classes, nil
 }
 
 // cardResultJSON is what a kiosk shows for a card.
@@ -87,10 +92,13 @@ type cardResultJSON struct {
 
 // checkInCard responds with 201 for every decision, and with 202 for a check-in that waits on this node.
 func (s *Site) checkInCard(r *auth.Request) error {
-	req, errBody := checkin.ReadKioskCard(r.ReadJSON())
+	req, err := checkin.ReadKioskCard(r.ReadJSON())
+	if err != nil {
+		return err
+	}
 	req.Received = s.Clock.Now()
-	key, errKey := r.IdempotencyKey()
-	if err := cmp.Or(errBody, errKey); err != nil {
+	key, err := r.IdempotencyKey()
+	if err != nil {
 		return err
 	}
 	req.Key = key

@@ -161,8 +161,11 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	var note attendance.Note
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
+		if err != nil {
+			return err
+		}
 		note = facts.LateNote(p.facts, p.user.ID, p.day, p.lateSession())
-		return err
+		return nil
 	}); err != nil {
 		return nil, err
 	}

@@ -81,10 +81,13 @@ func depart(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	}
 
 	f, err := enterDeparture(r, in.keyFor(reason.String()), user, reason, fields)
-	if reason == attendance.Permit {
-		return done(fmt.Sprintf("/notes/%d/slip", f.ID), "fact_saved"), err
+	if err != nil {
+		return nil, err
 	}
-	return done(dayOf(user, day), "fact_saved"), err
+	if reason == attendance.Permit {
+		return done(fmt.Sprintf("/notes/%d/slip", f.ID), "fact_saved"), nil
+	}
+	return done(dayOf(user, day), "fact_saved"), nil
 }
 
 // moveEnd sets the last day or the time until which a note applies.

@@ -251,10 +251,13 @@ func readLessonTeachers(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) (er
 	}
 
 	teachers, err := lessons.Teachers(tx, draft.Lesson)
+	if err != nil {
+		return err
+	}
 	for _, teacher := range teachers {
 		if d.ChoosesTeacher || teacher.ID != draft.TeacherID {
 			d.Teachers = append(d.Teachers, ui.Choice{ID: teacher.ID, Name: teacher.Name})
 		}
 	}
-	return err
+	return nil
 }

@@ -103,6 +103,9 @@ func readTruants(tx *access.Scope) (rows []ui.Truant, _ error) {
 // may change.
 func readGaps(tx *access.Scope, classes []register.Roll, d *ui.DeskBoard) error {
 	gaps, next, err := lessons.Gaps(tx, classes)
+	if err != nil {
+		return err
+	}
 	if next != 0 && next.Time().Before(d.Next) {
 		d.Next = next.Time()
 	}
@@ -120,5 +123,5 @@ func readGaps(tx *access.Scope, classes []register.Roll, d *ui.DeskBoard) error 
 		}
 		d.Gaps = append(d.Gaps, row)
 	}
-	return err
+	return nil
 }

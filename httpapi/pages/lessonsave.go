@@ -178,12 +178,15 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 	answers := make(map[uint64]lessons.Answer)
 	for _, id := range rowsOf(v) {
 		user, err := strconv.ParseUint(id, 10, 63)
+		if err != nil {
+			return nil, invalid.New("marks", invalid.BadItem)
+		}
 		for answer, spelled := range formAnswers {
 			if spelled == sentAnswer(v, id) {
 				answers[user] = answer
 			}
 		}
-		if err != nil || answers[user] == lessons.Unknown {
+		if answers[user] == lessons.Unknown {
 			return nil, invalid.New("marks", invalid.BadItem)
 		}
 	}
@@ -299,10 +302,13 @@ func afterLesson(day attendance.Day, what string) next {
 		then := done(teachingPath, what, ofDay...)
 		_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 			work, err := workOf(tx.ReadTx, r.User, tx.Now())
+			if err != nil {
+				return err
+			}
 			if r.Kind() == access.Teacher && work[0] == todayTab && day == tx.Today() {
 				then = done(firstPath, what)
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			return err

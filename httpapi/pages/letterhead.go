@@ -40,23 +40,29 @@ func (s *Site) letterheadRoutes() []auth.Route {
 // readLetterhead returns the letterhead for the frame of a page.
 func readLetterhead(tx *store.ReadTx) (ui.Letterhead, error) {
 	l, err := letterhead.Get(tx)
+	if err != nil {
+		return ui.Letterhead{}, err
+	}
 	d := ui.Letterhead{Above: l.Above, Address: l.Address, Place: l.Place, Phone: l.Phone, Dial: l.Dial()}
 	if tag := letterhead.LogoTag(tx); tag != "" {
 		d.Logo = "/assets/" + logoPrefix + tag
 	}
-	return d, err
+	return d, nil
 }
 
 func readLetterheadPage(r *request, d *ui.LetterheadPage) error {
 	return r.readState(func(tx *access.Scope) error {
 		l, err := letterhead.Get(tx.ReadTx)
+		if err != nil {
+			return err
+		}
 		if d.Values == nil {
 			d.Values = url.Values{
 				"above": {strings.Join(l.Above, "\n")}, "address": {strings.Join(l.Address, "\n")},
 				"place": {l.Place}, "principal": {l.Principal}, "principal_nip": {l.NIP}, "school_phone": {l.Phone},
 			}
 		}
-		return err
+		return nil
 	})
 }
 

@@ -121,5 +121,8 @@ func (s *Site) confirmMachineFile(r *request, in *form, _ *ui.MachineFile) (next
 		}
 	}
 	job, err := s.Machines.StartFile(r.Context(), r.Caller, result.Log, o)
-	return goTo(machineFilesPath + job.ID), err
+	if err != nil {
+		return nil, err
+	}
+	return goTo(machineFilesPath + job.ID), nil
 }

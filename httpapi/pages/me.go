@@ -38,12 +38,15 @@ func readMe(r *request, d *ui.Me) error {
 			return nil
 		}
 		work, err := workOf(tx.ReadTx, r.User, attendance.MillisOf(r.Began))
+		if err != nil {
+			return err
+		}
 		items := workWithoutTab(work)
 		if tx.HasOwnLessons() && work[0] != todayTab {
 			items = slices.Insert(items, 0, ui.HubItem{Key: "teaching", Href: teachingPath, Icon: "book"})
 		}
 		d.Groups = append(d.Groups, ui.MenuGroup{Key: "work", Items: items})
-		return err
+		return nil
 	})
 
 	d.Groups = append(d.Groups, ui.MenuGroup{Key: "account", Items: []ui.HubItem{

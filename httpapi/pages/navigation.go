@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -37,6 +36,9 @@ var navigation = map[attendance.Role][]ui.NavItem{
 // desksOf returns the links to the desks that a teacher has at a time, the most specific first.
 func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks []ui.NavItem, err error) {
 	duties, err := access.DutiesAt(tx, u, now)
+	if err != nil {
+		return nil, err
+	}
 	if duties.Has(attendance.FrontDeskDuty) {
 		desks = append(desks, deskTab)
 	}
@@ -48,14 +50,20 @@ func desksOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) (desks 
 	if groups := tx.GroupsOf(u.ID, store.Responsible); len(groups) > 0 && u.Role == attendance.Teacher {
 		desks = append(desks, ui.NavItem{Key: "class", Href: classPath(groups[0])})
 	}
-	return desks, err
+	return desks, nil
 }
 
 // workOf returns the links to a teacher's work at a time, in the order in which they get a tab. The recap is for those
 // who have, or had, something in it.
 func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.NavItem, error) {
-	desks, errDesks := desksOf(tx, u, now)
+	desks, err := desksOf(tx, u, now)
+	if err != nil {
+		return nil, err
+	}
 	groups, err := tx.MembershipsOf(u.ID)
+	if err != nil {
+		return nil, err
+	}
 
 	work := slices.Concat([]ui.NavItem{todayTab}, desks)
 	if i := slices.Index(desks, dashboardTab); i >= 0 {
@@ -71,7 +79,7 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 		work = append(work, journalTab)
 	}
 	work = slices.DeleteFunc(work, func(tab ui.NavItem) bool { return !isOffered(tx, tab.Href) })
-	return work, cmp.Or(errDesks, err)
+	return work, nil
 }
 
 // tabsOf returns the tabs of a teacher. The last one leads to the work that has none.

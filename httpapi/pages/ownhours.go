@@ -111,6 +111,9 @@ func usersWithHours(tx *access.Scope, entries facts.Entries) (users []attendance
 
 func findOwners(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) error {
 	found, next, err := people.UsersByName(tx, filter, 0, maxFoundOwners)
+	if err != nil {
+		return err
+	}
 	d.MoreFound = next != 0
 	for _, u := range found {
 		class, err := classOf(tx.ReadTx, u.ID)
@@ -120,7 +123,7 @@ func findOwners(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) er
 		link := ui.Link{Name: u.Name, Href: ownHoursOf(facts.Owner{UserID: u.ID})}
 		d.Found = append(d.Found, ui.FoundOwner{Link: link, Role: u.Role.String(), Class: class})
 	}
-	return err
+	return nil
 }
 
 // uiEntries returns the entries of one owner, the latest first.
@@ -170,6 +173,9 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 	week := facts.UsualWeek()
 	var breaks attendance.Breaks
 	_, site, err := facts.SiteSchedule(tx, tomorrow)
+	if err != nil {
+		return err
+	}
 	if v := site.On(tomorrow); v != nil && len(slices.Concat(v.Week[:]...)) > 0 {
 		for i, sessions := range v.Week {
 			week[i] = slices.Repeat([]attendance.Hours{firstHours(v.Week)}, min(len(sessions), 1))
@@ -199,7 +205,7 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 		values = sent
 	}
 	d.Values = values
-	return err
+	return nil
 }
 
 // changeOwnHours takes one of the three forms of the page. If days up to today would change, it asks first.

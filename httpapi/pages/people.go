@@ -196,10 +196,13 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 			return err
 		}
 		groups, err := people.Memberships(tx.ReadTx, id)
+		if err != nil {
+			return err
+		}
 		for _, g := range groups {
 			d.Groups = append(d.Groups, uiMembership(g))
 		}
-		return err
+		return nil
 	})
 }
 

@@ -62,7 +62,10 @@ func pathDay(r *request) (user uint64, day attendance.Day, err error) {
 // readPersonDay returns the day in the path, or a problem unless the caller may see it.
 func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
 	user, day, err := pathDay(r)
-	if err := cmp.Or(err, tx.ToView(day.Only()).NeedSome(user, day.Only())); err != nil {
+	if err != nil {
+		return personDay{}, err
+	}
+	if err := tx.ToView(day.Only()).NeedSome(user, day.Only()); err != nil {
 		return p, err
 	}
 	person, err := register.ReadPerson(tx, user, day.Only())

@@ -45,10 +45,13 @@ func readPlaces(r *request, d *ui.Places) error {
 			d.Days = fmt.Sprint(tx.Params().LocationDays())
 		}
 		all, err := tx.PlaceFacts()
+		if err != nil {
+			return err
+		}
 		for _, f := range all {
 			d.Places = append(d.Places, uiPlace(f))
 		}
-		return err
+		return nil
 	})
 }
 

@@ -128,13 +128,16 @@ func recordCards(r *request, group uint64, users ...attendance.User) error {
 // drawCard returns the printed card of a user who has one.
 func drawCard(u attendance.User) (ui.PrintedCard, error) {
 	code, err := drawQR(u.PrintedCard, qr.Quartile)
+	if err != nil {
+		return ui.PrintedCard{}, err
+	}
 	card := ui.PrintedCard{User: u.ID, Name: u.Name, IsPupil: u.Role == attendance.Student, Code: code}
 	for _, kind := range []attendance.IdentifierKind{attendance.NIS, attendance.NISN, attendance.NIP} {
 		if card.Number == "" {
 			card.Kind, card.Number = kind.String(), u.Identifier(kind)
 		}
 	}
-	return card, err
+	return card, nil
 }
 
 // issueCards makes the selected cards that are missing, and shows the selection.

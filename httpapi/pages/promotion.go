@@ -86,7 +86,7 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 	d.Targets = make(map[uint64]string)
 	staying, findErr := in.findPeople(r)
 	on := people.RequiredDay(in.Body, "on")
-	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Except: staying.ids, Again: d.Again}
+	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Again: d.Again}
 	for name := range in.values {
 		from, errFrom := strconv.ParseUint(strings.TrimPrefix(name, "to."), 10, 63)
 		to, errTo := strconv.ParseUint(in.text(name), 10, 63)
@@ -98,6 +98,7 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 	}
 	if findErr == nil {
 		d.Who, d.Matches = strings.Join(staying.text, "\n"), staying.unclear
+		all.Except = staying.ids
 	}
 	if len(d.Matches) > 0 {
 		return askWhoIsMeant, nil
@@ -106,12 +107,16 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 		return nil, err
 	}
 
+	// Valid with an error: the page that reports it also says that some pupils stay.
 	stayed, err := people.PromoteClasses(r.Context(), r.Caller, in.key, all)
-	if len(stayed) == 0 {
-		return done(promotionPath, "promoted"), err
+	d.SomeStayed = len(stayed) > 0
+	if err != nil {
+		return nil, err
 	}
-	d.SomeStayed = true
-	return done(promotionPath, "promoted_others"), err
+	if d.SomeStayed {
+		return done(promotionPath, "promoted_others"), nil
+	}
+	return done(promotionPath, "promoted"), nil
 }
 
 // undoPromotion undoes the checked promotions.

@@ -197,7 +197,10 @@ func (s *Site) actOnQueue(r *request, in *form, d *ui.Queue) (next, error) {
 		return nil, problem.InvalidField("why", invalid.Malformed).Because(err)
 	}
 	_, missing, err := s.Operator.ActOnQueue(r.Context(), r.Caller, in.key, action)
-	return goTo(address(queuePath, "did", what, "missing", strings.Join(missing, ","))), err
+	if err != nil {
+		return nil, err
+	}
+	return goTo(address(queuePath, "did", what, "missing", strings.Join(missing, ","))), nil
 }
 
 // readQueueAction returns the action of a form, as the JSON API would read it.

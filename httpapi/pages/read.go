@@ -25,6 +25,7 @@ func (r *request) readState(f func(*access.Scope) error) error {
 	if err := r.query.Done(); err != nil {
 		return err
 	}
+	// Valid with an error: a page that refuses its query still shows whether the state is stale.
 	fresh, err := r.Read(r.latest(), f)
 	if r.inputs != nil {
 		r.inputs.Stale = fresh.Stale
@@ -51,15 +52,19 @@ func (r *request) readList(
 	}
 	return r.readState(func(tx *access.Scope) error {
 		last, err := read(tx, after)
+		if err != nil {
+			return err
+		}
 		if last != 0 {
 			l.Older = address(path, append(filter, "cursor", web.Cursor(last))...)
 		}
-		return err
+		return nil
 	})
 }
 
 // readToday runs f with the present day of the site, and describes in l the data that f has read.
 func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
+	// Valid with an error: a page that refuses its query still shows how fresh the state is.
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		day, _ := zone.Day(now)

@@ -67,8 +67,11 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 			d.Older, d.Sparse = address(recordsPath, append(filter, "cursor", next.String())...), len(page) < l.Limit
 		}
 		rows, err := uiRows(tx.ReadTx, page)
+		if err != nil {
+			return err
+		}
 		d.Days = byDay(rows)
-		return err
+		return nil
 	})
 }
 
@@ -89,6 +92,9 @@ func (s *Site) readOnline(r *request, d *ui.Online) error {
 		return err
 	}
 	all, _, fresh, err := s.Live.Present(r.Request, cluster.Read{}, 0, math.MaxInt)
+	if err != nil {
+		return err
+	}
 	for _, p := range all {
 		d.Rows = append(d.Rows, ui.OnlinePerson{ID: p.UserID, Name: p.Name, Nodes: p.Nodes, Times: p.Connections})
 		d.Connections += p.Connections
@@ -97,5 +103,5 @@ func (s *Site) readOnline(r *request, d *ui.Online) error {
 	d.People, d.More = len(all), len(all) > store.MaxPage
 	d.Rows = d.Rows[:min(len(all), store.MaxPage)]
 	d.Stale = fresh.Stale
-	return err
+	return nil
 }

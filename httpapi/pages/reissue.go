@@ -35,9 +35,12 @@ func readReissue(r *request, d *ui.Reissue) error {
 			return err
 		}
 		u, err = tx.User(id)
+		if err != nil {
+			return err
+		}
 		d.Pupil, d.Day = uiPerson(u), tx.Today().String()
 		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
-		return err
+		return nil
 	})
 	if err != nil || u.PrintedCard == "" || d.Password != "" { // A new password is shown without the card.
 		return err

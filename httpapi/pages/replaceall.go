@@ -45,11 +45,14 @@ func (x replacer) read(r *request, d *ui.ReplaceAll) error {
 	d.Kind, d.Back = x.kind.String(), pathOf(x.print, group)
 	return r.readState(func(tx *access.Scope) error {
 		holders, err := people.ReadHolders(tx, x.kind, group)
+		if err != nil {
+			return err
+		}
 		d.Group, d.Names = holders.Name, nil
 		for _, u := range holders.People {
 			d.Names = append(d.Names, u.Name)
 		}
-		return err
+		return nil
 	})
 }
 
@@ -61,7 +64,10 @@ func (x replacer) replace(r *request, in *form, _ *ui.ReplaceAll) (next, error) 
 	}
 
 	users, err := people.ReplaceAll(r.Context(), r.Caller, x.site.Rand, in.key, x.kind, group)
-	return done(x.print, "all_replaced", onlyParam, rangesOf(users).String()), err
+	if err != nil {
+		return nil, err
+	}
+	return done(x.print, "all_replaced", onlyParam, rangesOf(users).String()), nil
 }
 
 // offersFor returns the offers to replace the secrets of some classes. It leaves out those that have none.

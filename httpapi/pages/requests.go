@@ -15,6 +15,9 @@ import (
 // readRequests returns the requests that the caller decides, the oldest first. back is the page.
 func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveRequest, err error) {
 	all, err := s.Requests.List(tx)
+	if err != nil {
+		return nil, err
+	}
 	for _, x := range all {
 		row, err := uiRequest(tx, x.Fact, back)
 		if err != nil {
@@ -31,7 +34,7 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 		row.IsClosed = x.Note.State == attendance.Requested && !mayApprove
 		rows = append(rows, row)
 	}
-	return rows, err
+	return rows, nil
 }
 
 func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
@@ -69,13 +72,15 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 			continue
 		}
 		row, err := uiRequest(tx, f, historyPath)
-		if err == nil && isOpen {
-			var decider facts.Decider
-			decider, err = facts.DeciderOf(tx, n)
-			row.Decider = string(decider)
-		}
 		if err != nil {
 			return err
+		}
+		if isOpen {
+			decider, err := facts.DeciderOf(tx, n)
+			if err != nil {
+				return err
+			}
+			row.Decider = string(decider)
 		}
 		d.Staff.Requests = append(d.Staff.Requests, row)
 	}

@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -110,6 +109,9 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 		}
 	}
 	outages, err := checkin.Outages(tx, slices.Concat(first, rest))
+	if err != nil {
+		return nil, err
+	}
 	nameOf, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
 	for _, o := range outages {
 		out := ui.Outage{
@@ -125,15 +127,18 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 		names.Sort(out.Names, func(name string) string { return name })
 		all = append(all, out)
 	}
-	return all, err
+	return all, nil
 }
 
 func decideReview(r *request, in *form, d *ui.Reviews) (next, error) {
-	seq, errSeq := r.PathNumber("seq")
+	seq, err := r.PathNumber("seq")
+	if err != nil {
+		return nil, err
+	}
 	d.At, d.Note = seq, in.text("note")
 	in.Drop(checkin.TimeField) // It is a local time, unlike that of the API.
 	body, err := checkin.ReadDecision(in.Body)
-	if err := cmp.Or(errSeq, err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 
@@ -174,10 +179,13 @@ func decideOutage(r *request, in *form, d *ui.Reviews) (next, error) {
 		return nil, err
 	}
 	missed, err := checkin.ResolveAll(r.Context(), r.Caller, in.key, seqs, body)
-	if len(missed) > 0 {
-		return done(reviewsPath, "outage_partly"), err
+	if err != nil {
+		return nil, err
 	}
-	return done(reviewsPath, "outage_decided"), err
+	if len(missed) > 0 {
+		return done(reviewsPath, "outage_partly"), nil
+	}
+	return done(reviewsPath, "outage_decided"), nil
 }
 
 // readSeqs returns the numbers in the field seqs, ascending.

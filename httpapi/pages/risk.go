@@ -85,6 +85,7 @@ const riskRows = 100
 func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 	q, lang := r.query, langOf(r.Request)
 	offset := q.ID("cursor")
+	// Valid with an error: after an invalid query, the form shows the selection as far as it was understood.
 	l, err := r.reports().Pupils(r.Context(), q)
 	*d = ui.AtRisk{
 		Survey: uiSurvey(r, "risk", &l.Survey), Order: string(l.Order), Orders: risk.Orders(), All: l.All,
@@ -220,6 +221,7 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 
 func readWeeks(r *request, d *ui.Weeks) error {
 	q, lang := r.query, langOf(r.Request)
+	// Valid with an error: after an invalid query, the form shows the selection as far as it was understood.
 	w, err := r.reports().Weeks(r.Context(), q)
 	*d = ui.Weeks{Survey: uiSurvey(r, "weeks", &w.Survey), Attended: attended(risk.Sum(w.Total...), lang)}
 	firstWeek := firstWithSchool(w.Total)
@@ -258,6 +260,9 @@ func readFoundPupils(r *request, d *ui.FindPupil) error {
 		}
 		isPupil := func(u attendance.User) bool { return u.Role == attendance.Student }
 		found, err := people.Search(tx.ToView(attendance.Always()), d.Query, isPupil)
+		if err != nil {
+			return err
+		}
 		d.More = found.More
 		for _, u := range found.Users {
 			class, err := classOf(tx.ReadTx, u.ID)
@@ -267,13 +272,16 @@ func readFoundPupils(r *request, d *ui.FindPupil) error {
 			link := ui.Link{Name: u.Name, Href: dayOf(u.ID, tx.Today())}
 			d.Pupils = append(d.Pupils, ui.RiskPupil{Link: link, ID: u.ID, Class: class, Summons: summonsOf(u.ID)})
 		}
-		return err
+		return nil
 	})
 }
 
 func readLimits(r *request, d *ui.Limits) error {
 	return r.readState(func(tx *access.Scope) error {
 		l, err := risk.ReadLimits(tx.ReadTx)
+		if err != nil {
+			return err
+		}
 		stored := make(url.Values)
 		for _, f := range l.Fields() {
 			stored.Set(f.Name, strconv.Itoa(*f.Value))
@@ -282,7 +290,7 @@ func readLimits(r *request, d *ui.Limits) error {
 		if d.Values == nil {
 			d.Values = stored
 		}
-		return err
+		return nil
 	})
 }
 

@@ -201,19 +201,22 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		if !isOfRow {
 			continue
 		}
-		user, errID := strconv.ParseUint(id, 10, 63)
+		user, err := strconv.ParseUint(id, 10, 63)
+		if err != nil {
+			return register.Answers{}, invalid.New("marks", invalid.BadItem)
+		}
 		if field == "was" {
 			t.Rest, t.Shown = register.Unknown, append(t.Shown, user)
 		}
-		if seq := sentReport(v, id); seq != 0 && errID == nil {
+		if seq := sentReport(v, id); seq != 0 {
 			t.Reports[user] = seq
 			continue
 		}
 		change, ok := sentChange(v, id)
-		switch {
-		case errID != nil || !ok:
+		if !ok {
 			return register.Answers{}, invalid.New("marks", invalid.BadItem)
-		case change.Answer != register.Unknown:
+		}
+		if change.Answer != register.Unknown {
 			t.Changes[user] = change
 		}
 	}

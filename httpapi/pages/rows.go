@@ -280,9 +280,10 @@ func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
 func (s *Site) recordByHand(r *request, key string, user uint64, kind attendance.Kind) (string, error) {
 	req := checkin.Request{Body: attendance.CheckIn{UserID: user, Kind: kind}, Key: key, Received: r.Began}
 	answer, err := s.CheckIns.CheckIn(r.Context(), r.Caller, req)
-	switch out := answer.Result.Outcome; {
-	case err != nil:
+	if err != nil {
 		return "", err
+	}
+	switch out := answer.Result.Outcome; {
 	case answer.Queued != nil || out.Status == attendance.ReviewStatus:
 		return "received", nil
 	case out.Status == attendance.DuplicateStatus:

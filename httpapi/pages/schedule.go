@@ -31,6 +31,9 @@ func (s *Site) scheduleRoutes() []auth.Route {
 func readSchedule(r *request, d *ui.Schedule) error {
 	return r.readState(func(tx *access.Scope) error {
 		id, schedule, err := facts.SiteSchedule(tx, tx.Today())
+		if err != nil {
+			return err
+		}
 		d.ID = id
 		week, current := facts.UsualWeek(), schedule.On(tx.Today())
 		for _, v := range slices.Backward(schedule.Versions) {
@@ -48,7 +51,7 @@ func readSchedule(r *request, d *ui.Schedule) error {
 			d.Values.Set("since", tx.Today().String())
 			setBreaks(d.Values, *cmp.Or(current, new(attendance.Version)))
 		}
-		return err
+		return nil
 	})
 }
 

@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -34,6 +33,9 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 		}
 
 		groups, err := lessons.Groups(tx, day)
+		if err != nil {
+			return err
+		}
 		for _, g := range groups {
 			href := newLessonPath(attendance.Lesson{Slot: attendance.Slot{GroupID: g.ID, Day: day}, ForID: g.ForID})
 			if link := (ui.Link{Name: g.Name, Href: href}); g.ForID == 0 {
@@ -42,7 +44,7 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 				d.Electives = append(d.Electives, link)
 			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -57,10 +59,13 @@ func readTeaching(tx *access.Scope, day attendance.Day) (ui.Teaching, error) {
 
 	add := func(l attendance.Lesson, row ui.TeachingRow) error {
 		group, err := tx.AnyGroup(l.GroupID)
+		if err != nil {
+			return err
+		}
 		row.Subject, row.Group = l.Title, group.Name
 		row.Periods, row.From = l.Periods(), wallTime(l.From)
 		d.Rows = append(d.Rows, row)
-		return err
+		return nil
 	}
 	for _, m := range entered {
 		row := ui.TeachingRow{State: m.State.String(), There: len(m.Present) + len(m.Late), Pupils: len(m.Marks)}
@@ -78,12 +83,16 @@ func readTeaching(tx *access.Scope, day attendance.Day) (ui.Teaching, error) {
 		for _, mark := range m.Marks {
 			row.Skipped += oneIf(mark.HasSkipped())
 		}
-		err = errors.Join(err, add(m.Lesson, row))
+		if err := add(m.Lesson, row); err != nil {
+			return ui.Teaching{}, err
+		}
 	}
 	for _, l := range suggested {
-		err = errors.Join(err, add(l, ui.TeachingRow{Href: newLessonPath(l)}))
+		if err := add(l, ui.TeachingRow{Href: newLessonPath(l)}); err != nil {
+			return ui.Teaching{}, err
+		}
 	}
 
 	slices.SortStableFunc(d.Rows, func(a, b ui.TeachingRow) int { return a.From.Compare(b.From) })
-	return d, err
+	return d, nil
 }

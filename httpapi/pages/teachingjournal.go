@@ -171,13 +171,16 @@ func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.Teaching
 	}
 
 	teachers, groups, err := teaching.ReadIndex(tx, days)
+	if err != nil {
+		return err
+	}
 	for _, l := range teachers {
 		d.Teachers = append(d.Teachers, link(l, lessons.List{Days: days, TeacherID: l.ID}))
 	}
 	for _, l := range groups {
 		d.Groups = append(d.Groups, link(l, lessons.List{Days: days, GroupID: l.ID}))
 	}
-	return err
+	return nil
 }
 
 // readJournalEntries reads the table of lessons, its rows for a phone, the lessons of substitutes, and the links to the

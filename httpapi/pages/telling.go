@@ -182,13 +182,16 @@ func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
 		Matter: notices.Matter{UserID: user, Day: day, Session: session}, Act: notices.Act(in.text("act")),
 	}
 	changed, err := s.Notices.Answer(r.Context(), r.Caller, in.key, a)
+	if err != nil {
+		return nil, err
+	}
 	switch {
 	case changed == 0:
-		return pressed(back, "notices_unchanged"), err
+		return pressed(back, "notices_unchanged"), nil
 	case a.Act == notices.Send:
-		return pressed(back, "notices_released"), err
+		return pressed(back, "notices_released"), nil
 	case a.Act == notices.Told:
-		return pressed(back, "notices_told"), err
+		return pressed(back, "notices_told"), nil
 	}
-	return pressed(back, "notices_discarded"), err
+	return pressed(back, "notices_discarded"), nil
 }

@@ -154,6 +154,9 @@ func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []a
 // readStaffToday reads the staff of the selected one of some departments, or of all of them if that is 0.
 func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selected uint64) (ui.StaffToday, error) {
 	rolls, err := s.Rolls.All(tx)
+	if err != nil {
+		return ui.StaffToday{}, err
+	}
 	rolls = staffOf(slices.DeleteFunc(rolls, func(roll register.Roll) bool {
 		isListed := slices.ContainsFunc(groups, func(g attendance.Group) bool { return g.ID == roll.Group.ID })
 		return !isListed || (selected != 0 && selected != roll.Group.ID)
@@ -167,7 +170,7 @@ func (s *Site) readStaffToday(tx *access.Scope, groups []attendance.Group, selec
 		}
 	}
 	slices.SortStableFunc(today.Notable, func(a, b ui.StaffMember) int { return byUrgency(a.Member, b.Member) })
-	return today, err
+	return today, nil
 }
 
 func timesheetTabs(sel timesheet.Selection, viewer uint64, groups []attendance.Group) []ui.TimesheetTab {
@@ -301,8 +304,11 @@ func timesheetInstead(tx *access.Scope, sel recap.Selection, l recap.List, param
 	}
 	id := l.Sheets[0].GroupID
 	departments, err := timesheet.Departments(tx, sel.Days)
-	if !slices.ContainsFunc(departments, func(g attendance.Group) bool { return g.ID == id }) {
+	if err != nil {
 		return "", err
 	}
-	return timesheetsOf(timesheet.Selection{GroupID: id, Days: sel.Days}, params...), err
+	if !slices.ContainsFunc(departments, func(g attendance.Group) bool { return g.ID == id }) {
+		return "", nil
+	}
+	return timesheetsOf(timesheet.Selection{GroupID: id, Days: sel.Days}, params...), nil
 }

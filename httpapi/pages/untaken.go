@@ -93,11 +93,14 @@ func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) 
 	}
 
 	latest, err := uiQuestions(r, school.Questions[:min(1, len(school.Questions))])
+	if err != nil {
+		return ui.Asks{}, err
+	}
 	if len(latest) > 0 {
 		asks.Question = &latest[0]
 	}
 	asks.HasMore = len(school.Questions) > 1 || len(school.Days) > 0
-	return asks, err
+	return asks, nil
 }
 
 // readOwnUntaken returns the sessions that the caller can still enter as a homeroom teacher, the latest first.
@@ -122,6 +125,9 @@ func (s *Site) readOwnUntaken(tx *access.Scope) ([]ui.Untaken, error) {
 // readClassUntaken returns the recent sessions of a class that the caller may enter, and those of today in any case.
 func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown []ui.Untaken, err error) {
 	sessions, err := s.Untaken.Recent(tx, class)
+	if err != nil {
+		return nil, err
+	}
 	for i, row := range uiUntaken(tx, sessions) {
 		may, err := tx.MayTakeRoll(class.ID, sessions[i].Day)
 		if err != nil {
@@ -134,7 +140,7 @@ func (s *Site) readClassUntaken(tx *access.Scope, class attendance.Group) (shown
 			shown = append(shown, row)
 		}
 	}
-	return shown, err
+	return shown, nil
 }
 
 // withoutRunning removes the running session of a class from some that are not taken.

@@ -56,11 +56,14 @@ func (s *Site) readWall(r *request, d *ui.Wall) error {
 			d.Classes = append(d.Classes, card)
 		}
 		site, err := tx.SiteFacts(day.Only().Widen(1))
+		if err != nil {
+			return err
+		}
 		session := wallSession(classes, site, tx.Now())
 		if session.Number != 0 || (site.Version(day) != nil && site.Counts(day)) {
 			d.Banner = bannerOf(site.Zone, session, tx.Now(), d.Share)
 		}
-		return err
+		return nil
 	})
 }
 

@@ -60,8 +60,11 @@ func (f sessionFields) usual() (attendance.Hours, error) {
 		return h, err
 	}
 	tolerance, err := strconv.ParseUint(f.get("tolerance"), 10, 16)
+	if err != nil {
+		return h, f.wrong("tolerance")
+	}
 	h.Tolerance = attendance.Minute(tolerance)
-	if err != nil || h.Check() != nil {
+	if h.Check() != nil {
 		return h, f.wrong("tolerance")
 	}
 	h.AbsentFrom = h.During(f.minute("absent_from", h.AbsentFrom))

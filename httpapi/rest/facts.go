@@ -48,10 +48,13 @@ func (c collection) list(r *auth.Request) error {
 	l := c.kind.ReadList(q)
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		found, next, err := l.Page(s)
+		if err != nil {
+			return "", err
+		}
 		for _, f := range found {
 			page.Items = append(page.Items, jsonFact(f))
 		}
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 
@@ -134,7 +137,10 @@ func getOwnHours(r *auth.Request) error {
 	var shifts []facts.Shift
 	if _, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) error {
 		f, err := facts.Find(s, facts.Ref{Kind: attendance.SpecialDayFact, ID: id})
-		if day, ok := f.Content.(attendance.SpecialDay); ok && err == nil {
+		if err != nil {
+			return err
+		}
+		if day, ok := f.Content.(attendance.SpecialDay); ok {
 			shifts, err = facts.OwnHours(s, day)
 		}
 		return err

@@ -47,7 +47,10 @@ func fileFormat(r *auth.Request, q *input.Query) string {
 	}
 	for accepted := range strings.SplitSeq(strings.Join(r.HTTP.Header.Values("Accept"), ","), ",") {
 		media, params, err := mime.ParseMediaType(accepted)
-		if weight, errWeight := strconv.ParseFloat(params["q"], 64); err != nil || (errWeight == nil && weight <= 0) {
+		if err != nil {
+			continue
+		}
+		if weight, err := strconv.ParseFloat(params["q"], 64); err == nil && weight <= 0 {
 			continue
 		}
 		for _, format := range fileFormats {

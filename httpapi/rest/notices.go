@@ -150,11 +150,14 @@ func (a *API) getTellings(r *auth.Request) error {
 		}
 
 		all, err := a.Notices.Tellings(s, rolls)
+		if err != nil {
+			return "", err
+		}
 		all.ApplyHolds(report)
 		for _, t := range all {
 			page.Items = append(page.Items, jsonTelling(t))
 		}
-		return "", err
+		return "", nil
 	})
 }
 

@@ -25,10 +25,13 @@ func (a *API) getUsers(r *auth.Request) error {
 			page.Total = new(s.Meta().Users)
 		}
 		users, next, err := people.Users(s, filter, after, limit)
+		if err != nil {
+			return "", err
+		}
 		for _, u := range users {
 			page.Items = append(page.Items, jsonUser(u))
 		}
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 
@@ -59,6 +62,9 @@ func (a *API) getUser(r *auth.Request) error {
 			out.HasPassword = new(s.PasswordHash(id) != "")
 		}
 		groups, err := people.Memberships(s.ReadTx, id)
+		if err != nil {
+			return err
+		}
 		for _, g := range groups {
 			if g.Archived { // GET /groups/{id} does not have it
 				continue
@@ -68,7 +74,7 @@ func (a *API) getUser(r *auth.Request) error {
 				out.Groups = append(out.Groups, jsonMembership(g))
 			}
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		return err
@@ -221,6 +227,9 @@ func (a *API) getGroups(r *auth.Request) error {
 			page.Total = new(s.Meta().Groups)
 		}
 		groups, next, err := people.Groups(s, filter, after, limit)
+		if err != nil {
+			return "", err
+		}
 		listed := uint64(0)
 		for i, g := range groups {
 			listed += g.Members + g.Teachers
@@ -230,7 +239,7 @@ func (a *API) getGroups(r *auth.Request) error {
 			}
 			page.Items = append(page.Items, jsonGroup(people.ReadGroup(s.ReadTx, g)))
 		}
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 
@@ -331,10 +340,13 @@ func (a *API) getTokens(r *auth.Request) error {
 	limit, after := q.Limit(), q.ID("cursor")
 	return sendList(r, q, func(s *access.Scope, page *web.List[tokenJSON]) (string, error) {
 		tokens, next, err := people.Tokens(s.ReadTx, after, limit)
+		if err != nil {
+			return "", err
+		}
 		for _, t := range tokens {
 			page.Items = append(page.Items, jsonToken(t, ""))
 		}
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 

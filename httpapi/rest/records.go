@@ -38,10 +38,13 @@ func (a *API) getAttendances(r *auth.Request) error {
 	}
 	return sendList(r, q, func(s *access.Scope, page *web.List[attendanceJSON]) (string, error) {
 		rows, next, err := l.Page(s)
+		if err != nil {
+			return "", err
+		}
 		for _, record := range rows {
 			page.Items = append(page.Items, jsonAttendance(record))
 		}
-		return cursorText(next), err
+		return cursorText(next), nil
 	})
 }
 
@@ -74,8 +77,11 @@ func (a *API) getAttendanceLogs(r *auth.Request) error {
 	}
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		events, next, err := register.Trail(s, id, after, limit)
+		if err != nil {
+			return "", err
+		}
 		page.Items = jsonEvents(events)
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 
@@ -84,8 +90,11 @@ func (a *API) getLogs(r *auth.Request) error {
 	events := register.ReadEvents(q)
 	return sendList(r, q, func(s *access.Scope, page *web.List[json.RawMessage]) (string, error) {
 		found, next, err := events.Page(s.ReadTx)
+		if err != nil {
+			return "", err
+		}
 		page.Items = jsonEvents(found)
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 
@@ -145,10 +154,13 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		out = jsonStats(stats, totals)
 		out.TimeZone = s.Params().Zone.Name
 		groups, err := s.VisibleGroups()
+		if err != nil {
+			return err
+		}
 		for _, g := range groups {
 			out.Groups = append(out.Groups, groupCountJSON{g.ID, g.Name, g.Kind.String(), g.Members, totals.Groups[g.ID]})
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		return err
@@ -206,6 +218,9 @@ func (a *API) getReviews(r *auth.Request) error {
 	limit, after := q.Limit(), q.ID("cursor")
 	return sendList(r, q, func(s *access.Scope, page *web.List[reviewJSON]) (string, error) {
 		reviews, next, err := checkin.Reviews(s, after, limit, all)
+		if err != nil {
+			return "", err
+		}
 		for _, v := range reviews {
 			item := reviewJSON{Seq: v.Event.Seq, WaitsFor: v.Kind(), UserID: v.Tap.UserID, Event: eventjson.Append(nil, v.Event)}
 			switch {
@@ -227,7 +242,7 @@ func (a *API) getReviews(r *auth.Request) error {
 			}
 			page.Items = append(page.Items, item)
 		}
-		return web.Cursor(next), err
+		return web.Cursor(next), nil
 	})
 }
 
@@ -274,10 +289,13 @@ func (a *API) getOutages(r *auth.Request) error {
 			return "", err
 		}
 		all, err := checkin.Outages(s, reviews)
+		if err != nil {
+			return "", err
+		}
 		for _, o := range all {
 			page.Items = append(page.Items, outageJSON{web.Time(o.First), web.Time(o.Last), web.Time(o.Delivered), o.Others, o.Seqs()})
 		}
-		return "", err
+		return "", nil
 	})
 }
 

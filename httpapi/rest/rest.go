@@ -82,8 +82,11 @@ func sendList[T any](r *auth.Request, q *input.Query, read func(*access.Scope, *
 	fresh, err := r.Read(how, func(s *access.Scope) error {
 		page = web.List[T]{Items: []T{}} // a read may run twice
 		next, err := read(s, &page)
+		if err != nil {
+			return err
+		}
 		page.Continue(next)
-		return err
+		return nil
 	})
 	if err != nil {
 		return err
@@ -103,7 +106,10 @@ func readOne(r *auth.Request, q *input.Query, read func(s *access.Scope, id uint
 		return web.Freshness{}, err
 	}
 	fresh, err := r.Read(how, func(s *access.Scope) error { return read(s, id) })
-	return web.FreshnessOf(fresh), err
+	if err != nil {
+		return web.Freshness{}, err
+	}
+	return web.FreshnessOf(fresh), nil
 }
 
 // readBody reads the JSON body of a request with read, and its idempotency key.

@@ -86,13 +86,16 @@ func (a *API) getUserSessions(r *auth.Request) error {
 	}
 	return sendList(r, r.FreshQuery(), func(scope *access.Scope, page *web.List[listedSessionJSON]) (string, error) {
 		sessions, err := r.Sessions(scope, user)
+		if err != nil {
+			return "", err
+		}
 		for _, s := range sessions {
 			page.Items = append(page.Items, listedSessionJSON{
 				ID: s.ID.String(), Device: s.Device, CreatedAt: web.Time(s.Issued), ExpiresAt: web.Time(s.Expires),
 				Current: s.Current, FromOutside: access.MarksOf(s.ID).FromOutside,
 			})
 		}
-		return "", err
+		return "", nil
 	})
 }
 

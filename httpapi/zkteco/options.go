@@ -106,9 +106,12 @@ func usableStamp(stamp string, now time.Time, offset time.Duration) string {
 		return stamp
 	}
 	n, err := strconv.ParseInt(stamp, 10, 64)
+	if err != nil {
+		return ""
+	}
 	isPacked := n <= pack(now.Add(offset+slack))
 	isUnix := now.Add(-maxAge).Unix() <= n && n <= now.Add(offset+slack).Unix()
-	if err != nil || !isPacked && !isUnix {
+	if !isPacked && !isUnix {
 		return ""
 	}
 	return stamp

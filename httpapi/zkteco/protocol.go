@@ -122,10 +122,14 @@ func parseEvents(body string) (lines []attendance.MachineLine, denied string) {
 		f := fieldsOf(strings.Split(strings.TrimPrefix(text, "transaction "), "\t"))
 		code := cmp.Or(f["event"], f["eventtype"])
 		event, err := strconv.Atoi(code)
+		if err != nil {
+			lines = append(lines, attendance.UnreadableLine(gist(f)+text))
+			continue
+		}
 		hasPIN, hasCard := strings.Trim(f["pin"], "0") != "", strings.Trim(f["cardno"], "0") != ""
 
 		switch isVerified := slices.Contains(verified, event); {
-		case err != nil, isVerified && !hasPIN && hasCard, isExtended(event) && hasPIN:
+		case isVerified && !hasPIN && hasCard, isExtended(event) && hasPIN:
 			lines = append(lines, attendance.UnreadableLine(gist(f)+text))
 		case isVerified && hasPIN:
 			wall, ok := timeOf(f)

@@ -96,10 +96,16 @@ func (h Handlers) respond(r *auth.Request) (string, error) {
 		return h.handshake(r)
 	case name == "getrequest":
 		request, err := h.Machines.Command(r.Context(), r.Caller)
-		return command(request), err
+		if err != nil {
+			return "", err
+		}
+		return command(request), nil
 	case name == "rtdata":
 		now, offset, err := readClock(r)
-		return clockText(now, offset), err
+		if err != nil {
+			return "", err
+		}
+		return clockText(now, offset), nil
 	}
 	return "OK", nil
 }
@@ -143,7 +149,10 @@ func (h Handlers) handshake(r *auth.Request) (string, error) {
 		return text, h.Machines.UseAccessControl(r.Context(), r.Caller)
 	}
 	stamp, err := h.Machines.Rewind(r.Context(), r.Caller)
-	return options(r.Device.Serial, usableStamp(stamp, now, offset), offset), err
+	if err != nil {
+		return "", err
+	}
+	return options(r.Device.Serial, usableStamp(stamp, now, offset), offset), nil
 }
 
 // register serves the two requests that follow the handshake in the mode for access control.

@@ -218,9 +218,12 @@ func call(ctx context.Context, dir, method, path string, form url.Values) (strin
 	}
 	defer resp.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(resp.Body, maxResponse))
+	if err != nil {
+		return "", err
+	}
 	text := strings.TrimSpace(string(body))
 	if resp.StatusCode != http.StatusOK && resp.StatusCode != http.StatusNoContent {
-		return "", errors.Join(errors.New(text), err)
+		return "", errors.New(text)
 	}
-	return text, err
+	return text, nil
 }

@@ -79,11 +79,14 @@ var comment = regexp.MustCompile(`(^|\s)#.*`)
 // values, and keeps the numbers of the lines.
 func ReadValues(path string) (string, error) {
 	text, err := Read(path)
+	if err != nil {
+		return "", err
+	}
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		lines[i] = strings.TrimFunc(comment.ReplaceAllString(line, ""), isBlank)
 	}
-	return strings.Join(lines, "\n"), err
+	return strings.Join(lines, "\n"), nil
 }
 
 // ReadValue returns the only value of such a file.
@@ -118,12 +121,12 @@ func readPassword(path string) (raw, text string, err error) {
 	if err == nil && !utf8.ValidString(text) {
 		text, err = decode([]byte(text))
 	}
-	text = blankLines.ReplaceAllString(text, "")
-	if err == nil && text == "" {
-		err = ErrEmpty
-	}
 	if err != nil {
 		return raw, "", fmt.Errorf("%s %w", path, err)
+	}
+	text = blankLines.ReplaceAllString(text, "")
+	if text == "" {
+		return raw, "", fmt.Errorf("%s %w", path, ErrEmpty)
 	}
 	return raw, text, nil
 }
@@ -156,7 +159,7 @@ func isInvisible(r rune) bool {
 // without space around it, and its bytes, which is what hadir 0.2.0 sets from the same file.
 func ReadPasswords(path string) ([]string, error) {
 	raw, text, err := readPassword(path)
-	if raw == "" {
+	if err != nil && raw == "" { // A file that cannot be decoded still has its raw reading.
 		return nil, err
 	}
 	var all []string

@@ -44,7 +44,10 @@ func (s *Scope) ToChange(days attendance.DayRange) *Scope {
 // correction for a pupil of a day class is refused.
 func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, error) {
 	g, err := s.resolveNight(s.granted(change, days), users...)
-	return s.with(g), err
+	if err != nil {
+		return nil, err
+	}
+	return s.with(g), nil
 }
 
 // EarliestDayOf returns the first day that a change of the caller about a user may have; 0 for no limit. It grants
@@ -193,10 +196,13 @@ func (s *Scope) resolveNight(g grant, users ...uint64) (grant, error) {
 	}
 
 	running, err := s.IsRunning(g.night, users...)
+	if err != nil {
+		return grant{}, err
+	}
 	if running {
 		resolved.always |= g.atNight
 	}
-	return resolved, err
+	return resolved, nil
 }
 
 // includes reports whether a user is in one of some circles. An unknown user is only in everyone.

@@ -223,6 +223,7 @@ func (c *Caller) read(ctx context.Context, how cluster.Read, f func(*store.ReadT
 		ctx, cancel = context.WithTimeout(ctx, c.cluster.Budget)
 		defer cancel()
 	}
+	// Valid with an error: a page that refuses its query still shows how fresh the state is.
 	fresh, err := c.cluster.Node.Read(ctx, how, f)
 	fresh.Stale = fresh.Stale || fresh.Index < c.ownIndex
 	if err == nil {
@@ -392,7 +393,8 @@ func requireDone(key string, result cluster.Result, err error) (cluster.Result, 
 	return result, nil
 }
 
-// Step is Change for a part of a larger change, under a key of its own.
+// Step proposes a part of a larger change, under a key of its own. A refusal is an error, and the result then has its
+// outcome.
 func (c *Caller) Step(ctx context.Context, body attendance.Body) (cluster.Result, error) {
 	key, err := c.nextStepKey()
 	if err != nil {
@@ -401,7 +403,7 @@ func (c *Caller) Step(ctx context.Context, body attendance.Body) (cluster.Result
 	return c.StepUnder(ctx, key, body)
 }
 
-// StepUnder is Step under a key other than that of the request.
+// StepUnder proposes a part of a larger change under a given key. Its results are those of [Caller.Step].
 func (c *Caller) StepUnder(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	result, err := c.propose(ctx, key, body)
 	if err == nil {
@@ -501,5 +503,8 @@ var refusals = map[attendance.Reason]struct {
 // NewKey returns a new idempotency key: a UUID of version 7.
 func NewKey(rand io.Reader) (string, error) {
 	id, err := uuid.NewV7FromReader(rand)
-	return id.String(), err
+	if err != nil {
+		return "", err
+	}
+	return id.String(), nil
 }

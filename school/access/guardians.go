@@ -1,8 +1,6 @@
 package access
 
 import (
-	"cmp"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/problem"
 )
@@ -28,16 +26,24 @@ func (s *Scope) SeesGuardians(pupil uint64) (bool, error) {
 
 // NeedGuardians returns a problem unless [Scope.SeesGuardians].
 func (s *Scope) NeedGuardians(pupil uint64) error {
-	if may, err := s.SeesGuardians(pupil); !may {
-		return cmp.Or(err, error(errGuardiansHidden))
+	may, err := s.SeesGuardians(pupil)
+	if err != nil {
+		return err
+	}
+	if !may {
+		return errGuardiansHidden
 	}
 	return nil
 }
 
 // NeedToChangeGuardians returns a problem unless [Scope.ChangesGuardians].
 func (s *Scope) NeedToChangeGuardians(pupil uint64) error {
-	if may, err := s.ChangesGuardians(pupil); !may {
-		return cmp.Or(err, error(errGuardiansFixed))
+	may, err := s.ChangesGuardians(pupil)
+	if err != nil {
+		return err
+	}
+	if !may {
+		return errGuardiansFixed
 	}
 	return nil
 }
@@ -46,8 +52,11 @@ func (s *Scope) NeedToChangeGuardians(pupil uint64) error {
 func (s *Scope) NeedLinks(group uint64) error {
 	s.MarkChecked()
 	may, err := s.includesGroup(s.granted(changeGuardians, attendance.Always()).all(), group)
+	if err != nil {
+		return err
+	}
 	if !may {
-		return cmp.Or(err, error(errGuardiansFixed))
+		return errGuardiansFixed
 	}
 	return nil
 }
@@ -62,8 +71,12 @@ func (s *Scope) TellsParents(pupil uint64) (bool, error) {
 
 // NeedToTellParentsOf returns a problem unless [Scope.TellsParents].
 func (s *Scope) NeedToTellParentsOf(pupil uint64) error {
-	if may, err := s.TellsParents(pupil); !may {
-		return cmp.Or(err, error(errNotToTell))
+	may, err := s.TellsParents(pupil)
+	if err != nil {
+		return err
+	}
+	if !may {
+		return errNotToTell
 	}
 	return nil
 }

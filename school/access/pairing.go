@@ -57,7 +57,7 @@ func (n *Cluster) Redeem(ctx context.Context, code string) (scope attendance.Tok
 	}
 	change := attendance.PutToken{TokenID: token.ID, Name: token.Name, Hash: hash[:]}
 	result, err := device.Step(ctx, change)
-	if result.Outcome.Status == attendance.RejectedStatus {
+	if err != nil && result.Outcome.Status == attendance.RejectedStatus {
 		return 0, "", ErrWrongCode
 	}
 	if err != nil {

@@ -1,8 +1,6 @@
 package access
 
 import (
-	"cmp"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/problem"
 )
@@ -21,13 +19,20 @@ func (s *Scope) Reissues(pupil uint64) (bool, error) {
 	}
 
 	u, err := s.User(pupil)
-	return u.Active && u.Role == attendance.Student, err
+	if err != nil {
+		return false, err
+	}
+	return u.Active && u.Role == attendance.Student, nil
 }
 
 // NeedToReissue returns a problem unless [Scope.Reissues].
 func (s *Scope) NeedToReissue(pupil uint64) error {
-	if may, err := s.Reissues(pupil); !may {
-		return cmp.Or(err, error(errNotToReissue))
+	may, err := s.Reissues(pupil)
+	if err != nil {
+		return err
+	}
+	if !may {
+		return errNotToReissue
 	}
 	return nil
 }

@@ -177,7 +177,10 @@ func (s *Scope) VisibleGroups() (all []attendance.Group, err error) {
 	}
 	if s.reaches(pupils) {
 		all, err = s.AllGroups()
-		return slices.DeleteFunc(all, func(g attendance.Group) bool { return s.NeedGroup(g.ID) != nil }), err
+		if err != nil {
+			return nil, err
+		}
+		return slices.DeleteFunc(all, func(g attendance.Group) bool { return s.NeedGroup(g.ID) != nil }), nil
 	}
 	for _, id := range s.reachedGroups() {
 		g, err := s.Group(id)

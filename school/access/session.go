@@ -175,6 +175,9 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 		valid = append(valid, ListedSession{SignIn: own, Current: true})
 	}
 	stored, err := s.SignIns(user)
+	if err != nil {
+		return nil, err
+	}
 	for _, row := range stored {
 		row.Expires = expiry(row.SignIn, u)
 		over := row.Ended || row.Outdated(u, s.Meta().SessionEpoch) || row.Expires <= s.Now()
@@ -182,7 +185,7 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 			valid = append(valid, ListedSession{SignIn: row.SignIn})
 		}
 	}
-	return valid, err
+	return valid, nil
 }
 
 // Claims returns those of the caller's session.

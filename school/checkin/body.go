@@ -12,7 +12,10 @@ const anyAccuracy = 1e15
 // ReadCheckIn reads a check-in. UserID is 0 if the body names no user.
 func ReadCheckIn(in *input.Body) (attendance.CheckIn, error) {
 	req, err := readCheckIn(in, false)
-	return req.Body, err
+	if err != nil {
+		return attendance.CheckIn{}, err
+	}
+	return req.Body, nil
 }
 
 // ReadKioskCard reads the Body and the Scan of a kiosk, which may leave out the type. Kind is then 0.

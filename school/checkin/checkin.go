@@ -160,9 +160,12 @@ func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, 
 	}
 	if known {
 		e, err := tx.Event(row.Seq)
-		if first, is := e.CheckIn(); is || err != nil {
-			b.Kind, b.BySchedule = first.Kind, first.BySchedule
+		if err != nil {
 			return err
+		}
+		if first, is := e.CheckIn(); is {
+			b.Kind, b.BySchedule = first.Kind, first.BySchedule
+			return nil
 		}
 	}
 
@@ -259,9 +262,12 @@ func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry)
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		at := queuedAt(e, b)
 		user, err := s.UserOf(b)
+		if err != nil {
+			return err
+		}
 		prev, next := s.Neighbours(user, b.Kind, at, s.Params().Window)
 		likely = s.Params().Conflict(at, prev, next) != nil
-		return err
+		return nil
 	})
 	return likely && err == nil
 }
@@ -282,6 +288,9 @@ const maxWaiting = 10_000
 func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
 	latest := make(map[uint64]attendance.Sighting)
 	entries, err := svc.Queue.Waiting(0, maxWaiting)
+	if err != nil {
+		return nil, err
+	}
 	for _, e := range entries {
 		b := e.CheckIn()
 		user, err := tx.UserOf(b)
@@ -293,7 +302,7 @@ func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (ma
 			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline, Remoteness: remoteness}
 		}
 	}
-	return latest, err
+	return latest, nil
 }
 
 // Decision returns the decision about a check-in, or where it is queued. who and key
@@ -304,8 +313,11 @@ func (svc *Service) Decision(ctx context.Context, c *access.Caller, how cluster.
 	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
 	read := func(s *access.Scope) error {
 		out, err := decision(s, who, key)
+		if err != nil {
+			return err
+		}
 		decided.Outcome = shownTo(c, who, out)
-		return err
+		return nil
 	}
 	fresh, err := c.Read(ctx, how, read)
 	if !errors.Is(err, errUnknownKey) && !errors.Is(err, errNoCheckIn) {

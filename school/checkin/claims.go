@@ -51,12 +51,15 @@ func (svc *Service) withClaim(
 func recordMeanwhile(tx *store.ReadTx, claim attendance.Tap) (*attendance.Record, error) {
 	q := store.Query{From: claim.Day, To: claim.Day, UserID: claim.UserID, Kind: claim.Kind, Limit: store.MaxPage}
 	page, _, err := tx.Attendances(q)
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range slices.Backward(page) {
 		if !r.Offline && claim.At < r.At && r.At < claim.Claim {
 			return &r, nil
 		}
 	}
-	return nil, err
+	return nil, nil
 }
 
 // othersMargin is how far from a claimed time the check-ins of others count.

@@ -74,19 +74,24 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 		examined++
 		next = seq
 		r, listed, err := review(s, seq)
-		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
-		if listed && !all && r.IsPhoneClaim() {
-			listed, err = needsPerson(s.ReadTx, registers, r)
-		}
-		if listed && r.IsPhoneClaim() {
-			r.Record, err = recordMeanwhile(s.ReadTx, r.Tap)
-		}
 		if err != nil {
 			return nil, 0, err
 		}
-		if listed {
-			page = append(page, r)
+		listed = listed && (all || !r.wasAtDesk(s.Params().Zone))
+		if listed && !all && r.IsPhoneClaim() {
+			if listed, err = needsPerson(s.ReadTx, registers, r); err != nil {
+				return nil, 0, err
+			}
 		}
+		if !listed {
+			continue
+		}
+		if r.IsPhoneClaim() {
+			if r.Record, err = recordMeanwhile(s.ReadTx, r.Tap); err != nil {
+				return nil, 0, err
+			}
+		}
+		page = append(page, r)
 	}
 	return page, 0, nil
 }
@@ -249,7 +254,7 @@ func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body atte
 	for _, seq := range seqs {
 		group.Go(func() error {
 			result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
-			if result.Outcome.Status == attendance.RejectedStatus {
+			if err != nil && result.Outcome.Status == attendance.RejectedStatus {
 				return nil // ResolveAll finds it in the state
 			}
 			return err

@@ -1,7 +1,6 @@
 package checkin
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -46,13 +45,18 @@ func badgeOf(tx *store.ReadTx, text string, card attendance.Identifier) (none at
 	}
 	barcode, notBarcode := attendance.ParseIdentifier(attendance.Barcode, text)
 	if admits && notBarcode == nil && card.Kind != attendance.PrintedCard {
-		byNumber, errNumber := tx.HolderID(barcode)
+		byNumber, err := tx.HolderID(barcode)
+		if err != nil {
+			return attendance.Identifier{}, err
+		}
 		byCard, err := tx.HolderID(card)
+		if err != nil {
+			return attendance.Identifier{}, err
+		}
+
 		isNumber := strings.Trim(barcode.Value, "0123456789./-") == ""
 		mayBeCard := card != none && (byCard != 0 || len(barcode.Value) >= minNewCardDigits)
-		switch err := cmp.Or(errNumber, err); {
-		case err != nil:
-			return none, err
+		switch {
 		case byNumber != 0 && byCard != 0 && byNumber != byCard:
 			return attendance.Identifier{Kind: attendance.Ambiguous, Value: barcode.Value}, nil
 		case byNumber != 0, isNumber && !mayBeCard:

@@ -181,10 +181,13 @@ func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (
 // events of its other notes precede that one, and have no key.
 func decidedBatch(tx *store.ReadTx, seq uint64) (Batch, error) {
 	decision, err := tx.Event(seq)
+	if err != nil {
+		return Batch{}, err
+	}
 	last, _ := decision.Detail.(attendance.Fact)
 	id := as[attendance.Note](last.Content).Batch
-	if err != nil || id == 0 {
-		return Batch{}, err
+	if id == 0 {
+		return Batch{}, nil
 	}
 
 	notes := []attendance.Fact{last}

@@ -87,7 +87,7 @@ func base(ctx context.Context, c *access.Caller, key string, ref Ref) (f attenda
 // firstEvent returns the decision of the first request under a key; zero for none.
 func firstEvent(s *access.Scope, p attendance.Principal, key string) (attendance.Event, error) {
 	row, known, err := s.Key(p, key)
-	if !known {
+	if err != nil || !known {
 		return attendance.Event{}, err
 	}
 	return s.Event(row.Seq)

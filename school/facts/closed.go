@@ -51,10 +51,13 @@ func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) 
 
 	eve := n.First - 1
 	f, err := scheduleOf(s, n.UserID, eve.Only())
+	if err != nil {
+		return attendance.DayRange{}, err
+	}
 	if partsOn(&f, n, eve) != (noteParts{}) {
 		days.Since = eve
 	}
-	return days, err
+	return days, nil
 }
 
 // checkClosed returns a problem if a change of a closed month lacks an administrator or a reason of its own.

@@ -98,13 +98,16 @@ func completeCorrection(s *access.Scope, old attendance.Fact, changed attendance
 		return c, nil
 	}
 	m, err := markWith(s, old.ID, c)
+	if err != nil {
+		return nil, err
+	}
 	if c.In == none && isStale[attendance.In] && m.ArrivedAt != 0 {
 		c.Discards = append(c.Discards, attendance.Discard{Kind: attendance.In, At: m.ArrivedAt})
 	}
 	if c.Out == none && isStale[attendance.Out] && m.LeftAt != 0 {
 		c.Discards = append(c.Discards, attendance.Discard{Kind: attendance.Out, At: m.LeftAt})
 	}
-	return c, err
+	return c, nil
 }
 
 // markWith returns the mark of a correction's session as if it replaced the correction with an id; zero for none.
@@ -136,8 +139,12 @@ func checkCorrection(s *access.Scope, c attendance.Content) error {
 	}
 	if day > s.Today() {
 		// A session of tomorrow may have opened.
-		if running, err := s.IsRunning(day, c.Subject()); !running {
-			return cmp.Or(err, error(errLaterDay))
+		running, err := s.IsRunning(day, c.Subject())
+		if err != nil {
+			return err
+		}
+		if !running {
+			return errLaterDay
 		}
 	}
 	return s.NeedAll(c.Subject(), c.Days())

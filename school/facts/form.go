@@ -50,7 +50,10 @@ func PutForm(ctx context.Context, c *access.Caller, key string, ref Ref, f Form)
 // Note returns the new note of a form, for a use case that adds to it.
 func (f Form) Note() (attendance.Note, error) {
 	n, err := f.content(notes, nil, 0)
-	return as[attendance.Note](n), err
+	if err != nil {
+		return attendance.Note{}, err
+	}
+	return as[attendance.Note](n), nil
 }
 
 // Hours returns the session of a form. The caller checks it, with [attendance.Hours.Check].

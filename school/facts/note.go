@@ -232,10 +232,13 @@ func Depart(ctx context.Context, c *access.Caller, key string, n attendance.Note
 // of the note is not running.
 func departsAt(s *access.Scope, p attendance.Principal, key string, n attendance.Note) (attendance.Bound, error) {
 	first, err := firstEvent(s, p, key)
-	if f, isFact := first.Detail.(attendance.Fact); isFact || err != nil {
-		return as[attendance.Note](f.Content).From, err
+	if err != nil {
+		return attendance.Bound{}, err
 	}
-	if running, err := s.IsRunning(n.First, n.UserID); !running {
+	if f, isFact := first.Detail.(attendance.Fact); isFact {
+		return as[attendance.Note](f.Content).From, nil
+	}
+	if running, err := s.IsRunning(n.First, n.UserID); err != nil || !running {
 		return attendance.Bound{}, err
 	}
 	day, minute := s.Params().Zone.Day(s.Now())

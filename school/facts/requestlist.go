@@ -77,12 +77,15 @@ func (x *Requests) List(s *access.Scope) (all []Request, err error) {
 // CountOpen returns how many of List wait for a decision.
 func (x *Requests) CountOpen(s *access.Scope) (n int, err error) {
 	all, err := x.List(s)
+	if err != nil {
+		return 0, err
+	}
 	for _, request := range all {
 		if request.Note.State == attendance.Requested {
 			n++
 		}
 	}
-	return n, err
+	return n, nil
 }
 
 // follow brings the index up to the state and the time of a scope. The caller holds x.mu.

@@ -24,10 +24,16 @@ const (
 // DeciderOf returns who decides a request of the caller. That is always another person, and in a closed month an
 // administrator.
 func DeciderOf(s *access.Scope, request attendance.Note) (Decider, error) {
-	principals, errPrincipals := access.Holders(s.ReadTx, attendance.PrincipalDuty, s.Today())
-	days, errDays := daysOf(s, request)
+	principals, err := access.Holders(s.ReadTx, attendance.PrincipalDuty, s.Today())
+	if err != nil {
+		return "", err
+	}
+	days, err := daysOf(s, request)
+	if err != nil {
+		return "", err
+	}
 	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
-	if err := cmp.Or(errPrincipals, errDays, err); err != nil {
+	if err != nil {
 		return "", err
 	}
 	var heads []attendance.User
@@ -141,5 +147,8 @@ func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (boo
 		return false, nil
 	}
 	u, err := s.User(before.UserID)
-	return u.Role != attendance.Student, err
+	if err != nil {
+		return false, err
+	}
+	return u.Role != attendance.Student, nil
 }

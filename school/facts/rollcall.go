@@ -1,8 +1,6 @@
 package facts
 
 import (
-	"cmp"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
@@ -48,8 +46,12 @@ func checkRollCall(s *access.Scope, c attendance.Content) error {
 		if members, err = s.MembersDuring(call.GroupID, call.Days()); err != nil {
 			return err
 		}
-		if running, err := s.IsRunning(call.Day, members...); !running {
-			return cmp.Or(err, error(problem.InvalidField("date", invalid.Choice, s.Today())))
+		running, err := s.IsRunning(call.Day, members...)
+		if err != nil {
+			return err
+		}
+		if !running {
+			return problem.InvalidField("date", invalid.Choice, s.Today())
 		}
 	}
 	if len(attendance.Minus(call.Missing, members)) > 0 {

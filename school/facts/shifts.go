@@ -130,8 +130,14 @@ func factsOfTarget(
 func targetOf(tx *store.ReadTx, a attendance.Assignment) (Shift, error) {
 	if a.UserID != 0 {
 		u, err := tx.User(a.UserID)
-		return Shift{ID: u.ID, Name: u.Name, Kind: attendance.ToPerson.String()}, err
+		if err != nil {
+			return Shift{}, err
+		}
+		return Shift{ID: u.ID, Name: u.Name, Kind: attendance.ToPerson.String()}, nil
 	}
 	g, err := tx.AnyGroup(a.GroupID)
-	return Shift{ID: g.ID, Name: g.Name, Kind: g.Kind.String()}, err
+	if err != nil {
+		return Shift{}, err
+	}
+	return Shift{ID: g.ID, Name: g.Name, Kind: g.Kind.String()}, nil
 }

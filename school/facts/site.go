@@ -67,12 +67,15 @@ func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance
 func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 	off := make(map[attendance.Dates]bool)
 	all, err := s.FactsAbout(0, attendance.Always())
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range all {
 		if d, ok := f.Content.(attendance.SpecialDay); ok && len(d.Groups)+len(d.Sessions) == 0 {
 			off[d.Dates] = true
 		}
 	}
-	return off, err
+	return off, nil
 }
 
 // AddDaysOff creates the days off whose dates are new. After an error, the same call continues.

@@ -123,10 +123,11 @@ func SetHours(ctx context.Context, c *access.Caller, key string, change HoursCha
 	var isRetry bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		site, err := s.SiteFacts(day.Only())
-		special.Sessions = slices.Clone(site.Timetable(day))
-		if err == nil {
-			_, isRetry, err = s.Key(c.Principal(), key)
+		if err != nil {
+			return err
 		}
+		special.Sessions = slices.Clone(site.Timetable(day))
+		_, isRetry, err = s.Key(c.Principal(), key)
 		return err
 	}); err != nil {
 		return err

@@ -181,8 +181,11 @@ func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson)
 	}
 
 	ofDay, err := m.sessionMark(p, l.Slot)
+	if err != nil {
+		return attendance.LessonMark{}, err
+	}
 	mark.Unsure = ofDay.Letter() == attendance.Unknown
-	return mark, err
+	return mark, nil
 }
 
 // sessionMark returns the mark of a pupil for the session of a slot; zero on a day in no group.

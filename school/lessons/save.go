@@ -129,10 +129,13 @@ func (e *Entry) fillTimes(ctx context.Context, c *access.Caller) error {
 			return access.ErrLessonsOff
 		}
 		periods, err := PeriodsOn(s.ReadTx, e.GroupID, day)
+		if err != nil {
+			return err
+		}
 		if from, until, ok := periods.Times(uint8(first), uint8(last)); ok {
 			e.From, e.Until = cmp.Or(e.From, from.String()), cmp.Or(e.Until, until.String())
 		}
-		return err
+		return nil
 	})
 	return err
 }

@@ -64,9 +64,12 @@ func (x examiner) examine(waiting store.WaitingLine) (l Line, err error) {
 	user, known := x.holders[waiting.PIN]
 	if !known {
 		user, err = x.HolderID(waiting.Badge())
+		if err != nil {
+			return Line{}, err
+		}
 		x.holders[waiting.PIN] = user
 	}
-	return x.shift(Line{WaitingLine: waiting, UserID: user}, 0), err
+	return x.shift(Line{WaitingLine: waiting, UserID: user}, 0), nil
 }
 
 // shift returns a line with the time and the obstacle that it has after a shift.
@@ -180,8 +183,11 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 			return cluster.ErrUpgrading // an older node would run the job without them
 		}
 		machine, err := Find(s.ReadTx, d.MachineID)
+		if err != nil {
+			return err
+		}
 		note.Subject = machine.Name
-		return err
+		return nil
 	}); err != nil {
 		return jobs.Job{}, err
 	}

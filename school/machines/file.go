@@ -165,10 +165,13 @@ func (f *fileRun) sort(
 	upload *attendance.Upload, accept *attendance.DecideLines,
 ) error {
 	line, isKnown, err := lookUp(x.ReadTx, machine, line)
-	key := line.Key(machine)
-	if err != nil || f.seen[key] || isKnown && !x.LineWaits(machine.ID, key) {
-		f.report.Known++
+	if err != nil {
 		return err
+	}
+	key := line.Key(machine)
+	if f.seen[key] || isKnown && !x.LineWaits(machine.ID, key) {
+		f.report.Known++
+		return nil
 	}
 	f.seen[key] = true
 	waiting := store.WaitingLine{MachineLine: line, Key: key, Received: x.Now()}
@@ -187,24 +190,28 @@ func (f *fileRun) sort(
 	}
 	l = x.shift(l, accept.Shift)
 	counts, err := f.counts(x, machine, l)
-	switch {
-	case isKnown:
-	case counts || f.Shift == 0:
-		upload.Lines = append(upload.Lines, line)
-	default: // a bundle keeps no shift
-		f.report.Unshifted++
+	if err != nil {
 		return err
+	}
+	if !isKnown {
+		if !counts && f.Shift != 0 { // a bundle keeps no shift
+			f.report.Unshifted++
+			return nil
+		}
+		upload.Lines = append(upload.Lines, line)
 	}
 	if !counts {
 		f.report.Waiting++
-		return err
+		return nil
 	}
 	at := (line.Wall + accept.Shift).Time().UTC().Format(time.DateTime)
 	f.report.Accepted++
 	f.report.First, f.report.Last = min(cmp.Or(f.report.First, at), at), max(f.report.Last, at)
-	line.Kind, err = direction(x.ReadTx, machine, line, accept.Shift)
+	if line.Kind, err = direction(x.ReadTx, machine, line, accept.Shift); err != nil {
+		return err
+	}
 	accept.Lines = append(accept.Lines, line)
-	return err
+	return nil
 }
 
 // counts reports whether a line needs no further decision.
@@ -216,9 +223,12 @@ func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, er
 		return false, nil
 	}
 	u, err := x.User(l.UserID)
-	isServed := len(machine.Groups) == 0 || x.TakesPart(u.ID, machine.Groups)
-	if err != nil || !u.Active || !isServed || mayBePadded(x.ReadTx, l.PIN) {
+	if err != nil {
 		return false, err
+	}
+	isServed := len(machine.Groups) == 0 || x.TakesPart(u.ID, machine.Groups)
+	if !u.Active || !isServed || mayBePadded(x.ReadTx, l.PIN) {
+		return false, nil
 	}
 	if day, _ := x.Params().Zone.Day(l.At); day < f.Since || f.Since == 0 && l.At < x.Now()-x.Params().Deferral {
 		f.report.Older++

@@ -59,6 +59,9 @@ func All(tx *store.ReadTx) (all []Machine, err error) {
 // List is All with the result of Machines.Contacts. It also returns the contacts of unknown machines, the latest first.
 func List(tx *store.ReadTx, contacts map[string]Contact) (known []Machine, unknown []Contact, err error) {
 	known, err = All(tx)
+	if err != nil {
+		return nil, nil, err
+	}
 	others := maps.Clone(contacts)
 	maps.DeleteFunc(others, func(_ string, c Contact) bool { return c.At == 0 })
 	for i, m := range known {
@@ -68,5 +71,5 @@ func List(tx *store.ReadTx, contacts map[string]Contact) (known []Machine, unkno
 		}
 	}
 	latestFirst := func(a, b Contact) int { return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(a.Serial, b.Serial)) }
-	return known, slices.SortedFunc(maps.Values(others), latestFirst), err
+	return known, slices.SortedFunc(maps.Values(others), latestFirst), nil
 }

@@ -77,10 +77,11 @@ func (m *Machines) Rewind(ctx context.Context, c *access.Caller) (stamp string, 
 		m.Log.Debug("cannot catch up before the handshake of a machine", "error", err)
 	}
 	machine, _, err := findCaller(ctx, c)
+	if err != nil {
+		return "", err
+	}
 	request := machine.Request
 	switch {
-	case err != nil:
-		return "", err
 	case request.Stage < attendance.MemoryRewound || request.AccessControl:
 		m.advance(ctx, c, attendance.Memory{Request: request.Request, Stage: attendance.MemoryRewound})
 	case request.Stage != attendance.MemoryRepeated:
@@ -102,6 +103,9 @@ func (m *Machines) UseAccessControl(ctx context.Context, c *access.Caller) error
 // zero value.
 func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	request, err := pending(ctx, c)
+	if err != nil {
+		return attendance.Memory{}, err
+	}
 	if request.Stage == attendance.MemoryRewound {
 		request.Stage = attendance.MemoryRepeated
 		// The command waits until this stage is stored. Otherwise the next handshake could get a stamp, and the
@@ -110,17 +114,20 @@ func (m *Machines) Command(ctx context.Context, c *access.Caller) (attendance.Me
 			return attendance.Memory{}, nil
 		}
 	}
-	return request, err
+	return request, nil
 }
 
 // pending returns the request of the calling machine if that request waits for the result of a command, or else the
 // zero value. Below attendance.MemoryLevel no request waits, because the result could not be stored.
 func pending(ctx context.Context, c *access.Caller) (attendance.Memory, error) {
 	machine, level, err := findCaller(ctx, c)
+	if err != nil {
+		return attendance.Memory{}, err
+	}
 	stage := machine.Request.Stage
 	waits := stage == attendance.MemoryWanted || stage == attendance.MemoryRewound || stage == attendance.MemoryRepeated
-	if err != nil || level < attendance.MemoryLevel || !waits {
-		return attendance.Memory{}, err
+	if level < attendance.MemoryLevel || !waits {
+		return attendance.Memory{}, nil
 	}
 	return machine.Request, nil
 }
@@ -154,10 +161,13 @@ func takenBy(s *access.Scope, machine Machine, lines []attendance.MachineLine) (
 		return attendance.Memory{}, nil
 	}
 	_, isKnown, err := lookUp(s.ReadTx, machine.Token, lines[0])
-	if age := s.Now() - s.Params().Zone.Instant(lines[0].Wall); !isKnown || age.Abs() <= maxDelay {
+	if err != nil {
 		return attendance.Memory{}, err
 	}
-	return attendance.Memory{Request: machine.Request.Request, Stage: attendance.MemoryTaken}, err
+	if age := s.Now() - s.Params().Zone.Instant(lines[0].Wall); !isKnown || age.Abs() <= maxDelay {
+		return attendance.Memory{}, nil
+	}
+	return attendance.Memory{Request: machine.Request.Request, Stage: attendance.MemoryTaken}, nil
 }
 
 // advance stores the stage of a request, and reports whether that has succeeded. A failure is harmless: the machine is

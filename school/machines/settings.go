@@ -31,8 +31,9 @@ func ReadAddress(in *input.Body) (network netip.Prefix, err error) {
 		network, err = netip.ParsePrefix(text)
 	} else if text != "" {
 		var one netip.Addr
-		one, err = netip.ParseAddr(text)
-		network = netip.PrefixFrom(one.Unmap(), one.Unmap().BitLen())
+		if one, err = netip.ParseAddr(text); err == nil {
+			network = netip.PrefixFrom(one.Unmap(), one.Unmap().BitLen())
+		}
 	}
 	if err != nil {
 		in.Wrong("address", invalid.NotAddress)

@@ -3,7 +3,6 @@ package machines
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -92,7 +91,10 @@ func lookUp(
 	tx *store.ReadTx, machine attendance.Token, l attendance.MachineLine,
 ) (attendance.MachineLine, bool, error) {
 	l, err := tx.AsKnown(tx.Meta().Level, machine, l)
-	return l, tx.KnowsLine(machine.ID, l.Key(machine)), err
+	if err != nil {
+		return attendance.MachineLine{}, false, err
+	}
+	return l, tx.KnowsLine(machine.ID, l.Key(machine)), nil
 }
 
 // sorted is an upload whose lines are sorted by where they go.
@@ -121,30 +123,43 @@ func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 			continue
 		}
 
-		line, isKnown, errLine := lookUp(s.ReadTx, machine, line)
+		line, isKnown, err := lookUp(s.ReadTx, machine, line)
+		if err != nil {
+			return sorted{}, err
+		}
 		key := line.Key(machine)
-		cameAhead, err := s.LineCameAhead(machine.ID, key)
-		b := attendance.CheckIn{Badge: line.Badge(), Kind: button(machine, line), ClientTime: at, ClaimTrusted: true}
-		switch err := errors.Join(errLine, err); {
-		case err != nil:
-			return u, err
-		case seen[key]:
-		case cameAhead:
-			again = append(again, checkIn{key, b})
-		case s.LineDecided(key) && s.Now()-at <= maxDelay: // an earlier attempt at this upload may have decided it
-		case isKnown:
-			rest = append(rest, line)
-		default:
-			u.recent = append(u.recent, checkIn{key, b})
+		if seen[key] {
+			continue
 		}
 		seen[key] = true
+
+		cameAhead, err := s.LineCameAhead(machine.ID, key)
+		if err != nil {
+			return sorted{}, err
+		}
+		b := attendance.CheckIn{Badge: line.Badge(), Kind: button(machine, line), ClientTime: at, ClaimTrusted: true}
+		if cameAhead {
+			again = append(again, checkIn{key, b})
+			continue
+		}
+		if s.LineDecided(key) && s.Now()-at <= maxDelay { // an earlier attempt at this upload may have decided it
+			continue
+		}
+		if isKnown {
+			rest = append(rest, line)
+		} else {
+			u.recent = append(u.recent, checkIn{key, b})
+		}
 	}
 
 	isReal, err := areReal(s, machine, again, slices.Concat(rest, u.old))
+	if err != nil {
+		return sorted{}, err
+	}
 	if isReal {
 		u.recent = slices.Concat(again, u.recent) // first, so that a late retry has them beside few decided lines
 	}
-	return u, err
+	return u, nil
 }
 
 // maxDelay is how long after its time a connected machine has sent a line, also after some failed attempts.
@@ -200,11 +215,17 @@ func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Mil
 		return false, nil
 	}
 	holder, err := s.HolderID(line.Badge())
+	if err != nil {
+		return false, err
+	}
 	if holder == 0 {
-		return true, err
+		return true, nil
 	}
 	u, err := s.User(holder)
-	return !u.Active || !s.Sees(u.ID), err
+	if err != nil {
+		return false, err
+	}
+	return !u.Active || !s.Sees(u.ID), nil
 }
 
 // button returns the type that was pressed for a line, or 0 if the schedule decides.

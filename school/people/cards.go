@@ -32,11 +32,17 @@ var (
 // today or of a running night.
 func UnknownBadge(s *access.Scope, seq uint64) (tap attendance.Tap, device uint64, err error) {
 	e, err := s.Event(seq)
+	if err != nil {
+		return attendance.Tap{}, 0, err
+	}
 	tap, _ = e.Detail.(attendance.Tap)
-	since, errSince := s.PresentSince(s.Now())
+	since, err := s.PresentSince(s.Now())
+	if err != nil {
+		return attendance.Tap{}, 0, err
+	}
 	isPresent := tap.At >= since && tap.Day <= s.Today()
-	if err != nil || errSince != nil || tap.Reason != attendance.UnknownCard || !isPresent || tap.Badge.Value == "" {
-		return attendance.Tap{}, 0, cmp.Or(err, errSince, error(errNoUnknownCard))
+	if tap.Reason != attendance.UnknownCard || !isPresent || tap.Badge.Value == "" {
+		return attendance.Tap{}, 0, errNoUnknownCard
 	}
 	return tap, e.Principal.ID, nil
 }

@@ -368,8 +368,11 @@ func DeleteGroup(ctx context.Context, c *access.Caller, key string, id uint64) e
 		}
 		none := Edit{Whole: new([]uint64)}
 		b, _, err := GroupChange{Members: none, Teachers: none}.plan(s.ReadTx, g)
+		if err != nil {
+			return err
+		}
 		empty = split(b)
-		return err
+		return nil
 	})
 	if errors.Is(err, store.ErrNotFound) {
 		return err

@@ -20,6 +20,7 @@ import (
 // SetIdentifier adds an identifier, as a person wrote it, to a command. An empty text removes it. If it is invalid,
 // in has the error. A masked one is left to ChangeUser and CreateUser.
 func SetIdentifier(in *input.Body, b *attendance.PutUser, kind attendance.IdentifierKind, text string) {
+	// Valid with an error: an empty text removes the identifier, and a masked one stays in the command.
 	id, err := attendance.ParseIdentifier(kind, text)
 	if text != "" && !id.IsMasked() {
 		in.Check(err)

@@ -61,6 +61,9 @@ func Memberships(tx *store.ReadTx, user uint64) (all []Membership, err error) {
 // ReadGroupOn returns a group with the people that it has on a day, without members whose day the caller may not see.
 func ReadGroupOn(s *access.Scope, g attendance.Group, day attendance.Day) (Group, error) {
 	users, err := s.PeopleDuring(g.ID, day.Only())
+	if err != nil {
+		return Group{}, err
+	}
 	var members []uint64
 	for _, id := range users[store.Member] {
 		days, err := s.DaysOf(id)
@@ -73,7 +76,7 @@ func ReadGroupOn(s *access.Scope, g attendance.Group, day attendance.Day) (Group
 	}
 	teachers := users[store.Responsible]
 	g.Members, g.Teachers = uint64(len(members)), uint64(len(teachers))
-	return Group{g, members, teachers}, err
+	return Group{g, members, teachers}, nil
 }
 
 // RequiredDay reads a day on which a membership can begin.
@@ -143,8 +146,11 @@ func firstOpenDay(s *access.Scope, group uint64, day attendance.Day) (attendance
 	}
 
 	closings, err := s.Closings(group, attendance.DayRange{Since: day, Until: s.Today() + 1})
+	if err != nil {
+		return 0, err
+	}
 	for _, closing := range closings {
 		day = max(day, closing.Days().Until)
 	}
-	return day, err
+	return day, nil
 }

@@ -54,13 +54,16 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 // Classes returns all classes in the order of a school.
 func Classes(s *access.Scope) (classes []attendance.Group, err error) {
 	groups, err := s.AllGroups()
+	if err != nil {
+		return nil, err
+	}
 	for _, g := range groups {
 		if g.Kind == attendance.Class {
 			classes = append(classes, g)
 		}
 	}
 	grade.Sort(classes, func(g attendance.Group) string { return g.Name })
-	return classes, err
+	return classes, nil
 }
 
 // suggestTargets returns the class of the next year for each class whose name reveals it, and 0 for the last year.

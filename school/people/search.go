@@ -106,11 +106,14 @@ func eachUser(s *access.Scope, f UserFilter, visit func(attendance.User)) error 
 
 	for after := uint64(0); ; {
 		page, err := read(s, f, after)
+		if err != nil {
+			return err
+		}
 		for _, u := range page {
 			visit(u)
 		}
-		if err != nil || len(page) < store.MaxPage {
-			return err
+		if len(page) < store.MaxPage {
+			return nil
 		}
 		after = page[len(page)-1].ID
 	}
@@ -165,22 +168,28 @@ func pageByName(tx *store.ReadTx, after uint64, limit int, each func(visit func(
 	}
 
 	found, err := page.read(tx)
+	if err != nil {
+		return nil, 0, err
+	}
 	if found.More {
 		next = found.Users[limit-1].ID
 	}
-	return found.Users, next, err
+	return found.Users, next, nil
 }
 
 // GroupsByName is Groups in the order of a school. After a group that is gone, the list begins again.
 func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]attendance.Group, uint64, error) {
 	groups, err := s.VisibleGroups()
+	if err != nil {
+		return nil, 0, err
+	}
 	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return !f.keeps(g) })
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	groups = groups[1+slices.IndexFunc(groups, func(g attendance.Group) bool { return g.ID == after }):]
 	if len(groups) <= limit {
-		return groups, 0, err
+		return groups, 0, nil
 	}
-	return groups[:limit], groups[limit-1].ID, err
+	return groups[:limit], groups[limit-1].ID, nil
 }
 
 // maxMatches is the number of people that a search offers.

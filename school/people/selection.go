@@ -63,9 +63,12 @@ func (sel Selection) groups(s *access.Scope) ([]attendance.Group, error) {
 		return nil, err
 	}
 	others, err := s.AllGroups()
+	if err != nil {
+		return nil, err
+	}
 	others = slices.DeleteFunc(others, func(g attendance.Group) bool { return g.Kind == attendance.Class })
 	grade.Sort(others, func(g attendance.Group) string { return g.Name })
-	return append(classes, others...), err
+	return append(classes, others...), nil
 }
 
 func (sel Selection) list(s *access.Scope, g attendance.Group) (Coming, error) {

@@ -246,7 +246,10 @@ func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.
 		return u, err
 	}
 	change, err := access.DetailOf[attendance.UserChange](ctx, c, key, result)
-	return change.User, err
+	if err != nil {
+		return attendance.User{}, err
+	}
+	return change.User, nil
 }
 
 // ActivateUser undoes DeactivateUser.

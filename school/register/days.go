@@ -120,18 +120,27 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 			return nil, err
 		}
 		all, err := s.MembersDuring(d.GroupID, days)
+		if err != nil {
+			return nil, err
+		}
 		return slices.DeleteFunc(all, func(id uint64) bool {
 			return id < first || (d.UserID != 0 && id != d.UserID)
-		}), err
+		}), nil
 	case d.UserID != 0:
 		return []uint64{d.UserID}, s.NeedSome(d.UserID, d.Days())
 	case !s.Everyone():
 		taught, err := s.TaughtDuring(d.Days())
+		if err != nil {
+			return nil, err
+		}
 		ids = attendance.Union([]uint64{s.Viewer.ID}, taught)
-		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), err
+		return slices.DeleteFunc(ids, func(id uint64) bool { return id < first }), nil
 	}
 
 	groups, err := s.GroupsDuring(days)
+	if err != nil {
+		return nil, err
+	}
 	for _, g := range groups {
 		members, err := s.MembersDuring(g.ID, days)
 		if err != nil {
@@ -139,5 +148,5 @@ func (d Days) people(s *access.Scope) (ids []uint64, err error) {
 		}
 		ids = append(ids, members...)
 	}
-	return slices.DeleteFunc(attendance.Union(ids, nil), func(id uint64) bool { return id < first }), err
+	return slices.DeleteFunc(attendance.Union(ids, nil), func(id uint64) bool { return id < first }), nil
 }

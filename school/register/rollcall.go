@@ -168,12 +168,15 @@ func (all attendees) sessionOf(group uint64, day attendance.Day, number uint8) (
 		return day, number, nil
 	}
 	j, err := all.judge(group)
+	if err != nil {
+		return 0, 0, err
+	}
 	running := Roll{Members: j.members}.Session()
 	day = cmp.Or(day, running.Day, all.today)
 	if day == running.Day {
 		number = cmp.Or(number, running.Number)
 	}
-	return day, max(number, 1), err
+	return day, max(number, 1), nil
 }
 
 // readSeats reads the seats of some users. On a day without school all members have one, so that a form that is

@@ -127,10 +127,13 @@ func (k *streak) extend(letters []attendance.Letters, days attendance.DayRange, 
 func firstDayInAGroup(tx *store.ReadTx, user uint64, today attendance.Day) (attendance.Day, error) {
 	first := today
 	all, err := tx.MembershipsOf(user)
+	if err != nil {
+		return 0, err
+	}
 	for _, m := range all {
 		if m.Part == store.Member && len(m.Days) > 0 {
 			first = min(first, m.Days[0].Since)
 		}
 	}
-	return first, err
+	return first, nil
 }

@@ -97,8 +97,11 @@ func (p *People) CreateAdministrators(ctx context.Context, admin api.Client, rou
 		p.all = append(p.all, person{User: created, way: revocations[i%len(revocations)], key: api.NewKey()})
 		if err := api.Await(ctx, func() error {
 			session, err := admin.SignIn(ctx, user.Email, user.Password)
+			if err != nil {
+				return err
+			}
 			p.all[i].token = session.Token
-			return err
+			return nil
 		}); err != nil {
 			return err
 		}

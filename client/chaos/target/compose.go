@@ -79,11 +79,14 @@ func NewCompose(ctx context.Context, cfg ComposeConfig) (*Target, error) {
 // Members returns the names of the nodes, as the cluster at front reports them.
 func Members(ctx context.Context, front api.Client) (names []string, err error) {
 	v, err := front.Cluster(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, n := range v.Nodes {
 		names = append(names, n.ID)
 	}
 	slices.Sort(names)
-	return names, err
+	return names, nil
 }
 
 // endpoints returns the container's networks, in the form of a request to connect to them.

@@ -177,7 +177,7 @@ func (c *Client) setByUpdate(ctx context.Context, name, text string, add bool) e
 	const fudge = 300 // seconds by which the clocks may differ
 	update.SetTsig(dns.Fqdn(c.Settings.KeyName), dns.Fqdn(c.Settings.Algorithm), fudge, c.Items.Clock.Now().Unix())
 
-	// A refusal is unsigned, and so comes with an error.
+	// Valid with an error: a refusal is unsigned, so its answer always comes with one.
 	answer, err = c.exchange(ctx, update)
 	switch {
 	case answer != nil && (answer.Rcode == dns.RcodeNotAuth || answer.Rcode == dns.RcodeRefused):

@@ -75,11 +75,14 @@ func (s storage) Delete(ctx context.Context, name string) error {
 
 func (s storage) Load(ctx context.Context, name string) ([]byte, error) {
 	all, _, err := s.read(ctx)
+	if err != nil {
+		return nil, err
+	}
 	content, ok := all[name]
-	if err == nil && !ok {
+	if !ok {
 		return nil, fs.ErrNotExist
 	}
-	return content, err
+	return content, nil
 }
 
 func (s storage) Exists(ctx context.Context, name string) bool {

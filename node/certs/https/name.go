@@ -92,10 +92,13 @@ func common(a, b []string) []string {
 // The leader corrects a domain of DuckDNS, except in a restored copy, and unless a person has pointed it elsewhere.
 func (m *Manager) checkName(ctx context.Context) error {
 	d, err := m.readDomain(ctx, m.Items.ViewLocal)
+	if err != nil {
+		return err
+	}
 	last, now := m.astray.Load(), m.Items.Clock.Now()
 	isSame := last != nil && last.settings == d.settingsVersion && last.isCopy == d.isCopy
-	if err != nil || isSame && now.Sub(last.at) < nameInterval {
-		return err
+	if isSame && now.Sub(last.at) < nameInterval {
+		return nil
 	}
 	f := &finding{settings: d.settingsVersion, isCopy: d.isCopy, at: now}
 	defer m.astray.Store(f)

@@ -161,8 +161,12 @@ func parseMoment(text string, zone attendance.Zone) (t time.Time, isDate, ok boo
 		return t, true, true
 	}
 	t, err := time.Parse("20060102T150405", text)
-	if at := attendance.MillisOf(t); err == nil && isUTC {
+	if err != nil {
+		return time.Time{}, false, false
+	}
+	if isUTC {
+		at := attendance.MillisOf(t)
 		t = (at + zone.Offset(at)).Time()
 	}
-	return t, false, err == nil
+	return t, false, true
 }

@@ -151,8 +151,12 @@ func (e *entry) readIdentifiers(c cells) {
 	for _, kind := range attendance.IdentifierKinds() {
 		if content, found := c[kind.String()]; found {
 			value, err := readIdentifier(kind, content)
+			if err != nil {
+				e.set(kind, "")
+				e.leaveOut(content.Text, err)
+				continue
+			}
 			e.set(kind, value)
-			e.leaveOut(content.Text, err)
 			if value != "" && hasStrayWord(kind, content, value) {
 				e.warn(kind.String(), invalid.StrayWord, shorten(clean(content.Text)), value)
 			}
@@ -167,10 +171,12 @@ func (e *entry) readIdentifiers(c cells) {
 	}
 
 	if content, found := c[nuptkField]; found && e.user.Login == "" {
-		var err error
-		e.user.Login, err = readNUPTK(content)
-		e.isNUPTK = e.user.Login != ""
-		e.leaveOut(content.Text, err)
+		nuptk, err := readNUPTK(content)
+		if err != nil {
+			e.leaveOut(content.Text, err)
+			return
+		}
+		e.user.Login, e.isNUPTK = nuptk, nuptk != ""
 	}
 }
 

@@ -27,6 +27,9 @@ func (p *planner) readGroups(entries []entry) error {
 		byMeaning: make(map[grade.Class][]*attendance.Group), byID: make(map[uint64]*attendance.Group),
 	}
 	stored, err := p.tx.AllGroups()
+	if err != nil {
+		return err
+	}
 	for _, g := range stored {
 		p.addGroup(&g)
 	}
@@ -47,9 +50,6 @@ func (p *planner) readGroups(entries []entry) error {
 			add(e.classes, attendance.Class)
 			add(e.groups, attendance.Department)
 		}
-	}
-	if err != nil {
-		return err
 	}
 	return p.findStaff()
 }

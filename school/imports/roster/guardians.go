@@ -161,9 +161,11 @@ func (r *run) putGuardian(ctx context.Context, c guardianChange) error {
 		return err
 	}
 	result, err := r.caller.Change(ctx, fmt.Sprintf("import.%d.%s", c.UserID, c.Relation), put)
-	isUsed := result.Outcome.Replayed || problem.IsCode(err, problem.Code(attendance.KeyReused.String()))
-	if !isUsed {
+	if err != nil && !problem.IsCode(err, problem.Code(attendance.KeyReused.String())) {
 		return err
+	}
+	if err == nil && !result.Outcome.Replayed {
+		return nil
 	}
 
 	var stored []attendance.Guardian

@@ -111,7 +111,10 @@ func (f *numberFormat) cell(stored string, is1904 bool) Cell {
 		return Cell{Text: f.fill(stored), Kind: Number}
 	}
 	value, err := strconv.ParseFloat(stored[:min(len(stored), 32)], 64)
-	if size := math.Abs(value); err != nil || len(stored) > 32 || !(size == 0 || 1e-30 < size && size < 1e30) {
+	if err != nil || len(stored) > 32 {
+		return Cell{Text: unescapeText(stored)}
+	}
+	if size := math.Abs(value); !(size == 0 || 1e-30 < size && size < 1e30) {
 		return Cell{Text: unescapeText(stored)}
 	}
 	switch {

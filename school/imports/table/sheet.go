@@ -49,6 +49,7 @@ func (w *workbook) readSheet(name, part string) error {
 func (r *sheetReader) readMerges() error {
 	const element = "mergeCell"
 	for {
+		// Valid with an error: at the end of the sheet, the window has its last bytes.
 		window, err := r.buffer.Peek(r.buffer.Size())
 		if bytes.Contains(window, []byte(element)) {
 			break

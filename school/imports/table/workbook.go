@@ -142,10 +142,13 @@ func (w *workbook) mainPart() (string, error) {
 		return usual, nil
 	}
 	relations, err := w.readRelations("")
-	if part := w.related(relations, "officeDocument"); strings.Contains(part, "workbook") && path.Ext(part) == ".xml" {
-		return part, err
+	if err != nil {
+		return "", err
 	}
-	return "", err
+	if part := w.related(relations, "officeDocument"); strings.Contains(part, "workbook") && path.Ext(part) == ".xml" {
+		return part, nil
+	}
+	return "", nil
 }
 
 // readRelations returns the relations of a part by id.

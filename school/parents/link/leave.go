@@ -154,13 +154,16 @@ func (r Request) Covers(day attendance.Day) bool {
 // requestsOf returns the requests of the viewer's guardians that have a day of a period, the newest first.
 func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err error) {
 	facts, err := s.FactsAbout(s.Viewer.ID, days)
+	if err != nil {
+		return nil, err
+	}
 	for _, f := range facts {
 		if n, _ := f.Content.(attendance.Note); n.ByGuardian {
 			all = append(all, Request{ID: f.ID, Seq: f.Seq, Note: n})
 		}
 	}
 	slices.SortFunc(all, func(a, b Request) int { return cmp.Compare(b.ID, a.ID) })
-	return all, err
+	return all, nil
 }
 
 // Requests returns the requests of the caller's family that have a day of a period, the newest first. A teacher may

@@ -60,12 +60,15 @@ func slipOf(s *access.Scope, pupil attendance.User) (Slip, error) {
 // phonesOf returns the numbers of a pupil's guardians.
 func phonesOf(tx *store.ReadTx, pupil uint64) (phones []attendance.PhoneNumber, err error) {
 	all, err := tx.GuardiansOf(pupil)
+	if err != nil {
+		return nil, err
+	}
 	for _, g := range all {
 		if g.Phone != "" {
 			phones = append(phones, g.Phone)
 		}
 	}
-	return phones, err
+	return phones, nil
 }
 
 // Replace ends the link of a pupil with all its devices, and creates a new one. Under the same key it does so once.

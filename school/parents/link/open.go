@@ -1,7 +1,6 @@
 package link
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -73,21 +72,27 @@ func readEntrance(tx *store.ReadTx, v Visit, today attendance.Day) (e Entrance, 
 	e.TriesLeft = link.TriesLeft(e.visitor, today)
 
 	e.phones, err = phonesOf(tx, pupil)
+	if err != nil {
+		return Entrance{}, err
+	}
 	switch {
 	case e.TriesLeft == 0:
 		e.Closed = ErrLocked
 	case len(e.phones) == 0:
 		e.Closed = ErrNoPhone
 	}
-	return e, err
+	return e, nil
 }
 
 // Open counts a try with the last digits of a guardian's number, and returns the token for the device if they are
 // right. index is that of the decision, also with ErrWrongDigits. It needs a quorum.
 func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token string, index uint64, err error) {
 	e, err := Find(ctx, n, v, access.Strong)
-	if err := cmp.Or(err, e.Closed); err != nil {
+	if err != nil {
 		return "", 0, err
+	}
+	if e.Closed != nil {
+		return "", 0, e.Closed
 	}
 	digits = strings.NewReplacer(" ", "", "-", "").Replace(digits)
 	if len(digits) != askedDigits || strings.Trim(digits, "0123456789") != "" {
@@ -111,8 +116,11 @@ func Open(ctx context.Context, n *access.Cluster, v Visit, digits string) (token
 
 	_, err = n.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		secret, err := access.SessionSecret(tx)
+		if err != nil {
+			return err
+		}
 		token = access.GuardianToken(secret, e.Pupil, session)
-		return err
+		return nil
 	})
 	return token, index, err
 }

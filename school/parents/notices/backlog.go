@@ -14,10 +14,13 @@ import (
 // Failures implements backlog.Messages. It lists the notices that wait for a person or for another attempt.
 func (s *Sender) Failures(ctx context.Context) (all []backlog.Failed, err error) {
 	stuck, err := s.stuck(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, n := range stuck {
 		all = append(all, failureOf(n))
 	}
-	return all, err
+	return all, nil
 }
 
 func failureOf(n store.Notice) backlog.Failed {
@@ -34,8 +37,11 @@ func failureOf(n store.Notice) backlog.Failed {
 // Stuck returns the open notices whose last attempt has failed.
 func Stuck(tx *store.ReadTx, now attendance.Millis) ([]store.Notice, error) {
 	all, err := tx.Notices(window(tx.DayAt(now)))
+	if err != nil {
+		return nil, err
+	}
 	isFine := func(n store.Notice) bool { return n.Fault == "" || !asOf(n, now).State.IsOpen() }
-	return slices.DeleteFunc(all, isFine), err
+	return slices.DeleteFunc(all, isFine), nil
 }
 
 func (s *Sender) stuck(ctx context.Context) (stuck []store.Notice, err error) {

@@ -103,6 +103,9 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 		return nil, errNotCurrent
 	}
 	stored, err := s.Notices(days)
+	if err != nil {
+		return nil, err
+	}
 	holdsOf := report.holder()
 	for _, n := range stored {
 		item := Item{Notice: asOf(n, s.Now())}
@@ -123,7 +126,7 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 		}
 	}
 	slices.SortFunc(items, func(a, b Item) int { return cmp.Compare(a.ID, b.ID) })
-	return items, err
+	return items, nil
 }
 
 func (f Filter) selects(item Item) bool {
@@ -246,10 +249,10 @@ func decide(
 
 		var stored int
 		stored, refused, err = putAs(ctx, c, pending)
-		changed += stored
 		if err != nil {
-			return changed, problem.NotDone(key, err)
+			return changed + stored, problem.NotDone(key, err) // Those before the failure are stored.
 		}
+		changed += stored
 		if len(refused) == 0 {
 			break
 		}
@@ -262,7 +265,7 @@ func putAs(ctx context.Context, c *access.Caller, all []store.Notice) (stored in
 	var mu sync.Mutex
 	stored, err = putAll(all, func(n store.Notice) (cluster.Result, error) {
 		result, err := c.Step(ctx, n.Put())
-		if result.Outcome.Reason != attendance.FactChanged {
+		if err == nil || result.Outcome.Reason != attendance.FactChanged {
 			return result, err
 		}
 

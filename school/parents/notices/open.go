@@ -75,10 +75,16 @@ func (s *Sender) TellingsOf(tx *access.Scope, roll register.Roll) (Tellings, err
 }
 
 func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants func(uint64) bool) (Tellings, error) {
-	v, errView := readersView(tx, s.cfg.Keys)
-	isKept, errKept := keeper(tx)
+	v, err := readersView(tx, s.cfg.Keys)
+	if err != nil {
+		return nil, err
+	}
+	isKept, err := keeper(tx)
+	if err != nil {
+		return nil, err
+	}
 	days, err := s.suspects.awake(v)
-	if err := errors.Join(errView, errKept, err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 
@@ -147,7 +153,10 @@ func (all Tellings) Unattended(tx *access.Scope) (left Tellings, err error) {
 // readersView returns a view for people.
 func readersView(tx *access.Scope, keys items.Keys) (*view, error) {
 	settings, err := settingsInForce(tx.ReadTx, keys)
-	return newView(tx.ReadTx, settings, tx.Now()), err
+	if err != nil {
+		return nil, err
+	}
+	return newView(tx.ReadTx, settings, tx.Now()), nil
 }
 
 // missingIn returns the pupils who are known to be absent from their running session.
@@ -267,7 +276,7 @@ func (x *suspects) apply(v *view, e attendance.Event) error {
 func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool) (Tellings, error) {
 	if !v.settings.Enabled { // Then only a stored notice has something to tell.
 		stored, err := v.NoticesOf(d.pupil, d.day)
-		if len(stored) == 0 {
+		if err != nil || len(stored) == 0 {
 			return nil, err
 		}
 	}

@@ -32,18 +32,24 @@ func (v *view) passages(p plan) (all []store.Notice, err error) {
 	}
 
 	phones, err := followersOf(v.ReadTx, p.user.ID)
+	if err != nil {
+		return nil, err
+	}
 	for _, phone := range phones {
 		if n := p.passage(phone); n.State == attendance.NoticeWaiting {
 			all = append(all, n)
 		}
 	}
-	return all, err
+	return all, nil
 }
 
 // followersOf returns the distinct numbers of a pupil's guardians that have chosen the passages.
 func followersOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
 	all, err := tx.GuardiansOf(pupil)
-	return mobileNumbers(slices.DeleteFunc(all, func(g attendance.Guardian) bool { return !g.Choice.Arrivals })), err
+	if err != nil {
+		return nil, err
+	}
+	return mobileNumbers(slices.DeleteFunc(all, func(g attendance.Guardian) bool { return !g.Choice.Arrivals })), nil
 }
 
 // passage returns the next bulletin about a passage for a phone; zero for none. A reservation counts as told whatever

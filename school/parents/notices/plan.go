@@ -1,7 +1,6 @@
 package notices
 
 import (
-	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -201,7 +200,10 @@ func (l letters) hasRequest(key attendance.NoticeKey) bool { return len(l.reques
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
 func phonesOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
 	all, err := tx.GuardiansOf(pupil)
-	return mobileNumbers(all), err
+	if err != nil {
+		return nil, err
+	}
+	return mobileNumbers(all), nil
 }
 
 func mobileNumbers(guardians []attendance.Guardian) (phones []attendance.PhoneNumber) {
@@ -228,17 +230,21 @@ type plan struct {
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
-	l, errLetters := v.letters(pupil, day)
-	phones, errPhones := phonesOf(v.ReadTx, pupil)
-	notices, err := v.NoticesOf(pupil, day)
-	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, phones: phones, notices: notices}
-	p.confirmed = v.confirmed
-	if err := errors.Join(errLetters, errPhones, err); err != nil {
-		return p, err
+	l, err := v.letters(pupil, day)
+	if err != nil {
+		return plan{}, err
 	}
-
-	p.bulletins, err = v.Bulletins(pupil)
-	return p, err
+	p := plan{letters: l, now: v.now, lateness: v.settings.Lateness, confirmed: v.confirmed}
+	if p.phones, err = phonesOf(v.ReadTx, pupil); err != nil {
+		return plan{}, err
+	}
+	if p.notices, err = v.NoticesOf(pupil, day); err != nil {
+		return plan{}, err
+	}
+	if p.bulletins, err = v.Bulletins(pupil); err != nil {
+		return plan{}, err
+	}
+	return p, nil
 }
 
 // find returns the notice with a key; zero for none.

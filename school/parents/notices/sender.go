@@ -201,10 +201,13 @@ func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.D
 	}
 
 	stored, err := putAll(changed, func(n store.Notice) (cluster.Result, error) { return put(ctx, &s.cfg.Cluster, n) })
-	if stored == 0 {
-		return tick, err
+	if err != nil {
+		return 0, err
 	}
-	return 0, err
+	if stored == 0 {
+		return tick, nil
+	}
+	return 0, nil
 }
 
 // inspect examines the holds, publishes them, and returns the notices that may be sent now.

@@ -63,8 +63,11 @@ func settingsInForce(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 	}
 
 	restore, err := backups.ReadRestore(tx)
+	if err != nil {
+		return Settings{}, err
+	}
 	s.Enabled = s.Enabled && !restore.IsCopy
-	return s, err
+	return s, nil
 }
 
 // IsSet reports whether the school has entered a gateway.

@@ -65,10 +65,13 @@ func (d classDay) appendSessions(all []Session, class attendance.Group, day atte
 func openDays(tx *store.ReadTx, class uint64, days attendance.DayRange) (attendance.DaySet, error) {
 	open := attendance.DaySet{days}
 	closings, err := tx.Closings(class, days)
+	if err != nil {
+		return nil, err
+	}
 	for _, c := range closings {
 		open = open.Without(c.Days())
 	}
-	return open, err
+	return open, nil
 }
 
 // School is what an administrator is asked. Both lists begin with the latest days.

@@ -150,13 +150,19 @@ func storeRevision(ctx context.Context, c *access.Caller, s Sheet, reason string
 		x.Reason = reason
 	}
 	result, err := c.Step(ctx, attendance.PutFact{Content: x})
+	if err != nil {
+		return attendance.Closing{}, err
+	}
 	x.At = result.Outcome.DecidedAt
-	return x, err
+	return x, nil
 }
 
 // ClosedMonths returns the closed months in which a person has one of some days.
 func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (months []Selection, err error) {
 	groups, err := tx.DaysIn(user, days)
+	if err != nil {
+		return nil, err
+	}
 	for _, group := range slices.Sorted(maps.Keys(groups)) {
 		if len(groups[group]) == 0 {
 			continue
@@ -171,7 +177,7 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (mont
 			}
 		}
 	}
-	return months, err
+	return months, nil
 }
 
 // Revise stores a revision of closed months after facts about some users, which have their own reason. A sheet with

@@ -10,6 +10,9 @@ var errPartOnly = problem.Forbidden("A revision is for those who may see all day
 // taughtGroups returns the groups of a teacher in the selected days.
 func (r reader) taughtGroups() (groups []attendance.Group, err error) {
 	own, err := r.OwnGroupsDuring(r.Days)
+	if err != nil {
+		return nil, err
+	}
 	for _, id := range own {
 		g, err := r.AnyGroup(id)
 		if err != nil {
@@ -17,7 +20,7 @@ func (r reader) taughtGroups() (groups []attendance.Group, err error) {
 		}
 		groups = append(groups, g)
 	}
-	return groups, err
+	return groups, nil
 }
 
 // hideNumbers removes the NIS and the NISN of those whom the caller sees only as the front desk. Both sign in.

@@ -146,7 +146,10 @@ func (r reader) item(g attendance.Group) (s Sheet, listed bool, err error) {
 		return r.outline(g)
 	}
 	s, err = r.sheet(g)
-	return s, r.GroupID != 0 || len(s.Rows)+len(s.Revisions) > 0, err
+	if err != nil {
+		return Sheet{}, false, err
+	}
+	return s, r.GroupID != 0 || len(s.Rows)+len(s.Revisions) > 0, nil
 }
 
 // reader reads the sheets of a selection.
@@ -174,18 +177,25 @@ func (r reader) groups() (groups []attendance.Group, err error) {
 	default:
 		groups, err = r.taughtGroups()
 	}
+	if err != nil {
+		return nil, err
+	}
+
 	if r.GroupID != 0 {
 		groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return g.ID != r.GroupID })
 		if len(groups) == 0 {
-			return nil, cmp.Or(err, r.NeedGroup(r.GroupID), store.ErrNotFound)
+			return nil, cmp.Or(r.NeedGroup(r.GroupID), store.ErrNotFound)
 		}
 	}
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	return groups, err
+	return groups, nil
 }
 
 func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
 	all, err := r.DaysIn(r.Viewer.ID, attendance.Always())
+	if err != nil {
+		return nil, err
+	}
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		g, err := r.AnyGroup(id)
 		if err != nil {
@@ -193,11 +203,14 @@ func (r reader) groupsOfPupil() (groups []attendance.Group, err error) {
 		}
 		groups = append(groups, g)
 	}
-	return groups, err
+	return groups, nil
 }
 
 func (r reader) allGroups() ([]attendance.Group, error) {
 	groups, err := r.GroupsDuring(r.Days)
+	if err != nil {
+		return nil, err
+	}
 	for row := range r.FactRows(attendance.ClosingFact, 0) {
 		listed := func(g attendance.Group) bool { return g.ID == row.Group }
 		if row.Until != r.Days.Until || slices.ContainsFunc(groups, listed) {
@@ -210,7 +223,7 @@ func (r reader) allGroups() ([]attendance.Group, error) {
 		x, _ := f.Content.(attendance.Closing)
 		groups = append(groups, attendance.Group{ID: x.GroupID, Name: x.Name})
 	}
-	return groups, err
+	return groups, nil
 }
 
 func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
@@ -290,10 +303,13 @@ func (r reader) readSignatures(s *Sheet) (err error) {
 		return err
 	}
 	all, err := r.Closings(s.GroupID, r.Days)
+	if err != nil {
+		return err
+	}
 	if len(all) > 0 && all[0].Revision == 1 { // else the retention is deleting them
 		s.Revisions = all
 	}
-	return err
+	return nil
 }
 
 func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
@@ -364,6 +380,9 @@ func counted(l attendance.Letters, future bool) attendance.Letters {
 
 func (r reader) teachers(group uint64) (all []attendance.User, err error) {
 	people, err := r.PeopleDuring(group, min(r.Days.Until-1, r.Today()).Only())
+	if err != nil {
+		return nil, err
+	}
 	for _, id := range people[store.Responsible] {
 		u, err := r.User(id)
 		if err != nil {
@@ -371,5 +390,5 @@ func (r reader) teachers(group uint64) (all []attendance.User, err error) {
 		}
 		all = append(all, u)
 	}
-	return all, err
+	return all, nil
 }

@@ -55,10 +55,13 @@ var LimitsItem = items.Plain[Limits]("risk-limits")
 // ReadLimits returns the limits of the school, or DefaultLimits if it has set none.
 func ReadLimits(tx *store.ReadTx) (Limits, error) {
 	l, version, err := LimitsItem.Get(tx)
-	if version == 0 {
-		return DefaultLimits, err
+	if err != nil {
+		return Limits{}, err
 	}
-	return l, err
+	if version == 0 {
+		return DefaultLimits, nil
+	}
+	return l, nil
 }
 
 // SetLimits replaces the limits, or returns an invalid.Field. The caller must be an administrator.

@@ -33,14 +33,21 @@ func viewOf(s *access.Scope) *access.Scope { return s.ToView(attendance.Always()
 
 // visibleClasses returns the classes of a period that the caller may see, in the order of a school.
 func visibleClasses(view *access.Scope, days attendance.DayRange) ([]attendance.Group, error) {
-	groups, errGroups := view.GroupsDuring(days)
+	groups, err := view.GroupsDuring(days)
+	if err != nil {
+		return nil, err
+	}
 	own, err := view.OwnGroupsDuring(days)
+	if err != nil {
+		return nil, err
+	}
+
 	everyone := view.Everyone()
 	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool {
 		return g.Kind != attendance.Class || !(everyone || slices.Contains(own, g.ID))
 	})
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
-	return groups, cmp.Or(errGroups, err)
+	return groups, nil
 }
 
 // among returns the selected ones of the visible classes, or a problem if the selected class is none of them.

@@ -134,23 +134,34 @@ func (out *Summons) readClass(view *access.Scope, classes []uint64, day attendan
 
 // readGuardians reads the names of the guardians, if the caller may see them.
 func (out *Summons) readGuardians(view *access.Scope) error {
-	if sees, err := view.SeesGuardians(out.Pupil.ID); !sees {
+	if sees, err := view.SeesGuardians(out.Pupil.ID); err != nil || !sees {
 		return err
 	}
 	all, err := view.GuardiansOf(out.Pupil.ID)
+	if err != nil {
+		return err
+	}
 	for _, g := range all {
 		if g.Name != "" {
 			out.Guardians = append(out.Guardians, g.Name)
 		}
 	}
-	return err
+	return nil
 }
 
 func (out *Summons) readSigners(view *access.Scope) error {
-	counsellors, errCounsellors := access.Holders(view.ReadTx, attendance.CounsellorDuty, view.Today())
+	counsellors, err := access.Holders(view.ReadTx, attendance.CounsellorDuty, view.Today())
+	if err != nil {
+		return err
+	}
 	principals, err := recap.SigningPrincipals(view.ReadTx, view.Today())
-	out.Counsellor, out.Principal = signer(counsellors, view.Viewer.ID), signer(principals, view.Viewer.ID)
-	return cmp.Or(errCounsellors, err)
+	if err != nil {
+		return err
+	}
+
+	out.Counsellor = signer(counsellors, view.Viewer.ID)
+	out.Principal = signer(principals, view.Viewer.ID)
+	return nil
 }
 
 // signer returns the caller if they are among some users, or else the only one who has not left. The principal of the

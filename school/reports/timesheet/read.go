@@ -303,9 +303,12 @@ func Departments(s *access.Scope, days attendance.DayRange) (all []attendance.Gr
 		if g.Kind == attendance.Class || (!s.Everyone() && !slices.Contains(own, g.ID)) {
 			continue
 		}
-		members, errMembers := s.MembersDuring(g.ID, days)
+		members, err := s.MembersDuring(g.ID, days)
+		if err != nil {
+			return nil, err
+		}
 		staff, err := staffAmong(s.ReadTx, members)
-		if err := cmp.Or(errMembers, err); err != nil {
+		if err != nil {
 			return nil, err
 		}
 		if len(staff) > 0 {

@@ -182,12 +182,15 @@ func (o *Operator) ReadTarget(ctx context.Context, in *input.Body) (string, erro
 // school years from being deleted.
 func (o *Operator) RemovedTargets(ctx context.Context) (names []string, _ error) {
 	list, err := o.Exports.Status(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, s := range list {
 		if s.State == report.Unknown {
 			names = append(names, s.Target)
 		}
 	}
-	return names, err
+	return names, nil
 }
 
 // ResetExport decides about a stopped export target and returns the decision in words.

@@ -120,6 +120,7 @@ func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string,
 	}
 	missing = []string{}
 	for place, act := range a.acts {
+		// Valid with an error: n counts the entries that were changed before it.
 		n, err := o.Backlog.Act(ctx, act)
 		done += n
 		if err != nil {

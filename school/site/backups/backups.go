@@ -103,11 +103,14 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 	}
 
 	shown, _, err := sheet.Get(tx)
+	if err != nil {
+		return Summary{}, err
+	}
 	if len(b.Keys) > 0 && shown != nil {
 		s.Sheet = slices.Contains(shown, b.Keys[0].ID)
 		s.OldSheet = !s.Sheet
 	}
-	return s, err
+	return s, nil
 }
 
 // Reports returns the folder, the files and the last result of each node.

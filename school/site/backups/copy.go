@@ -62,7 +62,10 @@ func ReadRestore(tx *store.ReadTx) (Restore, error) {
 // IsCopy reports whether a state is that of a restored copy, which must stay quiet.
 func IsCopy(tx *store.ReadTx) (bool, error) {
 	r, err := ReadRestore(tx)
-	return r.IsCopy, err
+	if err != nil {
+		return false, err
+	}
+	return r.IsCopy, nil
 }
 
 // ErrCopy means that a restored copy refuses an action.
@@ -71,10 +74,13 @@ var ErrCopy = problem.New(problem.CodeNotNow, "This is a restored copy. Confirm 
 // RefuseCopy returns ErrCopy for the state of a restored copy.
 func RefuseCopy(tx *store.ReadTx) error {
 	isCopy, err := IsCopy(tx)
+	if err != nil {
+		return err
+	}
 	if isCopy {
 		return ErrCopy
 	}
-	return err
+	return nil
 }
 
 // Confirm makes a copy the school. It changes nothing in any other cluster, so a repeated request holds no message.

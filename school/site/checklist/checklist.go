@@ -59,7 +59,10 @@ func Hours(s School) (Progress, error) {
 		return Progress{Done: err == nil}, err
 	}
 	saved, err := s.Event(schedule.Seq)
-	return Progress{Done: saved.Principal.Kind != attendance.SystemPrincipal}, err
+	if err != nil {
+		return Progress{}, err
+	}
+	return Progress{Done: saved.Principal.Kind != attendance.SystemPrincipal}, nil
 }
 
 // Calendar is done when the calendar has an entry. Its figure is their number.

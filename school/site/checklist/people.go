@@ -18,8 +18,11 @@ func Pupils(s School) (Progress, error) {
 // Teachers is done when the school has an active teacher. Its figure is their number.
 func Teachers(s School) (Progress, error) {
 	staff, err := people.ActiveStaff(s.ReadTx)
+	if err != nil {
+		return Progress{}, err
+	}
 	teachers := slices.DeleteFunc(staff, func(u attendance.User) bool { return u.Role != attendance.Teacher })
-	return counted(len(teachers)), err
+	return counted(len(teachers)), nil
 }
 
 // Homerooms is done when each class with pupils has a homeroom teacher. Its figures are those that have, and all.
@@ -42,8 +45,11 @@ func Principal(s School) (Progress, error) {
 // FrontDesk is done when each school day of the week has a front desk.
 func FrontDesk(s School) (Progress, error) {
 	duties, err := RecentDuties(s.Scope)
+	if err != nil {
+		return Progress{}, err
+	}
 	hasOne := slices.ContainsFunc(duties, func(d Duty) bool { return d.Post == attendance.FrontDeskDuty })
-	return Progress{Done: hasOne && !s.isVacant(attendance.FrontDeskDuty)}, err
+	return Progress{Done: hasOne && !s.isVacant(attendance.FrontDeskDuty)}, nil
 }
 
 // guardiansPercent is the share of pupils with a guardian's number that is enough. Some families have no phone.

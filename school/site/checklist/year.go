@@ -140,11 +140,14 @@ func Duties(s School) (Progress, error) {
 // figure is their number.
 func Graduates(s School) (Progress, error) {
 	g, err := people.ReadGraduates(s.Scope)
+	if err != nil {
+		return Progress{}, err
+	}
 	switch {
 	case len(g.Gone) > 0:
-		return Progress{Figures: []any{len(g.Gone)}}, err
+		return Progress{Figures: []any{len(g.Gone)}}, nil
 	case g.Coming > 0:
-		return Progress{Figures: []any{g.Coming}, From: g.From}, err
+		return Progress{Figures: []any{g.Coming}, From: g.From}, nil
 	}
-	return Progress{Done: s.Year.moved == s.Year.classes}, err
+	return Progress{Done: s.Year.moved == s.Year.classes}, nil
 }

@@ -151,10 +151,13 @@ func (s Service) Read(tx *store.ReadTx) (Settings, Order, error) {
 	}
 	settings.Secret = ""
 	order, _, err := OrderItem.Get(tx)
+	if err != nil {
+		return Settings{}, Order{}, err
+	}
 	if order.Settings != version {
 		order = Order{}
 	}
-	return settings, order, err
+	return settings, order, nil
 }
 
 var errNotManaged = problem.NotFound("The flags of this node decide its certificate.")

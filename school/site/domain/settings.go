@@ -128,9 +128,12 @@ func (s Settings) Roots() (pool *x509.CertPool, err error) {
 
 func isServer(addr string) bool {
 	host, port, err := net.SplitHostPort(addr)
+	if err != nil {
+		return false
+	}
 	_, errIP := netip.ParseAddr(host)
 	_, errPort := netip.ParseAddrPort("127.0.0.1:" + port)
-	return err == nil && errPort == nil && (errIP == nil || keyName.MatchString(host) || domainName.MatchString(host))
+	return errPort == nil && (errIP == nil || keyName.MatchString(host) || domainName.MatchString(host))
 }
 
 func isToken(s string) bool {

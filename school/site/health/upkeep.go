@@ -23,10 +23,13 @@ const BackupStep = "backup"
 
 func (v *Verdict) addShifts(tx *store.ReadTx) error {
 	all, err := tx.Shifts()
+	if err != nil {
+		return err
+	}
 	if slices.ContainsFunc(all, func(s attendance.Shift) bool { return s.State == attendance.ShiftOffered }) {
 		v.add("shift", Grave)
 	}
-	return err
+	return nil
 }
 
 func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time) error {
@@ -55,10 +58,13 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 
 func (v *Verdict) addRestore(tx *store.ReadTx) error {
 	isOpen, err := backups.HasOpenTasks(tx)
+	if err != nil {
+		return err
+	}
 	if isOpen {
 		v.add("restored", Warning)
 	}
-	return err
+	return nil
 }
 
 func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
@@ -119,6 +125,9 @@ func (v *Verdict) addHome(tx *store.ReadTx) error {
 	}
 
 	fault, err := way.ReadFault(tx)
+	if err != nil {
+		return err
+	}
 	switch fault {
 	case "":
 	case home.Exposed:
@@ -128,13 +137,16 @@ func (v *Verdict) addHome(tx *store.ReadTx) error {
 	default:
 		v.add("home_down", Warning, way.Address)
 	}
-	return err
+	return nil
 }
 
 func (v *Verdict) addGateway(tx *store.ReadTx, now attendance.Millis) error {
 	stuck, err := notices.Stuck(tx, now)
+	if err != nil {
+		return err
+	}
 	if len(stuck) > 0 {
 		v.add("gateway", Warning, len(stuck))
 	}
-	return err
+	return nil
 }

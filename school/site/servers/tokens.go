@@ -59,7 +59,10 @@ type grant struct {
 
 func grantOf(tx *store.ReadTx, u attendance.User) (grant, error) {
 	secret, err := tx.Secret(attendance.SessionSecret)
-	return grant{Account: u.UpdatedAt, Epoch: u.SessionEpoch, Global: tx.Meta().SessionEpoch, Secret: secret.ID}, err
+	if err != nil {
+		return grant{}, err
+	}
+	return grant{Account: u.UpdatedAt, Epoch: u.SessionEpoch, Global: tx.Meta().SessionEpoch, Secret: secret.ID}, nil
 }
 
 // isGranted reports whether the creator still has the rights and the sessions from the time of the token. A token from
