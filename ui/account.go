@@ -8,7 +8,7 @@ type AccountPage struct {
 	Person    Person
 	Temporary bool // another user has set the password
 	Guessable bool // it is made of the user's or the school's names
-	Sessions  []Session
+	Sessions  []ListedSignIn
 	Uses      []Use
 }
 
@@ -22,8 +22,8 @@ type Use struct {
 	At     time.Time
 }
 
-// Session is a browser or a program that is signed in.
-type Session struct {
+// ListedSignIn is a browser or a program that is signed in.
+type ListedSignIn struct {
 	ID       string
 	Device   string // "" if it is unknown
 	Since    time.Time

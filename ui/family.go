@@ -116,11 +116,11 @@ type FamilyChild struct {
 	FamilyToday
 	Siblings []Link // the other children that the phone knows
 
-	Month     *Month
-	Semester  Dates
-	Standings []Standing
-	Unknown   Total         // the days of the semester that are not taken; the standings leave them out
-	Skipped   []PupilLesson // on the days of the semester that have ended, the latest first
+	Month          *Month
+	Semester       Dates
+	SemesterTotals []SemesterTotal
+	Unknown        Total         // the days of the semester that are not taken; the totals leave them out
+	Skipped        []PupilLesson // on the days of the semester that have ended, the latest first
 
 	Requests         []Note
 	Earliest, Latest string // first day of a new request
@@ -129,8 +129,8 @@ type FamilyChild struct {
 	OffersArrivals, GetsArrivals bool // a message at each arrival and departure
 }
 
-// Standing is a total of the semester beside the school's limit. Without a code, it is the share of missed days.
-type Standing struct {
+// SemesterTotal is a total of the semester beside the school's limit. Without a code, it is the share of missed days.
+type SemesterTotal struct {
 	Total
 	Percent int
 	Limit   int // 0 for none

@@ -10,7 +10,7 @@ import (
 )
 
 // Sessions is Caller.Sessions with the name of the browser that sent the request.
-func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSession, error) {
+func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSignIn, error) {
 	return r.Caller.Sessions(s, user, deviceName(r.HTTP.UserAgent()))
 }
 

@@ -56,7 +56,7 @@ type Journal struct {
 	sources   map[netip.Prefix]int
 	rows      []store.JournalRow
 	summaries summaries
-	outside   *period // nil between periods
+	outside   *outsideWindow // nil between periods
 	scheduled bool
 	closed    bool
 

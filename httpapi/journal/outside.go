@@ -16,8 +16,8 @@ const (
 	maxOutside    = 50
 )
 
-// period counts the requests from outside. It starts with the first of them.
-type period struct {
+// outsideWindow counts the requests from outside. It starts with the first of them.
+type outsideWindow struct {
 	total     int
 	visitors  map[netip.Prefix]int
 	summaries summaries
@@ -36,7 +36,7 @@ func (j *Journal) summariseOutside(visitor netip.Prefix, row store.JournalRow) b
 	defer j.mu.Unlock()
 
 	if j.outside == nil {
-		j.outside = &period{visitors: make(map[netip.Prefix]int), summaries: make(summaries)}
+		j.outside = &outsideWindow{visitors: make(map[netip.Prefix]int), summaries: make(summaries)}
 		j.clock.AfterFunc(outsidePeriod, j.endPeriod)
 	}
 	p := j.outside

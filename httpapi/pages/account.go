@@ -74,7 +74,7 @@ func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 			return err
 		}
 		for _, one := range sessions {
-			d.Sessions = append(d.Sessions, ui.Session{
+			d.Sessions = append(d.Sessions, ui.ListedSignIn{
 				ID: one.ID.String(), Device: one.Device, Since: zone.local(one.Issued), Current: one.Current,
 				FromHome: access.MarksOf(one.ID).FromOutside,
 			})

@@ -38,7 +38,7 @@ func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 
 // readAdminHome reads what waits for the administrator, the checklist that is due, and today's attendance.
 func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
-	t := s.newTellings(r)
+	t := s.newContactStatuses(r)
 	err := r.readState(func(tx *access.Scope) (err error) {
 		d.Menu = adminHomeMenu(tx)
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
@@ -48,7 +48,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 			return err
 		}
 		return errors.Join(
-			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnTellings(tx, t),
+			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnContactStatuses(tx, t),
 			s.readNewRules(r, tx, d), s.readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
 		)
 	})

@@ -202,7 +202,7 @@ func readFirstAtRisk(r *request, d *ui.Agenda) error {
 
 // readAgendaBoard reads what waits for a teacher, her classes, and what her duties are about.
 func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
-	t := s.newTellings(r)
+	t := s.newContactStatuses(r)
 	err := r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) (err error) {
 		d.Teaches = tx.HasOwnLessons()
 		if d.Untaken, err = s.readOwnUntaken(tx); err != nil {
@@ -228,7 +228,7 @@ func (s *Site) readAgendaBoard(r *request, d *ui.AgendaBoard) error {
 		if len(d.Untaken) > 0 {
 			d.Untaken[0].IsMain = !slices.ContainsFunc(d.Classes, func(c ui.OwnClass) bool { return c.IsWanted })
 		}
-		return errors.Join(addComingClasses(tx, d), s.readDuties(b, d), s.readOwnTellings(tx, t))
+		return errors.Join(addComingClasses(tx, d), s.readDuties(b, d), s.readOwnContactStatuses(tx, t))
 	})
 
 	t.complete()

@@ -32,7 +32,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		return err
 	}
 	d.Show = readFilter(r.query)
-	t := s.newTellings(r)
+	t := s.newContactStatuses(r)
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		roll, err := s.Rolls.Of(tx, d.ID)
 		if err != nil {
@@ -64,7 +64,7 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
 			return err
 		}
-		told, err := s.Notices.TellingsOf(tx, roll)
+		told, err := s.Notices.ContactStatusesOf(tx, roll)
 		if err != nil {
 			return err
 		}

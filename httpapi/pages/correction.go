@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// The form of a correction shows the standing one, and repeats it in hidden fields such as was_in. Only what differs
+// The form of a correction shows the stored one, and repeats it in hidden fields such as was_in. Only what differs
 // from those is named, so a form that was open for a while keeps the work of another teacher.
 
 // corrections returns those of the day, the latest first.
@@ -73,15 +73,15 @@ func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm)
 	return all
 }
 
-// fixForm returns the form of a session with its standing correction.
+// fixForm returns the form of a session with its stored corrections.
 func (p personDay) fixForm(session uint8) ui.FixForm {
-	standing := p.facts.Corrections(p.day, session)
+	stored := p.facts.Corrections(p.day, session)
 	form := ui.FixForm{Session: session, Inputs: ui.Inputs{Values: make(url.Values)}}
 	show := func(field, value string) {
 		form.Values.Set(field, value)
 		form.Values.Set("was_"+field, value)
 	}
-	discards := slices.Clone(standing.Discards)
+	discards := slices.Clone(stored.Discards)
 	showTime := func(kind attendance.Kind, o attendance.Override) {
 		if o.At == attendance.NoTime {
 			discards = append(discards, attendance.Discard{Kind: kind})
@@ -89,9 +89,9 @@ func (p personDay) fixForm(session uint8) ui.FixForm {
 			show(kind.String(), o.At.OnClock().String())
 		}
 	}
-	showTime(attendance.In, standing.In())
-	showTime(attendance.Out, standing.Out())
-	show("code", standing.Code.String())
+	showTime(attendance.In, stored.In())
+	showTime(attendance.Out, stored.Out())
+	show("code", stored.Code.String())
 
 	var picked []string
 	for _, d := range discards {
@@ -142,7 +142,7 @@ func correct(r *request, in *form, _ *ui.PersonDay) (next, error) {
 	return in.orReturn("fact_saved", done(dayPath, "fact_saved")), err
 }
 
-// correctedParts are the fields that show a part of the standing correction.
+// correctedParts are the fields that show a part of the stored corrections.
 var correctedParts = map[string]attendance.Parts{
 	"in": attendance.InPart, "out": attendance.OutPart, "code": attendance.CodePart,
 }

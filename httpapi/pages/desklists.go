@@ -239,7 +239,7 @@ func (b rows) deskRow(m register.Member, group string) (ui.Pupil, error) {
 
 // addToDesk notes in the lists whether the parents were told, and adds those who were not to the actions. A pupil has
 // one action, also with messages of several days.
-func (t *tellings) addToDesk(l deskLists, d *ui.DeskBoard) {
+func (t *contactStatuses) addToDesk(l deskLists, d *ui.DeskBoard) {
 	t.annotate(d.Found, d.AbsentList.Rows)
 	absent := make(map[uint64]attendance.DatedSession, l.absent.count)
 	for _, m := range l.absent.members {

@@ -211,7 +211,7 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	semester := recap.Semester(today)
 	totals := child.Totals(attendance.DayRange{Since: semester.Since, Until: today + 1})
 	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
-	d.Standings = standingsOf(totals, limits)
+	d.SemesterTotals = semesterTotalsOf(totals, limits)
 	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(totals[attendance.Unknown])}
 
 	// A lesson that is skipped on Monday shows from Tuesday on, so that the school has the day to add a permit.
@@ -220,13 +220,13 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	return err
 }
 
-// standingsOf returns the totals of a semester beside the limits of the school.
-func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
+// semesterTotalsOf returns the totals of a semester beside the limits of the school.
+func semesterTotalsOf(t attendance.Totals, l risk.Limits) []ui.SemesterTotal {
 	days := func(code attendance.Code) ui.Total {
 		return ui.Total{Code: ui.Code(code.String()), Halves: int(t[code])}
 	}
 	reached := func(by risk.Order) bool { return slices.Contains(l.Reached(t), risk.Reason(by)) }
-	all := []ui.Standing{
+	all := []ui.SemesterTotal{
 		{Total: days(attendance.Present)},
 		{Total: days(attendance.Late), Limit: l.LateDays, Reached: reached(risk.ByLate)},
 		{Total: days(attendance.Sick)},
@@ -235,7 +235,7 @@ func standingsOf(t attendance.Totals, l risk.Limits) []ui.Standing {
 		{Total: days(attendance.Absent), Limit: l.AbsentDays, Reached: reached(risk.ByAbsent)},
 	}
 	if share := risk.SchoolRule.Share(t); share > 0 {
-		all = append(all, ui.Standing{Percent: share, Limit: l.MissedPercent, Reached: reached(risk.ByMissed)})
+		all = append(all, ui.SemesterTotal{Percent: share, Limit: l.MissedPercent, Reached: reached(risk.ByMissed)})
 	}
 	return all
 }

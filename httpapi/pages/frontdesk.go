@@ -52,7 +52,7 @@ func (s *Site) readDeskBoard(r *request, d *ui.DeskBoard) error {
 // readDesk reads the lists of the front desk. It returns the fields of the form for today's hours; nil on a day off.
 func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err error) {
 	d.Query, d.IsOutside = strings.TrimSpace(r.query.Text("q")), r.IsOutside
-	t := s.newTellings(r)
+	t := s.newContactStatuses(r)
 	var lists deskLists
 	err = r.readLive(&d.Live, func(tx *access.Scope, day attendance.Day) error {
 		classes, others, errRolls := s.readClasses(tx)
@@ -78,7 +78,7 @@ func (s *Site) readDesk(r *request, d *ui.DeskBoard) (hours url.Values, err erro
 		b.tooMany = d.IsWhole
 		lists = b.sortIntoLists(rolls, d.People)
 		return errors.Join(b.readLists(lists, d), b.search(rolls, d), b.readUnknownCards(d),
-			readGaps(tx, classes, d), s.readTellings(tx, rolls, t))
+			readGaps(tx, classes, d), s.readContactStatuses(tx, rolls, t))
 	})
 	if err != nil {
 		return hours, err

@@ -61,7 +61,7 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 		return nil, err
 	}
 	_, err = enterDeparture(r, in.key, user, attendance.SentHome, in.fact("first"))
-	return pressed(back, "fact_saved"), err
+	return afterButton(back, "fact_saved"), err
 }
 
 // depart enters the note of one of the two forms for a departure. A permit leads to its slip.

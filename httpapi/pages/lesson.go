@@ -200,7 +200,7 @@ func describeLesson(draft lessons.Draft, d *ui.Lesson) {
 // not part begin as in any new lesson.
 func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 	ticksAll := d.Values.Has("all") && d.OffersAll
-	for _, seat := range draft.Seats {
+	for _, seat := range draft.Rows {
 		id := fmt.Sprint(seat.ID)
 		row := lessonSeat(seat)
 		row.Seen = uiSeen(tx, seat.Seen)
@@ -230,7 +230,7 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 }
 
 // lessonSeat returns the row of a pupil without its answer. A pupil on leave needs no request.
-func lessonSeat(seat lessons.Seat) ui.Seat {
+func lessonSeat(seat lessons.Row) ui.Seat {
 	row := ui.Seat{
 		ID: seat.ID, Member: ui.Member{Name: seat.Name, Code: ui.Code(seat.Letter.String())},
 		Was: formAnswers[seat.Answer], Why: string(ui.Absent), AbsentAs: ui.Code(seat.Mark.Code.String()),

@@ -119,7 +119,7 @@ func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ 
 		return false, err
 	}
 
-	for _, seat := range draft.Seats {
+	for _, seat := range draft.Rows {
 		row := strconv.FormatUint(seat.ID, 10)
 		changesPart := (v.Get("was."+row) == ui.NotPart) != (seat.Answer == lessons.NotPart)
 		if !v.Has("was."+row) || !isAsShown(v, row) || (!hasMoved && !changesPart) {

@@ -52,7 +52,7 @@ func decideNotices(discard bool, what string) action[ui.Notices] {
 }
 
 // readNoticeLine returns the line of the front desk about messages. It asks the leader only while some wait.
-func (s *Site) readNoticeLine(r *request, t *tellings) (line ui.NoticeLine, err error) {
+func (s *Site) readNoticeLine(r *request, t *contactStatuses) (line ui.NoticeLine, err error) {
 	var all []notices.Item
 	read := func(report *notices.Report) error {
 		_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
@@ -94,7 +94,7 @@ func countNotices(all []notices.Item) (c ui.NoticeCounts) {
 }
 
 func (s *Site) readNotices(r *request, d *ui.Notices) error {
-	t := s.newTellings(r)
+	t := s.newContactStatuses(r)
 	report := t.report()
 	err := r.readState(func(tx *access.Scope) error {
 		settings, err := notices.StoredSettings(tx.ReadTx, s.ItemKeys)
@@ -120,7 +120,7 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 		}
 		return errors.Join(
 			listNotices(tx, all, d), readUnreachable(tx, classes, d),
-			s.readTellings(tx, slices.Concat(classes, others), t))
+			s.readContactStatuses(tx, slices.Concat(classes, others), t))
 	})
 
 	t.complete()
@@ -133,7 +133,7 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 const maxOpenRows = 200
 
 // expiredOf returns the ids of the expired messages of some open items, and the number of those items.
-func expiredOf(open notices.Tellings) (ids string, count int) {
+func expiredOf(open notices.ContactStatuses) (ids string, count int) {
 	var all []notices.Item
 	for _, one := range open {
 		if one.Status != notices.StatusExpired || len(one.Unsent) == 0 || len(all)+len(one.Unsent) > notices.MaxIDs {

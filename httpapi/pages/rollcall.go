@@ -59,7 +59,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if err != nil {
 			return err
 		}
-		for _, seat := range call.Seats {
+		for _, seat := range call.Rows {
 			if kept.has(seat.ID) {
 				d.Kept = append(d.Kept, seat.Name)
 			}
@@ -78,7 +78,7 @@ func fillRollCall(
 	}
 
 	d.OffersAll = call.OffersAll()
-	for _, seat := range call.Seats {
+	for _, seat := range call.Rows {
 		row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll && d.OffersAll, call.IsOver)
 		if seat.Report.Seq != 0 && (sent.Shown == nil || sent.Reports[seat.ID] == seat.Report.Seq) {
 			row.Report = new(plainNote(seat.Report))
@@ -110,7 +110,7 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 }
 
 // uiSeat returns the row of a member. c is what the teacher has changed; zero for nothing.
-func uiSeat(tx *access.Scope, seat register.Seat, c register.Change, ticksAll, isOver bool) ui.Seat {
+func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, isOver bool) ui.Seat {
 	if !c.Shown {
 		c.Was = seat.Answer
 	}
@@ -357,5 +357,5 @@ func cameButton(r *request, in *form, _ *noData) (next, error) {
 		Changes: map[uint64]register.Change{user: {Answer: register.Came}},
 	}
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
-	return pressed(back, "called"), err
+	return afterButton(back, "called"), err
 }

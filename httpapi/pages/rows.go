@@ -212,8 +212,8 @@ func (f *form) back() (string, error) {
 	return path, nil
 }
 
-// pressed is done for a button. A script gets a response without a body.
-func pressed(back, what string) next {
+// afterButton is done for a button. A script gets a response without a body.
+func afterButton(back, what string) next {
 	if back == "" {
 		return func(r *request) error { return r.SendNothing() }
 	}
@@ -242,7 +242,7 @@ func excuseButton(r *request, in *form, _ *noData) (next, error) {
 	if err := cmp.Or(errBack, err); err != nil {
 		return nil, err
 	}
-	return pressed(back, "fact_saved"), addNote(r, in, user, attendance.Approved)
+	return afterButton(back, "fact_saved"), addNote(r, in, user, attendance.Approved)
 }
 
 func setNoteState(r *request, in *form, _ *noData) (next, error) {
@@ -253,7 +253,7 @@ func setNoteState(r *request, in *form, _ *noData) (next, error) {
 		return nil, err
 	}
 	state := facts.Form{"state": in.text("state")}
-	return pressed(back, "changed"), facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
+	return afterButton(back, "changed"), facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
 }
 
 var errDuplicate = errors.New("check-in is a duplicate")
@@ -273,7 +273,7 @@ func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	return pressed(back, what), nil
+	return afterButton(back, what), nil
 }
 
 // recordByHand records a check-in, and returns its result for done: "checked_in", or "received" while it waits.

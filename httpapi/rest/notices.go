@@ -17,8 +17,8 @@ func (a *API) noticeRoutes() []auth.Route {
 		get("/notices", list, a.getNotices),
 		post("/notices/send", pupil, decideNotices(false)),
 		post("/notices/discard", pupil, decideNotices(true)),
-		get("/notices/pupils", list, a.getTellings),
-		post("/notices/answer", pupil, a.answerTelling),
+		get("/notices/pupils", list, a.getContactStatuses),
+		post("/notices/answer", pupil, a.answerContactStatus),
 	}
 }
 
@@ -112,7 +112,7 @@ func decideNotices(discard bool) handler {
 	}
 }
 
-type tellingJSON struct {
+type contactStatusJSON struct {
 	UserID    uint64         `json:"user_id"`
 	Name      string         `json:"name"`
 	GroupID   uint64         `json:"group_id"`
@@ -128,8 +128,8 @@ type tellingJSON struct {
 	ToldAt    web.Time       `json:"told_at,omitzero"`
 }
 
-func jsonTelling(t notices.Telling) tellingJSON {
-	out := tellingJSON{
+func jsonContactStatus(t notices.ContactStatus) contactStatusJSON {
+	out := contactStatusJSON{
 		UserID: t.UserID, Name: t.Pupil, GroupID: t.GroupID, Class: t.Class, Date: t.Day.String(), Session: t.Session,
 		Status: t.Status, Open: t.Status.IsOpen(), Type: t.Message().Type(), NoticeIDs: []uint64{},
 		Holds: jsonHolds(t.Holds), Fault: t.Message().Fault,
@@ -141,27 +141,29 @@ func jsonTelling(t notices.Telling) tellingJSON {
 	return out
 }
 
-func (a *API) getTellings(r *auth.Request) error {
+func (a *API) getContactStatuses(r *auth.Request) error {
 	report := a.Notices.LeadersReport(r.Context())
-	return sendList(r, r.FreshQuery(), func(s *access.Scope, page *web.List[tellingJSON]) (next string, err error) {
+	return sendList(r, r.FreshQuery(), func(
+		s *access.Scope, page *web.List[contactStatusJSON],
+	) (next string, err error) {
 		rolls, err := a.Rolls.All(s)
 		if err != nil {
 			return "", err
 		}
 
-		all, err := a.Notices.Tellings(s, rolls)
+		all, err := a.Notices.ContactStatuses(s, rolls)
 		if err != nil {
 			return "", err
 		}
 		all.ApplyHolds(report)
 		for _, t := range all {
-			page.Items = append(page.Items, jsonTelling(t))
+			page.Items = append(page.Items, jsonContactStatus(t))
 		}
 		return "", nil
 	})
 }
 
-func (a *API) answerTelling(r *auth.Request) error {
+func (a *API) answerContactStatus(r *auth.Request) error {
 	answer, key, err := readBody(r, notices.ReadAnswer)
 	if err != nil {
 		return err

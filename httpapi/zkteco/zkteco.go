@@ -184,7 +184,7 @@ func (h Handlers) receive(r *auth.Request, body string) (string, error) {
 	switch {
 	case t.content == unknown && anyTime.MatchString(body):
 		name := input.Shorten(t.name, attendance.MaxIdentifier)
-		h.Machines.AddSigns(machines.Contact{Serial: r.Device.Serial, Table: machines.Sign{At: now, Text: name}})
+		h.Machines.AddFindings(machines.Contact{Serial: r.Device.Serial, Table: machines.Finding{At: now, Text: name}})
 		return "", problem.InvalidQuery(invalid.New("table", invalid.Unknown))
 	case t.content == unknown || t.content == other:
 		return t.receipt(body), nil
@@ -196,7 +196,9 @@ func (h Handlers) receive(r *auth.Request, body string) (string, error) {
 
 	lines, denied := parseEvents(body)
 	if len(lines) > 0 || denied != "" {
-		h.Machines.AddSigns(machines.Contact{Serial: r.Device.Serial, Denied: machines.Sign{At: now, Text: denied}})
+		h.Machines.AddFindings(
+			machines.Contact{Serial: r.Device.Serial, Denied: machines.Finding{At: now, Text: denied}},
+		)
 	}
 	if err := h.upload(r, lines, ""); err != nil {
 		return "", err

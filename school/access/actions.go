@@ -56,21 +56,21 @@ func (s *Scope) ToChangeFor(days attendance.DayRange, users ...uint64) (*Scope, 
 // On 20 March, that is 13 March. With settings.WiderRights it is 1 February for a teacher's change about a pupil,
 // unless she has that pupil only in a department. The principal has no limit but for her own requests.
 func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
-	isOther := user != s.Viewer.ID || s.standings[administrator]
+	isOther := user != s.Viewer.ID || s.capacities[administrator]
 	isOnlyInClub := s.sees(ownGroups, user) && !s.sees(ownClasses, user)
-	return s.earliestDay(func(w whom) bool {
+	return s.earliestDay(func(w audience) bool {
 		return isOther && s.sees(w, user) && (w.hasAny(everyone) || !isOnlyInClub)
 	})
 }
 
 // EarliestDayOfGroup is EarliestDayOf for the roll call of a group.
 func (s *Scope) EarliestDayOfGroup(g attendance.Group) attendance.Day {
-	return s.earliestDay(func(w whom) bool {
+	return s.earliestDay(func(w audience) bool {
 		return w.hasAny(everyone) || (w.hasAny(pupils) && g.Kind == attendance.Class)
 	})
 }
 
-func (s *Scope) earliestDay(isReached func(whom) bool) attendance.Day {
+func (s *Scope) earliestDay(isReached func(audience) bool) attendance.Day {
 	for _, first := range []attendance.Day{0, s.duties.lastMonth()} {
 		if isReached(s.granted(reachBack, first.Onwards()).always) {
 			return first
@@ -138,7 +138,7 @@ func (s *Scope) NeedNow(user uint64) error {
 
 // granted returns whom the caller reaches for an action on some days.
 func (s *Scope) granted(what action, days attendance.DayRange) grant {
-	return s.standings.grant(what, days, s.duties)
+	return s.capacities.grant(what, days, s.duties)
 }
 
 // with returns the scope that also reaches the people of a grant. A scope with everyone stays as it is.
@@ -206,7 +206,7 @@ func (s *Scope) resolveNight(g grant, users ...uint64) (grant, error) {
 }
 
 // includes reports whether a user is in one of some circles. An unknown user is only in everyone.
-func (s *Scope) includes(w whom, user uint64) (bool, error) {
+func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	isMember := func(group uint64) bool { return s.Belongs(group, store.Member, user) }
 	switch {
 	case w.hasAny(everyone),
@@ -242,7 +242,7 @@ func (s *Scope) includes(w whom, user uint64) (bool, error) {
 }
 
 // includesGroup is includes for a group.
-func (s *Scope) includesGroup(w whom, group uint64) (bool, error) {
+func (s *Scope) includesGroup(w audience, group uint64) (bool, error) {
 	isOwn := slices.Contains(s.groups, group)
 	switch {
 	case w.hasAny(everyone), w.hasAny(ownGroups|deviceGroups) && isOwn:

@@ -5,9 +5,9 @@
 //
 // # Rights
 //
-// One table, in rights.go, has the rights of each standing: whom a caller reaches, on which days, and for which action.
+// One table, in rights.go, has the rights of each capacity: whom a caller reaches, on which days, and for which action.
 // A use case names its action and its days, as in [Scope.ToView], and gets a scope with the sum of the rights that fit.
-// A new standing needs a constant, a row, and a line in Caller.standings that says to whom it applies.
+// A new capacity needs a constant, a row, and a line in Caller.capacities that says to whom it applies.
 //
 // # Invariants
 //

@@ -98,4 +98,4 @@ func (s *Scope) NeedToTellParents() error {
 }
 
 // IsFrontDesk reports whether the caller is an administrator, or has the duty as the front desk now.
-func (s *Scope) IsFrontDesk() bool { return s.standings[administrator] || s.standings[frontDesk] }
+func (s *Scope) IsFrontDesk() bool { return s.capacities[administrator] || s.capacities[frontDesk] }

@@ -158,7 +158,7 @@ func (c *Caller) reaches(user uint64) bool {
 		groups = c.Device.Groups
 	}
 	var noDuties Duties
-	if !c.standings(c.User, groups, noDuties).grant(ordinary, attendance.Always(), noDuties).always.hasAny(everyone) {
+	if !c.capacities(c.User, groups, noDuties).grant(ordinary, attendance.Always(), noDuties).always.hasAny(everyone) {
 		return false
 	}
 

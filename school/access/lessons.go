@@ -46,7 +46,7 @@ func (s *Scope) NeedToEnterLesson(l attendance.Lesson) error {
 		return ErrLessonsOff
 	}
 
-	var own whom
+	var own audience
 	if l.TeacherID == s.Viewer.ID {
 		own = s.granted(teach, l.Days()).always
 	}
@@ -112,7 +112,7 @@ func (s *Scope) SeesLessons() (func(attendance.Lesson) bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	seesOwn := s.standings[subjectTeacher] && s.HasLessons()
+	seesOwn := s.capacities[subjectTeacher] && s.HasLessons()
 
 	return func(l attendance.Lesson) bool {
 		isOwn := l.TeacherID == s.Viewer.ID || l.ForID == s.Viewer.ID

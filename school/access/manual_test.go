@@ -10,8 +10,8 @@ import (
 
 // manualColumns are the standings in the manual's table of rights, by the heading of their column.
 var manualColumns = map[string]struct {
-	who    standing
-	whom   whom
+	who    capacity
+	whom   audience
 	isDuty bool
 }{
 	"everyone, for themselves":        {self, oneself, false},
@@ -95,9 +95,9 @@ func daysInCell(cell string) int {
 	return moreDays
 }
 
-func daysInCode(who standing, w whom, what action) int {
+func daysInCode(who capacity, w audience, what action) int {
 	const monday attendance.Day = 20_780
-	var held standings
+	var held capacities
 	held[who] = true
 	duties := Duties{today: monday, deskDays: []attendance.Day{monday}}
 

@@ -40,7 +40,7 @@ func (s *Scope) NeedToReissue(pupil uint64) error {
 // NeedToReplace returns a problem unless the caller may replace all links or all printed cards of a group. Only
 // administrators print the cards of a whole group, so only they replace them.
 func (s *Scope) NeedToReplace(kind attendance.PrintedSecret, group uint64) error {
-	if kind == attendance.PrintedCards && !s.standings[administrator] {
+	if kind == attendance.PrintedCards && !s.capacities[administrator] {
 		return errRole
 	}
 	return s.NeedLinks(group)
@@ -49,7 +49,7 @@ func (s *Scope) NeedToReplace(kind attendance.PrintedSecret, group uint64) error
 // Shown returns a user as the caller may see them. Card and PIN open the gate, so they are masked unless the caller is
 // that user or an administrator, or [Scope.Reissues] the card. The teacher of a club sees 0563537489 as ******7489.
 func (s *Scope) Shown(u attendance.User) (attendance.User, error) {
-	if s.standings[administrator] || u.ID == s.Viewer.ID || u.Card == "" && u.MachinePIN == "" {
+	if s.capacities[administrator] || u.ID == s.Viewer.ID || u.Card == "" && u.MachinePIN == "" {
 		return u, nil
 	}
 

@@ -2,8 +2,8 @@ package access
 
 import "github.com/hadir-school/hadir/attendance"
 
-// rights has one row for each standing: whom a caller reaches, on which days, and what the caller may do. A caller has
-// all rights of each standing that applies, and a [Scope] computes its results from this table alone.
+// rights has one row for each capacity: whom a caller reaches, on which days, and what the caller may do. A caller has
+// all rights of each capacity that applies, and a [Scope] computes its results from this table alone.
 // docs/integrate/rights.md has the same rights for users, and a test compares the two.
 //
 // Two other checks come on top. The [Access] of a route admits the caller at all, and so distinguishes a kiosk from a
@@ -38,16 +38,16 @@ var rights = [...][]right{
 
 // right lets a caller do something for some people on some days.
 type right struct {
-	whom whom
-	days span
-	what action
+	audience audience
+	days     span
+	what     action
 }
 
-// standing is a reason for which a caller has rights.
-type standing uint8
+// capacity is a reason for which a caller has rights.
+type capacity uint8
 
 const (
-	administrator   standing = iota
+	administrator   capacity = iota
 	self                     // any user
 	subjectTeacher           // any teacher but the non-teaching staff, while lessons are on
 	homeroomTeacher          // also the head of a department
@@ -63,21 +63,21 @@ const (
 	widerPrincipal // principal, while it is on
 )
 
-// standings records which standings apply to a caller.
-type standings [len(rights)]bool
+// capacities records which capacities apply to a caller.
+type capacities [len(rights)]bool
 
-// standings returns the standings of the caller on the route. user is the caller in the present state, and groups are
+// capacities returns the capacities of the caller on the route. user is the caller in the present state, and groups are
 // those that the token of a device names.
 //
-// A route can leave a standing out. On the route that changes a password, the principal is only a user.
-func (c *Caller) standings(user attendance.User, groups []uint64, duties Duties) standings {
+// A route can leave a capacity out. On the route that changes a password, the principal is only a user.
+func (c *Caller) capacities(user attendance.User, groups []uint64, duties Duties) capacities {
 	kind := c.Kind()
 	reach := c.access.Reach[kind]
 	isTeacher := kind == Teacher && (reach >= Group || c.needsDuty())
 	isPrincipal := isTeacher && duties.Has(attendance.PrincipalDuty)
 	isDevice := c.Device != nil && reach == All
 
-	return standings{
+	return capacities{
 		administrator:   kind == Admin && reach == All,
 		self:            c.User.ID != 0,
 		subjectTeacher:  isTeacher && !user.NonTeaching,
@@ -94,22 +94,23 @@ func (c *Caller) standings(user attendance.User, groups []uint64, duties Duties)
 	}
 }
 
-// whom is a set of circles of people. [Scope.includes] finds the people of each, and [Scope.includesGroup] the groups.
-type whom uint8
+// audience is a set of circles of people. [Scope.includes] finds the people of each, and [Scope.includesGroup] the
+// groups.
+type audience uint8
 
 const (
-	everyone       whom = 1 << iota // all users and groups
-	activePeople                    // all users who are not deactivated
-	pupils                          // all pupils and classes, without the staff in a class
-	ownGroups                       // the groups of which the caller is in charge, and their members
-	ownClasses                      // ownGroups without the departments
-	deviceGroups                    // the groups that a device's token names, with their members and teachers
-	coveredClasses                  // in which the caller stands in, and their members; see grant.covered
-	oneself                         // Scope.Viewer
+	everyone       audience = 1 << iota // all users and groups
+	activePeople                        // all users who are not deactivated
+	pupils                              // all pupils and classes, without the staff in a class
+	ownGroups                           // the groups of which the caller is in charge, and their members
+	ownClasses                          // ownGroups without the departments
+	deviceGroups                        // the groups that a device's token names, with their members and teachers
+	coveredClasses                      // in which the caller stands in, and their members; see grant.covered
+	oneself                             // Scope.Viewer
 )
 
 // hasAny reports whether the set has one of some circles.
-func (w whom) hasAny(circles whom) bool { return w&circles != 0 }
+func (w audience) hasAny(circles audience) bool { return w&circles != 0 }
 
 // span is the days on which a right holds.
 type span uint8
@@ -172,9 +173,9 @@ const (
 
 // grant is whom the rights of a caller reach, for one action on some days.
 type grant struct {
-	always  whom           // on each of the days
-	inGroup whom           // only on their daysInGroup
-	atNight whom           // only if their running session belongs to night
+	always  audience       // on each of the days
+	inGroup audience       // only on their daysInGroup
+	atNight audience       // only if their running session belongs to night
 	night   attendance.Day // 0 if atNight is empty
 
 	// covered are the days for which the grant reaches the coveredClasses; empty for none. It reaches the class of each
@@ -183,13 +184,13 @@ type grant struct {
 }
 
 // all returns whom the grant reaches under any condition.
-func (g grant) all() whom { return g.always | g.inGroup | g.atNight }
+func (g grant) all() audience { return g.always | g.inGroup | g.atNight }
 
 // needsNight reports whether the grant reaches some people only during their night.
 func (g grant) needsNight() bool { return g.atNight&^g.always != 0 }
 
 // grant returns the sum of the rights that allow all of an action on all of some days.
-func (held standings) grant(what action, days attendance.DayRange, duties Duties) (g grant) {
+func (held capacities) grant(what action, days attendance.DayRange, duties Duties) (g grant) {
 	for who, applies := range held {
 		if !applies {
 			continue
@@ -198,16 +199,16 @@ func (held standings) grant(what action, days attendance.DayRange, duties Duties
 			switch {
 			case r.what&what != what:
 			case r.days == anyDay:
-				g.always |= r.whom
+				g.always |= r.audience
 			case r.days == daysInGroup:
-				g.inGroup |= r.whom
+				g.inGroup |= r.audience
 			case r.days == recentDays:
 				if days.Since >= duties.today-attendance.NoteDaysBack && days.Until <= duties.today+1 {
-					g.always |= r.whom
+					g.always |= r.audience
 				}
 			case r.days == twoMonths:
 				if days.Since >= duties.lastMonth() {
-					g.always |= r.whom
+					g.always |= r.audience
 				}
 			case r.days == coveredDays:
 				if len(duties.classesOn(days)) > 0 {
@@ -216,9 +217,9 @@ func (held standings) grant(what action, days attendance.DayRange, duties Duties
 			case !duties.isPresent(days):
 			case r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since):
 			case days.Since == duties.today:
-				g.always |= r.whom
+				g.always |= r.audience
 			default:
-				g.atNight |= r.whom
+				g.atNight |= r.audience
 				g.night = days.Since
 			}
 		}

@@ -78,7 +78,7 @@ func TestRightsOfEachStanding(t *testing.T) {
 	})
 }
 
-func TestRightsOfSeveralStandingsAddUp(t *testing.T) {
+func TestRightsOfSeveralCapacitiesAddUp(t *testing.T) {
 	s := newSchool(t)
 	s.addDuty(teacherOf7A, attendance.FrontDeskDuty, tuesday, tuesday)
 	s.addDuty(theCounsellor, attendance.FrontDeskDuty, tuesday, tuesday)

@@ -27,11 +27,11 @@ type Scope struct {
 	*store.ReadTx
 	Viewer attendance.User // the caller; zero for a device, and the child for a guardian
 
-	caller    *Caller
-	standings standings
-	duties    Duties
-	groups    []uint64       // for which a teacher is responsible, or that a device names
-	taught    []taughtPeriod // nil until readTaught
+	caller     *Caller
+	capacities capacities
+	duties     Duties
+	groups     []uint64       // for which a teacher is responsible, or that a device names
+	taught     []taughtPeriod // nil until readTaught
 
 	grant grant // whom the scope reaches
 }
@@ -53,19 +53,19 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 		return nil, err
 	}
 
-	s.standings = c.standings(s.Viewer, s.groups, s.duties)
+	s.capacities = c.capacities(s.Viewer, s.groups, s.duties)
 	s.grant = s.granted(ordinary, attendance.Always())
-	if s.standings[homeroomTeacher] {
+	if s.capacities[homeroomTeacher] {
 		s.groups = tx.GroupsOf(s.Viewer.ID, store.Responsible)
 	}
 
 	if !c.needsDuty() {
 		return s, nil
 	}
-	if c.access.FrontDesk && !s.standings[frontDesk] {
+	if c.access.FrontDesk && !s.capacities[frontDesk] {
 		return nil, errNoDuty
 	}
-	if c.access.Principal && !s.standings[widerPrincipal] {
+	if c.access.Principal && !s.capacities[widerPrincipal] {
 		return nil, errRole
 	}
 	s.MarkChecked()
@@ -136,7 +136,7 @@ func (s *Scope) reach() Reach {
 }
 
 // reaches reports whether the scope has one of some circles.
-func (s *Scope) reaches(circles whom) bool { return s.grant.all().hasAny(circles) }
+func (s *Scope) reaches(circles audience) bool { return s.grant.all().hasAny(circles) }
 
 // AllPupils reports whether the caller sees all pupils and classes, with or without the staff.
 func (s *Scope) AllPupils() bool { return s.Everyone() || s.reaches(pupils) }
@@ -202,7 +202,7 @@ func (s *Scope) Sees(user uint64) bool {
 }
 
 // sees is includes for a result without an error. A user who cannot be read is not visible.
-func (s *Scope) sees(w whom, user uint64) bool {
+func (s *Scope) sees(w audience, user uint64) bool {
 	included, err := s.includes(w, user)
 	return included && err == nil
 }

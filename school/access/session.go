@@ -153,15 +153,15 @@ func SessionSecret(tx *store.ReadTx) (attendance.Secret, error) {
 	return secret, err
 }
 
-// ListedSession is a session in the list of a user.
-type ListedSession struct {
+// ListedSignIn is a session in the list of a user.
+type ListedSignIn struct {
 	attendance.SignIn
 	Current bool // the request belongs to it
 }
 
 // Sessions returns the valid sessions of a user that are listed, newest first. The caller's own session comes first,
 // listed or not, with the name of its device.
-func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedSession, err error) {
+func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedSignIn, err error) {
 	if err := s.Need(user); err != nil {
 		return nil, err
 	}
@@ -172,7 +172,7 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 	if user == c.User.ID && c.HasSession() {
 		own := c.claims.Session()
 		own.Expires, own.Device = c.Expires, device
-		valid = append(valid, ListedSession{SignIn: own, Current: true})
+		valid = append(valid, ListedSignIn{SignIn: own, Current: true})
 	}
 	stored, err := s.SignIns(user)
 	if err != nil {
@@ -182,7 +182,7 @@ func (c *Caller) Sessions(s *Scope, user uint64, device string) (valid []ListedS
 		row.Expires = expiry(row.SignIn, u)
 		over := row.Ended || row.Outdated(u, s.Meta().SessionEpoch) || row.Expires <= s.Now()
 		if !over && !c.IsCurrent(user, row.ID) {
-			valid = append(valid, ListedSession{SignIn: row.SignIn})
+			valid = append(valid, ListedSignIn{SignIn: row.SignIn})
 		}
 	}
 	return valid, nil

@@ -34,7 +34,7 @@ func StandInsDuring(tx *store.ReadTx, days attendance.DayRange) ([]StandIn, erro
 }
 
 // IsStandIn reports whether the caller is a stand-in now.
-func (s *Scope) IsStandIn() bool { return s.standings[standIn] }
+func (s *Scope) IsStandIn() bool { return s.capacities[standIn] }
 
 // StandsInFor reports whether the caller is today's stand-in in the class of a pupil.
 func (s *Scope) StandsInFor(pupil uint64) bool {
@@ -167,7 +167,7 @@ func (s *Scope) covers(g grant, user uint64) bool {
 // A stand-in saves Friday's roll without a signal, and the phone sends it on Monday. The roll is stored, although the
 // stand-in can no longer open it.
 func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) error {
-	if !s.standings[homeroomTeacher] || day >= s.duties.today || day < s.duties.today-attendance.NoteDaysBack {
+	if !s.capacities[homeroomTeacher] || day >= s.duties.today || day < s.duties.today-attendance.NoteDaysBack {
 		return nil
 	}
 	all, err := s.StandIns(day)
@@ -179,7 +179,7 @@ func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) error {
 		if x.GroupID == group {
 			x.Dates = attendance.Dates{First: day, Last: day}
 			s.duties.standIns = append(slices.Clip(s.duties.standIns), x.Duty)
-			s.standings[standIn] = true
+			s.capacities[standIn] = true
 		}
 	}
 	return nil

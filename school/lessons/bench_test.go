@@ -61,7 +61,7 @@ func BenchmarkYear(b *testing.B) {
 	})
 	measure("draft", teacher, func(scope *access.Scope) (int, error) {
 		d, err := NewDraft(scope, inGroup(club+1))
-		return len(d.Seats), err
+		return len(d.Rows), err
 	})
 }
 

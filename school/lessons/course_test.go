@@ -42,9 +42,9 @@ func thirdPeriod() attendance.Lesson {
 
 func partOf(d Draft) string {
 	var names []string
-	for _, seat := range d.Seats {
-		if seat.Answer != NotPart {
-			names = append(names, seat.Name)
+	for _, row := range d.Rows {
+		if row.Answer != NotPart {
+			names = append(names, row.Name)
 		}
 	}
 	return strings.Join(names, " ")

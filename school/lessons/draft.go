@@ -34,8 +34,8 @@ type Draft struct {
 	ID, Seq           uint64 // 0 for a new lesson
 	attendance.Lesson        // without the lists
 	GroupName         string
-	Seats             []Seat // by name
-	HasPupils         bool   // the stored lesson lists some
+	Rows              []Row // by name
+	HasPupils         bool  // the stored lesson lists some
 
 	Periods   Periods  // of the group on that day
 	Subjects  []string // of earlier lessons: the teacher's in this group, the teacher's others, the group's others
@@ -47,17 +47,17 @@ type Draft struct {
 // although its part does not.
 func (d Draft) OffersAll() bool {
 	var rows, class attendance.Rows
-	for _, seat := range d.Seats {
-		class.Add(seat.Expected, false)
-		if seat.Answer != NotPart {
-			rows.Add(seat.Expected, false)
+	for _, row := range d.Rows {
+		class.Add(row.Expected, false)
+		if row.Answer != NotPart {
+			rows.Add(row.Expected, false)
 		}
 	}
 	return rows.IsMostlyUnknown() || class.IsMostlyUnknown()
 }
 
-// Seat is a pupil on the form.
-type Seat struct {
+// Row is a pupil on the form.
+type Row struct {
 	ID     uint64
 	Name   string
 	Letter attendance.Code       // of the session; Unknown if that is not taken
@@ -112,7 +112,7 @@ func readDraft(s *access.Scope, m Marked) (Draft, error) {
 	if err != nil {
 		return Draft{}, err
 	}
-	if err := d.readSeats(s, m, course); err != nil {
+	if err := d.readRows(s, m, course); err != nil {
 		return Draft{}, err
 	}
 	return d, nil
@@ -196,9 +196,9 @@ func (d *Draft) addSubject(title string) {
 	}
 }
 
-// readSeats reads the pupils of the group on that day, and those of the stored lesson. stored has no pupils if the
+// readRows reads the pupils of the group on that day, and those of the stored lesson. stored has no pupils if the
 // lesson is new.
-func (d *Draft) readSeats(s *access.Scope, stored Marked, course []attendance.Lesson) error {
+func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Lesson) error {
 	members, errMembers := s.MembersDuring(d.GroupID, d.Days())
 	notPart, err := leftOut(s, d.Lesson, course)
 	if err := cmp.Or(errMembers, err); err != nil {
@@ -230,43 +230,43 @@ func (d *Draft) readSeats(s *access.Scope, stored Marked, course []attendance.Le
 			return err
 		}
 
-		seat := Seat{ID: p.ID, Name: p.Name, Letter: ofDay.Letter(), Mark: mark.LessonMark, Session: ofDay}
-		if err := seat.expect(s, p.facts, d.Slot, stored); err != nil {
+		row := Row{ID: p.ID, Name: p.Name, Letter: ofDay.Letter(), Mark: mark.LessonMark, Session: ofDay}
+		if err := row.expect(s, p.facts, d.Slot, stored); err != nil {
 			return err
 		}
 		switch {
 		case stored.Listed(p.ID) != 0:
-			seat.Answer, seat.Expected = listAnswers[stored.Listed(p.ID)], attendance.ExpectAway
+			row.Answer, row.Expected = listAnswers[stored.Listed(p.ID)], attendance.ExpectAway
 		case len(listed) > 0 || slices.Contains(notPart, p.ID):
-			seat.Answer = NotPart
+			row.Answer = NotPart
 		default:
-			seat.Answer = seat.AsPart()
+			row.Answer = row.AsPart()
 		}
-		d.Seats = append(d.Seats, seat)
+		d.Rows = append(d.Rows, row)
 	}
-	names.Sort(d.Seats, func(seat Seat) string { return seat.Name })
+	names.Sort(d.Rows, func(row Row) string { return row.Name })
 	return nil
 }
 
-// expectedAnswers has the answers with which the seats of a new lesson begin.
+// expectedAnswers has the answers with which the rows of a new lesson begin.
 var expectedAnswers = map[attendance.Expectation]Answer{
 	attendance.ExpectUnknown: Unknown, attendance.ExpectInside: Present, attendance.ExpectAway: Missing,
 }
 
-// AsPart returns the answer with which the seat begins if the pupil is part of a new lesson.
-func (seat *Seat) AsPart() Answer { return expectedAnswers[seat.Expected] }
+// AsPart returns the answer with which the row begins if the pupil is part of a new lesson.
+func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
 // expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.
-func (seat *Seat) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
+func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
 	look, isDuring := f.LookAtLesson(slot, s.Now())
 	if !isDuring {
-		if attendance.Sick <= seat.Mark.Code && seat.Mark.Code <= attendance.OnDuty {
-			seat.Expected = attendance.ExpectAway
+		if attendance.Sick <= row.Mark.Code && row.Mark.Code <= attendance.OnDuty {
+			row.Expected = attendance.ExpectAway
 		}
 		return nil
 	}
 
-	seat.Expected = f.Expect(look)
-	seat.Seen, err = register.SeenByOthers(s.ReadTx, f, look, stored.hasObserved)
+	row.Expected = f.Expect(look)
+	row.Seen, err = register.SeenByOthers(s.ReadTx, f, look, stored.hasObserved)
 	return err
 }

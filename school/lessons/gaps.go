@@ -44,7 +44,7 @@ func Gaps(s *access.Scope, classes []register.Roll) (gaps []Gap, next attendance
 
 	zone := s.Params().Zone
 	today, minute := zone.Day(s.Now())
-	w := watcher{s, attendance.Minute(minute), make(map[attendance.Day][]Marked), make(map[Period]map[uint64]bool)}
+	w := gapFinder{s, attendance.Minute(minute), make(map[attendance.Day][]Marked), make(map[Period]map[uint64]bool)}
 	for _, class := range classes {
 		l := attendance.Lesson{Slot: attendance.Slot{GroupID: class.Group.ID, Day: today}}
 		if class.Group.Kind != attendance.Class || !sees(l) {
@@ -94,8 +94,8 @@ func (all Periods) nextGapChange(now attendance.Minute) (attendance.Minute, bool
 	return 0, false
 }
 
-// watcher keeps what the classes of one call of Gaps have in common.
-type watcher struct {
+// gapFinder keeps what the classes of one call of Gaps have in common.
+type gapFinder struct {
 	*access.Scope
 	now     attendance.Minute
 	lessons map[attendance.Day][]Marked // see lessonsOn
@@ -103,7 +103,7 @@ type watcher struct {
 }
 
 // gapOf returns the gap of a class in the period of l, and reports whether there is one.
-func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen bool, _ error) {
+func (w gapFinder) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen bool, _ error) {
 	served, err := w.servedDuring(l.Slot)
 	if err != nil {
 		return Gap{}, false, err
@@ -152,13 +152,13 @@ func (w watcher) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpen 
 
 // fills reports whether an entry of today stands for a period: it covers half of it, or a part and has not ended. A
 // reading from 06:45 to 07:05 leaves the period from 07:00 to 07:40 open.
-func (w watcher) fills(entry, period attendance.Slot) bool {
+func (w gapFinder) fills(entry, period attendance.Slot) bool {
 	shared := min(entry.Until, period.Until) - max(entry.From, period.From)
 	return 2*shared >= period.Until-period.From || (shared > 0 && w.now < entry.Until)
 }
 
 // lessonsOn returns all lessons of a day.
-func (w watcher) lessonsOn(day attendance.Day) ([]Marked, error) {
+func (w gapFinder) lessonsOn(day attendance.Day) ([]Marked, error) {
 	if all, isKept := w.lessons[day]; isKept {
 		return all, nil
 	}
@@ -171,7 +171,7 @@ func (w watcher) lessonsOn(day attendance.Day) ([]Marked, error) {
 }
 
 // servedDuring returns the pupils who have an entry that fills a slot of today.
-func (w watcher) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
+func (w gapFinder) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 	key := Period{From: slot.From, Until: slot.Until}
 	if served, isKept := w.served[key]; isKept {
 		return served, nil
@@ -202,7 +202,7 @@ func (w watcher) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 
 // usual returns the lesson that some pupils lack in the period of l; zero for none. It is from the last week that has
 // one, of their class or with one of them, and lists the most of them. A teacher who has entered today's is left out.
-func (w watcher) usual(
+func (w gapFinder) usual(
 	l attendance.Lesson, since attendance.Day, waiting []register.Member,
 ) (usual attendance.Lesson, _ error) {
 	today, err := w.lessonsOn(l.Day)
@@ -232,7 +232,7 @@ func (w watcher) usual(
 }
 
 // hasLesson reports whether a group has a lesson on some days.
-func (w watcher) hasLesson(group uint64, days attendance.DayRange) (bool, error) {
+func (w gapFinder) hasLesson(group uint64, days attendance.DayRange) (bool, error) {
 	for _, err := range w.LessonsOfGroup(group, days) {
 		return err == nil, err
 	}

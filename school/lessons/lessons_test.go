@@ -24,15 +24,15 @@ func inGroup(group uint64) attendance.Lesson {
 	return attendance.Lesson{Slot: attendance.Slot{GroupID: group}}
 }
 
-// wantSeats checks the letter and the answer of each seat.
+// wantSeats checks the letter and the answer of each row.
 func wantSeats(t *testing.T, d Draft, want string) {
 	t.Helper()
 	var got []string
-	for _, seat := range d.Seats {
-		got = append(got, fmt.Sprintf("%s %s:%s", seat.Name, seat.Letter, seat.Answer))
+	for _, row := range d.Rows {
+		got = append(got, fmt.Sprintf("%s %s:%s", row.Name, row.Letter, row.Answer))
 	}
 	if strings.Join(got, ", ") != want {
-		t.Errorf("the seats are %q, want %q", got, want)
+		t.Errorf("the rows are %q, want %q", got, want)
 	}
 }
 
@@ -80,8 +80,8 @@ func TestDraftBeginsWithWhatTheLastLessonHasSeen(t *testing.T) {
 	wantSeats(t, d, "Ani present:present, Budi absent:missing, Citra present:present")
 	want := register.Seen{Code: attendance.Present, Group: "7A", Subject: "Matematika", Periods: "1"}
 	want.At = s.Now() - 40*60_000
-	if d.OffersAll() || d.Seats[0].Seen != want {
-		t.Errorf("the second lesson offers all: %t, and has seen %+v", d.OffersAll(), d.Seats[0].Seen)
+	if d.OffersAll() || d.Rows[0].Seen != want {
+		t.Errorf("the second lesson offers all: %t, and has seen %+v", d.OffersAll(), d.Rows[0].Seen)
 	}
 }
 
@@ -95,9 +95,9 @@ func TestDraftNamesASkippedLesson(t *testing.T) {
 	s.teach(e)
 
 	s.At(monday, "10:20")
-	seats := s.draft(inGroup(class7A)).Seats
-	if seen := seats[0].Seen; seen.Code != attendance.Skipped || seen.Periods != "3–4" || seats[1].Seen.Code != 0 {
-		t.Errorf("the seats are %+v", seats)
+	rows := s.draft(inGroup(class7A)).Rows
+	if seen := rows[0].Seen; seen.Code != attendance.Skipped || seen.Periods != "3–4" || rows[1].Seen.Code != 0 {
+		t.Errorf("the rows are %+v", rows)
 	}
 }
 

@@ -45,7 +45,7 @@ func (m *Machines) Admit(ctx context.Context, serial string, from netip.Addr) (*
 		m.known.add(contact)
 		return c, nil
 	case err == nil:
-		m.known.add(Contact{Serial: serial, Stranger: Sign{At: contact.At, Text: from.String()}})
+		m.known.add(Contact{Serial: serial, Stranger: Finding{At: contact.At, Text: from.String()}})
 	default:
 		m.unknown.add(contact)
 	}

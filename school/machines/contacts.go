@@ -34,14 +34,15 @@ type Contact struct {
 	Address netip.Addr
 	At      attendance.Millis // 0 if there are only signs
 
-	Clock    Sign // of its newest line, with an Offset unless the clock is right
-	Stranger Sign // a request from outside its network, whose address is the Text
-	Denied   Sign // a person whom its door has refused, with the code of the event as the Text; none after a check-in
-	Table    Sign // an upload that cannot be read, with the name of its table as the Text
+	Clock    Finding // of its newest line, with an Offset unless the clock is right
+	Stranger Finding // a request from outside its network, whose address is the Text
+	// a person whom its door has refused, with the code of the event as the Text; none after a check-in
+	Denied Finding
+	Table  Finding // an upload that cannot be read, with the name of its table as the Text
 }
 
-// Sign is something that a node has noticed about a machine.
-type Sign struct {
+// Finding is something that a node has noticed about a machine.
+type Finding struct {
 	At     attendance.Millis // 0 for none
 	Text   string
 	Offset attendance.Millis
@@ -49,7 +50,7 @@ type Sign struct {
 
 // merge returns the later of each part of two contacts.
 func (c Contact) merge(other Contact) Contact {
-	later := func(a, b Sign) Sign {
+	later := func(a, b Finding) Finding {
 		if b.At >= a.At {
 			return b
 		}
@@ -101,8 +102,8 @@ func (m *Machines) answerContacts(context.Context, []byte) ([]byte, error) {
 	return json.Marshal(m.ownContacts())
 }
 
-// AddSigns records the signs in a contact of an admitted machine.
-func (m *Machines) AddSigns(c Contact) { m.known.add(c) }
+// AddFindings records the signs in a contact of an admitted machine.
+func (m *Machines) AddFindings(c Contact) { m.known.add(c) }
 
 // Contacts returns the last contact of each machine at any node that answers in time, by serial number.
 func (m *Machines) Contacts(ctx context.Context) map[string]Contact {

@@ -38,7 +38,7 @@ func (m *Machines) Upload(ctx context.Context, c *access.Caller, lines []attenda
 	}); err != nil {
 		return err
 	}
-	m.AddSigns(Contact{Serial: c.Device.Serial, Clock: u.clock})
+	m.AddFindings(Contact{Serial: c.Device.Serial, Clock: u.clock})
 	for _, line := range u.recent {
 		req := checkin.Request{Body: line.body, Key: line.key, Received: m.Clock.Now()}
 		if _, err := m.CheckIns.CheckIn(ctx, c, req); err != nil {
@@ -101,7 +101,7 @@ func lookUp(
 type sorted struct {
 	recent []checkIn
 	old    []attendance.MachineLine // for the bundle; some may be known
-	clock  Sign
+	clock  Finding
 }
 
 // sortLines sorts the lines of an upload.
@@ -188,22 +188,22 @@ const maxLive = 5
 
 // readClock compares the newest line of an upload with the time. It returns no sign if that line may have waited in
 // the machine.
-func readClock(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (Sign, error) {
+func readClock(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (Finding, error) {
 	if len(lines) == 0 {
-		return Sign{}, nil
+		return Finding{}, nil
 	}
 	newest := slices.MaxFunc(lines, func(a, b attendance.MachineLine) int { return cmp.Compare(a.Wall, b.Wall) })
 	_, isUnreadable := newest.Unreadable()
 	_, isKnown, err := lookUp(s.ReadTx, machine, newest)
 	switch offset := s.Params().Zone.Instant(newest.Wall) - s.Now(); {
 	case err != nil || isKnown || isUnreadable:
-		return Sign{}, err
+		return Finding{}, err
 	case isSmall(offset):
-		return Sign{At: s.Now()}, nil
+		return Finding{At: s.Now()}, nil
 	case offset > 0 || len(lines) <= maxLive:
-		return Sign{At: s.Now(), Offset: offset}, nil
+		return Finding{At: s.Now(), Offset: offset}, nil
 	}
-	return Sign{}, nil
+	return Finding{}, nil
 }
 
 // needsPerson reports whether a line with a time belongs in the bundle. Today's unknown PINs are for the front desk.

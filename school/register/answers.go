@@ -33,7 +33,7 @@ type Answers struct {
 	// TakenAt is when the teacher saved her form, by the clock of the site; 0 for now. See [Answers.Read].
 	TakenAt attendance.Millis `json:",omitzero"`
 
-	// Reports has the seq of each [Seat.Report] that the teacher has accepted, by user.
+	// Reports has the seq of each [Row.Report] that the teacher has accepted, by user.
 	Reports map[uint64]uint64 `json:",omitempty"`
 }
 
@@ -42,14 +42,14 @@ type Change struct {
 	Answer Answer
 	ByAll  bool   // the tick is that of "all are present"
 	Shown  bool   // the teacher has answered on a form
-	Was    Answer // what the seat had when that form was read
+	Was    Answer // what the row had when that form was read
 
 	// At is set if the teacher has changed the row after [Answers.TakenAt], while her roll waited. Was is then her
 	// earlier answer, which may or may not be stored.
 	At attendance.Millis `json:",omitzero"`
 }
 
-// answerFor returns what a change means for a seat as it is now, or Unknown for nothing. The teacher has the last word
+// answerFor returns what a change means for a row as it is now, or Unknown for nothing. The teacher has the last word
 // on all that her form has shown. Of what has arrived since, the more definite word stays:
 //
 //   - The tick of "all are present" gives way to anything.
@@ -58,7 +58,7 @@ type Change struct {
 //
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
 // both as absent at 07:20, Ani stays late and Budi stays sick.
-func (c Change) answerFor(s Seat) Answer {
+func (c Change) answerFor(s Row) Answer {
 	if c.Answer == Came {
 		return s.answerOnArrival()
 	}
@@ -89,7 +89,7 @@ func (c Change) answerFor(s Seat) Answer {
 
 // answerOnArrival returns the answer for a member who comes now. If 07:16 is late, it is Present at 07:15 and Late at
 // 07:16. It is Unknown for one who has come already.
-func (s Seat) answerOnArrival() Answer {
+func (s Row) answerOnArrival() Answer {
 	if s.Arrived() {
 		return Unknown
 	}
@@ -100,8 +100,8 @@ func (s Seat) answerOnArrival() Answer {
 	return Late
 }
 
-// changeOf returns the change of a seat. ok is false for a member who has joined since the form was read.
-func (t Answers) changeOf(s Seat) (c Change, ok bool) {
+// changeOf returns the change of a row. ok is false for a member who has joined since the form was read.
+func (t Answers) changeOf(s Row) (c Change, ok bool) {
 	if c, isNamed := t.Changes[s.ID]; isNamed {
 		return c, true
 	}
@@ -117,7 +117,7 @@ type Questions struct {
 // Questions returns the reasons to ask about the answers.
 func (t Answers) Questions(r RollCall) (q Questions) {
 	var rows attendance.Rows
-	for _, s := range r.Seats {
+	for _, s := range r.Rows {
 		c, ok := t.changeOf(s)
 		if !ok {
 			continue
@@ -136,10 +136,10 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 	return q
 }
 
-// Overruled returns the users whose seats have got another answer than the teacher's, since her form was read. r is
+// Overruled returns the users whose rows have got another answer than the teacher's, since her form was read. r is
 // the roll call after the answers were saved.
 func (t Answers) Overruled(r RollCall) (users []uint64) {
-	for _, s := range r.Seats {
+	for _, s := range r.Rows {
 		c := t.Changes[s.ID]
 		agrees := c.Answer == s.Answer || (c.Answer == Never && s.Answer == Absent) ||
 			(c.Answer == Present && s.Answer == Away && !s.Skipping())
@@ -186,34 +186,34 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
 	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
 	roll.Call.ByName, roll.Call.IsObserved = true, s.Meta().Level >= attendance.ObservationLevel
-	slices.SortFunc(r.Seats, func(a, b Seat) int { return cmp.Compare(a.ID, b.ID) })
+	slices.SortFunc(r.Rows, func(a, b Row) int { return cmp.Compare(a.ID, b.ID) })
 
 	var seated []uint64
-	for _, seat := range r.Seats {
-		change, ok := t.changeOf(seat)
+	for _, row := range r.Rows {
+		change, ok := t.changeOf(row)
 		if !ok {
 			continue
 		}
 
-		isMissing := !seat.Answer.isThere() || seat.Skipping()
-		if t.Shown == nil && seat.IsUnconfirmed() { // No form has shown the row without its tick.
-			isMissing = seat.Skipping() || seat.Expected == attendance.ExpectAway
+		isMissing := !row.Answer.isThere() || row.Skipping()
+		if t.Shown == nil && row.IsUnconfirmed() { // No form has shown the row without its tick.
+			isMissing = row.Skipping() || row.Expected == attendance.ExpectAway
 		}
-		if answer := change.answerFor(seat); answer != Unknown {
+		if answer := change.answerFor(row); answer != Unknown {
 			isMissing = !answer.isThere()
-			seat.enter(&roll, answer)
-		} else if isMissing && seat.lacksMiss() {
-			seat.enter(&roll, Away)
+			row.enter(&roll, answer)
+		} else if isMissing && row.lacksMiss() {
+			row.enter(&roll, Away)
 		}
-		if !isMissing && roll.Call.IsObserved && seat.oldTick.IsTick() {
-			roll.Observations.Added = append(roll.Observations.Added, seat.oldTick)
+		if !isMissing && roll.Call.IsObserved && row.oldTick.IsTick() {
+			roll.Observations.Added = append(roll.Observations.Added, row.oldTick)
 		}
 		if isMissing {
-			roll.Call.Missing = append(roll.Call.Missing, seat.ID)
+			roll.Call.Missing = append(roll.Call.Missing, row.ID)
 		} else if roll.Call.IsObserved && len(roll.Call.Present) < attendance.MaxMissing {
-			roll.Call.Present = append(roll.Call.Present, seat.ID)
+			roll.Call.Present = append(roll.Call.Present, row.ID)
 		}
-		seated = append(seated, seat.ID)
+		seated = append(seated, row.ID)
 	}
 
 	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, seated))
@@ -223,10 +223,10 @@ func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	return roll, err
 }
 
-// checkMembers returns a problem if the teacher has answered for a person who has no seat.
+// checkMembers returns a problem if the teacher has answered for a person who has no row.
 func (t Answers) checkMembers(r RollCall) error {
 	for user, c := range t.Changes {
-		if !c.ByAll && !slices.ContainsFunc(r.Seats, func(s Seat) bool { return s.ID == user }) {
+		if !c.ByAll && !slices.ContainsFunc(r.Rows, func(s Row) bool { return s.ID == user }) {
 			return problem.InvalidField("marks", invalid.BadItem)
 		}
 	}

@@ -10,8 +10,8 @@ import (
 // maxLag is the number of new events above which all rolls count as changed, and the events are not read.
 const maxLag = 5_000
 
-// era has the parts of the state that rolls depend on and that change without an event.
-type era struct {
+// cacheKey has the parts of the state that rolls depend on and that change without an event.
+type cacheKey struct {
 	firstSeq uint64
 	floor    attendance.Millis
 	inEffect attendance.Day // of the lists of groups
@@ -19,10 +19,10 @@ type era struct {
 	hasGate  bool
 }
 
-func eraOf(tx *store.ReadTx, today attendance.Day) era {
+func cacheKeyOf(tx *store.ReadTx, today attendance.Day) cacheKey {
 	m := tx.Meta()
 	inEffect, _ := tx.Day()
-	return era{m.FirstSeq, m.Floor, inEffect, today, settings.Gate.IsOn(tx)}
+	return cacheKey{m.FirstSeq, m.Floor, inEffect, today, settings.Gate.IsOn(tx)}
 }
 
 // changes has the newest event that may have changed all rolls, and that for each user.

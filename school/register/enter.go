@@ -6,12 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file turns the answer about one seat into the facts of a roll.
+// This file turns the answer about one row into the facts of a roll.
 
 // enter adds to a roll the least that gets the member the letter of an answer: an observation, then a note, and only
 // then a correction. It takes a mistake back before it enters anything. So a pupil who did not come after all has no
 // corrected letter, and becomes late with a check-in at 07:30, or sick with a note on the next day.
-func (s Seat) enter(roll *attendance.PutRoll, answer Answer) {
+func (s Row) enter(roll *attendance.PutRoll, answer Answer) {
 	if answer == Never {
 		answer = Absent
 	}
@@ -48,7 +48,7 @@ func (s Seat) enter(roll *attendance.PutRoll, answer Answer) {
 
 // tick replaces the roll's own observations by a tick. One that replaces a tick keeps its time, and one for a member
 // who is known to be inside is not stored. A miss from before the member came was right, and stays.
-func (s Seat) tick(roll *attendance.PutRoll, saw attendance.Code) {
+func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code) {
 	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
 	mustStore := s.Expected != attendance.ExpectInside
 	for _, o := range s.own {
@@ -67,7 +67,7 @@ func (s Seat) tick(roll *attendance.PutRoll, saw attendance.Code) {
 
 // miss adds a miss, unless the roll has an equal one. "Not in class" keeps the roll's tick, which was right
 // at its time.
-func (s Seat) miss(roll *attendance.PutRoll, keepsTick bool) {
+func (s Row) miss(roll *attendance.PutRoll, keepsTick bool) {
 	x := &roll.Observations
 	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss()
 	for _, o := range s.own {
@@ -83,7 +83,7 @@ func (s Seat) miss(roll *attendance.PutRoll, keepsTick bool) {
 
 // lacksMiss reports whether the roll has yet to miss a member without a tick. Saving it again renews no row, unless
 // that states or confirms an absence: after leave until 10:00, a miss at 07:19 is void, and one at 11:00 counts.
-func (s Seat) lacksMiss() bool {
+func (s Row) lacksMiss() bool {
 	if len(s.own) == 0 {
 		return true
 	}
@@ -94,7 +94,7 @@ func (s Seat) lacksMiss() bool {
 // isMistake reports whether a note is one that a roll call or a button has entered for this session, with another
 // letter. Any other note says more than the roll call does, and stays. So does a note for the whole day once the second
 // session has begun: it may be right for that one.
-func (s Seat) isMistake(f attendance.Fact, want attendance.Code, call attendance.RollCall) bool {
+func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.RollCall) bool {
 	n, _ := f.Content.(attendance.Note)
 	sessions := s.person.Facts.Sessions(call.Day)
 	if n.Session == 0 && len(sessions) > 1 && s.person.now >= s.person.Facts.Zone.At(call.Day, sessions[1].Start) {
@@ -105,7 +105,7 @@ func (s Seat) isMistake(f attendance.Fact, want attendance.Code, call attendance
 }
 
 // gets reports whether the member has a letter once a roll is stored with the facts of l.
-func (s Seat) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
+func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
 	f := s.person.Facts
 	f.Observations = roll.Observations.Apply(s.ID, f.Observations)
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {

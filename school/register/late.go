@@ -22,18 +22,18 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 		return r, err
 	}
 
-	for i := range r.Seats {
-		seat := &r.Seats[i]
-		if err := seat.rewind(s.ReadTx, cmp.Or(t.Changes[seat.ID].At, t.TakenAt)); err != nil {
+	for i := range r.Rows {
+		row := &r.Rows[i]
+		if err := row.rewind(s.ReadTx, cmp.Or(t.Changes[row.ID].At, t.TakenAt)); err != nil {
 			return RollCall{}, err
 		}
 	}
 	return r, nil
 }
 
-// rewind sets the look of a seat to an earlier time, and reads what was entered since. The time comes from a phone,
+// rewind sets the look of a row to an earlier time, and reads what was entered since. The time comes from a phone,
 // so it is kept between the opening of the session and the present.
-func (s *Seat) rewind(tx *store.ReadTx, at attendance.Millis) (err error) {
+func (s *Row) rewind(tx *store.ReadTx, at attendance.Millis) (err error) {
 	f := &s.person.Facts
 	at = min(max(at, f.Zone.At(s.Session.Day, s.Session.Start+s.Session.Opens)), s.person.now)
 	s.look = f.LookAtRoll(s.Session, at)
@@ -65,7 +65,7 @@ func isAfter(tx *store.ReadTx, seq uint64, t attendance.Millis) (bool, error) {
 
 // lastAnswer returns the last event that has entered a row of the roll, or the note or the correction that decides the
 // letter; 0 for none.
-func (s *Seat) lastAnswer() (seq uint64) {
+func (s *Row) lastAnswer() (seq uint64) {
 	if s.Excused() {
 		seq = s.lastNote(attendance.Approved)
 	}
@@ -82,7 +82,7 @@ func (s *Seat) lastAnswer() (seq uint64) {
 }
 
 // lastNote returns the last event that has left a note in one of some states; 0 for none.
-func (s *Seat) lastNote(states ...attendance.NoteState) (seq uint64) {
+func (s *Row) lastNote(states ...attendance.NoteState) (seq uint64) {
 	for _, f := range s.Notes {
 		if n, _ := f.Content.(attendance.Note); slices.Contains(states, n.State) {
 			seq = max(seq, f.Seq)
@@ -93,7 +93,7 @@ func (s *Seat) lastNote(states ...attendance.NoteState) (seq uint64) {
 
 // isOutdated reports whether something newer takes precedence over a change of a late roll. A newer answer does not if
 // the change begins from it, as when a teacher changes her own roll while its response is lost.
-func (c Change) isOutdated(s Seat) bool {
+func (c Change) isOutdated(s Row) bool {
 	if s.isAnsweredSince && (c.Was != s.Answer || s.HasCorrectedLetter) {
 		return true
 	}

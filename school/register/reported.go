@@ -56,9 +56,9 @@ func (t Answers) approveReports(ctx context.Context, c *access.Caller, key strin
 	}
 
 	approved := facts.Form{"state": attendance.Approved.String()}
-	for _, seat := range r.Seats {
-		report := seat.Report
-		if report.Seq == 0 || report.Seq != t.Reports[seat.ID] {
+	for _, row := range r.Rows {
+		report := row.Report
+		if report.Seq == 0 || report.Seq != t.Reports[row.ID] {
 			continue
 		}
 		err := facts.ChangeNote(ctx, c, fmt.Sprint(key, ".", report.ID), report.ID, report.Seq, approved)

@@ -39,7 +39,7 @@ type RollCall struct {
 	Group    attendance.Group
 	Session  attendance.DatedSession // without hours on a day without school
 	Sessions int                     // of its day
-	Seats    []Seat                  // by name
+	Rows     []Row                   // by name
 	IsTaken  bool
 	IsOver   bool     // the session has ended for all members
 	Obstacle Obstacle // why the caller cannot save it; "" for none
@@ -50,14 +50,14 @@ type RollCall struct {
 // OffersAll reports whether the form has the button "all are present".
 func (r RollCall) OffersAll() bool {
 	var rows attendance.Rows
-	for _, s := range r.Seats {
+	for _, s := range r.Rows {
 		rows.Add(s.Expected, false)
 	}
 	return rows.IsMostlyUnknown()
 }
 
-// Seat is a member at a roll call.
-type Seat struct {
+// Row is a member at a roll call.
+type Row struct {
 	Member
 	Answer   Answer
 	Expected attendance.Expectation
@@ -80,9 +80,9 @@ type Seat struct {
 	isRefusedSince  bool // a note was refused or withdrawn
 }
 
-// isTickedByAll reports whether all_present of the API ticks the seat. It leaves out a member who has leave or has
+// isTickedByAll reports whether all_present of the API ticks the row. It leaves out a member who has leave or has
 // requested it, has gone home, or has a corrected letter. Unlike the button of the form, it replaces a miss.
-func (s Seat) isTickedByAll() bool {
+func (s Row) isTickedByAll() bool {
 	switch {
 	case s.onLeave || s.HasLeave(attendance.Requested):
 		return false
@@ -93,7 +93,7 @@ func (s Seat) isTickedByAll() bool {
 }
 
 // hasOwn reports whether this roll has stored an observation of one kind.
-func (s Seat) hasOwn(saw attendance.Code) bool {
+func (s Row) hasOwn(saw attendance.Code) bool {
 	return slices.ContainsFunc(s.own, func(o attendance.Observed) bool { return o.Saw == saw })
 }
 
@@ -155,7 +155,7 @@ func ReadRollCall(s *access.Scope, group uint64, day attendance.Day, number uint
 	}
 	r.stored, r.IsTaken = stored.Content.(attendance.RollCall)
 
-	if err := r.readSeats(all, mine, attendance.Minus(users, []uint64{s.Viewer.ID})); err != nil {
+	if err := r.readRows(all, mine, attendance.Minus(users, []uint64{s.Viewer.ID})); err != nil {
 		return r, err
 	}
 	r.Obstacle, err = r.obstacle(s, users)
@@ -179,9 +179,9 @@ func (all attendees) sessionOf(group uint64, day attendance.Day, number uint8) (
 	return day, max(number, 1), nil
 }
 
-// readSeats reads the seats of some users. On a day without school all members have one, so that a form that is
+// readRows reads the rows of some users. On a day without school all members have one, so that a form that is
 // refused keeps its rows.
-func (r *RollCall) readSeats(all attendees, mine *access.Scope, users []uint64) error {
+func (r *RollCall) readRows(all attendees, mine *access.Scope, users []uint64) error {
 	day := r.Session.Day
 	var due, free []Attendee
 	for _, id := range users {
@@ -214,21 +214,21 @@ func (r *RollCall) readSeats(all attendees, mine *access.Scope, users []uint64) 
 	}
 
 	for _, a := range due {
-		seat, err := r.readSeat(all, a)
+		row, err := r.readRow(all, a)
 		if err != nil {
 			return err
 		}
-		r.Seats = append(r.Seats, seat)
+		r.Rows = append(r.Rows, row)
 	}
-	names.Sort(r.Seats, func(s Seat) string { return s.Name })
+	names.Sort(r.Rows, func(s Row) string { return s.Name })
 	return nil
 }
 
 // isOver reports whether the session has ended. One that lasts until 14:15 is over at 14:16.
 func (a Attendee) isOver() bool { return a.now >= a.Facts.Zone.At(a.Session.Day, a.Session.End+1) }
 
-func (r *RollCall) readSeat(all attendees, a Attendee) (s Seat, err error) {
-	s = Seat{Member: all.member(a), person: a.Person}
+func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
+	s = Row{Member: all.member(a), person: a.Person}
 	if a.Session.Number == 0 {
 		return s, nil
 	}
@@ -287,7 +287,7 @@ func (a Attendee) checkedInAt(m attendance.Mark) attendance.Millis {
 }
 
 // answerOf returns the answer with which a row begins.
-func (r *RollCall) answerOf(s Seat) Answer {
+func (r *RollCall) answerOf(s Row) Answer {
 	switch {
 	case s.Excused():
 		return Answer(s.Code.String())
@@ -319,7 +319,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	switch {
 	case day > s.Today() && !isRunning:
 		return NotBegun, nil
-	case len(r.Seats) == 0 || r.Seats[0].Session.Number == 0:
+	case len(r.Rows) == 0 || r.Rows[0].Session.Number == 0:
 		return whyNoSession(s, r.Group.ID, day)
 	case r.Session.Number > 1 && s.Now() < opens:
 		return NotBegun, nil

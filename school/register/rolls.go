@@ -19,7 +19,7 @@ type Rolls struct {
 	// mu is held while one group is judged. So many callers at once judge it once, and none waits for a whole school.
 	mu      sync.Mutex
 	events  store.EventFollower
-	era     era
+	key     cacheKey
 	changes changes
 	kept    map[uint64]judged     // by group
 	streaks map[uint64]keptStreak // by user
@@ -90,10 +90,10 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 }
 
 // judged returns the people of a group, each judged alone. It checks no rights.
-func (r *Rolls) judged(all attendees, era era, group uint64) (judged, error) {
+func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if err := r.follow(all.s.ReadTx, era); err != nil {
+	if err := r.follow(all.s.ReadTx, key); err != nil {
 		return judged{}, err
 	}
 
@@ -124,9 +124,9 @@ func (r *Rolls) judged(all attendees, era era, group uint64) (judged, error) {
 }
 
 // follow brings the changes up to a transaction. The caller holds r.mu.
-func (r *Rolls) follow(tx *store.ReadTx, era era) error {
-	if r.era != era {
-		r.era = era
+func (r *Rolls) follow(tx *store.ReadTx, key cacheKey) error {
+	if r.key != key {
+		r.key = key
 		r.events.Reset()
 	}
 	return r.events.Follow(tx, store.Indexer{Rebuild: r.forget, Apply: r.changes.add, MaxLag: maxLag})
@@ -135,7 +135,7 @@ func (r *Rolls) follow(tx *store.ReadTx, era era) error {
 // forget discards all results. The readers judge each group again when they need it.
 func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
 	seq = tx.Meta().Seq
-	r.changes = changes{today: r.era.today, all: seq, earlier: seq, users: make(map[uint64]uint64)}
+	r.changes = changes{today: r.key.today, all: seq, earlier: seq, users: make(map[uint64]uint64)}
 	r.kept = make(map[uint64]judged)
 	r.streaks = make(map[uint64]keptStreak)
 	return seq, nil

@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// firstLook is the number of days that AbsentDays reads first. Most streaks end within them.
-const firstLook = 7
+// firstBatchDays is the number of days that AbsentDays reads first. Most streaks end within them.
+const firstBatchDays = 7
 
 // streak counts a person's days of absence, from a day backwards.
 type streak struct {
@@ -27,7 +27,7 @@ type streak struct {
 func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if err := r.follow(s.ReadTx, eraOf(s.ReadTx, s.Today())); err != nil {
+	if err := r.follow(s.ReadTx, cacheKeyOf(s.ReadTx, s.Today())); err != nil {
 		return nil, err
 	}
 	register, err := s.Register(s.Today().Only())
@@ -74,7 +74,7 @@ type keptStreak struct {
 
 // firstDays returns the days that AbsentDays reads first.
 func firstDays(day attendance.Day) attendance.DayRange {
-	return attendance.DayRange{Since: day + 1 - firstLook, Until: day + 1}
+	return attendance.DayRange{Since: day + 1 - firstBatchDays, Until: day + 1}
 }
 
 func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (map[uint64]*streak, error) {

@@ -12,12 +12,12 @@ import (
 type unknowns struct {
 	rolls    *Rolls
 	all      attendees
-	era      era
+	key      cacheKey
 	turnouts *store.Turnouts
 }
 
 func (r *Rolls) unknowns(all attendees) unknowns {
-	u := unknowns{r, all, eraOf(all.s.ReadTx, all.today), all.s.Turnouts(all.today.Only(), all.now)}
+	u := unknowns{r, all, cacheKeyOf(all.s.ReadTx, all.today), all.s.Turnouts(all.today.Only(), all.now)}
 	u.turnouts.Kept = u.count
 	return u
 }
@@ -29,14 +29,14 @@ func (u unknowns) roll(g attendance.Group) (Roll, error) {
 		return Roll{}, err
 	}
 
-	roll := Roll{Group: g, Members: members, NoGate: !u.era.hasGate}
+	roll := Roll{Group: g, Members: members, NoGate: !u.key.hasGate}
 	roll.CalledAt, err = roll.readCalledAt(u.all.s.ReadTx)
 	return roll, err
 }
 
 // members returns the members of a group, with the flag NotTaken. They are a copy only if one has it.
 func (u unknowns) members(group uint64) ([]Member, error) {
-	j, err := u.rolls.judged(u.all, u.era, group)
+	j, err := u.rolls.judged(u.all, u.key, group)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func (u unknowns) members(group uint64) ([]Member, error) {
 // count adds up the kept members of a group. ok is false unless all are in a session of that day: at 02:00, some may
 // be in the night of Monday, and others in Tuesday.
 func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnouts, ok bool, _ error) {
-	j, err := u.rolls.judged(u.all, u.era, group)
+	j, err := u.rolls.judged(u.all, u.key, group)
 	if err != nil {
 		return nil, false, err
 	}

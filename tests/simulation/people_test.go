@@ -287,7 +287,7 @@ func (w *world) takeRoll() error {
 
 	answers := register.Answers{GroupID: class, Day: form.Session.Day, Session: form.Session.Number}
 	answers.Changes = map[uint64]register.Change{}
-	for _, seat := range form.Seats {
+	for _, seat := range form.Rows {
 		answer := register.Absent
 		if today.came[seat.ID] != 0 {
 			answer = register.Present

@@ -29,8 +29,8 @@ const (
 // Heard has the time of the last request of each device, by the id of its token.
 type Heard map[uint64]attendance.Millis
 
-// Signs has the last time of each sign of each device.
-type Signs struct {
+// Heartbeats has the last time of each sign of each device.
+type Heartbeats struct {
 	Heard   Heard // any request
 	Resumed Heard // the end of a silence
 	Backlog Heard // a late check-in, or a report of unsent ones
@@ -38,7 +38,7 @@ type Signs struct {
 }
 
 // Merge adds the signs at another node, whose clock is behind by lag.
-func (s Signs) Merge(other Signs, lag attendance.Millis) {
+func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 	for _, pair := range [][2]Heard{
 		{s.Heard, other.Heard}, {s.Resumed, other.Resumed}, {s.Backlog, other.Backlog}, {s.Fresh, other.Fresh},
 	} {
@@ -117,9 +117,9 @@ func (d *Devices) followClock(token uint64, now attendance.Millis) {
 		return
 	}
 	d.heard[token], d.resumed[token] = now, now
-	for _, signs := range []Heard{d.backlog, d.fresh} {
-		if signs[token] > now {
-			signs[token] = now
+	for _, times := range []Heard{d.backlog, d.fresh} {
+		if times[token] > now {
+			times[token] = now
 		}
 	}
 }
@@ -139,13 +139,13 @@ func (d *Devices) NoteFresh(token uint64, now attendance.Millis) {
 }
 
 // Own returns the signs at this node at a time.
-func (d *Devices) Own(now attendance.Millis) Signs {
+func (d *Devices) Own(now attendance.Millis) Heartbeats {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for token := range d.heard {
 		d.followClock(token, now)
 	}
-	return Signs{maps.Clone(d.heard), maps.Clone(d.resumed), maps.Clone(d.backlog), maps.Clone(d.fresh)}
+	return Heartbeats{maps.Clone(d.heard), maps.Clone(d.resumed), maps.Clone(d.backlog), maps.Clone(d.fresh)}
 }
 
 // save writes the file until it is up to date.

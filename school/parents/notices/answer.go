@@ -30,13 +30,15 @@ var auditActions = map[Act]string{Send: "notices.released", Discard: "notices.di
 
 // Answer is a person's decision about all unsent messages of one matter.
 type Answer struct {
-	Matter
+	PupilSession
 	Act Act
 }
 
 // ReadAnswer reads an answer.
 func ReadAnswer(in *input.Body) (Answer, error) {
-	a := Answer{Matter: Matter{UserID: in.ID("user_id"), Session: 1}, Act: Act(in.RequiredText("act", maxField))}
+	a := Answer{
+		PupilSession: PupilSession{UserID: in.ID("user_id"), Session: 1}, Act: Act(in.RequiredText("act", maxField)),
+	}
 	in.Require("user_id", a.UserID != 0 || in.IsWrong("user_id"))
 
 	day, hasDay := in.Day("date")
@@ -99,7 +101,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 	if err != nil {
 		return nil, err
 	}
-	isKept, err := keeper(s)
+	isKept, err := keptFilter(s)
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +109,7 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 		return nil, errNotKept
 	}
 
-	t := p.telling(a.Session, v.settings.Enabled)
+	t := p.contactStatus(a.Session, v.settings.Enabled)
 	if a.Act == Send {
 		return Decision{}.changes(t.Unsent), nil
 	}
@@ -127,7 +129,7 @@ func (p plan) isSettledByHand(key attendance.NoticeKey) bool {
 
 // settle returns the notices that record a decision against a message. If the matter has no unsent message, as for a
 // pupil without a number, a notice without a number records it.
-func (a Answer) settle(p plan, t Telling) (changed []store.Notice) {
+func (a Answer) settle(p plan, t ContactStatus) (changed []store.Notice) {
 	state := attendance.NoticeDiscarded
 	if a.Act == Told {
 		state = attendance.NoticeTold

@@ -46,7 +46,7 @@ func (p plan) newBulletin(key attendance.NoticeKey) store.Notice {
 // withBulletins adds the bulletins that may be sent now to the other notices that are ready. A key, and after it an
 // arrival or a departure, gets its turn only if there is nothing else to send, and nothing urgent is near.
 func (s *Sender) withBulletins(ctx context.Context, ready []store.Notice) ([]store.Notice, error) {
-	t := s.tenure
+	t := s.leading
 	now := attendance.MillisOf(s.cfg.Clock.Now())
 
 	var due []store.Notice

@@ -42,7 +42,7 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	reserved.State = attendance.NoticeSending
 	result, err := put(ctx, &s.cfg.Cluster, reserved)
 	if err != nil || isRefused(result) {
-		s.tenure.dirty[n.UserID] = true
+		s.leading.dirty[n.UserID] = true
 		return err
 	}
 	n.ID = result.Outcome.ID // The reservation of a bulletin may have created it.
@@ -53,7 +53,7 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	if err != nil {
 		return err
 	}
-	if term, leads := s.leads(); message.Text != "" && leads && term == s.tenure.term {
+	if term, leads := s.leads(); message.Text != "" && leads && term == s.leading.term {
 		failure := s.send(ctx, n, message)
 		s.unrecorded.result = afterAttempt(n, failure)
 	}
@@ -66,7 +66,7 @@ func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.
 	err = s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) error {
 		v := s.view(tx)
 		p, err := v.plan(reserved.UserID, reserved.Day)
-		if err != nil || tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) != s.tenure.version {
+		if err != nil || tx.ItemVersion(SettingsItem(s.cfg.Keys).Name()) != s.leading.version {
 			return err
 		}
 
@@ -171,7 +171,7 @@ func messageID(k attendance.NoticeKey) string {
 
 // send makes the attempt, and sets the time of the next one. It returns nil for a success.
 func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *gateway.Error {
-	t := s.tenure
+	t := s.leading
 	err := s.cfg.Send(ctx, t.settings.endpoint(s.cfg.Hosting), m)
 	failure, isClassified := errors.AsType[*gateway.Error](err)
 	if err != nil && !isClassified {

@@ -106,7 +106,7 @@ func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 	if err != nil {
 		return nil, err
 	}
-	holdsOf := report.holder()
+	holdsOf := report.holdsLookup()
 	for _, n := range stored {
 		item := Item{Notice: asOf(n, s.Now())}
 		item.Shown, item.Holds = State(item.State.String()), holdsOf(item.Notice)
@@ -287,7 +287,7 @@ func (d Decision) pending(s *access.Scope) ([]store.Notice, error) {
 			return nil, err
 		}
 	}
-	isKept, err := keeper(s)
+	isKept, err := keptFilter(s)
 	if err != nil {
 		return nil, err
 	}

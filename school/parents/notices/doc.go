@@ -26,7 +26,7 @@
 // The other files serve people, on any node:
 //
 //	telling.go          whether the parents of a pupil were told, and whether that needs a person
-//	open.go             the tellings and the open items of a caller, with their index
+//	open.go             the contact statuses and the open items of a caller, with their index
 //	desk.go, answer.go  teachers list notices, and decide about some of them or about one pupil
 //	backlog.go          failed notices appear in the administrator's list of what waits
 //	settings.go         the gateway and the school's own texts; trial.go tries the gateway

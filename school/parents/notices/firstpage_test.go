@@ -19,26 +19,26 @@ func (s *school) addAdministrator() uint64 {
 
 // openItems returns the matters of Monday about which a first page asks a person, as the pages read them. An unknown
 // absence counts, too: the pages ask for the roll. isWaiting reports whether a message only awaits its turn.
-func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
+func (w *world) openItems() (open map[PupilSession]bool, isWaiting bool) {
 	ctx, sender := w.T.Context(), w.nodes[w.leader].sender
 	admin, err := sender.cfg.Owner(ctx, w.admin, 0, attendance.Sender{})
 	w.Must(err)
 
-	var tellings Tellings
+	var statuses ContactStatuses
 	_, err = admin.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		rolls, err := new(register.Rolls).All(s)
 		if err != nil {
 			return err
 		}
-		tellings, err = sender.Tellings(s, rolls)
+		statuses, err = sender.ContactStatuses(s, rolls)
 		return err
 	})
 	w.Must(err)
-	tellings.ApplyHolds(sender.LeadersReport(ctx))
+	statuses.ApplyHolds(sender.LeadersReport(ctx))
 
-	open = make(map[Matter]bool)
-	for _, t := range tellings.Open() {
-		open[t.Matter] = true
+	open = make(map[PupilSession]bool)
+	for _, t := range statuses.Open() {
+		open[t.PupilSession] = true
 	}
 	w.withView(func(v *view) error {
 		for _, c := range w.children {
@@ -51,11 +51,11 @@ func (w *world) openItems() (open map[Matter]bool, isWaiting bool) {
 		}
 		return nil
 	})
-	return open, slices.ContainsFunc(tellings, func(t Telling) bool { return t.Status == StatusWaiting })
+	return open, slices.ContainsFunc(statuses, func(t ContactStatus) bool { return t.Status == StatusWaiting })
 }
 
-func (w *world) matter(c *child, session int) Matter {
-	return Matter{c.id, w.monday, uint8(session + 1)}
+func (w *world) matter(c *child, session int) PupilSession {
+	return PupilSession{c.id, w.monday, uint8(session + 1)}
 }
 
 func TestCheckOutThatComesAfterTheSessionLeavesAnOpenItem(t *testing.T) {

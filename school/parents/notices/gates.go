@@ -32,22 +32,22 @@ const (
 	askTimeout    = time.Second
 )
 
-// signs is the answer of a node about devices. Its times are by that node's clock.
-type signs struct {
+// heartbeats is the answer of a node about devices. Its times are by that node's clock.
+type heartbeats struct {
 	Now attendance.Millis
-	activity.Signs
+	activity.Heartbeats
 }
 
-func (s *Sender) ownSigns() signs {
+func (s *Sender) ownHeartbeats() heartbeats {
 	own := s.cfg.Devices.Own(attendance.MillisOf(s.cfg.Clock.Now()))
-	return signs{attendance.MillisOf(s.cfg.Clock.Now()), own}
+	return heartbeats{attendance.MillisOf(s.cfg.Clock.Now()), own}
 }
 
-// gatherSigns returns the latest signs at any node by this node's clock, and the nodes that did not answer.
-func (s *Sender) gatherSigns(ctx context.Context) (all signs, away []string) {
+// gatherHeartbeats returns the latest signs at any node by this node's clock, and the nodes that did not answer.
+func (s *Sender) gatherHeartbeats(ctx context.Context) (all heartbeats, away []string) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
-	all = s.ownSigns()
+	all = s.ownHeartbeats()
 	status := s.cfg.Node.Status()
 	for _, n := range status.Nodes {
 		if !n.Reachable {
@@ -57,7 +57,7 @@ func (s *Sender) gatherSigns(ctx context.Context) (all signs, away []string) {
 
 	var mu sync.Mutex
 	status.EachPeer(func(name string) {
-		var other signs
+		var other heartbeats
 		raw, err := s.cfg.Peers.Ask(ctx, name, questionGates, nil)
 		if err == nil {
 			err = json.Unmarshal(raw, &other)
@@ -69,7 +69,7 @@ func (s *Sender) gatherSigns(ctx context.Context) (all signs, away []string) {
 			return
 		}
 		// The other node has read its clock later than this node, so the converted times err towards the past.
-		all.Merge(other.Signs, all.Now-other.Now)
+		all.Merge(other.Heartbeats, all.Now-other.Now)
 	})
 	slices.Sort(away)
 	return all, away
@@ -95,7 +95,7 @@ type bundle struct {
 }
 
 // readGates returns the gates by id. bundles is a cache of what it has read, because a bundle may have years of lines.
-func readGates(v *view, all signs, bundles map[uint64]bundle) (gates []gate, err error) {
+func readGates(v *view, all heartbeats, bundles map[uint64]bundle) (gates []gate, err error) {
 	known := maps.Clone(bundles)
 	clear(bundles)
 	if !settings.Gate.IsOn(v.ReadTx) { // No pupil's check-in waits in a device.
@@ -177,7 +177,7 @@ func (g gate) admits(tx *store.ReadTx, pupil attendance.User) bool {
 //
 // A recent check-in of the class proves it. Without one, a gate that is in use counts unless the earlier days show that
 // the class goes through other gates, and other people through this one.
-func (g gate) isUsedBy(t tally, hasHabits bool) bool {
+func (g gate) isUsedBy(t classCounts, hasHabits bool) bool {
 	isForOthers := hasHabits && len(g.Groups) == 0 && len(g.users) > 0 && g.first < t.dayBegins
 	isRecent := func(at attendance.Millis) bool { return at >= t.usedSince }
 	return t.hasCheckIn(g.users, isRecent) || (g.heard >= t.heardSince && !isForOthers)
@@ -188,7 +188,7 @@ func (g gate) isUsedBy(t tally, hasHabits bool) bool {
 // For the cut-off at 08:00, a kiosk must be heard at 08:00 or later, without a backlog. It may then be switched off. If
 // it was last heard at 07:59:50, the hold is settling until 08:01:50, and GateSilent afterwards. A machine may also
 // report by a file that is read in at 08:00 or later, and reaches into the session.
-func (g gate) doubts(t tally, due, now attendance.Millis) []Hold {
+func (g gate) doubts(t classCounts, due, now attendance.Millis) []Hold {
 	switch {
 	case g.Scope == attendance.CheckInScope:
 		return g.readerDoubts(t, now)
@@ -219,7 +219,7 @@ func (g gate) isCaughtUp() bool {
 //
 // The reader is silent only if it has not called since the session opened at 05:30, and was added before that day.
 // After a late check-in at 08:00:00 it is draining until 08:01:15, or until it delivers a check-in without delay.
-func (g gate) readerDoubts(t tally, now attendance.Millis) []Hold {
+func (g gate) readerDoubts(t classCounts, now attendance.Millis) []Hold {
 	switch {
 	case g.heard < t.opens && g.CreatedAt < t.dayBegins:
 		return []Hold{{Reason: GateSilent, Name: g.Name, Since: g.heard}}

@@ -52,8 +52,8 @@ func canBeHeld(n attendance.Notice) bool {
 	return n.State == attendance.NoticeWaiting && !n.Retracts && !n.Released
 }
 
-// inspection examines the holds in one state.
-type inspection struct {
+// holdChecker examines the holds in one state.
+type holdChecker struct {
 	*view
 	watcher *watcher
 	reasons incomplete.Reasons
@@ -62,12 +62,12 @@ type inspection struct {
 }
 
 // holds returns all reasons to hold a notice.
-func (in inspection) holds(n store.Notice) (holds []Hold, err error) {
-	t, err := in.tally(sitting{n.GroupID, n.Day, n.Session})
+func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
+	t, err := in.countsOf(classSession{n.GroupID, n.Day, n.Session})
 	if err != nil {
 		return nil, err
 	}
-	pupil := t.seats[n.UserID]
+	pupil := t.pupils[n.UserID]
 
 	// A teacher who misses the pupil at 08:20 knows more about 08:00 than any gate or server. One who did at 07:05 does
 	// not: the pupil may have come at 07:30.
@@ -96,14 +96,14 @@ func (in inspection) holds(n store.Notice) (holds []Hold, err error) {
 	return holds, nil
 }
 
-// tally returns the tally of a sitting, and brings the usage of the gates up to date.
-func (in inspection) tally(s sitting) (t tally, err error) {
-	t, isKnown := in.watcher.tallies[s]
+// countsOf returns the tally of a sitting, and brings the usage of the gates up to date.
+func (in holdChecker) countsOf(s classSession) (t classCounts, err error) {
+	t, isKnown := in.watcher.counts[s]
 	if !isKnown {
-		if t, err = readTally(in.view, s); err != nil {
+		if t, err = readClassCounts(in.view, s); err != nil {
 			return t, err
 		}
-		in.watcher.tallies[s] = t
+		in.watcher.counts[s] = t
 	}
 	return t, in.watcher.usage.follow(in.view)
 }
@@ -112,7 +112,7 @@ func (in inspection) tally(s sitting) (t tally, err error) {
 //
 // A node that is away holds only the notices that no reservation has covered. If all queues were empty at 08:00:15 and
 // a node fails at 08:01, a notice of 08:00 passes, and a notice of 08:02 is held.
-func (in inspection) clusterDoubts(due attendance.Millis) (holds []Hold) {
+func (in holdChecker) clusterDoubts(due attendance.Millis) (holds []Hold) {
 	reasons, away := in.reasons, in.away
 	if due < in.watcher.drained {
 		reasons, away = reasons&^incomplete.NodeAway, nil
@@ -133,7 +133,7 @@ func (in inspection) clusterDoubts(due attendance.Millis) (holds []Hold) {
 }
 
 // gateDoubts returns the reasons why a gate may have kept a check-in that a pupil has made up to a due time.
-func (in inspection) gateDoubts(t tally, pupil attendance.User, due attendance.Millis) (holds []Hold) {
+func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due attendance.Millis) (holds []Hold) {
 	isEarlier := func(at attendance.Millis) bool { return at < t.dayBegins }
 	hasHabits := t.hasCheckIn(in.watcher.usage.first, isEarlier)
 	for _, g := range in.gates {
@@ -155,7 +155,7 @@ func (in inspection) gateDoubts(t tally, pupil attendance.User, due attendance.M
 
 // latenessDoubts returns a hold if a check-in alone shows a lateness, and over half of the class are missing or late,
 // such as 16 of 30. One or two pupils are believable in any class, unless they are all who are due.
-func latenessDoubts(t tally, pupil seat, by attendance.Millis) []Hold {
+func latenessDoubts(t classCounts, pupil pupilState, by attendance.Millis) []Hold {
 	due, away := t.count(by)
 	if pupil.isLate && 2*away > due && (away > 2 || away == due) {
 		return []Hold{{Reason: ClassMissing, Count: away, Of: due}}
@@ -165,7 +165,7 @@ func latenessDoubts(t tally, pupil seat, by attendance.Millis) []Hold {
 
 // absenceDoubts returns a hold if the pupil may be in class without a check-in. Where many cards are missing, a pupil
 // who was missed at 07:19 may have come at 07:30, without a card like the others.
-func (in inspection) absenceDoubts(t tally, pupil seat) []Hold {
+func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 	if pupil.isUnlisted {
 		return []Hold{{Reason: Unlisted}}
 	}
@@ -186,7 +186,7 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 	a := p.facts.Absence(day, session)
 
 	isDoubt := func(h Hold) bool { return h.Reason != Off && h.Reason != Requested && h.Reason != Overdue }
-	holdsOf := report.holder()
+	holdsOf := report.holdsLookup()
 	return a.IsUnlisted || slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		n = asOf(n, v.now)
 		switch {

@@ -147,7 +147,7 @@ func (q *keyRequests) drop(phone attendance.PhoneNumber, at attendance.Millis) {
 // nextKey returns the bulletin for the oldest request that may be answered now; zero for none. It drops the requests
 // that are answered, and those that will never be.
 func (s *Sender) nextKey(v *view) (next store.Notice, err error) {
-	isUsedUp := s.tenure.keysOn(v.today) >= maxKeysOfSchool
+	isUsedUp := s.leading.keysOn(v.today) >= maxKeysOfSchool
 	requests := s.keyRequests.list(isUsedUp)
 	if len(requests) == 0 {
 		return next, nil
@@ -171,7 +171,7 @@ func (s *Sender) nextKey(v *view) (next store.Notice, err error) {
 		}
 		if !n.IsBulletin() || !isOffered || (isUsedUp && n.ID == 0) {
 			s.keyRequests.drop(phone, requests[phone])
-		} else if !next.IsBulletin() && s.tenure.isRested(n, v.now.Time()) {
+		} else if !next.IsBulletin() && s.leading.isRested(n, v.now.Time()) {
 			next = n
 		}
 	}

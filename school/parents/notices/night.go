@@ -45,7 +45,7 @@ func (v *view) waitsForClock(n store.Notice) (bool, error) {
 	if err != nil || !l.has(n.Session) {
 		return false, err
 	}
-	stretches, err := v.ClockRuns()
+	runs, err := v.ClockRuns()
 	if err != nil {
 		return false, err
 	}
@@ -54,7 +54,7 @@ func (v *view) waitsForClock(n store.Notice) (bool, error) {
 		return false, err
 	}
 
-	ended, start := l.at(l.hours[n.Session-1].End), stretches.Current()
+	ended, start := l.at(l.hours[n.Session-1].End), runs.Current()
 	if start.MayHaveStoodStill(v.Params().Zone) && ended < start.Began && v.now < start.Began+attendance.HourMillis {
 		return true, nil
 	}

@@ -42,8 +42,8 @@ func (s *Sender) beginKeeping(ctx context.Context) error {
 	return err // A refusal means that another leader came first.
 }
 
-// keeper returns a function that reports whether a notice is recent enough to make an open item.
-func keeper(s *access.Scope) (func(store.Notice) bool, error) {
+// keptFilter returns a function that reports whether a notice is recent enough to make an open item.
+func keptFilter(s *access.Scope) (func(store.Notice) bool, error) {
 	since, version, err := keptSince.Get(s.ReadTx)
 	oldest := s.Today() - keptDays
 	return func(n store.Notice) bool {
@@ -56,34 +56,37 @@ func mayBeOpen(n attendance.Notice) bool {
 	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
 }
 
-// restsOn reports whether a telling is not settled, and a notice is a reason for that.
-func (t Telling) restsOn(n attendance.Notice) bool {
+// isOpenBecauseOf reports whether a telling is not settled, and a notice is a reason for that.
+func (t ContactStatus) isOpenBecauseOf(n attendance.Notice) bool {
 	return n.Session == t.Session && mayBeOpen(n) && (t.Status == StatusRetracted || len(t.Unsent) > 0)
 }
 
-// Tellings returns whether the parents of the absent pupils of some rolls were told, and all open items of the caller.
-// The caller then completes them with [Tellings.ApplyHolds].
-func (s *Sender) Tellings(tx *access.Scope, rolls []register.Roll) (Tellings, error) {
-	return s.readTellings(tx, rolls, func(uint64) bool { return true })
+// ContactStatuses returns whether the parents of the absent pupils of some rolls were told, and all open items of the
+// caller.
+// The caller then completes them with [ContactStatuses.ApplyHolds].
+func (s *Sender) ContactStatuses(tx *access.Scope, rolls []register.Roll) (ContactStatuses, error) {
+	return s.readContactStatuses(tx, rolls, func(uint64) bool { return true })
 }
 
-// TellingsOf is Tellings for the members of one group.
-func (s *Sender) TellingsOf(tx *access.Scope, roll register.Roll) (Tellings, error) {
-	return s.readTellings(tx, []register.Roll{roll}, func(pupil uint64) bool {
+// ContactStatusesOf is Tellings for the members of one group.
+func (s *Sender) ContactStatusesOf(tx *access.Scope, roll register.Roll) (ContactStatuses, error) {
+	return s.readContactStatuses(tx, []register.Roll{roll}, func(pupil uint64) bool {
 		return tx.Belongs(roll.Group.ID, store.Member, pupil)
 	})
 }
 
-func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants func(uint64) bool) (Tellings, error) {
+func (s *Sender) readContactStatuses(
+	tx *access.Scope, rolls []register.Roll, wants func(uint64) bool,
+) (ContactStatuses, error) {
 	v, err := readersView(tx, s.cfg.Keys)
 	if err != nil {
 		return nil, err
 	}
-	isKept, err := keeper(tx)
+	isKept, err := keptFilter(tx)
 	if err != nil {
 		return nil, err
 	}
-	days, err := s.suspects.awake(v)
+	days, err := s.openIndex.stale(v)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +97,7 @@ func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants fun
 		return cmp.Or(cmp.Compare(b.day, a.day), cmp.Compare(a.pupil, b.pupil))
 	})
 
-	var all Tellings
+	var all ContactStatuses
 	for _, d := range slices.Compact(days) {
 		if !wants(d.pupil) {
 			continue
@@ -109,7 +112,7 @@ func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants fun
 			continue
 		}
 
-		found, err := s.suspects.judge(v, d, isMissing[d], isKept)
+		found, err := s.openIndex.judge(v, d, isMissing[d], isKept)
 		if err != nil {
 			return nil, err
 		}
@@ -121,9 +124,10 @@ func (s *Sender) readTellings(tx *access.Scope, rolls []register.Roll, wants fun
 	return all, nil
 }
 
-// Unattended returns the tellings that may reach no teacher: all of them on a day without a front desk, and else those
+// Unattended returns the contact statuses that may reach no teacher: all of them on a day without a front desk, and
+// else those
 // of the classes without a homeroom teacher.
-func (all Tellings) Unattended(tx *access.Scope) (left Tellings, err error) {
+func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, err error) {
 	if len(all) == 0 {
 		return nil, nil
 	}
@@ -172,17 +176,17 @@ func missingIn(rolls []register.Roll) map[pupilDay]bool {
 	return missing
 }
 
-// suspects is the index of the days of pupils that may have an open item. It spares the live pages the notices of a
+// openIndex is the index of the days of pupils that may have an open item. It spares the live pages the notices of a
 // month, and the letters of those that are settled. The zero value is ready for use.
-type suspects struct {
+type openIndex struct {
 	mu     sync.Mutex
 	events store.EventFollower
-	// rests has the time until which a day needs no judgement, unless an event concerns it; 0 if it needs one now.
-	rests map[pupilDay]attendance.Millis
+	// validUntil has the time until which a day needs no judgement, unless an event concerns it; 0 if it needs one now.
+	validUntil map[pupilDay]attendance.Millis
 }
 
-// awake returns the days that need a judgement.
-func (x *suspects) awake(v *view) (days []pupilDay, err error) {
+// stale returns the days that need a judgement.
+func (x *openIndex) stale(v *view) (days []pupilDay, err error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 
@@ -191,10 +195,10 @@ func (x *suspects) awake(v *view) (days []pupilDay, err error) {
 		Apply:   func(_ *store.ReadTx, e attendance.Event) error { return x.apply(v, e) },
 		MaxLag:  maxLag,
 	})
-	for d, until := range x.rests {
+	for d, until := range x.validUntil {
 		switch {
 		case d.day < v.today-keptDays:
-			delete(x.rests, d)
+			delete(x.validUntil, d)
 		case v.now >= until:
 			days = append(days, d)
 		}
@@ -205,13 +209,13 @@ func (x *suspects) awake(v *view) (days []pupilDay, err error) {
 // maxLag is about the number of events of one day in a large school.
 const maxLag = 10_000
 
-func (x *suspects) rebuild(v *view) error {
-	x.rests = make(map[pupilDay]attendance.Millis)
+func (x *openIndex) rebuild(v *view) error {
+	x.validUntil = make(map[pupilDay]attendance.Millis)
 	return x.addDays(v, (v.today - keptDays).Onwards())
 }
 
 // addDays adds the notices of all pupils on some days.
-func (x *suspects) addDays(v *view, days attendance.DayRange) error {
+func (x *openIndex) addDays(v *view, days attendance.DayRange) error {
 	if days.IsEmpty() {
 		return nil
 	}
@@ -224,16 +228,16 @@ func (x *suspects) addDays(v *view, days attendance.DayRange) error {
 }
 
 // add wakes the days of some notices, also those that the index has forgotten.
-func (x *suspects) add(all ...store.Notice) {
+func (x *openIndex) add(all ...store.Notice) {
 	for _, n := range all {
 		if mayBeOpen(n.Notice) {
-			x.rests[pupilDay{n.Day, n.UserID}] = 0
+			x.validUntil[pupilDay{n.Day, n.UserID}] = 0
 		}
 	}
 }
 
 // apply wakes the days whose letters, numbers or notices an event may have changed.
-func (x *suspects) apply(v *view, e attendance.Event) error {
+func (x *openIndex) apply(v *view, e attendance.Event) error {
 	effect := e.Effect(v.Params().Zone)
 	if f, ok := e.Detail.(attendance.Fact); ok && effect.IsZero() { // A guardian and a notice concern their pupil.
 		effect = attendance.Effect{Users: []uint64{f.Subject()}, Days: f.Days()}
@@ -247,9 +251,9 @@ func (x *suspects) apply(v *view, e attendance.Event) error {
 	}
 
 	// One pupil's check-in may decide whether the absences of all others are known.
-	for d := range x.rests {
+	for d := range x.validUntil {
 		if effect.Days.Has(d.day) && (effect.Letters || effect.Everyone || slices.Contains(pupils, d.pupil)) {
-			x.rests[d] = 0
+			x.validUntil[d] = 0
 		}
 	}
 
@@ -271,9 +275,12 @@ func (x *suspects) apply(v *view, e attendance.Event) error {
 	return nil
 }
 
-// judge returns the tellings of a day: all of them for a pupil who is missing now, and else those that rest on a kept
+// judge returns the contact statuses of a day: all of them for a pupil who is missing now, and else those that rest on
+// a kept
 // notice and are not settled. If there are none of the latter, the day rests.
-func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool) (Tellings, error) {
+func (x *openIndex) judge(
+	v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool,
+) (ContactStatuses, error) {
 	if !v.settings.Enabled { // Then only a stored notice has something to tell.
 		stored, err := v.NoticesOf(d.pupil, d.day)
 		if err != nil || len(stored) == 0 {
@@ -288,16 +295,18 @@ func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.
 	if err != nil {
 		return nil, err
 	}
-	all, err := v.tellings(p)
+	all, err := v.contactStatuses(p)
 	if err != nil {
 		return nil, err
 	}
 
-	unsettled := slices.DeleteFunc(slices.Clone(all), func(t Telling) bool {
-		return !slices.ContainsFunc(p.notices, func(n store.Notice) bool { return t.restsOn(n.Notice) && isKept(n) })
+	unsettled := slices.DeleteFunc(slices.Clone(all), func(t ContactStatus) bool {
+		return !slices.ContainsFunc(p.notices, func(n store.Notice) bool {
+			return t.isOpenBecauseOf(n.Notice) && isKept(n)
+		})
 	})
 	if len(unsettled) == 0 {
-		x.rest(v, d, p)
+		x.markSettled(v, d, p)
 	}
 	if isMissing {
 		return all, nil
@@ -305,16 +314,16 @@ func (x *suspects) judge(v *view, d pupilDay, isMissing bool, isKept func(store.
 	return unsettled, nil
 }
 
-// rest lets a day rest until its letters change with the time. It forgets a day whose notices are all settled.
-func (x *suspects) rest(v *view, d pupilDay, p plan) {
+// markSettled lets a day rest until its letters change with the time. It forgets a day whose notices are all settled.
+func (x *openIndex) markSettled(v *view, d pupilDay, p plan) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 
 	switch {
 	case x.events.Seq() != v.Meta().Seq: // A later event may have woken the day.
 	case slices.ContainsFunc(p.notices, func(n store.Notice) bool { return mayBeOpen(n.Notice) }):
-		x.rests[d] = cmp.Or(p.nextDue(), attendance.MaxMillis)
+		x.validUntil[d] = cmp.Or(p.nextDue(), attendance.MaxMillis)
 	default:
-		delete(x.rests, d)
+		delete(x.validUntil, d)
 	}
 }

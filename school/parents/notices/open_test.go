@@ -13,16 +13,16 @@ import (
 )
 
 // itemsOf returns the status of each item that an index finds without a look at any roll.
-func (s *school) itemsOf(x *suspects) map[Matter]Status {
-	items := make(map[Matter]Status)
+func (s *school) itemsOf(x *openIndex) map[PupilSession]Status {
+	items := make(map[PupilSession]Status)
 	s.withView(func(v *view) error {
-		days, err := x.awake(v)
+		days, err := x.stale(v)
 		s.Must(err)
 		for _, d := range days {
 			found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
 			s.Must(err)
 			for _, t := range found {
-				items[t.Matter] = t.Status
+				items[t.PupilSession] = t.Status
 			}
 		}
 		return nil
@@ -88,7 +88,7 @@ func TestKeptOpenItemsEqualFreshOnes(t *testing.T) {
 	}
 	for seed := range seeds {
 		s := newSchool(t)
-		random, kept := rand.New(rand.NewPCG(seed, 0)), new(suspects)
+		random, kept := rand.New(rand.NewPCG(seed, 0)), new(openIndex)
 		s.morning([]uint64{1, 2, 3, 4, 5, 6}[:1+seed%6]...)
 		var story []string
 		for range 30 {
@@ -99,7 +99,7 @@ func TestKeptOpenItemsEqualFreshOnes(t *testing.T) {
 				story = append(story, fmt.Sprintf("%s %T %+[2]v\n", s.Clock.Now(), change))
 			}
 
-			got, want := s.itemsOf(kept), s.itemsOf(new(suspects))
+			got, want := s.itemsOf(kept), s.itemsOf(new(openIndex))
 			if !maps.Equal(got, want) {
 				t.Fatalf("seed %d: kept %v, fresh %v, after\n%s", seed, got, want, story)
 			}

@@ -66,7 +66,7 @@ func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
 	if key.Session == 0 || key.Number > maxPassages {
 		return store.Notice{}
 	}
-	topic, at := p.news(key, last)
+	topic, at := p.unreportedPassage(key, last)
 	if topic == 0 || p.now >= at+passageLife {
 		return store.Notice{}
 	}
@@ -90,13 +90,14 @@ func (l letters) lastAttended() (session uint8) {
 	return session
 }
 
-// news returns the passage in the session of a key that its phone has yet to hear, given the last one that it was told.
+// unreportedPassage returns the passage in the session of a key that its phone has yet to hear, given the last one that
+// it was told.
 // The topic is 0 for none.
 //
 // A pupil comes at 06:50, leaves at 09:00, returns at 10:30, and leaves at 14:00: each of them is news. A second
 // check-out at 14:20 is none. Neither is "in" at 14:05 instead of "out", or at 12:05 between two sessions. A
 // remote check-in is never news.
-func (p plan) news(key attendance.NoticeKey, last store.Notice) (attendance.Topic, attendance.Millis) {
+func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (attendance.Topic, attendance.Millis) {
 	seen := p.atSchool()
 	m, h := seen.mark(key.Session), p.hours[key.Session-1]
 	came := m.ArrivedAt

@@ -223,7 +223,7 @@ type plan struct {
 	phones   []attendance.PhoneNumber
 	notices  []store.Notice
 	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
-	touches  []touch
+	recent   []recentChange
 
 	bulletins []store.Notice // of all days
 	confirmed uint64         // as in view
@@ -403,7 +403,7 @@ func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	isKnown := slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		return n.Session == key.Session && n.About == attendance.Absent && n.State != attendance.NoticeWithdrawn
 	})
-	return key.About == attendance.Absent && !key.Retracts && !isKnown && p.touched(key.Session) >= p.expires(key)
+	return key.About == attendance.Absent && !key.Retracts && !isKnown && p.lastChange(key.Session) >= p.expires(key)
 }
 
 // opened returns a notice that begins to wait. The release of an earlier wait does not carry over.
@@ -420,7 +420,7 @@ func (p plan) opened(n store.Notice) store.Notice {
 		n.Due, n.GroupID = p.now, p.find(n.Original()).GroupID
 		return n
 	}
-	n.Due = min(max(p.due(n.NoticeKey), p.touched(n.Session)), p.now)
+	n.Due = min(max(p.due(n.NoticeKey), p.lastChange(n.Session)), p.now)
 	n.Overdue = p.now-n.Due > overdueAfter || p.joined > p.due(n.NoticeKey)
 	return n
 }

@@ -243,11 +243,11 @@ func TestIdleSenderJudgesNoPupil(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1)
 	s.runUntil("08:01")
-	w := &s.nodes[0].sender.tenure.watcher
-	surveyed, index := w.surveyed, s.Applied()
+	w := &s.nodes[0].sender.leading.watcher
+	surveyed, index := w.scannedAt, s.Applied()
 	s.runUntil("08:10")
-	if w.surveyed != surveyed || len(w.dirty) > 0 || s.Applied() != index {
-		t.Errorf("surveyed at %d and again at %d, with %d entries", surveyed, w.surveyed, s.Applied()-index)
+	if w.scannedAt != surveyed || len(w.dirty) > 0 || s.Applied() != index {
+		t.Errorf("surveyed at %d and again at %d, with %d entries", surveyed, w.scannedAt, s.Applied()-index)
 	}
 }
 
@@ -337,13 +337,13 @@ func TestSenderJudgesEveryPupilAgainAfterARestoreAndAfterPruning(t *testing.T) {
 			excuse := s.note(1, attendance.Excused, attendance.Approved)
 			s.morning(1)
 			s.runUntil("08:10")
-			w := &s.nodes[0].sender.tenure.watcher
+			w := &s.nodes[0].sender.leading.watcher
 
 			s.remove(attendance.NoteFact, excuse)
 			s.Must(s.State.Update(change))
 			s.runFor(tick)
-			if w.surveyed != s.at("08:10") {
-				t.Errorf("the last survey was at %v", w.surveyed.Time())
+			if w.scannedAt != s.at("08:10") {
+				t.Errorf("the last survey was at %v", w.scannedAt.Time())
 			}
 			s.wantStates("1 absent waiting")
 		})

@@ -87,8 +87,8 @@ func (s *Sender) askLeader(ctx context.Context, question string, body []byte, ow
 	return s.cfg.Peers.Ask(ctx, leader, question, body)
 }
 
-// holder returns a function that returns the holds of a notice. The report may be nil.
-func (r *Report) holder() func(store.Notice) []Hold {
+// holdsLookup returns a function that returns the holds of a notice. The report may be nil.
+func (r *Report) holdsLookup() func(store.Notice) []Hold {
 	byID := make(map[uint64][]Hold)
 	if r != nil {
 		for _, b := range r.Held {

@@ -379,7 +379,7 @@ func (s *school) notices() (all []store.Notice) {
 func (s *school) wantStates(want ...string) {
 	s.T.Helper()
 	follower := s.nodes[1-s.leader]
-	holdsOf := follower.sender.LeadersReport(s.T.Context()).holder()
+	holdsOf := follower.sender.LeadersReport(s.T.Context()).holdsLookup()
 	var got []string
 	for _, n := range s.notices() {
 		var holds []string

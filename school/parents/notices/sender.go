@@ -58,17 +58,17 @@ type Sender struct {
 	cfg    Config
 	report atomic.Pointer[Report] // nil unless this node leads
 
-	suspects    suspects
+	openIndex   openIndex
 	keyRequests keyRequests
 
 	// Only Run uses these.
-	tenure     *tenure
+	leading    *leaderState
 	unrecorded *attempt
 	lastError  string
 }
 
-// tenure is the memory of a leader, for one term and one version of the settings.
-type tenure struct {
+// leaderState is the memory of a leader, for one term and one version of the settings.
+type leaderState struct {
 	term, version uint64
 	restore       backups.Restore
 	settings      Settings
@@ -88,7 +88,9 @@ func New(c Config) *Sender {
 		c.Send = func(ctx context.Context, e gateway.Endpoint, m gateway.Message) error { return e.Send(ctx, m) }
 	}
 	s := &Sender{cfg: c}
-	c.Peers.Answer(questionGates, func(context.Context, []byte) ([]byte, error) { return json.Marshal(s.ownSigns()) })
+	c.Peers.Answer(questionGates, func(context.Context, []byte) ([]byte, error) {
+		return json.Marshal(s.ownHeartbeats())
+	})
 	c.Peers.Answer(questionReport, s.answerReport)
 	c.Peers.Answer(questionKey, s.answerKeyRequest)
 	return s
@@ -121,23 +123,23 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	}
 	term, leads := s.leads()
 	if !leads {
-		s.tenure = nil
+		s.leading = nil
 		s.report.Store(nil)
 		return tick, nil
 	}
 
 	var changed []store.Notice
 	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
-		err := s.beginTenure(tx, term)
-		if err == nil && s.tenure.settings.Enabled {
-			changed, err = s.tenure.changes(s.view(tx))
+		err := s.refreshLeaderState(tx, term)
+		if err == nil && s.leading.settings.Enabled {
+			changed, err = s.leading.changes(s.view(tx))
 		}
 		return err
 	}); err != nil {
 		return 0, err
 	}
 	switch {
-	case !s.tenure.settings.Enabled:
+	case !s.leading.settings.Enabled:
 		s.report.Store(&Report{IsOff: true})
 		return tick, nil
 	case len(changed) > 0:
@@ -152,8 +154,8 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 		return tick, err
 	}
 
-	next := slices.MinFunc(ready, s.tenure.order)
-	if left := s.tenure.turnOf(next).Sub(s.cfg.Clock.Now()); left > 0 {
+	next := slices.MinFunc(ready, s.leading.order)
+	if left := s.leading.turnOf(next).Sub(s.cfg.Clock.Now()); left > 0 {
 		return min(left, tick), nil
 	}
 	return 0, s.deliver(ctx, next)
@@ -165,20 +167,21 @@ func (s *Sender) leads() (term uint64, leads bool) {
 }
 
 func (s *Sender) view(tx *store.ReadTx) *view {
-	v := newView(tx, s.tenure.settings, attendance.MillisOf(s.cfg.Clock.Now()))
-	v.confirmed = s.tenure.restore.Confirmed
+	v := newView(tx, s.leading.settings, attendance.MillisOf(s.cfg.Clock.Now()))
+	v.confirmed = s.leading.restore.Confirmed
 	return v
 }
 
-// beginTenure starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are off in a
+// refreshLeaderState starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are
+// off in a
 // restored copy, and with unreadable settings.
-func (s *Sender) beginTenure(tx *store.ReadTx, term uint64) error {
+func (s *Sender) refreshLeaderState(tx *store.ReadTx, term uint64) error {
 	version := tx.ItemVersion(SettingsItem(s.cfg.Keys).Name())
 	restore, err := backups.ReadRestore(tx)
 	if err != nil {
 		return err
 	}
-	if s.tenure != nil && s.tenure.term == term && s.tenure.version == version && s.tenure.restore == restore {
+	if s.leading != nil && s.leading.term == term && s.leading.version == version && s.leading.restore == restore {
 		return nil
 	}
 	settings, err := StoredSettings(tx, s.cfg.Keys)
@@ -188,7 +191,7 @@ func (s *Sender) beginTenure(tx *store.ReadTx, term uint64) error {
 		return err
 	}
 	settings.Enabled = settings.Enabled && !restore.IsCopy
-	s.tenure = &tenure{
+	s.leading = &leaderState{
 		term: term, version: version, restore: restore, settings: settings, bundles: make(map[uint64]bundle),
 	}
 	return nil
@@ -212,7 +215,7 @@ func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.D
 
 // inspect examines the holds, publishes them, and returns the notices that may be sent now.
 func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) {
-	t := s.tenure
+	t := s.leading
 	holds := make(map[uint64][]Hold)
 	now := s.cfg.Clock.Now()
 	if slices.ContainsFunc(t.open, func(n store.Notice) bool { return canBeHeld(n.Notice) }) {
@@ -249,17 +252,17 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 // It examines the queues and the gates before it reads the state. In the other order, a queue could deliver a check-in
 // just after the read, and then look empty: the pupil would be absent in the state, and nothing would hold the message.
 func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
-	heard, away := s.gatherSigns(ctx)
+	heard, away := s.gatherHeartbeats(ctx)
 	reasons := s.cfg.Incomplete()
 	return s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
-		in := inspection{view: s.view(tx), watcher: &s.tenure.watcher, reasons: reasons, away: away}
-		if err := s.tenure.follow(in.view); err != nil {
+		in := holdChecker{view: s.view(tx), watcher: &s.leading.watcher, reasons: reasons, away: away}
+		if err := s.leading.follow(in.view); err != nil {
 			return err
 		}
-		if in.gates, err = readGates(in.view, heard, s.tenure.bundles); err != nil {
+		if in.gates, err = readGates(in.view, heard, s.leading.bundles); err != nil {
 			return err
 		}
-		for _, n := range s.tenure.open {
+		for _, n := range s.leading.open {
 			if !canBeHeld(n.Notice) {
 				continue
 			}
@@ -274,7 +277,7 @@ func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 // order compares notices for sending: retractions and illnesses go first, then confirmations, because they make
 // absences needless, then absences, then late arrivals. While the gateway fails, the notice with the fewest tries goes
 // before all those, because the cause may lie in one message only.
-func (t *tenure) order(a, b store.Notice) int {
+func (t *leaderState) order(a, b store.Notice) int {
 	rank := func(n store.Notice) (tries uint32, kind int) {
 		if t.failures > 0 {
 			tries = n.Tries

@@ -33,14 +33,14 @@ func TestTraceAtTheGateStopsAMessageThatAPersonHasReleased(t *testing.T) {
 	claim := s.claim(2)
 	s.runUntil("08:02")
 	s.wantTaken("p3 absent")
-	s.wantTellings("1 not_taken", "2 not_taken", "3 sent")
+	s.wantStatuses("1 not_taken", "2 not_taken", "3 sent")
 
 	s.nodes[1].restart()
 	s.jump("10:30")
 	s.miss(1)
 	s.Do(attendance.Resolve{Seq: claim.Seq, Note: "was at home"})
 	s.runUntil("10:31")
-	s.wantTellings("1 sent", "2 sent", "3 sent")
+	s.wantStatuses("1 sent", "2 sent", "3 sent")
 }
 
 func TestDelayedCardsOfClassmatesMakeAnAbsenceDue(t *testing.T) {
@@ -101,7 +101,7 @@ func TestTickOfALessonRetractsTheMessage(t *testing.T) {
 
 	s.remove(attendance.LessonFact, lesson)
 	s.runUntil("09:02")
-	s.wantTellings("1 retracted")
+	s.wantStatuses("1 retracted")
 	s.wantOpen(1)
 }
 

@@ -16,9 +16,9 @@ const (
 	// lookBack is the age of the events that a new leader reads. It covers every session that is still running: a
 	// session opens at most 12 hours before its start, and lasts at most 24.
 	lookBack = 36 * hour
-	// surveyPause is the least time between two surveys that events cause. A survey judges the whole school, and an
+	// fullScanPause is the least time between two surveys that events cause. A survey judges the whole school, and an
 	// import would otherwise cause one at each step.
-	surveyPause = 5 * second
+	fullScanPause = 5 * second
 	// reserveDelay bounds the time between the examination of a hold and the reservation. So a reservation at 08:00:30
 	// proves that the queues were empty at 08:00:15. The delay is less than the grace, so the proof covers the due time
 	// of that notice.
@@ -29,19 +29,19 @@ const (
 type watcher struct {
 	events store.EventFollower
 
-	dirty    map[uint64]bool // pupils whose plans may have changed
-	allDirty bool
-	surveyed attendance.Millis // time of the last survey of the whole school
-	next     attendance.Millis // time of the next one, for a cut-off or a new day
+	dirty     map[uint64]bool // pupils whose plans may have changed
+	allDirty  bool
+	scannedAt attendance.Millis // time of the last survey of the whole school
+	next      attendance.Millis // time of the next one, for a cut-off or a new day
 
-	touches  touches                      // check-ins, notes, corrections, observations and roll calls
+	recent   recentChanges                // check-ins, notes, corrections, observations and roll calls
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
 	stated   map[pupilDay]bool            // a teacher may have confirmed an absence
 	unknown  map[pupilDay]bool            // the last plan had an unknown letter
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	notedAt  attendance.Millis            // time of the event about it
 	drained  attendance.Millis            // no node has a check-in from before it in its queue
-	tallies  map[sitting]tally            // valid as of the last event that was read
+	counts   map[classSession]classCounts // valid as of the last event that was read
 
 	usage     usage
 	open      []store.Notice
@@ -75,8 +75,8 @@ func (w *watcher) rewind(v *view) (seq uint64, err error) {
 	}
 
 	*w = watcher{
-		dirty: make(map[uint64]bool), tallies: make(map[sitting]tally),
-		touches: make(touches), joined: make(map[uint64]attendance.Millis),
+		dirty: make(map[uint64]bool), counts: make(map[classSession]classCounts),
+		recent: make(recentChanges), joined: make(map[uint64]attendance.Millis),
 		stated: make(map[pupilDay]bool), unknown: make(map[pupilDay]bool),
 		bulletins: make(map[pupilDay][]store.Notice), keyDays: make(map[uint64]attendance.Day),
 	}
@@ -95,7 +95,7 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 	}
 	w.allDirty = w.allDirty || effect.Everyone
 	if !effect.IsZero() {
-		clear(w.tallies)
+		clear(w.counts)
 	}
 
 	// A clock that is far ahead may have dated a restore. If the next event is of 03:05, the restore was no later.
@@ -108,7 +108,7 @@ func (w *watcher) apply(v *view, e attendance.Event) error {
 	switch d := e.Detail.(type) {
 	case attendance.Tap:
 		if d.Kind == attendance.In || isDelayed(e.At, d) {
-			w.touches.addTap(e.At, d.UserID, d)
+			w.recent.addTap(e.At, d.UserID, d)
 		}
 		if effect.Letters {
 			return w.noteClassmates(v, e.At, d)
@@ -148,12 +148,12 @@ func (w *watcher) noteClassmates(v *view, at attendance.Millis, tap attendance.T
 	for _, id := range classmates {
 		if isDelayed(at, tap) {
 			w.dirty[id] = true
-			w.touches.addTap(at, id, tap)
+			w.recent.addTap(at, id, tap)
 		}
 		for day := days.Since; day < days.Until; day++ {
 			if w.unknown[pupilDay{day, id}] {
 				w.dirty[id] = true
-				w.touches.addDays(at, id, v.Params().Zone, day.Only())
+				w.recent.addDays(at, id, v.Params().Zone, day.Only())
 			}
 		}
 	}
@@ -177,7 +177,7 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 		if effect.Days == attendance.Always() { // The fact may have left any day.
 			days = window(v.today)
 		}
-		w.touches.addDays(e.At, f.Subject(), zone, days)
+		w.recent.addDays(e.At, f.Subject(), zone, days)
 		if f.Kind() != attendance.NoteFact {
 			w.stated[pupilDay{f.Days().Since, f.Subject()}] = true
 		}
@@ -186,7 +186,7 @@ func (w *watcher) noteFact(v *view, e attendance.Event, effect attendance.Effect
 			return
 		}
 		for _, id := range c.Missing {
-			w.touches.addDays(e.At, id, zone, c.Days())
+			w.recent.addDays(e.At, id, zone, c.Days())
 			w.stated[pupilDay{c.Day, id}] = true
 		}
 	}
@@ -202,7 +202,7 @@ func (w *watcher) noteAudit(v *view, at attendance.Millis, note attendance.Audit
 		w.restored, w.notedAt = max(w.restored, at), at
 	}
 	if note.Action == attendance.ItemSetAction && note.Subject == SettingsItem(nil).Name() {
-		clear(w.touches) // Either their notices are stored, or messages were off.
+		clear(w.recent) // Either their notices are stored, or messages were off.
 	}
 }
 
@@ -241,9 +241,9 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 			w.dirty[n.UserID] = true
 		}
 	}
-	isPausing := w.surveyed <= v.now && v.now < w.surveyed+surveyPause
+	isPausing := w.scannedAt <= v.now && v.now < w.scannedAt+fullScanPause
 	if v.now >= w.next || (w.allDirty && !isPausing) {
-		w.beginSurvey(v)
+		w.beginFullScan(v)
 	}
 	delete(w.dirty, 0)
 	if len(w.dirty) == 0 {
@@ -269,7 +269,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 		if w.bulletins[d], err = v.dueBulletins(p); err != nil {
 			return nil, err
 		}
-		p.joined, p.touches = w.joined[d.pupil], w.touches[d.pupil]
+		p.joined, p.recent = w.joined[d.pupil], w.recent[d.pupil]
 		changed = append(changed, p.changes()...)
 		delete(w.unknown, d)
 		if slices.Contains(p.Letters().Codes(), attendance.Unknown) {
@@ -285,15 +285,15 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	return changed, nil
 }
 
-// beginSurvey marks all users to be judged, and forgets the times that are too old to matter.
-func (w *watcher) beginSurvey(v *view) {
+// beginFullScan marks all users to be judged, and forgets the times that are too old to matter.
+func (w *watcher) beginFullScan(v *view) {
 	for id := uint64(1); id < v.Meta().NextUser; id++ {
 		w.dirty[id] = true
 	}
-	w.allDirty, w.surveyed = false, v.now
+	w.allDirty, w.scannedAt = false, v.now
 	w.next = v.Params().Zone.Start(v.today + 1)
-	clear(w.tallies)
-	w.touches.forget(v.now - overdueAfter)
+	clear(w.counts)
+	w.recent.forget(v.now - overdueAfter)
 	maps.DeleteFunc(w.joined, func(_ uint64, at attendance.Millis) bool { return v.now-at > lookBack })
 	isOld := func(d pupilDay, _ bool) bool { return d.day < v.today-2 }
 	maps.DeleteFunc(w.stated, isOld)
@@ -333,7 +333,7 @@ func (w *watcher) dirtyDays(v *view, stored []store.Notice) (days []pupilDay, er
 
 		for day := window(v.today).Since; day <= v.today; day++ {
 			isRunning := day == v.today || (day == v.today-1 && hasNights)
-			if isRunning || w.touches.has(pupil, v.Params().Zone, day) {
+			if isRunning || w.recent.has(pupil, v.Params().Zone, day) {
 				days = append(days, pupilDay{day, pupil})
 			}
 		}

@@ -34,9 +34,9 @@ type classDay struct {
 	minute attendance.Millis // in which it was judged; 0 if its sessions were over by then
 }
 
-// minuteOf returns the minute for which the letters of a day hold. Time changes only those of today and of the night
+// cacheMinute returns the minute for which the letters of a day hold. Time changes only those of today and of the night
 // before: Monday's letters hold for one minute until Tuesday at 23:59, and from then on for ever.
-func minuteOf(tx *store.ReadTx, day attendance.Day, now attendance.Millis) attendance.Millis {
+func cacheMinute(tx *store.ReadTx, day attendance.Day, now attendance.Millis) attendance.Millis {
 	if today, _ := tx.Params().Zone.Day(now); day < today-1 {
 		return 0
 	}
@@ -63,7 +63,7 @@ func (x *Index) read(
 
 	var outdated attendance.DaySet
 	for day := days.Since; day < days.Until; day++ {
-		if old, ok := kept[day]; !ok || old.minute != minuteOf(tx, day, now) {
+		if old, ok := kept[day]; !ok || old.minute != cacheMinute(tx, day, now) {
 			outdated = outdated.With(day.Only())
 		}
 	}
@@ -104,7 +104,7 @@ func judge(
 		state := countDay(judged, class, day, int(day-days.Since))
 		isOfDay := func(f attendance.Fact) bool { return f.Days().Has(day) }
 		state.hadSchool = state.hadSchool || slices.ContainsFunc(calls, isOfDay)
-		state.minute = minuteOf(tx, day, now)
+		state.minute = cacheMinute(tx, day, now)
 		into[day] = state
 	}
 	return nil

@@ -23,15 +23,15 @@ func (s *school) withView(f func(*view) error) {
 	}))
 }
 
-// wantTellings checks the tellings of all pupils about Monday.
-func (s *school) wantTellings(want ...string) {
+// wantStatuses checks the statuses of all pupils about Monday.
+func (s *school) wantStatuses(want ...string) {
 	s.T.Helper()
-	var all Tellings
+	var all ContactStatuses
 	s.withView(func(v *view) error {
 		for _, pupil := range allBut() {
 			p, err := v.plan(pupil, s.monday)
 			s.Must(err)
-			found, err := v.tellings(p)
+			found, err := v.contactStatuses(p)
 			s.Must(err)
 			all = append(all, found...)
 		}
@@ -44,17 +44,17 @@ func (s *school) wantTellings(want ...string) {
 		got = append(got, strings.TrimSpace(fmt.Sprint(t.UserID, " ", t.Status, " ", t.Message().Fault)))
 	}
 	if !slices.Equal(got, want) {
-		s.T.Errorf("tellings are %q, want %q", got, want)
+		s.T.Errorf("statuses are %q, want %q", got, want)
 	}
 }
 
 // wantOpen checks the pupils who have an open item without a look at any roll. The index must equal a new one.
 func (s *school) wantOpen(want ...uint64) {
 	s.T.Helper()
-	for _, x := range []*suspects{&s.nodes[0].sender.suspects, new(suspects)} {
+	for _, x := range []*openIndex{&s.nodes[0].sender.openIndex, new(openIndex)} {
 		var got []uint64
 		s.withView(func(v *view) error {
-			days, err := x.awake(v)
+			days, err := x.stale(v)
 			for _, d := range days {
 				found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
 				s.Must(err)
@@ -78,7 +78,7 @@ func (s *school) settle(pupil uint64, act Act) {
 	var changed []store.Notice
 	s.withView(func(v *view) error {
 		p, err := v.plan(pupil, s.monday)
-		changed = Answer{Matter{pupil, s.monday, 1}, act}.settle(p, p.telling(1, true))
+		changed = Answer{PupilSession{pupil, s.monday, 1}, act}.settle(p, p.contactStatus(1, true))
 		return err
 	})
 	for _, n := range changed {
@@ -116,14 +116,14 @@ func TestUnsentMessageStaysOpenUntilAPersonDealsWithIt(t *testing.T) {
 			s.answer = refuseNumber
 			s.morning(1, 11)
 			s.runUntil("08:02")
-			s.wantTellings("1 failed number", "11 failed number")
+			s.wantStatuses("1 failed number", "11 failed number")
 			s.wantOpen(1, 11)
 
 			s.arrive(11)
 			s.wantOpen(1)
 
 			s.jump("30:00") // on Tuesday
-			s.wantTellings("1 expired number")
+			s.wantStatuses("1 expired number")
 			s.runUntil("30:01")
 			s.wantOpen(1)
 
@@ -137,7 +137,7 @@ func TestWrongRetractionIsOpenUntilAPersonHasTold(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1)
 	s.runUntil("08:01")
-	s.wantTellings("1 sent")
+	s.wantStatuses("1 sent")
 
 	slip := s.correct(1, attendance.Sick)
 	s.runUntil("08:02")
@@ -145,12 +145,12 @@ func TestWrongRetractionIsOpenUntilAPersonHasTold(t *testing.T) {
 
 	s.remove(attendance.CorrectionFact, slip)
 	s.runUntil("08:03")
-	s.wantTellings("1 retracted")
+	s.wantStatuses("1 retracted")
 	s.wantOpen(1)
 
 	s.settle(1, Told)
 	s.runUntil("08:05")
-	s.wantTellings("1 told")
+	s.wantStatuses("1 told")
 	s.wantOpen()
 	s.wantTaken("p1 absent", "p1 is recorded as sick")
 }
@@ -180,10 +180,10 @@ func TestOneWrongNumberOfTwoIsOpen(t *testing.T) {
 	}
 	s.morning(1)
 	s.runUntil("08:02")
-	s.wantTellings("1 failed number")
+	s.wantStatuses("1 failed number")
 
 	s.settle(1, Discard)
-	s.wantTellings("1 sent")
+	s.wantStatuses("1 sent")
 }
 
 func TestParentsWhoWereToldInPersonGetNoMessage(t *testing.T) {
@@ -192,14 +192,14 @@ func TestParentsWhoWereToldInPersonGetNoMessage(t *testing.T) {
 	s.nodes[1].isDown = true
 	s.morning(1, 11)
 	s.runUntil("08:02")
-	s.wantTellings("1 no_number", "11 held")
+	s.wantStatuses("1 no_number", "11 held")
 
 	s.settle(1, Told)
 	s.settle(11, Told)
 	s.changeNumber(1, phoneOf(1))
 	s.nodes[1].isDown = false
 	s.runUntil("08:05")
-	s.wantTellings("1 told", "11 told")
+	s.wantStatuses("1 told", "11 told")
 	s.wantTaken()
 }
 

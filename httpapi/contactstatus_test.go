@@ -34,14 +34,14 @@ func newUntoldSchool(t *testing.T, before ...attendance.Body) school {
 // keepsOpenItems is what the sender of this release stores before its first notice.
 var keepsOpenItems = attendance.PutItem{Name: "open_notices", Value: []byte("1")}
 
-func (s school) wantTellings(who int, want ...string) {
+func (s school) wantStatuses(who int, want ...string) {
 	s.t.Helper()
 	var got []string
 	for _, item := range s.must(who, "GET /notices/pupils", "").doc["items"].([]any) {
 		got = append(got, fmt.Sprint(object(item)["name"], " ", object(item)["status"]))
 	}
 	if !slices.Equal(got, want) {
-		s.t.Errorf("the tellings are %q, want %q", got, want)
+		s.t.Errorf("the statuses are %q, want %q", got, want)
 	}
 }
 
@@ -52,7 +52,7 @@ func answerAbout(pupil int, act string) string {
 func TestHomeroomTeacherDecidesForEachPupilOfHerClass(t *testing.T) {
 	t.Parallel()
 	s := newUntoldSchool(t)
-	s.wantTellings(teacherID, "Ani held", "Budi failed")
+	s.wantStatuses(teacherID, "Ani held", "Budi failed")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")),
 		"2 families have not been told Ani, Budi", "Not told · message held", "Not told · message failed")
 	wantParts(t, wordsOf(s.page(teacherID, "/")), "2 families have not been told")
@@ -65,7 +65,7 @@ func TestHomeroomTeacherDecidesForEachPupilOfHerClass(t *testing.T) {
 
 	path, body := s.buttonOf(page, "send")
 	s.form(teacherID, path, body, http.StatusSeeOther)
-	s.wantTellings(teacherID, "Ani waiting", "Budi failed")
+	s.wantStatuses(teacherID, "Ani waiting", "Budi failed")
 
 	told := fmt.Sprintf(`{"user_id":%d,"date":%q,"session":1,"act":"told"}`, budiID, monday)
 	s.must(teacherID, "POST /notices/answer", told)
@@ -80,7 +80,7 @@ func TestOpenItemsStayOnTheNextDays(t *testing.T) {
 	t.Parallel()
 	s := newUntoldSchool(t, keepsOpenItems)
 	s.setClock(tuesday, "06:00")
-	s.wantTellings(teacherID, "Ani expired", "Budi expired")
+	s.wantStatuses(teacherID, "Ani expired", "Budi expired")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "2 families have not been told")
 	wantParts(t, wordsOf(s.page(adminID, "/admin")), "3 families have not been told")
 
@@ -93,17 +93,17 @@ func TestOpenItemsStayOnTheNextDays(t *testing.T) {
 	s.must(teacherID, "POST /notices/answer", answerAbout(citraID, "told"))
 	s.must(teacherID, "POST /notices/discard", `{"ids":[1]}`)
 	s.must(teacherID, "POST /notes", fmt.Sprintf(`{"user_id":4,"first":%q,"code":"sick"}`, monday))
-	s.wantTellings(teacherID)
+	s.wantStatuses(teacherID)
 }
 
 func TestNoticesOfAnEarlierReleaseAreNoOpenItemsAfterTheirDay(t *testing.T) {
 	t.Parallel()
 	s := newUntoldSchool(t)
 	s.setClock(tuesday, "06:00")
-	s.wantTellings(adminID)
+	s.wantStatuses(adminID)
 
 	s.node.setUp(t, attendance.PutItem{Name: keepsOpenItems.Name, Value: []byte("100000")})
-	s.wantTellings(adminID)
+	s.wantStatuses(adminID)
 	s.want(s.send(teacherID, "POST /notices/answer", answerAbout(aniID, "told")), http.StatusForbidden, "forbidden")
 }
 
@@ -127,7 +127,7 @@ func TestToldWaitsForTheUpgradeOfAllServers(t *testing.T) {
 	wantAbsent(t, strings.Join(s.audit(), "\n"), "notices.told")
 
 	s.setLevel(attendance.Level)
-	s.wantTellings(teacherID, "Ani held", "Budi failed")
+	s.wantStatuses(teacherID, "Ani held", "Budi failed")
 }
 
 func TestMessageOfAnEarlierDayLinksToItOnlyForThoseWhoSeeThatDay(t *testing.T) {

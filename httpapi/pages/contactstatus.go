@@ -15,10 +15,11 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// tellings are what a page shows about the parents of missing pupils. A page reads them with its state, and completes
+// contactStatuses are what a page shows about the parents of missing pupils. A page reads them with its state, and
+// completes
 // them after that transaction, because it may have to ask the leader.
-type tellings struct {
-	all    notices.Tellings
+type contactStatuses struct {
+	all    notices.ContactStatuses
 	zone   site
 	today  attendance.Day
 	mayFix map[uint64]bool     // by pupil: the caller may correct a doubtful or missing number
@@ -32,12 +33,14 @@ type pupilDay struct {
 	day   attendance.Day
 }
 
-func (s *Site) newTellings(r *request) *tellings {
-	return &tellings{report: sync.OnceValue(func() *notices.Report { return s.Notices.LeadersReport(r.Context()) })}
+func (s *Site) newContactStatuses(r *request) *contactStatuses {
+	return &contactStatuses{report: sync.OnceValue(func() *notices.Report {
+		return s.Notices.LeadersReport(r.Context())
+	})}
 }
 
 // keep takes the result of a reader.
-func (t *tellings) keep(tx *access.Scope, all notices.Tellings) (err error) {
+func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (err error) {
 	t.all, t.mayFix = all, make(map[uint64]bool)
 	t.zone, t.today = site(tx.Params().Zone), tx.Today()
 	t.days = make(map[pupilDay]string)
@@ -55,9 +58,9 @@ func (t *tellings) keep(tx *access.Scope, all notices.Tellings) (err error) {
 	return nil
 }
 
-// readTellings reads the tellings of the missing pupils in some rolls, and all open items of the caller.
-func (s *Site) readTellings(tx *access.Scope, rolls []register.Roll, t *tellings) error {
-	all, err := s.Notices.Tellings(tx, rolls)
+// readContactStatuses reads the contact statuses of the missing pupils in some rolls, and all open items of the caller.
+func (s *Site) readContactStatuses(tx *access.Scope, rolls []register.Roll, t *contactStatuses) error {
+	all, err := s.Notices.ContactStatuses(tx, rolls)
 	if err != nil {
 		return err
 	}
@@ -65,20 +68,20 @@ func (s *Site) readTellings(tx *access.Scope, rolls []register.Roll, t *tellings
 }
 
 // complete adds the holds. It asks the leader only while a message waits.
-func (t *tellings) complete() {
+func (t *contactStatuses) complete() {
 	if t.all.NeedHolds() {
 		t.all.ApplyHolds(t.report())
 	}
 }
 
 // annotate notes beside each missing pupil of some lists whether the parents were told.
-func (t *tellings) annotate(lists ...[]ui.Pupil) {
+func (t *contactStatuses) annotate(lists ...[]ui.Pupil) {
 	type row struct {
 		user    uint64
 		date    string
 		session uint8
 	}
-	byRow := make(map[row]notices.Telling, len(t.all))
+	byRow := make(map[row]notices.ContactStatus, len(t.all))
 	for _, one := range t.all {
 		byRow[row{one.UserID, one.Day.String(), one.Session}] = one
 	}
@@ -94,7 +97,7 @@ func (t *tellings) annotate(lists ...[]ui.Pupil) {
 	}
 }
 
-func (t *tellings) told(one notices.Telling) ui.Told {
+func (t *contactStatuses) told(one notices.ContactStatus) ui.Told {
 	return ui.Told{
 		Status: string(one.Status), At: t.zone.local(one.ToldAt), IsOpen: one.Status.IsOpen(),
 		IsUnsure: one.Status == notices.StatusFailed && one.Message().Unsure > 0,
@@ -106,10 +109,10 @@ const maxUntoldNames = 3
 
 // untold returns the summary of the open items, with rows for the first ones. The latest days are first, and in each
 // day the pupils without a number are last. back is the page on which the rows stand.
-func (t *tellings) untold(maxRows int, back string) (u ui.Untold) {
+func (t *contactStatuses) untold(maxRows int, back string) (u ui.Untold) {
 	open := t.all.Open()
-	names.Sort(open, func(one notices.Telling) string { return one.Pupil })
-	slices.SortStableFunc(open, func(a, b notices.Telling) int {
+	names.Sort(open, func(one notices.ContactStatus) string { return one.Pupil })
+	slices.SortStableFunc(open, func(a, b notices.ContactStatus) int {
 		return cmp.Or(cmp.Compare(b.Day, a.Day),
 			oneIf(a.Status == notices.StatusNoNumber)-oneIf(b.Status == notices.StatusNoNumber))
 	})
@@ -128,7 +131,7 @@ func (t *tellings) untold(maxRows int, back string) (u ui.Untold) {
 	return u
 }
 
-func (t *tellings) row(one notices.Telling, back string) ui.UntoldRow {
+func (t *contactStatuses) row(one notices.ContactStatus, back string) ui.UntoldRow {
 	message := one.Message()
 	row := ui.UntoldRow{
 		Subject: ui.Subject{User: one.UserID, Date: one.Day.String(), Session: one.Session, Back: back},
@@ -145,8 +148,8 @@ func (t *tellings) row(one notices.Telling, back string) ui.UntoldRow {
 	return row
 }
 
-// readOwnTellings reads the open items for a first page. An administrator gets those that may reach no teacher.
-func (s *Site) readOwnTellings(tx *access.Scope, t *tellings) error {
+// readOwnContactStatuses reads the open items for a first page. An administrator gets those that may reach no teacher.
+func (s *Site) readOwnContactStatuses(tx *access.Scope, t *contactStatuses) error {
 	err := tx.NeedToTellParents()
 	if errors.Is(err, access.ErrNoDuty) {
 		return nil
@@ -161,7 +164,7 @@ func (s *Site) readOwnTellings(tx *access.Scope, t *tellings) error {
 		return err
 	}
 
-	if err := s.readTellings(tx, rolls, t); err != nil || tx.Viewer.Role != attendance.Admin {
+	if err := s.readContactStatuses(tx, rolls, t); err != nil || tx.Viewer.Role != attendance.Admin {
 		return err
 	}
 	t.all, err = t.all.Unattended(tx)
@@ -179,7 +182,7 @@ func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
 	}
 
 	a := notices.Answer{
-		Matter: notices.Matter{UserID: user, Day: day, Session: session}, Act: notices.Act(in.text("act")),
+		PupilSession: notices.PupilSession{UserID: user, Day: day, Session: session}, Act: notices.Act(in.text("act")),
 	}
 	changed, err := s.Notices.Answer(r.Context(), r.Caller, in.key, a)
 	if err != nil {
@@ -187,11 +190,11 @@ func (s *Site) answerButton(r *request, in *form, _ *noData) (next, error) {
 	}
 	switch {
 	case changed == 0:
-		return pressed(back, "notices_unchanged"), nil
+		return afterButton(back, "notices_unchanged"), nil
 	case a.Act == notices.Send:
-		return pressed(back, "notices_released"), nil
+		return afterButton(back, "notices_released"), nil
 	case a.Act == notices.Told:
-		return pressed(back, "notices_told"), nil
+		return afterButton(back, "notices_told"), nil
 	}
-	return pressed(back, "notices_discarded"), nil
+	return afterButton(back, "notices_discarded"), nil
 }

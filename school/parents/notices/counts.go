@@ -6,16 +6,16 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// sitting is one session of one class.
-type sitting struct {
+// classSession is one session of one class.
+type classSession struct {
 	class   uint64
 	day     attendance.Day
 	session uint8
 }
 
-// tally is what the hold needs of a sitting. It changes only with events.
-type tally struct {
-	seats map[uint64]seat // by pupil
+// classCounts is what the hold needs of a sitting. It changes only with events.
+type classCounts struct {
+	pupils map[uint64]pupilState // by pupil
 
 	dayBegins  attendance.Millis
 	opens      attendance.Millis // the earliest opening of the session
@@ -23,8 +23,8 @@ type tally struct {
 	usedSince  attendance.Millis // see usedDays
 }
 
-// seat is what the hold needs of one pupil.
-type seat struct {
+// pupilState is what the hold needs of one pupil.
+type pupilState struct {
 	user   attendance.User
 	starts attendance.Millis
 
@@ -40,13 +40,13 @@ type seat struct {
 	isRequested bool // a request for leave that is not a guardian's waits for a person
 }
 
-func readTally(v *view, s sitting) (t tally, err error) {
+func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 	members, err := v.MembersDuring(s.class, s.day.Only())
 	if err != nil {
 		return t, err
 	}
 
-	t = tally{seats: make(map[uint64]seat), dayBegins: v.Params().Zone.Start(s.day), opens: v.now}
+	t = classCounts{pupils: make(map[uint64]pupilState), dayBegins: v.Params().Zone.Start(s.day), opens: v.now}
 	for _, id := range members {
 		l, err := v.letters(id, s.day)
 		if err != nil {
@@ -55,7 +55,7 @@ func readTally(v *view, s sitting) (t tally, err error) {
 		if !l.isPupil() || !l.has(s.session) || !l.facts.InAny(s.day, s.class) {
 			continue
 		}
-		if t.seats[id], err = readSeat(v, l, s.session); err != nil {
+		if t.pupils[id], err = readPupilState(v, l, s.session); err != nil {
 			return t, err
 		}
 		h := l.hours[s.session-1]
@@ -68,9 +68,9 @@ func readTally(v *view, s sitting) (t tally, err error) {
 	return t, errors.Join(errHeard, err)
 }
 
-func readSeat(v *view, l letters, session uint8) (s seat, err error) {
+func readPupilState(v *view, l letters, session uint8) (s pupilState, err error) {
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
-	s = seat{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
+	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
 	isAway := m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0)
 	s.isDue = isAway || m.Code == attendance.Present || m.Code == attendance.Late || m.ArrivedAt != 0
 	s.isMissing = isAway && !a.IsStated
@@ -101,8 +101,8 @@ func readSeat(v *view, l letters, session uint8) (s seat, err error) {
 
 // count returns the number of pupils who are due by a time, and how many of them are missing or late. At 08:00 it
 // leaves out those who start at 13:00.
-func (t tally) count(by attendance.Millis) (due, away int) {
-	for _, s := range t.seats {
+func (t classCounts) count(by attendance.Millis) (due, away int) {
+	for _, s := range t.pupils {
 		if !s.isDue || s.starts > by {
 			continue
 		}
@@ -115,19 +115,19 @@ func (t tally) count(by attendance.Millis) (due, away int) {
 }
 
 // hasCards reports whether over a quarter of the sitting use cards, so that the gate should have counted them.
-func (t tally) hasCards() bool {
+func (t classCounts) hasCards() bool {
 	n := 0
-	for _, s := range t.seats {
+	for _, s := range t.pupils {
 		if s.hasCard {
 			n++
 		}
 	}
-	return attendance.ExceedsQuarter(n, len(t.seats))
+	return attendance.ExceedsQuarter(n, len(t.pupils))
 }
 
 // hasCheckIn reports whether a pupil of the sitting has a time of a check-in that passes a test.
-func (t tally) hasCheckIn(times map[uint64]attendance.Millis, passes func(attendance.Millis) bool) bool {
-	for pupil := range t.seats {
+func (t classCounts) hasCheckIn(times map[uint64]attendance.Millis, passes func(attendance.Millis) bool) bool {
+	for pupil := range t.pupils {
 		if at, has := times[pupil]; has && passes(at) {
 			return true
 		}
@@ -139,7 +139,7 @@ func (t tally) hasCheckIn(times map[uint64]attendance.Millis, passes func(attend
 //
 // Two school days before a Monday that follows a free weekend, that is Thursday at 00:00. So a gate that was switched
 // off before a holiday still counts after the holiday.
-func schoolDaysBefore(v *view, s sitting, number int) (attendance.Millis, error) {
+func schoolDaysBefore(v *view, s classSession, number int) (attendance.Millis, error) {
 	days := attendance.DayRange{Since: s.day - maxHoliday, Until: s.day}
 	f, err := v.SiteFacts(days)
 	if err != nil {

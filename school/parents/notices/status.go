@@ -42,21 +42,21 @@ func (s Status) IsOpen() bool {
 	}
 }
 
-// Matter is one session of one pupil.
-type Matter struct {
+// PupilSession is one session of one pupil.
+type PupilSession struct {
 	UserID  uint64
 	Day     attendance.Day
 	Session uint8 // counted from 1
 }
 
 // byHand returns the key of the notice that records a person's decision about the whole matter.
-func (m Matter) byHand() attendance.NoticeKey {
+func (m PupilSession) byHand() attendance.NoticeKey {
 	return attendance.NoticeKey{UserID: m.UserID, Day: m.Day, Session: m.Session, About: attendance.Absent}
 }
 
-// Telling is what the parents know about a matter, and what they have yet to hear.
-type Telling struct {
-	Matter
+// ContactStatus is what the parents know about a matter, and what they have yet to hear.
+type ContactStatus struct {
+	PupilSession
 	Status       Status
 	Pupil, Class string // names
 	GroupID      uint64
@@ -67,12 +67,12 @@ type Telling struct {
 	ToldAt attendance.Millis
 	// Unsent are the messages that the letter calls for, and that have not left. The most urgent one is first.
 	Unsent []store.Notice
-	Holds  []Hold // set by [Tellings.ApplyHolds]
+	Holds  []Hold // set by [ContactStatuses.ApplyHolds]
 }
 
 // Message returns the most urgent one of the unsent messages. Without one, it returns a notice about the absence that
 // has no state.
-func (t Telling) Message() attendance.Notice {
+func (t ContactStatus) Message() attendance.Notice {
 	if len(t.Unsent) == 0 {
 		return attendance.Notice{NoticeKey: t.byHand(), Code: attendance.Absent}
 	}
@@ -80,35 +80,37 @@ func (t Telling) Message() attendance.Notice {
 }
 
 // MaySend reports whether a person can make a message leave.
-func (t Telling) MaySend() bool {
+func (t ContactStatus) MaySend() bool {
 	isOff := slices.ContainsFunc(t.Holds, func(h Hold) bool { return h.Reason == Off })
 	return t.Status == StatusFailed || (t.Status == StatusHeld && !isOff)
 }
 
 // DoubtsNumber reports whether the pupil has no number, or one that may be the reason for a failure.
-func (t Telling) DoubtsNumber() bool {
+func (t ContactStatus) DoubtsNumber() bool {
 	ofNumber := []gateway.Fault{gateway.WrongNumber, gateway.Unclear, gateway.Other}
 	return t.Status == StatusNoNumber || slices.Contains(ofNumber, gateway.Fault(t.Message().Fault))
 }
 
-// Tellings are ordered by day, the latest first, and then by pupil and session.
-type Tellings []Telling
+// ContactStatuses are ordered by day, the latest first, and then by pupil and session.
+type ContactStatuses []ContactStatus
 
 // Open returns the caller's open items.
-func (all Tellings) Open() Tellings {
-	return slices.DeleteFunc(slices.Clone(all), func(t Telling) bool { return !t.Status.IsOpen() || t.IsReadOnly })
+func (all ContactStatuses) Open() ContactStatuses {
+	return slices.DeleteFunc(slices.Clone(all), func(t ContactStatus) bool {
+		return !t.Status.IsOpen() || t.IsReadOnly
+	})
 }
 
 // NeedHolds reports whether a message waits. Only the leader knows whether it is held.
-func (all Tellings) NeedHolds() bool { return slices.ContainsFunc(all, Telling.waits) }
+func (all ContactStatuses) NeedHolds() bool { return slices.ContainsFunc(all, ContactStatus.waits) }
 
-func (t Telling) waits() bool {
+func (t ContactStatus) waits() bool {
 	return len(t.Unsent) > 0 && (t.Status == StatusWaiting || t.Status == StatusStuck)
 }
 
-// ApplyHolds completes the tellings whose messages wait. The report is from [Sender.LeadersReport].
-func (all Tellings) ApplyHolds(report *Report) {
-	holdsOf := report.holder()
+// ApplyHolds completes the contact statuses whose messages wait. The report is from [Sender.LeadersReport].
+func (all ContactStatuses) ApplyHolds(report *Report) {
+	holdsOf := report.holdsLookup()
 	for i := range all {
 		t := &all[i]
 		if !t.waits() {
@@ -128,10 +130,10 @@ func (all Tellings) ApplyHolds(report *Report) {
 	}
 }
 
-// tellings returns the matters of a pupil's day about which there is something to say. It checks no rights.
-func (v *view) tellings(p plan) (all Tellings, err error) {
+// contactStatuses returns the matters of a pupil's day about which there is something to say. It checks no rights.
+func (v *view) contactStatuses(p plan) (all ContactStatuses, err error) {
 	for session := uint8(1); session <= attendance.MaxSessions && p.isPupil(); session++ {
-		t := p.telling(session, v.settings.Enabled)
+		t := p.contactStatus(session, v.settings.Enabled)
 		if t.Status == "" {
 			continue
 		}
@@ -144,17 +146,17 @@ func (v *view) tellings(p plan) (all Tellings, err error) {
 	return all, nil
 }
 
-// telling returns what the parents know about a session. Its status is empty if there is nothing to tell.
+// contactStatus returns what the parents know about a session. Its status is empty if there is nothing to tell.
 //
 // An absence is held at 08:00, and expires at 14:00. It stays open on the next days, until the teacher enters a sick
 // note, corrects the number, discards the message, or says that she has told the parents.
-func (p plan) telling(session uint8, isEnabled bool) Telling {
-	t := Telling{Matter: Matter{p.user.ID, p.day, session}, Pupil: p.user.Name, GroupID: p.class()}
+func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
+	t := ContactStatus{PupilSession: PupilSession{p.user.ID, p.day, session}, Pupil: p.user.Name, GroupID: p.class()}
 	t.Unsent = p.unsent(session)
 
 	var heard Status
 	if p.code(session) == attendance.Absent {
-		heard, t.ToldAt = p.heard(session)
+		heard, t.ToldAt = p.lastTold(session)
 	}
 
 	switch first := t.Message(); {
@@ -209,12 +211,13 @@ func (p plan) unsent(session uint8) (all []store.Notice) {
 	return all
 }
 
-// heard returns what the present guardians of an absent pupil have heard last, and when they heard of the absence. The
+// lastTold returns what the present guardians of an absent pupil have heard last, and when they heard of the absence.
+// The
 // status is empty if they have heard nothing, and no person has decided.
 //
 // The absence is sent at 08:00:30. The teacher taps S by mistake at 08:10, and undoes that at 08:11. The retraction has
 // left by then, so the status is StatusRetracted until a person decides.
-func (p plan) heard(session uint8) (Status, attendance.Millis) {
+func (p plan) lastTold(session uint8) (Status, attendance.Millis) {
 	var decided, right, wrong store.Notice
 	keepLater := func(kept *store.Notice, n store.Notice) {
 		if n.Seq > kept.Seq {

@@ -1,0 +1,61 @@
+package notices
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// recentChange is an event that may have changed a pupil's letters.
+type recentChange struct {
+	at          attendance.Millis // of the event
+	from, until attendance.Millis // the time that it is about
+}
+
+// recentChanges has the recent touches of each pupil, oldest first.
+type recentChanges map[uint64][]recentChange
+
+// addTap records a check-in, which may be that of a classmate.
+func (ts recentChanges) addTap(at attendance.Millis, pupil uint64, tap attendance.Tap) {
+	ts[pupil] = append(ts[pupil], recentChange{at, tap.At, tap.At + 1})
+}
+
+// addDays records an event about whole days.
+func (ts recentChanges) addDays(at attendance.Millis, pupil uint64, zone attendance.Zone, days attendance.DayRange) {
+	from, until := zone.Bounds(days)
+	ts[pupil] = append(ts[pupil], recentChange{at, from, until})
+}
+
+// has reports whether an event was about a day of a pupil.
+func (ts recentChanges) has(pupil uint64, zone attendance.Zone, day attendance.Day) bool {
+	if len(ts[pupil]) == 0 {
+		return false
+	}
+	from, until := zone.Bounds(day.Only())
+	return slices.ContainsFunc(ts[pupil], func(t recentChange) bool { return t.from < until && from < t.until })
+}
+
+// forget drops the touches from before a time.
+func (ts recentChanges) forget(before attendance.Millis) {
+	for pupil, all := range ts {
+		ts[pupil] = slices.DeleteFunc(all, func(t recentChange) bool { return t.at < before })
+		if len(ts[pupil]) == 0 {
+			delete(ts, pupil)
+		}
+	}
+}
+
+// lastChange returns the time of the last recent event that may have changed the letter of a session; 0 for none.
+//
+// Such an event is about the time from the day's first opening to the end of the session. A check-out of 10:00 can make
+// a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the morning, nor can a note for tomorrow.
+func (p plan) lastChange(session uint8) attendance.Millis {
+	first := p.hours[0]
+	from, until := p.at(first.Start+first.Opens), p.at(p.hours[session-1].End)
+	for _, t := range slices.Backward(p.recent) {
+		if t.from < until && from < t.until {
+			return t.at
+		}
+	}
+	return 0
+}
