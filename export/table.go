@@ -181,7 +181,7 @@ func sqlTime(m attendance.Millis) any {
 	return m.Time().Format(instantLayout)
 }
 
-// optionalTime is sqlTime with NULL for 0.
+// optionalTime returns a time as a value for SQL, or NULL for 0.
 func optionalTime(m attendance.Millis) any {
 	if m == 0 {
 		return nil

@@ -16,10 +16,10 @@ type Condition struct {
 // Fine returns the condition of a page that is in order. Its line has the parts that are not empty.
 func Fine(parts ...string) Condition { return condition("good", parts) }
 
-// Idle is Fine for what is unknown, off, or not set up.
+// Idle returns the condition of something that is unknown, off, or not set up.
 func Idle(parts ...string) Condition { return condition("plain", parts) }
 
-// Trouble is Fine for what needs the administrator.
+// Trouble returns the condition of something that needs the administrator.
 func Trouble(parts ...string) Condition { return condition("warn", parts) }
 
 func condition(tone string, parts []string) Condition {

@@ -21,8 +21,8 @@ func (f Form) IfWrong(field string) string {
 	return ""
 }
 
-// IfEditWrong is IfWrong for the form that creates or edits what the page is about. It omits the
-// errors of other forms on the page.
+// IfEditWrong returns the name of a field if it is invalid in the form that creates or edits what the page is about. It
+// omits the errors of other forms on the page.
 func (f Form) IfEditWrong(field string) string {
 	if f.Act != "" && f.Act != "edit" {
 		return ""

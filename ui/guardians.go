@@ -67,7 +67,7 @@ func (p GuardiansPage) FormOf(g Guardian) GuardianForm {
 	return f
 }
 
-// NewForm is FormOf for a new guardian. It is open if the pupil has none.
+// NewForm returns the form for a new guardian. It is open if the pupil has none.
 func (p GuardiansPage) NewForm() GuardianForm {
 	f := p.FormOf(Guardian{})
 	f.Open = f.Open || len(p.Guardians) == 0

@@ -155,7 +155,7 @@ func (c Client) decode(body []byte, out any) error {
 	return nil
 }
 
-// Get is Call for GET.
+// Get sends a GET request, and decodes the response into out.
 func (c Client) Get(ctx context.Context, path string, out any) error {
 	return c.Call(ctx, http.MethodGet, path, "", nil, out)
 }

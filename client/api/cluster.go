@@ -80,7 +80,7 @@ type Election struct {
 	LeaderlessMS int64     `json:"leaderless_ms"`
 }
 
-// raw is Call, and also returns the response body.
+// raw sends a request, decodes the response into out, and also returns its body.
 func (c Client) raw(ctx context.Context, method, path string, body, out any) (raw json.RawMessage, err error) {
 	if err := c.Call(ctx, method, path, "", body, &raw); err != nil {
 		return nil, err

@@ -40,7 +40,7 @@ func (c *setupLinkCmd) Run(proc *process) error {
 // passWait covers the start of a node: systemctl restart returns before the node has written its pass.
 const passWait = 3 * time.Second
 
-// awaitPass is choices.LoadPass for a node that may be starting.
+// awaitPass loads the pass of the setup, and waits for it while the node may be starting.
 func awaitPass(dir string) (choices.Pass, error) {
 	for end := time.Now().Add(passWait); ; time.Sleep(50 * time.Millisecond) {
 		pass, err := choices.LoadPass(dir)

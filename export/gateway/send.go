@@ -21,7 +21,7 @@ func (e Endpoint) Send(ctx context.Context, m Message) error {
 	return err
 }
 
-// Try is Send for a trial. It also returns the shape of the answer, if a person should confirm that the message has
+// Try sends a trial message. It also returns the shape of the answer, if a person should confirm that the message has
 // arrived: after the fault Unconfirmed, and after a success of a gateway without a preset.
 func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) {
 	a, failure := e.post(ctx, m)

@@ -49,8 +49,9 @@ func (e Endpoint) fill(template string, m Message, escape func(string) string) s
 	return strings.NewReplacer(pairs...).Replace(template)
 }
 
-// fillValue is fill for one value of a form or of JSON, which the gateway decodes to plain. If that is JSON itself, as
-// in data=[{"message":"{text}"}], the placeholders are escaped for both, and ok is false if Check refuses it.
+// fillValue replaces the placeholders in one value of a form or of JSON, which the gateway decodes to plain. If that is
+// JSON itself, as in data=[{"message":"{text}"}], the placeholders are escaped for both, and ok is false if Check
+// refuses it.
 func (e Endpoint) fillValue(template, plain string, m Message, escape func(string) string) (filled string, ok bool) {
 	if !innerJSON.MatchString(plain) || !placeholder.MatchString(plain) {
 		return e.fill(template, m, escape), true

@@ -59,8 +59,8 @@ func (r *Request) LacksFamilyCookie() bool {
 // IsFamily reports whether the route is one of the pages of guardians.
 func (r Route) IsFamily() bool { return r.Access.Reach[access.Guardian] != access.None }
 
-// admitFamily is Admit for a route below FamilyPath. It ignores sessions and tokens, as all other routes ignore the
-// cookies of guardians.
+// admitFamily identifies the caller of a route below FamilyPath. It ignores sessions and tokens, as all other routes
+// ignore the cookies of guardians.
 func (a *Authenticator) admitFamily(r *web.Request, route *Route) (*access.Caller, error) {
 	// With no-referrer, browsers would send the origin of a form as null.
 	r.Header().Set("Referrer-Policy", "strict-origin")
@@ -134,7 +134,7 @@ func (a *Authenticator) AdmitKeyRequest(r *Request) error {
 	return nil
 }
 
-// CheckKey is link.CheckKey within the limit on guesses.
+// CheckKey checks the code of a guardian's key, within the limit on guesses.
 func (a *Authenticator) CheckKey(r *Request, code string) error {
 	return a.checkGuess(r, func() error { return link.CheckKey(r.Context(), &a.Cluster, code) })
 }

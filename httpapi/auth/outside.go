@@ -57,7 +57,8 @@ func admitsUser(r *web.Request, u attendance.User, hasTemporaryPassword bool) bo
 	return !r.IsOutside || r.Home.IsOpenToMembers() && isMember && !hasTemporaryPassword
 }
 
-// MayBeStranger is home.MayBeStranger for the request. Without a readable state, every client may be one.
+// MayBeStranger reports whether the request may come from anyone on the internet. Without a readable state, every
+// client may be one.
 func (r *Request) MayBeStranger() (mayBe bool) {
 	_, err := r.auth.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
 		mayBe, err = home.MayBeStranger(tx, r.auth.Hosting, r.IsOutside)

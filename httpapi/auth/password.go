@@ -74,7 +74,7 @@ func (a *Authenticator) checkOwnChange(r *Request, change people.PasswordChange)
 	return nil
 }
 
-// accountOf is readAccount for the user with an id.
+// accountOf reads the account of the user with an id.
 func (a *Authenticator) accountOf(r *Request, id uint64, text string) (account, error) {
 	find := func(tx *store.ReadTx) (attendance.User, error) { return tx.User(id) }
 	return a.readAccount(r.Context(), r.Request, text, cluster.Read{}, find)

@@ -94,7 +94,7 @@ type Request struct {
 // NewRequest returns a request without a caller. Its web.Request has yet to be set.
 func (a *Authenticator) NewRequest() *Request { return &Request{auth: a} }
 
-// Read is Caller.Read in the context of the request.
+// Read runs f on a consistent state with the caller's rights, in the context of the request.
 func (r *Request) Read(how cluster.Read, f func(*access.Scope) error) (cluster.Freshness, error) {
 	return r.Caller.Read(r.Context(), how, f)
 }

@@ -96,7 +96,8 @@ func (a *Authenticator) caller(r *web.Request, route *Route) (*access.Caller, er
 	return c, nil
 }
 
-// checkSession is home.CheckSession. Most sessions need no read.
+// checkSession returns access.ErrNoSession if the session's password may count as wrong for this request; see
+// home.CheckSession. Most sessions need no read.
 func (a *Authenticator) checkSession(r *web.Request, c *access.Caller) error {
 	if !c.MayBeGuessed() {
 		return nil

@@ -9,12 +9,12 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// Sessions is Caller.Sessions with the name of the browser that sent the request.
+// Sessions returns the valid sign-ins of a user. The current one is named after the browser of the request.
 func (r *Request) Sessions(s *access.Scope, user uint64) ([]access.ListedSignIn, error) {
 	return r.Caller.Sessions(s, user, deviceName(r.HTTP.UserAgent()))
 }
 
-// EndSession is Caller.EndSession. It deletes the cookie if the caller's own session has ended.
+// EndSession ends one session of a user. It deletes the cookie if the caller's own session has ended.
 func (r *Request) EndSession(key string, user uint64, id string) error {
 	own, err := r.Caller.EndSession(r.Context(), key, user, id)
 	if own && err == nil {
@@ -23,10 +23,10 @@ func (r *Request) EndSession(key string, user uint64, id string) error {
 	return err
 }
 
-// SignOut is Caller.SignOut, and then deletes the cookie.
+// SignOut ends the caller's session, and deletes the cookie.
 func (r *Request) SignOut(key string) error { return r.signOut(key, r.Caller.SignOut) }
 
-// SignOutEverywhere is Caller.SignOutEverywhere, and then deletes the cookie.
+// SignOutEverywhere ends all sessions of the caller, and deletes the cookie.
 func (r *Request) SignOutEverywhere(key string) error {
 	return r.signOut(key, r.Caller.SignOutEverywhere)
 }
@@ -39,8 +39,8 @@ func (r *Request) signOut(key string, end func(ctx context.Context, key string) 
 	return nil
 }
 
-// SignOutBrowser is SignOut for a browser that the next person waits for. Without a quorum it deletes the cookie all
-// the same, and this node ends the session later.
+// SignOutBrowser signs out a browser that the next person waits for. Without a quorum it deletes the cookie all the
+// same, and this node ends the session later.
 func (a *Authenticator) SignOutBrowser(r *Request) {
 	DropCookie(r.Request)
 	if r.Caller == nil {

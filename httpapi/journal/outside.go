@@ -23,7 +23,7 @@ type outsideWindow struct {
 	summaries summaries
 }
 
-// NoteOutside is Note for a request from the internet. Its summaries are written when their period ends.
+// NoteOutside records a request from the internet. Its summaries are written when their period ends.
 func (j *Journal) NoteOutside(from netip.Addr, row store.JournalRow) {
 	if j != nil && !j.summariseOutside(network(from), row) {
 		j.Note(from, row)

@@ -108,7 +108,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 // maxOutside bounds the streams from outside. They also get at most a tenth of the node's.
 const maxOutside = 500
 
-// upgradeOutside is upgrade within the share of the outside.
+// upgradeOutside opens a stream for a client from outside, if the outside's share of the connections allows it.
 func (l *Live) upgradeOutside(r *auth.Request, sub stream.Subscriber) error {
 	share := min(maxOutside, max(1, l.hub.Limits().PerNode/10))
 	sub.Ended = func() { l.outside.Add(-1) }

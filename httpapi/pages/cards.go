@@ -50,7 +50,7 @@ func readerFormat(r *auth.Request) attendance.CardFormat {
 	return attendance.CardFormat(cookie.Value)
 }
 
-// keepReader is readerFormat, and renews the cookie.
+// keepReader returns the format of the browser's card reader, and renews its cookie.
 func keepReader(r *auth.Request) attendance.CardFormat {
 	format := readerFormat(r)
 	if format != attendance.UntestedFormat {

@@ -58,7 +58,8 @@ func (b rows) contact(m register.Member, class string) (*ui.ContactButton, error
 	return b.anyContact(m, b.question(m, class))
 }
 
-// anyContact is contact for any pupil. The chat opens with a text.
+// anyContact returns the button that contacts the guardians of any pupil, or nil if the caller may not see them. The
+// chat opens with a text.
 func (b rows) anyContact(m register.Member, text string) (*ui.ContactButton, error) {
 	if sees, err := b.tx.SeesGuardians(m.ID); err != nil || !sees {
 		return nil, err

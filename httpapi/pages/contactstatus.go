@@ -16,8 +16,7 @@ import (
 )
 
 // contactStatuses are what a page shows about the parents of missing pupils. A page reads them with its state, and
-// completes
-// them after that transaction, because it may have to ask the leader.
+// completes them after that transaction, because it may have to ask the leader.
 type contactStatuses struct {
 	all    notices.ContactStatuses
 	zone   site

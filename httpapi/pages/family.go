@@ -274,8 +274,8 @@ func (s *Site) chooseArrivals(r *request, in *form, _ *ui.FamilyChild) (next, er
 	return nil, invalid.New("arrivals", invalid.Choice, "start, stop")
 }
 
-// sendFamilyProblem is SendProblem without a way into the rest of the site. Its page is the same for all links that are
-// not valid.
+// sendFamilyProblem sends a problem as a page without links into the rest of the site. Its page is the same for all
+// links that are not valid.
 func (s *Site) sendFamilyProblem(r *auth.Request, p *problem.Problem) {
 	if p.Status() == http.StatusUnauthorized { // the state machine has found that the session ended
 		p = access.ErrNoLink

@@ -91,7 +91,7 @@ func (f *form) picked() (names []string) {
 	return names
 }
 
-// pickedIDs is picked for boxes that are named by ids.
+// pickedIDs returns the ids of the checked boxes, ascending.
 func (f *form) pickedIDs() (ids []uint64) {
 	for _, name := range f.picked() {
 		if id, err := strconv.ParseUint(name, 10, 63); err == nil && id > 0 {

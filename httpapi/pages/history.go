@@ -40,7 +40,7 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	return drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays), nil
 }
 
-// drawMonth is readMonth with the verdicts and the visible days of the person.
+// drawMonth returns the calendar of a month, from the verdicts and the visible days of a person.
 func drawMonth(
 	tx *access.Scope, verdict func(attendance.Day) attendance.Verdict, visible attendance.DaySet,
 	current attendance.Day, link func(attendance.Day) string, linkDays bool,

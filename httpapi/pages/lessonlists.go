@@ -69,7 +69,8 @@ func (p *personDay) readLessons(tx *access.Scope, d *ui.PersonDay) error {
 	return err
 }
 
-// readSkippedInSemester is readSkipped for the semester of the day. It returns none for a caller who sees only today.
+// readSkippedInSemester reads the lessons that a pupil has skipped in the semester of the day. It returns none for a
+// caller who sees only today.
 func (p personDay) readSkippedInSemester(tx *access.Scope, d *ui.PersonDay) (err error) {
 	if d.Month != nil && p.user.Role == attendance.Student {
 		d.Skipped, err = readSkipped(tx, p.user.ID, recap.Semester(p.day))

@@ -241,7 +241,8 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	return afterLesson(saved.Day, "lesson_saved"), nil
 }
 
-// otherDayOfLesson is otherDeviceDay for the form of a lesson.
+// otherDayOfLesson returns the day of the browser if the form of today's lesson is about another day, and otherwise
+// zero.
 func otherDayOfLesson(r *request, in *form) (time.Time, error) {
 	if !isForToday(in.values, false) {
 		return time.Time{}, nil

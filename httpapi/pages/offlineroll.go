@@ -24,7 +24,7 @@ func (s *Site) offlineRoll(r *auth.Request) error {
 	return s.send(r, http.StatusOK, "offlineroll", ui.Frame{Lang: langOf(r)}, ui.BlankRoll())
 }
 
-// keptClassesJSON is all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.
+// keptClassesJSON has all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.
 type keptClassesJSON struct {
 	User    string            `json:"user"`
 	Now     attendance.Millis `json:"now"`

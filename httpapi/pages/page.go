@@ -93,8 +93,8 @@ func (p page[T]) form(act action[T]) handler {
 	}
 }
 
-// upload is form for a form with files. The action reads them with readUpload, so that the page can explain a file that
-// is too large. Each upload has a new key.
+// upload returns the handler of a form with files. The action reads them with readUpload, so that the page can explain
+// a file that is too large. Each upload has a new key.
 func (p page[T]) upload(act action[T]) handler {
 	return func(r *auth.Request) error {
 		key, err := r.NewKey()
@@ -246,7 +246,7 @@ func returning(href, path string) string {
 	return href + separator + url.Values{"return": {path}}.Encode()
 }
 
-// orReturn is done for the page to which the form returns, if it has one. Otherwise it returns usual.
+// orReturn redirects to the page to which the form returns, if it names one. Otherwise it returns usual.
 func (f *form) orReturn(what string, usual next) next {
 	if path := ifLocal(f.text("return")); path != "" {
 		return done(path, what)

@@ -76,8 +76,8 @@ func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
 	return personDay{person.User, day, class, person.AsShown(tx.ReadTx).Verdict(day).Marks, person.Facts}, err
 }
 
-// openDayOf is dayOf, or "" if the caller may not open that day. The front desk settles the messages of earlier days,
-// but sees only today.
+// openDayOf returns the path of a person's day, or "" if the caller may not open that day. The front desk settles the
+// messages of earlier days, but sees only today.
 func openDayOf(tx *access.Scope, user uint64, day attendance.Day) (string, error) {
 	days, err := tx.ToView(day.Only()).DaysOf(user)
 	if err != nil || !days.Overlaps(day.Only()) {

@@ -33,7 +33,7 @@ func (r *request) readState(f func(*access.Scope) error) error {
 	return err
 }
 
-// readLive is readState for data that a script keeps fresh. l describes the data, and f gets the present day.
+// readLive ends the query, and reads data that a script keeps fresh. l describes the data, and f gets the present day.
 func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	if err := r.query.Done(); err != nil {
 		return err
@@ -41,8 +41,8 @@ func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) err
 	return readToday(r.Request, r.latest(), l, f)
 }
 
-// readList is readState for a page of a list whose cursor is an id. read returns the id after which the next page
-// starts, or 0. l links the other pages, with the pairs of parameters in filter.
+// readList ends the query, and reads a page of a list whose cursor is an id. read returns the id after which the next
+// page starts, or 0. l links the other pages, with the pairs of parameters in filter.
 func (r *request) readList(
 	l *ui.List, path string, filter []string, read func(tx *access.Scope, after uint64) (uint64, error),
 ) error {

@@ -212,7 +212,7 @@ func (f *form) back() (string, error) {
 	return path, nil
 }
 
-// afterButton is done for a button. A script gets a response without a body.
+// afterButton redirects to the button's page, or responds 204 to a script.
 func afterButton(back, what string) next {
 	if back == "" {
 		return func(r *request) error { return r.SendNothing() }

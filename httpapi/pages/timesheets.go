@@ -98,7 +98,8 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	return nil
 }
 
-// readRecentUntakenStaff is readUntakenStaff for all staff in the seven days before today. Each roll returns to a page.
+// readRecentUntakenStaff returns the rolls of the staff that were not taken in the seven days before today. Each roll
+// returns to a page.
 func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err error) {
 	err = r.readState(func(tx *access.Scope) error {
 		if !settings.StaffAttendance.IsOn(tx.ReadTx) {

@@ -89,7 +89,8 @@ func (a *Audience) Sees(user uint64) bool {
 	return ok
 }
 
-// seesOn is Sees for an event about some days. An event without days is about the person.
+// seesOn reports whether the audience may see an event about a user on some days. An event without days is about the
+// person.
 func (a *Audience) seesOn(user uint64, days attendance.DayRange) bool {
 	if days.IsEmpty() || a.All || user == a.Self {
 		return a.Sees(user)

@@ -107,9 +107,8 @@ func (c *client) wake() {
 	}
 }
 
-// wakeInline is wake for the dispatcher, which wakes many clients. It writes in the caller's
-// goroutine if that cannot block: a thousand new goroutines would delay the responses to
-// check-ins.
+// wakeInline makes the client send what there is, for the dispatcher, which wakes many clients. It writes in the
+// caller's goroutine if that cannot block: a thousand new goroutines would delay the responses to check-ins.
 func (c *client) wakeInline() {
 	switch {
 	case !c.schedule():

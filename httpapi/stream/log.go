@@ -155,8 +155,7 @@ func (l *frameLog) gather(o *output, a *Audience, maxBytes int) bool {
 	return true
 }
 
-// gather is frameLog.gather within a chunk, from the i-th frame on. Adjacent frames become one
-// buffer.
+// gather appends the frames of a chunk that the audience may see, from the i-th on. Adjacent frames become one buffer.
 func (c *chunk) gather(o *output, i int, a *Audience, maxBytes int) {
 	from, to := 0, 0 // of the buffer so far
 	for ; i < len(c.entries) && o.bytes+to-from < maxBytes; i++ {

@@ -15,7 +15,7 @@ import (
 // On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
 func (s *Scope) ToView(days attendance.DayRange) *Scope { return s.with(s.granted(view, days)) }
 
-// ToSeeRecaps is ToView for a recap, which a stand-in lacks.
+// ToSeeRecaps returns the scope for reading the recap of some days. A stand-in has no right to it.
 func (s *Scope) ToSeeRecaps(days attendance.DayRange) *Scope {
 	return s.with(s.granted(seeRecaps, days))
 }
@@ -37,8 +37,8 @@ func (s *Scope) ToChange(days attendance.DayRange) *Scope {
 	return s.with(grant{always: g.always, covered: g.covered})
 }
 
-// ToChangeFor is ToChange for a change about some users; the user 0 is the site. It also grants the day of a night that
-// is the running session of one of the users.
+// ToChangeFor returns the scope for a change about some users on some days; the user 0 is the site. It also grants the
+// day of a night that is the running session of one of the users.
 //
 // On Tuesday at 00:30, the front desk corrects Monday for a pupil who has school from Monday 22:00 to 06:00. The same
 // correction for a pupil of a day class is refused.
@@ -63,7 +63,7 @@ func (s *Scope) EarliestDayOf(user uint64) attendance.Day {
 	})
 }
 
-// EarliestDayOfGroup is EarliestDayOf for the roll call of a group.
+// EarliestDayOfGroup returns the first day for which the caller may save the roll call of a group; 0 for no limit.
 func (s *Scope) EarliestDayOfGroup(g attendance.Group) attendance.Day {
 	return s.earliestDay(func(w audience) bool {
 		return w.hasAny(everyone) || (w.hasAny(pupils) && g.Kind == attendance.Class)
@@ -126,7 +126,7 @@ func (s *Scope) SetsHours(days attendance.DayRange) (bool, error) {
 	return g.always.hasAny(everyone), nil
 }
 
-// NeedNow is Need for a check-in or another action that affects only the running session of a user.
+// NeedNow returns a problem unless the caller may act on the running session of a user, as with a check-in.
 func (s *Scope) NeedNow(user uint64) error {
 	may, err := s.mayNow(checkIn, user)
 	if may || err != nil {
@@ -241,7 +241,7 @@ func (s *Scope) includes(w audience, user uint64) (bool, error) {
 	return w.hasAny(pupils) && u.Role == attendance.Student || w.hasAny(activePeople) && u.Active, nil
 }
 
-// includesGroup is includes for a group.
+// includesGroup reports whether a group is in one of some circles.
 func (s *Scope) includesGroup(w audience, group uint64) (bool, error) {
 	isOwn := slices.Contains(s.groups, group)
 	switch {

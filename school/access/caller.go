@@ -205,8 +205,8 @@ func (c *Caller) awaitOwnWrites(ctx context.Context) {
 	}
 }
 
-// CatchUp is Node.CatchUp, unless this request has already timed out waiting. Call it before responding that
-// something is unknown.
+// CatchUp waits until this node has all earlier decisions. It fails at once if this request has already timed out
+// waiting. Call it before responding that something is unknown.
 func (c *Caller) CatchUp(ctx context.Context) error {
 	if c.cluster.Node.Applied() < c.ownIndex {
 		return cluster.ErrBehind
@@ -253,7 +253,7 @@ func (c *Caller) Need(ctx context.Context, user uint64) error {
 	return c.need(ctx, user, func(s *Scope) error { return s.Need(user) })
 }
 
-// NeedToday is Need for an action that affects only the running session of the user.
+// NeedToday returns an error unless a user exists and the caller may act on their running session.
 func (c *Caller) NeedToday(ctx context.Context, user uint64) error {
 	return c.need(ctx, user, func(s *Scope) error { return s.NeedNow(user) })
 }
@@ -319,7 +319,7 @@ func (c *Caller) propose(ctx context.Context, key string, body attendance.Body) 
 	return c.decide(ctx, command)
 }
 
-// decide is propose for a complete command.
+// decide submits a complete command, and records its decision in the caller's trace.
 func (c *Caller) decide(ctx context.Context, command attendance.Command) (cluster.Result, error) {
 	result, err := c.cluster.Submit(ctx, command)
 	if err != nil {
@@ -371,13 +371,13 @@ func (c *Caller) Audit(ctx context.Context, key string, a attendance.Audit) (clu
 	return result, err
 }
 
-// Change is Propose for changes whose refusal is an error. Errors name the key.
+// Change proposes a change, and returns its refusal as an error. Errors name the key.
 func (c *Caller) Change(ctx context.Context, key string, body attendance.Body) (cluster.Result, error) {
 	result, err := c.Propose(ctx, key, body)
 	return requireDone(key, result, err)
 }
 
-// AuditChange is Audit with the errors of Change.
+// AuditChange writes a note to the audit trail. A refusal is an error, and errors name the key.
 func (c *Caller) AuditChange(ctx context.Context, key string, a attendance.Audit) (cluster.Result, error) {
 	result, err := c.Audit(ctx, key, a)
 	return requireDone(key, result, err)

@@ -62,8 +62,8 @@ func (s *Scope) DaysOf(user uint64) (attendance.DaySet, error) {
 	return s.daysOf(user, attendance.Always())
 }
 
-// daysOf is DaysOf that reads only the person's groups during p. The result is valid only within p. It may lack the
-// earlier days that a teacher gets by taking over a class after p.
+// daysOf returns the days of a person that the caller may see, reading only the person's groups during p. The result is
+// valid only within p. It may lack the earlier days that a teacher gets by taking over a class after p.
 func (s *Scope) daysOf(user uint64, p attendance.DayRange) (days attendance.DaySet, err error) {
 	s.MarkChecked()
 	if s, err = s.forPeople(user); err != nil {
@@ -134,8 +134,8 @@ func (s *Scope) needDays(user uint64, p attendance.DayRange, enough func(attenda
 	return cmp.Or(s.Need(user), error(errOtherDay))
 }
 
-// OwnGroupsDuring is OwnGroups with the former groups of which the caller may see days in a period. A scope with all
-// pupils also has all classes of the period.
+// OwnGroupsDuring returns the caller's own groups, with the former ones of which the caller may see some of the days p.
+// A scope with all pupils also has all classes of the period.
 func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 	taught, err := s.readTaught()
 	if err != nil {
@@ -165,7 +165,8 @@ func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 	return attendance.Union(s.groups, ids), nil
 }
 
-// NeedGroupDuring is NeedGroup for a period. The days of each member also need DaysOf.
+// NeedGroupDuring returns a problem unless the caller may see a group on some of the days p. The days of each member
+// also need DaysOf.
 //
 // One member in a running night opens the group. On Tuesday at 00:30, the front desk gets Monday of a class in which a
 // pupil has school from Monday 22:00 to 06:00, and is refused Monday of the other classes.

@@ -25,7 +25,7 @@ func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) ([]attend
 	return enteredDuties(tx, u.ID, day)
 }
 
-// enteredDuties is dutiesOn for a user of any role.
+// enteredDuties returns the duties that are entered for a user on a day, whatever the user's role.
 func enteredDuties(tx *store.ReadTx, user uint64, day attendance.Day) (duties []attendance.Duty, err error) {
 	all, err := tx.FactsAbout(user, day.Only())
 	if err != nil {

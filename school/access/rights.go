@@ -43,7 +43,7 @@ type right struct {
 	what     action
 }
 
-// capacity is a reason for which a caller has rights.
+// capacity is a reason for which a caller has rights, such as being the front desk.
 type capacity uint8
 
 const (

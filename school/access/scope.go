@@ -122,7 +122,7 @@ func (s *Scope) Reach() Reach {
 	return s.reach()
 }
 
-// reach is Reach for the scope's own use, which does not count as a check.
+// reach returns whose data the scope opens. Unlike [Scope.Reach], it does not count as a check of rights.
 func (s *Scope) reach() Reach {
 	switch {
 	case s.reaches(everyone):
@@ -201,7 +201,7 @@ func (s *Scope) Sees(user uint64) bool {
 	return s.sees(s.grant.all(), user) || s.covers(s.grant, user)
 }
 
-// sees is includes for a result without an error. A user who cannot be read is not visible.
+// sees reports whether a user is in one of some circles. A user who cannot be read is not visible.
 func (s *Scope) sees(w audience, user uint64) bool {
 	included, err := s.includes(w, user)
 	return included && err == nil
@@ -252,7 +252,7 @@ func (s *Scope) Visible(after uint64, limit int) []uint64 {
 	return ids[:min(len(ids), limit)]
 }
 
-// scanVisible is Visible for a caller who sees most users.
+// scanVisible returns up to limit ids of visible users by testing each one, which suits a caller who sees most.
 func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 	for id := after + 1; id > after && id < s.Meta().NextUser && len(ids) < limit; id++ {
 		if s.Sees(id) {

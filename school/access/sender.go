@@ -46,7 +46,8 @@ func (c *Caller) Confirm(ctx context.Context) error {
 	return err
 }
 
-// ConfirmIfLed is Confirm for an action that also works without a leader. This node's state then decides.
+// ConfirmIfLed checks the caller's rights after all earlier decisions, before an action that also works without a
+// leader. This node's state then decides.
 func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 	if err := c.Confirm(ctx); !errors.Is(err, cluster.ErrNoLeader) {
 		return err

@@ -14,13 +14,13 @@ func (c *Caller) SignOut(ctx context.Context, key string) error {
 	return err
 }
 
-// SignOutOnce is SignOut under a key of its own, for a request that is never repeated.
+// SignOutOnce ends the caller's session under a new key, for a request that is never repeated.
 func (c *Caller) SignOutOnce(ctx context.Context) error {
 	_, err := c.Step(ctx, attendance.EndSession(c.claims.Session()))
 	return err
 }
 
-// SignOutEverywhere is SignOut for all sessions of the caller.
+// SignOutEverywhere ends all sessions of the caller.
 func (c *Caller) SignOutEverywhere(ctx context.Context, key string) error {
 	_, err := c.Change(ctx, key, attendance.BumpSessionEpoch{UserID: c.User.ID})
 	return err

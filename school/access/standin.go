@@ -28,7 +28,7 @@ func StandInsOn(tx *store.ReadTx, day attendance.Day) ([]StandIn, error) {
 	return StandInsDuring(tx, day.Only())
 }
 
-// StandInsDuring is StandInsOn for any day of a period.
+// StandInsDuring returns the stand-ins of all classes on any of some days, by id.
 func StandInsDuring(tx *store.ReadTx, days attendance.DayRange) ([]StandIn, error) {
 	return standIns(tx, days, func(uint64) bool { return true })
 }
@@ -130,7 +130,7 @@ func leaveOf(tx *store.ReadTx, duty attendance.Duty) (attendance.Note, error) {
 	return leave, nil
 }
 
-// during is Remaining for the result of leaveOf.
+// during returns a duty with only the days that its leave still has. leave is the result of leaveOf.
 func during(duty attendance.Duty, leave attendance.Note) attendance.Duty {
 	switch {
 	case duty.NoteID == 0:

@@ -171,7 +171,7 @@ func NeedsTime(s *access.Scope, seq uint64) (bool, error) {
 // TimeField is the field of a decision that has another time for the check-in.
 const TimeField = "timestamp"
 
-// ReadTimedDecision is ReadDecision for a single review, whose check-in may get another time.
+// ReadTimedDecision reads the decision about a single review, which may give its check-in another time.
 func ReadTimedDecision(in *input.Body) (attendance.Resolve, error) {
 	at := in.Time(TimeField)
 	body, err := ReadDecision(in)

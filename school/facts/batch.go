@@ -65,7 +65,8 @@ func PutBatch(ctx context.Context, c *access.Caller, key string, id uint64, in *
 	return changeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error { return readBatch(in, b) })
 }
 
-// PutBatchForm is PutBatch for a form. A change is refused unless the batch still has the seq that the caller saw.
+// PutBatchForm creates or changes a batch from a form. A change is refused unless the batch still has the seq that the
+// caller saw.
 func PutBatchForm(ctx context.Context, c *access.Caller, key string, id, seq uint64, f Form) (Batch, error) {
 	return changeBatch(ctx, c, key, id, func(b *attendance.PutBatch) error {
 		in, err := f.forNote(b.Note).body()
@@ -150,8 +151,8 @@ func changeBatch(
 	return decided, nil
 }
 
-// batchBase is base for a batch, with all its notes. A new one has only the defaults: it is approved, and yields
-// once the cluster has that level.
+// batchBase returns the batch that a request changes, with all its notes. A new one has only the defaults: it is
+// approved, and yields once the cluster has that level.
 func batchBase(s *access.Scope, p attendance.Principal, key string, id uint64) (Batch, error) {
 	row, known, err := s.Key(p, key)
 	if err != nil {

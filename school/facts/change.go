@@ -51,7 +51,7 @@ func putEdited(
 	return decide(ctx, c, key, old, attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content})
 }
 
-// Replace is Put with the whole content.
+// Replace creates a fact (id 0), or replaces its whole content.
 func Replace(ctx context.Context, c *access.Caller, key string, id uint64, content attendance.Content) (attendance.Fact, error) {
 	return putEdited(ctx, c, key, Ref{content.Kind(), id}, func(attendance.Content) (attendance.Content, error) {
 		return content, nil
@@ -118,7 +118,7 @@ func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fa
 	})
 }
 
-// decideWith is decide for a command to which finish adds what follows from the state.
+// decideWith checks the caller's rights, lets finish complete the command from the state, and proposes it.
 func decideWith(
 	ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body,
 	finish func(*access.Scope) (attendance.Body, error),

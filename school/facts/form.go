@@ -36,7 +36,7 @@ var (
 	flagFields   = []string{"continuous", "yields"}
 )
 
-// PutForm is [Kind.Put] for a form.
+// PutForm creates or changes a fact from a form.
 func PutForm(ctx context.Context, c *access.Caller, key string, ref Ref, f Form) (attendance.Fact, error) {
 	k, err := kindOf(ref.Kind)
 	if err != nil {

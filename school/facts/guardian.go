@@ -72,7 +72,8 @@ func completeGuardian(s *access.Scope, old attendance.Fact, changed attendance.C
 	return changed, nil
 }
 
-// guardianPage is Page for guardians. They have no days, so a group stands for its present members.
+// guardianPage returns a page of the guardians that the caller may see. They have no days, so a group stands for its
+// present members.
 func (l List) guardianPage(s *access.Scope) (page []attendance.Fact, next uint64, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	if l.UserID != 0 {

@@ -30,9 +30,9 @@ const LessonLead attendance.Minute = 15
 
 var lessonStates = []attendance.LessonState{attendance.LessonHeld, attendance.LessonTask, attendance.LessonCancelled}
 
-// PutLesson is [Kind.Put] for a lesson. If the body of a change has the field seq, the change is refused unless the
-// lesson still has that seq. A lesson with pupils also speaks for the caller, who has saved it at takenAt; see
-// [ObserveCaller].
+// PutLesson creates or changes a lesson from a body. If the body of a change has the field seq, the change is refused
+// unless the lesson still has that seq. A lesson with pupils also speaks for the caller, who has saved it at takenAt;
+// see [ObserveCaller].
 func PutLesson(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, takenAt attendance.Millis,
 ) (attendance.Fact, error) {

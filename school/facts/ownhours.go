@@ -87,7 +87,7 @@ func (all Entries) facts() *attendance.JudgeInput {
 	return &f
 }
 
-// Terms is [Terms] for the entries of one owner.
+// Terms returns the term of these entries that contains a day, and those that follow it.
 func (all Entries) Terms(from attendance.Day) []Term { return Terms(all.facts(), from) }
 
 // On returns the entry that applies on a day, among those of one owner.

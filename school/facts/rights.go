@@ -19,7 +19,7 @@ func MayChange(s *access.Scope, old, changed attendance.Content) bool {
 	return checkChange(s, old, changed) == nil
 }
 
-// checkChange is MayChange with the problem of a refusal.
+// checkChange returns a problem unless the caller may replace old by changed.
 func checkChange(s *access.Scope, old, changed attendance.Content) error {
 	if own, ok := old.(attendance.Note); ok && own.UserID == s.Viewer.ID && !attendance.IsRuling(own) {
 		if own.ByGuardian {

@@ -126,8 +126,8 @@ func checkTicks(s *access.Scope, x attendance.ObservationChanges) error {
 	return nil
 }
 
-// checkRollFact is checkChange that keeps administrators out of closed months, too. A roll has no reason for each
-// member, which the revision of a month needs.
+// checkRollFact returns a problem unless the caller may make a change, and it is outside closed months, even for an
+// administrator. A roll has no reason for each member, which the revision of a month needs.
 func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
 	_, closed, err := closedMonths(s, old, changed)
 	if err != nil || len(closed) > 0 {

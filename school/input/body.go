@@ -202,7 +202,7 @@ func (b *Body) Text(field string, maxLen int) (s string, ok bool) {
 	return s, true
 }
 
-// RequiredText is Text for a field that must be present.
+// RequiredText reads the text of a field that must be present.
 func (b *Body) RequiredText(field string, maxLen int) string {
 	s, ok := b.Text(field, maxLen)
 	b.Require(field, ok)

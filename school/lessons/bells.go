@@ -26,7 +26,7 @@ type Period struct {
 // Periods are those of one day, ascending by number and time.
 type Periods []Period
 
-// Times returns when some periods begin and end, and reports whether the day has both.
+// Times returns the start of the period first and the end of the period last, and reports whether the day has both.
 func (all Periods) Times(first, last uint8) (from, until attendance.Minute, ok bool) {
 	i := slices.IndexFunc(all, func(p Period) bool { return p.Number == first })
 	j := slices.IndexFunc(all, func(p Period) bool { return p.Number == last })
@@ -134,7 +134,7 @@ func (b Bells) On(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, 
 	return d.periods(b.Week[day.Weekday()], b.Special), nil
 }
 
-// PeriodsOn is [Bells.On] for the stored bell times.
+// PeriodsOn returns the periods of a group on a day, by the stored bell times.
 func PeriodsOn(tx *store.ReadTx, group uint64, day attendance.Day) (Periods, error) {
 	b, err := ReadBells(tx)
 	if err != nil {

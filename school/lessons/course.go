@@ -51,8 +51,8 @@ func usualTitle(all []attendance.Lesson, l attendance.Lesson) string {
 	return all[max(weekly, 0)].Title
 }
 
-// inOneSlot reports whether two lessons have the same weekly slot. Periods are compared by number, because special
-// hours change their times.
+// inOneSlot reports whether two lessons are on the same weekday at the same time. Periods are compared by number,
+// because special hours change their times.
 func inOneSlot(a, b attendance.Lesson) bool {
 	if a.Day.Weekday() != b.Day.Weekday() {
 		return false
@@ -102,12 +102,13 @@ func isLostOn(s *access.Scope, l attendance.Lesson, day attendance.Day) (bool, e
 	return len(periods) == 0 || (l.HasPeriods && !hasTimes), nil
 }
 
-// leftOut returns the members of the group with whom a new lesson begins as NotPart. course has the earlier lessons
-// with pupils, the latest first.
+// leftOut returns the members of the group whom the form of a new lesson shows as NotPart. course has the earlier
+// lessons with pupils, the latest first.
 //
-// The lesson continues the last one in its weekly slot, so a remedial period at another time changes nothing. It
-// continues the one before if the last had under half of that one's pupils: half classes take turns, or the last was a
-// remedial period. In a new slot it has all pupils of the course. A member who has joined since is always part.
+// The form copies the pupils of the last lesson on the same weekday and time, so a remedial period at another time
+// changes nothing. If that lesson had under half of the pupils of the one before it, the form copies that earlier one:
+// half classes take turns, or the last was a remedial period. At a new time it has all pupils of the course. A member
+// who has joined since is always included.
 func leftOut(s *access.Scope, l attendance.Lesson, course []attendance.Lesson) ([]uint64, error) {
 	var between []uint64
 	weekly := slices.DeleteFunc(slices.Clone(course), func(x attendance.Lesson) bool {

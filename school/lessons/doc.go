@@ -1,4 +1,7 @@
-// Package lessons has the use cases of lessons and activities, which need no timetable.
+// Package lessons lets teachers enter lessons and activities with their attendance. It needs no timetable.
+//
+// A pupil's mark in a lesson is a letter, or B for a skipped lesson. A B is sure if the pupil is known to have been at
+// school. A course is what one teacher teaches to one group in one subject; it is derived from the earlier lessons.
 //
 // A teacher gets [Suggestions] from the last two school weeks, or picks one of the [Groups]. [NewDraft] and [ReadDraft]
 // fill the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and [OfPupil] returns those

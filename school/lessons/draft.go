@@ -56,7 +56,7 @@ func (d Draft) OffersAll() bool {
 	return rows.IsMostlyUnknown() || class.IsMostlyUnknown()
 }
 
-// Row is a pupil on the form.
+// Row is one pupil on the form.
 type Row struct {
 	ID     uint64
 	Name   string
@@ -139,8 +139,8 @@ func (d *Draft) fillTimes(s *access.Scope) {
 	d.From, d.Until = from, until
 }
 
-// readEarlier sets what follows from other lessons. It returns the earlier lessons of the course that have pupils, the
-// latest first.
+// readEarlier fills in the parts of the draft that come from other lessons. It returns the earlier lessons of the
+// course that have pupils, the latest first.
 func (d *Draft) readEarlier(s *access.Scope) (course []attendance.Lesson, _ error) {
 	days := attendance.DayRange{Since: d.Day - lookBack, Until: d.Day + 1}
 	ofGroup, _, errGroup := List{Days: days, GroupID: d.GroupID}.read(s, anyLesson)
@@ -248,12 +248,12 @@ func (d *Draft) readRows(s *access.Scope, stored Marked, course []attendance.Les
 	return nil
 }
 
-// expectedAnswers has the answers with which the rows of a new lesson begin.
+// expectedAnswers has the answer that a row of a new lesson shows at first, by what is known about the pupil.
 var expectedAnswers = map[attendance.Expectation]Answer{
 	attendance.ExpectUnknown: Unknown, attendance.ExpectInside: Present, attendance.ExpectAway: Missing,
 }
 
-// AsPart returns the answer with which the row begins if the pupil is part of a new lesson.
+// AsPart returns the answer that the row shows at first if the pupil takes part in a new lesson.
 func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
 // expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.

@@ -94,7 +94,7 @@ func (all Periods) nextGapChange(now attendance.Minute) (attendance.Minute, bool
 	return 0, false
 }
 
-// gapFinder keeps what the classes of one call of Gaps have in common.
+// gapFinder caches what the classes of one call of Gaps have in common.
 type gapFinder struct {
 	*access.Scope
 	now     attendance.Minute
@@ -150,8 +150,8 @@ func (w gapFinder) gapOf(class register.Roll, l attendance.Lesson) (_ Gap, isOpe
 	return gap, isOpen, err
 }
 
-// fills reports whether an entry of today stands for a period: it covers half of it, or a part and has not ended. A
-// reading from 06:45 to 07:05 leaves the period from 07:00 to 07:40 open.
+// fills reports whether an entry of today counts as the lesson of a period: it covers half of the period, or covers a
+// part and has not ended. A reading from 06:45 to 07:05 leaves the period from 07:00 to 07:40 open.
 func (w gapFinder) fills(entry, period attendance.Slot) bool {
 	shared := min(entry.Until, period.Until) - max(entry.From, period.From)
 	return 2*shared >= period.Until-period.From || (shared > 0 && w.now < entry.Until)
@@ -200,8 +200,9 @@ func (w gapFinder) servedDuring(slot attendance.Slot) (map[uint64]bool, error) {
 	return served, nil
 }
 
-// usual returns the lesson that some pupils lack in the period of l; zero for none. It is from the last week that has
-// one, of their class or with one of them, and lists the most of them. A teacher who has entered today's is left out.
+// usual returns the lesson that some pupils usually have in the period of l; zero for none. It searches the latest week
+// with a lesson of their class or with one of them, and picks the lesson that lists most of them. It skips a teacher
+// who has entered today's lesson.
 func (w gapFinder) usual(
 	l attendance.Lesson, since attendance.Day, waiting []register.Member,
 ) (usual attendance.Lesson, _ error) {

@@ -93,8 +93,8 @@ type classDay struct {
 
 // periods returns the periods of the day, from the bells of its weekday and those for special hours.
 //
-// Bells belong to the start for which they were entered. They move by the difference between the day's start and that
-// one, unless they already serve the day. Bells that stay on an ordinary day ring as they were entered, also a period 0
+// Bell times are entered for one start of the day. If this day starts earlier or later, they move by the difference,
+// unless they fit the day as they are. On an ordinary day, bells that do not move are returned whole, with a period 0
 // before school or a ninth after it.
 func (d classDay) periods(weekday, special Periods) Periods {
 	day := attendance.Extent(d.sessions)
@@ -154,8 +154,8 @@ func (all Periods) serve(day attendance.Hours) bool {
 	return isDuring([]attendance.Hours{{Start: all[i].From, End: all[len(all)-1].Until}}, day.Start, day.End)
 }
 
-// within returns the periods after a delay. They end with the last session, and a period that lies mostly outside the
-// sessions is left out.
+// within returns the periods moved by a delay, and cut off at the end of the last session. It leaves out a period that
+// lies mostly outside the sessions.
 func (all Periods) within(sessions []attendance.Hours, delay attendance.Minute) (kept Periods) {
 	end := min(attendance.Extent(sessions).End, attendance.DayMinutes)
 	for _, p := range all {

@@ -91,7 +91,7 @@ func (l List) Unmarked(s *access.Scope) ([]Marked, error) {
 	return all, err
 }
 
-// read is Page without the marks, for the lessons that keep selects.
+// read returns a page of the lessons that keep selects, without their marks.
 func (l List) read(s *access.Scope, keep func(attendance.Lesson) bool) (page []Marked, next uint64, _ error) {
 	if l.GroupID != 0 {
 		return l.readOf(s, []uint64{l.GroupID}, keep)
@@ -99,7 +99,8 @@ func (l List) read(s *access.Scope, keep func(attendance.Lesson) bool) (page []M
 	return l.readOf(s, nil, keep)
 }
 
-// readOf is read for some groups, whose ids must ascend; nil for all.
+// readOf returns a page of the lessons that keep selects in some groups, without their marks. The ids of the groups
+// must ascend; nil means all.
 func (l List) readOf(
 	s *access.Scope, groups []uint64, keep func(attendance.Lesson) bool,
 ) (page []Marked, next uint64, _ error) {
@@ -157,7 +158,7 @@ func OfPupil(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked, 
 	return ofPupil(s, user, days, nil)
 }
 
-// ofPupil is OfPupil for the lessons of some groups; nil for all.
+// ofPupil returns the lessons of a pupil in some groups, each with only that pupil's mark; nil means all groups.
 func ofPupil(s *access.Scope, user uint64, days attendance.DayRange, groups []uint64) ([]Marked, error) {
 	s = s.ToView(days)
 	if err := s.NeedSome(user, days); err != nil {

@@ -108,8 +108,8 @@ func (m *Marker) Marks(l attendance.Lesson, users []uint64) ([]Mark, error) {
 	return marks, nil
 }
 
-// skipped returns the marks of a lesson that are a sure B. Other lessons only take a B away or make it sure, so it
-// looks for those only for a pupil who would have one.
+// skipped returns the marks of a lesson that are a sure B. Other lessons of the day can only excuse or confirm a B, so
+// it reads them only for a pupil who would have one.
 func (m *Marker) skipped(l attendance.Lesson) (all []Mark, _ error) {
 	for _, id := range l.Missing {
 		p, err := m.read(id, l.Day)

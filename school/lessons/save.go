@@ -31,7 +31,7 @@ func Put(ctx context.Context, c *access.Caller, key string, id uint64, in *input
 	return putTakenAt(ctx, c, key, id, in, 0)
 }
 
-// putTakenAt is Put for a lesson that may have waited on a phone; see [Entry.TakenAt].
+// putTakenAt creates or changes a lesson that may have waited on a phone since takenAt; see [Put] and [Entry.TakenAt].
 func putTakenAt(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, takenAt attendance.Millis,
 ) (Saved, error) {
@@ -86,7 +86,8 @@ type Entry struct {
 	Answers map[uint64]Answer
 }
 
-// Save is Put for a form. A change is refused as fact_changed unless the lesson still has the Seq of the entry.
+// Save creates or changes a lesson from its form. A change is refused as fact_changed unless the lesson still has the
+// Seq of the entry.
 func Save(ctx context.Context, c *access.Caller, key string, e Entry) (Saved, error) {
 	if e.ID != 0 && e.Seq == 0 {
 		return Saved{}, problem.InvalidField("seq", invalid.Missing)

@@ -43,8 +43,8 @@ func Truants(s *access.Scope, days attendance.DayRange) ([]Truant, error) {
 	}), nil
 }
 
-// SkippedBy is OfPupil for the lessons in which the pupil has a sure B, with one for entries about one time. It reads
-// only the lessons of the groups that the pupil was ever in, so a semester takes a few milliseconds.
+// SkippedBy returns the lessons in which a pupil has a sure B, with only one of the entries about the same time. It
+// reads only the lessons of the groups that the pupil was ever in, so a semester takes a few milliseconds.
 func SkippedBy(s *access.Scope, user uint64, days attendance.DayRange) ([]Marked, error) {
 	memberships, err := s.MembershipsOf(user)
 	if err != nil {

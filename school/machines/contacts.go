@@ -28,17 +28,16 @@ const (
 	maxContacts = 100
 )
 
-// Contact is the last request of a machine, and the last sign of each kind of trouble.
+// Contact is the last request of a machine, and the last finding of each kind of trouble.
 type Contact struct {
 	Serial  string
 	Address netip.Addr
-	At      attendance.Millis // 0 if there are only signs
+	At      attendance.Millis // 0 if there are only findings
 
 	Clock    Finding // of its newest line, with an Offset unless the clock is right
 	Stranger Finding // a request from outside its network, whose address is the Text
-	// a person whom its door has refused, with the code of the event as the Text; none after a check-in
-	Denied Finding
-	Table  Finding // an upload that cannot be read, with the name of its table as the Text
+	Denied   Finding // a person whom its door has refused, with the event's code as the Text; none after a check-in
+	Table    Finding // an upload that cannot be read, with the name of its table as the Text
 }
 
 // Finding is something that a node has noticed about a machine.

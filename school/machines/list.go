@@ -56,7 +56,8 @@ func All(tx *store.ReadTx) (all []Machine, err error) {
 	return all, nil
 }
 
-// List is All with the result of Machines.Contacts. It also returns the contacts of unknown machines, the latest first.
+// List returns all machines, each with its entry of contacts, which is from [Machines.Contacts]. It also returns the
+// contacts of unknown machines, the latest first.
 func List(tx *store.ReadTx, contacts map[string]Contact) (known []Machine, unknown []Contact, err error) {
 	known, err = All(tx)
 	if err != nil {

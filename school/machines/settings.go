@@ -84,7 +84,7 @@ func change(ctx context.Context, c *access.Caller, key string, machine uint64, p
 	return err
 }
 
-// findValid is Find for a machine that is not revoked.
+// findValid returns a machine, or store.ErrNotFound if it is unknown or revoked.
 func findValid(tx *store.ReadTx, id uint64) (Machine, error) {
 	m, err := Find(tx, id)
 	if err == nil && m.Revoked {

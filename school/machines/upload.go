@@ -186,7 +186,7 @@ func areReal(s *access.Scope, machine attendance.Token, again []checkIn, rest []
 // maxLive is the number of lines up to which an upload has what has just happened, and no backlog.
 const maxLive = 5
 
-// readClock compares the newest line of an upload with the time. It returns no sign if that line may have waited in
+// readClock compares the newest line of an upload with the time. It returns zero if that line may have waited in
 // the machine.
 func readClock(s *access.Scope, machine attendance.Token, lines []attendance.MachineLine) (Finding, error) {
 	if len(lines) == 0 {

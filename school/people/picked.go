@@ -34,7 +34,7 @@ const (
 // PickActive returns the active ones among some users. It checks no rights.
 func PickActive(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, true) }
 
-// PickPupils is PickActive without the staff.
+// PickPupils returns the active pupils among some users.
 func PickPupils(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, false) }
 
 func pick(tx *store.ReadTx, users []uint64, withStaff bool) (p Picked, _ error) {

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// ReissueCard is ReplaceCard for a caller with the right of [access.Scope.NeedToReissue].
+// ReissueCard replaces the printed card of a pupil, if the caller has the right of [access.Scope.NeedToReissue].
 func ReissueCard(ctx context.Context, c *access.Caller, random io.Reader, key string, pupil uint64) error {
 	if err := needToReissue(ctx, c, pupil); err != nil {
 		return problem.NotDone(key, err)

@@ -119,7 +119,7 @@ func eachUser(s *access.Scope, f UserFilter, visit func(attendance.User)) error 
 	}
 }
 
-// UsersByName is Users in the order of a page: active people first, and then by name.
+// UsersByName returns a page of the users that a filter selects: active people first, and then by name.
 func UsersByName(s *access.Scope, f UserFilter, after uint64, limit int) ([]attendance.User, uint64, error) {
 	if err := f.check(s); err != nil {
 		return nil, 0, err
@@ -133,7 +133,7 @@ func UsersByName(s *access.Scope, f UserFilter, after uint64, limit int) ([]atte
 	})
 }
 
-// ByName is UsersByName for a list of users.
+// ByName returns a page of some users: active people first, and then by name.
 func ByName(tx *store.ReadTx, users []uint64, after uint64, limit int) ([]attendance.User, uint64, error) {
 	return pageByName(tx, after, limit, func(visit func(attendance.User)) error {
 		for _, id := range users {
@@ -177,7 +177,8 @@ func pageByName(tx *store.ReadTx, after uint64, limit int, each func(visit func(
 	return found.Users, next, nil
 }
 
-// GroupsByName is Groups in the order of a school. After a group that is gone, the list begins again.
+// GroupsByName returns a page of the groups that a filter selects, in the order of a school. After a group that is
+// gone, the list begins again.
 func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]attendance.Group, uint64, error) {
 	groups, err := s.VisibleGroups()
 	if err != nil {

@@ -105,7 +105,8 @@ func Users(s *access.Scope, f UserFilter, after uint64, limit int) (users []atte
 	return filtered(page, f.keeps, func(u attendance.User) uint64 { return u.ID }, after, limit, f.text != search{})
 }
 
-// shownPage is userPage with the users as the caller may see them. A filter then cannot confirm a guessed PIN.
+// shownPage returns a page of users with only the fields that the caller may see. A filter then cannot confirm a
+// guessed PIN.
 func shownPage(s *access.Scope, f UserFilter, after uint64) ([]attendance.User, error) {
 	page, err := userPage(s, f, after)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Answers are what a teacher says about a group in one session.
+// Answers are a teacher's entries for a group in one session.
 type Answers struct {
 	GroupID uint64
 	Day     attendance.Day
@@ -49,8 +49,8 @@ type Change struct {
 	At attendance.Millis `json:",omitzero"`
 }
 
-// answerFor returns what a change means for a row as it is now, or Unknown for nothing. The teacher has the last word
-// on all that her form has shown. Of what has arrived since, the more definite word stays:
+// answerFor returns the answer to store for a row, or Unknown to leave the row as it is. The teacher overrules all
+// that her form has shown. If something was entered after the form was read, the more definite entry wins:
 //
 //   - The tick of "all are present" gives way to anything.
 //   - Absent gives way to leave and to lateness. It replaces a tick of this roll, and is Away after that of a lesson.
@@ -136,8 +136,8 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 	return q
 }
 
-// Overruled returns the users whose rows have got another answer than the teacher's, since her form was read. r is
-// the roll call after the answers were saved.
+// Overruled returns the users whose rows differ from the teacher's answer, because something was entered after her form
+// was read. r is the roll call after the answers were saved.
 func (t Answers) Overruled(r RollCall) (users []uint64) {
 	for _, s := range r.Rows {
 		c := t.Changes[s.ID]

@@ -1,5 +1,9 @@
-// Package register reads what people did: records, events, letters, the roll of a class and the numbers of the day.
-// It writes records to CSV files, large ones in a job, and turns the ticks on a roll into a roll call.
+// Package register reads attendance: records, events, letters, the roll of a class and the numbers of the day. It also
+// turns a teacher's answers into a roll call, and writes records to CSV files, large ones in a job.
+//
+// A [Roll] is a group with the present mark of each member, as the live pages show it. A [RollCall] is the form on
+// which a teacher answers for a group in one session, with one [Row] for each member. A tick is a stored observation
+// that a member was there, and a miss is one that the member was not. A look is the moment about which a form speaks.
 //
 // Lists contain what the caller may see. A request reads a bounded number of rows, so a page may be short and still
 // have a next one.

@@ -8,9 +8,9 @@ import (
 
 // This file turns the answer about one row into the facts of a roll.
 
-// enter adds to a roll the least that gets the member the letter of an answer: an observation, then a note, and only
-// then a correction. It takes a mistake back before it enters anything. So a pupil who did not come after all has no
-// corrected letter, and becomes late with a check-in at 07:30, or sick with a note on the next day.
+// enter adds to a roll the least that gives the member the letter of an answer: an observation, then a note, and only
+// then a correction. It first withdraws what was entered by mistake. So a pupil who did not come after all has no
+// corrected letter, and still becomes late with a check-in at 07:30, or sick with a note on the next day.
 func (s Row) enter(roll *attendance.PutRoll, answer Answer) {
 	if answer == Never {
 		answer = Absent
@@ -46,8 +46,9 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer) {
 	roll.Letters = append(roll.Letters, letter)
 }
 
-// tick replaces the roll's own observations by a tick. One that replaces a tick keeps its time, and one for a member
-// who is known to be inside is not stored. A miss from before the member came was right, and stays.
+// tick records that the member is there, in place of this roll's earlier observations. If it replaces a tick, it keeps
+// that time. It stores nothing for a member who is known to be inside. A miss from before the member came was right,
+// and stays.
 func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code) {
 	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
 	mustStore := s.Expected != attendance.ExpectInside
@@ -65,8 +66,8 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code) {
 	}
 }
 
-// miss adds a miss, unless the roll has an equal one. "Not in class" keeps the roll's tick, which was right
-// at its time.
+// miss records that the member is missing, unless the roll has an equal observation. "Not in class" keeps the roll's
+// tick, which was right at its time.
 func (s Row) miss(roll *attendance.PutRoll, keepsTick bool) {
 	x := &roll.Observations
 	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss()
@@ -81,8 +82,9 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool) {
 	}
 }
 
-// lacksMiss reports whether the roll has yet to miss a member without a tick. Saving it again renews no row, unless
-// that states or confirms an absence: after leave until 10:00, a miss at 07:19 is void, and one at 11:00 counts.
+// lacksMiss reports whether the roll must store a miss for a member without a tick. Saving a roll again stores a new
+// miss only if that states or confirms an absence: after leave until 10:00, a miss at 07:19 is void, and one at 11:00
+// counts.
 func (s Row) lacksMiss() bool {
 	if len(s.own) == 0 {
 		return true
@@ -104,7 +106,7 @@ func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.
 	return isPlain && n.Code != want && (n.Code == attendance.Sick || n.Code == attendance.Excused)
 }
 
-// gets reports whether the member has a letter once a roll is stored with the facts of l.
+// gets reports whether the member would have a letter after the roll is stored with the facts of l.
 func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
 	f := s.person.Facts
 	f.Observations = roll.Observations.Apply(s.ID, f.Observations)

@@ -43,8 +43,13 @@ func ReadEvents(q *input.Query) Events {
 }
 
 func (q Events) keeps(e attendance.Event) bool {
-	return (q.Type == 0 || e.Type == q.Type) && (q.Node == "" || e.Node == q.Node) &&
-		(q.User == 0 || UserOf(e) == q.User)
+	if q.Type != 0 && e.Type != q.Type {
+		return false
+	}
+	if q.Node != "" && e.Node != q.Node {
+		return false
+	}
+	return q.User == 0 || UserOf(e) == q.User
 }
 
 // UserOf returns the user whom an event is about, or 0. That includes the one whose link or card was shown, and the

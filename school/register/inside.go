@@ -7,9 +7,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// OnNoRoll returns the users whom some rolls lack, and who may be at school: those without a group, or whose group of
-// the day is archived. Of those who were deactivated before the last nights, it returns the ones with a record or a
-// fact since then, or with a queued check-in.
+// OnNoRoll returns the users who are on none of some rolls, but may be at school: those without a group, or whose group
+// is archived. A user who was deactivated over three days ago is included only with a record, a fact or a queued
+// check-in since then.
 func OnNoRoll(
 	tx *store.ReadTx, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
 ) (users []uint64, _ error) {
@@ -64,7 +64,8 @@ func (m Member) RemoteCheckIn(queued attendance.Sighting) attendance.Sighting {
 	return queued
 }
 
-// decidingRemote returns the last remote check-in up to now, if the presence would be another without all of them.
+// decidingRemote returns the last remote check-in up to now, if the remote check-ins decide whether the person is
+// inside.
 func decidingRemote(
 	f *attendance.JudgeInput, day attendance.Day, now attendance.Millis, p attendance.Presence,
 ) (last attendance.Sighting) {
@@ -93,8 +94,16 @@ func (m Member) IsOnLeave() bool { return m.presence.OnLeave }
 // IsAwaited reports whether the person has left with a permit that expects a return, and that return has no check-in.
 // See Inside for queued.
 func (m Member) IsAwaited(queued attendance.Sighting) bool {
-	isOut := m.Arrived() && (!m.Inside(queued) || m.MayHaveLeft(queued)) && (m.LeftAt == 0 || m.LeftEarly != 0)
-	return isOut && slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
+	if !m.Arrived() {
+		return false
+	}
+	if m.Inside(queued) && !m.MayHaveLeft(queued) { // The person is back.
+		return false
+	}
+	if m.LeftAt != 0 && m.LeftEarly == 0 { // The person has gone home at the usual time.
+		return false
+	}
+	return slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)
 		return n.Reason == attendance.Permit && n.State == attendance.Approved && n.Until.Set
 	})

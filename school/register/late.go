@@ -31,8 +31,8 @@ func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	return r, nil
 }
 
-// rewind sets the look of a row to an earlier time, and reads what was entered since. The time comes from a phone,
-// so it is kept between the opening of the session and the present.
+// rewind makes a row speak about an earlier time, and records what was entered since. The time comes from a phone, so
+// it is kept between the opening of the session and the present.
 func (s *Row) rewind(tx *store.ReadTx, at attendance.Millis) (err error) {
 	f := &s.person.Facts
 	at = min(max(at, f.Zone.At(s.Session.Day, s.Session.Start+s.Session.Opens)), s.person.now)

@@ -86,18 +86,23 @@ func (m Member) IsDoubtful() bool { return m.lostSince != 0 && m.Lessons.TickedA
 // OwesLesson reports whether the member is a pupil who should be in a lesson during a minute of a day. A pupil who has
 // leave then, as on a trip, or who has gone home, owes none.
 func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
+	if m.Role != attendance.Student || m.Excused() || m.Left() {
+		return false
+	}
 	at := minute + attendance.Minute(day-m.Session.Day)*attendance.DayMinutes
+	if m.Session.Number == 0 || at < m.Session.Start || at >= m.Session.End {
+		return false
+	}
 	hasLeave := slices.ContainsFunc(m.Notes, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)
 		n, _ = n.In(m.Session)
 		isRunning := (!n.From.Set || n.From.At <= at) && (!n.Until.Set || at < n.Until.At)
 		return isRunning && n.State == attendance.Approved && n.Code != attendance.Late
 	})
-	isInSession := m.Session.Number != 0 && m.Session.Start <= at && at < m.Session.End
-	return m.Role == attendance.Student && isInSession && !hasLeave && !m.Excused() && !m.Left()
+	return !hasLeave
 }
 
-// forgetIfFound ends the doubt about a member whom a roll has found since.
+// forgetIfFound ends the doubt about a member whom a roll call has ticked since.
 func (all attendees) forgetIfFound(m *Member) error {
 	for _, group := range m.groups {
 		f, err := all.s.RollCall(group, m.Session.Day, m.Session.Number)
@@ -111,7 +116,7 @@ func (all attendees) forgetIfFound(m *Member) error {
 	return nil
 }
 
-// withLessons is member with the lessons of the session.
+// withLessons returns a person as a member of a roll, with the marks in the lessons of the session.
 func (all attendees) withLessons(a Attendee) (Member, error) {
 	m := all.member(a)
 	if m.Role == attendance.Student && m.Session.Number != 0 && all.lessons != nil {

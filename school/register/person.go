@@ -38,8 +38,8 @@ func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person,
 	return Person{User: u, Facts: facts, now: now, since: days.Since, letters: judged[0].Letters}, nil
 }
 
-// AsShown returns the person as pages show her, and as each [Attendee] and [Member] is. Without a gate, nothing is
-// known about a person until a teacher looks. So the code NotYet has the flag NotTaken until a teacher has missed her.
+// AsShown returns the person with the marks that pages show, as each [Attendee] and [Member] has them. In a school
+// without a gate, nothing is known until a teacher answers. So the code NotYet has the flag NotTaken until then.
 func (p Person) AsShown(tx *store.ReadTx) Person {
 	p.noGate = !settings.Gate.IsOn(tx)
 	return p

@@ -144,7 +144,8 @@ func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
 	return readMembers(s, users, func(a Attendee) bool { return a.User.Active })
 }
 
-// ReadEveryone is ReadMembers with the deactivated ones, who may still be at school.
+// ReadEveryone returns some users by name, also deactivated ones, who may still be at school. It returns a problem
+// unless the caller may see all.
 func ReadEveryone(s *access.Scope, users []uint64) ([]Member, error) {
 	return readMembers(s, users, func(Attendee) bool { return true })
 }

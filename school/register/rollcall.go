@@ -21,7 +21,7 @@ type Answer string
 const (
 	Unknown Answer = ""        // the member has neither evidence nor an answer
 	Present Answer = "present" // in the room; a member who has checked in late stays late
-	Late    Answer = "late"    // by a teacher's word
+	Late    Answer = "late"    // a teacher has marked the member late
 	Sick    Answer = "sick"
 	Excused Answer = "excused"
 	OnDuty  Answer = "on_duty" // it comes only from a note or a correction
@@ -56,7 +56,7 @@ func (r RollCall) OffersAll() bool {
 	return rows.IsMostlyUnknown()
 }
 
-// Row is a member at a roll call.
+// Row is one member on the form of a roll call.
 type Row struct {
 	Member
 	Answer   Answer
@@ -265,8 +265,8 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 	return s, nil
 }
 
-// impliesTick reports whether a roll from below attendance.ObservationLevel has found a member who had checked in
-// remotely. Such a roll stores no tick for one who has checked in, so the next save stores it.
+// impliesTick reports whether an old roll call, from below attendance.ObservationLevel, has counted as present a member
+// who had checked in remotely. Such a roll stored no tick for that member, so the next save stores one.
 func (r *RollCall) impliesTick(m Member) bool {
 	hasFound := r.IsTaken && !r.stored.IsObserved && !slices.Contains(r.stored.Missing, m.ID)
 	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At
@@ -286,7 +286,7 @@ func (a Attendee) checkedInAt(m attendance.Mark) attendance.Millis {
 	return cmp.Or(m.ArrivedAt, m.LeftAt)
 }
 
-// answerOf returns the answer with which a row begins.
+// answerOf returns the answer that a row shows when the form opens.
 func (r *RollCall) answerOf(s Row) Answer {
 	switch {
 	case s.Excused():

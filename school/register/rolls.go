@@ -10,11 +10,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Rolls reads the rolls of groups, and keeps them for all callers. It judges a person again only after an event that
-// concerns them, or when the time has passed a boundary of their day. So its results equal those of a new Rolls.
+// Rolls reads the rolls of groups, and caches them for all callers. It judges a person again only after an event that
+// affects them, or when time reaches a boundary of their day, such as a cut-off. So its results equal those of a new
+// Rolls.
 //
-// It has no goroutine: each read first follows the events of the caller's transaction. The zero value is ready for use,
-// and its methods may be called concurrently. Callers share the members of a roll, and must not change them.
+// It has no goroutine: each read first applies the new events of the caller's transaction. The zero value is ready for
+// use, and its methods may be called concurrently. Callers share the members of a roll, and must not change them.
 type Rolls struct {
 	// mu is held while one group is judged. So many callers at once judge it once, and none waits for a whole school.
 	mu      sync.Mutex
@@ -27,7 +28,7 @@ type Rolls struct {
 	groups, inOrder []attendance.Group // the last long argument of sorted, and its result
 }
 
-// judged has the people of a group as of an event.
+// judged is the cached attendance of a group's people, as of the event seq.
 type judged struct {
 	seq     uint64
 	members []Member // by name
@@ -89,7 +90,8 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 	return inOrder
 }
 
-// judged returns the people of a group, each judged alone. It checks no rights.
+// judged returns the people of a group, from the cache as far as that is valid. Each is judged without the classmates,
+// so no absence is marked as unknown yet. It checks no rights.
 func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -123,7 +125,7 @@ func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error
 	return j, nil
 }
 
-// follow brings the changes up to a transaction. The caller holds r.mu.
+// follow records which users the new events of a transaction affect. The caller holds r.mu.
 func (r *Rolls) follow(tx *store.ReadTx, key cacheKey) error {
 	if r.key != key {
 		r.key = key
@@ -141,8 +143,8 @@ func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
 	return seq, nil
 }
 
-// update returns j with its outdated members judged again. ok is false if the roll may have other people or another
-// order now.
+// update returns j with its outdated members judged again. ok is false if the group must be judged anew, because it may
+// have other people or another order now.
 func (all attendees) update(group uint64, j judged, isOutdated func(*Member) bool) (_ judged, ok bool, err error) {
 	for i := range j.others {
 		if isOutdated(&j.others[i]) {

@@ -30,14 +30,18 @@ func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee,
 // Mark returns the mark of the session; zero without a group.
 func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Verdict(a.Session.Day)) }
 
-// markIn is Mark with the verdict of the day. A person without a schedule is either present or not there yet.
+// markIn returns the mark of the session from the verdict of its day. A person without a schedule is either present or
+// not there yet.
 func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 	if len(v.Marks) == 0 {
 		return attendance.Mark{}
 	}
 	m := v.Marks[min(max(int(a.Session.Number), 1), len(v.Marks))-1]
+	if m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil || !a.Facts.Counts(a.Session.Day) {
+		return m
+	}
+
 	switch {
-	case m.Code != attendance.NoSchool || a.Facts.Version(a.Session.Day) != nil || !a.Facts.Counts(a.Session.Day):
 	case m.ArrivedAt != 0:
 		m.Code = attendance.Present
 	case a.noGate:

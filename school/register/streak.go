@@ -65,7 +65,7 @@ func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	return all, nil
 }
 
-// keptStreak is a result of AbsentDays as of an event. It is valid as long as the member that it was counted for.
+// keptStreak is a cached result of AbsentDays. It is valid as long as the cached member for which it was counted.
 type keptStreak struct {
 	seq    uint64
 	steady attendance.Span

@@ -15,7 +15,7 @@ import (
 type Suspects struct {
 	mu     sync.Mutex
 	events store.EventFollower
-	start  attendance.Millis // of the present
+	start  attendance.Millis // of today, or of a night that is still running
 	byUser map[uint64][]uint64
 }
 
@@ -44,7 +44,7 @@ func (x *Suspects) visible(s *access.Scope, start attendance.Millis) ([]uint64, 
 	return all, nil
 }
 
-// follow brings the index up to a transaction. The caller holds x.mu.
+// follow applies the new events of a transaction. The caller holds x.mu.
 func (x *Suspects) follow(tx *store.ReadTx, start attendance.Millis) error {
 	if x.start != start {
 		x.start = start
@@ -53,7 +53,7 @@ func (x *Suspects) follow(tx *store.ReadTx, start attendance.Millis) error {
 	return x.events.Follow(tx, store.Indexer{Rebuild: x.rebuild, Apply: x.apply})
 }
 
-// rebuild reads the events backwards, up to the first one from before the present.
+// rebuild reads the events backwards, up to the first one from before x.start.
 func (x *Suspects) rebuild(tx *store.ReadTx) (uint64, error) {
 	m := tx.Meta()
 	x.byUser = make(map[uint64][]uint64)
@@ -71,7 +71,7 @@ func (x *Suspects) rebuild(tx *store.ReadTx) (uint64, error) {
 }
 
 func (x *Suspects) apply(_ *store.ReadTx, e attendance.Event) error {
-	if e.At < x.start { // The clock was set back, so the earlier events only seemed to be of the present.
+	if e.At < x.start { // The clock was set back, so the listed events are really older.
 		clear(x.byUser)
 		return nil
 	}
@@ -79,7 +79,7 @@ func (x *Suspects) apply(_ *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-// add lists an event if it is a check-in of the present that may be doubtful.
+// add lists an event if it is a check-in since x.start that may be doubtful.
 func (x *Suspects) add(e attendance.Event) {
 	tap, _ := e.Detail.(attendance.Tap)
 	mayCount := tap.UserID != 0 && tap.ReviewOf == 0 && e.Type != attendance.TapRejected

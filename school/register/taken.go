@@ -73,13 +73,14 @@ func (r Roll) WantedSession() attendance.DatedSession {
 	return attendance.DatedSession{}
 }
 
-// IsUntaken reports whether pages show "not taken" in place of the group's figures. A gate that has seen most members
-// keeps the figures, although the roll is wanted.
+// IsUntaken reports whether pages show "not taken" in place of the group's figures. If a gate has seen most members,
+// pages show the figures although the roll is wanted.
 func (r Roll) IsUntaken() bool {
 	return r.IsWanted() && (r.dependsOnRoll() || r.count((*Member).IsUnknown) > r.count((*Member).Arrived))
 }
 
-// dependsOnRoll reports whether the group is a class without a gate. The staff show themselves by their work.
+// dependsOnRoll reports whether the group is a class without a gate, so that only a roll shows who has come. Staff
+// count as present when they save a roll or a lesson.
 func (r Roll) dependsOnRoll() bool { return r.NoGate && r.Group.Kind == attendance.Class }
 
 // IsDue reports whether the session of a member has opened, or the roll is taken ahead of that.

@@ -7,8 +7,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// unknowns finds the absences on rolls that are unknown. It lets [store.Turnouts] count the members that Rolls has
-// kept, so that a check-in does not make a page judge a class again.
+// unknowns finds the absences on rolls that are unknown, because too few of the class have checked in. It gives
+// [store.Turnouts] the cached members of Rolls to count, so that one check-in does not make a page judge the whole
+// class again.
 type unknowns struct {
 	rolls    *Rolls
 	all      attendees
@@ -34,7 +35,8 @@ func (u unknowns) roll(g attendance.Group) (Roll, error) {
 	return roll, err
 }
 
-// members returns the members of a group, with the flag NotTaken. They are a copy only if one has it.
+// members returns the members of a group, with the flag NotTaken on each unknown absence. It copies the cached members
+// only if it sets a flag.
 func (u unknowns) members(group uint64) ([]Member, error) {
 	j, err := u.rolls.judged(u.all, u.key, group)
 	if err != nil {
@@ -63,7 +65,7 @@ func (u unknowns) members(group uint64) ([]Member, error) {
 	return members, nil
 }
 
-// count adds up the kept members of a group. ok is false unless all are in a session of that day: at 02:00, some may
+// count adds up the cached members of a group. ok is false unless all are in a session of that day: at 02:00, some may
 // be in the night of Monday, and others in Tuesday.
 func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnouts, ok bool, _ error) {
 	j, err := u.rolls.judged(u.all, u.key, group)
@@ -84,7 +86,7 @@ func (u unknowns) count(group uint64, day attendance.Day) (sum attendance.Turnou
 	return sum, true, nil
 }
 
-// findUnknown makes the verdict of the session's day have the flag NotTaken.
+// findUnknown sets the flag NotTaken on the unknown absences of the session's day.
 func (a *Attendee) findUnknown(t *store.Turnouts) error {
 	v, err := t.Judge(a.User, a.Facts, a.Session.Day)
 	if err != nil {

@@ -373,7 +373,7 @@ func (l *Load) begunSince(t time.Time) []*Op {
 // or since, whichever is later, until the end of the load.
 func (l *Load) Gap(since time.Time) time.Duration { return l.gap(&l.decided, since) }
 
-// AcknowledgedGap is Gap for check-ins that were acknowledged: decided or recorded.
+// AcknowledgedGap returns the longest time between two check-ins that were acknowledged: decided or recorded.
 func (l *Load) AcknowledgedGap(since time.Time) time.Duration { return l.gap(&l.acked, since) }
 
 func (l *Load) gap(times *[]time.Time, since time.Time) time.Duration {

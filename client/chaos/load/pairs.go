@@ -23,7 +23,7 @@ func NewPairs(people []uint64) *Pairs {
 	return &Pairs{people: people, loads: len(people) - min(maxReserved, len(people)/2)}
 }
 
-// AllPairs is NewPairs without people for Fresh.
+// AllPairs returns the pairs of people, and reserves none for Fresh.
 func AllPairs(people []uint64) *Pairs { return &Pairs{people: people, loads: len(people)} }
 
 // Next returns the next pair for a load.

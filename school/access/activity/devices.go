@@ -29,7 +29,7 @@ const (
 // Heard has the time of the last request of each device, by the id of its token.
 type Heard map[uint64]attendance.Millis
 
-// Heartbeats has the last time of each sign of each device.
+// Heartbeats has the time at which each device has last called, for each kind of request.
 type Heartbeats struct {
 	Heard   Heard // any request
 	Resumed Heard // the end of a silence
@@ -37,7 +37,7 @@ type Heartbeats struct {
 	Fresh   Heard // a check-in without delay
 }
 
-// Merge adds the signs at another node, whose clock is behind by lag.
+// Merge adds the heartbeats at another node, whose clock is behind by lag.
 func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 	for _, pair := range [][2]Heard{
 		{s.Heard, other.Heard}, {s.Resumed, other.Resumed}, {s.Backlog, other.Backlog}, {s.Fresh, other.Fresh},
@@ -110,7 +110,7 @@ func (d *Devices) Note(token uint64, now attendance.Millis) {
 	}
 }
 
-// followClock handles signs from before the clock was set back. Their age is unknown, so the device counts as just
+// followClock handles times from before the clock was set back. Their age is unknown, so the device counts as just
 // reconnected. The caller holds d.mu.
 func (d *Devices) followClock(token uint64, now attendance.Millis) {
 	if d.heard[token] <= now+MaxDelay {
@@ -138,7 +138,7 @@ func (d *Devices) NoteFresh(token uint64, now attendance.Millis) {
 	d.fresh[token] = now
 }
 
-// Own returns the signs at this node at a time.
+// Own returns the heartbeats at this node at a time.
 func (d *Devices) Own(now attendance.Millis) Heartbeats {
 	d.mu.Lock()
 	defer d.mu.Unlock()

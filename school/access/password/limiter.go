@@ -56,7 +56,7 @@ func NewLimiters[K comparable](running, waiting int) *Limiters[K] {
 	return &Limiters[K]{running: running, waiting: waiting, byKey: make(map[K]*sharedLimiter)}
 }
 
-// Do is Limiter.Do at the limiter of a key.
+// Do runs f under the limiter of a key; see [Limiter.Do].
 func (l *Limiters[K]) Do(ctx context.Context, key K, f func() error) error {
 	limiter := l.addCallers(key, 1)
 	defer l.addCallers(key, -1)

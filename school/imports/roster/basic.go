@@ -138,7 +138,8 @@ func basicField(title string) string {
 	return ""
 }
 
-// parseBasic is parse for a basic import. Its report has no warnings and no skipped lines, so both refuse a row.
+// parseBasic reads the entries of a basic import. Its report has no warnings and no skipped lines, so both refuse a
+// row.
 func parseBasic(content []byte) (entries []entry, err error) {
 	file, err := table.Read(content, table.Schema{
 		Field: basicField, IsHeader: func(c table.Columns) bool { return c.Has(nameField) }, MaxRows: maxBasicRows,

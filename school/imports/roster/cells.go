@@ -38,7 +38,8 @@ func unwrap(text string) string {
 	return text
 }
 
-// unmark is unwrap for a cell that is no name. It also removes the apostrophe that marks a cell as text.
+// unmark returns the clean text of a cell that is no name: without a formula around it, and without the apostrophe that
+// marks a cell as text.
 func unmark(text string) string { return strings.TrimLeft(unwrap(text), "'‘’`´ ") }
 
 // compact returns the small letters and the digits of a text.

@@ -22,7 +22,8 @@ func (r *reader) starts(columns Columns) []int {
 	return r.startsAt(columns, known)
 }
 
-// startsAt is starts for the tables that begin with the title of one column.
+// startsAt returns the first column of each table in a shared header, if they all begin with the title of the column
+// first.
 func (r *reader) startsAt(columns Columns, first int) []int {
 	var parts []Columns
 	key, from := Key(columns[first].Title), 0

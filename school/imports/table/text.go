@@ -25,7 +25,7 @@ func Decode(content []byte) (string, error) {
 
 var lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
 
-// decode is Decode without an error. What it cannot decode stays invalid UTF-8.
+// decode converts the content of a text file to UTF-8. What it cannot decode stays invalid UTF-8.
 func decode(content []byte) string {
 	var text string
 	if order := utf16Order(content); order != nil {

@@ -37,7 +37,8 @@ func ReadSlip(s *access.Scope, pupil uint64) (Slip, error) {
 	return slipOf(s, u)
 }
 
-// RecordShown is [people.RecordShown] for some slips of a group. Call it before their links leave the node.
+// RecordShown writes to the audit trail that the caller is shown some slips of a group. Call it before their links
+// leave the node.
 func RecordShown(ctx context.Context, c *access.Caller, group uint64, slips ...Slip) error {
 	secrets := make(map[uint64]string)
 	for _, slip := range slips {

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Act is what a person does about a matter. The values are those of the API.
+// Act is what a person does about the unsent messages of a pupil's session. The values are those of the API.
 type Act string
 
 // The acts.
@@ -28,13 +28,13 @@ const (
 // auditActions has the name of each act in the audit trail.
 var auditActions = map[Act]string{Send: "notices.released", Discard: "notices.discarded", Told: "notices.told"}
 
-// Answer is a person's decision about all unsent messages of one matter.
+// Answer is a person's decision about all unsent messages of a pupil's session.
 type Answer struct {
 	PupilSession
 	Act Act
 }
 
-// ReadAnswer reads an answer.
+// ReadAnswer reads an answer from the body of a request.
 func ReadAnswer(in *input.Body) (Answer, error) {
 	a := Answer{
 		PupilSession: PupilSession{UserID: in.ID("user_id"), Session: 1}, Act: Act(in.RequiredText("act", maxField)),
@@ -60,8 +60,8 @@ func (a Answer) check() error {
 	return nil
 }
 
-// Answer records an answer like [Decide], and returns the number of notices that it has changed. It changes nothing if
-// the matter is settled, as when the pupil has come meanwhile.
+// Answer records a person's decision in the audit trail, applies it, and returns the number of notices that it has
+// changed. It changes nothing if no message is needed any more, as when the pupil has come meanwhile.
 func (s *Sender) Answer(ctx context.Context, c *access.Caller, key string, a Answer) (changed int, err error) {
 	if err := a.check(); err != nil {
 		return 0, err
@@ -121,14 +121,15 @@ func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err e
 	return changed, nil
 }
 
-// isSettledByHand reports whether a person has dealt with an absence for all numbers, also for later ones.
+// isSettledByHand reports whether a person has discarded the messages about an absence, or has told the parents. That
+// also holds for numbers that are added later.
 func (p plan) isSettledByHand(key attendance.NoticeKey) bool {
 	key.Phone = ""
 	return p.find(key).ID != 0
 }
 
-// settle returns the notices that record a decision against a message. If the matter has no unsent message, as for a
-// pupil without a number, a notice without a number records it.
+// settle returns the unsent notices of a session, marked as discarded or told. If an open item has no unsent message,
+// as for a pupil without a number, it returns a notice without a number that records the decision.
 func (a Answer) settle(p plan, t ContactStatus) (changed []store.Notice) {
 	state := attendance.NoticeDiscarded
 	if a.Act == Told {

@@ -11,16 +11,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// dueBulletins returns the bulletins that a plan calls for. They wait in the leader's memory, and the reservation is
-// their first event. So a bulletin that is dropped costs nothing, and the next leader finds the same ones.
+// dueBulletins returns the bulletins that a pupil's day requires. They are kept only in the leader's memory until their
+// reservation stores them. So a bulletin that is dropped leaves no event, and the next leader computes the same ones.
 func (v *view) dueBulletins(p plan) ([]store.Notice, error) {
 	if !p.isPupil() {
 		return nil, nil
 	}
 
-	passages, errPassages := v.passages(p)
+	passages, err := v.passages(p)
+	if err != nil {
+		return nil, err
+	}
 	illnesses, err := v.illnesses(p)
-	if err := cmp.Or(errPassages, err); err != nil {
+	if err != nil {
 		return nil, err
 	}
 
@@ -103,7 +106,7 @@ func (w *watcher) expectsUrgent(now attendance.Millis) bool {
 	return w.next.Time().Sub(now.Time()) < gateway.Timeout || slices.ContainsFunc(w.open, isNear)
 }
 
-// haveFailed reports whether one of the bulletins about a matter has a fault, and none was sent.
+// haveFailed reports whether one of some bulletins has a fault, and none of them was sent.
 func haveFailed(all []store.Notice) bool {
 	return slices.ContainsFunc(all, func(n store.Notice) bool { return n.Fault != "" }) &&
 		!slices.ContainsFunc(all, func(n store.Notice) bool { return n.State == attendance.NoticeSent })

@@ -1,19 +1,18 @@
 package notices
 
 import (
-	"errors"
-
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// classSession is one session of one class.
+// classSession identifies one session of one class.
 type classSession struct {
 	class   uint64
 	day     attendance.Day
 	session uint8
 }
 
-// classCounts is what the hold needs of a sitting. It changes only with events.
+// classCounts is the attendance of a class in one session, as far as the holds depend on it. Only events change it, so
+// the watcher caches it.
 type classCounts struct {
 	pupils map[uint64]pupilState // by pupil
 
@@ -23,23 +22,24 @@ type classCounts struct {
 	usedSince  attendance.Millis // see usedDays
 }
 
-// pupilState is what the hold needs of one pupil.
+// pupilState is the attendance of one pupil in one session, as far as the holds depend on it.
 type pupilState struct {
 	user   attendance.User
 	starts attendance.Millis
 
-	isDue     bool // the pupil has come, or has no leave
-	isMissing bool // and no teacher has stated that
-	isLate    bool // by a check-in alone
-	hasCard   bool // or has checked in without one
+	isDue     bool // the pupil counts for the class: has come, or is missing without leave
+	isMissing bool // the pupil has not come, and no teacher has stated that
+	isLate    bool // only a check-in shows that the pupil is late
+	hasCard   bool // the pupil has a card or a PIN, or has checked in without one
 
 	isConfirmed bool // see attendance.Absence
-	isUnlisted  bool // likewise
-	gateWorked  bool // is set for a pupil who is missing
+	isUnlisted  bool // see attendance.Absence
+	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
 	isUndecided bool // a check-in that would change the letter waits for a person
 	isRequested bool // a request for leave that is not a guardian's waits for a person
 }
 
+// readClassCounts reads the state of each pupil who has a session in a class.
 func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 	members, err := v.MembersDuring(s.class, s.day.Only())
 	if err != nil {
@@ -62,12 +62,14 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 		t.opens = min(t.opens, l.at(h.Start+h.Opens))
 	}
 
-	var errHeard error
-	t.heardSince, errHeard = schoolDaysBefore(v, s, heardDays)
+	if t.heardSince, err = schoolDaysBefore(v, s, heardDays); err != nil {
+		return t, err
+	}
 	t.usedSince, err = schoolDaysBefore(v, s, usedDays)
-	return t, errors.Join(errHeard, err)
+	return t, err
 }
 
+// readPupilState derives the state of a pupil in a session from the letters of the day.
 func readPupilState(v *view, l letters, session uint8) (s pupilState, err error) {
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
 	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
@@ -89,7 +91,7 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	s.isUndecided = (isWaiting || m.Flags&attendance.ClaimPending != 0) && !s.isConfirmed &&
 		m.Flags&attendance.Corrected == 0
 
-	// A tally of 07:59 may still be in use at 08:00, when the letter has become A. So every pupil who is not late is
+	// The counts of 07:59 may still be in use at 08:00, when the letter has become A. So every pupil who is not late is
 	// examined as for an absence.
 	key := attendance.NoticeKey{Session: session, About: attendance.Absent}
 	if m.Code == attendance.Late {
@@ -114,7 +116,7 @@ func (t classCounts) count(by attendance.Millis) (due, away int) {
 	return due, away
 }
 
-// hasCards reports whether over a quarter of the sitting use cards, so that the gate should have counted them.
+// hasCards reports whether over a quarter of the class use cards, so that the gate should have counted them.
 func (t classCounts) hasCards() bool {
 	n := 0
 	for _, s := range t.pupils {
@@ -125,7 +127,7 @@ func (t classCounts) hasCards() bool {
 	return attendance.ExceedsQuarter(n, len(t.pupils))
 }
 
-// hasCheckIn reports whether a pupil of the sitting has a time of a check-in that passes a test.
+// hasCheckIn reports whether passes is true for the time of any pupil of the class. times has check-ins by pupil.
 func (t classCounts) hasCheckIn(times map[uint64]attendance.Millis, passes func(attendance.Millis) bool) bool {
 	for pupil := range t.pupils {
 		if at, has := times[pupil]; has && passes(at) {
@@ -135,7 +137,7 @@ func (t classCounts) hasCheckIn(times map[uint64]attendance.Millis, passes func(
 	return false
 }
 
-// schoolDaysBefore returns the start of the day that lies a number of school days before a sitting.
+// schoolDaysBefore returns the start of the day that lies a number of school days before a session.
 //
 // Two school days before a Monday that follows a free weekend, that is Thursday at 00:00. So a gate that was switched
 // off before a holiday still counts after the holiday.

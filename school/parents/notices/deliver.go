@@ -23,7 +23,7 @@ const (
 	stopTimeout = time.Second
 )
 
-// attempt is a reservation, and what has become of it.
+// attempt is a reservation with its result, until that result is stored.
 type attempt struct {
 	reservation uint64 // seq
 	result      store.Notice
@@ -60,8 +60,8 @@ func (s *Sender) deliver(running context.Context, n store.Notice) error {
 	return s.record(ctx)
 }
 
-// compose judges the letter again. It returns the message of a reserved notice, without a text if that message would
-// be wrong now.
+// compose checks with a strong read that a reserved notice is still right, and returns its message. The message has no
+// text if it would be wrong now.
 func (s *Sender) compose(ctx context.Context, reserved store.Notice) (m gateway.Message, err error) {
 	err = s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) error {
 		v := s.view(tx)
@@ -208,8 +208,9 @@ func afterAttempt(n store.Notice, failure *gateway.Error) store.Notice {
 	return n
 }
 
-// hasUsedItsTries reports whether only a person may start another attempt. One answer without a sign of success is
-// enough: a gateway that has only changed the form of its answers sends every copy.
+// hasUsedItsTries reports whether only a person may start another attempt. That is so after maxUnsure unclear
+// responses, and after one that the gateway has accepted without confirming a success: it may well have sent the
+// message.
 func hasUsedItsTries(n store.Notice) bool {
 	return n.Unsure >= maxUnsure || gateway.Fault(n.Fault).IsAccepted()
 }

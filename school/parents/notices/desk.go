@@ -52,9 +52,13 @@ func asOf(n store.Notice, now attendance.Millis) store.Notice {
 // Tuesday it holds for an absence in Monday's night from 22:00 to 06:00. An older retraction is current only while it
 // is open.
 func isCurrent(s *access.Scope, n store.Notice) bool {
-	now := s.Now()
-	return n.Day == s.Today() || n.At >= s.Params().Zone.Start(s.Today()) ||
-		(now < n.Expires && (!n.Retracts || n.State.IsOpen()))
+	if n.Day == s.Today() || n.At >= s.Params().Zone.Start(s.Today()) {
+		return true
+	}
+	if n.Retracts && !n.State.IsOpen() {
+		return false
+	}
+	return s.Now() < n.Expires
 }
 
 var errNotCurrent = problem.Forbidden("Teachers see the messages of today only.")
@@ -216,7 +220,7 @@ func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (chan
 	return decide(ctx, c, key, note, d.pending)
 }
 
-// decide records a note, and stores the notices that changes returns. changes checks the rights.
+// decide records a note in the audit trail, and stores the notices that changes returns. changes must check the rights.
 func decide(
 	ctx context.Context, c *access.Caller, key string, note attendance.Audit,
 	changes func(*access.Scope) ([]store.Notice, error),

@@ -1,15 +1,24 @@
-// Package notices has the messages to guardians: their texts and settings, the decision which ones are due, and their
-// way through the school's gateway.
+// Package notices sends messages to guardians, through the school's gateway for WhatsApp or SMS. It has their texts and
+// settings, decides which ones are due, and shows teachers whose parents have not been told.
 //
-// A notice is a fact in the log. It stands for one message to one phone about the letter of one pupil in one session.
-// A retraction is a notice that corrects an earlier message. A hold is a reason to delay a message, mostly because a
-// check-in may still be on its way. A reservation is a leader's right to make one attempt: the state "sending".
-//
-// A bulletin is a notice that reports no letter: the confirmation of a request from the guardians' link, an illness
-// at school, or a passage, which is an arrival or a departure. It is stored apart, so it has no hold and no open item.
+// In the normal case a pupil is missing at 08:00 and so gets the letter A. The leader stores a notice for each phone of
+// the guardians, waits 30 seconds for check-ins that are on their way, and sends the message. If the pupil comes at
+// 08:20, a second message corrects the first. Most of the code is about the cases in which the A may be wrong.
 //
 // The examples in this package have a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00 and ends
 // at 14:00. A pupil who is missing at the cut-off has A, or an unknown absence; see [attendance.Absence].
+//
+// # Terms
+//
+//	notice       the stored state of one message to one phone; most are about one pupil's letter in one session
+//	retraction   a notice that corrects an earlier message
+//	hold         a reason to delay a message, mostly because a check-in may still be on its way
+//	release      a person's decision to send a message despite its holds, or again after a failure
+//	reservation  the state "sending", which gives one leader the right to one attempt
+//	open item    a pupil's session that needs a person, because the parents were not told; see [Status.IsOpen]
+//	bulletin     a notice about something other than a letter, such as an illness; it has no hold and no open item
+//	passage      an arrival or a departure, which a bulletin reports to the guardians who have chosen that
+//	key          in keys.go, a link that opens the guardians' pages once; elsewhere an [attendance.NoticeKey]
 //
 // # Parts
 //
@@ -17,7 +26,7 @@
 //
 //	watch.go            follow the events, and find the pupils whose letters may have changed
 //	plan.go             compare their letters with their notices; put.go proposes the changes
-//	hold.go             examine the holds, from tally.go, gates.go and usage.go; report.go publishes them to all nodes
+//	hold.go             find the holds, from counts.go, gates.go and usage.go; report.go publishes them to all nodes
 //	bulletins.go        find the bulletins that are due: those of confirm.go, senthome.go and passage.go
 //	keys.go             answer the requests for a key, which opens the guardians' pages without a slip
 //	night.go, pace.go   find the time of the next attempt
@@ -25,7 +34,7 @@
 //
 // The other files serve people, on any node:
 //
-//	telling.go          whether the parents of a pupil were told, and whether that needs a person
+//	status.go           whether the parents of a pupil were told, and whether that needs a person
 //	open.go             the contact statuses and the open items of a caller, with their index
 //	desk.go, answer.go  teachers list notices, and decide about some of them or about one pupil
 //	backlog.go          failed notices appear in the administrator's list of what waits

@@ -15,15 +15,17 @@ import (
 )
 
 const (
-	// silentAfter is several times the interval at which kiosks (20 s) and machines (10 s) call.
+	// silentAfter is the time without a request after which a gate counts as silent. Kiosks call every 20 seconds, and
+	// machines every 10.
 	silentAfter = 2 * minute
 	// caughtUpAfter is how long a kiosk must show no backlog before its next request proves that it has none.
 	caughtUpAfter = 10 * second
 	// uploadPause is the same time for machines, which upload once a minute, and for readers.
 	uploadPause = 75 * second
-	// heardDays is the number of school days before a session on which a request shows that a gate is in use.
+	// heardDays is for how many school days after its last request a gate counts as in use.
 	heardDays = 2
-	// usedDays is that number for a check-in of the class. It covers a machine whose file is read in once a week.
+	// usedDays is for how many school days after its last check-in there a class counts as using a gate. It covers a
+	// machine whose file is read in once a week.
 	usedDays = 6
 	// maxHoliday bounds the search for those days.
 	maxHoliday = 60
@@ -32,7 +34,7 @@ const (
 	askTimeout    = time.Second
 )
 
-// heartbeats is the answer of a node about devices. Its times are by that node's clock.
+// heartbeats is a node's answer about when each device has last called it. Its times are by that node's clock.
 type heartbeats struct {
 	Now attendance.Millis
 	activity.Heartbeats
@@ -43,7 +45,8 @@ func (s *Sender) ownHeartbeats() heartbeats {
 	return heartbeats{attendance.MillisOf(s.cfg.Clock.Now()), own}
 }
 
-// gatherHeartbeats returns the latest signs at any node by this node's clock, and the nodes that did not answer.
+// gatherHeartbeats asks all nodes when each device has last called. It returns the latest times, converted to this
+// node's clock, and the names of the nodes that did not answer.
 func (s *Sender) gatherHeartbeats(ctx context.Context) (all heartbeats, away []string) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
@@ -78,7 +81,7 @@ func (s *Sender) gatherHeartbeats(ctx context.Context) (all heartbeats, away []s
 // gate is a kiosk, a machine, or a reader that uses the API.
 type gate struct {
 	attendance.Token
-	heard, resumed, backlog, fresh attendance.Millis // see activity.Signs
+	heard, resumed, backlog, fresh attendance.Millis // see activity.Heartbeats
 	traffic
 	isForgotten bool // no node remembers its last request
 
@@ -87,14 +90,16 @@ type gate struct {
 
 var gateScopes = []attendance.TokenScope{attendance.KioskScope, attendance.MachineScope, attendance.CheckInScope}
 
-// bundle is the recent receipts in a bundle, with the state of the machine for which they were read.
+// bundle summarises the lines of a machine that wait for an administrator's decision: when the newest one of each user
+// was received.
 type bundle struct {
 	machine store.Machine
 	newest  map[uint64]attendance.Millis // by user; 0 stands for the unreadable lines, which may be anyone's
 	readAt  attendance.Millis
 }
 
-// readGates returns the gates by id. bundles is a cache of what it has read, because a bundle may have years of lines.
+// readGates returns the devices at which pupils check in, in the order of their ids. It updates the cache bundles,
+// because a machine may have years of waiting lines.
 func readGates(v *view, all heartbeats, bundles map[uint64]bundle) (gates []gate, err error) {
 	known := maps.Clone(bundles)
 	clear(bundles)
@@ -152,8 +157,8 @@ func readBundle(v *view, machine uint64, known bundle) (b bundle, err error) {
 	return b, nil
 }
 
-// with returns the gate with its traffic. A node takes the requests that it has heard with it when it is removed. The
-// last check-in of 06:52, or else the pairing of a kiosk, then stands for the last request.
+// with returns the gate with the check-ins that the events show of it. If the node that heard its requests was removed,
+// no node remembers them. The gate's last check-in, or else the pairing of a kiosk, then counts as its last request.
 func (g gate) with(t traffic) gate {
 	last := t.received
 	if g.heard == 0 && g.Scope == attendance.KioskScope && g.PairBy == 0 {

@@ -13,7 +13,7 @@ import (
 // Reason is why a message is held. The values are those of the API.
 type Reason string
 
-// The doubts about check-ins. A teacher ends them by missing the pupil after "absent from".
+// The reasons to fear that a check-in is missing. They end when a teacher marks the pupil absent after the cut-off.
 const (
 	NoLeader     Reason = "no_leader"     // or the leader cannot prove yet that it knows all queues
 	NodeAway     Reason = "node_away"     // with Name
@@ -52,7 +52,7 @@ func canBeHeld(n attendance.Notice) bool {
 	return n.State == attendance.NoticeWaiting && !n.Retracts && !n.Released
 }
 
-// holdChecker examines the holds in one state.
+// holdChecker finds the holds of notices, from one state and one round of answers by the nodes.
 type holdChecker struct {
 	*view
 	watcher *watcher
@@ -69,8 +69,8 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 	}
 	pupil := t.pupils[n.UserID]
 
-	// A teacher who misses the pupil at 08:20 knows more about 08:00 than any gate or server. One who did at 07:05 does
-	// not: the pupil may have come at 07:30.
+	// If a teacher marks the pupil absent at 08:20, no delayed check-in can matter. After a mark at 07:05 one can: the
+	// pupil may have come at 07:30.
 	if !pupil.isConfirmed {
 		holds = slices.Concat(in.clusterDoubts(n.Due), in.gateDoubts(t, pupil.user, n.Due))
 	}
@@ -96,7 +96,8 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 	return holds, nil
 }
 
-// countsOf returns the tally of a sitting, and brings the usage of the gates up to date.
+// countsOf returns the counts of a class's session, from the cache if it has them. It also brings the usage of the
+// gates up to date.
 func (in holdChecker) countsOf(s classSession) (t classCounts, err error) {
 	t, isKnown := in.watcher.counts[s]
 	if !isKnown {
@@ -175,8 +176,9 @@ func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 	return nil
 }
 
-// IsInDoubt reports whether a pupil with A in a session may be at school all the same: a doubt holds the message, or
-// has held it to its end. Faults of the gateway do not count. The report is from [Sender.LeadersReport].
+// IsInDoubt reports whether a pupil with A in a session may be at school all the same. That is so if the message is
+// held because a check-in may be missing, or was held for that until it expired. Faults of the gateway do not count.
+// The report is from [Sender.LeadersReport].
 func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8, report *Report) (bool, error) {
 	v := newView(s.ReadTx, Settings{}, s.Now())
 	p, err := v.plan(pupil, day)
@@ -184,15 +186,22 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 		return false, err
 	}
 	a := p.facts.Absence(day, session)
+	if a.IsUnlisted {
+		return true, nil
+	}
 
 	isDoubt := func(h Hold) bool { return h.Reason != Off && h.Reason != Requested && h.Reason != Overdue }
 	holdsOf := report.holdsLookup()
-	return a.IsUnlisted || slices.ContainsFunc(p.notices, func(n store.Notice) bool {
-		n = asOf(n, v.now)
-		switch {
-		case n.Session != session || n.About != attendance.Absent || n.Retracts || n.Released || n.Fault != "":
+	return slices.ContainsFunc(p.notices, func(n store.Notice) bool {
+		if n.Session != session || n.About != attendance.Absent || n.Retracts {
 			return false
-		case n.State == attendance.NoticeExpired:
+		}
+		if n.Released || n.Fault != "" { // The message has passed its holds.
+			return false
+		}
+
+		n = asOf(n, v.now)
+		if n.State == attendance.NoticeExpired {
 			return !a.IsConfirmed && !n.Overdue && !p.hasRequest(n.NoticeKey)
 		}
 		return slices.ContainsFunc(holdsOf(n), isDoubt) || (report != nil && slices.Contains(report.Settling, n.ID))

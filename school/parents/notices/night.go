@@ -33,10 +33,12 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 	return v.now < l.at(h.Start+h.Opens) || v.now >= l.at(h.End), nil
 }
 
-// waitsForClock reports whether a retraction may come from a clock that has stood still overnight. That is so if its
-// session had ended before the times of an open shift ahead, or before such a start in the last hour.
+// waitsForClock reports whether a retraction must wait because the site's clock may be a day behind. That is so if its
+// session had ended before the times of an open shift ahead, or before a start in the last hour at which the clock may
+// have stood still.
 //
-// On Tuesday the PC starts with Monday 15:20. Tuesday's roll then finds the pupil who was absent on Monday.
+// On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll then seems to find the pupil who was
+// absent on Monday.
 func (v *view) waitsForClock(n store.Notice) (bool, error) {
 	if !n.Retracts || n.Session == 0 {
 		return false, nil

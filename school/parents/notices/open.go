@@ -18,8 +18,9 @@ import (
 // keptDays is how long an open item stays after its day. That outlasts the holidays between two semesters.
 const keptDays = 30
 
-// keptSince has the newest event before a sender of this release or a later one first changed a notice. Up to 0.3.0,
-// no person could settle an expired message, so a notice that has not changed since is no open item after its day.
+// keptSince stores the seq after which a notice can stay an open item beyond its day. It is set when a sender first
+// changes a notice. Up to 0.3.0 no person could settle an expired message, so older notices would stay open for
+// keptDays.
 var keptSince = items.Plain[uint64]("open_notices")
 
 // beginKeeping stores keptSince, unless it exists.
@@ -42,33 +43,35 @@ func (s *Sender) beginKeeping(ctx context.Context) error {
 	return err // A refusal means that another leader came first.
 }
 
-// keptFilter returns a function that reports whether a notice is recent enough to make an open item.
+// keptFilter returns a function that reports whether a notice is recent enough to be an open item.
 func keptFilter(s *access.Scope) (func(store.Notice) bool, error) {
 	since, version, err := keptSince.Get(s.ReadTx)
+	if err != nil {
+		return nil, err
+	}
 	oldest := s.Today() - keptDays
 	return func(n store.Notice) bool {
 		return isCurrent(s, n) || (version != 0 && n.Seq > since && n.Day >= oldest)
-	}, err
+	}, nil
 }
 
-// mayBeOpen reports whether a notice makes an open item under some letter.
+// mayBeOpen reports whether a notice could be an open item, depending on the pupil's letter.
 func mayBeOpen(n attendance.Notice) bool {
 	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
 }
 
-// isOpenBecauseOf reports whether a telling is not settled, and a notice is a reason for that.
+// isOpenBecauseOf reports whether a notice is a reason why the status is not settled.
 func (t ContactStatus) isOpenBecauseOf(n attendance.Notice) bool {
 	return n.Session == t.Session && mayBeOpen(n) && (t.Status == StatusRetracted || len(t.Unsent) > 0)
 }
 
 // ContactStatuses returns whether the parents of the absent pupils of some rolls were told, and all open items of the
-// caller.
-// The caller then completes them with [ContactStatuses.ApplyHolds].
+// caller. The caller then completes them with [ContactStatuses.ApplyHolds].
 func (s *Sender) ContactStatuses(tx *access.Scope, rolls []register.Roll) (ContactStatuses, error) {
 	return s.readContactStatuses(tx, rolls, func(uint64) bool { return true })
 }
 
-// ContactStatusesOf is Tellings for the members of one group.
+// ContactStatusesOf returns the statuses and the open items of the members of one group.
 func (s *Sender) ContactStatusesOf(tx *access.Scope, roll register.Roll) (ContactStatuses, error) {
 	return s.readContactStatuses(tx, []register.Roll{roll}, func(pupil uint64) bool {
 		return tx.Belongs(roll.Group.ID, store.Member, pupil)
@@ -124,9 +127,8 @@ func (s *Sender) readContactStatuses(
 	return all, nil
 }
 
-// Unattended returns the contact statuses that may reach no teacher: all of them on a day without a front desk, and
-// else those
-// of the classes without a homeroom teacher.
+// Unattended returns the statuses that no teacher may see in time: all of them on a day without a front desk, and
+// otherwise those of the classes without a homeroom teacher.
 func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, err error) {
 	if len(all) == 0 {
 		return nil, nil
@@ -154,7 +156,7 @@ func (all ContactStatuses) Unattended(tx *access.Scope) (left ContactStatuses, e
 	return left, nil
 }
 
-// readersView returns a view for people.
+// readersView returns a view for a request on any node, with the settings that are in force.
 func readersView(tx *access.Scope, keys items.Keys) (*view, error) {
 	settings, err := settingsInForce(tx.ReadTx, keys)
 	if err != nil {
@@ -176,16 +178,16 @@ func missingIn(rolls []register.Roll) map[pupilDay]bool {
 	return missing
 }
 
-// openIndex is the index of the days of pupils that may have an open item. It spares the live pages the notices of a
-// month, and the letters of those that are settled. The zero value is ready for use.
+// openIndex lists the pupils and days that may have an open item. With it, a live page need not read a month of
+// notices, nor judge the days that are settled. The zero value is ready for use.
 type openIndex struct {
 	mu     sync.Mutex
 	events store.EventFollower
-	// validUntil has the time until which a day needs no judgement, unless an event concerns it; 0 if it needs one now.
+	// validUntil has the time until which a day is known to be settled, unless an event affects it; 0 if stale.
 	validUntil map[pupilDay]attendance.Millis
 }
 
-// stale returns the days that need a judgement.
+// stale returns the pupils and days whose contact status must be computed again.
 func (x *openIndex) stale(v *view) (days []pupilDay, err error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -227,7 +229,7 @@ func (x *openIndex) addDays(v *view, days attendance.DayRange) error {
 	return nil
 }
 
-// add wakes the days of some notices, also those that the index has forgotten.
+// add marks the days of some notices as stale, and adds those that the index lacks.
 func (x *openIndex) add(all ...store.Notice) {
 	for _, n := range all {
 		if mayBeOpen(n.Notice) {
@@ -236,7 +238,7 @@ func (x *openIndex) add(all ...store.Notice) {
 	}
 }
 
-// apply wakes the days whose letters, numbers or notices an event may have changed.
+// apply marks as stale the days whose letters, numbers or notices an event may have changed.
 func (x *openIndex) apply(v *view, e attendance.Event) error {
 	effect := e.Effect(v.Params().Zone)
 	if f, ok := e.Detail.(attendance.Fact); ok && effect.IsZero() { // A guardian and a notice concern their pupil.
@@ -275,13 +277,12 @@ func (x *openIndex) apply(v *view, e attendance.Event) error {
 	return nil
 }
 
-// judge returns the contact statuses of a day: all of them for a pupil who is missing now, and else those that rest on
-// a kept
-// notice and are not settled. If there are none of the latter, the day rests.
+// judge computes the contact statuses of a pupil's day. It returns all of them if the pupil is missing now, and
+// otherwise those that a recent notice keeps unsettled. If none is unsettled, it marks the day as settled.
 func (x *openIndex) judge(
 	v *view, d pupilDay, isMissing bool, isKept func(store.Notice) bool,
 ) (ContactStatuses, error) {
-	if !v.settings.Enabled { // Then only a stored notice has something to tell.
+	if !v.settings.Enabled { // While messages are off, only a day with a stored notice has a status.
 		stored, err := v.NoticesOf(d.pupil, d.day)
 		if err != nil || len(stored) == 0 {
 			return nil, err
@@ -314,16 +315,18 @@ func (x *openIndex) judge(
 	return unsettled, nil
 }
 
-// markSettled lets a day rest until its letters change with the time. It forgets a day whose notices are all settled.
+// markSettled records that a day needs no check until time changes its letters. It removes a day none of whose notices
+// can become an open item.
 func (x *openIndex) markSettled(v *view, d pupilDay, p plan) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 
-	switch {
-	case x.events.Seq() != v.Meta().Seq: // A later event may have woken the day.
-	case slices.ContainsFunc(p.notices, func(n store.Notice) bool { return mayBeOpen(n.Notice) }):
+	if x.events.Seq() != v.Meta().Seq { // A later event may have made the day stale.
+		return
+	}
+	if slices.ContainsFunc(p.notices, func(n store.Notice) bool { return mayBeOpen(n.Notice) }) {
 		x.validUntil[d] = cmp.Or(p.nextDue(), attendance.MaxMillis)
-	default:
+	} else {
 		delete(x.validUntil, d)
 	}
 }

@@ -17,7 +17,8 @@ const (
 	maxRetractionPause = 30 * time.Second
 	// worksFor is how long a message that the gateway has taken shows that the gateway works.
 	worksFor = 10 * time.Minute
-	// unsureRest is the rest of a notice after an unclear response, while the gateway works for other numbers.
+	// unsureRest is the pause before a notice is retried after an unclear response, while the gateway works for other
+	// numbers.
 	unsureRest = 10 * time.Second
 )
 
@@ -29,7 +30,7 @@ func backoff(failures int) time.Duration {
 // MeanPause returns the average time between two messages.
 func (s Settings) MeanPause() time.Duration { return s.Pause + s.Pause/4 }
 
-// varied returns a pause that is up to half longer.
+// varied returns the pause plus a random part of up to half of it.
 func (s *Sender) varied(pause time.Duration) time.Duration {
 	var random uint64
 	if err := binary.Read(s.cfg.Rand, binary.BigEndian, &random); err != nil {
@@ -39,7 +40,7 @@ func (s *Sender) varied(pause time.Duration) time.Duration {
 	return pause + time.Duration(random%uint64(pause/2+1))
 }
 
-// pace is what a leader has learnt from its attempts: whether the gateway works, and when the next one may begin.
+// pace tracks the leader's attempts: whether the gateway works, and when the next attempt may begin.
 type pace struct {
 	failures int                    // attempts in a row that have failed because of the gateway
 	unclear  attendance.PhoneNumber // of the last attempt, if its response was lost or unclear
@@ -48,7 +49,7 @@ type pace struct {
 	notBefore, retractionNotBefore, passageNotBefore time.Time
 }
 
-// note judges the gateway by an attempt; failure is nil for a success.
+// note records the result of an attempt in the count of the gateway's failures; failure is nil for a success.
 //
 // One unclear response may be the fault of its number. It counts against the gateway if it is the first for its
 // message, and the attempt before it was unclear for another number.
@@ -74,8 +75,8 @@ func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
 // works reports whether the gateway has lately taken a message, and has not failed since.
 func (p *pace) works(now time.Time) bool { return p.failures == 0 && now.Sub(p.takenAt) < worksFor }
 
-// blame returns the failure of an attempt, with the fault of the number if that is the last of three unclear errors
-// and the gateway works. The message may still have arrived.
+// blame returns the failure of an attempt. It turns the last of maxUnsure unclear responses into WrongNumber if the
+// gateway works for other numbers. The message may still have arrived.
 func (p *pace) blame(n store.Notice, failure *gateway.Error, now time.Time) *gateway.Error {
 	if failure == nil || failure.Fault != gateway.Unclear || n.Unsure+1 < maxUnsure || !p.works(now) {
 		return failure
@@ -85,18 +86,12 @@ func (p *pace) blame(n store.Notice, failure *gateway.Error, now time.Time) *gat
 	return &blamed
 }
 
-// pause sets the time of the next attempt: after the school's pause, or later if the gateway needs that. The pause
-// after an arrival or a departure binds only the next of those.
+// pause sets the earliest time of the next attempt: after the school's pause, or later if the gateway needs that. The
+// pause after an arrival or a departure delays only the next such message.
 func (p *pace) pause(n store.Notice, chosen time.Duration, failure *gateway.Error, now time.Time) {
 	var needed time.Duration
-	switch {
-	case failure == nil:
-	case failure.Fault == gateway.Restricted: // Further attempts can prolong the restriction.
-		needed = max(maxBackoff, failure.RetryAfter)
-	case p.failures > 0:
-		needed = max(backoff(p.failures), failure.RetryAfter)
-	default:
-		needed = failure.RetryAfter
+	if failure != nil {
+		needed = p.pauseAfter(failure)
 	}
 
 	p.passageNotBefore = now.Add(max(needed, chosen))
@@ -105,6 +100,17 @@ func (p *pace) pause(n store.Notice, chosen time.Duration, failure *gateway.Erro
 	}
 	p.notBefore = now.Add(max(needed, chosen))
 	p.retractionNotBefore = now.Add(max(needed, min(chosen, maxRetractionPause)))
+}
+
+// pauseAfter returns the pause that the gateway needs after a failure.
+func (p *pace) pauseAfter(failure *gateway.Error) time.Duration {
+	if failure.Fault == gateway.Restricted { // Further attempts can prolong the restriction.
+		return max(maxBackoff, failure.RetryAfter)
+	}
+	if p.failures > 0 {
+		return max(backoff(p.failures), failure.RetryAfter)
+	}
+	return failure.RetryAfter
 }
 
 // turnOf returns the earliest time of an attempt for a notice.

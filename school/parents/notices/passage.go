@@ -9,7 +9,8 @@ import (
 
 // A passage is an arrival or a departure. Its bulletin goes only to the guardians who have chosen it.
 const (
-	// passageWait lets a pupil mend a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause no message.
+	// passageWait is the time in which a pupil can correct a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause
+	// no message.
 	passageWait = 30 * second
 	// passageLife is the age at which a passage is dropped: that of 06:50 at 07:20.
 	passageLife = 30 * minute
@@ -24,8 +25,8 @@ func isPassage(n store.Notice) bool {
 	return n.Topic == attendance.ArrivalTopic || n.Topic == attendance.DepartureTopic
 }
 
-// passages returns the bulletins about the latest passage of a pupil. An earlier one that was not sent is dropped, so
-// the last message on a phone is never outdated when it leaves.
+// passages returns the bulletins about the latest arrival or departure of a pupil. An earlier one that was not sent is
+// dropped, so no message is outdated when it is sent.
 func (v *view) passages(p plan) (all []store.Notice, err error) {
 	if !v.settings.Arrivals {
 		return nil, nil
@@ -52,8 +53,8 @@ func followersOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, erro
 	return mobileNumbers(slices.DeleteFunc(all, func(g attendance.Guardian) bool { return !g.Choice.Arrivals })), nil
 }
 
-// passage returns the next bulletin about a passage for a phone; zero for none. A reservation counts as told whatever
-// has become of it, unless the gateway has clearly not taken the message. So no passage is told twice.
+// passage returns the next bulletin about an arrival or a departure for a phone; zero for none. An attempt counts as
+// sent unless the gateway has clearly refused it, so nothing is reported twice.
 func (p plan) passage(phone attendance.PhoneNumber) store.Notice {
 	var last store.Notice
 	for _, n := range p.bulletinsTo(phone) {
@@ -90,13 +91,12 @@ func (l letters) lastAttended() (session uint8) {
 	return session
 }
 
-// unreportedPassage returns the passage in the session of a key that its phone has yet to hear, given the last one that
-// it was told.
-// The topic is 0 for none.
+// unreportedPassage returns the arrival or departure in the session of a key that its phone has not been sent, with its
+// time. last is the phone's latest such message. The topic is 0 for none.
 //
-// A pupil comes at 06:50, leaves at 09:00, returns at 10:30, and leaves at 14:00: each of them is news. A second
-// check-out at 14:20 is none. Neither is "in" at 14:05 instead of "out", or at 12:05 between two sessions. A
-// remote check-in is never news.
+// A pupil comes at 06:50, leaves at 09:00, returns at 10:30, and leaves at 14:00: each of these is reported. A second
+// check-out at 14:20 is not. Neither is "in" at 14:05 instead of "out", or at 12:05 between two sessions. A remote
+// check-in is never reported.
 func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (attendance.Topic, attendance.Millis) {
 	seen := p.atSchool()
 	m, h := seen.mark(key.Session), p.hours[key.Session-1]
@@ -111,6 +111,7 @@ func (p plan) unreportedPassage(key attendance.NoticeKey, last store.Notice) (at
 	isToldGone := last.Topic == attendance.DepartureTopic
 	switch {
 	case hasLeft && isToldGone && last.Due > came:
+		return 0, 0
 	case hasLeft:
 		return attendance.DepartureTopic, m.LeftAt
 	case last.Session != key.Session && last.Due < m.ArrivedAt:

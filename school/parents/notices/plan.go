@@ -27,7 +27,8 @@ func window(today attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: today - attendance.NoteDaysBack, Until: today + 1}
 }
 
-// view judges pupils in one state at one time. It is valid as long as its transaction.
+// view reads the letters and notices of pupils from one transaction, as of one time. It is valid as long as the
+// transaction.
 type view struct {
 	*store.ReadTx
 	settings  Settings
@@ -38,8 +39,9 @@ type view struct {
 	confirmed uint64 // seq at which a restored copy became the school; 0 for none
 }
 
-// newView returns a view at the later of now and the replicated clock, so a leader with a slow clock takes no cut-off
-// back. If the log has reached 08:00:05 and this node's clock shows 07:59:50, the view judges at 08:00:05.
+// newView returns a view as of now, or of the replicated clock if that is later. So a leader with a slow clock never
+// returns to before a cut-off. If the log has reached 08:00:05 and this node's clock shows 07:59:50, the view is of
+// 08:00:05.
 func newView(tx *store.ReadTx, settings Settings, now attendance.Millis) *view {
 	now = max(now, tx.Meta().Clock)
 	today, _ := tx.Params().Zone.Day(now)
@@ -60,7 +62,7 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 	return v.registers[day], nil
 }
 
-// letters are the marks of one person on one day.
+// letters has the marks of one person on one day, with the facts and the hours behind them.
 type letters struct {
 	user  attendance.User
 	day   attendance.Day
@@ -91,7 +93,8 @@ func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attenda
 
 func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
 
-// code returns the letter of a session as a notice has it. All releases read notices, so an unknown one is NotYet.
+// code returns the letter of a session as a notice stores it. An unknown letter is stored as NotYet, because older
+// releases read notices, too.
 func (l letters) code(session uint8) attendance.Code {
 	if letter := l.mark(session).Letter(); letter != attendance.Unknown {
 		return letter
@@ -122,8 +125,8 @@ func (l letters) atSchool() letters {
 	return l
 }
 
-// reported returns the mark of a session as a message may name it: with the time of an arrival at school or with none,
-// and as unknown while only a remote check-in shows the pupil.
+// reported returns the mark of a session as a message may state it. The time of arrival is that of a check-in at
+// school, or 0. While only a remote check-in shows the pupil, the mark is unknown.
 func (l letters) reported(session uint8) attendance.Mark {
 	if l.mark(session).IsUnconfirmed() {
 		return attendance.Mark{Code: attendance.Absent, Flags: attendance.NotTaken}
@@ -140,11 +143,12 @@ func (l letters) at(m attendance.Minute) attendance.Millis { return l.facts.Zone
 func (l letters) class() (class uint64) {
 	var classes, others []uint64
 	for id := range l.facts.Groups {
-		switch {
-		case !l.facts.InAny(l.day, id):
-		case slices.Contains(l.facts.Departments, id):
+		if !l.facts.InAny(l.day, id) {
+			continue
+		}
+		if slices.Contains(l.facts.Departments, id) {
 			others = append(others, id)
-		default:
+		} else {
 			classes = append(classes, id)
 		}
 	}
@@ -194,7 +198,7 @@ func (l letters) requests(key attendance.NoticeKey, byGuardian bool) (all []atte
 	return all
 }
 
-// hasRequest reports whether a person other than a guardian has made one of the requests.
+// hasRequest reports whether a person other than a guardian has an open request for leave that would explain a letter.
 func (l letters) hasRequest(key attendance.NoticeKey) bool { return len(l.requests(key, false)) > 0 }
 
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
@@ -215,7 +219,8 @@ func mobileNumbers(guardians []attendance.Guardian) (phones []attendance.PhoneNu
 	return phones
 }
 
-// plan compares the letters of a pupil on one day with the notices about them.
+// plan has all that decides the messages about one pupil on one day: the letters, the phones and the stored notices.
+// Its methods read no state, and [plan.changes] returns what must be stored.
 type plan struct {
 	letters
 	now      attendance.Millis
@@ -255,14 +260,9 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 	return store.Notice{}
 }
 
-// callsFor reports whether the present letter calls for the message with a key.
+// callsFor reports whether the message with a key should be sent, given the pupil's present letter.
 //
-// An absence or a lateness needs a message once it is due, unless a guardian has asked for leave, or a retraction
-// stands in its way. An unknown absence needs none. A message needs a retraction if it may have arrived and the letter
-// has changed: an absence is reported at 08:00:30, and the pupil arrives at 08:20. If the letter has only become
-// unknown, that holds until the session closes: days later, such a retraction would help no one.
-//
-// A remote check-in at 08:20 calls for nothing until a gate or a teacher has seen the pupil.
+// A remote check-in at 08:20 causes no message until a gate or a teacher has seen the pupil.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
 	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
 		return false
@@ -271,19 +271,50 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 		return false
 	}
 
-	code := p.code(key.Session)
 	if key.Retracts {
-		if p.isUnknown(key.Session) && p.now > p.closes(key.Session) {
-			return false
-		}
-
-		// A running attempt ends first, so that the retraction arrives last.
-		original := p.find(key.Original())
-		return code != key.About && original.MayHaveArrived() && original.State != attendance.NoticeSending
+		return p.needsRetraction(key)
 	}
-	return code == key.About && (code == attendance.Absent || p.lateness) && p.now >= p.due(key) &&
-		p.isPupil() && !p.isAskedFor(key) && !p.isSettledByHand(key) &&
-		!p.find(key.Retraction()).MayHaveArrived() && !p.isCoveredByRetraction(key)
+	return p.needsMessage(key)
+}
+
+// needsMessage reports whether an absence or a lateness must be reported to the phone of a key.
+func (p plan) needsMessage(key attendance.NoticeKey) bool {
+	if !p.isPupil() || p.code(key.Session) != key.About { // An unknown absence is no A.
+		return false
+	}
+	if key.About != attendance.Absent && !p.lateness { // The school reports only absences.
+		return false
+	}
+	if p.now < p.due(key) {
+		return false
+	}
+	if p.isAskedFor(key) { // The guardian has asked for leave, and so knows.
+		return false
+	}
+	if p.isSettledByHand(key) {
+		return false
+	}
+	if p.find(key.Retraction()).MayHaveArrived() { // A third message would only confuse, so the desk must call.
+		return false
+	}
+	return !p.isCoveredByRetraction(key)
+}
+
+// needsRetraction reports whether a message that may have arrived must be corrected, because the letter has changed.
+// That happens if an absence is reported at 08:00:30, and the pupil arrives at 08:20.
+func (p plan) needsRetraction(key attendance.NoticeKey) bool {
+	if p.code(key.Session) == key.About { // The message is still right.
+		return false
+	}
+	if p.isUnknown(key.Session) && p.now > p.closes(key.Session) { // Days later, "we do not know" helps no one.
+		return false
+	}
+
+	original := p.find(key.Original())
+	if original.State == attendance.NoticeSending { // That attempt ends first, so that the retraction arrives last.
+		return false
+	}
+	return original.MayHaveArrived()
 }
 
 // closes returns the time after which a session takes no check-out: 18:00.
@@ -307,7 +338,7 @@ func (p plan) isCoveredByRetraction(key attendance.NoticeKey) bool {
 	return p.find(other).MayHaveArrived() && (retraction.State != attendance.NoticeSent || retraction.Code == key.About)
 }
 
-// expires returns the time from which a message that the letter calls for is too old.
+// expires returns the time from which a message is too old to be sent.
 //
 // A message expires at the end of its session, but has at least an hour: the absence of 08:00 expires at 14:00, and the
 // late arrival of 13:20 at 14:20. A retraction about a Monday expires at the end of the next Monday.
@@ -318,8 +349,8 @@ func (p plan) expires(key attendance.NoticeKey) attendance.Millis {
 	return max(p.at(p.hours[key.Session-1].End), p.due(key)+hour)
 }
 
-// nextDue returns the next time at which a letter may call for a message without an event; 0 for none. At 07:30 that is
-// 08:00 for a pupil who is still missing.
+// nextDue returns the next time at which a message may become due without any event; 0 for none. At 07:30 that is 08:00
+// for a pupil who is still missing.
 func (p plan) nextDue() (next attendance.Millis) {
 	for i, h := range p.hours {
 		for _, at := range []attendance.Millis{p.at(h.Start), p.at(h.AbsentFrom), p.NextChange, p.Marks[i].ArrivedAt} {
@@ -360,7 +391,9 @@ func (p plan) changes() (changed []store.Notice) {
 	return changed
 }
 
-// revised returns a notice as it should be now. A notice without a state has not been stored yet.
+// revised returns a notice in the state that it should have now: waiting if its message is needed, and otherwise
+// expired or withdrawn. It leaves a notice that is sent, decided or being sent. A notice without a state is not stored
+// yet.
 func (p plan) revised(n store.Notice) store.Notice {
 	isLeased := n.State == attendance.NoticeSending && p.now < n.At+lease
 	if isLeased || n.State == attendance.NoticeSent || n.State.IsDecided() {
@@ -376,8 +409,7 @@ func (p plan) revised(n store.Notice) store.Notice {
 	}
 
 	isCalledFor := p.callsFor(n.NoticeKey)
-	switch {
-	case isCalledFor && (p.now < p.expires(n.NoticeKey) || p.aroseTooLate(n.NoticeKey)):
+	if isCalledFor && (p.now < p.expires(n.NoticeKey) || p.aroseTooLate(n.NoticeKey)) {
 		if !n.State.IsOpen() {
 			n = p.opened(n)
 		}
@@ -385,17 +417,21 @@ func (p plan) revised(n store.Notice) store.Notice {
 		if !n.Retracts {
 			n.GroupID = p.class()
 		}
-	case !n.State.IsOpen():
-	case isCalledFor:
+		return n
+	}
+	if !n.State.IsOpen() {
+		return n
+	}
+
+	n.State = attendance.NoticeWithdrawn
+	if isCalledFor {
 		n.State = attendance.NoticeExpired
-	default:
-		n.State = attendance.NoticeWithdrawn
 	}
 	return n
 }
 
-// aroseTooLate reports whether an absence has first called for a message after that message would have expired. Its
-// notice is stored and expires at once, so that the matter stays on the pages.
+// aroseTooLate reports whether a pupil became absent only after the message about it would have expired. Its notice is
+// then stored and expires at once, so that the pages show an open item.
 //
 // A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05. Or a
 // teacher enters Monday's roll on Thursday.
@@ -406,7 +442,7 @@ func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	return key.About == attendance.Absent && !key.Retracts && !isKnown && p.lastChange(key.Session) >= p.expires(key)
 }
 
-// opened returns a notice that begins to wait. The release of an earlier wait does not carry over.
+// opened returns a notice in the state waiting, with its due time. An earlier release does not carry over.
 //
 // A notice is due when its letter arose. If a teacher deletes an excuse at 11:00, the absence is due at 11:00, and is
 // sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a person.

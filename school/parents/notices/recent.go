@@ -6,16 +6,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// recentChange is an event that may have changed a pupil's letters.
+// recentChange is an event that may have changed a pupil's letters. Its time decides when a new message is due: if a
+// teacher deletes an excuse at 11:00, the absence is due at 11:00 and not at 08:00.
 type recentChange struct {
 	at          attendance.Millis // of the event
 	from, until attendance.Millis // the time that it is about
 }
 
-// recentChanges has the recent touches of each pupil, oldest first.
+// recentChanges has the changes of about the last hour by pupil, oldest first.
 type recentChanges map[uint64][]recentChange
 
-// addTap records a check-in, which may be that of a classmate.
+// addTap records a check-in that affects a pupil. It may be the check-in of a classmate.
 func (ts recentChanges) addTap(at attendance.Millis, pupil uint64, tap attendance.Tap) {
 	ts[pupil] = append(ts[pupil], recentChange{at, tap.At, tap.At + 1})
 }
@@ -26,7 +27,7 @@ func (ts recentChanges) addDays(at attendance.Millis, pupil uint64, zone attenda
 	ts[pupil] = append(ts[pupil], recentChange{at, from, until})
 }
 
-// has reports whether an event was about a day of a pupil.
+// has reports whether a recent change was about a day of a pupil.
 func (ts recentChanges) has(pupil uint64, zone attendance.Zone, day attendance.Day) bool {
 	if len(ts[pupil]) == 0 {
 		return false
@@ -35,7 +36,7 @@ func (ts recentChanges) has(pupil uint64, zone attendance.Zone, day attendance.D
 	return slices.ContainsFunc(ts[pupil], func(t recentChange) bool { return t.from < until && from < t.until })
 }
 
-// forget drops the touches from before a time.
+// forget drops the changes from before a time.
 func (ts recentChanges) forget(before attendance.Millis) {
 	for pupil, all := range ts {
 		ts[pupil] = slices.DeleteFunc(all, func(t recentChange) bool { return t.at < before })

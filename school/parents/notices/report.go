@@ -12,7 +12,7 @@ import (
 
 const questionReport = "notices.report"
 
-// Report is what the leader has found at its last step.
+// Report has the holds that the leader has found at its last step. Holds are never stored, so other nodes ask for it.
 type Report struct {
 	IsOff     bool
 	IsFailing bool // messages wait, and the last attempt has failed because of the gateway
@@ -22,7 +22,7 @@ type Report struct {
 	Counts map[State]int
 }
 
-// Batch is the notices that have the same holds.
+// Batch lists the notices that have the same holds.
 type Batch struct {
 	Holds []Hold
 	IDs   []uint64

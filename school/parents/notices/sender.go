@@ -67,7 +67,7 @@ type Sender struct {
 	lastError  string
 }
 
-// leaderState is the memory of a leader, for one term and one version of the settings.
+// leaderState is what the sender keeps in memory while its node leads. A new term or new settings discard it.
 type leaderState struct {
 	term, version uint64
 	restore       backups.Restore
@@ -75,7 +75,7 @@ type leaderState struct {
 	watcher
 	bundles map[uint64]bundle
 
-	// lastHeld has the last time at which each open notice had a hold, or else the time at which this tenure first saw
+	// lastHeld has the last time at which each open notice had a hold, or else the time at which this leader first saw
 	// the notice.
 	lastHeld map[uint64]time.Time
 
@@ -172,9 +172,8 @@ func (s *Sender) view(tx *store.ReadTx) *view {
 	return v
 }
 
-// refreshLeaderState starts afresh in a new term, with new settings, and when a copy becomes the school. Messages are
-// off in a
-// restored copy, and with unreadable settings.
+// refreshLeaderState replaces the leader's state in a new term, after a change of the settings, and when a restored
+// copy becomes the school. Messages are off in a restored copy, and with unreadable settings.
 func (s *Sender) refreshLeaderState(tx *store.ReadTx, term uint64) error {
 	version := tx.ItemVersion(SettingsItem(s.cfg.Keys).Name())
 	restore, err := backups.ReadRestore(tx)
@@ -213,7 +212,8 @@ func (s *Sender) store(ctx context.Context, changed []store.Notice) (wait time.D
 	return 0, nil
 }
 
-// inspect examines the holds, publishes them, and returns the notices that may be sent now.
+// inspect finds the holds of the open notices, publishes them as this node's report, and returns the notices that may
+// be sent now.
 func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) {
 	t := s.leading
 	holds := make(map[uint64][]Hold)

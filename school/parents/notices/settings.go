@@ -55,7 +55,8 @@ func StoredSettings(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 	return s, nil
 }
 
-// settingsInForce is StoredSettings with messages off in a restored copy, and with unreadable settings.
+// settingsInForce returns the stored settings. Messages are off in the result if this is a restored copy, or if the
+// settings cannot be decrypted.
 func settingsInForce(tx *store.ReadTx, keys items.Keys) (Settings, error) {
 	s, err := StoredSettings(tx, keys)
 	if err != nil && !errors.Is(err, items.ErrSealed) {
@@ -130,8 +131,7 @@ func ReadSettings(in *input.Body) (Settings, error) {
 
 // SetSettings stores the settings. An empty token keeps the stored one only for the same request: another URL, header
 // or body could put it into a message, or send it where the caller can read it.
-//
-// What hadir knows of the gateway's answers also lasts only as long as the request.
+// A changed request also discards the confirmed shape of the gateway's answers.
 func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.Keys, next Settings) error {
 	old, _, err := SettingsItem(keys).Read(ctx, items.For(c))
 	if err != nil && !errors.Is(err, items.ErrSealed) {
@@ -195,7 +195,7 @@ func RemoveSettings(ctx context.Context, c *access.Caller, key string, keys item
 // lines returns a text with the line ends of a message, and without surrounding spaces.
 func lines(text string) string { return strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n")) }
 
-// checkLines is attendance.CheckText for a text of several lines.
+// checkLines validates a text that may have several lines.
 func checkLines(field, text string, maxBytes int) error {
 	return attendance.CheckText(field, strings.ReplaceAll(text, "\n", " "), maxBytes)
 }

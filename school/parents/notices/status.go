@@ -42,30 +42,30 @@ func (s Status) IsOpen() bool {
 	}
 }
 
-// PupilSession is one session of one pupil.
+// PupilSession identifies one session of one pupil.
 type PupilSession struct {
 	UserID  uint64
 	Day     attendance.Day
 	Session uint8 // counted from 1
 }
 
-// byHand returns the key of the notice that records a person's decision about the whole matter.
+// byHand returns the key of the notice, without a phone, that records a person's decision for all phones of the pupil.
 func (m PupilSession) byHand() attendance.NoticeKey {
 	return attendance.NoticeKey{UserID: m.UserID, Day: m.Day, Session: m.Session, About: attendance.Absent}
 }
 
-// ContactStatus is what the parents know about a matter, and what they have yet to hear.
+// ContactStatus is whether the parents were told about one session of a pupil, and which messages have yet to be sent.
 type ContactStatus struct {
 	PupilSession
 	Status       Status
 	Pupil, Class string // names
 	GroupID      uint64
-	IsReadOnly   bool // the caller sees it, as the principal does, and others deal with it
+	IsReadOnly   bool // the caller may see it but not act on it, as the principal
 
 	// ToldAt is when the gateway took a message about the absence, or a person told the parents; 0 for neither. It may
 	// be set in an open item: the father's message left at 08:05, and the mother's number is wrong.
 	ToldAt attendance.Millis
-	// Unsent are the messages that the letter calls for, and that have not left. The most urgent one is first.
+	// Unsent are the messages that the letter requires and that are not sent yet. The most urgent one is first.
 	Unsent []store.Notice
 	Holds  []Hold // set by [ContactStatuses.ApplyHolds]
 }
@@ -79,13 +79,14 @@ func (t ContactStatus) Message() attendance.Notice {
 	return t.Unsent[0].Notice
 }
 
-// MaySend reports whether a person can make a message leave.
+// MaySend reports whether a person can have a message sent: a failed one, or a held one while messages are switched on.
 func (t ContactStatus) MaySend() bool {
 	isOff := slices.ContainsFunc(t.Holds, func(h Hold) bool { return h.Reason == Off })
 	return t.Status == StatusFailed || (t.Status == StatusHeld && !isOff)
 }
 
-// DoubtsNumber reports whether the pupil has no number, or one that may be the reason for a failure.
+// DoubtsNumber reports whether a person should check the guardian's number: there is none, or it may have caused a
+// failure.
 func (t ContactStatus) DoubtsNumber() bool {
 	ofNumber := []gateway.Fault{gateway.WrongNumber, gateway.Unclear, gateway.Other}
 	return t.Status == StatusNoNumber || slices.Contains(ofNumber, gateway.Fault(t.Message().Fault))
@@ -94,21 +95,22 @@ func (t ContactStatus) DoubtsNumber() bool {
 // ContactStatuses are ordered by day, the latest first, and then by pupil and session.
 type ContactStatuses []ContactStatus
 
-// Open returns the caller's open items.
+// Open returns the statuses that need a person, and on which the caller may act.
 func (all ContactStatuses) Open() ContactStatuses {
 	return slices.DeleteFunc(slices.Clone(all), func(t ContactStatus) bool {
 		return !t.Status.IsOpen() || t.IsReadOnly
 	})
 }
 
-// NeedHolds reports whether a message waits. Only the leader knows whether it is held.
+// NeedHolds reports whether a message is waiting, so that the caller must fetch the leader's report for ApplyHolds.
 func (all ContactStatuses) NeedHolds() bool { return slices.ContainsFunc(all, ContactStatus.waits) }
 
 func (t ContactStatus) waits() bool {
 	return len(t.Unsent) > 0 && (t.Status == StatusWaiting || t.Status == StatusStuck)
 }
 
-// ApplyHolds completes the contact statuses whose messages wait. The report is from [Sender.LeadersReport].
+// ApplyHolds adds the holds in the leader's report to the statuses whose messages wait, and marks them as held or
+// stuck. The report is from [Sender.LeadersReport], and may be nil.
 func (all ContactStatuses) ApplyHolds(report *Report) {
 	holdsOf := report.holdsLookup()
 	for i := range all {
@@ -130,7 +132,8 @@ func (all ContactStatuses) ApplyHolds(report *Report) {
 	}
 }
 
-// contactStatuses returns the matters of a pupil's day about which there is something to say. It checks no rights.
+// contactStatuses returns the status of each session of a pupil's day that has an absence or an unsent message. It
+// checks no rights.
 func (v *view) contactStatuses(p plan) (all ContactStatuses, err error) {
 	for session := uint8(1); session <= attendance.MaxSessions && p.isPupil(); session++ {
 		t := p.contactStatus(session, v.settings.Enabled)
@@ -146,10 +149,11 @@ func (v *view) contactStatuses(p plan) (all ContactStatuses, err error) {
 	return all, nil
 }
 
-// contactStatus returns what the parents know about a session. Its status is empty if there is nothing to tell.
+// contactStatus returns whether the parents were told about a session. Its Status is empty if there is nothing to
+// report.
 //
 // An absence is held at 08:00, and expires at 14:00. It stays open on the next days, until the teacher enters a sick
-// note, corrects the number, discards the message, or says that she has told the parents.
+// note, corrects the number, discards the message, or records that she has told the parents.
 func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 	t := ContactStatus{PupilSession: PupilSession{p.user.ID, p.day, session}, Pupil: p.user.Name, GroupID: p.class()}
 	t.Unsent = p.unsent(session)
@@ -176,7 +180,7 @@ func (p plan) contactStatus(session uint8, isEnabled bool) ContactStatus {
 	return t
 }
 
-// untold returns the status of an absence that has no message.
+// untold returns the status of an absence for which no notice is stored.
 func (p plan) untold(key attendance.NoticeKey) Status {
 	switch {
 	case p.isUnknown(key.Session):
@@ -191,12 +195,12 @@ func (p plan) untold(key attendance.NoticeKey) Status {
 	return StatusWaiting // The sender creates the message at its next step.
 }
 
-// urgency has the states of the messages that have not left, the most urgent one first.
+// urgency lists the states of unsent messages, the most urgent one first.
 var urgency = []attendance.NoticeState{
 	attendance.NoticeFailed, attendance.NoticeExpired, attendance.NoticeWaiting, attendance.NoticeSending,
 }
 
-// unsent returns the messages about a session that have not left, and that the letter still calls for.
+// unsent returns the unsent messages about a session that the letter still requires, the most urgent one first.
 func (p plan) unsent(session uint8) (all []store.Notice) {
 	for _, n := range p.notices {
 		n = asOf(n, p.now)
@@ -211,12 +215,11 @@ func (p plan) unsent(session uint8) (all []store.Notice) {
 	return all
 }
 
-// lastTold returns what the present guardians of an absent pupil have heard last, and when they heard of the absence.
-// The
-// status is empty if they have heard nothing, and no person has decided.
+// lastTold returns the outcome of the last message or decision about an absence, and when the guardians were told of
+// it. Numbers that were removed since do not count. The status is empty if nothing was sent or decided.
 //
 // The absence is sent at 08:00:30. The teacher taps S by mistake at 08:10, and undoes that at 08:11. The retraction has
-// left by then, so the status is StatusRetracted until a person decides.
+// been sent by then, so the status is StatusRetracted until a person decides.
 func (p plan) lastTold(session uint8) (Status, attendance.Millis) {
 	var decided, right, wrong store.Notice
 	keepLater := func(kept *store.Notice, n store.Notice) {

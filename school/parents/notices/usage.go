@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// usage follows the events, and finds who checks in at which gate. Unlike the requests of a gate, the events outlast
-// the node that has received them, and they include the files of machines. The zero value starts from the beginning.
+// usage follows the events to find who checks in at which gate. Events serve better than the gate's requests: they
+// outlast the node that has received them, and they include the files of machines. The zero value is ready for use.
 type usage struct {
 	events store.EventFollower
 
@@ -27,7 +27,7 @@ type traffic struct {
 	filed         attendance.Millis            // when the last file was read in
 }
 
-// follow reads the events up to those of a state.
+// follow applies the events that have not been read yet.
 func (u *usage) follow(v *view) error {
 	return u.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(*store.ReadTx) (uint64, error) { return u.rewind(v) },

@@ -16,8 +16,8 @@ const (
 	// lookBack is the age of the events that a new leader reads. It covers every session that is still running: a
 	// session opens at most 12 hours before its start, and lasts at most 24.
 	lookBack = 36 * hour
-	// fullScanPause is the least time between two surveys that events cause. A survey judges the whole school, and an
-	// import would otherwise cause one at each step.
+	// fullScanPause is the least time between two scans of the whole school that events cause. An import would
+	// otherwise cause one at each of its steps.
 	fullScanPause = 5 * second
 	// reserveDelay bounds the time between the examination of a hold and the reservation. So a reservation at 08:00:30
 	// proves that the queues were empty at 08:00:15. The delay is less than the grace, so the proof covers the due time
@@ -25,13 +25,14 @@ const (
 	reserveDelay = 15 * second
 )
 
-// watcher follows the events, and finds the notices that must change. The zero value starts from the beginning.
+// watcher follows the events, marks the pupils whom they affect, and plans the notices of those again. The zero value
+// is ready for use.
 type watcher struct {
 	events store.EventFollower
 
 	dirty     map[uint64]bool // pupils whose plans may have changed
 	allDirty  bool
-	scannedAt attendance.Millis // time of the last survey of the whole school
+	scannedAt attendance.Millis // time of the last scan of the whole school
 	next      attendance.Millis // time of the next one, for a cut-off or a new day
 
 	recent   recentChanges                // check-ins, notes, corrections, observations and roll calls
@@ -49,7 +50,7 @@ type watcher struct {
 	keyDays   map[uint64]attendance.Day   // of the recent bulletins with a key, by id
 }
 
-// follow reads the events up to those of a state.
+// follow applies the events that the watcher has not read yet.
 func (w *watcher) follow(v *view) error {
 	err := w.events.Follow(v.ReadTx, store.Indexer{
 		Rebuild: func(*store.ReadTx) (uint64, error) { return w.rewind(v) },
@@ -221,14 +222,20 @@ func joiners(e attendance.Event) []uint64 {
 	return nil
 }
 
-// provesDrained reports whether a change of a notice is a reservation before which every node has shown an empty queue.
-//
-// Retractions, bulletins, released notices and those that a teacher has confirmed skip the hold, and prove nothing.
-// Neither does a notice that an earlier proof covers. If the queues were empty at 08:00:15, another notice of 08:00 may
-// be reserved at 08:03 while a node is away.
+// provesDrained reports whether a changed notice proves that the queues of all nodes were empty. A reservation does, if
+// its notice had to pass the holds.
 func (w *watcher) provesDrained(n attendance.Notice) bool {
-	return n.State == attendance.NoticeSending && !n.Retracts && !n.Released && n.Due >= w.drained &&
-		!w.stated[pupilDay{n.Day, n.UserID}] && !n.IsBulletin()
+	if n.State != attendance.NoticeSending {
+		return false
+	}
+	if n.Retracts || n.Released || n.IsBulletin() { // They have no holds.
+		return false
+	}
+	if w.stated[pupilDay{n.Day, n.UserID}] { // An absence that a teacher has confirmed waits for no queue.
+		return false
+	}
+	// If the queues were empty at 08:00:15, another notice of 08:00 may be reserved at 08:03 while a node is away.
+	return n.Due >= w.drained
 }
 
 // changes returns the notices that must be created or replaced, and updates the list of the open ones.
@@ -285,7 +292,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	return changed, nil
 }
 
-// beginFullScan marks all users to be judged, and forgets the times that are too old to matter.
+// beginFullScan marks all users to be planned again, and forgets the times that are too old to matter.
 func (w *watcher) beginFullScan(v *view) {
 	for id := uint64(1); id < v.Meta().NextUser; id++ {
 		w.dirty[id] = true
@@ -309,8 +316,8 @@ type pupilDay struct {
 // dirtyDays returns the days of the dirty pupils that have a notice or may need one, in order.
 //
 // Besides today, yesterday may need a new notice: in a school with nights, and in any school until 01:00, because a
-// message that was due at 23:50 expires at 00:50. So may any day that an event has touched: a roll from paper turns
-// Monday's unknown absence into A on Thursday.
+// message that was due at 23:50 expires at 00:50. So may any day that a recent event has changed: a roll from paper
+// turns Monday's unknown absence into A on Thursday.
 func (w *watcher) dirtyDays(v *view, stored []store.Notice) (days []pupilDay, err error) {
 	for _, n := range stored {
 		if w.dirty[n.UserID] {

@@ -25,8 +25,9 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-// noteFirstDay stores the first day of a fact. It returns that day or the stored one, whichever is earlier, and 0 if
-// none was stored. So the approval of this morning's request keeps the semester, although an update may affect any day.
+// noteFirstDay records the first day of a fact, and returns the earlier of that day and the one recorded before; 0 if
+// none was. An update does not say which days the fact had before. With this record, the approval of this morning's
+// request need not discard the semester.
 func (x *Index) noteFirstDay(f attendance.Fact) attendance.Day {
 	id, since := factID{f.Kind(), f.ID}, f.Days().Since
 	before := x.facts[id]

@@ -15,8 +15,8 @@ const reach = 2
 // lagPerUser bounds the new events that the index reads. Judging a semester again costs about as much.
 const lagPerUser = 50
 
-// Index keeps the letters of each person who was read. The zero value is ready for use, and its methods may be called
-// concurrently.
+// Index caches the past letters of each person who was read. The zero value is ready for use, and its methods may be
+// called concurrently.
 type Index struct {
 	// mu is held while some people are judged. So several callers at once judge their past days once.
 	mu      sync.Mutex
@@ -33,7 +33,7 @@ type deletions struct {
 	floor              attendance.Millis
 }
 
-// Days are consecutive days of a person.
+// Days has the letters of one person on consecutive days.
 type Days struct {
 	Since   attendance.Day
 	Letters []attendance.Letters
@@ -67,8 +67,9 @@ type Person struct {
 	Days
 }
 
-// Read is [store.Turnouts.Letters] for a period of at least one day. It checks no rights. For a state that is older
-// than that of another caller, the past days may be those of the newer state.
+// Read returns the letters of some users on at least one day, as [store.Turnouts.Letters] would. It takes past days
+// from the cache, and checks no rights. If another caller has read a newer state, the past days may be those of that
+// state.
 func (x *Index) Read(
 	tx *store.ReadTx, users []uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]Person, error) {
@@ -102,7 +103,8 @@ func (x *Index) Read(
 	return all, nil
 }
 
-// kept returns the kept days of a user if they reach from a day on. Otherwise it returns none, from that day on.
+// kept returns the cached days of a user if they include the day since. Otherwise it returns empty Days that begin
+// there.
 func (x *Index) kept(user uint64, since attendance.Day) Days {
 	if d := x.people[user]; d.Since <= since && since < d.until() {
 		return d
@@ -110,7 +112,7 @@ func (x *Index) kept(user uint64, since attendance.Day) Days {
 	return Days{Since: since}
 }
 
-// follow discards what the events up to a state may have changed. The caller holds x.mu.
+// follow discards what the new events of a transaction may have changed. The caller holds x.mu.
 func (x *Index) follow(tx *store.ReadTx) error {
 	m := tx.Meta()
 	if d := (deletions{m.FirstSeq, tx.Retention().Dropped, m.Floor}); d != x.deleted {
@@ -126,7 +128,7 @@ func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 	return tx.Meta().Seq, nil
 }
 
-// discard discards a day and all later ones.
+// discard removes a day and all later ones from the cache.
 func (x *Index) discard(since attendance.Day) {
 	if since >= x.until {
 		return

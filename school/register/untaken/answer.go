@@ -11,10 +11,10 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// schoolDays has the days for which an administrator has said that there was school. No letter depends on it.
+// schoolDays stores the days for which an administrator has confirmed that there was school. No letter depends on it.
 var schoolDays = items.Plain[attendance.DaySet]("school-days")
 
-// ErrNotAsked refuses an answer about days that are in no question, or no longer.
+// ErrNotAsked refuses an answer about days that are not among [School.Questions], or no longer.
 var ErrNotAsked = problem.New(problem.CodeNotNow, "A class was taken on one of these days, or they have an answer.")
 
 // ConfirmSchool stores that there was school on some days of a question. Their classes are then asked for one by one.

@@ -14,8 +14,8 @@ const maxLag = 20_000
 
 const minute attendance.Millis = 60_000
 
-// Index keeps for each class and day whether its sessions were taken. It judges a day again only after an event that
-// may concern it. The zero value is ready for use, and its methods may be called concurrently.
+// Index caches for each class and day whether its sessions were taken. It judges a day again only after an event that
+// may affect it. The zero value is ready for use, and its methods may be called concurrently.
 type Index struct {
 	// mu is held while one class is judged.
 	mu       sync.Mutex
@@ -31,11 +31,11 @@ type classDay struct {
 	hadSchool  bool                         // a session has a roll call, or at least half of its pupils
 	isShared   bool                         // a pupil has another class, whose gate counts, too
 
-	minute attendance.Millis // in which it was judged; 0 if its sessions were over by then
+	minute attendance.Millis // see cacheMinute
 }
 
-// cacheMinute returns the minute for which the letters of a day hold. Time changes only those of today and of the night
-// before: Monday's letters hold for one minute until Tuesday at 23:59, and from then on for ever.
+// cacheMinute returns the minute for which a cached result about a day is valid, or 0 if it never expires. Results for
+// today and yesterday expire each minute, because a cut-off may pass.
 func cacheMinute(tx *store.ReadTx, day attendance.Day, now attendance.Millis) attendance.Millis {
 	if today, _ := tx.Params().Zone.Day(now); day < today-1 {
 		return 0
@@ -43,7 +43,7 @@ func cacheMinute(tx *store.ReadTx, day attendance.Day, now attendance.Millis) at
 	return now / minute
 }
 
-// read returns the state of a class on each day of a period.
+// read returns the state of a class on each of some days. It judges those that are not cached, or have expired.
 func (x *Index) read(
 	tx *store.ReadTx, class uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]classDay, error) {
@@ -83,7 +83,7 @@ func (x *Index) read(
 	return all, nil
 }
 
-// judge puts the state of a class on some days into a map.
+// judge computes the state of a class on some days, and stores it in a map.
 func judge(
 	tx *store.ReadTx, class uint64, days attendance.DayRange, now attendance.Millis, into map[attendance.Day]classDay,
 ) error {
@@ -137,7 +137,7 @@ func countDay(judged []store.Judged, class uint64, day attendance.Day, index int
 	return state
 }
 
-// follow forgets what the events up to a state may have changed. The caller holds x.mu.
+// follow removes from the cache what the new events of a transaction may have changed. The caller holds x.mu.
 func (x *Index) follow(tx *store.ReadTx) error {
 	if first := tx.Meta().FirstSeq; first != x.firstSeq {
 		x.firstSeq = first
@@ -151,7 +151,7 @@ func (x *Index) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 	return tx.Meta().Seq, nil
 }
 
-// apply forgets what an event may have changed.
+// apply removes from the cache the days that an event may have changed.
 func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	effect := e.Effect(tx.Params().Zone)
 	if !effect.Letters {
@@ -207,9 +207,8 @@ func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
 	return attendance.Union(groups, nil), nil
 }
 
-// dayOfArrival reports whether an event is one of the morning's arrivals, and returns its day.
-//
-// In a school without nights, an arrival that is accepted at once changes no earlier day.
+// dayOfArrival returns the day of an event if it is an ordinary arrival, which can change no earlier day. That holds
+// for an arrival that is accepted at once, in a school without nights.
 func dayOfArrival(tx *store.ReadTx, e attendance.Event) (day attendance.Day, ok bool, err error) {
 	tap, _ := e.Detail.(attendance.Tap)
 	if e.Type != attendance.TapAccepted || tap.Kind != attendance.In || tap.ProposedAt-tap.At >= minute {

@@ -16,7 +16,7 @@ type Session struct {
 	Day    attendance.Day
 	Number uint8 // counted from 1
 
-	HasRoll bool // but that lacks a pupil, who may have joined after it; only Recent sets it
+	HasRoll bool // a roll call exists but lacks a pupil, who may have joined later; only Recent sets it
 }
 
 // Recent returns the sessions of a class that its teacher can still enter, the latest first: those of today and of the
@@ -74,9 +74,9 @@ func openDays(tx *store.ReadTx, class uint64, days attendance.DayRange) (attenda
 	return open, nil
 }
 
-// School is what an administrator is asked. Both lists begin with the latest days.
+// School lists what an administrator must clear up. Both lists begin with the latest days.
 type School struct {
-	// Questions are the runs of school days on which no class was taken, and which may be a holiday.
+	// Questions are the consecutive school days on which no class was taken. They may be a forgotten holiday.
 	Questions []attendance.Dates
 	// Days has the sessions of each other day, in the order of a school.
 	Days [][]Session
@@ -112,13 +112,17 @@ func (x *Index) School(s *access.Scope) (school School, err error) {
 	var run *attendance.Dates
 	for i, state := range slices.Backward(states) {
 		day := days.Since + attendance.Day(i)
-		switch isOpen := len(state.sessions) > 0; {
-		case state.hadSchool || (isOpen && confirmed.Overlaps(day.Only())):
+		isOpen := len(state.sessions) > 0
+		if !isOpen && !state.hadSchool {
+			continue
+		}
+
+		switch {
+		case state.hadSchool || confirmed.Overlaps(day.Only()):
 			run = nil
 			if isOpen {
 				school.Days = append(school.Days, state.sessions)
 			}
-		case !isOpen:
 		case run != nil && run.Last-day < attendance.MaxDates:
 			run.First = day
 		default:

@@ -59,8 +59,8 @@ type Shown struct {
 	Seq  uint64 // the last event that it included
 }
 
-// Close is [recap.Close] for all groups. If more is open than was shown, or a request is newer, it returns ErrMoreOpen
-// and stores nothing.
+// Close closes a month for all groups; see [recap.Close]. If more is open than was shown, or a request is newer, it
+// returns ErrMoreOpen and stores nothing.
 func Close(ctx context.Context, c *access.Caller, days attendance.DayRange, shown Shown, reason string) error {
 	var open Open
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {

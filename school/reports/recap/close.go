@@ -54,8 +54,8 @@ func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) 
 	return closeMonth(ctx, c, sel, reason, false)
 }
 
-// CloseIfTaken is Close for a caller who asks first. It returns ErrNotTaken, and stores nothing, if a new revision
-// would have an unknown letter.
+// CloseIfTaken closes a month like [Close], unless attendance was not taken on some day. It returns ErrNotTaken, and
+// stores nothing, if a new revision would have an unknown letter.
 func CloseIfTaken(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
 	return closeMonth(ctx, c, sel, reason, true)
 }
@@ -125,8 +125,8 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 	return sheets, err
 }
 
-// closeSheet is storeRevision, but also succeeds if a faster request has stored the present figures. That happens when
-// a button is pressed twice.
+// closeSheet stores a revision of a sheet, and also succeeds if a faster request has stored the present figures. That
+// happens when a button is pressed twice.
 func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
 	x, refusal := storeRevision(ctx, c, s, reason)
 	if !problem.IsCode(refusal, problem.Code(attendance.FactChanged.String())) {

@@ -14,8 +14,8 @@ type List struct {
 	IsTooLarge bool
 }
 
-// ReadList is Read for a list of groups. It judges them from the group start on, or from the first one if that is 0,
-// until it has MaxLetters. The other sheets are outlines.
+// ReadList returns the sheets of a list of groups. It judges them from the group start on, or from the first one if
+// that is 0, until it has MaxLetters. The other sheets are outlines.
 func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64) (l List, err error) {
 	letters, started := 0, start == 0
 	r := reader{Selection: sel}

@@ -113,7 +113,8 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) 
 	})
 }
 
-// ReadEach is Read without a limit. It calls before for each person that it judges; an error ends it.
+// ReadEach returns all selected sheets, however large. It calls before for each person that it judges; an error ends
+// it.
 func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, error) {
 	return reader{Selection: sel, before: before}.read(s)
 }

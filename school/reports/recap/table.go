@@ -66,8 +66,8 @@ func (s Sheet) IsOfStaff() bool {
 	return len(s.Rows) > 0 && !slices.ContainsFunc(s.Rows, func(r Row) bool { return r.Role == attendance.Student })
 }
 
-// StaffTable is Table with the NIP in place of the numbers of pupils, and with the head in place of the homeroom
-// teacher. Files keep the columns of Table, because programs read them.
+// StaffTable returns the table of a department's sheet: with the NIP in place of the numbers of pupils, and with the
+// head in place of the homeroom teacher. Files keep the columns of Table, because programs read them.
 func (s Sheet) StaffTable(l sheet.Language) sheet.Table {
 	t := s.Table(l)
 	first := slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return strings.HasPrefix(c.Class, "nis") })

@@ -28,7 +28,8 @@ type ClassWeeks struct {
 	IsPartial bool
 }
 
-// Weeks is Pupils for the weeks of classes.
+// Weeks returns the attendance by week of the classes that a query selects, among those that the caller may see. It
+// ends the query. After an invalid one, the result has the selection as far as it was understood.
 func (r Reader) Weeks(ctx context.Context, q *input.Query) (*Weeks, error) {
 	w := new(Weeks)
 	return w, w.run(ctx, r, q, w.prepare, w.add)

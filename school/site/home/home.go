@@ -93,7 +93,7 @@ func (s Settings) Origin() string {
 	return s.Address
 }
 
-// MembersOrigin is Origin for teachers and pupils.
+// MembersOrigin returns the address at which teachers and pupils reach the school from home, or "".
 func (s Settings) MembersOrigin() string {
 	if !s.takesPasswords() {
 		return ""

@@ -81,7 +81,7 @@ func (o Of[T]) Put(value T) (put attendance.PutItem, err error) {
 // Delete returns the command that deletes the item.
 func (o Of[T]) Delete() attendance.PutItem { return attendance.PutItem{Name: o.name} }
 
-// Read is Get on a state that has all earlier decisions.
+// Read returns the value and its version from a state that has all earlier decisions.
 func (o Of[T]) Read(ctx context.Context, w Writer) (value T, version uint64, err error) {
 	err = w.View(ctx, func(tx *store.ReadTx) (err error) {
 		value, version, err = o.Get(tx)
