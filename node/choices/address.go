@@ -164,7 +164,10 @@ func chooseHost(stored string, usual, virtual []string) string {
 // Hosts returns the IPv4 addresses at which other computers may reach this machine, private ones first.
 func Hosts() ([]string, error) {
 	usual, virtual, err := interfaceHosts()
-	return orVirtual(usual, virtual), err
+	if err != nil {
+		return nil, err
+	}
+	return orVirtual(usual, virtual), nil
 }
 
 // orVirtual returns the usual addresses, or the virtual ones if no others exist.

@@ -76,7 +76,7 @@ func (o Options) awaitSetup(ctx context.Context, proc Process, hostname string) 
 	if o.namesCluster() {
 		return none, nil
 	}
-	if needed, err := choices.NeedsSetup(o.DataDir); !needed {
+	if needed, err := choices.NeedsSetup(o.DataDir); err != nil || !needed {
 		return none, err
 	}
 	// A wrong flag is reported now, and not after the form is filled in.

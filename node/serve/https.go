@@ -131,9 +131,12 @@ func (n *running) ownHosts() ([]string, error) {
 		return nil, err
 	}
 	others, err := choices.Hosts()
+	if err != nil {
+		return nil, err
+	}
 	name, _, _ := strings.Cut(hostname, ".")
 	all := []string{hostOf(n.HTTPAdvertise), hostOf("//" + addr), name + ".local", n.Chosen.Host}
-	return slices.DeleteFunc(append(all, others...), func(host string) bool { return host == "" }), err
+	return slices.DeleteFunc(append(all, others...), func(host string) bool { return host == "" }), nil
 }
 
 // memberHosts implements https.Config.Members.

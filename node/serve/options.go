@@ -168,7 +168,10 @@ func parsePrefix(s string) (netip.Prefix, error) {
 		return netip.PrefixFrom(ip, ip.BitLen()), nil
 	}
 	prefix, err := netip.ParsePrefix(s)
-	return prefix.Masked(), err
+	if err != nil {
+		return netip.Prefix{}, err
+	}
+	return prefix.Masked(), nil
 }
 
 func (p *settings) checkAddrs() error {

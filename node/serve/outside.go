@@ -45,7 +45,10 @@ type outside struct {
 // name any visitor.
 func checkOutsideAddr(addr string) error {
 	_, port, err := net.SplitHostPort(addr)
-	if _, errPort := net.LookupPort("tcp", port); err != nil || errPort != nil || port == "" || !isLoopback(addr) {
+	if err == nil {
+		_, err = net.LookupPort("tcp", port)
+	}
+	if err != nil || port == "" || !isLoopback(addr) {
 		return &UsageError{fmt.Sprintf("--outside-addr %q is not a loopback address with a port: "+
 			"use one such as 127.0.0.1:8480, and run the tunnel on this machine", addr)}
 	}

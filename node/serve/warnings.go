@@ -48,7 +48,9 @@ func (n *running) compareFlags(ctx context.Context) error {
 		}
 		zone = tx.Params().Zone.Name
 		if n.AdminEmail != "" {
-			admin, err = tx.Holder(attendance.ParseLogin(n.AdminEmail))
+			if admin, err = tx.Holder(attendance.ParseLogin(n.AdminEmail)); err != nil {
+				return err
+			}
 			hash = tx.PasswordHash(admin.ID)
 		}
 		return err

@@ -196,7 +196,10 @@ func (s *Server) receive(r *web.Request, file io.Writer, page *ui.SetupRestore) 
 
 func readText(r io.Reader) (string, error) {
 	text, err := io.ReadAll(io.LimitReader(r, maxForm))
-	return strings.ToValidUTF8(string(text), "?"), err
+	if err != nil {
+		return "", err
+	}
+	return strings.ToValidUTF8(string(text), "?"), nil
 }
 
 func copyFile(w io.Writer, path string) error {

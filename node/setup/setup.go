@@ -149,7 +149,7 @@ func (s *Server) await(ctx context.Context, stopped <-chan error) error {
 		case err := <-stopped:
 			return fmt.Errorf("HTTP server of the setup failed: %w", err)
 		case <-watch.C:
-			if needed, err := choices.NeedsSetup(s.Dir); !needed {
+			if needed, err := choices.NeedsSetup(s.Dir); err != nil || !needed {
 				return err
 			}
 		}
