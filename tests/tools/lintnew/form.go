@@ -5,13 +5,20 @@ import (
 	"go/parser"
 	"go/token"
 	"path"
+	"regexp"
 	"strings"
 )
 
 // maxValues is the most values that one statement may assign. The results of a call count as one.
 const maxValues = 2
 
-func isGo(f file) bool { return path.Ext(f.path) == ".go" }
+const unchecked = "result is used before its error is checked: check the error directly after the call"
+
+// ofTests matches the paths of tests, and of the packages that only tests use.
+var ofTests = regexp.MustCompile(`_test\.go$|^tests/|/[a-z]+test/`)
+
+func isGo(f file) bool        { return path.Ext(f.path) == ".go" }
+func isOfProgram(f file) bool { return !ofTests.MatchString(f.path) }
 
 // checkForm finds statements that do more than a reader expects of one line, and guards that are late or hidden.
 func checkForm(_ string, files []file) ([]finding, error) {
@@ -27,11 +34,18 @@ func checkForm(_ string, files []file) ([]finding, error) {
 			continue
 		}
 
+		excused := excusedLines(tree, positions)
 		ast.PreorderStack(tree, nil, func(node ast.Node, ancestors []ast.Node) bool {
 			if message, last := faultOfForm(node, ancestors); message != "" {
 				line := positions.Position(node.Pos()).Line
 				more := positions.Position(last.Pos()).Line - line
-				findings = append(findings, finding{path: f.path, line: line, more: more, message: message})
+				if message == unchecked && excused[line] {
+					return true
+				}
+				findings = append(findings, finding{
+					path: f.path, line: line, more: more, message: message,
+					isNeverOld: message == unchecked && isOfProgram(f),
+				})
 			}
 			return true
 		})
@@ -48,7 +62,7 @@ func faultOfForm(node ast.Node, ancestors []ast.Node) (message string, last ast.
 			return tooMany, n
 		}
 		if use := useBeforeCheck(n, ancestors); use != nil {
-			return "result is used before its error is checked: check the error directly after the call", use
+			return unchecked, use
 		}
 	case *ast.ValueSpec:
 		if len(n.Values) > maxValues {

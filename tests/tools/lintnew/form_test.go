@@ -65,6 +65,25 @@ func TestResultAfterTheCheckOrBesideItsErrorIsAllowed(t *testing.T) {
 	)
 }
 
+func TestCommentWithAReasonAllowsAPartialResult(t *testing.T) {
+	const use = "done, err := g()\nsum += done\nreturn err"
+	wantFaults(t, 0,
+		"// Valid with an error: done counts the steps before it.\n"+use,
+		"// The batch may be long.\n// Valid with an error: done counts\n// the steps before it.\n"+use,
+	)
+	wantFaults(t, 1,
+		"// Valid with an error:\n"+use,
+		"// Valid with an error: this is about another call.\nk()\n"+use,
+		"// Valid with an error: no other fault is allowed.\na, b, c := 1, 2, 3",
+	)
+}
+
+func TestUncheckedResultIsRefusedInOldLinesOfTheProgram(t *testing.T) {
+	const late = "package p\nfunc f() {\nv, err := g()\nh(v)\ncheck(err)\n}\n"
+	enterClone(t, tree{"a.go": late, "a_test.go": late, "tests/b.go": late, "school/schooltest/c.go": late})
+	wantFindings(t, "form", "a.go:3")
+}
+
 func TestEmptyCaseIsRefusedAsAGuard(t *testing.T) {
 	wantFaults(t, 1,
 		`switch { case err != nil: case a: g() }`,
@@ -84,10 +103,10 @@ func TestFaultOfSeveralLinesIsOldOnlyAsAWhole(t *testing.T) {
 	const head, tail = "package p\nfunc f() {\n", "}\n"
 	const late = "v, err := g()\nh(v)\ncheck(err)\n"
 	const guard = "switch {\ncase err != nil:\ndefault:\nh(v)\n}\n"
-	enterClone(t, tree{"old.go": head + late + guard + "k(v)\n" + tail})
+	enterClone(t, tree{"old_test.go": head + late + guard + "k(v)\n" + tail})
 	tree{
-		"moved.go": head + guard + late + tail,
-		"new.go":   head + strings.ReplaceAll(late+guard, "h(v)", "k(v)") + tail,
+		"moved_test.go": head + guard + late + tail,
+		"new_test.go":   head + strings.ReplaceAll(late+guard, "h(v)", "k(v)") + tail,
 	}.Write(t)
-	wantFindings(t, "form", "new.go:3", "new.go:7")
+	wantFindings(t, "form", "new_test.go:3", "new_test.go:7")
 }

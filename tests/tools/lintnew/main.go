@@ -6,6 +6,7 @@
 // It runs at the top of a clone and reads the files as they are, committed or not. A line is old if any file of
 // COMMIT has a line with the same text, so code that has only moved stays old. Findings on old lines are ignored. A
 // finding that spans several lines is old only if COMMIT has them in the same order.
+// One finding counts on old lines, too: a result that the program uses before it has checked the error.
 //
 // A check whose program is missing is left out. Without COMMIT, all checks are. This is an error if
 // HADIR_TEST_REQUIRE contains the name of the program, or "history" for the commit.
@@ -44,6 +45,8 @@ type finding struct {
 	message string
 	// syntax marks a file that the linter cannot parse. That hides its other findings, so it counts on old lines too.
 	syntax bool
+	// isNeverOld marks a fault that is refused on old lines, too.
+	isNeverOld bool
 }
 
 var checks = []check{
@@ -119,7 +122,9 @@ func (c check) report(out io.Writer, all []file, old baseline) error {
 		return err
 	}
 
-	findings = slices.DeleteFunc(findings, func(f finding) bool { return !f.syntax && old.hasLinesOf(f, files) })
+	findings = slices.DeleteFunc(findings, func(f finding) bool {
+		return !f.syntax && !f.isNeverOld && old.hasLinesOf(f, files)
+	})
 	for _, f := range findings {
 		fmt.Fprintf(out, "%s:%d: %s\n", f.path, f.line, f.message)
 	}

@@ -16,6 +16,20 @@ var errorName = regexp.MustCompile(`(^|\.)err([A-Z0-9]\w*)?$|Err$`)
 var partial = regexp.MustCompile(
 	`^n = .*\.(Read|Write|Copy)(At|Full|String|N)?$|\.(ReadBytes|ReadString|Output|CombinedOutput)$`)
 
+// excuse matches the comment before a call whose result is used although it may have failed. It must give a reason.
+var excuse = regexp.MustCompile(`(?m)^Valid with an error: \S`)
+
+// excusedLines returns the numbers of the lines that directly follow an excuse.
+func excusedLines(tree *ast.File, positions *token.FileSet) map[int]bool {
+	lines := make(map[int]bool)
+	for _, comment := range tree.Comments {
+		if excuse.MatchString(comment.Text()) {
+			lines[positions.Position(comment.End()).Line+1] = true
+		}
+	}
+	return lines
+}
+
 // A callResult names the variables that receive the results of one call.
 type callResult struct {
 	values []string
