@@ -24,7 +24,7 @@ linters:
 
   settings:
     # Imports point one way:
-    #   cmd → demo, node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
+    #   cmd → demo → node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
     #   httpapi/pages → ui → export/report, school/reports/sheet
     #   school → export/report, export/gateway     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
@@ -238,11 +238,9 @@ linters:
         node:
           list-mode: lax
           files: ["${base-path}/node/**"]
-          allow:
-            - github.com/hadir-school/hadir/demo/sample
           deny:
             - {pkg: github.com/hadir-school/hadir/cmd, desc: "node reads no flags"}
-            - {pkg: github.com/hadir-school/hadir/demo, desc: "node knows of the demo only its sample people"}
+            - {pkg: github.com/hadir-school/hadir/demo, desc: "the demo starts nodes, and no node knows it"}
         demo:
           list-mode: lax
           files: ["${base-path}/demo/**"]

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/ui"
 )
 

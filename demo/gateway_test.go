@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/demo/sample"
 	sending "github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/node/sample"
 )
 
 func TestGatewayShowsOnlyWhatItHasTaken(t *testing.T) {

@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
 	"github.com/hadir-school/hadir/demo/proc"
-	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/node/sample"
 )
 
 const (

@@ -15,8 +15,8 @@ import (
 
 	"github.com/hadir-school/hadir/demo/front"
 	"github.com/hadir-school/hadir/demo/proc"
-	"github.com/hadir-school/hadir/demo/sample"
 	"github.com/hadir-school/hadir/internal/errno"
+	"github.com/hadir-school/hadir/node/sample"
 )
 
 // Config is what Run needs. Fields without "optional" are required.

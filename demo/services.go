@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/demo/sample"
 	"github.com/hadir-school/hadir/export"
 	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/internal/fsync"
 	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/node/sample"
 )
 
 // services are what the nodes use besides each other: the SQL exports and Redis.

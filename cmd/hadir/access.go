@@ -9,7 +9,7 @@ import (
 	"net/http"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/demo/sample"
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/node/serve"
 	"github.com/hadir-school/hadir/node/textfile"
 	"github.com/hadir-school/hadir/school/problem"

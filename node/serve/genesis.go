@@ -8,8 +8,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/demo/sample"
 	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/facts"

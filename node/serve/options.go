@@ -17,11 +17,11 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/transport"
-	"github.com/hadir-school/hadir/demo/sample"
 	"github.com/hadir-school/hadir/export"
 	"github.com/hadir-school/hadir/export/webhook"
 	"github.com/hadir-school/hadir/node/certs/https"
 	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/node/setup"
 	"github.com/hadir-school/hadir/node/textfile"
 	"github.com/hadir-school/hadir/school/access/password"

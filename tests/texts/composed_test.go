@@ -207,7 +207,7 @@ func ofAdmins(s *source) map[string]values {
 		"sofar.*": steps.but("area hours principal front_desk duties address backup sheet phone messages home"),
 
 		"pagetab.*":   s.from(pages, "pageTab.key"),
-		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("demo/sample", "subject_teacher")).but("stand_in"),
+		"demo.*":      roles.and(s.from(rules, "dutyNames"), s.among("node/sample", "subject_teacher")).but("stand_in"),
 		"duty.*":      s.from(rules, "dutyNames"),
 		"role.*":      roles,
 		"scope.*":     s.from(rules, "scopeNames"),
