@@ -47,7 +47,7 @@ func storedTypes() []stored {
 	return out
 }
 
-// decodeWhole is DecodeEvent for events that were not erased: those cannot be encoded again.
+// decodeWhole decodes an event, and refuses one that was erased: it cannot be encoded again.
 func decodeWhole(b []byte) (Event, error) {
 	e, err := DecodeEvent(b)
 	if err == nil && b[0] == erasedLayout {

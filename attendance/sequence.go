@@ -295,7 +295,7 @@ const maxOvertime = maxMargin
 // 02:59, and a session that ends at 17:00 until 05:00.
 func LastDeparture(end Minute) Minute { return max(end+maxOvertime, DayMinutes+3*60-1) }
 
-// lastDeparture is LastDeparture for session i, cut short when a session of a later day opens. With school from 07:00
+// lastDeparture returns the limit for departures of session i, at most until a later day opens. With school from 07:00
 // to 20:00, departures count until 05:29 instead of 08:00, because the next day opens at 05:30. The result is never
 // before session i closes.
 func (j *judge) lastDeparture(i int) Minute {

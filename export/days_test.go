@@ -29,7 +29,7 @@ func everyDay(since attendance.Day, sessions ...attendance.Hours) attendance.Sch
 // newClass returns a runner for three pupils who have school on each day.
 func newClass(t *testing.T) *testRunner { return newClassOf(t, 1, 2, 3) }
 
-// newFullClass is newClass with five pupils, so that its gate works from three check-ins on.
+// newFullClass returns a runner whose class has five pupils, so that its gate works from three check-ins on.
 func newFullClass(t *testing.T) *testRunner { return newClassOf(t, 1, 2, 3, 4, 5) }
 
 func newClassOf(t *testing.T, pupils ...uint64) *testRunner {

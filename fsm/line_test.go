@@ -20,7 +20,7 @@ func putMachine(serial string) attendance.PutToken {
 	return attendance.PutToken{Name: "wall", Hash: hash[:], Scope: attendance.MachineScope, Serial: serial}
 }
 
-// newWall is newGate with a machine, in which user 2 has aPIN.
+// newWall returns a client of a school with a gate and a machine, in which user 2 has aPIN.
 func newWall(t *testing.T) *client {
 	t.Helper()
 	c := newGate(t)

@@ -13,7 +13,7 @@ func tripOn(day attendance.Day) attendance.Note {
 	return attendance.Note{Dates: dates, Code: attendance.OnDuty, State: attendance.Approved, Text: "museum"}
 }
 
-// newTrip is newClass with pupil 3, since user 1 sends the commands.
+// newTrip returns a client of a school with a class and pupil 3, since user 1 sends the commands.
 func newTrip(t *testing.T) (*client, attendance.Day) {
 	c, day := newClass(t)
 	c.done(attendance.PutUser{Name: "Citra", Role: attendance.Student, Active: new(true)})

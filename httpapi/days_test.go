@@ -58,7 +58,7 @@ func (s school) send(who int, request, body string, header ...string) reply {
 	return s.do(who, method, "/api/v1"+path, body, header...)
 }
 
-// must is send for a request that has to succeed.
+// must sends a request that has to succeed.
 func (s school) must(who int, request, body string, header ...string) reply {
 	s.t.Helper()
 	r := s.send(who, request, body, header...)

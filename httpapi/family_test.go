@@ -61,7 +61,7 @@ func newFamily(t *testing.T, options ...func(*httpapi.Config)) (school, parent) 
 	return s, mother
 }
 
-// newFamilyOfAnAbsentee is newFamily with an A for Ani on each school day of November.
+// newFamilyOfAnAbsentee returns a school and Ani's mother. Ani has an A on each school day of November.
 func newFamilyOfAnAbsentee(t *testing.T) (school, parent) {
 	t.Helper()
 	s, mother := newFamily(t)

@@ -17,8 +17,8 @@ import (
 
 const fathersPhone = "6285700001111"
 
-// newFamilyWithKeys is newFamily at a school that sends keys. The father's number is Ani's, and that of Citra, who has
-// no link.
+// newFamilyWithKeys returns a school that sends keys, and Ani's father. The father's number is Ani's, and that of
+// Citra, who has no link.
 func newFamilyWithKeys(t *testing.T) (s school, father parent) {
 	t.Helper()
 	s, _ = newFamily(t)

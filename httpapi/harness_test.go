@@ -517,7 +517,8 @@ func (w *world) do(user int, method, path, body string, header ...string) reply 
 
 func (w *world) get(user int, path string) reply { w.t.Helper(); return w.do(user, "GET", path, "") }
 
-// checkInAtLevel5 is checkIn before the upgrade. An offline check-in then has a record at its time of receipt, and a review.
+// checkInAtLevel5 checks in as before the upgrade. An offline check-in then has a record at its time of receipt, and a
+// review.
 func (w *world) checkInAtLevel5(user int, key, body string) reply {
 	w.t.Helper()
 	w.node.set(func(n *fakeNode) { n.level = attendance.RetentionLevel })

@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// newSchoolByRoll is newRollSchool without a gate.
+// newSchoolByRoll returns a school that takes rolls and has no gate.
 func newSchoolByRoll(t *testing.T) school {
 	t.Helper()
 	s := newRollSchool(t)

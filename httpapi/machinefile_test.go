@@ -53,7 +53,7 @@ func (w wall) storeFile(file, choices string) string {
 	return w.storeFrom(page.Header.Get("Location"), choices)
 }
 
-// storeFrom is storeFile for a file whose first preview has an address.
+// storeFrom stores a file whose first preview is at an address.
 func (w wall) storeFrom(page, choices string) string {
 	w.t.Helper()
 	for _, form := range []string{choices, "apply=on"} {

@@ -57,7 +57,7 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	}
 }
 
-// wantRequests is wantRows for the rows of requests.
+// wantRequests checks the rows of requests on a page.
 func (s school) wantRequests(who int, path string, want ...string) {
 	s.t.Helper()
 	var got []string

@@ -31,7 +31,8 @@ type Pages struct {
 // New parses the templates and loads the assets. It fails only for a faulty build.
 func New() (*Pages, error) { return newPages(HasScripts(), false) }
 
-// NewHosted is New for a hosted school. Its templates show the text hosted.KEY in the place of KEY, if there is one.
+// NewHosted returns the templates of a hosted school. Its templates show the text hosted.KEY in the place of KEY, if
+// there is one.
 func NewHosted() (*Pages, error) { return newPages(HasScripts(), true) }
 
 // newPages returns the pages with the output of build.mjs, or as Go alone builds them.

@@ -258,7 +258,7 @@ func start(t *testing.T, o Options) (url string, stop func() error) {
 	return startWith(t, o, &log{}, make(chan os.Signal, 2))
 }
 
-// startWith is start with the log and the signals of the node.
+// startWith starts a node with a given log and given signals.
 func startWith(t *testing.T, o Options, out *log, signals chan os.Signal) (url string, stop func() error) {
 	t.Helper()
 	ended := make(chan error, 1)

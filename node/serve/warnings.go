@@ -53,7 +53,7 @@ func (n *running) compareFlags(ctx context.Context) error {
 			}
 			hash = tx.PasswordHash(admin.ID)
 		}
-		return err
+		return nil
 	})
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
 		return err

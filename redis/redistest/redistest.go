@@ -101,7 +101,7 @@ func Await(t *testing.T, what string, ok func() bool) {
 // Connect returns a connected client as a node uses it. It is closed when the test ends.
 func (s *Server) Connect(node redis.Node) *redis.Client { return s.ConnectWith(s.Options(), node) }
 
-// ConnectWith is Connect with other options.
+// ConnectWith returns a running client with given options.
 func (s *Server) ConnectWith(o *goredis.Options, node redis.Node) *redis.Client {
 	c := redis.New(redis.Config{Options: o, Node: node, Clock: clock.System{}, Log: slog.New(slog.DiscardHandler), Pace: 50})
 	ctx, cancel := context.WithCancel(context.Background())

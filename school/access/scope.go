@@ -270,5 +270,5 @@ func (s *Scope) IsAtSchool() bool {
 	return s.IsInPerson() && !s.caller.isOutside && !s.Hosting().IsOn()
 }
 
-// Hosting is [Caller.Hosting].
+// Hosting returns how an operator runs the school; zero if it has its own servers.
 func (s *Scope) Hosting() hosting.Hosting { return s.caller.Hosting() }

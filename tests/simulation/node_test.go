@@ -99,7 +99,7 @@ func (m *machine) stop() {
 	}
 }
 
-// shutDown is stop after a shutdown of the node.
+// shutDown shuts the node down, and stops the machine.
 func (m *machine) shutDown() {
 	if p := m.running(); p != nil {
 		ctx, cancel := context.WithTimeout(p.life, requestTimeout)
@@ -117,7 +117,7 @@ func (m *machine) shutDown() {
 	m.stop()
 }
 
-// cutPower is stop without a last packet, and with a new boot.
+// cutPower stops the machine without a last packet, and gives it a new boot.
 func (m *machine) cutPower() {
 	m.isolate()
 	m.stop()

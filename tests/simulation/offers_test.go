@@ -145,7 +145,7 @@ func (w *world) covered(tx *store.ReadTx, s attendance.Shift) (all []dated, _ er
 	return all, nil
 }
 
-// answerIfTimeIsRight is answerOffers, unless the page shows that the time is still wrong.
+// answerIfTimeIsRight answers the offers, unless the page shows that the time is still wrong.
 func (w *world) answerIfTimeIsRight() error {
 	if !w.timeIsRight() {
 		return nil
@@ -239,7 +239,7 @@ func (w *world) moveUnnoticed() error {
 	return nil
 }
 
-// moveRoll is moveMinute for a roll, unless a shift has nothing of it left to move.
+// moveRoll moves the time of a roll, unless a shift has nothing of it left to move.
 func (w *world) moveRoll(r *roll) error {
 	var left []dated
 	if err := w.inspect(func(tx *store.ReadTx) (err error) {

@@ -22,8 +22,8 @@ func runMake(t *testing.T, dir string, args ...string) (string, error) {
 	return string(out), err
 }
 
-// isolateWithDist is isolate for a test of what make dist writes for a target. In the isolated process it returns the
-// file that matches a pattern, and in the first process "".
+// isolateWithDist isolates a test of what make dist writes for a target. In the isolated process it returns the file
+// that matches a pattern, and in the first process "".
 func isolateWithDist(t *testing.T, target, pattern string) (file string) {
 	t.Helper()
 	requireNamespaces(t)

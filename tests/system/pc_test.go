@@ -204,7 +204,7 @@ var noonZone = sync.OnceValue(func() *time.Location {
 	return time.FixedZone(fmt.Sprintf("Etc/GMT%+d", west), -west*3600)
 })
 
-// foundSchoolAtNoon is foundSchool in noonZone, for a test that needs a running session.
+// foundSchoolAtNoon founds the school in noonZone, for a test that needs a running session.
 func (p *pc) foundSchoolAtNoon() {
 	p.t.Helper()
 	p.want(p.submit("/setup/new", "school", "SMAN 1 Contoh", "zone", ui.OtherZone, "other_zone", noonZone().String(),

@@ -100,7 +100,7 @@ func (v visitor) fill(selector, text string) {
 	v.check(v.Type(selector, text))
 }
 
-// follow is click for a link or a button that leads to another page, for which it waits.
+// follow clicks a link or a button that leads to another page, and waits for that page.
 func (v visitor) follow(selector string) {
 	v.t.Helper()
 	v.onElement(selector, "window.isLeft = true")

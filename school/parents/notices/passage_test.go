@@ -42,7 +42,7 @@ func newFollowedSchool(t *testing.T, pupils []uint64, sessions ...attendance.Hou
 	return s
 }
 
-// wantPassages is wantTaken with passages in a short form, such as "p1 in 06:50".
+// wantPassages checks the passages that the gateway has taken, in a short form such as "p1 in 06:50".
 func (s *school) wantPassages(want ...string) {
 	s.T.Helper()
 	for i, m := range s.taken {

@@ -81,7 +81,7 @@ func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
 	}
 }
 
-// judgedDay is dayOf for a person without a class or a closed month.
+// judgedDay returns the day of a person without a class or a closed month.
 func judgedDay(f attendance.JudgeInput, date attendance.Day, now attendance.Millis) Day {
 	return dayOf(f, attendance.Judge(f, date, now), date, now)
 }

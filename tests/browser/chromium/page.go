@@ -194,7 +194,7 @@ func Eval[T any](p *Page, expression string) (T, error) {
 	return EvalWithin[T](p, actionTimeout, expression)
 }
 
-// EvalWithin is Eval for a script of the test that computes for long.
+// EvalWithin evaluates a script of the test that computes for long.
 func EvalWithin[T any](p *Page, timeout time.Duration, expression string) (T, error) {
 	ctx, cancel := context.WithTimeout(p.ctx, timeout)
 	defer cancel()
@@ -298,7 +298,8 @@ func (p *Page) ReadCard(text string) error {
 	return p.ReadUnevenly(text, []string{"Enter"}, 5*time.Millisecond)
 }
 
-// ReadUnevenly is ReadCard with other keys at the end, and with gaps between the keys that repeat. The last key is now.
+// ReadUnevenly types a card like a reader, with other keys at the end, and with gaps between the keys that repeat. The
+// last key is now.
 func (p *Page) ReadUnevenly(text string, ending []string, gaps ...time.Duration) error {
 	keys := append(strings.Split(text, ""), ending...)
 	now := time.Now()

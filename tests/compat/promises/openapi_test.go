@@ -164,7 +164,7 @@ func missing(want, have []any) []any {
 	return slices.DeleteFunc(slices.Clone(want), func(v any) bool { return v == nil || slices.Contains(have, v) })
 }
 
-// missingTypes is missing for types. A number may be an integer.
+// missingTypes returns the wanted types that a schema lacks. A number may be an integer.
 func missingTypes(want, have []any) []any {
 	if len(have) == 0 {
 		return nil

@@ -119,7 +119,7 @@ func (s *school) try(label, line string, body any, options ...option) response {
 	return r
 }
 
-// do is try for a request that the release must accept.
+// do sends a request that the release must accept.
 func (s *school) do(label, line string, body any, options ...option) response {
 	s.t.Helper()
 	r := s.try(label, line, body, options...)
@@ -152,7 +152,7 @@ func (s *school) keep(paths ...string) {
 	}
 }
 
-// sign is keep for the reports of a closed month.
+// sign keeps the reports of a closed month, and marks them as signed.
 func (s *school) sign(paths ...string) {
 	s.keep(paths...)
 	s.signed = append(s.signed, paths...)

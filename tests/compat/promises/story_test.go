@@ -230,7 +230,7 @@ func (s *school) observe(label string, value any) {
 	s.responses[label] = response{body: object{"value": value}}
 }
 
-// expect is observe for a result that the story is about. The release must have the value want.
+// expect records a result that the story is about. The release must have the value want.
 func (s *school) expect(label, got, want string) {
 	s.t.Helper()
 	if got != want && s.isRelease() {

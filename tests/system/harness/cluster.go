@@ -222,7 +222,7 @@ func (c *Cluster) Reopen(ctx context.Context) error {
 // lags.
 func (c *Cluster) Healthy(ctx context.Context) error { return c.healthy(ctx, 0) }
 
-// Ready is Healthy for a cluster under load, in which followers lag a little.
+// Ready waits until a cluster under load is healthy. Its followers may lag a little.
 func (c *Cluster) Ready(ctx context.Context) error { return c.healthy(ctx, maxLoadedLag) }
 
 // maxLoadedLag is how many events a follower may lag under load. The nodes know each other's
