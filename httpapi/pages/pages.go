@@ -221,7 +221,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 		f.Letterhead, errLetterhead = readLetterhead(tx)
 		if r.Kind() == access.Teacher {
 			var work []ui.NavItem
-			if work, errNav = workOf(tx, r.User, attendance.MillisOf(r.Began)); errNav != nil {
+			work, errNav = workOf(tx, r.User, attendance.MillisOf(r.Began))
+			if errNav != nil {
 				work = []ui.NavItem{todayTab} // The page is still sent, with the tabs that every teacher has.
 			}
 			f.Nav = tabsOf(work)

@@ -196,8 +196,11 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 			continue
 		}
 		for _, r := range rights[who] {
+			if r.what&what != what {
+				continue
+			}
+
 			switch {
-			case r.what&what != what:
 			case r.days == anyDay:
 				g.always |= r.audience
 			case r.days == daysInGroup:
@@ -214,15 +217,27 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 				if len(duties.classesOn(days)) > 0 {
 					g.covered = days
 				}
-			case !duties.isPresent(days):
-			case r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since):
-			case days.Since == duties.today:
-				g.always |= r.audience
 			default:
-				g.atNight |= r.audience
-				g.night = days.Since
+				g.addPresentDay(r, days, duties)
 			}
 		}
 	}
 	return g
+}
+
+// addPresentDay adds a right for the presentDay or the deskDay, if it covers the days.
+func (g *grant) addPresentDay(r right, days attendance.DayRange, duties Duties) {
+	if !duties.isPresent(days) {
+		return
+	}
+	if r.days == deskDay && !duties.atDesk(duties.today) && !duties.atDesk(days.Since) {
+		return
+	}
+
+	if days.Since == duties.today {
+		g.always |= r.audience
+		return
+	}
+	g.atNight |= r.audience
+	g.night = days.Since
 }

@@ -61,7 +61,10 @@ func BenchmarkYear(b *testing.B) {
 	})
 	measure("draft", teacher, func(scope *access.Scope) (int, error) {
 		d, err := NewDraft(scope, inGroup(club+1))
-		return len(d.Rows), err
+		if err != nil {
+			return 0, err
+		}
+		return len(d.Rows), nil
 	})
 }
 

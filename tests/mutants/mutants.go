@@ -491,8 +491,8 @@ var mutants = append([]mutant{
 	{
 		name: "night-opens-all-of-yesterday", breaks: "during a night, the front desk changes yesterday of day classes",
 		edits: []edit{{
-			"school/access/actions.go", "return s.with(g), err",
-			"g.always |= s.granted(change, days).atNight\nreturn s.with(g), err",
+			"school/access/actions.go", "return s.with(g), nil",
+			"g.always |= s.granted(change, days).atNight\nreturn s.with(g), nil",
 		}},
 		pkgs: []string{"./httpapi"}, run: "TestFrontDeskReachesTheRunningNight",
 	},

@@ -55,6 +55,7 @@ func (s *school) wantOpen(want ...uint64) {
 		var got []uint64
 		s.withView(func(v *view) error {
 			days, err := x.stale(v)
+			s.Must(err)
 			for _, d := range days {
 				found, err := x.judge(v, d, false, func(store.Notice) bool { return true })
 				s.Must(err)
@@ -62,7 +63,7 @@ func (s *school) wantOpen(want ...uint64) {
 					got = append(got, d.pupil)
 				}
 			}
-			return err
+			return nil
 		})
 
 		slices.Sort(got)
@@ -78,8 +79,9 @@ func (s *school) settle(pupil uint64, act Act) {
 	var changed []store.Notice
 	s.withView(func(v *view) error {
 		p, err := v.plan(pupil, s.monday)
+		s.Must(err)
 		changed = Answer{PupilSession{pupil, s.monday, 1}, act}.settle(p, p.contactStatus(1, true))
-		return err
+		return nil
 	})
 	for _, n := range changed {
 		s.Do(n.Put())
