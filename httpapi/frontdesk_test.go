@@ -238,3 +238,13 @@ func TestArrivalOfAPupilWhoStaysAbsentStoresNoReason(t *testing.T) {
 		t.Errorf("notes %s, records %s, letter %s", notes.body, records.body, s.letters("user_id=5"))
 	}
 }
+
+func TestTripHasOneRowAlthoughSomeHaveCheckedIn(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.checkInAt("07:00", aniID, "in")
+	s.must(teacherID, "POST /note-batches",
+		`{"user_ids":[3,4],"first":"2026-11-23","code":"on_duty","yields":true,"text":"Museum"}`)
+	s.wantOutline("/desk", `leave|batch-\d+`, "leave batch-1")
+	s.wantWords(adminID, "/desk", "1 sick or on leave", "On school duty · 2 people")
+}

@@ -51,6 +51,7 @@ type deskLists struct {
 // school's figures count, so the late, the absent and those on leave agree with the figures.
 func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 	seen := 0
+	var noted []listed
 	for m, group := range everyone(rolls) {
 		one := listed{Member: m, group: group.Name}
 		if hasRequest(*m) || m.Skipping() || m.SentHomeAt != 0 || m.IsAwaited(b.queued[m.ID]) {
@@ -65,6 +66,13 @@ func (b rows) sortIntoLists(rolls []register.Roll, counted int) (l deskLists) {
 		} else if !isMissingTeacher(*m) && (m.IsLate() || hasDecidedLeave(*m)) {
 			l.others.add(one)
 		}
+		if seen <= counted && !m.Excused() && hasDecidedLeave(*m) {
+			noted = append(noted, one)
+		}
+	}
+
+	for _, one := range noted {
+		l.sortNoted(one)
 	}
 	return l
 }
@@ -82,20 +90,38 @@ func (l *deskLists) sortCounted(one listed) {
 	if m.SentHomeAt != 0 || m.LeftEarly != 0 && m.Left() {
 		l.early.add(one)
 	}
-	if !hasDecidedLeave(m) {
-		return
+	if m.Excused() {
+		l.leave.addWithNotes(one, m.Notes)
+	}
+}
+
+// sortNoted lists a member whose note has not set their letter. A batch has one row: a trip that is among the leave
+// also counts there its people who have checked in.
+func (l *deskLists) sortNoted(one listed) {
+	var amongLeave, rest []attendance.Fact
+	for _, f := range one.Notes {
+		n, _ := f.Content.(attendance.Note)
+		if slices.ContainsFunc(l.leave.batches, func(row ui.BatchRow) bool { return row.Batch == n.Batch }) {
+			amongLeave = append(amongLeave, f)
+			continue
+		}
+		rest = append(rest, f)
 	}
 
-	leave := &l.notes
-	if m.Excused() {
-		leave = &l.leave
+	l.leave.batches = withBatches(l.leave.batches, amongLeave, one.Session.Day)
+	if !isOnlyInBatch(*one.Member) || len(withBatches(nil, rest, one.Session.Day)) > 0 {
+		l.notes.addWithNotes(one, rest)
 	}
-	leave.batches = withBatches(leave.batches, m.Notes, m.Session.Day)
-	if isOnlyInBatch(m) {
-		leave.count++
+}
+
+// addWithNotes counts a member in the batches of some notes. The member gets a row unless the batches say all.
+func (l *deskList) addWithNotes(one listed, notes []attendance.Fact) {
+	l.batches = withBatches(l.batches, notes, one.Session.Day)
+	if isOnlyInBatch(*one.Member) {
+		l.count++
 		return
 	}
-	leave.add(one)
+	l.add(one)
 }
 
 // hasDecidedLeave includes a refused request, so that the refusal can be undone.

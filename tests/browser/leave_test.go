@@ -25,6 +25,7 @@ func TestTripOfAClassTakesTwoTapsAndIsOneRow(t *testing.T) {
 	d.class.await(`document.querySelectorAll("li[id^=note-]").length === 34`)
 
 	d.front.await(`document.querySelectorAll("#leave li[id^=batch-]").length > 0`)
+	d.front.click("#leave > summary")
 	d.front.awaitText("#leave", "34")
 	if after := value[int](d.front, rows); after != before+1 {
 		t.Errorf("the desk has %d rows of leave, and had %d", after, before)
