@@ -162,7 +162,8 @@ func TestHeaderAndBarHaveTwoRowsOnASmallPhone(t *testing.T) {
 			.filter((box) => box.width > 0).map((box) => Math.round(box.top + box.height / 2))`
 		rows := value[[]int](p, fmt.Sprintf(middles, controls))
 		slices.Sort(rows)
-		if rows = slices.CompactFunc(rows, func(a, b int) bool { return max(a-b, b-a) < 20 }); len(rows) != 2 {
+		rows = slices.CompactFunc(rows, func(a, b int) bool { return max(a-b, b-a) < 20 })
+		if len(rows) != 2 {
 			t.Errorf("%s: the rows are at %v, want two", controls, rows)
 		}
 	}

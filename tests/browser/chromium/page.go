@@ -342,7 +342,10 @@ func (p *Page) PDF() ([]byte, error) {
 	defer cancel()
 	params := page.PrintToPDFParams{PreferCSSPageSize: new(true), GenerateTaggedPDF: new(false)}
 	printed, err := chromedp.Call(ctx, page.PrintToPDF, params)
-	return printed.Data, err
+	if err != nil {
+		return nil, err
+	}
+	return printed.Data, nil
 }
 
 // FullScreenshot returns the whole page as PNG, up to maxHeight CSS pixels. It sets the display to
