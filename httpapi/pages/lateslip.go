@@ -159,17 +159,19 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 // reason takes the place of an earlier one.
 func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	var note attendance.Note
+	var mayWrite bool
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
 		if err != nil {
 			return err
 		}
 		note = facts.LateNote(p.facts, p.user.ID, p.day, p.lateSession())
+		mayWrite = facts.MayChange(tx, nil, note)
 		return nil
 	}); err != nil {
 		return nil, err
 	}
-	if note.Session == 0 { // The letter has changed since the form was opened.
+	if note.Session == 0 && mayWrite { // The letter has changed since the form was opened.
 		return in.orReturn("not_late", done(dayPath, "not_late")), nil
 	}
 
