@@ -26,7 +26,7 @@ linters:
     # Imports point one way:
     #   cmd → demo → node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
     #   httpapi/pages → ui → export/report, school/reports/sheet
-    #   school → export/report, export/gateway     export → cluster     cmd → client
+    #   school → export/report, export/gateway, ui/texts     export → cluster     cmd → client
     # A rule denies all of ours and allows what lies below; the longer prefix wins.
     depguard:
       rules:
@@ -188,6 +188,7 @@ linters:
           allow:
             - github.com/hadir-school/hadir/internal
             - github.com/hadir-school/hadir/school
+            - github.com/hadir-school/hadir/ui/texts
             - github.com/hadir-school/hadir/queue
             - github.com/hadir-school/hadir/jobs
             - github.com/hadir-school/hadir/export/report
@@ -211,6 +212,11 @@ linters:
             - github.com/hadir-school/hadir/school/reports/sheet
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "ui renders what it is given: it imports only plain data"}
+        texts:
+          list-mode: lax
+          files: ["${base-path}/ui/texts/**"]
+          deny:
+            - {pkg: github.com/hadir-school/hadir, desc: "ui/texts imports nothing of ours: school and the API read it, too"}
         httpapi:
           list-mode: lax
           files: ["${base-path}/httpapi/**"]
@@ -255,6 +261,8 @@ linters:
         pages:
           list-mode: lax
           files: ["${base-path}/httpapi/**", "!${base-path}/httpapi/pages/**", "!$test"]
+          allow:
+            - github.com/hadir-school/hadir/ui/texts
           deny:
             - {pkg: github.com/hadir-school/hadir/ui, desc: "only the pages import ui"}
         # Clock, Rand and Halt are injected below httpapi, so that a simulator can

@@ -3,7 +3,7 @@ package docs
 
 import "embed"
 
-// School has the folder school: the guide in English, with its translation in school/id.
+// School has the folder school: the guide in English, with a folder for each translation, such as school/id.
 //
 //go:embed school
 var School embed.FS

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // wantWarnings compares the warnings of a report, each with its line and its English text.
@@ -272,7 +273,8 @@ func TestDeactivatingAFifthNeedsASecondConfirmation(t *testing.T) {
 func TestTemplateHasTextCellsAndKnownTitles(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	for _, lang := range []string{"id", "en"} {
+	for _, l := range texts.All {
+		lang := l.Tag
 		file := w.do(adminID, "GET", "/admin/people/import/template", "", "Accept-Language", lang).body
 		if r := w.importFile(string(file), ""); r.Rows != 0 || len(r.Columns) != 11 || r.IgnoredColumns != nil {
 			t.Errorf("%s: %+v", lang, r)

@@ -5,7 +5,7 @@
 //
 // # Invariants
 //
-//   - Every text of a page is in texts/id.txt and texts/en.txt. A test fails for a key that is missing or unused.
+//   - Every text of a page is in the files of package texts. A test fails for a key that is missing or unused.
 //   - Every page but the kiosk and the gate screen works without JavaScript. Scripts fetch parts of the same pages
 //     and apply the differences.
 //   - A program that Go alone has built has no scripts, and serves the sources of the style sheets. A page asks

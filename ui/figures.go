@@ -25,7 +25,7 @@ var letters = map[Code]string{
 	Later: "–", Skipped: "B",
 }
 
-// Letter returns the letter of the school's paper forms, in both languages. NoSchool has none.
+// Letter returns the letter of the school's paper forms, in every language. NoSchool has none.
 func (c Code) Letter() string { return letters[c] }
 
 // IsLeave reports whether a code is S, I or D.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/ui/guide"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 func TestEveryPageLinksToASectionOfTheGuide(t *testing.T) {
@@ -30,8 +31,9 @@ func TestEveryPageLinksToASectionOfTheGuide(t *testing.T) {
 			t.Errorf("sections has %s, which is no template", template)
 		}
 		name, anchor, _ := strings.Cut(section, "#")
-		for _, lang := range []Lang{Indonesian, English} {
-			page, err := guide.Open(string(lang), name)
+		for _, l := range texts.All {
+			lang := Lang(l.Tag).Guide()
+			page, err := guide.Open(lang, name)
 			if err != nil || anchor != "" && !strings.Contains(string(page.Body), ` id="`+anchor+`"`) {
 				t.Errorf("%s links to %s, which the guide lacks in %q (error: %v)", template, section, lang, err)
 			}

@@ -3,6 +3,8 @@ package ui
 import (
 	"slices"
 	"time"
+
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // Warning is a finding of the verdict on health. Its key selects two texts: warning.KEY states the fact, and remedy.KEY
@@ -17,7 +19,7 @@ type Warning struct {
 }
 
 // Text returns the fact.
-func (w Warning) Text(lang Lang) string { return fill(w.pattern(lang), w.written(lang)) }
+func (w Warning) Text(lang Lang) string { return texts.Fill(w.pattern(lang), w.written(lang)) }
 
 // pattern returns the fact without its values.
 func (w Warning) pattern(lang Lang) string {

@@ -1,31 +1,33 @@
 package ui
 
 import (
-	"fmt"
+	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Lang is a language of the pages.
+// Lang is the tag of a language of package texts. An unknown one has the texts of the default.
 type Lang string
 
-// The languages; Indonesian is the default.
+// The languages that the program itself chooses.
 const (
-	Indonesian Lang = "id"
-	English    Lang = "en"
+	Indonesian Lang = texts.Default
+	English    Lang = "en" // for the operator of a hosted school
 )
 
-// ParseLang returns the language of a tag such as "en" or "en-GB", and whether the pages have it.
+// formerTags has the present tag for one that Java, and therefore some phones, still send.
+var formerTags = map[string]string{"in": "id"}
+
+// ParseLang returns the language of a tag such as "en" or "en-GB", and reports whether the pages have it. Otherwise
+// it returns the default.
 func ParseLang(tag string) (Lang, bool) {
 	tag, _, _ = strings.Cut(strings.ToLower(strings.TrimSpace(tag)), "-")
-	switch Lang(tag) {
-	case Indonesian, "in": // the tag that Java has used for Indonesian
-		return Indonesian, true
-	case English:
-		return English, true
-	}
-	return Indonesian, false
+	l, ok := texts.Find(cmp.Or(formerTags[tag], tag))
+	return Lang(l.Tag), ok
 }
 
 // PreferredLang returns the language to use for an Accept-Language header.
@@ -45,39 +47,30 @@ func PreferredLang(header string) Lang {
 	return best
 }
 
+func (l Lang) language() texts.Language { return texts.Of(string(l)) }
+
+// others returns the languages that the switch offers.
+func (l Lang) others() []texts.Language {
+	return slices.DeleteFunc(slices.Clone(texts.All), func(o texts.Language) bool { return o.Tag == string(l) })
+}
+
+// Guide returns the tag of the guide that the readers of the language get.
+func (l Lang) Guide() string { return l.Text("language.guide") }
+
 // Text returns the text with a key, filled with values; "" for an unknown key.
-func (l Lang) Text(key string, values ...any) string { return fill(l.catalogue()[key], values) }
+func (l Lang) Text(key string, values ...any) string { return l.language().Text(key, values...) }
 
 // Letter returns the letter of a code.
 func (Lang) Letter(code string) string { return Code(code).Letter() }
 
 // Month returns a month with its year.
-func (l Lang) Month(t time.Time) string { return l.monthName(t) + " " + strconv.Itoa(t.Year()) }
+func (l Lang) Month(t time.Time) string { return l.language().Month(t) }
 
 // Date returns a date for lists, such as 23 Nov 2026.
-func (l Lang) Date(t time.Time) string {
-	return fmt.Sprintf("%d %s %d", t.Day(), l.shortMonth(t), t.Year())
-}
+func (l Lang) Date(t time.Time) string { return l.language().Date(t) }
 
 // LongDate returns a date with its weekday, such as Monday, 23 November 2026.
-func (l Lang) LongDate(t time.Time) string {
-	return fmt.Sprintf("%s, %d %s", l.weekday(t), t.Day(), l.Month(t))
-}
-
-func (l Lang) weekday(t time.Time) string {
-	fromMonday := (int(t.Weekday()) + 6) % 7
-	return l.Text("weekday." + strconv.Itoa(fromMonday))
-}
-
-func (l Lang) monthName(t time.Time) string {
-	return l.Text("monthname." + strconv.Itoa(int(t.Month())))
-}
-
-func (l Lang) shortMonth(t time.Time) string { return fmt.Sprintf("%.3s", l.monthName(t)) }
+func (l Lang) LongDate(t time.Time) string { return l.language().LongDate(t) }
 
 // Decimal returns a number with as many decimals as it needs.
-func (l Lang) Decimal(n float64) string {
-	return strings.Replace(strconv.FormatFloat(n, 'f', -1, 64), ".", l.decimalPoint(), 1)
-}
-
-func (l Lang) decimalPoint() string { return l.Text("separator.decimal") }
+func (l Lang) Decimal(n float64) string { return l.language().Decimal(n) }

@@ -105,9 +105,7 @@ type Bar struct {
 }
 
 // Date returns the label of the bar in a language, such as 4 Jan.
-func (b Bar) Date(lang string) string {
-	return strconv.Itoa(b.Monday.Day()) + " " + Lang(lang).shortMonth(b.Monday)
-}
+func (b Bar) Date(lang string) string { return Lang(lang).language().ShortDay(b.Monday) }
 
 // A phone has room for the values of labelledBars bars, and for maxDates dates.
 const labelledBars, maxDates = 6, 4

@@ -3,7 +3,6 @@ package ui
 import (
 	"reflect"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -55,7 +54,7 @@ type DayOff struct {
 
 // Line returns the line of the menu, such as "Starts 07:00 · next day off 8 February".
 func (h SchoolHours) Line(l Lang, off DayOff) string {
-	dayAndMonth := func(t time.Time) string { return strconv.Itoa(t.Day()) + " " + l.monthName(t) }
+	dayAndMonth := l.language().Day
 	line := l.Text("time.unset")
 	switch {
 	case len(h.Usual) > 0:

@@ -3,6 +3,8 @@ package ui
 import (
 	"strings"
 	"time"
+
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // SinglePC is the page of the servers in a school that has one.
@@ -39,5 +41,5 @@ type Sentences struct{ First, Rest string }
 func (w Warning) Sentences(lang Lang) Sentences {
 	first, rest, _ := strings.Cut(w.pattern(lang), ". ")
 	values := w.written(lang)
-	return Sentences{First: fill(strings.TrimSuffix(first, "."), values), Rest: fill(rest, values)}
+	return Sentences{First: texts.Fill(strings.TrimSuffix(first, "."), values), Rest: texts.Fill(rest, values)}
 }

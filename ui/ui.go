@@ -12,6 +12,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // files has dist, the output of build.mjs, which is empty if Node was not installed.
@@ -31,16 +33,15 @@ type Pages struct {
 // New parses the templates and loads the assets. It fails only for a faulty build.
 func New() (*Pages, error) { return newPages(HasScripts(), false) }
 
+// hostedPrefix begins the keys of the texts that replace others at a hosted school.
+const hostedPrefix = "hosted."
+
 // NewHosted returns the templates of a hosted school. Its templates show the text hosted.KEY in the place of KEY, if
 // there is one.
 func NewHosted() (*Pages, error) { return newPages(HasScripts(), true) }
 
 // newPages returns the pages with the output of build.mjs, or as Go alone builds them.
 func newPages(isBundled, isHosted bool) (*Pages, error) {
-	if errCatalogues != nil {
-		return nil, fmt.Errorf("ui: texts: %w", errCatalogues)
-	}
-
 	p := &Pages{
 		templates: make(map[Lang]func() (*template.Template, error)),
 		assets:    make(map[string]Asset), urls: make(map[string]string), isHosted: isHosted,
@@ -48,7 +49,8 @@ func newPages(isBundled, isHosted bool) (*Pages, error) {
 	if err := p.loadAssets(isBundled); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
 	}
-	for _, lang := range []Lang{Indonesian, English} {
+	for _, l := range texts.All {
+		lang := Lang(l.Tag)
 		p.templates[lang] = sync.OnceValues(func() (*template.Template, error) {
 			m := &memo{templates: template.New("").Option("missingkey=error")}
 			m.templates.Funcs(p.funcs(lang)).Funcs(viewFuncs).Funcs(partFuncs)
@@ -66,7 +68,7 @@ func newPages(isBundled, isHosted bool) (*Pages, error) {
 // funcs returns the functions of the templates for one language.
 func (p *Pages) funcs(lang Lang) template.FuncMap {
 	clockSeparator, thousandsSeparator := lang.Text("separator.clock"), lang.Text("separator.thousands")
-	known := func(key string) bool { _, ok := lang.catalogue()[key]; return ok }
+	known := func(key string) bool { return lang.Text(key) != "" }
 	shown := func(key string) string {
 		if p.isHosted && known(hostedPrefix+key) {
 			return hostedPrefix + key
@@ -124,7 +126,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		// texts returns the texts whose keys have one of the prefixes, for a script.
 		"texts": func(prefixes ...string) (string, error) {
 			out := make(map[string]string)
-			for key, text := range lang.catalogue() {
+			for key, text := range lang.language().Texts() {
 				if slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(key, p) }) {
 					out[key] = text
 				}
@@ -133,11 +135,14 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		},
 		// translated returns "" if the English text is to be shown.
 		"translated": func(r Reason) string {
-			if !known(mistakePrefix + r.Code) {
+			if !known(texts.MistakePrefix + r.Code) {
 				return ""
 			}
-			return lang.Text(mistakePrefix+r.Code, r.Args...)
+			return lang.Text(texts.MistakePrefix+r.Code, r.Args...)
 		},
+		"languages":      func() []texts.Language { return texts.All },
+		"otherlanguages": lang.others,
+
 		"lang":    func() string { return string(lang) },
 		"number":  number,
 		"join":    func(names []string) string { return strings.Join(names, ", ") },
@@ -147,14 +152,15 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"date":    lang.LongDate,
 		"day":     lang.Date,
 		"month":   lang.Month,
-		"weekday": lang.weekday,
+		"weekday": lang.language().Weekday,
 		"moment":  func(t time.Time) string { return lang.Date(t) + " " + clock(t) },
 		"iso":     func(t time.Time) string { return t.UTC().Format("2006-01-02T15:04:05.000Z") },
 		"millis":  time.Time.UnixMilli,
 		"offset":  func(t time.Time) int { _, offset := t.Zone(); return offset / 60 },
 		"span":    spanOf,
 		"ms": func(d time.Duration) string {
-			return strings.Replace(strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64), ".", lang.decimalPoint(), 1)
+			digits := strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64)
+			return strings.Replace(digits, ".", lang.Text("separator.decimal"), 1)
 		},
 		"asset":    p.AssetURL,
 		"scripted": func() bool { return p.AssetURL(mainScript) != "" },
@@ -175,29 +181,6 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
 		"warning":    func(w Warning) string { return lang.Text(shown("warning."+w.Key), w.written(lang)...) },
-	}
-}
-
-// fill replaces {0}, {1} and so on in a text by the values.
-func fill(text string, values []any) string {
-	if len(values) == 0 {
-		return text
-	}
-	var b strings.Builder
-	for {
-		before, after, found := strings.Cut(text, "{")
-		b.WriteString(before)
-		if !found {
-			return b.String()
-		}
-		digits, rest, _ := strings.Cut(after, "}")
-		if i, err := strconv.ParseUint(digits, 10, 8); err == nil && int(i) < len(values) {
-			fmt.Fprint(&b, values[i])
-			text = rest
-		} else {
-			b.WriteByte('{')
-			text = after
-		}
 	}
 }
 

@@ -202,7 +202,7 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 
 func TestTemplatesHaveNoTextOfTheirOwn(t *testing.T) {
 	markup := regexp.MustCompile(`\{\{[^}]*\}\}|<[^>]*>`)
-	allowed := regexp.MustCompile(`^([^\pL]*|Bahasa|Indonesia|English)$`)
+	allowed := regexp.MustCompile(`^[^\pL]*$`)
 	files, err := filepath.Glob("templates/*.html")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("found %d templates: %v", len(files), err)

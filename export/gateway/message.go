@@ -14,7 +14,7 @@ type Message struct {
 	Text  string
 
 	Kind     Kind
-	Language string  // "id" or "en"
+	Language string  // a tag, such as "id"
 	Params   []Param // those of the kind's template
 }
 

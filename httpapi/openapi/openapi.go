@@ -7,6 +7,8 @@
 // data they reach: own, group or all, or allowed if it is not about other people.
 // x-problems lists the problem codes that are particular to the operation. Those of the
 // response Problem may come from any operation.
+//
+// A field with a language has "enum: [id, en]". The served description lists each language of ui/texts there.
 package openapi
 
 import (
@@ -17,15 +19,22 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 //go:embed openapi.yaml
-var source []byte
+var written string
+
+// source returns openapi.yaml with the tags of all languages in each enum of languages.
+func source() []byte {
+	return []byte(strings.ReplaceAll(written, "enum: [id, en]", "enum: ["+texts.Tags()+"]"))
+}
 
 // JSON returns the description as JSON, with keys in the order of the file.
 func JSON() ([]byte, error) {
 	var file yaml.Node
-	if err := yaml.Unmarshal(source, &file); err != nil {
+	if err := yaml.Unmarshal(source(), &file); err != nil {
 		return nil, fmt.Errorf("openapi.yaml: %w", err)
 	}
 	return appendJSON(nil, file.Content[0])
@@ -91,7 +100,7 @@ type Document struct {
 // Load reads the description.
 func Load() (*Document, error) {
 	d := &Document{}
-	if err := yaml.Unmarshal(source, d); err != nil {
+	if err := yaml.Unmarshal(source(), d); err != nil {
 		return nil, fmt.Errorf("openapi.yaml: %w", err)
 	}
 	return d, nil

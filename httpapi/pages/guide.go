@@ -47,7 +47,7 @@ func (p Plain) SendGuide(req *web.Request) error {
 }
 
 func openGuide(r *auth.Request, name string) (ui.Guide, error) {
-	page, err := guide.Open(string(langOf(r)), name)
+	page, err := guide.Open(langOf(r).Guide(), name)
 	if errors.Is(err, guide.ErrNotFound) {
 		err = problem.NotFound("The guide has no such page.")
 	}

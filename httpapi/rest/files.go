@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // fileFormats are the values of the parameter format that ask for a file.
@@ -64,9 +65,9 @@ func fileFormat(r *auth.Request, q *input.Query) string {
 
 // fileLanguage returns the tag of the language in which a request asks for a file.
 func fileLanguage(q *input.Query) string {
-	lang := cmp.Or(q.Text("lang"), "id")
-	if lang != "id" && lang != "en" {
-		q.Wrong("lang", invalid.Choice, "id, en")
+	lang := cmp.Or(q.Text("lang"), texts.Default)
+	if _, ok := texts.Find(lang); !ok {
+		q.Wrong("lang", invalid.Choice, texts.Tags())
 	}
 	return lang
 }

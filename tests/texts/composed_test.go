@@ -123,6 +123,10 @@ func ofTheDay(s *source) map[string]values {
 		"preset.*":       s.from("export/gateway", "Preset.0"),
 		"presethow.*":    s.from("export/gateway", "Preset.0").and(s.among(templates, "other")),
 		"relation.*":     s.from(rules, "relationNames"),
+
+		"message.kind.*":     s.from("export/gateway", "Kind").but("absence_link"),
+		"message.question.*": s.among(rules, "not_yet absent"),
+		"message.status.*":   s.from(rules, "codeNames").but("skipped"),
 	}
 }
 

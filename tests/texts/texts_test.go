@@ -2,7 +2,7 @@ package texts
 
 import (
 	"fmt"
-	"os"
+	"maps"
 	"path"
 	"regexp"
 	"slices"
@@ -11,10 +11,11 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 func TestEveryKeyIsUsedAndNoneIsMissing(t *testing.T) {
-	texts := readTexts(t)
+	texts := readTexts()
 	for _, fault := range readUsage(t, readSource(t), texts).faults(texts) {
 		t.Error(fault)
 	}
@@ -34,7 +35,7 @@ func TestRemovedKeyIsReported(t *testing.T) {
 		"kiosk.camera.ask":  "a union in a script",
 		"wrong.corners":     "a form",
 	} {
-		texts := readTexts(t)
+		texts := readTexts()
 		delete(texts, key)
 		got := readUsage(t, s, texts).faults(texts)
 		if len(got) != 1 || !strings.HasPrefix(got[0], key+" is missing") {
@@ -44,7 +45,7 @@ func TestRemovedKeyIsReported(t *testing.T) {
 }
 
 func TestAddedKeyIsReportedInEveryGroup(t *testing.T) {
-	texts := readTexts(t)
+	texts := readTexts()
 	u := readUsage(t, readSource(t), texts)
 	added := []string{"surplus", "surplus.text", "skip.one"}
 	for group := range groupsOf(texts) {
@@ -64,7 +65,7 @@ func TestAddedKeyIsReportedInEveryGroup(t *testing.T) {
 
 func TestScriptsReceiveTheKeysThatTheyUse(t *testing.T) {
 	s := readSource(t)
-	groups := groupsOf(readTexts(t))
+	groups := groupsOf(readTexts())
 	for _, l := range s.strings {
 		provides := func(p literal) bool { return p.call == "texts" && strings.HasPrefix(l.text, p.text) }
 		if path.Ext(l.file) == ".ts" && l.isKey(groups) && !slices.ContainsFunc(s.strings, provides) {
@@ -74,7 +75,7 @@ func TestScriptsReceiveTheKeysThatTheyUse(t *testing.T) {
 }
 
 func TestTranslatedMistakeHasOnlyTheValuesOfTheEnglishOne(t *testing.T) {
-	for key, text := range readTexts(t) {
+	for key, text := range readTexts() {
 		code, isMistake := strings.CutPrefix(key, "mistake.")
 		if !isMistake {
 			continue
@@ -90,20 +91,8 @@ func TestTranslatedMistakeHasOnlyTheValuesOfTheEnglishOne(t *testing.T) {
 	}
 }
 
-// readTexts returns the Indonesian texts by key. Package ui checks the format, and that English has the same keys.
-func readTexts(t *testing.T) map[string]string {
-	t.Helper()
-	file, err := os.ReadFile("../../ui/texts/id.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	texts := make(map[string]string)
-	for _, m := range regexp.MustCompile(`(?m)^\s*([\w.]+)\s*=(.*)$`).FindAllStringSubmatch(string(file), -1) {
-		texts[m[1]] = m[2]
-	}
-	return texts
-}
+// readTexts returns the default texts by key. Package ui/texts checks that the other languages have the same keys.
+func readTexts() map[string]string { return maps.Collect(texts.Of(texts.Default).Texts()) }
 
 // groupsOf returns the first words of the keys that have several.
 func groupsOf(texts map[string]string) map[string]bool {
@@ -161,6 +150,9 @@ func (l literal) isKey(groups map[string]bool) bool {
 	}
 
 	group, _, hasDot := strings.Cut(l.text, ".")
+	if path.Dir(l.file) == "school/parents/notices" { // Its other strings with a dot name items and actions.
+		return hasDot && group == "message"
+	}
 	isOther := slices.Contains(namers, l.call) || fileName.MatchString(l.text) || strings.Contains(l.text, `"`)
 	return hasDot && groups[group] && users.MatchString(l.file) && !isOther
 }

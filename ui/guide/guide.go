@@ -1,7 +1,7 @@
 // Package guide turns docs/school into the pages below /guide.
 //
 // The Markdown files are written to be read in the repository, too, so their links name files and the anchors that
-// GitHub derives from headings. Here a heading has its English anchor in both languages: the nth heading of a
+// GitHub derives from headings. Here a heading has its English anchor in every language: the nth heading of a
 // translation is the nth of the original. One address therefore leads to the same section for every reader.
 package guide
 
@@ -22,11 +22,24 @@ const Path = "/guide"
 // ErrNotFound means that the guide has no such page or picture.
 var ErrNotFound = errors.New("guide: not found")
 
-// original is the language that the others are translated from.
-const original = "en"
+// The language that the others are translated from, and its folder below docs.
+const (
+	original       = "en"
+	originalFolder = "school"
+)
 
-// folders has the folder of each language.
-var folders = map[string]string{original: "school", "id": "school/id"}
+// folders returns the folder of each language: school for the original, and school/TAG for a translation.
+func folders(files fs.FS) (map[string]string, error) {
+	indexes, err := fs.Glob(files, originalFolder+"/*/README.md")
+	if err != nil {
+		return nil, err
+	}
+	all := map[string]string{original: originalFolder}
+	for _, index := range indexes {
+		all[path.Base(path.Dir(index))] = path.Dir(index)
+	}
+	return all, nil
+}
 
 // Page is a rendered page. Callers must not change it.
 type Page struct {
@@ -44,7 +57,7 @@ type key struct{ lang, name string }
 // rendered has all pages. They take no memory until one is opened.
 var rendered = sync.OnceValues(func() (map[key]Page, error) { return render(docs.School) })
 
-// Open returns a page in the language "en" or "id". The first page has the name "".
+// Open returns a page in one of the languages of the guide. The first page has the name "".
 func Open(lang, name string) (Page, error) {
 	pages, err := rendered()
 	if err != nil {
@@ -59,7 +72,11 @@ func Open(lang, name string) (Page, error) {
 
 // Picture returns a PNG file that a page shows.
 func Picture(lang, name string) ([]byte, error) {
-	folder, ok := folders[lang]
+	all, err := folders(docs.School)
+	if err != nil {
+		return nil, err
+	}
+	folder, ok := all[lang]
 	if !ok || path.Ext(name) != ".png" {
 		return nil, ErrNotFound
 	}

@@ -104,7 +104,19 @@ func TestOnlyPagesAndPicturesAreFound(t *testing.T) {
 	}
 }
 
-var address = regexp.MustCompile(`(?:href|src)="([^"]*)"`)
+func servedFolders(t *testing.T) map[string]string {
+	t.Helper()
+	all, err := folders(docs.School)
+	if err != nil || len(all) < 2 {
+		t.Fatalf("the folders are %v: %v", all, err)
+	}
+	return all
+}
+
+var (
+	address           = regexp.MustCompile(`(?:href|src)="([^"]*)"`)
+	languageOfAddress = regexp.MustCompile(`^/guide/images/\w+|\?lang=\w+`)
+)
 
 // outline returns what a translation shares with its original: headings, lists, tables, code, links and pictures.
 func outline(d *document, page Page) (parts []string) {
@@ -119,9 +131,8 @@ func outline(d *document, page Page) (parts []string) {
 		}
 	}
 	var links []string
-	neutral := strings.NewReplacer("/en/", "/", "/id/", "/", "?lang=en", "", "?lang=id", "")
 	for _, m := range address.FindAllStringSubmatch(string(page.Body), -1) {
-		links = append(links, neutral.Replace(m[1]))
+		links = append(links, languageOfAddress.ReplaceAllString(m[1], ""))
 	}
 	slices.Sort(links) // A translated sentence may have another order.
 	return append(parts, links...)
@@ -132,7 +143,10 @@ func TestLanguagesAreInStep(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outlines := map[string]map[string][]string{"en": {}, "id": {}}
+	outlines := make(map[string]map[string][]string)
+	for lang := range servedFolders(t) {
+		outlines[lang] = make(map[string][]string)
+	}
 	for _, d := range b.documents {
 		page, err := Open(d.lang, d.name)
 		if err != nil {
@@ -147,8 +161,10 @@ func TestLanguagesAreInStep(t *testing.T) {
 			t.Errorf("docs/%s has HTML, which the program leaves out", d.file)
 		}
 	}
-	if diff := cmp.Diff(outlines["en"], outlines["id"]); diff != "" || len(outlines["en"]) == 0 {
-		t.Errorf("make the same change in docs/school (-) and in docs/school/id (+):\n%s", diff)
+	for lang, translated := range outlines {
+		if diff := cmp.Diff(outlines[original], translated); diff != "" || len(translated) == 0 {
+			t.Errorf("make the same change in docs/school (-) and in docs/school/%s (+):\n%s", lang, diff)
+		}
 	}
 }
 
@@ -161,7 +177,7 @@ func TestPicturesAreShownAndSmall(t *testing.T) {
 		t.Fatal(err)
 	}
 	total := 0
-	for lang, folder := range folders {
+	for lang, folder := range servedFolders(t) {
 		files, err := fs.ReadDir(docs.School, folder+"/images")
 		if err != nil {
 			t.Fatal(err)
@@ -212,7 +228,7 @@ var moved = map[string]string{
 
 // A browser shows the top of a page that lacks the anchor, so the opening must link to a section that has moved.
 func TestReleasedAddressesLeadToTheirSection(t *testing.T) {
-	for lang := range folders {
+	for lang := range servedFolders(t) {
 		for _, old := range strings.Fields(released) {
 			name, anchor, _ := strings.Cut(old, "#")
 			page, err := Open(lang, name)

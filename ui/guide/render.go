@@ -60,7 +60,11 @@ func parse(files fs.FS) (*book, error) {
 	// The content policy forbids the style attribute, which would align cells by default.
 	table := extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))
 	b := &book{files, goldmark.New(goldmark.WithExtensions(table)), make(map[string]*document)}
-	for lang, folder := range folders {
+	all, err := folders(files)
+	if err != nil {
+		return nil, err
+	}
+	for lang, folder := range all {
 		names, err := fs.Glob(files, folder+"/*.md")
 		if err != nil {
 			return nil, err
@@ -130,7 +134,7 @@ func anchor(heading string) string {
 
 // ids returns the anchors of the headings on the page. A translation that is out of step keeps its own.
 func (b *book) ids(d *document) []string {
-	o, ok := b.documents[path.Join(folders[original], path.Base(d.file))]
+	o, ok := b.documents[path.Join(originalFolder, path.Base(d.file))]
 	if !ok || len(o.anchors) != len(d.anchors) {
 		return d.anchors
 	}

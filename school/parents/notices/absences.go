@@ -1,9 +1,6 @@
 package notices
 
 import (
-	"strconv"
-	"strings"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
@@ -28,9 +25,4 @@ func (v *view) absences(pupil uint64, day attendance.Day) (attendance.Halves, er
 	var totals attendance.Totals
 	totals.Add(judged[0].Letters...)
 	return totals[attendance.Absent], nil
-}
-
-// days writes a count of days, such as 2 or 2,5.
-func (p *phrasebook) days(h attendance.Halves) string {
-	return strings.Replace(strconv.FormatFloat(float64(h)/float64(attendance.WholeDay), 'f', -1, 64), ".", p.point, 1)
 }

@@ -25,7 +25,7 @@ func (s *school) requestFromLink() (id uint64, change func(attendance.NoteState)
 
 // confirmation returns the text that confirms a request of requestFromLink.
 func (s *school) confirmation() string {
-	return "Dear parent, a request for sick leave for p1 (X-1) on " + phrases[English].date(s.monday) +
+	return "Dear parent, a request for sick leave for p1 (X-1) on " + s.monday.Time().Format("Monday, 2 January 2006") +
 		" has come through the guardians' link. If it is not from you, please contact the homeroom teacher. " +
 		"Thank you.\nThe school"
 }

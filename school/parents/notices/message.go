@@ -15,7 +15,7 @@ func (s Settings) Message(kind gateway.Kind, c Case) gateway.Message {
 	}
 	p, values := s.phrases(), s.values(kind, c)
 	m := gateway.Message{
-		Kind: kind, Language: string(cmp.Or(s.Language, Indonesian)),
+		Kind: kind, Language: p.Tag,
 		Text: fill(cmp.Or(s.Texts.of(kind), p.standard(kind)), values),
 	}
 	for _, found := range placeholder.FindAllString(p.standard(kind), -1) {
@@ -35,14 +35,6 @@ func (t Texts) of(kind gateway.Kind) string {
 		return t.Retraction
 	}
 	return ""
-}
-
-// standard returns hadir's own text for a kind.
-func (p *phrasebook) standard(kind gateway.Kind) string {
-	if kind == gateway.AbsenceWithLink {
-		return p.Absent + "\n\n" + p.page
-	}
-	return cmp.Or(p.of(kind), p.fixed[kind])
 }
 
 // kindOf returns the kind of the message of a notice.

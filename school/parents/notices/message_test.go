@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // frames surround the standard texts, because WhatsApp refuses a template that begins or ends with a parameter.
@@ -23,10 +24,13 @@ var frames = map[Language]string{
 func TestGuideHasTheTemplateOfEachKind(t *testing.T) {
 	var want []string
 	c := example(t, attendance.Absent, 0)
-	for language, p := range phrases {
+	for _, l := range texts.All {
+		language, p := Language(l.Tag), phrasebook{l}
 		for _, kind := range gateway.Kinds() {
 			text := placeholder.ReplaceAllString(p.standard(kind), "{$0}")
-			want = append(want, fmt.Sprintf("`hadir_%s`\n\n```text\n"+frames[language]+"\n```", kind, text))
+			if frame, isInGuide := frames[language]; isInGuide {
+				want = append(want, fmt.Sprintf("`hadir_%s`\n\n```text\n"+frame+"\n```", kind, text))
+			}
 
 			m := Settings{Language: language, Texts: Texts{Absent: "{name}"}}.Message(kind, c)
 			names := make([]string, len(m.Params))

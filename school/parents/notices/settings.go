@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // Settings are the choices of a school about its messages.
@@ -85,11 +86,12 @@ func (s Settings) endpoint(h hosting.Hosting) gateway.Endpoint {
 }
 
 func (s Settings) check() error {
+	_, hasLanguage := texts.Find(string(s.Language))
 	switch {
 	case s.Pause < 0 || s.Pause > MaxPause:
 		return invalid.New("pause_seconds", invalid.Range, 0, MaxPause.Seconds())
-	case phrases[s.Language] == nil:
-		return invalid.New("language", invalid.Choice, "id, en")
+	case !hasLanguage:
+		return invalid.New("language", invalid.Choice, texts.Tags())
 	}
 	return cmp.Or(s.Gateway.Check(), s.Texts.check())
 }

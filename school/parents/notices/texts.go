@@ -2,7 +2,6 @@ package notices
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,14 +9,15 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // Language is the language of dates, of the state of a pupil, and of the texts that a school has not replaced.
 type Language string
 
-// The languages.
+// Two of the languages. Each file in ui/texts adds one, and the first is the default.
 const (
-	Indonesian Language = "id"
+	Indonesian Language = texts.Default
 	English    Language = "en"
 )
 
@@ -73,7 +73,8 @@ func checkText(field, text string, required ...string) error {
 func (t Texts) withoutDefaults() Texts {
 	own := func(text string) string {
 		text = lines(text)
-		for _, p := range phrases {
+		for _, l := range texts.All {
+			p := phrasebook{l}.defaults()
 			if slices.Contains([]string{p.Absent, p.Late, p.Retraction}, text) {
 				return ""
 			}
@@ -85,13 +86,11 @@ func (t Texts) withoutDefaults() Texts {
 
 // Templates returns the texts in effect.
 func (s Settings) Templates() Texts {
-	p := s.phrases()
+	p := s.phrases().defaults()
 	return Texts{
 		cmp.Or(s.Texts.Absent, p.Absent), cmp.Or(s.Texts.Late, p.Late), cmp.Or(s.Texts.Retraction, p.Retraction),
 	}
 }
-
-func (s Settings) phrases() *phrasebook { return cmp.Or(phrases[s.Language], phrases[Indonesian]) }
 
 // Case is what a message says about a pupil.
 type Case struct {
@@ -118,26 +117,28 @@ var plain = strings.NewReplacer("{", "(", "}", ")").Replace
 func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 	p := s.phrases()
 	_, minute := c.Zone.Day(cmp.Or(c.Mark.ArrivedAt, c.Now))
-	clock := fmt.Sprintf(p.clock, minute/60, minute%60)
+	clock := p.clock(minute)
 
-	status := cmp.Or(p.status[c.Mark.Letter()], p.status[attendance.NoSchool])
+	status := p.status(c.Mark.Letter())
 	if c.Mark.ArrivedAt != 0 && (c.Mark.Code == attendance.Present || c.Mark.Code == attendance.Late) {
-		status += fmt.Sprintf(p.arrival, clock)
+		status = p.Text("message.arrived", status, clock)
 	}
 	date := p.date(c.Day)
 	if c.Session != 0 {
-		date += fmt.Sprintf(p.session, c.Session)
+		date = p.Text("message.session", date, c.Session)
 	}
 	if kind == gateway.Confirmation {
 		status, date = p.request(c.Request)
 	}
 
+	school := cmp.Or(c.School, p.Text("message.school"))
 	values := map[string]string{
-		"{name}": plain(c.Name), "{class}": plain(c.Class), "{school}": plain(cmp.Or(c.School, p.school)),
-		"{date}": date, "{time}": clock, "{status}": status, "{link}": c.Page, absencesPlaceholder: p.days(c.Absences),
+		"{name}": plain(c.Name), "{class}": plain(c.Class), "{school}": plain(school),
+		"{date}": date, "{time}": clock, "{status}": status, "{link}": c.Page,
+		absencesPlaceholder: p.Decimal(c.Absences.Days()),
 	}
 	if c.Page != "" {
-		values[pagePlaceholder] = fill(p.page, values)
+		values[pagePlaceholder] = fill(p.Text("message.page"), values)
 	}
 	return values
 }
@@ -145,25 +146,4 @@ func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 // fill replaces the placeholders of a text in one pass.
 func fill(text string, values map[string]string) string {
 	return strings.TrimSpace(placeholder.ReplaceAllStringFunc(text, func(found string) string { return values[found] }))
-}
-
-// request returns the kind of leave that a request asks for, and its days.
-func (p *phrasebook) request(n attendance.Note) (leave, days string) {
-	days = p.date(n.First)
-	if n.Last != n.First {
-		days += " – " + p.date(n.Last)
-	}
-	if n.HasHours() && !n.Continuous {
-		days += p.someHours
-	}
-
-	if n.Code == attendance.Sick {
-		return p.sickLeave, days
-	}
-	return p.otherLeave, days
-}
-
-func (p *phrasebook) date(d attendance.Day) string {
-	t := d.Time()
-	return fmt.Sprintf("%s, %d %s %d", p.weekdays[d.Weekday()], t.Day(), p.months[t.Month()-1], t.Year())
 }

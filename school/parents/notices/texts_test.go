@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 func example(t *testing.T, code attendance.Code, arrival attendance.Minute) Case {
@@ -53,14 +54,15 @@ func TestTextsHaveTheLetterAndLocalTimes(t *testing.T) {
 }
 
 func TestEveryLanguageIsComplete(t *testing.T) {
-	for language, p := range phrases {
+	for _, l := range texts.All {
+		language, p := l.Tag, phrasebook{l}.defaults()
 		for code := attendance.Present; code <= attendance.NoSchool; code++ {
-			if p.status[code] == "" {
+			if l.Text("message.status."+code.String()) == "" {
 				t.Errorf("%s has no words for %v", language, code)
 			}
 		}
-		if err := p.check(); err != nil || len(p.weekdays) != 7 || len(p.months) != 12 {
-			t.Errorf("%s: %v, %d days, %d months", language, err, len(p.weekdays), len(p.months))
+		if err := p.check(); err != nil {
+			t.Errorf("%s: %v", language, err)
 		}
 		if own := p.withoutDefaults(); own != (Texts{}) {
 			t.Errorf("%s keeps %q", language, own)

@@ -72,7 +72,7 @@ func TryGateway(
 		return t, err
 	}
 
-	sample.Name = s.phrases().samplePupil
+	sample.Name = s.phrases().samplePupil()
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
 	t.Shape, err = s.endpoint(c.Hosting()).Try(ctx, m)

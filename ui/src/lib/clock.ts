@@ -17,7 +17,8 @@ export class Clock {
   /** exact returns a time of day with seconds, such as 06.58.14. */
   exact(ms: number): string {
     const time = new Date(ms + this.offset * 60_000).toISOString().slice(11, 19);
-    return this.lang === "id" ? time.replace(/:/g, ".") : time;
+    // The browser knows the separator of the language, so a script carries no table of languages.
+    return time.replace(/:/g, /\d([.:])/.exec(new Date(0).toLocaleTimeString(this.lang))?.[1] ?? ":");
   }
 
   /** short returns a time of day without seconds, such as 06.58. */

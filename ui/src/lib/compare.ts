@@ -16,7 +16,7 @@ function show(selector: string, shown: boolean): void {
 
 /** writeMoment writes the date and the time of an instant into an element. */
 function writeMoment(selector: string, clock: Clock, ms: number): void {
-  const language = document.documentElement.lang === "en" ? "en-GB" : "id";
+  const language = `${document.documentElement.lang}-GB`; // The region only puts the day before the month.
   const dates = new Intl.DateTimeFormat(language, { weekday: "long", day: "numeric", month: "long", year: "numeric", timeZone: "UTC" });
   const text = `${dates.format(new Date(clock.day(ms)))}, ${clock.short(ms)}`;
   const element = document.querySelector(selector);

@@ -1,13 +1,36 @@
-package ui
+package texts
 
 import (
 	"maps"
+	"strings"
 	"testing"
+	"testing/fstest"
 )
 
-func TestFilesOfTextsAreWellFormed(t *testing.T) {
-	if errCatalogues != nil {
-		t.Fatal(errCatalogues)
+func readTwo(id, en string) ([]Language, error) {
+	return Read(fstest.MapFS{"id.txt": {Data: []byte(id)}, "en.txt": {Data: []byte(en)}})
+}
+
+func TestEachLanguageHasANameOfItsOwn(t *testing.T) {
+	tags := make(map[string]string)
+	for _, l := range All {
+		if other, ok := tags[l.Name()]; ok {
+			t.Errorf("%s and %s have the same language.name, %s", other, l.Tag, l.Name())
+		}
+		tags[l.Name()] = l.Tag
+	}
+}
+
+func TestFaultOfAThirdFileIsNamed(t *testing.T) {
+	file := &fstest.MapFile{Data: []byte("a = one")}
+	for name, want := range map[string]string{
+		"jv.txt":    "a is missing in jv.txt",
+		"pt-BR.txt": "pt-BR.txt: name the file by",
+	} {
+		_, err := Read(fstest.MapFS{"id.txt": file, "en.txt": file, name: {}})
+		if err == nil || !strings.HasPrefix(err.Error(), want) {
+			t.Errorf("%s: got %v, want %s", name, err, want)
+		}
 	}
 }
 
@@ -32,12 +55,12 @@ func TestFaultOfATranslationIsNamed(t *testing.T) {
 		{"a = {0} {1}", "a = {0} {1", "a has the placeholders [{0} {1}] in id.txt, and [{0}] in en.txt"},
 		{"a = {nama}", "a = {name}", "a has the placeholders [{nama}] in id.txt, and [{name}] in en.txt"},
 	} {
-		if _, err := readCatalogues(c.id, c.en); err == nil || err.Error() != c.want {
+		if _, err := readTwo(c.id, c.en); err == nil || err.Error() != c.want {
 			t.Errorf("%q and %q: got %v, want %s", c.id, c.en, err, c.want)
 		}
 	}
 
-	if _, err := readCatalogues("a = {1} {0} {1}\nmistake.b = dua", "a = {0} {1}"); err != nil {
+	if _, err := readTwo("a = {1} {0} {1}\nmistake.b = dua", "a = {0} {1}"); err != nil {
 		t.Errorf("another order of values, and a mistake without English: %v", err)
 	}
 }
