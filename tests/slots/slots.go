@@ -92,7 +92,7 @@ var All = []Slot{
 		checks("attendance/*.go store/register.go store/turnouts.go fsm"),
 	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
 		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
-		"TestTripOfAClassTakesTwoTapsAndIsOneRow").
+		"TestTripOfAClassTakesTwoTapsAndIsOneRow", "TestRefusedPartsOfTheBrowserStopNoPage").
 		checks("ui/src school/checkin"),
 	long("firefox", "./tests/browser", "TestMorningWithOutagesInFirefox").with("firefox-esr").checks(scripts),
 	long("webkit", "./tests/browser", "TestMorningWithOutagesInWebKit").with(webKit...).checks(scripts),
