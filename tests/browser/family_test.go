@@ -15,23 +15,28 @@ import (
 	"github.com/hadir-school/hadir/tests/slots"
 )
 
-// scanPrint returns the distinct texts of the QR codes on the printed page. Like a camera, it takes more than one
-// picture: zbarimg misses about one code of 3,000 at one resolution, and reads it at the next.
 func (p *tab) scanPrint() []string {
 	p.t.Helper()
 	pdf, err := p.PDF()
 	must(p.t, err)
-	ctx, dir := within(p.t, 2*time.Minute), p.t.TempDir()
+	return codesOf(p.t, pdf)
+}
+
+// codesOf returns the distinct texts of the QR codes in a print. Like a camera, it takes more than one
+// picture: zbarimg misses about one code of 3,000 at one resolution, and reads it at the next.
+func codesOf(t *testing.T, pdf []byte) []string {
+	t.Helper()
+	ctx, dir := within(t, 2*time.Minute), t.TempDir()
 	for _, dpi := range []string{"150", "160"} {
 		draw := exec.CommandContext(ctx, "pdftoppm", "-r", dpi, "-gray", "-", filepath.Join(dir, "sheet"+dpi))
 		draw.Stdin = bytes.NewReader(pdf)
-		must(p.t, draw.Run())
+		must(t, draw.Run())
 	}
 	sheets, err := filepath.Glob(filepath.Join(dir, "sheet*"))
-	must(p.t, err)
+	must(t, err)
 	flags := []string{"--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable"}
 	text, err := exec.CommandContext(ctx, "zbarimg", append(flags, sheets...)...).Output()
-	must(p.t, err)
+	must(t, err)
 	return slices.Compact(slices.Sorted(strings.FieldsSeq(string(text))))
 }
 

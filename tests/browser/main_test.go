@@ -8,6 +8,7 @@
 package browser_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -127,10 +128,10 @@ var zone = func() *time.Location {
 	return time.FixedZone(fmt.Sprintf("Etc/GMT%+d", west), -west*3600)
 }()
 
-// startDemo starts a demo of three nodes.
+// startDemo starts a demo, by default of three nodes.
 func startDemo(t *testing.T, o harness.DemoOptions) *demo {
 	t.Helper()
-	o.Bin, o.Nodes = bin, 3
+	o.Bin, o.Nodes = bin, cmp.Or(o.Nodes, 3)
 	o.Info = filepath.Join(tmp, api.NewKey()+".json")
 	o.Env = append([]string{"HADIR_TIME_ZONE=" + zone.String()}, o.Env...)
 	d, err := harness.StartDemo(within(t, 60*time.Second), o)

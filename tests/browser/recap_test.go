@@ -98,15 +98,20 @@ func TestRecapShowsRowsOnAPhoneAndPrintsItsSheet(t *testing.T) {
 }
 
 // printedPages returns the text of each page, with single spaces.
-func printedPages(t *testing.T, p *tab) (pages []string) {
+func printedPages(t *testing.T, p *tab) []string {
 	pdf, err := p.PDF()
 	must(t, err)
+	return pagesOf(t, pdf)
+}
+
+func pagesOf(t *testing.T, pdf []byte) (pages []string) {
 	convert := exec.CommandContext(within(t, time.Minute), "pdftotext", "-raw", "-", "-")
 	convert.Stdin = bytes.NewReader(pdf)
 	text, err := convert.Output()
 	must(t, err)
+	ligatures := strings.NewReplacer("ﬀ", "ff", "ﬁ", "fi", "ﬂ", "fl", "ﬃ", "ffi", "ﬄ", "ffl")
 	for page := range strings.SplitSeq(strings.TrimSuffix(string(text), "\f"), "\f") {
-		pages = append(pages, strings.Join(strings.Fields(page), " "))
+		pages = append(pages, ligatures.Replace(strings.Join(strings.Fields(page), " ")))
 	}
 	return pages
 }

@@ -96,6 +96,8 @@ var All = []Slot{
 		checks("ui/src school/checkin"),
 	long("firefox", "./tests/browser", "TestMorningWithOutagesInFirefox").with("firefox-esr").checks(scripts),
 	long("webkit", "./tests/browser", "TestMorningWithOutagesInWebKit").with(webKit...).checks(scripts),
+	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(append(webKit, "firefox-esr")...).
+		checks("ui/css ui/templates tests/browser/webdriver"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
 		checks("school/lessons ui/lesson.go ui/src/lib/rollform.ts httpapi/pages/lesson*.go " +

@@ -47,6 +47,7 @@ type DemoOptions struct {
 	Dir   string // a temporary directory when empty
 	Info  string // path of the Info file
 	Env   []string
+	Serve []string // flags for each node
 	// History is in days. With 0 no person has a check-in.
 	History int
 	Full    bool // with SQLite, and with Redis if that is installed
@@ -72,6 +73,9 @@ func StartDemo(ctx context.Context, o DemoOptions) (*Demo, error) {
 	}
 	if o.Full {
 		args = append(args, "--full")
+	}
+	if len(o.Serve) > 0 {
+		args = append(append(args, "--"), o.Serve...)
 	}
 	p, err := Start("demo", o.Bin, args, o.Env)
 	if err != nil {
