@@ -19,14 +19,21 @@ type Warning struct {
 }
 
 // Text returns the fact.
-func (w Warning) Text(lang Lang) string { return texts.Fill(w.pattern(lang), w.written(lang)) }
+func (w Warning) Text(lang Lang) string { return w.textOf(lang, w.textKey()) }
+
+func (w Warning) textKey() string { return "warning." + w.Key }
+
+// textOf returns the fact in the words of a key, which differs from textKey at a hosted school.
+func (w Warning) textOf(lang Lang, key string) string {
+	return texts.Fill(w.pattern(lang, key), w.written(lang))
+}
 
 // pattern returns the fact without its values.
-func (w Warning) pattern(lang Lang) string {
+func (w Warning) pattern(lang Lang, key string) string {
 	if w.NamesCards {
-		return lang.Text("warning."+w.Key) + " " + lang.Text("restored.cards")
+		return lang.Text(key) + " " + lang.Text("restored.cards")
 	}
-	return lang.Text("warning." + w.Key)
+	return lang.Text(key)
 }
 
 // written returns the values, with times as dates.

@@ -39,7 +39,7 @@ type Sentences struct{ First, Rest string }
 
 // Sentences returns the fact in two parts. A full stop within a value, as in "Gate no. 2", ends no sentence.
 func (w Warning) Sentences(lang Lang) Sentences {
-	first, rest, _ := strings.Cut(w.pattern(lang), ". ")
+	first, rest, _ := strings.Cut(w.pattern(lang, w.textKey()), ". ")
 	values := w.written(lang)
 	return Sentences{First: texts.Fill(strings.TrimSuffix(first, "."), values), Rest: texts.Fill(rest, values)}
 }

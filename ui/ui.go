@@ -180,7 +180,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"choose":     func(texts, chosen string, values ...string) options { return options{texts, chosen, values} },
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
-		"warning":    func(w Warning) string { return lang.Text(shown("warning."+w.Key), w.written(lang)...) },
+		"warning":    func(w Warning) string { return w.textOf(lang, shown(w.textKey())) },
 	}
 }
 
