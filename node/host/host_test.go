@@ -144,7 +144,7 @@ func TestNewestCopyComesFirstAndStaysAfterAWrongClock(t *testing.T) {
 
 func TestNewHarmFailsAnUpgrade(t *testing.T) {
 	before := []local.Finding{{Key: "copy", Level: health.Grave}}
-	after := append(before, local.Finding{Key: "sheet", Level: health.Warning})
+	after := []local.Finding{before[0], {Key: "sheet", Level: health.Warning}}
 	if err := newHarm(before, after); err != nil {
 		t.Errorf("an old finding and a new warning: %v", err)
 	}

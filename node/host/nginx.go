@@ -94,7 +94,7 @@ func writePublic(path string, content []byte) error {
 	if err := fsync.WriteFile(path, content); err != nil {
 		return err
 	}
-	return os.Chmod(path, 0o644) //nolint:gosec // nginx's workers read it
+	return os.Chmod(path, 0o644) // nginx's workers read it
 }
 
 // servedCertificate returns the certificate that nginx on this machine serves for the schools. After a renewal it
@@ -105,7 +105,7 @@ func servedCertificate(ctx context.Context, s Settings) (*x509.Certificate, erro
 
 	name := anySchool + "." + s.Domain
 	dialer := tls.Dialer{Config: &tls.Config{
-		ServerName: name, InsecureSkipVerify: true, //nolint:gosec // nothing is sent, and an ended one must be read
+		ServerName: name, InsecureSkipVerify: true, // nothing is sent, and an ended one must be read
 	}}
 	conn, err := dialer.DialContext(ctx, "tcp", "127.0.0.1:443")
 	if err != nil {

@@ -27,7 +27,7 @@ func (h *Host) keepProgram() (string, error) {
 			return "", fmt.Errorf("cannot keep a copy of this program: %w", err)
 		}
 	}
-	return path, os.Chmod(path, 0o755) //nolint:gosec // the schools' users run it
+	return path, os.Chmod(path, 0o755) // the schools' users run it
 }
 
 // link chooses the program of a school's next start. It adds the school to the list if it is new.

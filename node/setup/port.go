@@ -48,7 +48,7 @@ func openSocket(path string) (Port, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := os.Chmod(path, 0o666); err != nil { //nolint:gosec // the directory restricts the access
+	if err := os.Chmod(path, 0o666); err != nil { // the directory restricts the access
 		return nil, errors.Join(err, l.Close())
 	}
 	return socket{l}, nil

@@ -102,7 +102,8 @@ func preparePrints(t *testing.T, s *demo) []printout {
 	date := func(days int) string { return now.AddDate(0, 0, days).Format(time.DateOnly) }
 	month := now.AddDate(0, 0, 1-now.Day()).AddDate(0, -2, 0).Format("2006-01")
 	since := month + "-01"
-	pupil, late, truant := s.students[0].ID, s.students[20*34+2], s.students[20*34+1].ID
+	pupil := s.students[0].ID
+	late, truant := s.students[20*34+2], s.students[20*34+1].ID
 
 	var class []uint64
 	for _, p := range s.students[:34] {
