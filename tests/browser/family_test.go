@@ -2,6 +2,7 @@ package browser_test
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os/exec"
 	"path/filepath"
@@ -22,21 +23,28 @@ func (p *tab) scanPrint() []string {
 	return codesOf(p.t, pdf)
 }
 
-// codesOf returns the distinct texts of the QR codes in a print. Like a camera, it takes more than one
-// picture: zbarimg misses about one code of 3,000 at one resolution, and reads it at the next.
+// codesOf returns the distinct texts of the QR codes in an upright print. Like a camera, it looks at one row of cards
+// at a time, and takes more than one picture: zbarimg mixes up the corners of ten codes on a sheet.
 func codesOf(t *testing.T, pdf []byte) []string {
 	t.Helper()
+	const step, height = 200, 450 // pixels; each code is whole in one of the strips
 	ctx, dir := within(t, 2*time.Minute), t.TempDir()
 	for _, dpi := range []string{"150", "160"} {
-		draw := exec.CommandContext(ctx, "pdftoppm", "-r", dpi, "-gray", "-", filepath.Join(dir, "sheet"+dpi))
-		draw.Stdin = bytes.NewReader(pdf)
-		must(t, draw.Run())
+		for top := 0; top <= 1400; top += step {
+			draw := exec.CommandContext(ctx, "pdftoppm", "-r", dpi, "-gray", "-y", fmt.Sprint(top),
+				"-H", fmt.Sprint(height), "-", filepath.Join(dir, fmt.Sprint("sheet", dpi, "-", top)))
+			draw.Stdin = bytes.NewReader(pdf)
+			must(t, draw.Run())
+		}
 	}
 	sheets, err := filepath.Glob(filepath.Join(dir, "sheet*"))
 	must(t, err)
 	flags := []string{"--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable"}
 	text, err := exec.CommandContext(ctx, "zbarimg", append(flags, sheets...)...).Output()
-	must(t, err)
+	const someHaveNone = 4
+	if exit, ok := errors.AsType[*exec.ExitError](err); !ok || exit.ExitCode() != someHaveNone {
+		must(t, err)
+	}
 	return slices.Compact(slices.Sorted(strings.FieldsSeq(string(text))))
 }
 
