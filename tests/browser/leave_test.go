@@ -16,7 +16,8 @@ func TestTripOfAClassTakesTwoTapsAndIsOneRow(t *testing.T) {
 	for _, p := range []*tab{d.class, d.front} {
 		p.await(`document.querySelector("[data-live]") !== null`)
 	}
-	const rows = `document.querySelectorAll("#leave li").length`
+	// The trip also lists a pupil of the class whose own request waits, with its buttons.
+	const rows = `document.querySelectorAll("#leave li:not(:has(.approve))").length`
 	before := value[int](d.front, rows)
 
 	d.class.click(`main a[href$="/notes"]`)

@@ -17,9 +17,11 @@ func TestStubbornPhoneChecksIn(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	const plainForm = "location.pathname === '/check-in' || !document.querySelector('#receipt')"
+	receipt := receiptState + " === 'accepted' || " + receiptState + " === 'late'"
 	for _, tc := range []struct{ name, script, result string }{
-		{"old", oldBrowser, receiptState + " === 'accepted' || " + receiptState + " === 'late'"},
-		{"error at the start", "Storage.prototype.setItem = undefined", plainForm},
+		{"old", oldBrowser, receipt},
+		{"no storage", "Storage.prototype.setItem = undefined", receipt},
+		{"error at the start", "JSON.parse = undefined", plainForm},
 		{"error while sending", "delete window.AbortController", plainForm},
 		{"no disk", "IDBFactory.prototype.open = undefined", plainForm},
 	} {
