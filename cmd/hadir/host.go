@@ -49,7 +49,7 @@ func (c *hostInitCmd) Run(proc *process) error {
 
 type hostAddCmd struct {
 	Names []string `arg:"" optional:"" help:"First part of each school's address, such as smp1."`
-	File  string   `help:"CSV file with such a name at the start of each line." placeholder:"FILE"`
+	File  string   `help:"CSV file of such names: one column, or one with the title name." placeholder:"FILE"`
 }
 
 // Run implements the command.

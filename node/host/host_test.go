@@ -21,7 +21,9 @@ func TestNamesAreReadAsASpreadsheetSavesThem(t *testing.T) {
 
 		"\ufeffsep=;\r\nNama;Kota\r\n\"SMP1\";Bogor\r\n;\r\n sd2 ;\r\n": "[smp1 sd2]",
 
-		"# schools\nsmp1\tBogor\n":            "[smp1]",
+		"town,name\n\"Bogor, Barat\",smp1\n":  "[smp1]",
+		"Bogor\tsmp1\n":                       "has several columns",
+		"# schools\nsmp1\n":                   "[smp1]",
 		"name\n":                              "names no school",
 		"smp1\nSMP Negeri 2\n":                `line 2: "SMP Negeri 2" cannot begin an address`,
 		"smp1\n,Bogor\n":                      `line 2: "" cannot begin`,

@@ -1,7 +1,10 @@
 package host
 
 import (
+	"encoding/csv"
+	"errors"
 	"fmt"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,9 +14,6 @@ import (
 
 // namePattern matches a label of a host name that also fits into the name of a user: "hadir_" and 25 characters.
 var namePattern = regexp.MustCompile(`^[a-z0-9]([a-z0-9-]{0,23}[a-z0-9])?$`)
-
-// titles are the first cells of a header, which is no school.
-var titles = []string{"name", "nama", "school", "sekolah", "nama sekolah"}
 
 // checkNames returns the names in lower case. A name that is invalid or repeated is an error.
 func checkNames(given []string) ([]string, error) {
@@ -32,32 +32,57 @@ func checkNames(given []string) ([]string, error) {
 	return names, nil
 }
 
-// ReadNames returns the names in the first column of a CSV file, which may have a header.
+// ReadNames returns the names in a CSV file. A file with several columns needs a header that titles one of them.
 func ReadNames(path string) ([]string, error) {
 	text, err := textfile.ReadValues(path)
 	if err != nil {
 		return nil, err
 	}
+	rows := csv.NewReader(strings.NewReader(text))
+	rows.FieldsPerRecord, rows.LazyQuotes = -1, true
+	if i := strings.IndexAny(text, ",;\t"); i >= 0 {
+		rows.Comma = rune(text[i])
+	}
 
 	var names []string
-	for i, line := range strings.Split(text, "\n") {
-		if strings.Trim(line, ",;\t\" ") == "" || strings.HasPrefix(line, "sep=") {
+	column := -1
+	for {
+		cells, err := rows.Read()
+		if errors.Is(err, io.EOF) {
+			break
+		} else if err != nil {
+			return nil, fmt.Errorf("%s: %w", path, err)
+		}
+		line, _ := rows.FieldPos(0)
+		if all := strings.TrimSpace(strings.Join(cells, "")); all == "" || all == "sep=" {
 			continue
 		}
-		cell := line
-		if end := strings.IndexAny(line, ",;\t"); end >= 0 {
-			cell = line[:end]
+
+		if column < 0 {
+			column = slices.IndexFunc(cells, isTitle)
+			if column >= 0 {
+				continue
+			}
+			if len(cells) > 1 {
+				return nil, fmt.Errorf("%s has several columns: give one the title name, in line %d", path, line)
+			}
+			column = 0
 		}
-		cell = strings.TrimSpace(strings.Trim(strings.TrimSpace(cell), `"`))
-		if len(names) == 0 && slices.Contains(titles, strings.ToLower(cell)) {
-			continue
+		var name string
+		if column < len(cells) {
+			name = strings.TrimSpace(cells[column])
 		}
-		if names, err = checkNames(append(names, cell)); err != nil {
-			return nil, fmt.Errorf("%s, line %d: %w", path, i+1, err)
+		if names, err = checkNames(append(names, name)); err != nil {
+			return nil, fmt.Errorf("%s, line %d: %w", path, line, err)
 		}
 	}
 	if len(names) == 0 {
 		return nil, fmt.Errorf("%s names no school: write one name in each line", path)
 	}
 	return names, nil
+}
+
+// isTitle reports whether a cell is the title of the column of names.
+func isTitle(cell string) bool {
+	return slices.Contains([]string{"name", "nama", "school", "sekolah"}, strings.ToLower(strings.TrimSpace(cell)))
 }
