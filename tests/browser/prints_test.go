@@ -138,7 +138,7 @@ func preparePrints(t *testing.T, s *demo) []printout {
 	v.open("/groups/2/notes")
 	v.click("main .pick")
 	v.click("main .foot button.main")
-	v.awaitText(".batch", "")
+	v.awaitText("div.batch", "") // The form has that class, too.
 	var batch string
 	v.eval("location.pathname", &batch)
 
