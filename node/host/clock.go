@@ -21,7 +21,7 @@ type ClockAnswer struct {
 	Offer, Really string
 }
 
-// AnswerClocks gives an answer to some schools, or to all, and prints their time and their open offers.
+// AnswerClocks sends an answer to some schools, or to all, and prints their time and their open offers.
 func (h *Host) AnswerClocks(ctx context.Context, given []string, answer ClockAnswer) error {
 	if answer.Really != "" && answer.Offer == "" || answer.Offer != "" && len(given) != 1 {
 		return errors.New("--really needs --offer, and --offer needs the name of one school")

@@ -31,7 +31,7 @@ type secrets struct {
 	IsCopy bool   `json:"is_copy,omitempty"` // as in local.Backup
 }
 
-// Copy has each school make a backup if it has changed, and copies that to the remote. The schools take turns, so only
+// Copy backs up each school that has changed, and copies that backup to the remote. The schools take turns, so only
 // one backup needs room at a time. The failure of one school does not stop the others.
 func (h *Host) Copy(ctx context.Context) error {
 	return h.withRemote(ctx, func(r remote, copies map[string][]string) error { return h.copyAll(ctx, r, copies) })
