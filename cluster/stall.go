@@ -29,7 +29,7 @@ const (
 	// reported after half of it, so that the leader knows of it when it decides whether to resign.
 	defaultPatience = 5 * time.Second
 	// watchEvery is the interval of the samples. A late sample still counts as one interval, so the time in which the
-	// process was frozen is no stall.
+	// process was frozen does not count as a stall.
 	watchEvery = 250 * time.Millisecond
 	// abstainElections is for how many election timeouts without a leader an unfit node stays out of elections. Then it
 	// is a candidate again, because it may be the only node with the newest entries.
@@ -129,7 +129,7 @@ func (w *watchdog) starvesVoter(s progressSample) bool {
 	if w.allFollow.update(!s.voterStalled && !s.voterLags) >= w.patience {
 		w.resignedForVoter = false
 	}
-	recovered := w.recovers.update(!s.voterStalled) >= w.patience // One lost probe is no recovery.
+	recovered := w.recovers.update(!s.voterStalled) >= w.patience // A recovery needs several probes.
 	switch {
 	case recovered || !s.leads:
 		w.starved = 0

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	// Tolerance is the largest difference that drift explains. A change up to this size is no step.
+	// Tolerance is the largest difference that drift explains. Only a larger change is a step.
 	Tolerance = attendance.MaxDrift
 	// MaxSplit is the difference above which one of two clocks must be set wrongly. At a start, neither is believed.
 	MaxSplit = 5 * Tolerance

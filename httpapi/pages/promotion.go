@@ -107,7 +107,7 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 		return nil, err
 	}
 
-	// Valid with an error: the page that reports it also says that some pupils stay.
+	// Valid with an error: the page that reports it also shows that some pupils stay.
 	stayed, err := people.PromoteClasses(r.Context(), r.Caller, in.key, all)
 	d.SomeStayed = len(stayed) > 0
 	if err != nil {

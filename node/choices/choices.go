@@ -67,7 +67,7 @@ type Founding struct {
 	NoStaff bool `json:"no_staff_attendance,omitempty"`
 	// Restore means that the school comes from the backup at [BackupPath], and has no name or administrator before.
 	Restore bool `json:"restore,omitempty"`
-	// Confirm means that the restored school is no copy, because its former server is known to be gone.
+	// Confirm means that the restored school acts at once, because its former server is known to be gone.
 	Confirm bool `json:"confirm,omitempty"`
 }
 

@@ -95,7 +95,7 @@ func (p printout) check(v visitor, browser string) {
 	}
 }
 
-// preparePrints gives the demo a letterhead, a long name, a past month, leave, a latecomer, cards and links.
+// preparePrints adds a letterhead, a long name, a past month, leave, a latecomer, cards and links to the demo.
 func preparePrints(t *testing.T, s *demo) []printout {
 	type object = map[string]any
 	now := time.Now().In(zone)

@@ -209,6 +209,6 @@ func (s server) measureIdle(idle time.Duration) {
 			school.open(path)
 		}
 	}
-	time.Sleep(idle) // Each school checks its state a minute after its start.
+	time.Sleep(idle) // The measurement leaves out the check of the state, which comes a minute after each start.
 	s.t.Logf("in %s: %s", idle, s.run(fmt.Sprintf(idleScript, int(idle.Seconds()))))
 }

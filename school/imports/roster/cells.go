@@ -38,7 +38,7 @@ func unwrap(text string) string {
 	return text
 }
 
-// unmark returns the clean text of a cell that is no name: without a formula around it, and without the apostrophe that
+// unmark returns the text of a cell other than a name: without a formula around it, and without the apostrophe that
 // marks a cell as text.
 func unmark(text string) string { return strings.TrimLeft(unwrap(text), "'‘’`´ ") }
 

@@ -279,7 +279,7 @@ func (p plan) callsFor(key attendance.NoticeKey) bool {
 
 // needsMessage reports whether an absence or a lateness must be reported to the phone of a key.
 func (p plan) needsMessage(key attendance.NoticeKey) bool {
-	if !p.isPupil() || p.code(key.Session) != key.About { // An unknown absence is no A.
+	if !p.isPupil() || p.code(key.Session) != key.About { // An unknown absence differs from A.
 		return false
 	}
 	if key.About != attendance.Absent && !p.lateness { // The school reports only absences.

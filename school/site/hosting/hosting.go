@@ -9,7 +9,7 @@ import "strings"
 type Hosting struct {
 	// URL is the school's origin, such as "https://smp1.absen.example.org". It is empty unless the school is hosted.
 	URL string
-	// Operator tells the school whom to call.
+	// Operator is the name and the number that the school calls.
 	Operator string
 	// AllowsPrivateGateway lets the gateway for messages have a private address. The school's own tick does not count.
 	AllowsPrivateGateway bool
