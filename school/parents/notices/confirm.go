@@ -59,7 +59,8 @@ func (v *view) announced(pupil uint64) (ids []uint64, err error) {
 	return ids, nil
 }
 
-// confirmation returns the confirmation of a request to a phone as it is now; zero if the phone has had enough today.
+// confirmation returns the confirmation of a request to a phone as it is now; zero for a new one after
+// maxConfirmations.
 func (p plan) confirmation(request uint64, phone attendance.PhoneNumber) store.Notice {
 	today := 0
 	for _, n := range p.bulletinsTo(phone) {
@@ -87,7 +88,7 @@ func confirms(n store.Notice, request uint64) bool {
 // isAskedFor reports whether a guardian's open request explains a letter to the phone of a key, or to any phone if the
 // key has none.
 //
-// The pupil may hold the link, so a request counts only for a phone that was sent its confirmation. If the pupil asks
+// The pupil may know the link, so a request counts only for a phone that was sent its confirmation. If the pupil asks
 // for leave at 07:30 and the confirmation to the father fails, he gets the absence of 08:00. A request from before
 // attendance.BulletinLevel has no confirmation, and counts without one.
 func (p plan) isAskedFor(key attendance.NoticeKey) bool {

@@ -127,8 +127,8 @@ func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
 	return c, err
 }
 
-// childPage returns the address at which guardians see a pupil from home, or "". It omits the code of the link,
-// because the gateway also knows the digits that open it.
+// childPage returns the address at which guardians see a pupil from home, or "". It omits the secret of the link:
+// the last digits of a guardian's number open that link, and the gateway knows the number.
 func (s *Sender) childPage(tx *store.ReadTx, pupil uint64) (string, error) {
 	way, err := home.Read(tx, s.cfg.Hosting)
 	if err != nil || way.Origin() == "" {

@@ -92,7 +92,8 @@ func ReadFilter(q *input.Query) Filter {
 	return f
 }
 
-// List returns the notices that a filter selects by id, without names. The report is from [Sender.LeadersReport].
+// List returns the notices that a filter selects, sorted by id and without names. The report is from
+// [Sender.LeadersReport].
 func List(s *access.Scope, f Filter, report *Report) (items []Item, err error) {
 	if err := s.NeedToTellParents(); err != nil {
 		return nil, err

@@ -10,7 +10,11 @@
 //
 // # Terms
 //
+//	gateway      the service that sends the messages
+//	gate         a kiosk, an attendance machine or a card reader at which pupils check in
+//	link, slip   the secret address at which guardians see a pupil and request leave; the paper that has it
 //	notice       the stored state of one message to one phone; most are about one pupil's letter in one session
+//	open notice  one that is waiting, sending or failed
 //	retraction   a notice that corrects an earlier message
 //	hold         a reason to delay a message, mostly because a check-in may still be on its way
 //	release      a person's decision to send a message despite its holds, or again after a failure
@@ -18,6 +22,7 @@
 //	open item    a pupil's session that needs a person, because the parents were not told; see [Status.IsOpen]
 //	bulletin     a notice about something other than a letter, such as an illness; it has no hold and no open item
 //	passage      an arrival or a departure, which a bulletin reports to the guardians who have chosen that
+//	confirmation a bulletin that tells a guardian that leave was requested through the link
 //	key          in keys.go, a link that opens the guardians' pages once; elsewhere an [attendance.NoticeKey]
 //
 // # Parts
@@ -58,11 +63,12 @@
 //   - A notice is reserved in the log before each attempt. Between reservation and attempt, a strong read judges the
 //     letter again, and the node checks that it still leads.
 //   - A reservation without a result, or with an unclear one, counts as perhaps sent. The message is repeated under the
-//     same id, or retracted. After three such attempts, or one whose answer lacks the sign of a success, only a
-//     person starts another.
-//   - A message goes only to a number that a guardian has now, and at night only while its session is running.
-//   - A reservation that has passed the hold proves that all queues were empty. If the first message of 08:00 is
-//     reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
+//     same id, or retracted. After three such attempts, or one 2xx response that shows neither a success nor a
+//     refusal, only a person starts another.
+//   - A message goes only to a number that a guardian has now, and at night only while its session is running. A key
+//     is also sent at night.
+//   - Reserving a notice that had to pass the holds proves that no node had a check-in in its queue. If the first
+//     message of 08:00 is reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
 //   - Each A has a message, a hold or an open item. An A that arises after its session gets a notice that is expired
 //     at once, for up to seven days.
 //   - An unknown absence has no notice: a teacher is asked for the roll. If an A becomes unknown, its message is
@@ -71,10 +77,10 @@
 //     It waits longer only for the morning, and for a clock that may have stood still.
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.
 //   - No message reports an arrival or a departure from a remote check-in; see [attendance.Remoteness].
-//   - A passage waits while another notice is ready, and its pause binds only passages.
-//   - A restored copy neither creates nor sends notices. Its confirmation ends the releases that the backup has, and
-//     holds the messages of the sessions that have opened by then.
-//   - The settings are one sealed item, so the token of the gateway is readable neither in the log nor in a backup.
+//   - A passage waits while another notice is ready. The school's pause after a passage delays only the next passage.
+//   - A restored copy neither creates nor sends notices. When a person confirms that it is now the school, the releases
+//     in the backup become void, and the messages of the sessions that have opened by then are held.
+//   - The settings are one encrypted item, so the token of the gateway is readable neither in the log nor in a backup.
 //   - Logs have the ids of notices, and neither phone numbers nor texts.
 //
 // # Trade-offs
@@ -82,13 +88,13 @@
 //   - The gateway cannot take part in a decision. If its response is lost, a guardian may get a message twice.
 //   - Each message is retracted at most once. If a pupil is reported at 08:00, corrected to present at 08:20 and to
 //     absent again at 09:00, the guardian gets no third message. The desk must call.
-//   - A reader that uses the API has no heartbeat. If it sends a check-in at 06:30 and fails at 06:35, it holds nothing
-//     until it begins to deliver its backlog.
+//   - A reader that uses the API has no heartbeat. If it sends a check-in at 06:30 and fails at 06:35, it causes no
+//     hold until it begins to deliver its backlog.
 //   - A guardian's open request for leave prevents a notice. Any other request only holds the notice, so the desk sees
 //     it.
 //   - A passage is lost rather than repeated: after an unclear response, and if its leader dies after the reservation.
 //   - One attempt runs at a time. A retraction that arises during the attempt of a passage waits for its end.
-//   - A card without a holder holds nothing, because any card in a wallet would stop all messages of the day.
+//   - An unassigned card causes no hold. Otherwise any card in a wallet could stop all messages of the day.
 //   - The sender judges only the pupils whom the new events concern. It judges the whole school at each cut-off, and
 //     after a change of hours, classes or settings.
 package notices

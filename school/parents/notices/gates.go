@@ -98,8 +98,8 @@ type bundle struct {
 	readAt  attendance.Millis
 }
 
-// readGates returns the devices at which pupils check in, in the order of their ids. It updates the cache bundles,
-// because a machine may have years of waiting lines.
+// readGates returns the devices at which pupils check in, in the order of their ids. It reuses and updates bundles,
+// a cache, because a machine may have years of waiting lines.
 func readGates(v *view, all heartbeats, bundles map[uint64]bundle) (gates []gate, err error) {
 	known := maps.Clone(bundles)
 	clear(bundles)
@@ -223,7 +223,7 @@ func (g gate) isCaughtUp() bool {
 // proves nothing.
 //
 // The reader is silent only if it has not called since the session opened at 05:30, and was added before that day.
-// After a late check-in at 08:00:00 it is draining until 08:01:15, or until it delivers a check-in without delay.
+// After a delayed check-in at 08:00:00 it is draining until 08:01:15, or until it delivers a check-in without delay.
 func (g gate) readerDoubts(t classCounts, now attendance.Millis) []Hold {
 	switch {
 	case g.heard < t.opens && g.CreatedAt < t.dayBegins:

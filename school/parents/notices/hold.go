@@ -25,9 +25,9 @@ const (
 	Undecided    Reason = "undecided"     // with Name and Count: a claim of the pupil's phone, or another review
 	ClassMissing Reason = "class_missing" // with Count and Of: over half of the class is missing or late
 	FewCards     Reason = "few_cards"     // the class has cards, but its gate has not worked
-	Unlisted     Reason = "unlisted"      // a program's roll call without letters has not missed the pupil
+	Unlisted     Reason = "unlisted"      // a roll call without letters implies A, but does not list the pupil
 
-	// settling is a wait of some seconds in the normal course. People do not see it.
+	// settling is the normal wait for a gate's first request after the due time. People do not see it.
 	settling Reason = "settling"
 )
 
@@ -36,7 +36,7 @@ const (
 	Off       Reason = "off"       // messages are switched off, the settings are unreadable, or this is a copy
 	Requested Reason = "requested" // with Name: a request for leave, not from a guardian, waits for a decision
 	Restored  Reason = "restored"  // with Since: the state may lack check-ins and sent messages
-	Overdue   Reason = "overdue"
+	Overdue   Reason = "overdue"   // created over an hour after its due time, or the pupil joined the class late
 )
 
 // Hold is one reason to hold a message.
@@ -155,7 +155,7 @@ func (in holdChecker) gateDoubts(t classCounts, pupil attendance.User, due atten
 }
 
 // latenessDoubts returns a hold if a check-in alone shows a lateness, and over half of the class are missing or late,
-// such as 16 of 30. One or two pupils are believable in any class, unless they are all who are due.
+// such as 16 of 30. One or two such pupils cause no hold, unless no other pupil is expected.
 func latenessDoubts(t classCounts, pupil pupilState, by attendance.Millis) []Hold {
 	due, away := t.count(by)
 	if pupil.isLate && 2*away > due && (away > 2 || away == due) {
@@ -164,8 +164,8 @@ func latenessDoubts(t classCounts, pupil pupilState, by attendance.Millis) []Hol
 	return nil
 }
 
-// absenceDoubts returns a hold if the pupil may be in class without a check-in. Where many cards are missing, a pupil
-// who was missed at 07:19 may have come at 07:30, without a card like the others.
+// absenceDoubts returns a hold if the pupil may be in class without a check-in. If few of the class have checked in,
+// a pupil whom a teacher missed at 07:19 may have come at 07:30 and, like the others, not have checked in.
 func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 	if pupil.isUnlisted {
 		return []Hold{{Reason: Unlisted}}

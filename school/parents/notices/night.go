@@ -33,9 +33,10 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 	return v.now < l.at(h.Start+h.Opens) || v.now >= l.at(h.End), nil
 }
 
-// waitsForClock reports whether a retraction must wait because the site's clock may be a day behind. That is so if its
-// session had ended before the times of an open shift ahead, or before a start in the last hour at which the clock may
-// have stood still.
+// waitsForClock reports whether a retraction must wait because the site's clock may be a day behind. That is so in two
+// cases:
+//   - The server started in the last hour, after the session's end, and its clock may have stood still before that.
+//   - An unfinished [attendance.Shift] would move times forward, and those begin within a day after the session's end.
 //
 // On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll then seems to find the pupil who was
 // absent on Monday.

@@ -208,7 +208,7 @@ func (x *openIndex) stale(v *view) (days []pupilDay, err error) {
 	return days, err
 }
 
-// maxLag is about the number of events of one day in a large school.
+// maxLag is the number of unread events above which the index is rebuilt: about one day's events in a large school.
 const maxLag = 10_000
 
 func (x *openIndex) rebuild(v *view) error {

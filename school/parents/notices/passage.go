@@ -10,7 +10,7 @@ import (
 // A passage is an arrival or a departure. Its bulletin goes only to the guardians who have chosen it.
 const (
 	// passageWait is the time in which a pupil can correct a wrong button: "out" at 10:00:00 and "in" at 10:00:20 cause
-	// no message.
+	// no message. A bulletin about an illness waits as long.
 	passageWait = 30 * second
 	// passageLife is the age at which a passage is dropped: that of 06:50 at 07:20.
 	passageLife = 30 * minute

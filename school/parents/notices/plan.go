@@ -392,8 +392,8 @@ func (p plan) changes() (changed []store.Notice) {
 }
 
 // revised returns a notice in the state that it should have now: waiting if its message is needed, and otherwise
-// expired or withdrawn. It leaves a notice that is sent, decided or being sent. A notice without a state is not stored
-// yet.
+// expired or withdrawn. A notice that is sent, decided by a person or still within its lease is returned unchanged. A
+// notice without a state is not stored yet.
 func (p plan) revised(n store.Notice) store.Notice {
 	isLeased := n.State == attendance.NoticeSending && p.now < n.At+lease
 	if isLeased || n.State == attendance.NoticeSent || n.State.IsDecided() {

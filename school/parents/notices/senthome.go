@@ -12,7 +12,7 @@ import (
 const (
 	// maxSentHome bounds the bulletins to one phone about the illness of one day: two entries, each with a retraction.
 	maxSentHome = 4
-	// stayedLife is how much longer than its message a retraction may be sent.
+	// stayedLife is how long after the expiry of a "sent home" message its retraction may still be sent.
 	stayedLife = 4 * hour
 )
 
@@ -52,7 +52,7 @@ func (v *view) illnesses(p plan) (all []store.Notice, err error) {
 		if n.State != attendance.NoticeWaiting || v.now >= n.Expires {
 			continue
 		}
-		if !n.MayHaveArrived() { // The wait for a wrong button counts from the last entry.
+		if !n.MayHaveArrived() { // The time to undo a mistake, passageWait, counts from the last entry.
 			entered, err := v.lastEntry(p.letters)
 			if err != nil {
 				return nil, err
@@ -66,8 +66,9 @@ func (v *view) illnesses(p plan) (all []store.Notice, err error) {
 
 // illness returns the bulletin that a phone needs, given the last one that may have reached it; zero for none.
 //
-// A pupil is sent home at 10:15. The message may leave until the session ends at 14:00, so an entry of the evening has
-// none. If the entry is withdrawn at 10:30, the message is retracted. If a sick note replaces it, the message stands.
+// A pupil is sent home at 10:15. The message may be sent until the session ends at 14:00, so a teacher who enters
+// this only in the evening causes none. If the entry is withdrawn at 10:30, the message is retracted. If a sick note
+// replaces it, the message stands.
 func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 	var last store.Notice
 	for _, n := range p.bulletinsTo(phone) {

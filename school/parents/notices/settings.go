@@ -162,7 +162,7 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 }
 
 // gatewayLevel is the lowest command level at which each leader fills {kind}, {name} and the like in a request, and
-// goes by the shape of a trial.
+// recognises a success by the shape of a confirmed trial; see [Trial].
 const gatewayLevel = 16
 
 // checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.

@@ -15,7 +15,7 @@ import (
 // Language is the language of dates, of the state of a pupil, and of the texts that a school has not replaced.
 type Language string
 
-// Two of the languages. Each file in ui/texts adds one, and the first is the default.
+// Two of the languages; each file in ui/texts adds one. Indonesian is the default.
 const (
 	Indonesian Language = texts.Default
 	English    Language = "en"

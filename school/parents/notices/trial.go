@@ -26,7 +26,7 @@ var (
 // Trial is the outcome of a trial message.
 type Trial struct {
 	Failure *gateway.Error // nil if the gateway has taken the message
-	Shape   string         // for ConfirmTrial; "" if there is nothing to confirm
+	Shape   string         // a digest of the response, for ConfirmTrial; "" if there is nothing to confirm
 }
 
 // ReadRecipient reads the number for a trial message from a request.

@@ -33,21 +33,21 @@ type watcher struct {
 	dirty     map[uint64]bool // pupils whose plans may have changed
 	allDirty  bool
 	scannedAt attendance.Millis // time of the last scan of the whole school
-	next      attendance.Millis // time of the next one, for a cut-off or a new day
+	next      attendance.Millis // time of the next such scan, for a cut-off or a new day
 
 	recent   recentChanges                // check-ins, notes, corrections, observations and roll calls
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
 	stated   map[pupilDay]bool            // a teacher may have confirmed an absence
 	unknown  map[pupilDay]bool            // the last plan had an unknown letter
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
-	notedAt  attendance.Millis            // time of the event about it
-	drained  attendance.Millis            // no node has a check-in from before it in its queue
+	notedAt  attendance.Millis            // time of the audit event that has set restored
+	drained  attendance.Millis            // no node has a check-in from before this time in its queue
 	counts   map[classSession]classCounts // valid as of the last event that was read
 
 	usage     usage
 	open      []store.Notice
-	bulletins map[pupilDay][]store.Notice // that are due; see dueBulletins
-	keyDays   map[uint64]attendance.Day   // of the recent bulletins with a key, by id
+	bulletins map[pupilDay][]store.Notice // those that are due; see dueBulletins
+	keyDays   map[uint64]attendance.Day   // the day of each recent bulletin with a key, by its id
 }
 
 // follow applies the events that the watcher has not read yet.
@@ -203,7 +203,7 @@ func (w *watcher) noteAudit(v *view, at attendance.Millis, note attendance.Audit
 		w.restored, w.notedAt = max(w.restored, at), at
 	}
 	if note.Action == attendance.ItemSetAction && note.Subject == SettingsItem(nil).Name() {
-		clear(w.recent) // Either their notices are stored, or messages were off.
+		clear(w.recent) // Either the earlier changes have their notices already, or messages were off.
 	}
 }
 
@@ -315,9 +315,9 @@ type pupilDay struct {
 
 // dirtyDays returns the days of the dirty pupils that have a notice or may need one, in order.
 //
-// Besides today, yesterday may need a new notice: in a school with nights, and in any school until 01:00, because a
-// message that was due at 23:50 expires at 00:50. So may any day that a recent event has changed: a roll from paper
-// turns Monday's unknown absence into A on Thursday.
+// Besides today, yesterday may need a new notice: in a school with night sessions, and in any school until 01:00,
+// because a message that was due at 23:50 expires at 00:50. So may any day that a recent event has changed: a roll from
+// paper turns Monday's unknown absence into A on Thursday.
 func (w *watcher) dirtyDays(v *view, stored []store.Notice) (days []pupilDay, err error) {
 	for _, n := range stored {
 		if w.dirty[n.UserID] {
