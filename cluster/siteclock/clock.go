@@ -153,7 +153,7 @@ func (c *Clock) Reading() Reading {
 type Status struct {
 	View
 	Machine attendance.Millis // what the clock of this machine shows
-	Paused  bool              // a leader must decide nothing: the time is in doubt, or a step is not stored yet
+	Paused  bool              // a leader must decide nothing: Doubt or Jumped is set, or a Step is not stored yet
 	Jumped  bool              // the leader has yet to store a step, or to set back the replicated clock
 }
 

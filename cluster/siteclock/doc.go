@@ -4,10 +4,11 @@
 // Each node has one [Clock], and everything on the node reads it. It runs on the monotonic clock, and is adjusted twice
 // a second. A follower copies the time of its leader ([Clock.Follow]). Any other node compares the clocks of the voters
 // that answer ([Clock.Judge]): it takes those with the greatest [Trust], and uses their median. A clock that neither a
-// time source nor a person has confirmed counts only if it is plausible beside the last stored time.
+// time source, such as NTP, nor a person has confirmed counts only if it is plausible given the last stored time. The
+// last stored time is the replicated clock: the latest time that a leader has stamped on an entry.
 //
 // If no clock counts, or they disagree at a start, the time is in [Doubt]. It then continues from the last stored time,
-// and the leader decides nothing.
+// and the leader decides nothing. A start lasts until a quorum has agreed on a time ([View.Agreed]).
 //
 // A step is a change of the time by more than [Tolerance]. Each start and each step begins an [attendance.ClockRun],
 // which the leader stores. A step also suggests an [attendance.Shift], which corrects the times stored before it.

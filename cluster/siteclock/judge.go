@@ -19,9 +19,9 @@ const (
 	SettleFor = 7 * attendance.DayMillis
 
 	hour        = attendance.HourMillis
-	year        = 360 * attendance.DayMillis // a little less than a mistake in the year
+	year        = 360 * attendance.DayMillis // a little less than the error of a clock with the wrong year
 	maxStepBack = 2 * hour                   // the most by which a clock can plausibly have been ahead
-	youngFor    = 12 * hour                  // a time source corrects a younger run without asking a person
+	youngFor    = 12 * hour                  // a run is young up to this age; see suggestedShift
 	longGap     = 14 * attendance.DayMillis
 	slack       = attendance.Millis(500) // a smaller offset is dropped, so a healthy node shows its own clock
 )
@@ -66,8 +66,8 @@ type View struct {
 // CurrentRun is what a node knows about the current [attendance.ClockRun].
 type CurrentRun struct {
 	Began   attendance.Millis
-	Floor   attendance.Millis // the last stored time before it
-	First   uint64            // its first event
+	Floor   attendance.Millis // the last stored time before the run
+	First   uint64            // the seq of its first event
 	MayLag  bool              // a start on stored data or a step back may have left the clock behind
 	Checked bool              // a source or a person has confirmed one of its times
 }
@@ -81,7 +81,7 @@ type Evidence struct {
 	Skew    attendance.Millis // by how much the replicated clock may be ahead
 	Seq     uint64            // the last event
 	History uint64            // changes when a restore replaces the stored data
-	Gap     attendance.Span   // between the stored events before and after the time Stored - SettleFor
+	Gap     attendance.Span   // the time without events that contains the moment Stored - SettleFor
 	Others  []Reading         // of the other voters that answer
 	Missing int               // the number of voters that do not answer
 	Quorum  bool              // this node and those that answer are a majority
@@ -127,7 +127,7 @@ func (c *Clock) Judge(e Evidence) {
 			return
 		}
 		to := times[(len(times)-1)/2]
-		if s.Agreed {
+		if s.Agreed { // An even count has two medians. The time stays if it lies between them.
 			to = min(max(now, to), times[len(times)/2])
 		}
 		s.recordMove(now, to, attendance.Millis(reading.Sub(c.started).Milliseconds()), trust, e)

@@ -26,7 +26,7 @@ type Answers struct {
 	Changes map[uint64]Change // by user
 	Shown   []uint64          // the rows of the teacher's form, ascending; nil for all members
 
-	// Rest is the answer for the members without a change. Unknown leaves them as they are, and Present is
+	// Rest is the answer for the members who are not in Changes. Unknown leaves them as they are, and Present is
 	// all_present of the API.
 	Rest Answer
 
@@ -44,8 +44,8 @@ type Change struct {
 	Shown  bool   // the teacher has answered on a form
 	Was    Answer // what the row had when that form was read
 
-	// At is set if the teacher has changed the row after [Answers.TakenAt], while her roll waited. Was is then her
-	// earlier answer, which may or may not be stored.
+	// At is set if the teacher has changed the row after [Answers.TakenAt], while the roll call waited on her phone.
+	// Was is then her earlier answer, which may or may not be stored.
 	At attendance.Millis `json:",omitzero"`
 }
 
@@ -53,7 +53,7 @@ type Change struct {
 // that her form has shown. If something was entered after the form was read, the more definite entry wins:
 //
 //   - The tick of "all are present" gives way to anything.
-//   - Absent gives way to leave and to lateness. It replaces a tick of this roll, and is Away after that of a lesson.
+//   - Absent gives way to leave and to lateness. It replaces a tick of this roll. After a lesson's tick it is Away.
 //   - Absent, sick and excused give way to a check-in, but not to a remote one.
 //
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
@@ -108,10 +108,10 @@ func (t Answers) changeOf(s Row) (c Change, ok bool) {
 	return Change{Answer: t.Rest, ByAll: t.Rest == Present}, t.Shown == nil || slices.Contains(t.Shown, s.ID)
 }
 
-// Questions are the reasons for which a form asks before it saves.
+// Questions are the reasons for which a form asks for confirmation before it saves.
 type Questions struct {
 	MissesMany   bool     // see [attendance.Rows.MissesMany]
-	AgainstLeave []string // the names of the members with S, I or D who get a tick
+	AgainstLeave []string // the names of the members who get a tick although they are sick, excused or on duty
 }
 
 // Questions returns the reasons to ask about the answers.
@@ -154,7 +154,8 @@ func (t Answers) Overruled(r RollCall) (users []uint64) {
 // TakeRollCall saves a teacher's answers, all of them or none, and returns the stored roll call. It changes only the
 // members that the answers name. It acts on the session that they name, also if the next one is running by now.
 //
-// The reports are approved after that, one by one. After an error, the same call continues with them.
+// It then approves the guardians' reports in t.Reports, one by one. After an error, a retry under the same key approves
+// the remaining ones.
 func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Answers) (attendance.Fact, error) {
 	request, err := json.Marshal(t)
 	if err != nil {
@@ -167,7 +168,7 @@ func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Answers) 
 	return call, t.approveReports(ctx, c, key)
 }
 
-// Derive returns the command that stores the answers for the members in a state.
+// Derive returns the command that stores the answers, given the state that s reads.
 func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
 	// A phone may have kept the form beyond the last day of a stand-in.
 	if savedOn, _ := s.Params().Zone.Day(t.TakenAt); savedOn == t.Day {

@@ -15,7 +15,7 @@ const maxLag = 5_000
 type cacheKey struct {
 	firstSeq uint64
 	floor    attendance.Millis
-	inEffect attendance.Day // of the lists of groups
+	inEffect attendance.Day // the day whose memberships are in effect
 	today    attendance.Day
 	hasGate  bool
 }

@@ -25,13 +25,13 @@ type Days struct {
 	Cursor          uint64 // first item of the page: user × attendance.MaxDates + days after First
 	Limit           int
 
-	running bool // the days are not named, so each person has that of the running session
+	running bool // the query has no dates, so each person is judged on the day of their running session
 }
 
 // DaysParams are the parameters that ReadDays reads.
 var DaysParams = []string{"date", "from", "to", "group_id", "user_id", "as_of", "limit", "cursor"}
 
-// maxDays bounds the items of a page, and the users that it examines. It holds a school's day or a class's month.
+// maxDays bounds the items of a page, and the users that it examines. A school's day or a class's month fits.
 const maxDays = 5_000
 
 // ReadDays reads the filters of a list. Without dates, it selects the running session of each person.

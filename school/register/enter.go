@@ -106,7 +106,8 @@ func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.
 	return isPlain && n.Code != want && (n.Code == attendance.Sick || n.Code == attendance.Excused)
 }
 
-// gets reports whether the member would have a letter after the roll is stored with the facts of l.
+// gets reports whether the member would have the letter want after the roll is stored with the facts of l. Late also
+// counts as Present, unless a correction has set it.
 func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
 	f := s.person.Facts
 	f.Observations = roll.Observations.Apply(s.ID, f.Observations)
@@ -119,7 +120,7 @@ func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.Ro
 
 	day, number := s.Session.Day, s.Session.Number
 	switch got := attendance.Judge(f, day, s.person.now).Marks[number-1].Code; got {
-	case attendance.NotYet, attendance.NoSchool: // The latter is a pupil in clubs alone.
+	case attendance.NotYet, attendance.NoSchool: // A pupil who is only in clubs has NoSchool.
 		return want == attendance.Absent
 	case attendance.Late:
 		return want == got || (want == attendance.Present && f.Corrections(day, number).Code == 0)

@@ -52,8 +52,8 @@ func (q Events) keeps(e attendance.Event) bool {
 	return q.User == 0 || UserOf(e) == q.User
 }
 
-// UserOf returns the user whom an event is about, or 0. That includes the one whose link or card was shown, and the
-// one who has come from home.
+// UserOf returns the user whom an event is about, or 0. That includes the user whose link or card was shown, and the
+// user who has signed in or downloaded a file from outside.
 func UserOf(e attendance.Event) uint64 {
 	if _, isUse := access.UseFromHome(e); isUse {
 		return e.Principal.ID

@@ -30,8 +30,8 @@ type Doubts struct {
 // maxEarly is how long before the start of its session an arrival is plausible without evidence.
 const maxEarly attendance.Minute = 90
 
-// Doubtful returns the doubts about today and a running night. It includes claims and duplicates, which can also set
-// the time of an arrival. It omits the people whom s does not see.
+// Doubtful returns the doubtful check-ins of today and of a running night. It includes claims and duplicates, which
+// can also set the time of an arrival. It omits the people whom s does not see.
 func (x *Suspects) Doubtful(s *access.Scope) (d Doubts, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
 	start, err := s.PresentSince(s.Now())

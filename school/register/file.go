@@ -42,8 +42,8 @@ func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
 	return &File{out: sheet.NewWriter(to, form), people: make(map[uint64]namedPerson), missing: missing}
 }
 
-// WritePage writes a page of a list, and returns the number of its records and where the
-// next page starts. After the last page it ends the file.
+// WritePage writes a page of a list, and returns where the next page starts and the number of records written.
+// After the last page it ends the file.
 func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, err error) {
 	l.Limit = maxPartRows
 	page, next, err := l.Page(s)

@@ -91,8 +91,9 @@ func (s *Row) lastNote(states ...attendance.NoteState) (seq uint64) {
 	return seq
 }
 
-// isOutdated reports whether something newer takes precedence over a change of a late roll. A newer answer does not if
-// the change begins from it, as when a teacher changes her own roll while its response is lost.
+// isOutdated reports whether something newer takes precedence over a change in a delayed roll call. A newer answer
+// that equals c.Was is the exception, because the teacher has seen it. That happens when she changes her own roll call
+// after its response was lost.
 func (c Change) isOutdated(s Row) bool {
 	if s.isAnsweredSince && (c.Was != s.Answer || s.HasCorrectedLetter) {
 		return true

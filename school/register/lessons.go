@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// InLesson is the mark of a pupil in one entry.
+// InLesson is the mark of a pupil in one entry: what a teacher has stored about one lesson or activity.
 type InLesson struct {
 	ID     uint64
 	Lesson *attendance.Lesson
@@ -31,8 +31,8 @@ func AtOneTime(a, b *attendance.Lesson) bool {
 // share a lesson. It reorders all, and the result shares its memory.
 //
 // A tick that covers half of another entry has already changed the mark there, by [attendance.JudgeLesson]. If the
-// marks still differ, a sure B counts, or else that of the longest entry. Between entries of one length, H goes before
-// T, and any other tie goes to the earlier in all.
+// marks still differ, one that [attendance.LessonMark.HasSkipped] counts, or else that of the longest entry. Between
+// entries of one length, the lower code counts, so Present goes before Late. Any other tie goes to the earlier in all.
 func CountOnce(all []InLesson) []InLesson {
 	rank := func(x InLesson) int {
 		if x.Mark.HasSkipped() {
@@ -56,8 +56,8 @@ func CountOnce(all []InLesson) []InLesson {
 
 // InLessons is what the lessons of a session show about a pupil.
 type InLessons struct {
-	SkippedAt attendance.Millis // the start of the last lesson with a sure B; 0 for none
-	TickedAt  attendance.Millis // when the last lesson with H or T was saved, at most at its end; 0 for none
+	SkippedAt attendance.Millis // the start of the last lesson that was surely skipped; 0 for none
+	TickedAt  attendance.Millis // when the last lesson with Present or Late was saved, at most at its end; 0 for none
 }
 
 // Add counts the mark of a lesson.

@@ -17,7 +17,7 @@ import (
 // List selects records.
 type List struct {
 	store.Query
-	Name string // part of a person's name, folded; "" for all
+	Name string // part of a person's name, compared by names.Key; "" for all
 }
 
 // The bounds that include every record.

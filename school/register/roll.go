@@ -131,7 +131,8 @@ func (m Member) HasLeave(states ...attendance.NoteState) bool {
 	})
 }
 
-// shownTo returns the roll without the staff of a class that the caller sees only as the counsellor.
+// shownTo returns the roll as the caller may see it. A caller who sees a class only as the counsellor does not see its
+// staff.
 func (r Roll) shownTo(view *access.Scope) Roll {
 	if !view.SeesOnlyPupilsOf(r.Group.ID) {
 		return r
@@ -139,13 +140,12 @@ func (r Roll) shownTo(view *access.Scope) Roll {
 	return r.Only(func(m Member) bool { return m.Role == attendance.Student || view.Sees(m.ID) })
 }
 
-// ReadMembers returns the active ones among some users by name, or a problem unless the caller may see all.
+// ReadMembers returns the active ones among some users, sorted by name, or a problem unless the caller may see all.
 func ReadMembers(s *access.Scope, users []uint64) ([]Member, error) {
 	return readMembers(s, users, func(a Attendee) bool { return a.User.Active })
 }
 
-// ReadEveryone returns some users by name, also deactivated ones, who may still be at school. It returns a problem
-// unless the caller may see all.
+// ReadEveryone is like [ReadMembers], but includes deactivated users, who may still be at school.
 func ReadEveryone(s *access.Scope, users []uint64) ([]Member, error) {
 	return readMembers(s, users, func(Attendee) bool { return true })
 }
@@ -196,7 +196,7 @@ func (all attendees) judge(group uint64) (j judged, err error) {
 }
 
 // isOnRoll reports whether a person is on the roll of a group. A person is in the groups for which the day of the
-// running session counts, also after a change of the lists during that day or its night.
+// running session counts, also if the memberships change during that day or its night.
 func (all attendees) isOnRoll(a Attendee, group uint64) bool {
 	inEffect, _ := all.s.Day() // is an earlier day while there is no quorum
 	if day := a.Session.Day; (day != all.today || day == inEffect || !a.User.Active) && a.Facts.IsMember(day) {

@@ -74,7 +74,7 @@ type Row struct {
 	checkedInAt attendance.Millis      // the first check-in that is not remote; 0 for none
 	oldTick     attendance.Observation // see [RollCall.impliesTick]; zero for none
 
-	// These are set only for a roll that arrives late.
+	// What has happened since the roll call was taken. These are set only for a delayed one; see [Answers.Read].
 	hasComeSince    bool // by a check-in or a tick
 	isAnsweredSince bool // by another save of the roll, a note or a correction
 	isRefusedSince  bool // a note was refused or withdrawn
@@ -272,8 +272,8 @@ func (r *RollCall) impliesTick(m Member) bool {
 	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At
 }
 
-// checkedInAt returns the time of the first check-in that shows at school a person with a mark; 0 for none. After a
-// remote arrival, that may be a check-out.
+// checkedInAt returns the time of the first check-in that shows that the person was at school; 0 for none. m is the
+// mark of the session. After a remote arrival, that check-in may be a check-out.
 func (a Attendee) checkedInAt(m attendance.Mark) attendance.Millis {
 	if m.Remote.In == 0 {
 		return m.ArrivedAt
@@ -305,8 +305,8 @@ func (r *RollCall) answerOf(s Row) Answer {
 
 // obstacle returns why the caller cannot save the roll call of some users, or "".
 //
-// On Tuesday at 08:00, the caller saves the days from [access.Scope.EarliestDayOfGroup] on. Nobody saves Wednesday, or
-// an afternoon that opens at 11:30.
+// On Tuesday at 08:00, the caller may save the days from [access.Scope.EarliestDayOfGroup] on. It is too early for
+// Wednesday, and for a second session that opens at 11:30.
 func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	day := r.Session.Day
 	isRunning, errRunning := s.IsRunning(day, users...)

@@ -32,10 +32,10 @@ type Rolls struct {
 type judged struct {
 	seq     uint64
 	members []Member // by name
-	others  []Member // those who may become members without a change of the lists
+	others  []Member // not on the roll now, but may join it without a change of memberships
 }
 
-// All returns the rolls of all groups that the caller may see, in the order of a school; see [Roll.Counted].
+// All returns the rolls of all groups that the caller may see, sorted by [grade.Sort]; see [Roll.Counted].
 func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	all := newAttendees(s, s.Now())
 	view := s.ToView(all.today.Only())
@@ -75,7 +75,7 @@ func (r *Rolls) Of(s *access.Scope, group uint64) (Roll, error) {
 	return roll.shownTo(view), nil
 }
 
-// sorted returns groups in the order of a school.
+// sorted returns groups in the order of [grade.Sort].
 func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -11,7 +11,7 @@ import (
 
 // Seen is an observation as a page names it. The zero value means none.
 type Seen struct {
-	Code    attendance.Code // that of the observation; Skipped for a miss that is a sure B
+	Code    attendance.Code // that of the observation; Skipped for a miss in a lesson that was surely skipped
 	At      attendance.Millis
 	IsOwn   bool // see attendance.Observation.IsOwn
 	Group   string

@@ -23,7 +23,7 @@ type streak struct {
 
 // AbsentDays returns on how many school days in a row each missing member was absent before the day of their running
 // session. Days without school, without a class or not taken are skipped, however many. Any session with another letter
-// ends the row, also one on that day itself. The result lacks the people whose earlier days the caller may not see.
+// ends the streak, also one on that day itself. The result omits people whose earlier days the caller may not see.
 func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()

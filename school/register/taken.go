@@ -30,7 +30,7 @@ func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
 
 // TakenAt returns when the roll was taken, or 0. A pupil who joins at 10:00 leaves the roll of 07:12 taken.
 //
-// The first tick or miss has the time, also if the roll call has arrived later or was saved again.
+// The time is that of the first tick or miss, even if the roll call reached the server later or was saved again.
 //
 // Without a roll call, lessons count once teachers have ticked or missed three members for each unknown one. So a
 // first lesson of the whole class is its roll, and one of half the class is not.

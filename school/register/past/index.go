@@ -12,7 +12,8 @@ import (
 // night that began on Monday.
 const reach = 2
 
-// lagPerUser bounds the new events that the index reads. Judging a semester again costs about as much.
+// lagPerUser is the number of new events per user above which the index discards all days instead of reading the
+// events. Reading that many costs about as much as judging a semester again.
 const lagPerUser = 50
 
 // Index caches the past letters of each person who was read. The zero value is ready for use, and its methods may be
@@ -67,9 +68,9 @@ type Person struct {
 	Days
 }
 
-// Read returns the letters of some users on at least one day, as [store.Turnouts.Letters] would. It takes past days
-// from the cache, and checks no rights. If another caller has read a newer state, the past days may be those of that
-// state.
+// Read returns the letters of some users in a period, as [store.Turnouts.Letters] would. The period must have at least
+// one day. Read takes past days from the cache, and checks no rights. If another caller has read a newer state, the
+// past days may be those of that state.
 func (x *Index) Read(
 	tx *store.ReadTx, users []uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]Person, error) {

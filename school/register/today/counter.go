@@ -19,7 +19,7 @@ const (
 
 // Count is a number of people, each counted once.
 type Count struct {
-	Arrived int `json:"arrived"` // with an accepted check-in, or present by a roll call or another correction
+	Arrived int `json:"arrived"` // with an accepted check-in, or present by a tick or a correction
 	Left    int `json:"left"`    // with an accepted check-out
 	Present int `json:"present"` // who have arrived, and whose last record is no check-out
 }
@@ -61,10 +61,10 @@ type source struct {
 	now      attendance.Millis
 }
 
-// person is a user with a record or a correction today.
+// person is a user with a record, a tick or a correction today.
 type person struct {
 	in, out attendance.Millis // time of the last record; 0 for none
-	called  bool              // a correction has made the person present
+	called  bool              // a tick or a correction has made the person present
 	groups  []uint64
 }
 
@@ -108,7 +108,8 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 	return Totals{Day: c.day, Seq: seq, People: c.all, Groups: maps.Clone(c.groups)}, true, nil
 }
 
-// ByUser returns what each user adds to the totals of the last step. It has only users with a record or a correction.
+// ByUser returns what each user adds to the totals of the last step. It has only users with a record, a tick or a
+// correction.
 func (c *Counter) ByUser() map[uint64]Count {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -198,7 +199,7 @@ func (c *count) addCorrections(tx source, user uint64) error {
 	return nil
 }
 
-// isCalled reports whether a day has a tick for a person, or corrections with the letter H or T or with an arrival.
+// isCalled reports whether a day has a tick for a person, or a correction that sets Present, Late or an arrival.
 func isCalled(f attendance.JudgeInput, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
 		s := f.Corrections(day, session+1)
@@ -349,7 +350,8 @@ func (p *person) addTo(to Count, n int) Count {
 	return to
 }
 
-// OfUser counts the records of one user on a day, and the user as Step does. Decisions without a record are left out.
+// OfUser returns the statistics of one user's records on a day, and what the user adds to the totals of
+// [Counter.Step]. The statistics leave out decisions without a record.
 func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Millis) (store.DayStats, Count, error) {
 	stats := store.NewDayStats()
 	register, err := tx.Register(day.Only())

@@ -11,9 +11,9 @@
 // when a record is withdrawn, after an event that affects everyone, and whenever its [store.EventFollower] demands it,
 // as after a restore.
 //
-// A person in a night counts with the records of that night, and not with those of the next. So in a school with
-// nights, the counter also starts again when the running session of a person with a record may change: at each
-// boundary of that person's hours, and after a change of a group or a user.
+// A night is a session that is open at midnight. A person in a night counts with the records of that night, and not
+// with those of the next. So in a school with nights, the counter also starts again when the running session of a
+// person with a record may change: at each boundary of that person's hours, and after a change of a group or a user.
 //
-// Groups are the present ones: who changes class at noon counts in the new class for the whole day.
+// People count in their current groups: a pupil who changes class at noon counts in the new class for the whole day.
 package today

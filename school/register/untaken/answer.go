@@ -14,7 +14,8 @@ import (
 // schoolDays stores the days for which an administrator has confirmed that there was school. No letter depends on it.
 var schoolDays = items.Plain[attendance.DaySet]("school-days")
 
-// ErrNotAsked refuses an answer about days that are not among [School.Questions], or no longer.
+// ErrNotAsked refuses an answer about the wrong days. [Index.EnterDayOff] requires days of one of [School.Questions].
+// [ConfirmSchool] requires only that they lie in the period that the administrator's list covers.
 var ErrNotAsked = problem.New(problem.CodeNotNow, "A class was taken on one of these days, or they have an answer.")
 
 // ConfirmSchool stores that there was school on some days of a question. Their classes are then asked for one by one.

@@ -28,8 +28,8 @@ type Index struct {
 // classDay is the state of one class on one day.
 type classDay struct {
 	isNotTaken [attendance.MaxSessions]bool // by session: a pupil has the letter Unknown
-	hadSchool  bool                         // a session has a roll call, or at least half of its pupils
-	isShared   bool                         // a pupil has another class, whose gate counts, too
+	hadSchool  bool                         // a session has a roll call, or at least half of its pupils have come
+	isShared   bool                         // a pupil has another class, whose turnout counts, too
 
 	minute attendance.Millis // see cacheMinute
 }

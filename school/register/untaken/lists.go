@@ -78,7 +78,7 @@ func openDays(tx *store.ReadTx, class uint64, days attendance.DayRange) (attenda
 type School struct {
 	// Questions are the consecutive school days on which no class was taken. They may be a forgotten holiday.
 	Questions []attendance.Dates
-	// Days has the sessions of each other day, in the order of a school.
+	// Days has the untaken sessions of the remaining days. Within a day, the classes are sorted by [grade.Sort].
 	Days [][]Session
 }
 
@@ -96,7 +96,7 @@ type schoolDay struct {
 	hadSchool bool
 }
 
-// School returns the sessions of all classes whose month is open. The caller must be an administrator.
+// School returns the untaken sessions of all classes in their open months. The caller must be an administrator.
 func (x *Index) School(s *access.Scope) (school School, err error) {
 	days := listedDays(s.Today())
 	states, err := x.readSchool(s, days)
@@ -163,7 +163,7 @@ func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolD
 				sum := &all[day-days.Since]
 				sum.hadSchool = sum.hadSchool || state.hadSchool
 				if sum.sessions == nil && slices.Contains(state.isNotTaken[:], true) {
-					sum.sessions = make([]Session, 0, len(classes)) // A day without power has all classes.
+					sum.sessions = make([]Session, 0, len(classes)) // After a power cut, every class is untaken.
 				}
 				sum.sessions = state.appendSessions(sum.sessions, class, day)
 			}
