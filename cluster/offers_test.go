@@ -150,7 +150,7 @@ func TestStepThatTakesBackAMistakeCoversTheTimeInBetween(t *testing.T) {
 	n.wantOffers("2 by 1", "1 by 1")
 }
 
-func TestStartBehindTheStoredTimeOffersTheWholeLastStretch(t *testing.T) {
+func TestStartBehindTheStoredTimeOffersTheWholeLastClockRun(t *testing.T) {
 	t.Parallel()
 	n := newTomorrow(t)
 	n.startAt(6, 40)

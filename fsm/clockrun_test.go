@@ -27,7 +27,7 @@ func (c *client) sendCardOf(key string, at attendance.Millis) attendance.Outcome
 	return c.fromDevice(1, key, card)
 }
 
-func TestStateKeepsTheLastStretches(t *testing.T) {
+func TestStateKeepsTheLastClockRuns(t *testing.T) {
 	c := newGate(t)
 	var want attendance.ClockRuns
 	for range attendance.MaxClockRuns + 2 {
@@ -123,7 +123,7 @@ func TestDecliningTheTimesBetweenTwoOppositeStepsOffersThoseBefore(t *testing.T)
 	}
 }
 
-func TestDecliningAStretchEndsTheOpenQuestionsAboutEarlierOnes(t *testing.T) {
+func TestDecliningAClockRunEndsTheOpenQuestionsAboutEarlierOnes(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
 	var all attendance.ClockRuns

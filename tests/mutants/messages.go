@@ -16,7 +16,7 @@ var messageMutants = []mutant{
 	messageMutant("classmates-forgotten", "an A that a classmate's card uncovers gets no message", "MakesAnAbsenceDue",
 		edit{notices + "watch.go", "w.unknown[d] = true", "clear(w.unknown)"}),
 	messageMutant("paper-in-silence", "an A from a roll on paper has no open item", "TestAbsenceThatArises",
-		edit{notices + "watch.go", "if isRunning || w.recent.has(", "if isRunning && w.touches.has("}),
+		edit{notices + "watch.go", "if isRunning || w.recent.has(", "if isRunning && w.recent.has("}),
 	messageMutant("old-message-retracted", "an upgrade retracts the messages of last week", "TestUpgrade",
 		edit{notices + "plan.go", "p.now > p.closes(key.Session)", "p.now < 0"}),
 	messageMutant("gate-trusted", "a dead gate holds no message", "TestMornings",

@@ -89,14 +89,14 @@ func ReadLoad(tx *store.ReadTx) (l Load, err error) {
 	for row := range tx.FactRows(attendance.GuardianFact, 0) {
 		pupil, errPupil := tx.User(row.Subject)
 		phones, errPhones := phonesOf(tx, row.Subject)
-		followers, err := followersOf(tx, row.Subject)
+		numbers, err := passageNumbers(tx, row.Subject)
 		if err := errors.Join(errPupil, errPhones, err); err != nil {
 			return l, err
 		}
 
 		if pupil.Active && !counted[pupil.ID] {
 			l.All += len(phones)
-			l.Chosen += len(followers)
+			l.Chosen += len(numbers)
 		}
 		counted[pupil.ID] = true
 	}

@@ -32,7 +32,7 @@ func (v *view) passages(p plan) (all []store.Notice, err error) {
 		return nil, nil
 	}
 
-	phones, err := followersOf(v.ReadTx, p.user.ID)
+	phones, err := passageNumbers(v.ReadTx, p.user.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -44,8 +44,8 @@ func (v *view) passages(p plan) (all []store.Notice, err error) {
 	return all, nil
 }
 
-// followersOf returns the distinct numbers of a pupil's guardians that have chosen the passages.
-func followersOf(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
+// passageNumbers returns the distinct numbers of a pupil's guardians that have chosen the passages.
+func passageNumbers(tx *store.ReadTx, pupil uint64) ([]attendance.PhoneNumber, error) {
 	all, err := tx.GuardiansOf(pupil)
 	if err != nil {
 		return nil, err

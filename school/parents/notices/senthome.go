@@ -80,7 +80,7 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 	home := p.facts.SentHomeIll(p.day, p.Marks)
 	next := p.newBulletin(attendance.NoticeKey{Phone: phone, Number: last.Number + 1})
 	switch {
-	case home.At != 0 && !p.isRequested(home):
+	case home.At != 0 && !p.isByGuardian(home):
 		next.Topic, next.Session = attendance.SentHomeTopic, home.Session
 		next.Due, next.Expires = home.At, max(p.at(p.hours[home.Session-1].End), home.At+hour)
 	case last.ID != 0 && p.code(last.Session) != attendance.Sick:
@@ -108,9 +108,9 @@ func (p plan) illness(phone attendance.PhoneNumber) store.Notice {
 	return next
 }
 
-// isRequested reports whether a guardian has asked for the leave. The mother reports her child sick from 10:00, and the
-// desk sends the child home when she comes at 10:15.
-func (l letters) isRequested(home attendance.Illness) bool {
+// isByGuardian reports whether a guardian has asked for the leave. The mother reports her child sick from 10:00, and
+// the desk sends the child home when she comes at 10:15.
+func (l letters) isByGuardian(home attendance.Illness) bool {
 	return home.ByGuardian || slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
 		n, _ := f.Content.(attendance.Note)
 		stands := n.State == attendance.Requested || n.State == attendance.Approved

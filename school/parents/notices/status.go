@@ -229,8 +229,8 @@ func (p plan) lastTold(session uint8) (Status, attendance.Millis) {
 	}
 
 	for _, n := range p.notices {
-		isPresent := n.Phone == "" || slices.Contains(p.phones, n.Phone)
-		if n.Session != session || !isPresent {
+		isCurrent := n.Phone == "" || slices.Contains(p.phones, n.Phone)
+		if n.Session != session || !isCurrent {
 			continue
 		}
 
