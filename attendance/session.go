@@ -13,6 +13,9 @@ const (
 	MaxEndedSessions = 1_000
 )
 
+// MaxSessionLife is how long a token of a session lasts at most.
+const MaxSessionLife = 30 * DayMillis
+
 // SessionID distinguishes the sessions of a user. It is random, and no secret.
 type SessionID uint64
 
@@ -26,7 +29,7 @@ type SignIn struct {
 	ID      SessionID
 	Epoch   uint64 // of the user's sessions
 	Global  uint64 // epoch of all sessions
-	Issued  Millis
+	Issued  Millis // the time of the sign-in, also after an extension
 	Expires Millis
 	Device  string // browser and operating system; "" if they are unknown
 }

@@ -42,9 +42,13 @@ func (a *applier) endSession(b attendance.EndSession) (attendance.Outcome, error
 
 	// The sign-out may have come with an earlier token. The row must outlast the latest one.
 	session := attendance.SignIn(b)
-	stored, _, err := found(a.SignIn(b.UserID, b.ID))
+	stored, isStored, err := found(a.SignIn(b.UserID, b.ID))
 	if err != nil {
 		return attendance.Outcome{}, err
+	}
+	if !isStored { // A full list may have dropped the row of an extension.
+		stored.SignIn = session
+		stored.Expires = a.Meta().Clock + attendance.MaxSessionLife
 	}
 	if a.isExtension(stored.SignIn, session) {
 		session = stored.SignIn

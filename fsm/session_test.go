@@ -125,3 +125,27 @@ func TestEndedSessionIsStoredUntilItsExtensionExpires(t *testing.T) {
 		}
 	}
 }
+
+func TestSignOutOutlastsAnExtensionThatTheListHasDropped(t *testing.T) {
+	c := newClient(t)
+	c.raise(attendance.ExtensionLevel)
+	c.done(person(0, "ani@x", student, true))
+	first := c.session(1)
+	c.now += 16 * attendance.DayMillis
+	extended := first
+	extended.Expires = c.now + attendance.MaxSessionLife
+	c.done(attendance.ListSession(extended))
+	for id := range attendance.MaxListedSessions {
+		c.done(attendance.ListSession(c.session(id + 2)))
+	}
+	if listed, _ := c.sessions(); slices.Contains(listed, first.ID) {
+		t.Fatalf("the list has kept the oldest session: %v", listed)
+	}
+	c.done(attendance.EndSession(first))
+
+	c.now = extended.Expires - 1
+	c.done(attendance.ListSession(c.session(99)))
+	if _, ended := c.sessions(); !slices.Contains(ended, first.ID) {
+		t.Error("the sign-out is forgotten while the extended token lasts")
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"regexp"
 	"testing"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -93,6 +94,27 @@ func TestClaimAfterClosingLeavesTheGatesDeparture(t *testing.T) {
 	s.wantAni(monday, "present -15 left_early/"+unknown)
 	gate("out", monday, "09:00")(s)
 	s.wantAni(monday, "present -180 left_early/"+unknown)
+}
+
+func TestExtensionOfASessionCastsNoDoubtOnAClaim(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	delete(s.token, aniID)
+	old := s.tokenOf(aniID)
+	now := s.clock.Now().Add(16 * 24 * time.Hour)
+	s.clock.Set(now)
+	delete(s.token, adminID)
+	cookies := s.do(0, "GET", "/", "", "Cookie", "hadir_session="+old).Cookies()
+	if len(cookies) != 1 || cookies[0].Value == old {
+		t.Fatalf("the session is not extended: %v", cookies)
+	}
+
+	s.token[aniID] = cookies[0].Value
+	claimed := now.Add(-25 * time.Minute).Format(time.RFC3339)
+	s.must(aniID, "POST /checkins", fmt.Sprintf(`{"type":"in","offline":true,"client_time":%q}`, claimed))
+	reviews := string(s.must(adminID, "GET /reviews?all=true", "").body)
+	wantParts(t, reviews, `"user_id":3`)
+	wantNone(t, reviews, `"online_at":"`)
 }
 
 func TestClaimShowsThatItsPhoneWasOnlineAndOthersCheckedIn(t *testing.T) {

@@ -9,12 +9,12 @@ import (
 // Extend returns a new token for the caller's session, with a whole life from now. It returns "" while a node is too
 // old for that. It needs a quorum.
 //
-// The token has the id and the epochs of the caller's. So the list has one row for both, and whatever ends one ends
+// The token differs from the caller's only in its expiry. So the list has one row for both, and whatever ends one ends
 // both. device is the name for that row.
 func (c *Caller) Extend(ctx context.Context, device string) (token string, err error) {
 	now := c.cluster.Clock.Now()
 	claims := c.claims
-	claims.Issued, claims.Expires = attendance.MillisOf(now), attendance.MillisOf(now.Add(SessionLife(c.User)))
+	claims.Expires = attendance.MillisOf(now.Add(SessionLife(c.User)))
 
 	// A strong read checks the session again. This node may not know yet that it has been ended.
 	_, err = c.Read(ctx, Strong, func(s *Scope) error {

@@ -39,11 +39,14 @@ func SessionLife(u attendance.User) time.Duration {
 	if u.Role == attendance.Admin {
 		return 12 * time.Hour
 	}
-	return 30 * 24 * time.Hour
+	return time.Duration(attendance.MaxSessionLife) * time.Millisecond
 }
 
 // expiry returns when a session expires. That is earlier than in its token if the user has become an administrator.
 func expiry(s attendance.SignIn, u attendance.User) attendance.Millis {
+	if u.Role != attendance.Admin {
+		return s.Expires
+	}
 	return min(s.Expires, attendance.MillisOf(s.Issued.Time().Add(SessionLife(u))))
 }
 
