@@ -5,11 +5,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+
+	"github.com/hadir-school/hadir/store"
 )
 
 // allPeers are findPeers that answer every question.
@@ -130,6 +133,35 @@ func TestActOnFailedEntries(t *testing.T) {
 	if (Act{Reason: "x"}).Check() != nil || (Act{All: true}).Check() != nil || (Act{Numbers: []uint64{1}}).Check() != nil {
 		t.Error("a valid act is rejected")
 	}
+}
+
+// unwritableOutbox finds an entry, and fails to store that it is dismissed.
+type unwritableOutbox struct{ *store.Outbox }
+
+func (unwritableOutbox) Dismiss(uint64) (bool, error) { return true, store.ErrOutboxBroken }
+
+// countingMirror counts the copies that are dropped.
+type countingMirror struct {
+	Mirror
+	dropped atomic.Int64
+}
+
+func (m *countingMirror) Drop(store.OutboxEntry) { m.dropped.Add(1) }
+
+func TestFailedDismissalKeepsTheCopy(t *testing.T) {
+	simulate(t, func(t *testing.T, s *testCluster) {
+		n := s.node("n1")
+		defer n.stop()
+		failEntries(t, n, "k")
+		for want, outbox := range []Outbox{unwritableOutbox{n.outbox}, n.outbox} {
+			mirror := &countingMirror{}
+			q := &Queue{cfg: Config{Outbox: outbox, Mirror: mirror}}
+			_, err := q.dismiss(1)
+			if dropped := mirror.dropped.Load(); (err == nil) != (want == 1) || dropped != int64(want) {
+				t.Errorf("%T: %v, and %d copies are dropped", outbox, err, dropped)
+			}
+		}
+	})
 }
 
 func TestActByReasonCoversAllPages(t *testing.T) {
