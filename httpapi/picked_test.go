@@ -212,6 +212,34 @@ func TestNewPupilGetsClassAndParent(t *testing.T) {
 	s.wantDewi()
 }
 
+func TestNewTeacherJoinsADepartment(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.addDepartment("Guru", "2")
+	wantParts(t, s.page(adminID, "/admin/people/new?role=teacher"), `value="3" selected`)
+
+	const form = "key=" + key1 + "&name=Dewi&role=teacher&email=dewi@x.id&department="
+	for _, wrong := range []string{"1", "99", "x"} {
+		wantParts(t, s.posted("/admin/people", form+wrong, http.StatusBadRequest), `id="wrong-department"`)
+	}
+	s.node.set(func(n *fakeNode) {
+		n.onPropose = func(r cluster.Request) error {
+			if r.Command.Body.Op() == attendance.OpJoin {
+				return cluster.ErrNoLeader
+			}
+			return nil
+		}
+	})
+	wantParts(t, wordsOf(s.posted("/admin/people", form+"3", http.StatusServiceUnavailable)), "Department not stored")
+
+	s.node.set(func(n *fakeNode) { n.onPropose = nil })
+	for range 2 {
+		s.wantDone(s.postForm(adminID, "/admin/people", form+"3"), "/admin/people/7", "created")
+	}
+	s.wantPupilsOn(3, s.dateIn(0), teacherID, 7)
+	s.wantPupilsOn(3, s.dateIn(-1), teacherID)
+}
+
 func TestNewPupilMayHaveTheNumberOfASibling(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

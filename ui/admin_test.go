@@ -174,7 +174,7 @@ func adminPages() map[string]any {
 		"no people":  ui.People{Role: "admin", Active: "false"},
 		"new person": ui.NewPerson{PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrong}, Edit: edit}},
 		"partly added": ui.NewPerson{
-			Partly: &ui.PartlyAdded{Person: ani, Class: bad, Phone: bad, Refusal: "group_full"},
+			Partly: &ui.PartlyAdded{Person: ani, Group: bad, Phone: bad, Refusal: "group_full"},
 		},
 		"move": ui.MovePage{
 			Action: "/",

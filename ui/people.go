@@ -110,14 +110,16 @@ func (f PersonForm) Identifiers(except ...string) (all []Input) {
 type NewPerson struct {
 	PersonForm
 	ClassFields
-	Partly *PartlyAdded // takes the place of the form; nil unless a later step has failed
+	Departments []Choice
+	Partly      *PartlyAdded // takes the place of the form; nil unless a later step has failed
 }
 
-// PartlyAdded is a new pupil who is stored without the class or the guardian.
+// PartlyAdded is a new person who is stored without the class, the department or the guardian.
 type PartlyAdded struct {
 	Person
-	Class, Phone string // that were asked for; "" for none
-	InClass      bool
+	Group, Phone string // that were asked for; "" for none
+	InGroup      bool
+	IsDepartment bool
 	IsUnsure     bool   // the step that failed may have taken effect
 	Refusal      string // its error code; "" if it can be tried again
 }

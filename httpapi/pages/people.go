@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"net/url"
 	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -54,9 +55,29 @@ func readNewPerson(r *request, d *ui.NewPerson) error {
 	}
 	return r.readState(func(tx *access.Scope) (err error) {
 		d.HasGate, d.Today = settings.Gate.IsOn(tx.ReadTx), tx.Today().String()
-		d.Classes, err = classChoices(tx, d.Values.Get("class"))
+		if d.Classes, err = classChoices(tx, d.Values.Get("class")); err != nil {
+			return err
+		}
+		d.Departments, err = departmentChoices(tx, d.Values)
 		return err
 	})
+}
+
+// departmentChoices returns the departments for a new member of the staff. In a new form, the only one is chosen.
+func departmentChoices(tx *access.Scope, sent url.Values) (all []ui.Choice, _ error) {
+	groups, err := tx.AllGroups()
+	if err != nil {
+		return nil, err
+	}
+	for _, g := range groups {
+		if g.Kind == attendance.Department {
+			all = append(all, ui.Choice{ID: g.ID, Name: g.Name, Picked: fmt.Sprint(g.ID) == sent.Get("department")})
+		}
+	}
+	if len(all) == 1 && !sent.Has("name") {
+		all[0].Picked = true
+	}
+	return all, nil
 }
 
 func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
@@ -81,13 +102,13 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	return done(userPath(got.User.ID), "created"), err
 }
 
-// partlyAdmitted shows what is stored of a new pupil. The form keeps its key and its values, so that it can only
-// continue with the same pupil.
+// partlyAdmitted shows what is stored of a new person. The form keeps its key and its values, so that it can only
+// continue with the same person.
 func partlyAdmitted(key string, a people.Admission, got people.Admitted, p *problem.Problem, d *ui.NewPerson) next {
 	d.Form.Key = key
 	d.Partly = &ui.PartlyAdded{
-		Person: uiPerson(got.User), Class: got.Class.Name, InClass: got.InClass, Phone: a.Guardian.Phone.Display(),
-		IsUnsure: p.Code == problem.CodeUnknownOutcome,
+		Person: uiPerson(got.User), Group: got.Group.Name, InGroup: got.InGroup, Phone: a.Guardian.Phone.Display(),
+		IsDepartment: a.Department != 0, IsUnsure: p.Code == problem.CodeUnknownOutcome,
 	}
 	if p.IsRefusal() { // The other texts state that nothing was changed.
 		d.Partly.Refusal = problemKey(p)

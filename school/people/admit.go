@@ -2,6 +2,7 @@ package people
 
 import (
 	"context"
+	"errors"
 	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -10,17 +11,12 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
 )
 
 // ReadMove reads the fields class and first_day of a form. The caller ends with in.Done.
 func ReadMove(in *input.Body) (m Move) {
-	if text, ok := in.Text("class", 20); ok {
-		class, err := strconv.ParseUint(text, 10, 63)
-		if err != nil || class == 0 {
-			in.Wrong("class", invalid.NotID)
-		}
-		m.Class = class
-	}
+	m.Class = readChosenID(in, "class")
 	if day, ok := in.Day("first_day"); ok {
 		in.Check(attendance.CheckDay("first_day", day))
 		m.On = day
@@ -28,15 +24,31 @@ func ReadMove(in *input.Body) (m Move) {
 	return m
 }
 
-// Admission is a new user. A pupil may come with a class and a guardian.
+// readChosenID reads the id that a list of a form has sent; 0 for none.
+func readChosenID(in *input.Body, field string) uint64 {
+	text, ok := in.Text(field, 20)
+	if !ok {
+		return 0
+	}
+	id, err := strconv.ParseUint(text, 10, 63)
+	if err != nil || id == 0 {
+		in.Wrong(field, invalid.NotID)
+		return 0
+	}
+	return id
+}
+
+// Admission is a new user. A pupil may come with a class and a guardian, and a member of the staff with a department.
 type Admission struct {
 	User     attendance.PutUser
 	Password string              // "" for none
 	Move     Move                // without users; its Class is 0 for none
 	Guardian attendance.Guardian // without the pupil; its Phone is "" for none
+
+	Department uint64 // from today on; 0 for none
 }
 
-// ReadAdmission reads the fields of [ReadMove], relation and phone. The caller ends with in.Done.
+// ReadAdmission reads the fields of [ReadMove], relation, phone and department. The caller ends with in.Done.
 func ReadAdmission(in *input.Body, user attendance.PutUser, password string) Admission {
 	a := Admission{User: user, Password: password, Move: ReadMove(in)}
 	a.Guardian.Relation = choice(in, "relation", attendance.ParseRelation, "parent, father, mother, guardian")
@@ -48,6 +60,10 @@ func ReadAdmission(in *input.Body, user attendance.PutUser, password string) Adm
 	if user.Role > attendance.Student && (a.Move.Class != 0 || a.Guardian.Phone != "") {
 		in.Wrong("role", invalid.NotPupil)
 	}
+	a.Department = readChosenID(in, "department")
+	if a.Department != 0 && a.Move.Class != 0 {
+		in.Wrong("department", invalid.Unknown)
+	}
 	return a
 }
 
@@ -56,16 +72,32 @@ type Admitted struct {
 	User       attendance.User // zero if the first step has failed
 	IsReplayed bool            // as in CreateUser
 
-	Class                attendance.Group // that was asked for; zero for none
-	InClass, HasGuardian bool
+	Group                attendance.Group // the class or the department that was asked for; zero for none
+	InGroup, HasGuardian bool
 }
 
-// Admit checks the class, and then stores the user, the class and the guardian, each in one decision. After an error, a
-// call with the same key continues with the same user.
-func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admission) (got Admitted, err error) {
+// group returns the class or the department of an admission, and the first day in it.
+func (a Admission) group(s *access.Scope) (attendance.Group, attendance.Day, error) {
 	if a.Move.Class != 0 {
+		return a.Move.check(s)
+	}
+	g, err := s.Group(a.Department)
+	if err != nil && !errors.Is(err, store.ErrNotFound) {
+		return g, 0, err
+	}
+	if err != nil || g.Kind != attendance.Department {
+		return g, 0, problem.InvalidField("department", invalid.Unknown)
+	}
+	return g, s.Today(), nil
+}
+
+// Admit checks the group, and then stores the user, the membership and the guardian, each in one decision. After an
+// error, a call with the same key continues with the same user.
+func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admission) (got Admitted, err error) {
+	var firstDay attendance.Day
+	if a.Move.Class != 0 || a.Department != 0 {
 		if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-			got.Class, _, err = a.Move.check(s)
+			got.Group, firstDay, err = a.group(s)
 			return err
 		}); err != nil {
 			return got, problem.NotDone(key, err)
@@ -83,7 +115,14 @@ func (p *People) Admit(ctx context.Context, c *access.Caller, key string, a Admi
 		if _, err := MovePupils(ctx, c, key+".class", a.Move); err != nil {
 			return got, err
 		}
-		got.InClass = true
+		got.InGroup = true
+	}
+	if a.Department != 0 {
+		b := attendance.Join{GroupID: a.Department, Users: []uint64{u.ID}, DayRange: firstDay.Onwards()}
+		if err := Join(ctx, c, key+".department", b); err != nil {
+			return got, err
+		}
+		got.InGroup = true
 	}
 	if a.Guardian.Phone != "" {
 		a.Guardian.UserID = u.ID
