@@ -21,6 +21,14 @@ type Warning struct {
 // Text returns the fact.
 func (w Warning) Text(lang Lang) string { return w.textOf(lang, w.textKey()) }
 
+// HostedText returns the fact as the administrator of a hosted school reads it.
+func (w Warning) HostedText(lang Lang) string {
+	if key := hostedPrefix + w.textKey(); lang.Text(key) != "" {
+		return w.textOf(lang, key)
+	}
+	return w.Text(lang)
+}
+
 func (w Warning) textKey() string { return "warning." + w.Key }
 
 // textOf returns the fact in the words of a key, which differs from textKey at a hosted school.

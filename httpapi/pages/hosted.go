@@ -43,7 +43,11 @@ func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) 
 
 	var all []OperatorFinding
 	for i, w := range s.warnings(ctx, v) {
-		text := w.Text(ui.English) + " " + operatorRemedy(v[i], s.Hosting.Name())
+		text := w.Text(ui.English)
+		if v[i].IsOfTheSchool() {
+			text = w.HostedText(ui.English)
+		}
+		text += " " + operatorRemedy(v[i], s.Hosting.Name())
 		all = append(all, OperatorFinding{Key: w.Key, Level: v[i].Level, Text: text})
 	}
 	return all, err

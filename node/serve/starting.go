@@ -15,7 +15,7 @@ import (
 
 // servePages serves the port of the pages. It needs no node: startHTTP adds that.
 func (n *running) servePages() {
-	n.starting = setup.NewStarting(n.log)
+	n.starting = setup.NewStarting(n.log, n.hosting())
 	n.server = httpapi.NewServer(n.starting, n.log)
 	l := n.listener
 	if !n.isPC() {

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -20,8 +21,8 @@ type Starting struct {
 }
 
 // NewStarting returns the handler of a node that does not run yet.
-func NewStarting(log *slog.Logger) *Starting {
-	site := sync.OnceValues(func() (*site, error) { return newSite(log, Front{}) })
+func NewStarting(log *slog.Logger, hosted hosting.Hosting) *Starting {
+	site := sync.OnceValues(func() (*site, error) { return newSite(log, Front{Hosting: hosted}) })
 	return &Starting{site: site, log: log, ended: make(chan struct{})}
 }
 

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+
+	"github.com/hadir-school/hadir/school/site/hosting"
 )
 
 // ask sends a request. The recorder has the code 0 until there is a response.
@@ -23,7 +25,7 @@ func ask(ctx context.Context, h http.Handler, method, path, accept string) *http
 
 func TestStartingNodeAnswersBrowsersAndReadyz(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := NewStarting(slog.New(slog.DiscardHandler))
+		s := NewStarting(slog.New(slog.DiscardHandler), hosting.Hosting{})
 		for path, want := range map[string]string{
 			"/readyz": "[-]node is starting\n", "/api/v1/readyz?decide": "[-]node is starting\n",
 			"/": "Server sedang dinyalakan", "/kiosk?lang=en": "The server is starting",
@@ -38,11 +40,23 @@ func TestStartingNodeAnswersBrowsersAndReadyz(t *testing.T) {
 	})
 }
 
+func TestStartingHostedSchoolIsNotAskedToLeaveItsServerOn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		for _, hosted := range []hosting.Hosting{{}, {URL: "https://smp1.absen.example.org"}} {
+			s := NewStarting(slog.New(slog.DiscardHandler), hosted)
+			page := ask(t.Context(), s, "GET", "/?lang=en", "text/html").Body.String()
+			if !strings.Contains(page, "opens by itself") || strings.Contains(page, "server on") == hosted.IsOn() {
+				t.Errorf("hosted is %t:\n%s", hosted.IsOn(), page)
+			}
+		}
+	})
+}
+
 func TestOtherRequestsWaitForTheNode(t *testing.T) {
 	created := http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusCreated) })
 	for want, node := range map[int]http.Handler{http.StatusCreated: created, http.StatusServiceUnavailable: nil} {
 		synctest.Test(t, func(t *testing.T) {
-			s := NewStarting(slog.New(slog.DiscardHandler))
+			s := NewStarting(slog.New(slog.DiscardHandler), hosting.Hosting{})
 			var all []*httptest.ResponseRecorder
 			for _, r := range [][3]string{
 				{"POST", "/api/v1/checkins", "application/json"}, {"POST", "/kiosk", "text/html"},
@@ -75,5 +89,5 @@ func TestAbandonedCheckInIsNotAcknowledged(t *testing.T) {
 		}
 	}()
 	r := httptest.NewRequestWithContext(ctx, "POST", "/api/v1/checkins", nil)
-	NewStarting(slog.New(slog.DiscardHandler)).ServeHTTP(httptest.NewRecorder(), r)
+	NewStarting(slog.New(slog.DiscardHandler), hosting.Hosting{}).ServeHTTP(httptest.NewRecorder(), r)
 }
