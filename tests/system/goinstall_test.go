@@ -219,7 +219,7 @@ func (p *pc) openWhole(path string) string {
 	return page
 }
 
-// sendForm opens a page, and sends its first form with an action. The form's inputs keep their own values, except for
+// sendForm opens a page, and sends its first form that posts to an action. The inputs keep their own values, except for
 // the pairs of names and values in typed.
 func (p *pc) sendForm(path, action string, typed ...string) string {
 	p.t.Helper()
@@ -227,7 +227,7 @@ func (p *pc) sendForm(path, action string, typed ...string) string {
 	root, err := html.Parse(strings.NewReader(page))
 	must(p.t, err)
 	for n := range root.Descendants() {
-		if n.Data != "form" || attributes(n)["action"] != action {
+		if a := attributes(n); n.Data != "form" || a["method"] != "post" || a["action"] != action {
 			continue
 		}
 		values := p.fill(n, typed)
