@@ -375,8 +375,12 @@ chaos-full: build ## three seeds, three minutes each
 	@for seed in 1 2 3; do bin/hadir chaos --out chaos-report --duration 3m --seed $$seed; done
 
 .PHONY: screenshots
-screenshots: assets ## pictures of every page into screenshots/ (GUIDE=1, FAILOVER=1: those of the guide, that of the README; needs Chromium)
-	go run ./tests/browser/screenshots $(if $(GUIDE),-guide -dir docs/school) $(if $(FAILOVER),-failover -dir docs)
+screenshots: assets ## pictures of every page into screenshots/ (needs Chromium)
+	go run ./tests/browser/screenshots
+
+.PHONY: pictures
+pictures: assets ## the pictures of the manual and the README anew (needs Chromium, and the font Roboto)
+	go run ./tests/browser/screenshots -manual -dir docs
 
 IMAGE   ?= hadir:dev
 COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docker-compose)

@@ -29,9 +29,7 @@ func (s *demo) setClocks(t *testing.T, ahead time.Duration) {
 // setClock sets the clock of the device ahead, for this page and the following ones.
 func (p *tab) setClock(ahead time.Duration) {
 	p.t.Helper()
-	script := fmt.Sprintf("{ window.real ??= Date.now; Date.now = () => real() + %d; true }", ahead.Milliseconds())
-	must(p.t, p.BeforeScripts(script))
-	value[bool](p, script)
+	must(p.t, p.ShiftClock(ahead))
 }
 
 // clickBelowWarning clicks an element once the warning is shown, which moves it.

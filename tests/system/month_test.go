@@ -150,8 +150,7 @@ func (m *schoolMonth) handOutSlips() {
 func (m *schoolMonth) openAddress(name string) *phone {
 	m.t.Helper()
 	p := m.phones[name]
-	const setClock = "{ window.realNow ??= Date.now; Date.now = () => realNow() + %d }"
-	p.check(p.BeforeScripts(fmt.Sprintf(setClock, m.shift.Milliseconds())))
+	p.check(p.ShiftClock(m.shift))
 	p.open(m.base + "/?lang=en")
 
 	if p.has("#login") {

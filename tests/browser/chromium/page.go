@@ -147,6 +147,17 @@ func (p *Page) SetTimeZone(name string) error {
 	return call(p, emulation.SetTimezoneOverride, emulation.SetTimezoneOverrideParams{TimezoneID: name})
 }
 
+// ShiftClock sets the clock of the device ahead of the real one, in this document and in later ones.
+func (p *Page) ShiftClock(ahead time.Duration) error {
+	const format = "{ window.realNow ??= Date.now; Date.now = () => realNow() + %d; true }"
+	script := fmt.Sprintf(format, ahead.Milliseconds())
+	if err := p.BeforeScripts(script); err != nil {
+		return err
+	}
+	_, err := Eval[bool](p, script)
+	return err
+}
+
 // ClearCache empties the HTTP cache of the browser. The caches of service workers stay.
 func (p *Page) ClearCache() error { return call(p, network.ClearBrowserCache, cdp.Empty{}) }
 

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"path/filepath"
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
@@ -17,6 +18,7 @@ func isVerdict(verdict string) string {
 const busyRows = 200
 
 // failover kills the leader during a morning, and captures the page once the demo has checked that nothing is lost.
+// Then it starts that node again. The morning goes on.
 func (s *camera) failover() error {
 	email, password, err := s.account("admin")
 	if err != nil {
@@ -37,6 +39,10 @@ func (s *camera) failover() error {
 	if _, err := s.shoot(p, s.demo.Client.Base+"/cluster", display); err != nil {
 		return err
 	}
+	view, err := s.admin.Cluster(ctx)
+	if err != nil {
+		return err
+	}
 	if err := inOrder(
 		func() error { return p.Click(".outcome > .main") },
 		await(fmt.Sprint("parseInt(document.querySelector('.term b')?.innerText) >= ", busyRows)),
@@ -51,7 +57,15 @@ func (s *camera) failover() error {
 	if err != nil {
 		return err
 	}
-	return s.savePicture("en", "failover", shot)
+	picture, err := compose(shot)
+	if err != nil {
+		return err
+	}
+	return inOrder(
+		func() error { return s.save(filepath.Join("images", "failover.png"), picture) },
+		func() error { return s.demo.Control(ctx, s.admin, view.LeaderID, "start") },
+		await(isVerdict("healthy")),
+	)
 }
 
 // failures captures the cluster page while the leader and then a second node are down, and restarts

@@ -22,27 +22,39 @@ var (
 	guideTablet  = chromium.Spec{Width: 1100, Height: 690, Scale: 0.5}
 )
 
-// screen is a page as a role sees it.
+// screen is a page as one person sees it.
 type screen struct {
-	role, path string
-	display    chromium.Spec
+	who     string // a role or a duty
+	path    string
+	link    string // selects a link on that page, which leads to the screen; "" for the page itself
+	display chromium.Spec
 }
 
 // demoPictures has the screens of the pictures that show a school at work.
 var demoPictures = map[string][]screen{
 	"desks": {
-		{"teacher", "/", guidePhone}, {"admin", "/desk", guidePhone}, {"student", "/history", guidePhone},
+		{who: "teacher", path: "/", display: guidePhone},
+		{who: "front_desk", path: "/desk", display: guidePhone},
+		{who: "student", path: "/history", display: guidePhone},
 	},
-	"overview": {{"admin", "/dashboard", guideDesktop}},
-	"recap":    {{"admin", "/recap?group_id=1", chromium.Spec{Width: 1366, Height: 700}}},
+	"lessons": {
+		{who: "subject_teacher", path: "/", display: guidePhone},
+		{who: "subject_teacher", path: "/", link: `a[href^="/lessons/new"]`, display: guidePhone},
+	},
+	"overview": {{who: "principal", path: "/", display: guideDesktop}},
+	"recap":    {{who: "teacher", path: "/recap", display: chromium.Spec{Width: 1366, Height: 700}}},
+	"roll": {
+		{who: "teacher", path: "/", display: guidePhone},
+		{who: "teacher", path: "/", link: `a[href*="/roll-call"]:not([href*="#"])`, display: guidePhone},
+	},
 }
 
-// enoughRows is the number of check-ins with which every class has some.
-const enoughRows = 900
+// enoughRows is the number of check-ins with which most pupils have come, and the shown class still misses some.
+const enoughRows = 1050
 
-// guide captures the pictures of the guide that show the demo.
+// guide captures the pictures of the guide that show the demo. A morning must be running.
 func (s *camera) guide(langs []string) error {
-	if err := s.startMorning(enoughRows); err != nil {
+	if err := s.awaitRows(enoughRows); err != nil {
 		return err
 	}
 	if err := s.demo.Control(s.ctx, s.admin, "school", "stop"); err != nil {
@@ -90,7 +102,7 @@ func (s *camera) savePicture(lang, name string, shots ...[]byte) error {
 	if lang == "en" {
 		lang = ""
 	}
-	return s.save(filepath.Join(lang, "images", name+".png"), picture)
+	return s.save(filepath.Join("school", lang, "images", name+".png"), picture)
 }
 
 // shoot opens an address on a display, and returns what is visible.
@@ -110,22 +122,39 @@ func (s *camera) shoot(p *chromium.Page, address string, display chromium.Spec) 
 func (s *camera) demoPicture(lang, name string, screens []screen) error {
 	var shots [][]byte
 	for _, screen := range screens {
-		email, password, err := s.account(screen.role)
-		if err != nil {
-			return err
-		}
-		p, closeDevice, err := s.openPage(lang, email, password)
-		if err != nil {
-			return err
-		}
-		shot, err := s.shoot(p, s.demo.Client.Base+screen.path, screen.display)
-		closeDevice()
+		shot, err := s.shootScreen(lang, screen)
 		if err != nil {
 			return err
 		}
 		shots = append(shots, shot)
 	}
 	return s.savePicture(lang, name, shots...)
+}
+
+// shootScreen signs in on a new device, and returns what is visible of a screen.
+func (s *camera) shootScreen(lang string, screen screen) ([]byte, error) {
+	email, password, err := s.account(screen.who)
+	if err != nil {
+		return nil, err
+	}
+	p, closeDevice, err := s.openPage(lang, email, password)
+	if err != nil {
+		return nil, err
+	}
+	defer closeDevice()
+
+	shot, err := s.shoot(p, s.demo.Client.Base+screen.path, screen.display)
+	if err != nil {
+		return nil, err
+	}
+	if screen.link == "" {
+		return shot, nil
+	}
+	address, err := chromium.Eval[string](p, fmt.Sprintf("document.querySelector(%q).href", screen.link))
+	if err != nil {
+		return nil, fmt.Errorf("%s lacks the link %s: %w", screen.path, screen.link, err)
+	}
+	return s.shoot(p, address, screen.display)
 }
 
 // firstCard plus the id of a pupil of the demo is the number of their card.

@@ -1,6 +1,6 @@
 // Command screenshots captures every page of hadir for review.
 //
-//	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-bin path] [-guide | -failover]
+//	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-manual]
 //
 // It runs a demo with a simulated school morning on this machine. It captures each page that a link
 // leads to, 390 px and 1440 px wide, in Indonesian and English, with light and dark colours, and at
@@ -9,11 +9,13 @@
 //
 // The subdirectory seen has the part of each page that is visible without scrolling.
 //
-// With -guide it captures only the pictures of the guide, into the folders that docs/school has for them. With
-// -failover it captures only the picture with which the README opens.
+// With -manual it captures only the pictures of the manual and the README, into the folders that docs has for them.
+//
+// Whenever it runs, the clocks of the demo and of the browser show about 07:20 of a school day.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -28,20 +30,21 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/node/sample"
+	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/browser/tour"
 	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 func main() {
 	dir := flag.String("dir", "screenshots", "directory for the images")
 	langs := flag.String("lang", "en,id", "languages of the pages")
-	bin := flag.String("bin", "", "binary to run (default: built from this source)")
-	guide := flag.Bool("guide", false, "capture only the pictures of the guide")
-	failover := flag.Bool("failover", false, "capture only the picture of a failover")
+	manual := flag.Bool("manual", false, "capture only the pictures of the manual")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := run(ctx, *dir, *bin, strings.Split(*langs, ","), *guide, *failover)
+	err := run(ctx, *dir, strings.Split(*langs, ","), *manual)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "screenshots:", err)
@@ -49,16 +52,15 @@ func main() {
 	}
 }
 
-func run(ctx context.Context, dir, bin string, langs []string, guide, failover bool) (err error) {
+func run(ctx context.Context, dir string, langs []string, manual bool) (err error) {
 	tmp, err := os.MkdirTemp("", "hadir-screenshots-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(tmp)) }()
-	if bin == "" {
-		if bin, err = harness.Build(ctx, tmp, false); err != nil {
-			return err
-		}
+	bin, err := buildWithShiftedClock(ctx, tmp)
+	if err != nil {
+		return err
 	}
 	// A new school has a certificate of its own authority.
 	browser, err := chromium.Start(chromedp.IgnoreCertErrors)
@@ -66,16 +68,22 @@ func run(ctx context.Context, dir, bin string, langs []string, guide, failover b
 		return err
 	}
 	defer browser.Close()
-	s := &camera{ctx: ctx, dir: dir, browser: browser}
-	if guide {
+	school, err := sample.New(0)
+	if err != nil {
+		return err
+	}
+	s := &camera{ctx: ctx, dir: dir, browser: browser, accounts: school.Accounts}
+	if manual {
 		for _, lang := range langs {
 			if err := s.install(bin, lang); err != nil {
 				return fmt.Errorf("setup: %w", err)
 			}
 		}
 	}
+	s.shift = time.Until(nextMorning(time.Now()))
 	demo, err := harness.StartDemo(ctx, harness.DemoOptions{
 		Bin: bin, Nodes: 3, History: 30, Full: true, Info: filepath.Join(tmp, "info.json"),
+		Env: []string{timeshift.Env(s.shift)},
 	})
 	if err != nil {
 		if demo != nil { // Its processes may run.
@@ -88,11 +96,8 @@ func run(ctx context.Context, dir, bin string, langs []string, guide, failover b
 	if s.admin, err = demo.SignIn(ctx, "admin"); err != nil {
 		return err
 	}
-	if guide {
-		return s.guide(langs)
-	}
-	if failover {
-		return s.failover()
+	if manual {
+		return inOrder(s.failover, func() error { return s.guide(langs) })
 	}
 	for _, lang := range langs {
 		if err := inOrder(
@@ -116,6 +121,9 @@ type camera struct {
 	browser *chromium.Browser
 	files   int
 	faults  error // of the pages
+
+	accounts []admin.Account // those on the demo's sign-in page
+	shift    time.Duration   // of the demo's clock
 }
 
 // minRows is how many check-ins there are before the first image.
@@ -126,6 +134,11 @@ func (s *camera) startMorning(rows int) error {
 	if err := s.demo.Control(s.ctx, s.admin, "school", "start"); err != nil {
 		return err
 	}
+	return s.awaitRows(rows)
+}
+
+// awaitRows waits until there are so many check-ins today.
+func (s *camera) awaitRows(rows int) error {
 	ctx, cancel := context.WithTimeout(s.ctx, 4*time.Minute)
 	defer cancel()
 	return api.Await(ctx, func() error {
@@ -207,7 +220,9 @@ func (s *camera) openPage(lang, email, password string) (*chromium.Page, func(),
 	if err != nil {
 		return nil, nil, err
 	}
-	err = errors.Join(d.AllowLocation(true), p.SetLocation(-6.2009, 106.8451, 14))
+	err = errors.Join(
+		d.AllowLocation(true), p.SetLocation(-6.2009, 106.8451, 14), p.SetTimeZone(zoneName), p.ShiftClock(s.shift),
+	)
 	if err == nil {
 		_, err = p.Open(s.demo.Client.Base + "/?lang=" + lang)
 	}
@@ -220,18 +235,14 @@ func (s *camera) openPage(lang, email, password string) (*chromium.Page, func(),
 	return p, d.Close, err
 }
 
-// account returns the first account of a role.
-func (s *camera) account(role string) (email, password string, err error) {
-	info, err := s.demo.Info()
-	if err != nil {
-		return "", "", err
-	}
-	for _, a := range info.Accounts {
-		if a.Role == role {
+// account returns the account with a duty, or the first one that has a role and no duty.
+func (s *camera) account(roleOrDuty string) (email, password string, err error) {
+	for _, a := range s.accounts {
+		if cmp.Or(a.Duty, a.Role) == roleOrDuty {
 			return a.Email, a.Password, nil
 		}
 	}
-	return "", "", fmt.Errorf("the demo has no account of role %q", role)
+	return "", "", fmt.Errorf("the demo has no account of a %s", roleOrDuty)
 }
 
 // pages captures every page of every role.
