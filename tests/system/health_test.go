@@ -14,12 +14,14 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/plan"
 	"github.com/hadir-school/hadir/client/chaos/target"
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // TestVerdictAgreesWithACheckInUnderEveryFault injects each fault of hadir chaos. A node that refuses or queues
-// check-ins must not call itself healthy, and must do so again when the fault has ended.
+// check-ins must not call itself healthy, and must do so again when the fault has ended. After a wrong clock, that
+// takes the answer of an administrator.
 func TestVerdictAgreesWithACheckInUnderEveryFault(t *testing.T) {
 	slots.SkipUnlessLong(t)
 	t.Parallel()
@@ -94,7 +96,11 @@ func (s sickDemo) awaitWell() (ids []string) {
 	must(s.t, api.Await(within(s.t, time.Minute), func() error {
 		ids = nil
 		for _, n := range s.target.Nodes {
-			if got := s.verdict(n); got != "ok\n" {
+			got := s.verdict(n)
+			if strings.Contains(got, "some check-ins may have a wrong time") {
+				s.acceptShift(n)
+			}
+			if got != "ok\n" {
 				return fmt.Errorf("%s: %q", n.ID, got)
 			}
 			v, err := s.admin.At(n.URL).Cluster(within(s.t, 5*time.Second))
@@ -109,6 +115,17 @@ func (s sickDemo) awaitWell() (ids []string) {
 		return nil
 	}))
 	return ids
+}
+
+// acceptShift accepts the first offer to correct the times of check-ins, if the page of a node has one.
+func (s sickDemo) acceptShift(n target.Node) {
+	const page, action = "/admin/clock", "/admin/clock/shift"
+	admin := newPC(s.t, nil)
+	admin.base = n.URL
+	admin.submit("/sign-in", "login", sample.Admin().Email, "password", sample.Admin().Password)
+	if strings.Contains(admin.open(page), `action="`+action+`"`) {
+		admin.sendForm(page, action)
+	}
 }
 
 // compare sends check-ins to all nodes while a fault takes effect, and reports whether one was refused or queued. A
