@@ -133,6 +133,17 @@ const excessWidths = `["200%", "100%"].map((size) => {
 	return root.scrollWidth - root.clientWidth;
 })`
 
+// widestElements returns the elements that end at the right edge of a page, with text at 200 %.
+const widestElements = `(() => {
+	const root = document.documentElement;
+	root.style.fontSize = "200%";
+	const atEdge = [...document.body.querySelectorAll("*")]
+		.filter((e) => Math.abs(e.getBoundingClientRect().right - root.scrollWidth) < 2)
+		.map((e) => e.cloneNode().outerHTML + " " + e.textContent.trim().slice(0, 40));
+	root.style.fontSize = "100%";
+	return atEdge;
+})()`
+
 // checkWidth fails the test if a page on a small phone scrolls sideways.
 func (p *tab) checkWidth(name string) {
 	p.t.Helper()
@@ -141,8 +152,8 @@ func (p *tab) checkWidth(name string) {
 		p.t.Fatalf("width of %s: %v", name, err)
 	}
 	if excess[0] > 0 || excess[1] > 0 {
-		p.t.Errorf("%s scrolls sideways by %d px with text at 200 %%, and by %d px at 100 %%",
-			name, excess[0], excess[1])
+		p.t.Errorf("%s scrolls sideways by %d px with text at 200 %%, and by %d px at 100 %%: %q",
+			name, excess[0], excess[1], value[[]string](p, widestElements))
 	}
 }
 
