@@ -170,7 +170,7 @@ func TestPageAtANodeTellsARealFailover(t *testing.T) {
 		p.awaitText(".story", view.LeaderID+", the leader, was last heard")
 		p.awaitText(".story", "called an election")
 		winner := value[string](p, fmt.Sprintf("document.querySelector(%q).dataset.end", leaderCard))
-		logged := demo.logged(t, winner, "new leader", time.Time{})
+		logged := demo.logged(t, winner, time.Time{}, "new leader")
 		shown := parseSpan(t, p.text(".took"))
 		if want := time.Duration(logged[len(logged)-1].Leaderless) * time.Millisecond; !shown.covers(want, want) {
 			t.Errorf("the page has %v without a leader, and the log of %s %v", shown.value, winner, want)
@@ -217,8 +217,8 @@ type logLine struct {
 	Leaderless int64 `json:"leaderless_ms"`
 }
 
-// logged returns the lines with a message that a node has logged after a time. There must be one.
-func (s *demo) logged(t *testing.T, node, message string, after time.Time) (lines []logLine) {
+// logged returns the lines with one of some messages that a node has logged after a time. There must be one.
+func (s *demo) logged(t *testing.T, node string, after time.Time, messages ...string) (lines []logLine) {
 	t.Helper()
 	n, err := strconv.Atoi(strings.TrimPrefix(node, "n"))
 	must(t, err)
@@ -226,12 +226,12 @@ func (s *demo) logged(t *testing.T, node, message string, after time.Time) (line
 	must(t, err)
 	for text := range strings.Lines(string(file)) {
 		var line logLine
-		if json.Unmarshal([]byte(text), &line) == nil && line.Msg == message && line.Time.After(after) {
+		if json.Unmarshal([]byte(text), &line) == nil && slices.Contains(messages, line.Msg) && line.Time.After(after) {
 			lines = append(lines, line)
 		}
 	}
 	if len(lines) == 0 {
-		t.Fatalf("%s has not logged %q after %v", node, message, after)
+		t.Fatalf("%s has not logged %q after %v", node, messages, after)
 	}
 	return lines
 }
@@ -247,11 +247,13 @@ func (s *demo) checkStory(t *testing.T, p *tab) {
 		return steps[slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, text) })]
 	}
 	winner := regexp.MustCompile(`n\d`).FindString(step("became the leader"))
-	logged := func(message string) time.Duration { return s.logged(t, winner, message, fault)[0].Time.Sub(fault) }
+	logged := func(first ...string) time.Duration { return s.logged(t, winner, fault, first...)[0].Time.Sub(fault) }
+	// The log leaves out a candidacy that follows another within a minute.
+	candidacy := logged("entering candidate state", "election won")
 	t.Logf("%q; %s has logged its candidacy after %v, and its lead after %v",
-		steps, winner, logged("entering candidate state"), logged("new leader"))
+		steps, winner, candidacy, logged("new leader"))
 
-	if !parseSpan(t, step("called an election")).covers(0, logged("entering candidate state")) {
+	if !parseSpan(t, step("called an election")).covers(0, candidacy) {
 		t.Error("the call of the election is not before its line in the log")
 	}
 	if !parseSpan(t, step("became the leader")).covers(logged("election won"), logged("new leader")) {
