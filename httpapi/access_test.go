@@ -590,7 +590,9 @@ func newMatrix(t *testing.T) *matrix {
 	// Sign tokens here: a sign-in hashes a password, and many cells need a new world.
 	var sessions []attendance.Body
 	for user := range emails {
-		sessions = append(sessions, attendance.ListSession{UserID: uint64(user), ID: 1, Expires: attendance.MaxMillis})
+		sessions = append(sessions, attendance.ListSession{
+			UserID: uint64(user), ID: 1, Issued: attendance.DayMillis, Expires: attendance.MaxMillis,
+		})
 		m.token[user] = signToken(bytes.Repeat([]byte{7}, 32), uint64(user), 0, 0, m.clock.Now().Add(time.Hour))
 	}
 	m.node.setUpAll(t, sessions...)
