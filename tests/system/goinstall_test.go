@@ -227,11 +227,13 @@ func (p *pc) sendForm(path, action string, typed ...string) string {
 	root, err := html.Parse(strings.NewReader(page))
 	must(p.t, err)
 	for n := range root.Descendants() {
-		if a := attributes(n); n.Data != "form" || a["method"] != "post" || a["action"] != action {
+		form := attributes(n)
+		target, _, _ := strings.Cut(form["action"], "?")
+		if n.Data != "form" || form["method"] != "post" || target != action {
 			continue
 		}
 		values := p.fill(n, typed)
-		return p.send("POST", action, "application/x-www-form-urlencoded", strings.NewReader(values.Encode()))
+		return p.send("POST", form["action"], "application/x-www-form-urlencoded", strings.NewReader(values.Encode()))
 	}
 	p.t.Fatalf("%s has no form for %s:\n%s", path, action, page)
 	return ""
