@@ -6,6 +6,7 @@ package ports
 import (
 	"errors"
 	"net"
+	"os"
 	"runtime"
 	"strconv"
 	"sync"
@@ -64,6 +65,7 @@ func claim() error {
 // of the probe open, and the port would be taken. On some other systems, package net takes the lock itself.
 func free(port int) bool {
 	if runtime.GOOS == "linux" {
+		checkPidfd()
 		syscall.ForkLock.RLock()
 		defer syscall.ForkLock.RUnlock()
 	}
@@ -80,6 +82,13 @@ func free(port int) bool {
 	defer udp.Close()
 	return true
 }
+
+// checkPidfd makes package os test the kernel's pidfds now. It does that once, with a fork outside ForkLock.
+var checkPidfd = sync.OnceFunc(func() {
+	if self, err := os.FindProcess(os.Getpid()); err == nil {
+		_ = self.Release() // cannot fail for a process that is not yet released
+	}
+})
 
 // Loopback returns the address of a port on 127.0.0.1.
 func Loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
