@@ -278,3 +278,35 @@ func TestEventOfAWrongClockIsDeletedWithItsSchoolYear(t *testing.T) {
 		t.Errorf("first event %d, want %d", first, last+1)
 	}
 }
+
+func TestDeletionStopsAtARecordThatTheRuleNeeds(t *testing.T) {
+	c := newClient(t)
+	c.done(person(0, "a@x", student, true))
+	record := c.do(arrivalOf(1))[0]
+	c.now += year
+
+	c.done(attendance.Prune{Floor: record.At, ThroughSeq: record.Seq})
+	if first := c.meta().FirstSeq; first != record.Seq {
+		t.Fatalf("first event %d, want the record at the floor, %d", first, record.Seq)
+	}
+	c.done(attendance.Prune{Floor: record.At + 1, ThroughSeq: record.Seq})
+	if first := c.meta().FirstSeq; first != record.Seq+1 {
+		t.Fatalf("first event %d, want the one after the record below the floor, %d", first, record.Seq+1)
+	}
+}
+
+func TestDeletionStopsAtAnOpenReview(t *testing.T) {
+	c := newClient(t)
+	c.done(person(0, "a@x", student, true))
+	tooOld := arrivalOf(1)
+	tooOld.Age = attendance.DefaultParams().Deferral + 1
+	c.now += tooOld.Age
+	review := c.do(tooOld)[0]
+	floor := c.now
+	c.now += year
+
+	c.done(attendance.Prune{Floor: floor, ThroughSeq: review.Seq})
+	if first := c.meta().FirstSeq; first != review.Seq {
+		t.Fatalf("first event %d, want the open review, %d", first, review.Seq)
+	}
+}

@@ -79,6 +79,9 @@ func TestKeptLettersEqualFreshOnes(t *testing.T) {
 			x.Do(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}})
 			for range 400 {
 				x.Clock.Advance(time.Duration(x.IntN(240)) * time.Minute)
+				if x.IntN(4) == 0 { // Letters also change without an event, at a cut-off.
+					x.view(x.checkPast)
+				}
 				x.Try(pick(x.school, x.event(), x.lateEvent(), x.lateEvent()))
 				x.view(x.checkPast)
 			}
