@@ -769,9 +769,17 @@ var mutants = append([]mutant{
 		pkgs:  []string{"./school/register"}, run: "TestIndexesEqualFreshOnes",
 	},
 	{
-		name: "index-survives-shift", breaks: "an absence that a shift uncovers gets no message",
+		name: "index-survives-shift", breaks: "an index keeps the times from before a shift",
 		edits: []edit{{"store/follow.go", "note.Action == attendance.ShiftedAction", `note.Action == "none"`}},
-		pkgs:  []string{"./school/parents/notices"}, run: "TestAbsenceThatAShiftUncoversIsReported",
+		pkgs:  []string{"./store"}, run: "TestFollowerRebuildsAfterAShift",
+	},
+	{
+		name: "shift-affects-nobody", breaks: "an absence that a shift uncovers gets no message",
+		edits: []edit{
+			{"store/follow.go", "note.Action == attendance.ShiftedAction", `note.Action == "none"`},
+			{"attendance/effect.go", "note.Action != ShiftedAction && ", ""},
+		},
+		pkgs: []string{"./school/parents/notices"}, run: "TestAbsenceThatAShiftUncoversIsReported",
 	},
 
 	// The holder's schedule decides the direction.
