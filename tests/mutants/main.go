@@ -2,7 +2,8 @@
 // leaves the source unchanged, and the tests of the named packages must fail.
 //
 // The run fails if a mutant survives, does not compile, or is stale: the text that it replaces must
-// occur exactly once.
+// occur exactly once. A mutant may make its named tests wait for ever. If a whole package runs out of
+// time, the run fails, too: the machine may be slow, and no test has detected anything.
 //
 // With -simulation it runs only the mutants that tests/simulation must find by itself, and only that test.
 //
@@ -61,7 +62,7 @@ func main() {
 	check := flag.Bool("check", false, "only check that each mutant compiles")
 	only := flag.String("only", "", "comma-separated `names`")
 	share := flag.String("share", "1/1", "run only share `i/n`")
-	timeout := flag.Duration("timeout", 300*time.Second, "for the tests of one package; named tests get a fifth")
+	timeout := flag.Duration("timeout", 15*time.Minute, "for all tests of one package")
 	simulation := flag.Bool("simulation", false, "try the simulation alone, on the mutants that it must find")
 	flag.Parse()
 
@@ -237,6 +238,9 @@ func (r *runner) try(m mutant) (test string, err error) {
 		if strings.Contains(out, "[build failed]") || strings.Contains(out, "[setup failed]") {
 			return "", fmt.Errorf("its tests do not compile:\n%s", out)
 		}
+		if m.run == "" && !failed.MatchString(out) && running.MatchString(out) {
+			return "", fmt.Errorf("the tests of %s took more than %s, and none has failed", pkg, r.timeout)
+		}
 		return failedTest(out), nil
 	}
 	return "", nil
@@ -291,7 +295,7 @@ func (m mutant) packages() []string {
 func (r *runner) test(overlay string, pkgs []string, run string) (out string, ok bool) {
 	timeout := r.timeout
 	if run != "" {
-		timeout /= 5 // many mutants make their test wait for ever
+		timeout = time.Minute // many mutants make their test wait for ever
 	}
 	args := []string{"-vet=off", "-failfast", "-timeout", timeout.String()}
 	if overlay != "" {
@@ -314,7 +318,7 @@ func (r *runner) usesRapid(pkg string) bool {
 	return strings.Contains(out, "pgregory.net/rapid")
 }
 
-// command runs go in its own process group, so that an interrupt also ends the tests.
+// command runs go in its own process group, so that no test or server outlives an interrupt or a timeout.
 func (r *runner) command(overlay, verb string, args ...string) (out string, ok bool) {
 	cmd := exec.CommandContext(r.ctx, "go", append([]string{verb}, args...)...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -328,6 +332,9 @@ func (r *runner) command(overlay, verb string, args ...string) (out string, ok b
 	var exit *exec.ExitError
 	if err != nil && !errors.As(err, &exit) {
 		return err.Error(), false
+	}
+	if left := cmd.Cancel(); left != nil && !errors.Is(left, syscall.ESRCH) {
+		fmt.Fprintln(os.Stderr, "mutants: cannot end what the tests have left:", left)
 	}
 	return string(b), err == nil
 }
