@@ -1,3 +1,8 @@
+// The limits are those of the program as it is shipped. With the race detector, the compiler moves small slices to
+// the heap, and the same page allocates up to 40 percent more.
+
+//go:build !race
+
 package httpapi_test
 
 import (
