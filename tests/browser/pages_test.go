@@ -181,7 +181,12 @@ func TestHeaderAndBarHaveTwoRowsOnASmallPhone(t *testing.T) {
 
 	for _, language := range []string{"id", "en"} {
 		p.open("/records?lang=" + language)
-		wantTwoRows("header a")
+		// The sign of the school's health takes room only as a warning. Outside the pulse, no update resets it.
+		value[any](p, "document.querySelector('.pulse').replaceWith(document.querySelector('.state'))")
+		for _, health := range []string{"good", "warn"} {
+			value[any](p, fmt.Sprintf("document.querySelector('.state').className = 'state %s'", health))
+			wantTwoRows("header a")
+		}
 		p.open("/admin/people")
 		p.await("document.querySelector('#listing.scripted')")
 		p.click("tbody .tick input")
