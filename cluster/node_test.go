@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/cluster/faults"
+	"github.com/hadir-school/hadir/cluster/gossip/gossiptest"
 	"github.com/hadir-school/hadir/cluster/offline"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/clock"
@@ -27,12 +28,10 @@ import (
 	"github.com/hadir-school/hadir/tests/scratch"
 )
 
-// TestMain ignores two leaks of libraries: raft forgets futures when it shuts down, and memberlist
-// does not wait for a probe in progress, which ends within a second.
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m, goleak.IgnoreTopFunction("github.com/hashicorp/raft.(*deferError).Error"),
-		goleak.IgnoreTopFunction("github.com/hashicorp/memberlist.(*Memberlist).probeNode"),
-		goleak.IgnoreTopFunction("github.com/hashicorp/memberlist.(*Memberlist).handleIndirectPing.func2"))
+	goleak.VerifyTestMain(m, append(gossiptest.IgnoreProbes(),
+		// raft forgets its futures when it shuts down.
+		goleak.IgnoreTopFunction("github.com/hashicorp/raft.(*deferError).Error"))...)
 }
 
 // skewedClock is off by a constant.

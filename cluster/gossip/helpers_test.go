@@ -14,11 +14,12 @@ import (
 	"github.com/hashicorp/memberlist"
 	"go.uber.org/goleak"
 
+	"github.com/hadir-school/hadir/cluster/gossip/gossiptest"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m, gossiptest.IgnoreProbes()...) }
 
 func eventually(t *testing.T, what string, ok func() bool) {
 	t.Helper()

@@ -24,6 +24,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/datadir"
+	"github.com/hadir-school/hadir/cluster/gossip/gossiptest"
 	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
 	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/school/access"
@@ -32,13 +33,13 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	goleak.VerifyTestMain(m,
+	goleak.VerifyTestMain(m, append(gossiptest.IgnoreProbes(),
 		// raft forgets its futures when it shuts down.
 		goleak.IgnoreTopFunction("github.com/hashicorp/raft.(*deferError).Error"),
 		// certmagic's rate limiter never ends.
 		goleak.IgnoreAnyFunction("github.com/caddyserver/certmagic.(*RingBufferRateLimiter).loop"),
 		// memberlist's metrics sink lives as long as the process.
-		goleak.IgnoreTopFunction("github.com/hashicorp/go-metrics.(*InmemSink).createCompatible"))
+		goleak.IgnoreTopFunction("github.com/hashicorp/go-metrics.(*InmemSink).createCompatible"))...)
 }
 
 func testGenesis() *genesis {
