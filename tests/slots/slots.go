@@ -61,7 +61,7 @@ var All = []Slot{
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),
 	long("hosting", "./tests/system", "TestTwentyHostedSchoolsOutliveAKillAndTheirServer").
-		with("systemd", "systemd-container", "dbus", "rclone").
+		with("systemd", "systemd-container", "dbus", "e2fsprogs", "rclone").
 		checks("deploy/host deploy/deb node/host node/local node/serve/hosted.go node/setup/port.go " +
 			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").

@@ -32,7 +32,7 @@ const hostedSchools, hostedPupils = 20, 40
 func TestTwentyHostedSchoolsOutliveAKillAndTheirServer(t *testing.T) {
 	slots.SkipUnlessLong(t)
 	requireBrowser(t)
-	needs.Programs(t, "systemd", "apt", "systemd-nspawn", "rclone", "nginx")
+	needs.Programs(t, "systemd", "apt", "systemd-nspawn", "mkfs.ext4", "rclone", "nginx")
 	deb := isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")
 	if deb == "" {
 		return

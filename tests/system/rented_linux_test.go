@@ -187,7 +187,7 @@ echo $(echo $pids | wc -w) schools: $(($(cpu) - cpu)) ns, $(($(written) - writte
 func (s server) measureIdle(idle time.Duration) {
 	const count, batch = 200, 20
 	const pupils = 216
-	s.run("hadir host remove smp1; systemctl stop hadir-copy.timer")
+	s.run("hadir host remove smp1")
 	var schools []*hostedSchool
 	for first := 1; first <= count; first += batch {
 		links := s.run(fmt.Sprintf("hadir host add $(seq -f sd%%g %d %d)", first, first+batch-1))

@@ -3,6 +3,12 @@
 # its services or data, and keeps all changes in DIR. It shares the network of the caller.
 set -eu
 dir=$1 root=$1/root
+
+# hadir host refuses a disk that is more than 70 % full, as this machine's may be. So the data gets a disk of its own.
+truncate --size 16G "$dir/disk"
+mkfs.ext4 -q -E lazy_itable_init,lazy_journal_init "$dir/disk"
+mount --mkdir -o loop,noinit_itable "$dir/disk" "$root/var/lib"
+
 mkdir -p "$root/tmp" "$root/root" "$root/var/log/nginx" "$root/var/lib/nginx" "$root/var/cache/apt/archives/partial"
 for path in etc usr var/lib/dpkg var/lib/systemd; do
 	mkdir -p "$root/$path" "$dir/upper/$path" "$dir/work/$path"
@@ -18,6 +24,11 @@ rm -rf "$root"/etc/systemd/system/* "$root"/etc/rc?.d/* "$root/usr/sbin/policy-r
 systemctl --quiet --root="$root" enable nginx
 ln -sf /usr/bin/env "$root/usr/local/bin/sudo"
 tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"
+
+# The timer would start a copy at 45 minutes past, amid whatever the test does then. The test starts the copies itself.
+timer=$root/etc/systemd/system/hadir-copy.timer.d
+mkdir "$timer"
+printf '[Timer]\nOnCalendar=\nOnActiveSec=1d\n' >"$timer/later.conf"
 
 # The container gets control groups below ours. The caller removes those that DIR/cgroups names.
 for pair in systemd:name=systemd unified: .:; do
