@@ -132,7 +132,7 @@ programs: build
 .PHONY: test-system
 test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the upgrade from the newest release
 	@$(if $(RACE),,HADIR_BIN='$(CURDIR)/bin/hadir') $(GOTEST) -only system -- \
-		-count=1 -p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
+		-p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
 
 # The small packages whose goroutines carry a check-in or an event. The slots have the others.
 RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/... ./redis ./export/webhook \

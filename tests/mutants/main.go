@@ -297,10 +297,8 @@ func (r *runner) test(overlay string, pkgs []string, run string) (out string, ok
 	if run != "" {
 		timeout = time.Minute // many mutants make their test wait for ever
 	}
-	args := []string{"-vet=off", "-failfast", "-timeout", timeout.String()}
-	if overlay != "" {
-		args = append(args, "-count=1") // the test cache knows nothing of the programs that tests build
-	}
+	// The test cache knows nothing of the programs that tests build.
+	args := []string{"-count=1", "-vet=off", "-failfast", "-timeout", timeout.String()}
 	if run != "" {
 		args = append(args, "-run", run)
 	}

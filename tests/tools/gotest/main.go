@@ -10,7 +10,7 @@
 // server reads the real clock.
 //
 // gotest reads the stream of go test -json and keeps no log of its own, so results from
-// the test cache are listed too.
+// the test cache are listed too. A run with a system package or a date does without that cache.
 package main
 
 import (
@@ -58,12 +58,18 @@ func run(date string, only kind, args []string) (code int, err error) {
 		if err != nil {
 			return 0, err
 		}
-		flags = append([]string{"-count=1"}, flags...) // the test cache does not know the date
 		only = plain
 	}
 	packages, err := choose(patterns, only)
 	if err != nil {
 		return 0, err
+	}
+	cached, err := mayUseCache(packages, date)
+	if err != nil {
+		return 0, err
+	}
+	if !cached {
+		flags = append([]string{"-count=1"}, flags...)
 	}
 
 	cmd := exec.Command("go", slices.Concat([]string{"test", "-json"}, flags, packages)...)

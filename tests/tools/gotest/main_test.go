@@ -51,3 +51,21 @@ func TestChooseKeepsTheOrderAndSeparatesTheKinds(t *testing.T) {
 		t.Errorf("a choice of nothing gives %v and no error", got)
 	}
 }
+
+func TestOnlyPlainPackagesOfTodayMayUseTheCache(t *testing.T) {
+	for _, c := range []struct {
+		packages []string
+		date     string
+		want     bool
+	}{
+		{[]string{module + "store"}, "", true},
+		{[]string{module + "store"}, "2031-03-01", false},
+		{[]string{module + "tests/system"}, "", false},
+		{[]string{module + "store", module + "tests/browser"}, "", false},
+	} {
+		got, err := mayUseCache(c.packages, c.date)
+		if err != nil || got != c.want {
+			t.Errorf("%v on %q: got %v, %v, want %v", c.packages, c.date, got, err, c.want)
+		}
+	}
+}

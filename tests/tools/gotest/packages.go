@@ -53,6 +53,19 @@ func choose(patterns []string, only kind) (names []string, err error) {
 	return names, nil
 }
 
+// mayUseCache reports whether results from the test cache hold for a run. The cache knows neither the date nor the
+// programs that tests start: after a change in httpapi, it would repeat the last result of tests/system.
+func mayUseCache(packages []string, date string) (bool, error) {
+	if date != "" {
+		return false, nil
+	}
+	starting, err := list(packages, system)
+	if err != nil {
+		return false, err
+	}
+	return len(starting) == 0, nil
+}
+
 // list returns the packages of a kind that have tests, in the order of the patterns.
 func list(patterns []string, only kind) (names []string, err error) {
 	if len(patterns) == 0 {
