@@ -30,7 +30,7 @@ var otherServices = []string{"mysql", "nginx", "redis"}
 // that support faults. All of them must run.
 func NewCompose(ctx context.Context, cfg ComposeConfig) (*Target, error) {
 	e := newEngine(cfg.Socket)
-	all, err := e.containers(ctx, cfg.Project)
+	all, err := e.services(ctx, cfg.Project, slices.Concat(cfg.Nodes, otherServices))
 	if err != nil {
 		return nil, err
 	}
@@ -38,25 +38,12 @@ func NewCompose(ctx context.Context, cfg ComposeConfig) (*Target, error) {
 		Name: "Compose project " + cfg.Project, Front: cfg.Front, Services: map[string][]plan.Kind{},
 		NodeKinds: []plan.Kind{plan.Kill, plan.Pause, plan.Stop, plan.Restart, plan.Cut, plan.Slow},
 	}
-	p := &compose{engine: e, project: cfg.Project, parts: map[string]container{}}
-	for _, c := range all {
-		service := c.Labels[serviceLabel]
-		isNode := slices.Contains(cfg.Nodes, service)
-		if c.Labels[oneoffLabel] == "True" || (!isNode && !slices.Contains(otherServices, service)) {
-			continue
-		}
-		if _, twice := p.parts[service]; twice {
-			return nil, fmt.Errorf("project %s has two containers of service %s: scale it to one", cfg.Project, service)
-		}
-		found, err := e.inspect(ctx, c.ID)
-		if err != nil {
-			return nil, err
-		}
+	p := newComposeDriver(e, cfg.Project, all)
+	for service, found := range all {
 		if !found.State.Running || found.State.Paused {
 			return nil, fmt.Errorf("service %s of project %s does not run: start it first", service, cfg.Project)
 		}
-		p.parts[service] = container{c.ID, found.endpoints(), found.RestartCount}
-		if !isNode {
+		if !slices.Contains(cfg.Nodes, service) {
 			t.Services[service] = []plan.Kind{plan.Kill, plan.Pause, plan.Stop}
 		}
 	}
@@ -105,6 +92,14 @@ type compose struct {
 	engine  *engine
 	project string
 	parts   map[string]container // as they were when the target was created
+}
+
+func newComposeDriver(e *engine, project string, services map[string]inspected) *compose {
+	p := &compose{engine: e, project: project, parts: map[string]container{}}
+	for service, c := range services {
+		p.parts[service] = container{c.ID, c.endpoints(), c.RestartCount}
+	}
+	return p
 }
 
 type container struct {

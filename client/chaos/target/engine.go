@@ -68,6 +68,29 @@ func (e *engine) containers(ctx context.Context, project string) ([]listed, erro
 	return slices.DeleteFunc(all, func(c listed) bool { return c.Labels[projectLabel] != project }), err
 }
 
+// services returns the container of each named service that has one. It ignores those of docker compose run.
+func (e *engine) services(ctx context.Context, project string, names []string) (map[string]inspected, error) {
+	all, err := e.containers(ctx, project)
+	if err != nil {
+		return nil, err
+	}
+	found := map[string]inspected{}
+	for _, c := range all {
+		service := c.Labels[serviceLabel]
+		if c.Labels[oneoffLabel] == "True" || !slices.Contains(names, service) {
+			continue
+		}
+		if _, twice := found[service]; twice {
+			return nil, fmt.Errorf("project %s has two containers of service %s: scale it to one", project, service)
+		}
+		found[service], err = e.inspect(ctx, c.ID)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return found, nil
+}
+
 // inspected is the state of one container.
 type inspected struct {
 	ID    string `json:"Id"`

@@ -3,7 +3,7 @@
 //
 // # Invariants
 //
-//   - Only parts that ran when the target was created are touched, by the name or id that they
+//   - A Target touches only parts that ran when it was created, by the name or id that they
 //     had then.
 //   - End of the part, or Heal, undoes every fault, even one that failed half way. Heal may be
 //     called at any time and repeatedly.
