@@ -90,7 +90,7 @@ func (g *Gossip) joinSeed(addrs []string) (joined bool) {
 
 // reportRefusal logs a warning when a seed that refused a join accepts TCP connections. With
 // another cluster key neither node can decrypt the other's packets, so the seed cannot send the
-// reason.
+// reason. The kernel also accepts connections for a paused seed.
 func (g *Gossip) reportRefusal(addr string) {
 	ctx, cancel := context.WithTimeout(g.life, refusalDial)
 	defer cancel()
@@ -102,8 +102,8 @@ func (g *Gossip) reportRefusal(addr string) {
 		g.cfg.Logger.Debug("cannot close the connection to a seed", "error", err)
 	}
 	if g.limit.Allow("refused by " + addr) {
-		g.cfg.Logger.Warn("seed refuses gossip, most likely because it has another cluster key: "+
-			"use the same --cluster-key-file on every node", "addr", addr)
+		g.cfg.Logger.Warn("seed accepts connections but no gossip, because it hangs or has another cluster key: "+
+			"check the seed, and use the same --cluster-key-file on every node", "addr", addr)
 	}
 }
 
