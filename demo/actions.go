@@ -36,6 +36,8 @@ func (a nodeActions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		writeProblem(w, http.StatusNotFound, "not_found", "There is no node with this name.")
 	case errors.Is(err, admin.ErrNotNow):
 		writeProblem(w, http.StatusConflict, "not_now", "The state of a node does not allow this. Nothing was done.")
+	case errors.Is(err, errNoButtons):
+		writeProblem(w, http.StatusConflict, "not_now", "Nothing was done: "+err.Error())
 	case err != nil:
 		writeProblem(w, http.StatusInternalServerError, "internal", "The action failed: "+err.Error())
 	default:

@@ -10,10 +10,10 @@ import (
 	"time"
 )
 
-// transport serves requests in memory, so that a test can run in virtual time.
-type transport func(*http.Request) (*http.Response, error)
+// roundTrip serves requests in memory, so that a test can run in virtual time.
+type roundTrip func(*http.Request) (*http.Response, error)
 
-func (t transport) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }
+func (t roundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return t(r) }
 
 func respond(status int, v any) (*http.Response, error) {
 	w := httptest.NewRecorder()
@@ -25,7 +25,7 @@ func respond(status int, v any) (*http.Response, error) {
 func TestAdministratorIsRememberedWhileNoNodeResponds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		nodes, questions := "up", 0
-		a := newAdmins("http://front", &http.Client{Transport: transport(func(r *http.Request) (*http.Response, error) {
+		a := newAdmins("http://front", &http.Client{Transport: roundTrip(func(r *http.Request) (*http.Response, error) {
 			questions++
 			switch nodes {
 			case "dead":

@@ -45,7 +45,7 @@ var ErrBadRequest = errors.New("the demo's parent process does not know this req
 // node that it kills.
 const actDelay = 150 * time.Millisecond
 
-// processes are what a control acts on; *proc.Set implements it.
+// processes are what a control acts on; *proc.Set and *containers implement it.
 type processes interface {
 	Kill(names ...string) error
 	Stop(names ...string) error
@@ -68,7 +68,9 @@ type control struct {
 	token   string
 	log     *slog.Logger
 	delay   time.Duration
-	crashes func() []string // returns the nodes that ended by themselves, with the reason
+	crashes func() []string // returns the nodes that ended by themselves, with the reason; nil if that is unknown
+	// canAct returns an error while no action on a node is possible.
+	canAct func() error
 
 	life context.Context
 	end  context.CancelFunc
@@ -78,6 +80,7 @@ type control struct {
 
 func newControl(set processes, morning sender, crashes func() []string, token string, log *slog.Logger) *control {
 	c := &control{set: set, morning: morning, crashes: crashes, token: token, log: log, delay: actDelay}
+	c.canAct = func() error { return nil }
 	c.life, c.end = context.WithCancel(context.Background())
 	return c
 }
@@ -93,34 +96,42 @@ func (c *control) close() {
 // ServeHTTP handles POST /{node}/{action}, GET / for the states of the nodes, and GET /fell for
 // those that ended by themselves.
 func (c *control) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	got, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
-	if subtle.ConstantTimeCompare([]byte(got), []byte(c.token)) != 1 {
+	if !hasToken(r, c.token) {
 		http.Error(w, "forbidden", http.StatusForbidden)
 		return
 	}
 	node, action, _ := strings.Cut(strings.Trim(r.URL.Path, "/"), "/")
 	switch {
 	case r.Method == http.MethodPost:
-		c.post(w, node, action)
+		writeOutcome(w, c.do(node, action))
 	case r.Method != http.MethodGet:
 		http.Error(w, "method", http.StatusMethodNotAllowed)
 	case node == "":
 		writeJSON(w, c.states())
-	case node == "fell":
+	case node == "fell" && c.crashes != nil:
 		writeJSON(w, c.crashes())
 	default:
 		http.NotFound(w, r)
 	}
 }
 
-func (c *control) post(w http.ResponseWriter, node, action string) {
-	switch err := c.do(node, action); {
+// hasToken reports whether a request carries a bearer token.
+func hasToken(r *http.Request, token string) bool {
+	got, _ := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+	return subtle.ConstantTimeCompare([]byte(got), []byte(token)) == 1
+}
+
+// writeOutcome responds to a request of Parent.Act.
+func writeOutcome(w http.ResponseWriter, err error) {
+	switch {
 	case errors.Is(err, admin.ErrUnknownNode):
 		http.Error(w, err.Error(), http.StatusNotFound)
 	case errors.Is(err, admin.ErrNotNow):
 		http.Error(w, err.Error(), http.StatusConflict)
-	case err != nil:
+	case errors.Is(err, ErrBadRequest):
 		http.Error(w, err.Error(), http.StatusBadRequest)
+	case err != nil:
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
 	default:
 		w.WriteHeader(http.StatusAccepted)
 	}
@@ -176,7 +187,7 @@ func (c *control) check(action string, nodes ...string) (func(names ...string) e
 			return nil, admin.ErrNotNow
 		}
 	}
-	return a.act, nil
+	return a.act, c.canAct()
 }
 
 // states returns the state of each node.

@@ -8,6 +8,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -27,12 +28,7 @@ func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 		fmt.Fprintf(&b, "  %-7s  %s\n", row[0], row[1])
 	}
 	fmt.Fprintln(&b)
-	t = tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
-	fmt.Fprintf(t, "  sign in as\t\tpassword\n")
-	for _, a := range s.school.Accounts {
-		fmt.Fprintf(t, "  %s\t%s\t%s\n", cmp.Or(a.Duty, a.Role), a.Email, a.Password)
-	}
-	t.Flush() //nolint:errcheck // a strings.Builder returns no errors
+	b.WriteString(describeAccounts(s.school))
 	kept := "removed at the end; use --dir DIR to keep it"
 	if !s.temp {
 		kept = "kept"
@@ -42,4 +38,16 @@ func (s *supervisor) describe(ctx context.Context, took time.Duration) {
 		fmt.Fprintf(&b, "  %s\n\n", ui.MissingScripts)
 	}
 	fmt.Fprint(s.cfg.Out, b.String())
+}
+
+// describeAccounts returns a table of the accounts that the sign-in page offers.
+func describeAccounts(school *sample.School) string {
+	var b strings.Builder
+	t := tabwriter.NewWriter(&b, 0, 0, 2, ' ', 0)
+	fmt.Fprintf(t, "  sign in as\t\tpassword\n")
+	for _, a := range school.Accounts {
+		fmt.Fprintf(t, "  %s\t%s\t%s\n", cmp.Or(a.Duty, a.Role), a.Email, a.Password)
+	}
+	t.Flush() //nolint:errcheck // a strings.Builder returns no errors
+	return b.String()
 }

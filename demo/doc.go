@@ -16,4 +16,13 @@
 //     end, it compares the nodes with the decisions (compare.go).
 //   - gateway takes the messages to guardians, and shows them on a page.
 //   - crowd chooses who checks in when: everyone arrives within three minutes, then everyone leaves.
+//
+// # In containers
+//
+// Under Compose, the container engine runs the nodes, and nginx is the load balancer. [RunCompose] replaces the
+// supervisor, and serves the same control, routes, morning and gateway.
+//
+//   - watcher probes a node. The demo learns of all faults in this way, so it needs no access to the engine.
+//   - containers keeps the states that the watchers report, and passes actions on to the buttons service.
+//   - [RunButtons] is that service. It is optional and runs in its own container, because it needs the engine's socket.
 package demo

@@ -12,6 +12,7 @@ type Fault struct {
 	Node string    `json:"node"`
 	Kind FaultKind `json:"kind"`
 	// At is when the demo sent the signal. For an end without its signal, it is when the demo noticed the end.
+	// For a frozen container, it is when the demo sent the first probe that got no response.
 	At time.Time `json:"at"`
 	// Until is when the node was started again or thawed, or its next fault began. It is null while the fault lasts.
 	Until *time.Time `json:"until"`

@@ -31,6 +31,8 @@ type MorningConfig struct {
 	Nodes []InfoNode // to compare; only ID and URL are used
 	Log   *slog.Logger
 	Done  func(Report) // gets the result
+	// Compose returns that field of a Report. Optional.
+	Compose func() *ComposeReport
 }
 
 // ErrRunning means that a morning is already running.
@@ -125,6 +127,9 @@ func (m *Morning) Report() Report {
 		r.Gap = m.gap()
 	}
 	r.Now, r.Faults = time.Now().UTC(), m.faults.list()
+	if m.cfg.Compose != nil {
+		r.Compose = m.cfg.Compose()
+	}
 	return r
 }
 

@@ -25,7 +25,7 @@ func (s *supervisor) serveControl() error {
 	s.set = proc.NewSet(s.handleEvent)
 	s.access = &InfoControl{URL: "http://" + l.Addr().String(), Token: rand.Text()}
 	s.control = newControl(s.set, s.morning, s.crashes, s.access.Token, s.cfg.Log)
-	s.run(l, s.control)
+	s.servers.start(l, s.control, s.cfg.Log)
 	return nil
 }
 

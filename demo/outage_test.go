@@ -25,7 +25,7 @@ func newDeadDemo(t *testing.T) deadDemo {
 		t.Fatal(err)
 	}
 	set := &fakeProcesses{state: map[string]proc.State{"n1": proc.Dead, "n2": proc.Frozen}, done: make(chan string, 2)}
-	refused := transport(func(*http.Request) (*http.Response, error) { return nil, errors.New("connection refused") })
+	refused := roundTrip(func(*http.Request) (*http.Response, error) { return nil, errors.New("connection refused") })
 	outage := &outagePage{
 		site: site, control: newControl(set, nil, nil, "", quiet()), log: quiet(),
 		admins: newAdmins("http://front", &http.Client{Transport: refused}),

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/school/site/admin"
@@ -44,7 +45,10 @@ func (p *Parent) Act(ctx context.Context, node, action string) error {
 		return fmt.Errorf("the demo's parent process does not respond: %w", errors.Unwrap(err))
 	}
 	defer resp.Body.Close()
-	io.Copy(io.Discard, io.LimitReader(resp.Body, 4<<10)) //nolint:errcheck // only the status counts
+	reason, err := io.ReadAll(io.LimitReader(resp.Body, 4<<10))
+	if err != nil {
+		return fmt.Errorf("cannot read the response of the demo: %w", err)
+	}
 	switch resp.StatusCode {
 	case http.StatusAccepted:
 		return nil
@@ -52,6 +56,8 @@ func (p *Parent) Act(ctx context.Context, node, action string) error {
 		return admin.ErrUnknownNode
 	case http.StatusConflict:
 		return admin.ErrNotNow
+	case http.StatusServiceUnavailable:
+		return errors.New(strings.TrimSpace(string(reason)))
 	}
 	return fmt.Errorf("%w: status %d", ErrBadRequest, resp.StatusCode)
 }

@@ -12,6 +12,8 @@ type Report struct {
 	Now time.Time `json:"now"` // by the demo's clock
 	// Faults has the latest faults of the nodes, oldest first, also those outside a morning. It is never null.
 	Faults []Fault `json:"faults"`
+	// Compose is set if the nodes are containers.
+	Compose *ComposeReport `json:"compose,omitempty"`
 
 	State     string     `json:"state"` // idle, running, finishing, checked
 	StartedAt *time.Time `json:"started_at"`
@@ -38,6 +40,11 @@ type Report struct {
 	Checked   []string `json:"checked"`
 	Unchecked []string `json:"unchecked"`
 	Error     string   `json:"error,omitempty"`
+}
+
+// ComposeReport is the part of a Report that only the Compose demo has.
+type ComposeReport struct {
+	Buttons bool `json:"buttons"` // whether the demo can act on the containers
 }
 
 // Gap is the time without a recorded check-in after a fault. Further faults continue it until one is recorded.

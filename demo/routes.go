@@ -1,9 +1,7 @@
 package demo
 
 import (
-	"errors"
 	"fmt"
-	"log/slog"
 	"net"
 	"net/http"
 	"net/url"
@@ -32,7 +30,7 @@ func (s *supervisor) serve(l net.Listener) error {
 		nodes = append(nodes, front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(i)}})
 	}
 	s.front = front.New(front.Config{Nodes: nodes, Log: s.cfg.Log, Fallback: outage.fallback})
-	s.run(l, routes(s.front, s.morning, outage))
+	s.servers.start(l, routes(s.front, s.morning, outage), s.cfg.Log)
 	return nil
 }
 
@@ -62,13 +60,3 @@ func routes(nodes http.Handler, m *Morning, outage *outagePage) http.Handler {
 }
 
 func (s *supervisor) url() string { return "http://" + loopback(s.cfg.Port) }
-
-func (s *supervisor) run(l net.Listener, h http.Handler) {
-	server := &http.Server{Handler: h, ReadHeaderTimeout: headerLimit, ErrorLog: slog.NewLogLogger(s.cfg.Log.Handler(), slog.LevelDebug)}
-	s.servers = append(s.servers, server)
-	s.wg.Go(func() {
-		if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
-			s.cfg.Log.Error("HTTP server of the demo failed", "error", err)
-		}
-	})
-}

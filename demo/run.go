@@ -51,6 +51,9 @@ const (
 	headerLimit  = 10 * time.Second
 )
 
+// peopleFile is the name of the file from which the nodes read the sample school.
+const peopleFile = "people.json"
+
 // supervisor starts and stops the parts of a demo.
 type supervisor struct {
 	cfg     Config
@@ -62,8 +65,7 @@ type supervisor struct {
 	control *control
 	access  *InfoControl // of control
 	morning *Morning
-	servers []*http.Server
-	wg      sync.WaitGroup
+	servers httpServers
 	client  *http.Client
 
 	services    services
@@ -161,7 +163,7 @@ func (s *supervisor) prepare() error {
 	return errors.Join(writeFile(filepath.Join(dir, layoutFile), l), writeFile(s.peopleFile(), s.school))
 }
 
-func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, "people.json") }
+func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, peopleFile) }
 
 func (s *supervisor) info() Info {
 	info := Info{URL: s.url(), Control: s.access}
@@ -213,11 +215,7 @@ func (s *supervisor) close() error {
 		fmt.Fprintln(s.cfg.Out, "stopping the nodes")
 		s.set.Close(ctx)
 	}
-	errs := []error{s.services.close(ctx)}
-	for _, server := range s.servers {
-		errs = append(errs, server.Close())
-	}
-	s.wg.Wait()
+	errs := []error{s.services.close(ctx), s.servers.close()}
 	if s.front != nil {
 		s.front.Close()
 	}

@@ -48,11 +48,18 @@ func (c *demoCmd) Validate() error {
 	if c.Nodes < 1 || c.Nodes > maxDemoNodes {
 		return fmt.Errorf("--nodes %d is not within 1 … %d", c.Nodes, maxDemoNodes)
 	}
-	if c.History < 0 || c.History > maxHistory {
-		return fmt.Errorf("--history %d is not within 0 … %d", c.History, maxHistory)
+	if err := validateHistory(c.History); err != nil {
+		return err
 	}
 	if c.Port < 1 || c.Port+c.Nodes > maxPort {
 		return fmt.Errorf("--port %d is not within 1 … %d: each node needs a port after it", c.Port, maxPort-c.Nodes)
+	}
+	return nil
+}
+
+func validateHistory(days int) error {
+	if days < 0 || days > maxHistory {
+		return fmt.Errorf("--history %d is not within 0 … %d", days, maxHistory)
 	}
 	return nil
 }

@@ -42,6 +42,8 @@ type cli struct {
 	Open    openCmd    `cmd:"" help:"Windows: run the node in this window and open the browser, like a double click."`
 	Service serviceCmd `cmd:"" help:"Windows: run the node as a service."`
 
+	ComposeDemo composeDemoCmd `cmd:"" hidden:"" help:"Run a service of the Compose demo."`
+
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`
 	Bench   benchCmd   `cmd:"" help:"Measure the speed of a running cluster."`
 	Health  healthCmd  `cmd:"" help:"Check the node on this machine, and print what needs attention."`

@@ -96,7 +96,7 @@ func commandPages(root *kong.Node) map[string]string {
 	for _, c := range root.Leaves(false) {
 		switch strings.Fields(c.Path())[0] {
 		case "serve":
-		case "demo", "chaos", "bench":
+		case "demo", "compose-demo", "chaos", "bench":
 			pages["tools.md"] += section(c)
 		case "host":
 			pages["host-commands.md"] += section(c)

@@ -1,0 +1,54 @@
+package main
+
+import (
+	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/internal/logs"
+)
+
+// composeDemoCmd has the commands of the containers in deploy/hadir-demo. They work nowhere else, so they are hidden.
+type composeDemoCmd struct {
+	DemoControlToken string `help:"Token of the requests between the containers." required:""`
+
+	School  composeSchoolCmd  `cmd:"" help:"Run the service demo of the Compose demo: its school and its morning."`
+	Buttons composeButtonsCmd `cmd:"" help:"Run the service buttons of the Compose demo, which acts on its nodes."`
+}
+
+// composeSchoolCmd runs the demo service.
+type composeSchoolCmd struct {
+	Dir     string `help:"Directory for the files that the nodes read." required:""`
+	URL     string `help:"URL at which a browser reaches nginx." required:""`
+	History int    `help:"Days of check-ins and notes before today in a new school, 0 … 60." default:"30"`
+}
+
+// Validate implements kong's hook.
+func (c *composeSchoolCmd) Validate() error { return validateHistory(c.History) }
+
+// Run implements the command.
+func (c *composeSchoolCmd) Run(proc *process, parent *composeDemoCmd) error {
+	log, err := logs.New(proc.stderr, logs.Text, "warn")
+	if err != nil {
+		return err
+	}
+	ctx, _ := proc.untilSignal()
+	return demo.RunCompose(ctx, demo.ComposeConfig{
+		Dir: c.Dir, URL: c.URL, History: c.History, Token: parent.DemoControlToken, Out: proc.stdout, Log: log,
+	})
+}
+
+// composeButtonsCmd runs the buttons service.
+type composeButtonsCmd struct {
+	Compose string `help:"Compose project of the demo." required:""`
+	Engine  string `help:"Socket of the container engine." default:"/var/run/docker.sock"`
+}
+
+// Run implements the command.
+func (c *composeButtonsCmd) Run(proc *process, parent *composeDemoCmd) error {
+	log, err := logs.New(proc.stderr, logs.Text, "warn")
+	if err != nil {
+		return err
+	}
+	ctx, _ := proc.untilSignal()
+	return demo.RunButtons(ctx, demo.ButtonsConfig{
+		Socket: c.Engine, Project: c.Compose, Token: parent.DemoControlToken, Log: log,
+	})
+}

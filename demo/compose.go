@@ -1,0 +1,212 @@
+package demo
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"log/slog"
+	"net"
+	"net/http"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/node/sample"
+)
+
+// These names and ports match deploy/hadir-demo/docker-compose.yml.
+const (
+	httpPort    = ":8080" // of every service
+	controlPort = ":8081"
+
+	nginxURL    = "http://nginx" + httpPort
+	demoURL     = "http://demo" + httpPort
+	buttonsAddr = "buttons" + httpPort
+
+	clusterKeyFile = "cluster.key"
+)
+
+var composeNodes = []string{"node-1", "node-2", "node-3"}
+
+// ComposeConfig is what RunCompose needs.
+type ComposeConfig struct {
+	Dir     string    // receives the files that the nodes read
+	URL     string    // at which a browser reaches nginx
+	History int       // days of check-ins in a new school
+	Token   string    // of the control and of the buttons service
+	Out     io.Writer // for several goroutines at once, like a file
+	Log     *slog.Logger
+}
+
+// composeDemo is the state of RunCompose.
+type composeDemo struct {
+	cfg     ComposeConfig
+	client  *http.Client
+	nodes   *containers
+	morning *Morning
+	control *control
+	servers httpServers
+}
+
+// RunCompose runs the demo service of the Compose demo until ctx ends. It writes the files for the nodes before it
+// listens, because Compose starts the nodes when this service is healthy.
+func RunCompose(ctx context.Context, cfg ComposeConfig) (err error) {
+	school, err := writeNodeFiles(cfg.Dir, cfg.History)
+	if err != nil {
+		return fmt.Errorf("cannot write the files for the nodes: %w", err)
+	}
+	d := newComposeDemo(cfg)
+	defer func() { err = errors.Join(err, d.close()) }()
+	if err := d.serve(); err != nil {
+		return err
+	}
+
+	var wg sync.WaitGroup
+	for _, w := range d.watchers(new(net.Dialer).DialContext) {
+		wg.Go(func() { w.run(ctx) })
+	}
+	d.announce(ctx, school)
+	wg.Wait()
+	return nil
+}
+
+// writeNodeFiles writes the sample school, and a cluster key unless there is one.
+func writeNodeFiles(dir string, history int) (*sample.School, error) {
+	school, err := sample.New(history)
+	if err != nil {
+		return nil, err
+	}
+	school.GatewayURL = demoURL + gatewayPath
+	if err := writeFile(filepath.Join(dir, peopleFile), school); err != nil {
+		return nil, err
+	}
+
+	path := filepath.Join(dir, clusterKeyFile)
+	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
+		return school, err
+	}
+	key, err := transport.GenerateKey(rand.Reader)
+	if err != nil {
+		return nil, err
+	}
+	return school, fsync.WriteFile(path, fmt.Appendln(nil, key))
+}
+
+func newComposeDemo(cfg ComposeConfig) *composeDemo {
+	buttons := &Parent{url: "http://" + buttonsAddr, token: cfg.Token, http: &http.Client{Timeout: buttonTimeout}}
+	d := &composeDemo{cfg: cfg, client: &http.Client{Timeout: tryTimeout}, nodes: newContainers(composeNodes, buttons)}
+
+	var nodes []InfoNode
+	for _, name := range composeNodes {
+		nodes = append(nodes, InfoNode{ID: name, URL: "http://" + name + httpPort})
+	}
+	d.morning = NewMorning(MorningConfig{
+		Front: nginxURL, Nodes: nodes, Log: cfg.Log,
+		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
+		Compose: func() *ComposeReport { return &ComposeReport{Buttons: d.nodes.hasButtons.Load()} },
+	})
+
+	d.control = newControl(d.nodes, d.morning, nil, cfg.Token, cfg.Log)
+	d.control.canAct = d.nodes.canAct
+	return d
+}
+
+// serve serves the control to the nodes, and the demo's own routes to nginx.
+func (d *composeDemo) serve() error {
+	site, err := newSite(d.cfg.Log)
+	if err != nil {
+		return err
+	}
+	outage := &outagePage{site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log}
+
+	handlers := map[string]http.Handler{controlPort: d.control, httpPort: routes(healthRoutes(), d.morning, outage)}
+	for addr, handler := range handlers {
+		l, err := net.Listen("tcp", addr)
+		if err != nil {
+			return err
+		}
+		d.servers.start(l, handler, d.cfg.Log)
+	}
+	return nil
+}
+
+// healthRoutes returns a mux that responds to the health check of a container.
+func healthRoutes() *http.ServeMux {
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
+	return mux
+}
+
+// watchers returns a watcher for the buttons service, and one for each node.
+func (d *composeDemo) watchers(dial dialFunc) []watcher {
+	all := []watcher{{addr: buttonsAddr, dial: dial, report: func(state proc.State, _ time.Time) {
+		d.nodes.hasButtons.Store(state == proc.Running)
+	}}}
+	for i, name := range composeNodes {
+		all = append(all, watcher{addr: name + httpPort, dial: dial, report: func(state proc.State, since time.Time) {
+			if e, changed := d.nodes.observe(i, state, since); changed {
+				d.morning.NodeChanged(e)
+			}
+		}})
+	}
+	return all
+}
+
+// composeBanner has the URL, the URL of the gateway, and the accounts.
+const composeBanner = `
+================================================================================
+  The hadir demo is ready. Open %s
+
+  Messages to parents appear at %s
+
+%s
+  docker compose kill node-1                kills a server
+  docker compose start node-1               starts it again
+  docker compose up -d buttons              adds buttons for both to the page
+  docker compose --profile buttons down -v  removes the demo and its data
+================================================================================
+`
+
+// announce prints the URL and the accounts when the nodes and nginx are ready. Until then, it logs what is missing.
+func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
+	fmt.Fprintln(d.cfg.Out, "The hadir demo is starting at", d.cfg.URL)
+	for {
+		err := d.awaitReady(ctx)
+		if ctx.Err() != nil {
+			return
+		}
+		if err == nil {
+			break
+		}
+		d.cfg.Log.Warn("demo is not ready yet: see docker compose ps", "error", err)
+	}
+	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, d.cfg.URL+gatewayPath, describeAccounts(school))
+}
+
+// awaitReady waits until each node is ready behind nginx, for readyTimeout at most.
+func (d *composeDemo) awaitReady(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
+	defer cancel()
+	for _, name := range composeNodes {
+		node := api.Client{HTTP: d.client, Base: nginxURL + "/n/" + name}
+		if err := api.Await(ctx, func() error { return node.Ready(ctx) }); err != nil {
+			return fmt.Errorf("%s: %w", name, err)
+		}
+	}
+	return nil
+}
+
+func (d *composeDemo) close() error {
+	d.morning.Close()
+	d.control.close()
+	d.client.CloseIdleConnections()
+	return d.servers.close()
+}

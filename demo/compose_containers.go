@@ -1,0 +1,95 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/school/site/admin"
+)
+
+var errNoButtons = errors.New("the demo cannot act on its containers: run docker compose up -d buttons")
+
+// containers implements processes for the nodes of the Compose demo. A node counts as dead until it first responds.
+type containers struct {
+	buttons    admin.Demo  // the client of the buttons service
+	hasButtons atomic.Bool // whether that service runs
+
+	mu    sync.Mutex
+	nodes []proc.Info
+}
+
+func newContainers(nodes []string, buttons admin.Demo) *containers {
+	c := &containers{buttons: buttons}
+	for _, name := range nodes {
+		c.nodes = append(c.nodes, proc.Info{Name: name, State: proc.Dead})
+	}
+	return c
+}
+
+// observe stores the state of the i-th node. If the state is new, it returns the change.
+func (c *containers) observe(i int, state proc.State, since time.Time) (e proc.Event, changed bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	before := c.nodes[i].State
+	if state == before {
+		return proc.Event{}, false
+	}
+	c.nodes[i].State = state
+
+	e = proc.Event{Info: c.nodes[i], At: since}
+	switch {
+	case state == proc.Dead:
+		e.Change = proc.Exited
+	case state == proc.Frozen:
+		e.Change = proc.Froze
+	case before == proc.Frozen:
+		e.Change = proc.Thawed
+	default:
+		e.Change = proc.Started
+	}
+	return e, true
+}
+
+// List implements processes.
+func (c *containers) List() []proc.Info {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return slices.Clone(c.nodes)
+}
+
+// canAct returns errNoButtons unless the buttons service runs.
+func (c *containers) canAct() error {
+	if !c.hasButtons.Load() {
+		return errNoButtons
+	}
+	return nil
+}
+
+// Kill implements processes.
+func (c *containers) Kill(names ...string) error { return c.act(Kill, names) }
+
+// Stop implements processes.
+func (c *containers) Stop(names ...string) error { return c.act(Stop, names) }
+
+// Freeze implements processes.
+func (c *containers) Freeze(names ...string) error { return c.act(Freeze, names) }
+
+// Thaw implements processes.
+func (c *containers) Thaw(names ...string) error { return c.act(Thaw, names) }
+
+// Start implements processes.
+func (c *containers) Start(names ...string) error { return c.act(Start, names) }
+
+func (c *containers) act(action string, names []string) error {
+	for _, name := range names {
+		if err := c.buttons.Act(context.Background(), name, action); err != nil {
+			return err
+		}
+	}
+	return nil
+}
