@@ -1,12 +1,13 @@
 // The live page of the servers. This file collects what the nodes, the stream and the demo report, and hands it to the
 // parts in stage/. Each of these turns a Scene into texts or a picture.
 import Alpine from "@alpinejs/csp";
+import { copy } from "./lib/clipboard";
 import { clockOf } from "./lib/clock";
 import { browser, follow, type Frame } from "./lib/stream";
 import { Texts } from "./lib/texts";
 import { type Card, cardsOf } from "./stage/cards";
 import { copiesOf, type Copy, type QueueFrame } from "./stage/copies";
-import { act, type Morning, readMorning } from "./stage/demo";
+import { act, canAct, type Morning, readMorning } from "./stage/demo";
 import { Faults } from "./stage/faults";
 import { Flow } from "./stage/flow";
 import { Lanes } from "./stage/lanes";
@@ -26,6 +27,7 @@ const drawInterval = 300;
 const hurry = 2000; // After a button the page asks as often as it draws, for so long.
 const silence = 3500; // The topic cluster has a frame each second, so a stream that is silent for longer hangs.
 const setBack = 10 * 60_000; // The clocks of two nodes differ by less.
+const copiedFor = 1500; // how long a command shows that it was copied
 const earlier = 200; // events before the page was opened that are shown, if they are new enough
 
 const root = document.querySelector("#servers") as HTMLElement;
@@ -60,6 +62,9 @@ const page = Alpine.reactive({
   isBusy: false, // the stage has no room for the button that starts it
   victims: [] as string[], // of the button in the header
   victimsText: "",
+  canAct: true, // on the nodes
+  isCompose: false,
+  copied: "", // the command that was just copied
   problem: "",
 });
 
@@ -156,7 +161,9 @@ function timeOf(at: number): string {
 function showButtons({ summary: { members, leader } }: Scene): void {
   const follower = members.find(({ id, up }) => up && id !== leader)?.id;
   const isWhole = members.every(({ up }) => up);
-  set({ victims: !leader || !follower ? [] : isWhole ? [follower, leader] : [leader] });
+  page.canAct = canAct(morning);
+  page.isCompose = Boolean(morning?.compose);
+  set({ victims: !page.canAct || !leader || !follower ? [] : isWhole ? [follower, leader] : [leader] });
   page.victimsText = isWhole ? words.text("stage.kill_two") : words.text("stage.kill_another");
   page.running = morning?.state === "running";
   page.canStart = !page.running && morning?.state !== "finishing";
@@ -222,11 +229,20 @@ follow(topics, { epoch: root.dataset["epoch"] ?? "", seq: Math.max(0, Number(roo
 
 Alpine.data("servers", () => ({
   page,
+  buttonsCommand: "docker compose up -d buttons",
   async act(nodes: string | string[], action: string): Promise<void> {
     page.problem = "";
     hurryUntil = performance.now() + hurry;
     const result = await act([nodes].flat(), action, watch.hasFront);
     if (result !== "done") page.problem = result === "refused" ? words.text("stage.refused") : words.text("stage.unanswered");
+  },
+  copy(event: Event): void {
+    const command = (event.currentTarget as Element).querySelector("code") as Element;
+    copy(command, () => {
+      getSelection()?.removeAllRanges();
+      page.copied = command.textContent;
+      setTimeout(() => (page.copied = ""), copiedFor);
+    });
   },
   expand: (): unknown => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.()),
 }));

@@ -1,4 +1,5 @@
-// The card of each node: its role in a word and a sentence, its figures, and the buttons of the demo.
+// The card of each node: its role in a word and a sentence, its figures, and the buttons and commands of the demo.
+import { canAct } from "./demo";
 import { lastFault, leaderAt, type Scene } from "./scene";
 import type { Member } from "./summary";
 import type { Words } from "./words";
@@ -23,8 +24,11 @@ const looks: Record<Role, [icon: string, tone: string]> = {
 /** maxLag is how many events a follower may lack. Its figures are up to half a second older than those of others. */
 const maxLag = 50;
 
+/** composeCommands has the Compose command for each action. */
+const composeCommands = { kill: "kill", freeze: "pause", thaw: "unpause", start: "start" };
+
 export interface Button {
-  action: string;
+  action: keyof typeof composeCommands;
   text: string;
   label: string;
   icon: string;
@@ -41,6 +45,7 @@ export interface Card {
   term: string;
   figures: Array<{ name: string; value: string; tone: string }>;
   buttons: Button[];
+  commands: string[]; // that do the same to a container
   href: string; // of the node's own page, if this page has lost all contact
 }
 
@@ -70,6 +75,7 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
     const isKnown = member.applied > 0;
     const lag = member.up && !member.isCutOff ? member.lag : isKnown && summary.leader ? summary.seq - member.seq : undefined;
     const [icon, tone] = looks[role];
+    const buttons = scene.isDemo ? buttonsOf(member.id, role, roles.indexOf("down") === i, words) : [];
     return {
       id: member.id, role, tone, icon: `#icon-${icon}`,
       name: words.text(`stage.role.${role}`),
@@ -83,7 +89,8 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
         figure(words.text("stage.received"), member.received),
         figure(words.text("stage.online"), member.up && online ? (online.get(member.id) ?? 0) : undefined),
       ],
-      buttons: scene.isDemo ? buttonsOf(member.id, role, roles.indexOf("down") === i, words) : [],
+      buttons: canAct(scene.morning) ? buttons : [],
+      commands: scene.morning?.compose ? buttons.map(({ action }) => `docker compose ${composeCommands[action]} ${member.id}`) : [],
       href: role === "unknown" && /^https?:/.test(member.http) && member.http !== location.origin ? `${member.http}/cluster` : "",
     };
   });
@@ -101,7 +108,7 @@ function aboutOf(scene: Scene, member: Member, role: Role, words: Words): string
 
 /** buttonsOf returns what can be done to a node. Only the first one that is down has a filled button. */
 function buttonsOf(id: string, role: Role, isFirst: boolean, { text }: Words): Button[] {
-  const button = (action: string, name: string, icon: string, tone: string): Button =>
+  const button = (action: Button["action"], name: string, icon: string, tone: string): Button =>
     ({ action, tone, text: name, label: name.includes(id) ? name : `${name} ${id}`, icon: `#icon-${icon}` });
   if (role === "down") return [button("start", text("stage.start", id), "play", isFirst ? "main" : "")];
   const second = role === "frozen" ? button("thaw", text("act.thaw"), "play", "info") : button("freeze", text("act.freeze"), "snow", "info");

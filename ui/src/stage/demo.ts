@@ -20,7 +20,11 @@ export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "rev
   doubled: number | null;
   compared: number;
   checked: string[] | null;
+  compose?: { buttons: boolean }; // only if the nodes are containers
 }
+
+/** canAct reports whether the demo can kill, freeze and start its nodes. Containers need the profile "buttons". */
+export const canAct = (morning: Morning | undefined): boolean => morning?.compose?.buttons ?? true;
 
 interface Report extends Omit<Morning, "gap" | "faults"> {
   now: string;

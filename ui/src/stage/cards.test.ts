@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { cardsOf } from "./cards";
+import { Words } from "./words";
+
+/** cards returns the cards of a running, a frozen and a dead node. */
+function cards(morning) {
+  const members = ["node-1", "node-2", "node-3"].map((id) => ({ id, up: id === "node-1", voter: true }));
+  const faults = [{ node: "node-2", kind: "frozen", at: 1, until: Infinity }, { node: "node-3", kind: "ended", at: 1, until: Infinity }];
+  const scene = { now: 2, isDemo: true, morning, faults, summary: { members, elections: [], verdict: "stopped", leader: "" } };
+  return cardsOf(scene, undefined, new Words({ get: (key) => key }, "en"));
+}
+
+const actions = [["kill", "freeze"], ["kill", "thaw"], ["start"]];
+const commands = [
+  ["docker compose kill node-1", "docker compose pause node-1"],
+  ["docker compose kill node-2", "docker compose unpause node-2"],
+  ["docker compose start node-3"],
+];
+const none = [[], [], []];
+
+test.each([
+  ["processes have buttons", {}, actions, none],
+  ["containers have commands", { compose: { buttons: false } }, none, commands],
+  ["containers with the profile have both", { compose: { buttons: true } }, actions, commands],
+])("%s", (_, morning, wantActions, wantCommands) => {
+  expect(cards(morning).map((card) => card.buttons.map(({ action }) => action))).toEqual(wantActions);
+  expect(cards(morning).map((card) => card.commands)).toEqual(wantCommands);
+});
