@@ -38,10 +38,12 @@ RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache
     go build -trimpath -buildvcs=false -ldflags "-s -w -X main.commit=$COMMIT -X main.date=$SOURCE_DATE" \
     -o /out/hadir ./cmd/hadir
 # An empty folder that belongs to the node: a new volume takes its owner from it.
+# An installation keeps its data in /data, and the demo in /demo.
 RUN mkdir /out/data
 
 FROM gcr.io/distroless/static-debian12:nonroot
 COPY --from=build --chown=65532:65532 /out/data /data
+COPY --from=build --chown=65532:65532 /out/data /demo
 COPY --from=build /out/hadir /usr/local/bin/hadir
 ARG VERSION=dev
 ARG COMMIT=

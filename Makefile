@@ -167,10 +167,10 @@ test-full: linters ## the three targets above, every slot, cases, fuzz, mutants,
 	@$(MAKE) --no-print-directory --keep-going test test-system test-race slot cases fuzz mutants test-compose SLOT=all
 
 .PHONY: test-compose
-test-compose: ## the image, and the whole system with Compose under faults (needs a container engine)
+test-compose: ## the image, and an installation and the demo under faults (needs a container engine)
 	@if ! docker info >/dev/null 2>&1; then echo "left out: Compose, no container engine runs"; exit; fi; \
 	$(MAKE) --no-print-directory docker; \
-	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) -- -count=1 -vet=off -timeout $(TIMEOUT) -run Compose ./tests/deploy
+	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) -- -vet=off -timeout 40m -run Compose ./tests/deploy
 
 # Each share has its own seed.
 CASES := 200000
@@ -394,12 +394,20 @@ docker: ## the image IMAGE (hadir:dev; DOCKER_FLAGS: more for docker build)
 secrets: ## once, for Compose: keys, passwords, certificate (HOSTS="absen.lan 192.168.1.10") into secrets/
 	@HADIR_IMAGE=$(IMAGE) deploy/secrets.sh $(HOSTS)
 
+# Without the setting HADIR_SECRETS, Compose would act on the demo.
+.PHONY: installation
+installation:
+	@[ -n "$${HADIR_SECRETS:-}" ] || grep -qs '^[^#]*HADIR_SECRETS' .env || \
+		{ echo "there is no installation in .env: run make secrets, or use docker compose for the demo" >&2; exit 1; }
+
 .PHONY: up
-up: ## the whole system with Compose, after make docker secrets
+up: installation ## start the installation with Compose, after make docker secrets
 	$(COMPOSE) up -d --no-build
+	@echo "hadir listens for HTTPS on $$($(COMPOSE) port nginx 8443 2>/dev/null). Unless .env says otherwise,"
+	@echo "sign in as admin@hadir.example with the password in secrets/admin.password."
 
 .PHONY: down
-down: ## ends it; the data stays
+down: installation ## stop the installation, and keep its data
 	$(COMPOSE) down
 
 .PHONY: clean

@@ -1,6 +1,8 @@
-# The whole system on one machine: three nodes, the front, Redis and MySQL.
+# An installation on one machine: three nodes, nginx, Redis and MySQL.
 #
-#   make docker secrets up        or: docker compose up -d
+#   make docker secrets up
+#
+# Until make secrets has run, docker compose up starts the demo instead: see compose.yaml.
 #
 # Understood by Compose v2 and by docker-compose 1.29. Settings are in .env, which
 # make secrets makes of .env.example; secrets are files in the folder that
@@ -28,11 +30,6 @@ x-base: &base
 x-node: &node
   <<: *base
   image: ${HADIR_IMAGE:-hadir:dev}
-  build:
-    context: .
-    args:
-      VERSION: ${HADIR_VERSION:-dev}
-      COMMIT: ${HADIR_COMMIT:-}
   command: ["serve"]
   # Nodes need neither Redis nor MySQL: this is only the order of starting.
   depends_on:
@@ -75,6 +72,12 @@ x-node: &node
 services:
   node-1:
     <<: *node
+    # Only one service builds the image, because concurrent builds of one tag can fail.
+    build:
+      context: .
+      args:
+        VERSION: ${HADIR_VERSION:-dev}
+        COMMIT: ${HADIR_COMMIT:-}
     hostname: node-1
     environment:
       <<: *node-environment
@@ -283,9 +286,9 @@ services:
         limits: {cpus: "1.0", memory: 384M}
 
 networks:
-  # Nothing gets out of here, and in only through the front.
+  # Requests enter only through nginx. While the network is internal, no connection leaves it.
   cluster:
-    internal: true
+    internal: ${HADIR_NET_INTERNAL:-true}
     ipam:
       config:
         - subnet: "${HADIR_NET:-172.30.79}.0/24"
@@ -301,7 +304,8 @@ volumes:
   grafana: {}
 
 secrets:
-  cluster_key: {file: "${HADIR_SECRETS:?make the secrets first with: make secrets}/cluster.key"}
+  cluster_key:
+    file: "${HADIR_SECRETS:?run make secrets for an installation, or cd deploy/hadir-demo for the demo}/cluster.key"
   admin_password: {file: "${HADIR_SECRETS:?}/admin.password"}
   redis_conf: {file: "${HADIR_SECRETS:?}/redis.conf"}
   redis_password: {file: "${HADIR_SECRETS:?}/redis.password"}

@@ -42,18 +42,3 @@ if command -v systemd-analyze >/dev/null; then
 else
 	skip systemd-analyze "systemd-analyze verify"
 fi
-
-compose=
-if docker compose version >/dev/null 2>&1; then
-	compose="docker compose"
-elif command -v docker-compose >/dev/null; then
-	compose=docker-compose
-fi
-if [ -n "$compose" ]; then
-	for profiles in "" "observe" "observe,chaos"; do
-		COMPOSE_PROFILES=$profiles HADIR_SECRETS=$tmp $compose --env-file .env.example config -q
-	done
-	echo "docker-compose.yml is valid"
-else
-	skip docker "docker compose config"
-fi

@@ -3,15 +3,10 @@ package deploy_test
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
@@ -21,190 +16,14 @@ import (
 	"github.com/gorilla/websocket"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/ports"
 )
-
-// composeProject is a running copy of docker-compose.yml with its own secrets, ports and networks.
-type composeProject struct {
-	t        *testing.T
-	dir      string
-	project  string
-	compose  []string
-	net      string
-	url      string // https
-	iclock   string // for attendance machines
-	tls      *tls.Config
-	password string
-}
-
-// composeCommand returns the Compose command, or an error if Compose or the container engine is
-// missing.
-func composeCommand() ([]string, error) {
-	if err := exec.Command("docker", "info").Run(); err != nil {
-		return nil, errors.New("docker info fails: no container engine is running")
-	}
-	if exec.Command("docker", "compose", "version").Run() == nil {
-		return []string{"docker", "compose"}, nil
-	}
-	return []string{"docker-compose"}, installed("docker-compose")
-}
-
-// checkImages returns an error if an image is missing. The test neither builds nor pulls images.
-func checkImages() error {
-	for _, image := range []string{image(), "nginx:1.27-alpine", "redis:7-alpine", "mysql:8.0"} {
-		if exec.Command("docker", "image", "inspect", image).Run() != nil {
-			return fmt.Errorf("image %s is missing: run make docker and docker compose pull", image)
-		}
-	}
-	return nil
-}
-
-func image() string {
-	if name := os.Getenv("HADIR_IMAGE"); name != "" {
-		return name
-	}
-	return "hadir:dev"
-}
-
-func newProject(t *testing.T) *composeProject {
-	t.Helper()
-	if !needs.Required("docker") {
-		t.Skip("make test-compose runs it, where a container engine runs")
-	}
-	compose, err := composeCommand()
-	require(t, "docker", err)
-	require(t, "docker", checkImages())
-	port, err := ports.Free(3)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := &composeProject{
-		t: t, dir: t.TempDir(), project: fmt.Sprintf("hadir-test-%d", os.Getpid()), compose: compose,
-		// Most likely no other project uses this network.
-		net: fmt.Sprintf("172.30.%d", 96+os.Getpid()%128), url: "https://" + ports.Loopback(port+1),
-		iclock: "http://" + ports.Loopback(port+2),
-	}
-	for _, name := range []string{"docker-compose.yml", ".env.example", "deploy"} {
-		if out, err := exec.Command("cp", "-r", filepath.Join(root, name), s.dir).CombinedOutput(); err != nil {
-			t.Fatalf("%v\n%s", err, out)
-		}
-	}
-	run := exec.Command("sh", filepath.Join(s.dir, "deploy/secrets.sh"), "localhost", "127.0.0.1")
-	run.Env = append(os.Environ(), "HADIR="+program(t))
-	if out, err := run.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	settings := fmt.Sprintf("COMPOSE_PROJECT_NAME=%s\nHADIR_SECRETS=./secrets\nHADIR_IMAGE=%s\nHADIR_NET=%s\nHADIR_BIND=127.0.0.1\nHADIR_HTTP_PORT=%d\nHADIR_HTTPS_PORT=%d\nHADIR_MACHINE_PORT=%d\n",
-		s.project, image(), s.net, port, port+1, port+2)
-	if err := os.WriteFile(filepath.Join(s.dir, ".env"), []byte(settings), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	ca, err := os.ReadFile(filepath.Join(s.dir, "secrets/tls/ca.crt"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.tls = &tls.Config{RootCAs: x509.NewCertPool()}
-	s.tls.RootCAs.AppendCertsFromPEM(ca)
-	password, err := os.ReadFile(filepath.Join(s.dir, "secrets/admin.password"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	s.password = string(password)
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Logf("%s", s.try("ps"))
-			t.Logf("%s", s.try("logs", "--tail=25"))
-		}
-		s.try("down", "-v", "--remove-orphans", "-t", "10")
-	})
-	return s
-}
-
-// try runs Compose and returns its output with the error, if any.
-func (s *composeProject) try(args ...string) string {
-	cmd := exec.Command(s.compose[0], append(slices.Clone(s.compose[1:]), args...)...)
-	cmd.Dir = s.dir
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		return fmt.Sprintf("%s\n%s: %v", out, strings.Join(args, " "), err)
-	}
-	return string(out)
-}
-
-func (s *composeProject) run(args ...string) string {
-	s.t.Helper()
-	cmd := exec.Command(s.compose[0], append(slices.Clone(s.compose[1:]), args...)...)
-	cmd.Dir = s.dir
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		s.t.Fatalf("%s: %v\n%s", strings.Join(args, " "), err, out)
-	}
-	return string(out)
-}
-
-// containers returns the ids of the containers of services, in the same order.
-func (s *composeProject) containers(services ...string) (ids []string) {
-	s.t.Helper()
-	for _, name := range services {
-		id := strings.TrimSpace(s.run("ps", "-q", name))
-		if id == "" { // Compose v2 lists stopped containers only with -a
-			id = strings.TrimSpace(s.run("ps", "-aq", name))
-		}
-		ids = append(ids, id)
-	}
-	return ids
-}
-
-func docker(t *testing.T, args ...string) string {
-	t.Helper()
-	out, err := exec.Command("docker", args...).CombinedOutput()
-	if err != nil {
-		t.Fatalf("docker %s: %v\n%s", strings.Join(args, " "), err, out)
-	}
-	return strings.TrimSpace(string(out))
-}
-
-var (
-	nodes    = []string{"node-1", "node-2", "node-3"}
-	services = append(slices.Clone(nodes), "nginx", "redis", "mysql")
-)
-
-// healthy waits until the health checks of all services pass.
-func (s *composeProject) healthy(services ...string) {
-	s.t.Helper()
-	ctx, cancel := context.WithTimeout(s.t.Context(), 3*time.Minute)
-	defer cancel()
-	ids := s.containers(services...)
-	if err := api.Await(ctx, func() error {
-		out, err := exec.CommandContext(ctx, "docker", append([]string{"inspect", "-f", "{{.Name}} {{.State.Health.Status}}"}, ids...)...).CombinedOutput()
-		if n := bytes.Count(out, []byte(" healthy")); err != nil || n != len(ids) {
-			return fmt.Errorf("%s %w", out, err)
-		}
-		return nil
-	}); err != nil {
-		s.t.Fatal(err)
-	}
-}
-
-func (s *composeProject) client() *client {
-	c := &client{t: s.t, base: s.url, http: &http.Client{
-		Timeout: 20 * time.Second, Transport: &http.Transport{TLSClientConfig: s.tls.Clone(), ForceAttemptHTTP2: true, MaxIdleConnsPerHost: 16},
-	}}
-	s.t.Cleanup(c.http.CloseIdleConnections)
-	return c
-}
-
-// nodeClient returns a client of one node, past nginx, with the same session.
-func (s *composeProject) nodeClient(c *client, node int) *client {
-	return &client{t: s.t, base: fmt.Sprintf("http://%s.%d:8080", s.net, 10+node), http: http.DefaultClient, token: c.token}
-}
 
 // TestComposeLosesNothing starts the whole project. While users check in, it kills each container
 // in turn, then all nodes at once, and restarts the nodes one after the other. Then it stops and
 // starts the project. Every node must have every check-in.
 func TestComposeLosesNothing(t *testing.T) {
-	s := newProject(t)
+	s := newProject(t, currentCompose)
+	s.install()
 	start := time.Now()
 	s.run("up", "-d", "--no-build")
 	s.healthy(services...)

@@ -2,7 +2,7 @@
 // rules and the dashboard with the metrics of a node, and the Compose file with a container engine.
 //
 //	HADIR_TEST_REQUIRE=nginx,promtool  fail without these programs instead of skipping tests
-//	HADIR_TEST_REQUIRE=docker          also run the test of the Compose file, which takes minutes
+//	HADIR_TEST_REQUIRE=docker          also run the tests with containers, which take minutes
 package deploy_test
 
 import (

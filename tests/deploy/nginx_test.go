@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -82,6 +83,12 @@ type loadBalancer struct {
 
 func startNginx(t *testing.T) *loadBalancer {
 	t.Helper()
+	return startNginxWith(t, nil)
+}
+
+// startNginxWith starts nginx with configuration files that replace or extend those of deploy/nginx.
+func startNginxWith(t *testing.T, replaced map[string]string) *loadBalancer {
+	t.Helper()
 	require(t, "nginx", installed("nginx"))
 	dir := t.TempDir()
 	lb := &loadBalancer{log: filepath.Join(dir, "access.log"), errors: filepath.Join(dir, "error.log")}
@@ -109,10 +116,13 @@ func startNginx(t *testing.T) *loadBalancer {
 	if err != nil {
 		t.Fatal(err)
 	}
+	files := map[string]string{}
 	for _, e := range entries {
-		if err := os.WriteFile(filepath.Join(dir, e.Name()), []byte(adapt.Replace(file(t, "deploy/nginx", e.Name()))), 0o600); err != nil {
-			t.Fatal(err)
-		}
+		files[e.Name()] = file(t, "deploy/nginx", e.Name())
+	}
+	maps.Copy(files, replaced)
+	for name, text := range files {
+		must(t, os.WriteFile(filepath.Join(dir, name), []byte(adapt.Replace(text)), 0o600))
 	}
 	args := []string{"-p", dir, "-c", filepath.Join(dir, "nginx.conf"), "-g", "daemon off;"}
 	if os.Geteuid() == 0 {

@@ -40,7 +40,7 @@ type composeFile struct {
 			Address string `yaml:"ipv4_address"`
 		}
 	}
-	Networks map[string]struct{ Internal bool }
+	Networks map[string]struct{ Internal string }
 	Secrets  map[string]struct{ File string }
 }
 
@@ -55,7 +55,7 @@ func compose(t *testing.T) (c composeFile) {
 // TestContainersHaveMinimalRights limits what an attacker could do in a container.
 func TestContainersHaveMinimalRights(t *testing.T) {
 	c := compose(t)
-	if len(c.Services) < 9 || !c.Networks["cluster"].Internal {
+	if len(c.Services) < 9 || c.Networks["cluster"].Internal != "${HADIR_NET_INTERNAL:-true}" {
 		t.Errorf("%d services; the cluster's network is internal: %v", len(c.Services), c.Networks["cluster"].Internal)
 	}
 	addresses := make(map[string]string)

@@ -1,0 +1,220 @@
+# The demo in containers: three nodes with the sample school, nginx, Redis and MySQL.
+# docs/operate/compose-demo.md describes it.
+#
+# compose.yaml at the top of the repository includes this file. It also works from this
+# folder, whose name is the project name, and there with docker-compose 1.29 as well.
+#
+# All passwords here are public. The demo shares no image tag, volume, data path, network
+# or variable with an installation, and its only port is bound to 127.0.0.1.
+
+x-base: &base
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  logging:
+    driver: json-file
+    options: {max-size: 10m, max-file: "2"}
+  # The addresses are fixed, because nginx resolves a name only once.
+  extra_hosts:
+    - "nginx:${HADIR_DEMO_NET:-172.30.80}.10"
+    - "node-1:${HADIR_DEMO_NET:-172.30.80}.11"
+    - "node-2:${HADIR_DEMO_NET:-172.30.80}.12"
+    - "node-3:${HADIR_DEMO_NET:-172.30.80}.13"
+    - "redis:${HADIR_DEMO_NET:-172.30.80}.20"
+    - "mysql:${HADIR_DEMO_NET:-172.30.80}.21"
+    - "demo:${HADIR_DEMO_NET:-172.30.80}.30"
+    - "buttons:${HADIR_DEMO_NET:-172.30.80}.31"
+
+x-healthcheck: &healthcheck
+  interval: 10s
+  timeout: 5s
+  retries: 3
+  start_period: 5m
+
+x-environment: &environment
+  HADIR_DEMO_CONTROL_TOKEN: hadir-demo-control
+  # Docker passes the proxy of its host to containers, but these talk only to each other.
+  NO_PROXY: "*"
+
+x-hadir: &hadir
+  <<: *base
+  image: ${HADIR_DEMO_IMAGE:-hadir-demo:dev}
+  pull_policy: never
+  # The image declares /data as a volume. An installation has its data there, so the demo covers it.
+  tmpfs: ["/data", "/tmp"]
+  environment: *environment
+
+x-node: &node
+  <<: *hadir
+  command:
+    - serve
+    - --demo
+    - --demo-people-file=/school/people.json
+    - --cluster-key-file=/school/cluster.key
+    - --data-dir=/demo
+    - --join=node-1:7946,node-2:7946,node-3:7946
+    - --bootstrap-expect=3
+    - --redis-url=redis://:hadir-demo-redis@redis:6379/0
+    - --export-url=mysql://hadir:hadir-demo-mysql@mysql:3306/hadir
+    - --trusted-proxies=${HADIR_DEMO_NET:-172.30.80}.10
+    - --log-level=${HADIR_DEMO_LOG_LEVEL:-warn}
+  environment:
+    <<: *environment
+    HADIR_DEMO_CONTROL_URL: http://demo:8081
+  restart: on-failure
+  depends_on:
+    demo: {condition: service_healthy}
+  healthcheck:
+    <<: *healthcheck
+    test: ["CMD", "/usr/local/bin/hadir", "health", "--ready"]
+
+# Access to the engine's socket equals root on its host, so these services need a profile.
+x-engine: &engine
+  <<: *hadir
+  user: "0:0"
+  environment:
+    <<: *environment
+    HADIR_COMPOSE: ${COMPOSE_PROJECT_NAME:-hadir-demo}
+
+services:
+  # Provides the sample school, sends the check-ins of a morning, and prints the URL.
+  demo:
+    <<: *hadir
+    build: {context: ../..}
+    command:
+      - compose-demo
+      - school
+      - --dir=/demo
+      - --url=http://127.0.0.1:${HADIR_DEMO_PORT:-8080}
+      - --history=${HADIR_DEMO_HISTORY:-30}
+    # The nodes need neither service. With this order, the URL is the last output of a start.
+    depends_on:
+      redis: {condition: service_healthy}
+      mysql: {condition: service_healthy}
+    volumes: ["demo-school:/demo"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.30"}
+
+  node-1:
+    <<: *node
+    hostname: node-1
+    volumes: ["demo-node-1:/demo", "demo-school:/school:ro"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.11"}
+
+  node-2:
+    <<: *node
+    hostname: node-2
+    volumes: ["demo-node-2:/demo", "demo-school:/school:ro"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.12"}
+
+  node-3:
+    <<: *node
+    hostname: node-3
+    volumes: ["demo-node-3:/demo", "demo-school:/school:ro"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.13"}
+
+  # It has no restart policy: after a reboot it must not take the port of an installation.
+  nginx:
+    <<: *base
+    image: nginx:1.27-alpine
+    user: nginx
+    command:
+      - sh
+      - -ec
+      - |
+        cp /etc/nginx/hadir/*.conf /etc/nginx/demo/*.conf /tmp
+        sed -i -f /etc/nginx/demo/nginx.sed /tmp/nginx.conf
+        exec nginx -c /tmp/nginx.conf -g 'daemon off;'
+    ports: ["127.0.0.1:${HADIR_DEMO_PORT:-8080}:8080"]
+    volumes: ["../nginx:/etc/nginx/hadir:ro", ".:/etc/nginx/demo:ro"]
+    tmpfs: ["/tmp"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.10"}
+      demo-port: {}
+    healthcheck:
+      <<: *healthcheck
+      test: ["CMD", "wget", "-q", "-Y", "off", "-O", "/dev/null", "http://127.0.0.1:8081/-/health"]
+    stop_signal: SIGTERM
+
+  redis:
+    <<: *base
+    image: redis:7-alpine
+    user: redis
+    command: ["redis-server", "--requirepass", "hadir-demo-redis", "--loglevel", "warning", "--dir", "/data",
+              "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--maxmemory-policy", "noeviction"]
+    environment:
+      REDISCLI_AUTH: hadir-demo-redis
+    volumes: ["demo-redis:/data"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.20"}
+    healthcheck:
+      <<: *healthcheck
+      test: ["CMD-SHELL", "redis-cli ping | grep -q PONG"]
+
+  mysql:
+    <<: *base
+    image: mysql:8.0
+    user: mysql
+    command: ["--skip-name-resolve"]
+    environment:
+      # Root needs no password, and can connect only from inside the container.
+      MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
+      MYSQL_ROOT_HOST: localhost
+      MYSQL_DATABASE: hadir
+      MYSQL_USER: hadir
+      MYSQL_PASSWORD: hadir-demo-mysql
+    volumes: ["demo-mysql:/var/lib/mysql"]
+    tmpfs: ["/tmp", "/run/mysqld"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.21"}
+    healthcheck:
+      <<: *healthcheck
+      # The check uses TCP, because the server listens only on its socket during the first setup.
+      test: ["CMD-SHELL", "MYSQL_PWD=$$MYSQL_PASSWORD mysqladmin ping -h 127.0.0.1 -u hadir --silent"]
+    stop_grace_period: 60s
+
+  # docker compose up -d buttons
+  buttons:
+    <<: *engine
+    profiles: [buttons]
+    command: ["compose-demo", "buttons"]
+    volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.31"}
+
+  # docker compose --profile chaos run --rm chaos --duration 3m --seed 1
+  chaos:
+    <<: *engine
+    profiles: [chaos]
+    entrypoint: ["/usr/local/bin/hadir", "chaos", "--url=http://nginx:8080", "--out=/report"]
+    command: []
+    cap_add: [DAC_OVERRIDE] # The folder of the report may belong to another user.
+    depends_on:
+      node-1: {condition: service_healthy}
+      node-2: {condition: service_healthy}
+      node-3: {condition: service_healthy}
+      nginx: {condition: service_healthy}
+    volumes: ["/var/run/docker.sock:/var/run/docker.sock", "../../chaos-report:/report"]
+    networks:
+      demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.40"}
+    healthcheck: {disable: true}
+
+networks:
+  demo:
+    internal: true
+    ipam:
+      config:
+        - subnet: "${HADIR_DEMO_NET:-172.30.80}.0/24"
+  # An internal network cannot publish a port.
+  demo-port: {}
+
+volumes:
+  demo-school: {}
+  demo-node-1: {}
+  demo-node-2: {}
+  demo-node-3: {}
+  demo-redis: {}
+  demo-mysql: {}

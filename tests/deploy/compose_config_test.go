@@ -1,0 +1,168 @@
+package deploy_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"go.yaml.in/yaml/v3"
+)
+
+// The tests in this file ask Compose what it would run. They need no container engine.
+
+// resolvedProject is the output of docker compose config.
+type resolvedProject struct {
+	Name     string
+	Services map[string]struct {
+		Image       string
+		Build       any
+		Profiles    []string
+		Environment map[string]string
+		Volumes     []struct{ Source string }
+		Ports       []struct {
+			HostIP    string `yaml:"host_ip"`
+			Published string
+		}
+	}
+	Volumes, Networks, Secrets map[string]struct{ Name string }
+}
+
+var configWithProfiles = []string{"--profile", "buttons", "--profile", "chaos", "--profile", "observe", "config"}
+
+func (c *composeClone) resolve() (p resolvedProject) {
+	c.t.Helper()
+	must(c.t, yaml.Unmarshal([]byte(c.run(configWithProfiles...)), &p))
+	return p
+}
+
+// resources returns what a project owns on its host.
+func (p resolvedProject) resources() []string {
+	var all []string
+	for _, s := range p.Services {
+		if s.Build != nil {
+			all = append(all, "build "+s.Image)
+		}
+		for _, port := range s.Ports {
+			all = append(all, "port "+port.HostIP+":"+port.Published)
+		}
+	}
+	for _, v := range p.Volumes {
+		all = append(all, "volume "+v.Name)
+	}
+	for _, n := range p.Networks {
+		all = append(all, "network "+n.Name)
+	}
+	slices.Sort(all)
+	return all
+}
+
+// releasedEnv is the .env that make secrets has written since 0.1.0, without its comments.
+const releasedEnv = "COMPOSE_PROJECT_NAME=hadir\nHADIR_SECRETS=./secrets\n"
+
+// The folder has the name of an installation's project, so this is also the case of a lost .env.
+func TestCloneWithoutEnvIsTheDemoOnLoopback(t *testing.T) {
+	c := newClone(t, currentCompose, "hadir")
+	c.env = append(c.env, "HADIR_BIND=0.0.0.0", "HADIR_IMAGE=hadir:dev")
+	p := c.resolve()
+	if p.Name != "hadir-demo" || len(p.Secrets) > 0 {
+		t.Errorf("project %s has the secrets %v, want hadir-demo without any", p.Name, p.Secrets)
+	}
+	want := []string{
+		"build hadir-demo:dev", "network hadir-demo_demo", "network hadir-demo_demo-port", "port 127.0.0.1:8080",
+		"volume hadir-demo_demo-mysql", "volume hadir-demo_demo-node-1", "volume hadir-demo_demo-node-2",
+		"volume hadir-demo_demo-node-3", "volume hadir-demo_demo-redis", "volume hadir-demo_demo-school",
+	}
+	if diff := cmp.Diff(want, p.resources()); diff != "" {
+		t.Errorf("resources (-want +got):\n%s", diff)
+	}
+
+	c.write(".env", releasedEnv)
+	if diff := cmp.Diff(p, c.inDemoFolder().resolve()); diff != "" {
+		t.Errorf("the demo differs in its own folder, beside an installation:\n%s", diff)
+	}
+}
+
+func TestDemoMountsTheEnginesSocketOnlyInProfiles(t *testing.T) {
+	got := map[string]string{}
+	for name, s := range newClone(t, currentCompose, "hadir").resolve().Services {
+		for _, v := range s.Volumes {
+			if strings.Contains(v.Source, "docker.sock") {
+				got[name] = strings.Join(s.Profiles, ",") + " for " + s.Environment["HADIR_COMPOSE"]
+			}
+		}
+	}
+	want := map[string]string{"buttons": "buttons for hadir-demo", "chaos": "chaos for hadir-demo"}
+	if !maps.Equal(got, want) {
+		t.Errorf("profiles and projects of the services with the socket = %v, want %v", got, want)
+	}
+}
+
+func TestInstallationKeepsItsVolumesAndPorts(t *testing.T) {
+	c := newClone(t, currentCompose, "renamed")
+	c.write(".env", releasedEnv)
+	want := []string{
+		"build hadir:dev", "network hadir_cluster", "network hadir_front",
+		"port 0.0.0.0:8080", "port 0.0.0.0:8443", "port 127.0.0.1:3000", "port 127.0.0.1:8090", "port 127.0.0.1:9090",
+		"volume hadir_grafana", "volume hadir_mysql", "volume hadir_node-1", "volume hadir_node-2",
+		"volume hadir_node-3", "volume hadir_prometheus", "volume hadir_redis",
+	}
+	if diff := cmp.Diff(want, c.resolve().resources()); diff != "" {
+		t.Errorf("resources (-want +got):\n%s", diff)
+	}
+}
+
+func TestEnvSelectsTheInstallationWithItsOverrideFile(t *testing.T) {
+	_, override, _ := strings.Cut(file(t, "docs/operate/compose.md"), "```yaml\n")
+	override, _, _ = strings.Cut(override, "```")
+	type model struct{ Name, Services, Volumes, Networks, Secrets any }
+
+	for _, version := range []string{currentCompose, legacyCompose} {
+		t.Run(version, func(t *testing.T) {
+			c := newClone(t, version, "hadir")
+			c.write(".env", "COMPOSE_PROJECT_NAME=smp1\nHADIR_SECRETS=/etc/smp1/secrets\n")
+			c.write("docker-compose.override.yml", override)
+			files := []string{"-f", "docker-compose.yml", "-f", "docker-compose.override.yml"}
+
+			var got, want model
+			text := c.run(configWithProfiles...)
+			must(t, yaml.Unmarshal([]byte(text), &got))
+			must(t, yaml.Unmarshal([]byte(c.run(slices.Concat(files, configWithProfiles)...)), &want))
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("project (-named files +default files):\n%s", diff)
+			}
+			if !strings.Contains(text, "HADIR_WEBHOOK_FILE") || strings.Contains(text, "demo") {
+				t.Errorf("the project lacks the override, or has a part of the demo:\n%s", text)
+			}
+		})
+	}
+}
+
+func TestOneSettingLetsTheNodesReachAGateway(t *testing.T) {
+	for _, version := range []string{currentCompose, legacyCompose} {
+		t.Run(version, func(t *testing.T) {
+			c := newClone(t, version, "hadir")
+			for setting, want := range map[string]bool{"": true, "HADIR_NET_INTERNAL=false\n": false} {
+				c.write(".env", releasedEnv+setting)
+				var p struct {
+					Networks map[string]struct{ Internal bool }
+				}
+				must(t, yaml.Unmarshal([]byte(c.run("config")), &p))
+				if got := p.Networks["cluster"].Internal; got != want {
+					t.Errorf("with %q the network is internal: %t, want %t", setting, got, want)
+				}
+			}
+		})
+	}
+}
+
+func TestLegacyVersionPointsToTheDemosFolder(t *testing.T) {
+	c := newClone(t, legacyCompose, "hadir")
+	if out := c.try("config"); !strings.Contains(out, "cd "+demoFolder) {
+		t.Errorf("without .env: %s", out)
+	}
+	if out := c.inDemoFolder().run("config"); !strings.Contains(out, "127.0.0.1:8080:8080") {
+		t.Errorf("the demo is not bound to loopback:\n%s", out)
+	}
+}
