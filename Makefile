@@ -5,6 +5,10 @@ SHELL := bash
 .DELETE_ON_ERROR:
 MAKEFLAGS += --no-builtin-rules
 
+# The clone's path may contain spaces or quotes, and make splits file names at spaces. Targets therefore have relative
+# names. A recipe that needs an absolute path writes "$$PWD/name", and passes a user's path through quote.
+quote = '$(subst ','\'',$(1))'
+
 # Pinned tools are built once into .cache/bin/NAME@VERSION; they are no part of
 # go.mod, so that their dependencies cannot move ours.
 GOLANGCI_VERSION    := v2.15.0
@@ -13,7 +17,7 @@ PEBBLE_VERSION      := v2.10.3
 NFPM_VERSION        := v2.45.2
 RUFF_VERSION        := 0.16.9
 MYSQL_VERSIONS      := 8.4 9.6
-TOOLS       := $(CURDIR)/.cache/bin
+TOOLS       := .cache/bin
 GOLANGCI    := $(TOOLS)/golangci-lint@$(GOLANGCI_VERSION)/golangci-lint
 GOVULNCHECK := $(TOOLS)/govulncheck@$(GOVULNCHECK_VERSION)/govulncheck
 PEBBLE      := $(TOOLS)/pebble@$(PEBBLE_VERSION)/pebble
@@ -97,15 +101,15 @@ BINDIR  := $(patsubst ~/%,$(HOME)/%,$(PREFIX)/bin)
 
 .PHONY: dist
 dist: scripts $(if $(filter linux/%,$(TARGETS)),$(NFPM)) ## programs, .deb packages and checksums into dist/ (TARGETS=linux/amd64: only some; needs Node)
-	@deploy/dist.sh '$(DIST)' $(VERSION) '$(STAMP)' '$(NFPM)' $(TARGETS)
+	@deploy/dist.sh $(call quote,$(DIST)) $(VERSION) '$(STAMP)' "$$PWD/$(NFPM)" $(TARGETS)
 
 $(NFPM):
-	GOBIN='$(@D)' go install github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION)
+	GOBIN="$$PWD/$(@D)" go install github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION)
 
 .PHONY: install
 install: scripts build ## the program into /usr/local/bin (PREFIX=~/.local, DESTDIR; needs Node)
-	install -d '$(DESTDIR)$(BINDIR)'
-	install -m 755 bin/hadir '$(DESTDIR)$(BINDIR)/hadir'
+	install -d $(call quote,$(DESTDIR)$(BINDIR))
+	install -m 755 bin/hadir $(call quote,$(DESTDIR)$(BINDIR)/hadir)
 
 .PHONY: demo
 demo: build ## three nodes, a front, sample people, SQLite and Redis on this machine (DEMO: arguments)
@@ -131,7 +135,7 @@ programs: build
 # Each of these tests is several processes with real timeouts. More than four of them starve each other on two cores.
 .PHONY: test-system
 test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the upgrade from the newest release
-	@$(if $(RACE),,HADIR_BIN='$(CURDIR)/bin/hadir') $(GOTEST) -only system -- \
+	@$(if $(RACE),,HADIR_BIN="$$PWD/bin/hadir") $(GOTEST) -only system -- \
 		-p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
 
 # The small packages whose goroutines carry a check-in or an event. The slots have the others.
@@ -192,11 +196,11 @@ upgrade-test: ## the promises of the newest release, an upgrade from it node by 
 .PHONY: mysql-test
 mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## the export on real MySQL servers (needs micromamba)
 	for server in $^; do \
-		HADIR_MYSQLD=$$server HADIR_TEST_REQUIRE=mysql go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/export; \
+		HADIR_MYSQLD="$$PWD/$$server" HADIR_TEST_REQUIRE=mysql go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/export; \
 	done
 
 $(TOOLS)/mysql@%/bin/mysqld:
-	micromamba create -q -y -p $(TOOLS)/mysql@$* --override-channels -c conda-forge mysql-server=$*
+	micromamba create -q -y -p "$$PWD/$(TOOLS)/mysql@$*" --override-channels -c conda-forge mysql-server=$*
 
 SIMULATE ?= 1m
 
@@ -269,7 +273,7 @@ check-new: linters ## new and changed lines: their width and form, eslint, shell
 	@go run ./tests/tools/lintnew $(LINT_BASELINE)
 
 # Without micromamba, an installed ruff serves. check-new names the linters that are missing.
-export PATH := $(RUFF)/bin:$(PATH)
+export PATH := $(CURDIR)/$(RUFF)/bin:$(PATH)
 
 .PHONY: linters
 linters: $(if $(HAVE_NPM),$(ESLINT)/node_modules/.installed) $(if $(shell command -v micromamba),$(RUFF)/bin/ruff)
@@ -280,7 +284,7 @@ $(ESLINT)/node_modules/.installed: $(ESLINT)/package.json $(ESLINT)/package-lock
 
 # The package asks for Python, which the program does not need.
 $(RUFF)/bin/ruff:
-	micromamba create -q -y -p $(RUFF) --override-channels -c conda-forge --no-deps ruff=$(RUFF_VERSION)
+	micromamba create -q -y -p "$$PWD/$(RUFF)" --override-channels -c conda-forge --no-deps ruff=$(RUFF_VERSION)
 
 .PHONY: imports
 imports: ## the packages from top to bottom, each with those that it imports
@@ -311,25 +315,25 @@ check-vulnerabilities: $(GOVULNCHECK)
 	else echo "$$out"; exit 1; fi
 
 $(GOLANGCI): .golangci.yml
-	tests/tools/golangci.sh $(GOLANGCI_VERSION) $@
+	tests/tools/golangci.sh $(GOLANGCI_VERSION) "$$PWD/$@"
 
 $(GOVULNCHECK):
-	GOBIN=$(@D) go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
+	GOBIN="$$PWD/$(@D)" go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)
 
 $(PEBBLE):
-	GOBIN=$(@D) go install github.com/letsencrypt/pebble/v2/cmd/pebble@$(PEBBLE_VERSION)
+	GOBIN="$$PWD/$(@D)" go install github.com/letsencrypt/pebble/v2/cmd/pebble@$(PEBBLE_VERSION)
 
 # The long tests of ACME ask for the path of their authority.
 .PHONY: pebble
 pebble: $(PEBBLE)
-	@echo $(PEBBLE)
+	@echo "$$PWD/$(PEBBLE)"
 
 .PHONY: tools
 tools: $(GOLANGCI) $(GOVULNCHECK) linters ## the pinned tools of make check
 
 PROTO := attendance/pb/command.proto
 
-protoc = protoc --plugin=protoc-gen-go=$$(go tool -n protoc-gen-go) --go_out=$(1) --go_opt=module=$(MODULE) $(PROTO)
+protoc = protoc --plugin=protoc-gen-go="$$(go tool -n protoc-gen-go)" --go_out="$(1)" --go_opt=module=$(MODULE) $(PROTO)
 
 .PHONY: generate
 generate: ## generated code anew (needs protoc)
@@ -353,7 +357,7 @@ bench-morning: build ## a school's morning with open pages, on real processes (M
 
 .PHONY: bench-peers
 bench-peers: build ## hadir beside etcd and a bare WebSocket server, in turns (PEERS: other arguments)
-	cd tests/bench/peers && go run . -hadir $(CURDIR)/bin/hadir $(or $(PEERS),checkins stream)
+	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream)
 
 # Also the packages that only tests and benchmarks use.
 .PHONY: build-other-systems

@@ -3,6 +3,7 @@
 // manifest. The build fails if a bundle needs what the oldest supported browsers lack.
 import { build, transform } from "esbuild";
 import { copyFile, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { newInScript, newInStyle, target } from "./build/browsers.mjs";
 import { optional } from "./build/optional.mjs";
@@ -22,7 +23,7 @@ const sheets = [
 ];
 
 await build({
-  absWorkingDir: new URL(".", import.meta.url).pathname,
+  absWorkingDir: fileURLToPath(new URL(".", import.meta.url)),
   entryPoints: [...entries, ...sheets.map((name) => `css/${name}`)],
   outdir: "dist",
   entryNames: "[name]",

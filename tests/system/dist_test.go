@@ -73,8 +73,8 @@ func TestMakeInstallWorksInAClone(t *testing.T) {
 	t.Parallel()
 	root, err := harness.ModuleRoot()
 	must(t, err)
-	clone, dest := t.TempDir(), t.TempDir()
-	if err := call("git", "clone", "--quiet", "--depth=1", "file://"+root, clone); err != nil {
+	clone, dest := filepath.Join(t.TempDir(), "Tugas Jum'at é"), filepath.Join(t.TempDir(), "Ma'arif 1")
+	if err := call("git", "clone", "--quiet", "--depth=1", "--no-local", root, clone); err != nil {
 		needs.Missing(t, "history", err.Error())
 	}
 	if out, err := runMake(t, clone, "install", "PREFIX=/opt/school", "DESTDIR="+dest); err != nil {

@@ -1,0 +1,55 @@
+package slots
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// printArguments replaces a program. It prints each argument, and each variable that holds a path, in angle brackets.
+const printArguments = `#!/bin/sh
+printf '<%s>\n' "$@" "$GOBIN" "$HADIR_BIN" "$HADIR_MYSQLD"
+`
+
+func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
+	temp, err := filepath.EvalSymlinks(t.TempDir())
+	must(t, err)
+	clone := filepath.Join(temp, "Tugas Jum'at é (2)")
+	files := map[string]string{"Makefile": read(t, "Makefile"), ".golangci.yml": "", "internal/release/release.go": ""}
+	for name := range strings.FieldsSeq("path/go path/micromamba path/install deploy/dist.sh tests/tools/golangci.sh") {
+		files[name] = printArguments
+	}
+	for name, text := range files {
+		path := filepath.Join(clone, name)
+		must(t, os.MkdirAll(filepath.Dir(path), 0o700))
+		must(t, os.WriteFile(path, []byte(text), 0o700))
+	}
+
+	for _, tt := range []struct{ target, path string }{
+		{"tools", ".cache/bin/golangci-lint@"},
+		{"tools", ".cache/bin/govulncheck@"},
+		{"linters", ".cache/bin/ruff@"},
+		{"pebble", ".cache/bin/pebble@"},
+		{"mysql-test", ".cache/bin/mysql@8.4/bin/mysqld>"},
+		{"test-system", "bin/hadir>"},
+		{"bench-peers", "bin/hadir>"},
+		{"dist", ".cache/bin/nfpm@"},
+		{"dist", "out>"},
+		{"install", "local/bin/hadir>"},
+	} {
+		cmd := exec.CommandContext(t.Context(), "make", "-s", "-C", clone, "--old-file=scripts", tt.target,
+			"HAVE_NPM=", "DIST="+clone+"/out", "PREFIX="+clone+"/local")
+		cmd.Env = []string{"PATH=" + clone + "/path:" + os.Getenv("PATH")}
+		var warnings strings.Builder
+		cmd.Stderr = &warnings
+		out, err := cmd.Output()
+		if err != nil || warnings.Len() > 0 {
+			t.Errorf("make %s: %v\n%s", tt.target, err, &warnings)
+		}
+		if want := "<" + clone + "/" + tt.path; !strings.Contains(string(out), want) {
+			t.Errorf("make %s passes no %s:\n%s", tt.target, want, out)
+		}
+	}
+}
