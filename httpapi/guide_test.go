@@ -51,3 +51,21 @@ func TestGuideOpensWithoutSignIn(t *testing.T) {
 		}
 	}
 }
+
+func TestTrailingSlashRedirectsToThePage(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	for path, want := range map[string]string{
+		"/guide/": "/guide", "/guide/cards/?lang=en": "/guide/cards?lang=en", "/dashboard/": "/dashboard",
+		"/api/docs/": "/api/docs",
+	} {
+		r := w.get(0, path)
+		if got := r.Header.Get("Location"); r.StatusCode != http.StatusSeeOther || got != want {
+			t.Errorf("%s: got %d to %q, want a redirect to %s", path, r.StatusCode, got, want)
+		}
+	}
+	for _, path := range []string{"/nothing/", "//guide/", "/api/v1/users/"} {
+		w.want(w.get(adminID, path), http.StatusNotFound, "not_found")
+	}
+	w.want(w.do(adminID, "POST", "/sign-in/", ""), http.StatusNotFound, "not_found")
+}

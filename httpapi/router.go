@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"net/http"
+	"net/url"
 	"strings"
 	"sync"
 
@@ -68,4 +69,20 @@ func (routes router) match(r *http.Request) (methods, map[string]string) {
 		}
 	}
 	return nil, nil
+}
+
+// pageWithoutSlash returns the address of the page that a GET or HEAD request names with a trailing slash, such as
+// /guide?lang=en for /guide/?lang=en. It reports false if there is no such page. Paths of the API must match exactly.
+func (routes router) pageWithoutSlash(r *http.Request) (string, bool) {
+	path, hasSlash := strings.CutSuffix(r.URL.Path, "/")
+	if !hasSlash || path == "/" || (r.Method != http.MethodGet && r.Method != http.MethodHead) {
+		return "", false
+	}
+
+	to := &url.URL{Path: path, RawQuery: r.URL.RawQuery}
+	m, _ := routes.match(&http.Request{URL: to})
+	if route := m[r.Method]; route == nil || !route.Page {
+		return "", false
+	}
+	return to.String(), true
 }

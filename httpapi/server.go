@@ -95,6 +95,9 @@ func beforeResponse(r *auth.Request, status int, applied uint64) error {
 func (a *API) handle(routes router, r *auth.Request) error {
 	m, vars := routes.match(r.HTTP)
 	if m == nil {
+		if page, ok := routes.pageWithoutSlash(r.HTTP); ok {
+			return r.Redirect(page)
+		}
 		return errNoRoute
 	}
 	route, ok := m[r.HTTP.Method]
