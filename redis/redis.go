@@ -80,6 +80,10 @@ func connect(o *redis.Options) *redis.Client {
 	return redis.NewClient(&own)
 }
 
+// SetLogger sends the messages of go-redis to log, for the whole process. By default go-redis writes plain lines to
+// standard error. The messages have debug level, because Client reports an unreachable Redis once.
+func SetLogger(log *slog.Logger) { redis.SetLogger(logger{log}) }
+
 // Run probes Redis until ctx ends.
 func (c *Client) Run(ctx context.Context) {
 	for ctx.Err() == nil {

@@ -60,12 +60,17 @@ func (c *Client) Work(conf asynq.Config, h asynq.Handler) (stop func()) {
 	}
 }
 
-// logger logs asynq's messages at debug level, because Client reports an unreachable Redis once. It
-// never ends the process.
+// logger logs the messages of asynq and go-redis at debug level, because Client reports an unreachable Redis once.
+// It never ends the process.
 type logger struct{ log *slog.Logger }
 
 func (l logger) print(level slog.Level, args []any) {
 	l.log.Log(context.Background(), level, "asynq: "+fmt.Sprint(args...))
+}
+
+// Printf logs a message of go-redis.
+func (l logger) Printf(ctx context.Context, format string, args ...any) {
+	l.log.DebugContext(ctx, "go-redis: "+fmt.Sprintf(format, args...))
 }
 
 // Debug implements asynq.Logger, as do the others.

@@ -99,6 +99,7 @@ func Run(ctx context.Context, o Options, proc Process) error {
 		return &UsageError{err.Error()}
 	}
 	log = log.With("node", p.NodeID)
+	logLibrariesTo(log)
 	n := &running{settings: p, proc: proc, log: log, failed: make(chan error, 2), stopping: make(chan struct{})}
 	signalled := make(chan struct{})
 	go func() {
