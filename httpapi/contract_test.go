@@ -49,6 +49,10 @@ var contract = sync.OnceValues(func() (*ledger, error) {
 	if err != nil {
 		return nil, err
 	}
+	strict, err := strictContract(text)
+	if err != nil {
+		return nil, err
+	}
 	l := &ledger{
 		compiler: jsonschema.NewCompiler(), schemas: make(map[string]*jsonschema.Schema), statuses: make(map[string]bool),
 		fields: make(map[string]map[string]bool), queries: make(map[string][]string),
@@ -56,7 +60,7 @@ var contract = sync.OnceValues(func() (*ledger, error) {
 	l.doc, _ = doc.(map[string]any)
 	l.compiler.DefaultDraft(jsonschema.Draft2020)
 	l.compiler.AssertFormat()
-	return l, l.compiler.AddResource(documentURL, doc)
+	return l, l.compiler.AddResource(documentURL, strict)
 })
 
 // lookup returns the value at a path of a document, or nil.

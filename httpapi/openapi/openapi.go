@@ -3,6 +3,9 @@
 // openapi.yaml is written by hand. The tests of package httpapi check every response
 // that they receive against it, and the route table against its paths.
 //
+// Only schemas that no response uses have "additionalProperties: false", because later releases add fields to
+// responses. An open object can match several alternatives, so a choice between objects is an anyOf.
+//
 // Two keys are extensions. x-access lists the roles that may use an operation, and whose
 // data they reach: own, group or all, or allowed if it is not about other people.
 // x-problems lists the problem codes that are particular to the operation. Those of the
@@ -185,7 +188,8 @@ type Schema struct {
 	Maximum     *int64
 	Default     any
 	Items       *Schema
-	OneOf       []*Schema `yaml:"oneOf"`
+	OneOf       []*Schema `yaml:"oneOf"` // a schema and null
+	AnyOf       []*Schema `yaml:"anyOf"` // objects of several kinds
 	Properties  Map[*Schema]
 	Required    []string
 	Examples    []yaml.Node
@@ -245,6 +249,8 @@ func (d *Document) example(b []byte, s *Schema) ([]byte, error) {
 		return appendValue(b, target.Enum[0])
 	case len(target.OneOf) > 0:
 		return d.example(b, target.OneOf[0])
+	case len(target.AnyOf) > 0:
+		return d.example(b, target.AnyOf[0])
 	case target.Format == "date-time":
 		return appendValue(b, "2026-11-23T06:58:14.011Z")
 	case target.Items != nil:

@@ -24,7 +24,8 @@ info:
     that. Before a node with a leader refuses a password or a token, it catches up once, within the same limit.
 
     A body holds at most 64 KiB unless noted. Unknown fields are refused, and so are unknown parameters of operations
-    that have parameters. A field that is null counts as absent.
+    that have parameters. A field that is null counts as absent. Later releases may add fields to any response, so
+    ignore those that you do not know.
 
     Errors are application/problem+json (RFC 9457) with a stable code. Each operation lists the codes that are
     particular to it. These may come from any operation: invalid_body, invalid_query, invalid_key, unauthenticated,
@@ -251,7 +252,7 @@ paths:
             review: an administrator must decide. queued: recorded on the disks listed in copies, and not decided yet.
           content:
             application/json:
-              schema: {oneOf: [{$ref: '#/components/schemas/Decision'}, {$ref: '#/components/schemas/Queued'}]}
+              schema: {anyOf: [{$ref: '#/components/schemas/Decision'}, {$ref: '#/components/schemas/Queued'}]}
               example:
                 status: review
                 reason: too_old
@@ -342,7 +343,7 @@ paths:
           description: The decision, or the state of the queued check-in.
           content:
             application/json:
-              schema: {oneOf: [{$ref: '#/components/schemas/CheckInState'}, {$ref: '#/components/schemas/Queued'}]}
+              schema: {anyOf: [{$ref: '#/components/schemas/CheckInState'}, {$ref: '#/components/schemas/Queued'}]}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/attendances:
     get:
@@ -382,7 +383,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -442,7 +442,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Event'}, description: Items of this page.}
@@ -502,7 +501,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Event'}, description: Items of this page.}
@@ -534,14 +532,12 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
                     type: array
                     items:
                       type: object
-                      additionalProperties: false
                       required: [seq, waits_for, user_id, event]
                       properties:
                         seq:
@@ -608,7 +604,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [key, missed]
                 properties:
                   key: {type: string, description: Idempotency key of the request.}
@@ -639,14 +634,12 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
                     type: array
                     items:
                       type: object
-                      additionalProperties: false
                       required: [first_claimed_at, last_claimed_at, last_received_at, others, seqs]
                       properties:
                         first_claimed_at: {$ref: '#/components/schemas/Time', description: Earliest claimed time.}
@@ -754,7 +747,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_change_at, next_cursor, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Day'}, description: 'Items of this page.'}
@@ -817,7 +809,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Sheet'}, description: 'Sheets.'}
@@ -870,7 +861,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [month, from, to, items, totals, index, as_of, stale, incomplete]
                 properties:
                   month: {type: string, examples: ['2026-11'], description: 'Month of the sheets; empty unless they have one whole month.'}
@@ -944,7 +934,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, at_risk, enrolled, limits, from, to, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/RiskPupil'}, description: 'Pupils.'}
@@ -1038,7 +1027,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, weeks, from, to, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/ClassWeeks'}, description: 'Classes.'}
@@ -1081,7 +1069,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'Revisions.'}
@@ -1106,7 +1093,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -1256,7 +1242,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -1380,7 +1365,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -1507,7 +1491,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items]
                 properties:
                   items:
@@ -1515,7 +1498,6 @@ paths:
                     description: Groups and people.
                     items:
                       type: object
-                      additionalProperties: false
                       required: [id, name, kind]
                       properties:
                         id: {type: integer, description: Id of the group or the user., examples: [5]}
@@ -1654,7 +1636,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [sent]
                 properties:
                   sent: {type: boolean, description: The gateway has taken the message., examples: [true]}
@@ -1696,7 +1677,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -1786,7 +1766,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -1853,7 +1832,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Note'}, description: 'Items of this page.'}
@@ -2095,7 +2073,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -2228,7 +2205,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -2356,7 +2332,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -2479,7 +2454,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -2604,7 +2578,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -2742,7 +2715,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale, incomplete]
                 properties:
                   items:
@@ -2897,11 +2869,10 @@ paths:
           description: The bell times.
           content:
             application/json:
-              schema: &bells
+              schema:
                 type: object
-                additionalProperties: false
                 required: [week]
-                properties:
+                properties: &bells
                   week:
                     type: array
                     items: {$ref: '#/components/schemas/BellPeriods'}
@@ -2919,7 +2890,11 @@ paths:
         required: true
         content:
           application/json:
-            schema: *bells
+            schema:
+              type: object
+              additionalProperties: false
+              required: [week]
+              properties: *bells
             example: {week: [[{number: 1, from: '07:15', until: '08:00'}], [], [], [], [], [], []]}
       responses:
         '204': {description: Stored.}
@@ -2959,7 +2934,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Group'}, description: Items of this page.}
@@ -3189,7 +3163,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Token'}, description: Items of this page.}
@@ -3270,7 +3243,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, unknown, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/Machine'}, description: 'Machines, by id.'}
@@ -3437,7 +3409,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/User'}, description: Items of this page.}
@@ -3809,7 +3780,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/ListedSession'}, description: The sessions.}
@@ -3959,7 +3929,7 @@ paths:
           content:
             application/json:
               schema:
-                oneOf:
+                anyOf:
                   - {$ref: '#/components/schemas/Import'}
                   - {$ref: '#/components/schemas/BundleResult'}
                   - {$ref: '#/components/schemas/MachineFile'}
@@ -4054,7 +4024,6 @@ paths:
             application/json:
               schema:
                 type: object
-                additionalProperties: false
                 required: [items, next_cursor, index, as_of, stale]
                 properties:
                   items:
@@ -4681,7 +4650,6 @@ components:
       examples: ['10482']
     Account:
       type: object
-      additionalProperties: false
       required: [name, email, password, role]
       properties:
         name: {type: string, description: Name of the person., examples: [Ani]}
@@ -4697,13 +4665,11 @@ components:
         duty: {type: string, enum: [front_desk, principal, counsellor, subject_teacher], description: Duty of a teacher; missing for none.}
     Accounts:
       type: object
-      additionalProperties: false
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Account'}, description: Sample accounts.}
     Attendance:
       type: object
-      additionalProperties: false
       required:
         [id, user_id, type, timestamp, first_seen_at, latitude, longitude, accuracy_m, node_id, seq, created_at,
         updated_at]
@@ -4743,7 +4709,6 @@ components:
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     AttendanceState:
       type: object
-      additionalProperties: false
       required:
         [id, user_id, type, timestamp, first_seen_at, latitude, longitude, accuracy_m, node_id, seq, created_at,
         updated_at, index, as_of, stale]
@@ -4786,7 +4751,6 @@ components:
         stale: {$ref: '#/components/schemas/Stale'}
     AuditNote:
       type: object
-      additionalProperties: false
       required: [action, subject, note]
       properties:
         action: {type: string, description: Action., examples: [backup.taken]}
@@ -4794,7 +4758,6 @@ components:
         note: {type: string, description: 'Reason, in a sentence.', examples: [seen at the gate]}
     Autopilot:
       type: object
-      additionalProperties: false
       required: [healthy, failure_tolerance]
       properties:
         healthy: {type: boolean, description: True if the leader's autopilot reports no fault., examples: [true]}
@@ -4804,7 +4767,6 @@ components:
           examples: [1]
     Backup:
       type: object
-      additionalProperties: false
       required: [cluster_id, epoch, index, term, seq, schema, at]
       properties:
         cluster_id: {type: string, description: Id of the cluster., examples: [c7f20000000000000000000000000000]}
@@ -4821,7 +4783,6 @@ components:
           description: Time of the last decision in the backup; null if there is none.
     CheckInState:
       type: object
-      additionalProperties: false
       required: [status, key, seq, index, as_of, stale]
       properties:
         status: {type: string, enum: [accepted, duplicate, review, rejected], description: Outcome.}
@@ -4843,21 +4804,18 @@ components:
         stale: {$ref: '#/components/schemas/Stale'}
     EventRange:
       type: object
-      additionalProperties: false
       required: [first_seq, last_seq]
       properties:
         first_seq: {type: integer, description: First event whose coordinates have expired., examples: [10482]}
         last_seq: {type: integer, description: Last such event., examples: [12907]}
     ClockChange:
       type: object
-      additionalProperties: false
       required: [from, to]
       properties:
         from: {$ref: '#/components/schemas/Time', description: Decision time before the change.}
         to: {$ref: '#/components/schemas/Time', description: Decision time after the change.}
     Cluster:
       type: object
-      additionalProperties: false
       required:
         [node_id, cluster_id, epoch, leader_id, term, quorum, can_lose, health, warnings, nodes, elections, index,
         as_of, stale]
@@ -4905,7 +4863,6 @@ components:
         stale: {$ref: '#/components/schemas/Stale'}
     RefusingNode:
       type: object
-      additionalProperties: false
       required: [node_id, cause, detail]
       properties:
         node_id: {type: string, description: Name of the other node., examples: [n2]}
@@ -4916,7 +4873,6 @@ components:
           examples: ['the two versions of hadir have no common protocol: install the same version on all nodes']
     ClusterHealth:
       type: object
-      additionalProperties: false
       required: [node_id, leader_id, term, quorum, can_lose, nodes, index, as_of, stale]
       properties:
         node_id: {type: string, description: Name of the node., examples: [n2]}
@@ -4939,21 +4895,18 @@ components:
         stale: {$ref: '#/components/schemas/Stale'}
     Comparison:
       type: object
-      additionalProperties: false
       required: [equal, items]
       properties:
         equal: {type: boolean, description: True if all nodes hold the same state., examples: [true]}
         items: {type: array, items: {$ref: '#/components/schemas/Hashes'}, description: Hashes of each node.}
     Copy:
       type: object
-      additionalProperties: false
       required: [where, fsync]
       properties:
         where: {type: string, description: 'Name of the node, or redis.', examples: [n3]}
         fsync: {type: boolean, description: True if the copy survives a power failure., examples: [true]}
     Decision:
       type: object
-      additionalProperties: false
       required: [status, key, seq]
       properties:
         status: {type: string, enum: [accepted, duplicate, review, rejected], description: Outcome.}
@@ -4972,14 +4925,12 @@ components:
         sync: {$ref: '#/components/schemas/Sync', description: How the cluster decided.}
     DemoAct:
       type: object
-      additionalProperties: false
       required: [node_id, act]
       properties:
         node_id: {type: string, description: Name of the node., examples: [n2]}
         act: {type: string, enum: [kill, freeze, thaw, start, stop], description: Action.}
     Election:
       type: object
-      additionalProperties: false
       required: [term, leader, at, leaderless_ms]
       properties:
         term: {type: integer, description: Raft term., examples: [7]}
@@ -4995,7 +4946,6 @@ components:
           examples: [850]
     Event:
       type: object
-      additionalProperties: false
       required: [seq, id, type, at, node_id, index, principal, data]
       properties:
         seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
@@ -5016,7 +4966,7 @@ components:
           description: Record that the event created, or that a duplicate conflicts with.
           examples: [10482]
         data:
-          oneOf:
+          anyOf:
             - {$ref: '#/components/schemas/Tap'}
             - {$ref: '#/components/schemas/User'}
             - {$ref: '#/components/schemas/SessionsChange'}
@@ -5035,7 +4985,6 @@ components:
           description: Details, by type of event.
     ExportDay:
       type: object
-      additionalProperties: false
       required: [day, equal, events, rows, records, found, want_sum, got_sum]
       properties:
         day: {type: string, description: Day., examples: ['2026-11-23']}
@@ -5048,7 +4997,6 @@ components:
         got_sum: {type: string, description: SHA-256 of the rows in the target.}
     ExportDecision:
       type: object
-      additionalProperties: false
       required: [target, decision]
       properties:
         target:
@@ -5058,7 +5006,6 @@ components:
         decision: {type: string, description: 'Decision, for people.', examples: ['kept: goes on after event 10482']}
     ExportDifference:
       type: object
-      additionalProperties: false
       required: [table, key, column, want, got]
       properties:
         table: {type: string, description: Name of the table., examples: [users]}
@@ -5071,7 +5018,6 @@ components:
         got: {type: string, description: Actual value., examples: [missing]}
     ExportFailure:
       type: object
-      additionalProperties: false
       required: [at, reason, detail]
       properties:
         at: {$ref: '#/components/schemas/Time', description: Time since when the target is down or stopped.}
@@ -5082,13 +5028,11 @@ components:
         detail: {type: string, description: Message of the database., examples: [connection refused]}
     ExportList:
       type: object
-      additionalProperties: false
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/ExportTarget'}, description: Export targets.}
     ExportParked:
       type: object
-      additionalProperties: false
       required: [seq, event_type, reason, attempts, retry]
       properties:
         seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
@@ -5101,7 +5045,6 @@ components:
         retry: {type: boolean, description: True if the event will be retried., examples: [false]}
     ExportReport:
       type: object
-      additionalProperties: false
       required: [target, watermark, equal, parked, missing, unchecked, different, days, tables, differences]
       properties:
         target:
@@ -5128,7 +5071,6 @@ components:
           description: The first hundred differences.
     ExportRetry:
       type: object
-      additionalProperties: false
       required: [target, retried]
       properties:
         target:
@@ -5138,7 +5080,6 @@ components:
         retried: {type: integer, description: Number of events to be retried., examples: [1]}
     ExportTable:
       type: object
-      additionalProperties: false
       required: [table, equal, want, rows]
       properties:
         table: {type: string, description: Name of the table., examples: [users]}
@@ -5147,7 +5088,6 @@ components:
         rows: {type: integer, description: Number of rows in the target., examples: [36]}
     ExportTarget:
       type: object
-      additionalProperties: false
       required:
         [target, kind, state, connected, watermark, lag_events, lag_s, last_error, parked, parked_events, mark]
       properties:
@@ -5177,7 +5117,6 @@ components:
         mark: {type: integer, description: Replicated watermark. Later events are not pruned., examples: [10400]}
     Schedule:
       type: object
-      additionalProperties: false
       required: [id, seq, name, versions]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5186,7 +5125,6 @@ components:
         versions: {type: array, items: {$ref: '#/components/schemas/Version'}, description: 'Oldest first.'}
     Assignment:
       type: object
-      additionalProperties: false
       required: [id, seq, to, schedule_id, since]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5207,7 +5145,6 @@ components:
       examples: [true]
     Gateway:
       type: object
-      additionalProperties: false
       required:
         [enabled, url, headers, body, private, pause_seconds, lateness, language, absent_text, late_text,
          retraction_text]
@@ -5241,7 +5178,6 @@ components:
         retraction_text: {type: string, description: As absent_text., examples: ['Ralat: {name} {status}.']}
     Settings:
       type: object
-      additionalProperties: false
       required: [counts_from]
       properties:
         counts_from:
@@ -5258,7 +5194,6 @@ components:
       examples: [[null, null, null, null, '11:00', null, null]]
     SpecialDay:
       type: object
-      additionalProperties: false
       required: [id, seq, name, first, last, groups, kind, sessions, keep_days_off]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5276,7 +5211,6 @@ components:
         except_until: {$ref: '#/components/schemas/Date', description: 'First day on which it applies to that user.'}
     Note:
       type: object
-      additionalProperties: false
       required: [id, seq, user_id, first, last, session, code, state, text]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5297,7 +5231,6 @@ components:
         by_guardian: {type: boolean, description: 'A guardian has requested it through the link; otherwise absent.'}
     NoteBatch:
       type: object
-      additionalProperties: false
       required: [id, notes]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5307,7 +5240,6 @@ components:
           description: 'One for each person, by id. They are equal but for id, seq and user_id.'
     Correction:
       type: object
-      additionalProperties: false
       required: [id, seq, user_id, date, session, in, out, reason, text]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5326,7 +5258,6 @@ components:
           description: 'The check-ins that it discards.'
           items:
             type: object
-            additionalProperties: false
             required: [type, at]
             properties:
               type: {type: string, enum: [in, out], description: 'Direction.'}
@@ -5339,7 +5270,6 @@ components:
         text: {type: string, description: 'Explanation, at most 300 bytes.'}
     Duty:
       type: object
-      additionalProperties: false
       required: [id, seq, user_id, kind, first, last, weekday]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5358,7 +5288,6 @@ components:
       description: 'What a guardian is to the pupil. The default is parent; guardian is a wali in place of the parents.'
     Guardian:
       type: object
-      additionalProperties: false
       required: [id, seq, user_id, relation, name, phone]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5371,7 +5300,6 @@ components:
     GuardianChange:
       type: object
       description: A guardian in an event, which has neither the name nor the number.
-      additionalProperties: false
       required: [id, seq, user_id, relation]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5382,7 +5310,6 @@ components:
     Notice:
       type: object
       description: A message to one phone of a pupil's guardians.
-      additionalProperties: false
       required:
         [id, user_id, name, group_id, class, guardian, date, session, type, about, state, holds, released, failed_tries,
          lost_responses, due_at, expires_at, updated_at]
@@ -5415,7 +5342,6 @@ components:
       description: Why it is held.
       items:
         type: object
-        additionalProperties: false
         required: [reason]
         properties:
           reason:
@@ -5435,7 +5361,6 @@ components:
     Telling:
       type: object
       description: Whether the parents of a pupil were told about one session.
-      additionalProperties: false
       required: [user_id, name, group_id, class, date, session, status, open, type, notice_ids, holds]
       properties:
         user_id: {type: integer, examples: [3], description: 'Pupil.'}
@@ -5461,7 +5386,6 @@ components:
     NoticeChange:
       type: object
       description: A notice in an event, which has neither the number nor the text.
-      additionalProperties: false
       required:
         [id, seq, user_id, group_id, date, session, type, about, state, released, failed_tries, lost_responses, due_at,
          expires_at, updated_at]
@@ -5489,7 +5413,6 @@ components:
     BulletinChange:
       type: object
       description: A message that reports no letter, in an event. GET /notices does not list it.
-      additionalProperties: false
       required: [id, seq, user_id, date, topic, state]
       properties:
         id: {type: integer, examples: [1], description: 'Id. No notice has the same.'}
@@ -5502,13 +5425,11 @@ components:
         fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
     NoticesDecided:
       type: object
-      additionalProperties: false
       required: [changed]
       properties:
         changed: {type: integer, examples: [2], description: 'Notices that this request has changed.'}
     Place:
       type: object
-      additionalProperties: false
       required: [id, seq, name, shape]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5521,14 +5442,12 @@ components:
         corners: {type: array, items: {$ref: '#/components/schemas/Point'}, description: 'Corners of a polygon.'}
     Point:
       type: object
-      additionalProperties: false
       required: [latitude, longitude]
       properties:
         latitude: {type: number, examples: [-6.2009], description: 'Degrees with up to seven decimals.'}
         longitude: {type: number, examples: [106.8451], description: 'Degrees with up to seven decimals.'}
     Evidence:
       type: object
-      additionalProperties: false
       required: [place, gate_code, device, by]
       properties:
         place:
@@ -5551,7 +5470,6 @@ components:
           examples: [self]
     RollCall:
       type: object
-      additionalProperties: false
       required: [id, seq, group_id, date, session, at, missing]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5565,7 +5483,6 @@ components:
     Observation:
       type: object
       description: What a roll call or a lesson has stored about one person. It occurs only in events.
-      additionalProperties: false
       required: [id, seq, user_id, date, session, code, at]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -5581,7 +5498,6 @@ components:
         saved_for: {type: integer, description: 'Group whose roll call or lesson that teacher has saved.'}
     LessonChange:
       type: object
-      additionalProperties: false
       required: [id, seq, group_id, teacher_id, date, from, until, subject, topic, state, present, late, missing, at]
       properties:
         id: &stored_id {type: integer, examples: [1], description: 'Id.'}
@@ -5602,7 +5518,6 @@ components:
         at: &stored_at {type: string, format: date-time, description: 'Time at which it was first entered.'}
     Lesson:
       type: object
-      additionalProperties: false
       required: [id, seq, group_id, teacher_id, date, from, until, subject, topic, state, present, late, missing, at]
       properties:
         id: *stored_id
@@ -5628,7 +5543,6 @@ components:
           description: 'The marks of its pupils, by id. They are computed at each read, so events lack them.'
           items:
             type: object
-            additionalProperties: false
             required: [user_id, code]
             properties:
               user_id: {type: integer, description: 'Pupil.'}
@@ -5644,7 +5558,6 @@ components:
       description: The periods of one day, ascending by number and time.
       items:
         type: object
-        additionalProperties: false
         required: [number, from, until]
         properties:
           number: {type: integer, examples: [1], description: '0 to 20.'}
@@ -5652,7 +5565,6 @@ components:
           until: {type: string, examples: ['08:00'], description: 'End.'}
     Closing:
       type: object
-      additionalProperties: false
       required: [group_id, month, revision, fingerprint, at, reason]
       properties:
         id: {type: integer, examples: [1], description: 'Id; only in events.'}
@@ -5665,7 +5577,6 @@ components:
         reason: {type: string, description: 'Empty for the first revision, and after a note or a correction.'}
     Sheet:
       type: object
-      additionalProperties: false
       required: [group_id, name, from, to, revision, revisions, rows, totals, not_taken]
       properties:
         group_id: {type: integer, description: 'Group.'}
@@ -5684,14 +5595,12 @@ components:
           description: 'Sessions in which the absence of some row is unknown, ascending.'
     NotTakenSession:
       type: object
-      additionalProperties: false
       required: [date, session]
       properties:
         date: {$ref: '#/components/schemas/Date', description: 'Day on which it starts.'}
         session: {type: integer, examples: [1], description: 'Counted from 1.'}
     SheetRow:
       type: object
-      additionalProperties: false
       required: [user_id, nis, nisn, name, sex, totals]
       properties:
         user_id: {type: integer, description: 'Person.'}
@@ -5711,7 +5620,6 @@ components:
         minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'In a month that was closed with minutes, unless the sheet is partial.'}
     WorkMinutes:
       type: object
-      additionalProperties: false
       required: [worked_minutes, late_minutes, left_early_minutes]
       properties:
         worked_minutes: {type: integer, description: 'Minutes worked in the month.'}
@@ -5719,7 +5627,6 @@ components:
         left_early_minutes: {type: integer, description: 'Minutes left early.'}
     Timesheet:
       type: object
-      additionalProperties: false
       required: [user_id, name, nip, revision, totals]
       properties:
         user_id: {type: integer, description: 'Person.'}
@@ -5735,7 +5642,6 @@ components:
         totals: {$ref: '#/components/schemas/WorkTotals', description: 'Sums of the person.'}
     WorkDay:
       type: object
-      additionalProperties: false
       required: [date, worked_minutes, sessions]
       properties:
         date: {$ref: '#/components/schemas/Date', description: 'Day on which the sessions start.'}
@@ -5746,7 +5652,6 @@ components:
           description: 'One on a day off. None on a day outside the department, or one that the caller may not see.'
     WorkSession:
       type: object
-      additionalProperties: false
       required:
         [code, kind, arrived_at, left_at, late_minutes, left_early_minutes, worked_minutes, no_check_out, running, corrected, stays,
          doubtful, break_minutes]
@@ -5774,7 +5679,6 @@ components:
           description: Times that count, in order.
           items:
             type: object
-            additionalProperties: false
             required: [from, until]
             properties:
               from: {type: string, format: date-time, description: 'Start, without seconds.'}
@@ -5784,7 +5688,6 @@ components:
           description: Check-ins that a person should look at. A correction of in or out settles them.
           items:
             type: object
-            additionalProperties: false
             required: [at, taken_as]
             properties:
               at: {type: string, format: date-time, description: 'Time of the check-in.'}
@@ -5797,7 +5700,6 @@ components:
           description: The times above whose check-ins may have been made away from school. They count. Omitted if empty.
           items:
             type: object
-            additionalProperties: false
             required: [at, why]
             properties:
               at: {type: string, format: date-time, description: 'Time of the check-in.'}
@@ -5807,7 +5709,6 @@ components:
                 description: 'remote: through the tunnel, without a gate code or a place inside. outside: the place is outside.'
     WorkTotals:
       type: object
-      additionalProperties: false
       required:
         [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, late_minutes, left_early_minutes,
          worked_minutes, days_off_minutes, no_check_outs, doubtful, break_minutes]
@@ -5832,7 +5733,6 @@ components:
         remote: {type: integer, description: 'The entries of remote in all sessions. Omitted if 0.'}
     DayTotals:
       type: object
-      additionalProperties: false
       required: [present, late, sick, excused, on_duty, absent, not_taken, school_days, percent, exact_percent]
       properties:
         present: {type: number, description: 'Days on time. Each of two sessions is half a day.'}
@@ -5848,12 +5748,10 @@ components:
     RiskLimits:
       type: object
       description: Figures at which a pupil is at risk. Reaching one is enough; 0 turns it off.
-      additionalProperties: false
       required: [absent_days, missed_percent, streak_days, late_days, trend_points]
       properties: *riskLimits
     RiskPupil:
       type: object
-      additionalProperties: false
       required: [user_id, name, group_id, group_name, left, reasons, totals, streak, running_streak, trend, weeks]
       properties:
         user_id: {type: integer, examples: [7], description: 'Id of the pupil.'}
@@ -5871,7 +5769,6 @@ components:
         trend:
           type: [object, 'null']
           description: Shares of missed days; null with fewer than 20 school days.
-          additionalProperties: false
           required: [earlier_percent, recent_percent, points]
           properties:
             earlier_percent: {type: integer, examples: [5], description: 'Before the last 10 school days.'}
@@ -5880,7 +5777,6 @@ components:
         weeks: {type: array, items: {$ref: '#/components/schemas/WeekTotals'}, description: 'Each week up to today.'}
     ClassWeeks:
       type: object
-      additionalProperties: false
       required: [group_id, name, partial, totals, weeks]
       properties:
         group_id: {type: integer, examples: [4], description: 'Id of the class.'}
@@ -5891,14 +5787,12 @@ components:
     WeekTotals:
       type: object
       description: The selected days from a Monday to a Sunday.
-      additionalProperties: false
       required: [monday, totals]
       properties:
         monday: {$ref: '#/components/schemas/Date'}
         totals: {$ref: '#/components/schemas/DayTotals', description: 'Days with each letter.'}
     Version:
       type: object
-      additionalProperties: false
       required: [since, week]
       properties:
         since: {$ref: '#/components/schemas/Date', description: 'First day of the version.'}
@@ -5912,7 +5806,6 @@ components:
         description: 'At most one, between the first start and the last end of the day.'
         items:
           type: object
-          additionalProperties: false
           required: [start, end]
           properties:
             start: {type: string, examples: ['12:00'], description: 'Time of day; 25:00 is 01:00 in the following night.'}
@@ -5946,7 +5839,6 @@ components:
       description: 'Only an approved note counts. The default is requested for the caller, and approved for others.'
     Hours:
       type: object
-      additionalProperties: false
       required: [start, end]
       properties:
         start: {type: string, examples: ['07:00'], description: 'Time of day.'}
@@ -5966,7 +5858,6 @@ components:
           description: 'Minutes before end from which a departure is on time.'
     Day:
       type: object
-      additionalProperties: false
       required: [user_id, date, sessions, next_change_at]
       properties:
         user_id: {type: integer, examples: [7], description: 'Person.'}
@@ -5985,7 +5876,6 @@ components:
           description: 'Reviews that would change a letter, by seq.'
     Mark:
       type: object
-      additionalProperties: false
       required: [code, late_minutes, left_early_minutes, flags, arrived_at, left_at]
       properties:
         code:
@@ -6004,7 +5894,6 @@ components:
         leave_minutes: {type: integer, description: 'Minutes of the session that notes with hours cover; absent for 0.'}
     FactChange:
       type: object
-      additionalProperties: false
       required: [kind, fact]
       properties:
         kind:
@@ -6014,7 +5903,7 @@ components:
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
-          oneOf:
+          anyOf:
             - {$ref: '#/components/schemas/Schedule'}
             - {$ref: '#/components/schemas/Assignment'}
             - {$ref: '#/components/schemas/SpecialDay'}
@@ -6032,13 +5921,11 @@ components:
             - {$ref: '#/components/schemas/GuardianLinkChange'}
     Replaced:
       type: object
-      additionalProperties: false
       required: [user_ids]
       properties:
         user_ids: {type: array, items: {type: integer}, description: The members who have a new link or card.}
     GuardianLink:
       type: object
-      additionalProperties: false
       required: [user_id, url, has_phone, wrong_tries, locked, index, as_of, stale]
       properties:
         user_id: {type: integer, examples: [7], description: 'Pupil.'}
@@ -6055,7 +5942,6 @@ components:
     GuardianLinkChange:
       type: object
       description: What has happened to the link of a pupil's guardians. It never has the secret.
-      additionalProperties: false
       required: [id, seq, user_id, change, wrong_tries]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
@@ -6065,7 +5951,6 @@ components:
         wrong_tries: {type: integer, description: 'Wrong tries in a row. The fifth at school locks the link. Tries from outside lock it only there.'}
     FieldError:
       type: object
-      additionalProperties: false
       required: [field, code, reason]
       properties:
         field:
@@ -6076,7 +5961,6 @@ components:
         reason: {type: string, description: 'What is wrong, for people.', examples: ['is not one of: in, out']}
     Group:
       type: object
-      additionalProperties: false
       required: [id, name, kind, members, teachers, member_count, created_at, updated_at]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
@@ -6093,7 +5977,6 @@ components:
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     GroupChange:
       type: object
-      additionalProperties: false
       required:
         [id, name, kind, members, teachers, created_at, updated_at, added_members, removed_members, added_teachers,
         removed_teachers]
@@ -6115,7 +5998,6 @@ components:
           examples: [[3]]
     GroupCount:
       type: object
-      additionalProperties: false
       required: [id, name, kind, member_count, arrived, left, present]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
@@ -6127,7 +6009,6 @@ components:
         present: {type: integer, description: People who arrived and have not left., examples: [1470]}
     GroupState:
       type: object
-      additionalProperties: false
       required: [id, name, kind, members, teachers, member_count, created_at, updated_at, index, as_of, stale]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
@@ -6147,7 +6028,6 @@ components:
         stale: {$ref: '#/components/schemas/Stale'}
     Hashes:
       type: object
-      additionalProperties: false
       required: [node_id, index, seq, chain, state, error]
       properties:
         node_id: {type: string, description: Name of the node., examples: [n2]}
@@ -6158,7 +6038,6 @@ components:
         error: {type: [string, 'null'], description: Why the node could not be compared; null if it was.}
     Heads:
       type: object
-      additionalProperties: false
       required: [arrived, left, present]
       properties:
         arrived: {type: integer, description: People who arrived., examples: [1470]}
@@ -6183,14 +6062,12 @@ components:
       description: Identifiers besides the email address, at most one of each kind. Events omit an empty list.
       items:
         type: object
-        additionalProperties: false
         required: [kind, value]
         properties:
           kind: {$ref: '#/components/schemas/IdentifierKind'}
           value: {$ref: '#/components/schemas/IdentifierValue'}
     BasicImport:
       type: object
-      additionalProperties: false
       required: [dry_run, rows, created, updated, unchanged, errors, unknown, skipped, items]
       properties:
         dry_run: {type: boolean, description: True if nothing was changed., examples: [false]}
@@ -6207,7 +6084,6 @@ components:
           description: Lines in the order of the file.
           items:
             type: object
-            additionalProperties: false
             required: [row, status]
             properties:
               row: {type: integer, description: 'Line of the file, from 1, including the header.', examples: [2]}
@@ -6218,14 +6094,12 @@ components:
     ImportStop:
       type: object
       description: Why POST /users/import ended early; absent if it came to its end, and in the result of a job.
-      additionalProperties: false
       required: [code, detail]
       properties:
         code: {type: string, description: Code of the problem., examples: [out_of_time]}
         detail: {type: string, description: What to do., examples: [The time was up. Send the same file again.]}
     Import:
       type: object
-      additionalProperties: false
       required:
         [dry_run, 'on', rows, created, updated, moved, unchanged, errors, unknown, skipped, deactivated, kept_active,
         slips, items]
@@ -6266,7 +6140,6 @@ components:
         phone_columns: {type: array, items: {type: string}, description: Titles of the columns that phone_owner is about.}
     ImportTable:
       type: object
-      additionalProperties: false
       required: [row, rows]
       properties:
         sheet: {type: string, description: 'Sheet of the table, if the file has several.'}
@@ -6277,7 +6150,6 @@ components:
         leavers: {type: boolean, description: True if the title or the name of the sheet says that its people have left.}
     ImportColumn:
       type: object
-      additionalProperties: false
       required: [title, field]
       properties:
         title:
@@ -6294,7 +6166,6 @@ components:
           examples: [nis]
     ImportNote:
       type: object
-      additionalProperties: false
       required: [code, reason]
       properties:
         sheet: {type: string, description: 'Sheet of the line, if the file has several.'}
@@ -6307,7 +6178,6 @@ components:
         left_out: {type: string, description: 'Text of the cell, if it was not imported.'}
     ImportRow:
       type: object
-      additionalProperties: false
       required: [status]
       properties:
         row:
@@ -6335,7 +6205,6 @@ components:
         reason: {type: string, description: 'What is wrong, for people.', examples: [is missing]}
     Job:
       type: object
-      additionalProperties: false
       required: [id, kind, state, owner_id, tries, created_at, ended_at, kept_until, progress, status_url]
       properties:
         id: {type: string, description: 'Id of the job, the same on every node.', examples: [n1-1795388400000001]}
@@ -6372,21 +6241,18 @@ components:
           examples: [n1/1795388400000001]
     JobProgress:
       type: object
-      additionalProperties: false
       required: [done, of]
       properties:
         done: {type: integer, description: Lines processed., examples: [120]}
         of: {type: integer, description: Lines in total., examples: [900]}
     Jobs:
       type: object
-      additionalProperties: false
       required: [items, not_asked]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Job'}, description: 'Jobs, newest first.'}
         not_asked: {type: array, items: {type: string}, description: Nodes that could not be reached.}
     Journal:
       type: object
-      additionalProperties: false
       required: [node_id, items, next_cursor]
       properties:
         node_id: {type: string, description: Name of the node., examples: [n2]}
@@ -6397,7 +6263,6 @@ components:
           examples: ['10482']
     JournalRow:
       type: object
-      additionalProperties: false
       required: ['no', first, last, count, why, status, from]
       properties:
         'no': {type: integer, description: Number of the row in the node's journal., examples: [318]}
@@ -6422,7 +6287,6 @@ components:
         request_id: {type: string, description: 'Request id, as in the log.', examples: ['0123456789abcdef01234567']}
     Latency:
       type: object
-      additionalProperties: false
       required: [total, forward, commit]
       properties:
         total: {type: number, description: Total., examples: [4.1]}
@@ -6430,7 +6294,6 @@ components:
         commit: {type: number, description: From proposal to decision., examples: [2.9]}
     Leadership:
       type: object
-      additionalProperties: false
       required: [leader_id, term]
       properties:
         leader_id:
@@ -6440,7 +6303,6 @@ components:
         term: {type: integer, description: Raft term., examples: [7]}
     MembershipChange:
       type: object
-      additionalProperties: false
       required: [group_id, users, since]
       properties:
         group_id: {type: integer, description: Id of the group., examples: [4]}
@@ -6450,7 +6312,6 @@ components:
         until: {type: string, description: First day on which they no longer belong to it., examples: ['2028-07-10']}
     Promotion:
       type: object
-      additionalProperties: false
       required: [from, 'on', users]
       properties:
         from: {type: integer, description: Id of the old class., examples: [4]}
@@ -6475,7 +6336,6 @@ components:
         false, which is the default, and always so for other roles.
     Membership:
       type: object
-      additionalProperties: false
       required: [id, name, kind, as, since]
       properties:
         id: {type: integer, description: Id of the group., examples: [4]}
@@ -6486,7 +6346,6 @@ components:
         until: {type: string, description: First day on which the user no longer belongs to it., examples: ['2027-07-12']}
     MinuteCount:
       type: object
-      additionalProperties: false
       required: [minute, in, out]
       properties:
         minute: {type: integer, description: Minute of the day., examples: [418]}
@@ -6494,7 +6353,6 @@ components:
         out: {type: integer, description: Accepted check-outs., examples: [0]}
     Node:
       type: object
-      additionalProperties: false
       required:
         [id, server_id, address, http, state, voter, reachable, last_contact_ms, commit, applied, seq, lag,
         connections, outbox, version, level, started_at, replica, healthy, disk_low, disk_free_bytes]
@@ -6552,7 +6410,6 @@ components:
           examples: [53687091200]
     NodeCount:
       type: object
-      additionalProperties: false
       required: [node_id, in, out]
       properties:
         node_id: {type: string, description: Name of the node., examples: [n2]}
@@ -6560,7 +6417,6 @@ components:
         out: {type: integer, description: Accepted check-outs., examples: [0]}
     NodeHealth:
       type: object
-      additionalProperties: false
       required: [id, state, reachable, lag]
       properties:
         id: {type: string, description: Name of the node., examples: [n2]}
@@ -6572,14 +6428,12 @@ components:
         lag: {type: integer, description: Number of events behind the newest known one., examples: [0]}
     Offset:
       type: object
-      additionalProperties: false
       required: [from, offset_s]
       properties:
         from: {$ref: '#/components/schemas/Time', description: Start of the offset.}
         offset_s: {type: integer, description: Seconds east of UTC., examples: [25200]}
     Params:
       type: object
-      additionalProperties: false
       required: [window_ms, skew_ms, deferral_ms, key_retention_ms, export_margin, time_zone, offsets]
       properties:
         window_ms:
@@ -6610,7 +6464,6 @@ components:
           description: Offsets of the zone from UTC.
     Present:
       type: object
-      additionalProperties: false
       required: [user_id, name, connections, nodes]
       properties:
         user_id: {type: integer, description: Id of the user., examples: [7]}
@@ -6623,7 +6476,6 @@ components:
           examples: [[n1, n2]]
     Problem:
       type: object
-      additionalProperties: false
       required: [type, title, status, code]
       properties:
         type: {type: string, description: URI of the kind of problem., examples: [urn:hadir:problem:not_found]}
@@ -6642,7 +6494,6 @@ components:
         seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
     Queue:
       type: object
-      additionalProperties: false
       required: [nodes, redis, failed]
       properties:
         nodes:
@@ -6658,14 +6509,12 @@ components:
           description: Entries that cannot be decided as they are, at most 100 per node.
     QueueAct:
       type: object
-      additionalProperties: false
       required: [done, not_asked]
       properties:
         done: {type: integer, description: Number of entries acted on., examples: [1]}
         not_asked: {type: array, items: {type: string}, description: Nodes that could not be reached.}
     QueueFailed:
       type: object
-      additionalProperties: false
       required: [id, where, failed_at, reason]
       properties:
         id: {type: string, description: Id for retry and dismiss., examples: [n1/17]}
@@ -6679,7 +6528,6 @@ components:
         reason: {type: string, description: 'Why the entry cannot be decided; for a job, its kind and error.'}
     QueueImport:
       type: object
-      additionalProperties: false
       required: [taken, known, errors]
       properties:
         taken: {type: integer, description: Number of check-ins recorded by this request., examples: [1]}
@@ -6687,7 +6535,6 @@ components:
         errors: {type: array, items: {$ref: '#/components/schemas/QueueRowErrors'}, description: Refused entries.}
     QueueNode:
       type: object
-      additionalProperties: false
       required: [id, waiting, set_aside, bytes, oldest_age_ms, decided, per_second, empty_in_s, waits, mirror]
       properties:
         id: {type: string, description: Name of the node., examples: [n1]}
@@ -6714,7 +6561,6 @@ components:
           description: Connection to Redis; null without Redis.
     QueueRedis:
       type: object
-      additionalProperties: false
       required: [scheduled, pending, active, retry, archived]
       properties:
         scheduled: {type: integer, description: Copies that are not due yet., examples: [3]}
@@ -6724,7 +6570,6 @@ components:
         archived: {type: integer, description: Unusable copies and failed jobs.}
     QueueRoute:
       type: object
-      additionalProperties: false
       required: [up, fsync]
       properties:
         up: {type: boolean, description: True while the connection works., examples: [true]}
@@ -6732,14 +6577,12 @@ components:
         why: {type: string, description: Why the connection does not work.}
     QueueRowErrors:
       type: object
-      additionalProperties: false
       required: [row, reason]
       properties:
         row: {type: integer, description: 'Position in entries, from 1.', examples: [1]}
         reason: {type: string, description: Reason.}
     QueueWaits:
       type: object
-      additionalProperties: false
       required: [count, median_ms, p99_ms]
       properties:
         count: {type: integer, description: Number of these check-ins., examples: [120]}
@@ -6747,7 +6590,6 @@ components:
         p99_ms: {type: integer, description: '99th percentile of the waiting time in milliseconds.', examples: [4200]}
     Queued:
       type: object
-      additionalProperties: false
       required: [status, key, status_url, received_at, copies]
       properties:
         status: {type: string, enum: [queued], description: Recorded and not decided yet.}
@@ -6770,7 +6612,6 @@ components:
           description: Present if the check-in was set aside for an administrator.
     Refusal:
       type: object
-      additionalProperties: false
       required: [command, reason]
       properties:
         command: {type: string, description: Refused command., examples: [put_user]}
@@ -6778,7 +6619,6 @@ components:
         subject: {type: integer, description: Id of the subject., examples: [7]}
     Removed:
       type: object
-      additionalProperties: false
       required: [removed, leader_id, term]
       properties:
         removed: {type: string, description: Server id of the removed node., examples: [n3-6f0c2d4e8a1b3c5d]}
@@ -6789,7 +6629,6 @@ components:
         term: {type: integer, description: Raft term., examples: [7]}
     Resolved:
       type: object
-      additionalProperties: false
       required: [review_of, became, seq, key]
       properties:
         review_of: {type: integer, description: Event that was reviewed., examples: [10484]}
@@ -6805,7 +6644,6 @@ components:
           examples: [1200]
     Restored:
       type: object
-      additionalProperties: false
       required: [epoch, seq, waiting, backup]
       properties:
         epoch:
@@ -6821,7 +6659,6 @@ components:
         backup: {$ref: '#/components/schemas/Backup', description: The restored backup.}
     SecretChange:
       type: object
-      additionalProperties: false
       required: [name, id]
       properties:
         name: {type: string, description: Name of the secret., examples: [session]}
@@ -6832,7 +6669,6 @@ components:
           examples: [true]
     Session:
       type: object
-      additionalProperties: false
       required: [expires_at, user]
       properties:
         token:
@@ -6847,7 +6683,6 @@ components:
           examples: [true]
     ListedSession:
       type: object
-      additionalProperties: false
       required: [id, device, created_at, expires_at, current]
       properties:
         id: {type: string, description: Id of the session., examples: [9f3c01d27ab45e60]}
@@ -6858,21 +6693,18 @@ components:
         from_outside: {type: boolean, description: Present if the sign-in has come through a tunnel., examples: [true]}
     SessionEnd:
       type: object
-      additionalProperties: false
       required: [user_id, session_id]
       properties:
         user_id: {type: integer, description: User whose session ended., examples: [7]}
         session_id: {type: string, description: Id of the session., examples: [9f3c01d27ab45e60]}
     SessionsChange:
       type: object
-      additionalProperties: false
       required: [user_id, epoch]
       properties:
         user_id: {type: [integer, 'null'], description: User whose sessions ended; null for all users., examples: [7]}
         epoch: {type: integer, description: Sessions of earlier epochs have ended., examples: [4]}
     Stats:
       type: object
-      additionalProperties: false
       required: [date, time_zone, in, out, people, types, nodes, minutes, groups, index, as_of, stale, incomplete]
       properties:
         date: {type: string, description: Day of the site., examples: ['2026-11-23']}
@@ -6900,7 +6732,6 @@ components:
         incomplete: {$ref: '#/components/schemas/Incomplete'}
     Sync:
       type: object
-      additionalProperties: false
       required: [handled_by, leader, term, index, seq, forwarded, latency_ms]
       properties:
         handled_by: {type: string, description: Node that received the request., examples: [n2]}
@@ -6912,7 +6743,6 @@ components:
         latency_ms: {$ref: '#/components/schemas/Latency', description: Duration of each part in milliseconds.}
     Tap:
       type: object
-      additionalProperties: false
       required: [user_id, type, timestamp, day, minute, latitude, longitude, accuracy_m, received_at, proposed_at]
       properties:
         user_id: {type: integer, description: Id of the user; 0 for an unknown card or PIN., examples: [7]}
@@ -6981,7 +6811,6 @@ components:
         note: {type: string, description: 'Reason, in a sentence.', examples: [seen at the gate]}
     Ticket:
       type: object
-      additionalProperties: false
       required: [ticket, expires_at, node_id]
       properties:
         ticket:
@@ -6992,7 +6821,6 @@ components:
         node_id: {type: string, description: Node that created the ticket., examples: [n2]}
     Token:
       type: object
-      additionalProperties: false
       required: [id, name, groups, scope, revoked, created_at, updated_at]
       properties:
         id: {type: integer, description: Id of the device token., examples: [2]}
@@ -7020,7 +6848,6 @@ components:
         owner_id: {type: integer, description: Administrator for whom an API token acts., examples: [1]}
     TokenChange:
       type: object
-      additionalProperties: false
       required: [id, name, groups]
       properties:
         id: {type: integer, description: Id of the device token., examples: [2]}
@@ -7051,7 +6878,6 @@ components:
       examples: [schedule]
     Machine:
       type: object
-      additionalProperties: false
       required: [token, stamp, waiting, memory]
       properties:
         token: {$ref: '#/components/schemas/Token', description: Device token of the machine.}
@@ -7066,7 +6892,6 @@ components:
         address: {type: string, description: The address or network to which it is bound., examples: [192.168.9.20]}
     Contact:
       type: object
-      additionalProperties: false
       required: [serial, address, at]
       properties:
         serial: {$ref: '#/components/schemas/Serial'}
@@ -7080,7 +6905,6 @@ components:
           examples: [60]
     MachineFile:
       type: object
-      additionalProperties: false
       required: [dry_run, accepted, known, waiting, unshifted, ambiguous, older, unreadable]
       properties:
         dry_run: {type: boolean, description: True if nothing was stored.}
@@ -7099,7 +6923,6 @@ components:
           description: The first 100 unreadable lines.
           items:
             type: object
-            additionalProperties: false
             required: [line, text, code, reason]
             properties:
               line: {type: integer, description: Number of the line., examples: [7]}
@@ -7108,13 +6931,11 @@ components:
               reason: {type: string, description: The reason in English., examples: [has no readable date and time]}
     BundleResult:
       type: object
-      additionalProperties: false
       required: [waiting]
       properties:
         waiting: {type: integer, description: Number of lines that are still in the bundle., examples: [12]}
     User:
       type: object
-      additionalProperties: false
       required: [id, name, email, role, active, created_at, updated_at]
       properties:
         id: {type: integer, description: Id of the user., examples: [7]}
@@ -7137,7 +6958,6 @@ components:
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     UserDetail:
       type: object
-      additionalProperties: false
       required: [id, name, email, role, active, created_at, updated_at, groups, memberships, index, as_of, stale]
       properties:
         id: {type: integer, description: Id of the user., examples: [7]}
@@ -7175,7 +6995,6 @@ components:
         stale: {$ref: '#/components/schemas/Stale'}
     Webhook:
       type: object
-      additionalProperties: false
       required: [name, place, kinds, node_id, state, seq, lag_events]
       properties:
         name: {type: string, description: Configured name., examples: [gate]}
@@ -7196,7 +7015,6 @@ components:
         failed_at: {$ref: '#/components/schemas/Time', description: Time of that failure.}
     Webhooks:
       type: object
-      additionalProperties: false
       required: [items]
       properties:
         items: {type: array, items: {$ref: '#/components/schemas/Webhook'}, description: All webhooks.}

@@ -178,9 +178,9 @@ func docType(d *openapi.Document, s *openapi.Schema) ui.DocType {
 		}
 		t.Text = strings.TrimSpace(t.Text + " null or")
 		return t
-	case len(target.OneOf) > 0:
+	case len(target.AnyOf) > 0:
 		var names []string
-		for _, one := range target.OneOf {
+		for _, one := range target.AnyOf {
 			names = append(names, docType(d, one).Name)
 		}
 		return ui.DocType{Text: strings.Join(names, " | ")}
