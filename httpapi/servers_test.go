@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"regexp"
 	"slices"
@@ -310,4 +311,41 @@ func TestServerIsRemovedOnThePage(t *testing.T) {
 	page := s.open("/admin/servers/n3-id/remove")
 	wantParts(t, page, "Remove server n3?")
 	wantAbsent(t, page, "Two servers will remain")
+}
+
+func TestPagesOmitTheAddressesOfNodesBehindALoadBalancer(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, func(c *httpapi.Config) {
+		c.Demo = nil
+		c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	})
+	const inner = "http://inner.test:8080"
+	w.node.set(func(n *fakeNode) {
+		n.status = func(s *cluster.Status) {
+			for i := range s.Nodes {
+				s.Nodes[i].HTTP, s.Nodes[i].Reachable = inner, true
+			}
+		}
+	})
+	open := func(path string, header ...string) string {
+		r := w.do(adminID, "GET", path+"?lang=en", "", header...)
+		if r.StatusCode != http.StatusOK {
+			t.Fatalf("%s: status %d", path, r.StatusCode)
+		}
+		return string(r.body)
+	}
+
+	for path, parts := range map[string][]string{
+		"/cluster":            {inner, "Give all addresses"},
+		"/cluster/nodes":      {inner},
+		"/admin/servers/list": {inner, "Give all addresses"},
+		"/admin/servers/add":  {inner, "Give all addresses"},
+		"/admin/servers/find": {inner, "give them to the teachers"},
+		"/admin/journal":      {inner},
+	} {
+		wantParts(t, open(path), parts...)
+		wantAbsent(t, open(path, "X-Forwarded-For", "192.0.2.7"), parts...)
+	}
+	wantAbsent(t, open("/cluster"), "data-proxied")
+	wantParts(t, open("/cluster", "X-Forwarded-For", "192.0.2.7"), "data-proxied")
 }

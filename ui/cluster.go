@@ -12,6 +12,7 @@ type Cluster struct {
 	Term      uint64
 	Quorum    int
 	CanLose   int
+	IsProxied bool     // the browser reaches the nodes through a load balancer
 	Decides   bool     // a quorum answers
 	Stop      *Warning // why check-ins are refused or queued; nil while they are decided
 	Nodes     []Node

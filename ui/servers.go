@@ -4,9 +4,10 @@ import "time"
 
 // Servers shows an administrator what a failure would mean now.
 type Servers struct {
-	Outlook string // selects the texts outlook.KEY and meaning.KEY
-	CanLose int
-	Rows    []Server
+	Outlook   string // selects the texts outlook.KEY and meaning.KEY
+	CanLose   int
+	Rows      []Server
+	IsProxied bool // the browser reaches the nodes through a load balancer
 }
 
 // Server is a row of Servers.

@@ -163,14 +163,14 @@ func uiDeed(l acts.Line, seq uint64) ui.Deed {
 }
 
 // otherNodes returns links to a page on the other nodes.
-func (s *Site) otherNodes(path string) (links []ui.Link) {
+func (s *Site) otherNodes(r *request, path string) (links []ui.Link) {
 	for _, n := range s.Node.Status().Nodes {
 		if n.Name == s.Node.Name() {
 			continue
 		}
 		link := ui.Link{Name: n.Name}
-		if n.HTTP != "" {
-			link.Href = strings.TrimSuffix(n.HTTP, "/") + path
+		if base := nodeURL(r, n); base != "" {
+			link.Href = strings.TrimSuffix(base, "/") + path
 		}
 		links = append(links, link)
 	}
@@ -184,7 +184,7 @@ func (s *Site) readJournal(r *request, d *ui.Journal) error {
 	if err != nil {
 		return err
 	}
-	d.Node, d.Others = s.Node.Name(), s.otherNodes(journalPath)
+	d.Node, d.Others = s.Node.Name(), s.otherNodes(r, journalPath)
 	if last != 0 {
 		d.Older = address(journalPath, "cursor", web.Cursor(last))
 	}

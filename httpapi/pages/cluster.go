@@ -51,7 +51,7 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 	*d = ui.Cluster{
 		Now: zone.local(attendance.MillisOf(r.Began)), Decides: servers.OutlookOf(status) != servers.Stopped,
 		Node: status.Node, ID: status.History(), Leader: status.Leader, Term: status.Term, Quorum: status.Quorum, CanLose: status.CanLose,
-		Transfer: isAdmin, Demo: isAdmin && s.Operator.Demo != nil,
+		Transfer: isAdmin, Demo: isAdmin && s.Operator.Demo != nil, IsProxied: r.IsProxied(),
 	}
 	if v := s.Health.OfServers(); v.Level() == health.Stopping {
 		d.Stop = &s.warnings(r.Context(), v[:1])[0]
@@ -67,7 +67,7 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 			d.Seq = n.Seq
 		}
 		d.Nodes = append(d.Nodes, ui.Node{
-			Name: n.Name, URL: n.HTTP, State: string(n.State), Reachable: n.Reachable || n.Name == status.Node,
+			Name: n.Name, URL: nodeURL(r, n), State: string(n.State), Reachable: n.Reachable || n.Name == status.Node,
 			Seq: n.Seq, Lag: n.Lag, Version: n.Version, Started: local(n.StartedAt), Stall: string(n.Stall),
 			Damaged: n.Damaged,
 		})

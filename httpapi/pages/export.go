@@ -38,7 +38,7 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 		return err
 	}
 	leader := s.Node.Status().Leader
-	for _, link := range s.otherNodes(exportPath) {
+	for _, link := range s.otherNodes(r, exportPath) {
 		if link.Name == leader {
 			d.Leader = link
 		}

@@ -46,10 +46,10 @@ func (s *Site) servers(r *request) ui.Servers {
 	}
 
 	status := s.Node.Status()
-	d := ui.Servers{Outlook: string(servers.OutlookOf(status)), CanLose: status.CanLose}
+	d := ui.Servers{Outlook: string(servers.OutlookOf(status)), CanLose: status.CanLose, IsProxied: r.IsProxied()}
 	for _, n := range status.Nodes {
 		row := ui.Server{
-			ID: n.ID, Name: n.Name, URL: n.HTTP, Here: n.Name == status.Node, Voter: n.Voter, Replica: n.Replica,
+			ID: n.ID, Name: n.Name, URL: nodeURL(r, n), Here: n.Name == status.Node, Voter: n.Voter, Replica: n.Replica,
 			Out: servers.IsOut(n), Down: !n.Reachable, Full: n.DiskLow,
 			Leads: n.Name == status.Leader, Alone: len(status.Nodes) == 1,
 		}
@@ -60,6 +60,15 @@ func (s *Site) servers(r *request) ui.Servers {
 		d.Rows = append(d.Rows, row)
 	}
 	return d
+}
+
+// nodeURL returns the address at which the browser can open a node. It returns "" behind a load balancer, where the
+// nodes have addresses of an inner network, such as http://node-1:8080.
+func nodeURL(r *request, n cluster.NodeStatus) string {
+	if r.IsProxied() {
+		return ""
+	}
+	return n.HTTP
 }
 
 func (s *Site) readServers(r *request, d *ui.Servers) error {

@@ -71,8 +71,16 @@ func visitorAddress(hop string) netip.Addr {
 // DirectlyFrom reports whether the client itself has connected from one of the networks. A forwarded
 // request never has: a proxy in such a network, trusted or not, would lend its address to all clients.
 func (r *Request) DirectlyFrom(networks []netip.Prefix) bool {
-	return len(networks) > 0 && Proxies(networks).trusts(r.peer()) &&
-		!slices.ContainsFunc(proxyHeaders, func(name string) bool { return r.HTTP.Header.Values(name) != nil })
+	return len(networks) > 0 && Proxies(networks).trusts(r.peer()) && !r.hasProxyHeader()
+}
+
+// IsProxied reports whether the request came through a tunnel or a trusted proxy, such as a load balancer.
+func (r *Request) IsProxied() bool {
+	return r.IsOutside || (r.config.trusts(r.peer()) && r.hasProxyHeader())
+}
+
+func (r *Request) hasProxyHeader() bool {
+	return slices.ContainsFunc(proxyHeaders, func(name string) bool { return r.HTTP.Header.Values(name) != nil })
 }
 
 // proxyHeaders mark a request as forwarded.

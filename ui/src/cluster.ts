@@ -33,6 +33,7 @@ const earlier = 200; // events before the page was opened that are shown, if the
 const root = document.querySelector("#servers") as HTMLElement;
 const stage = root.querySelector(".stage") as HTMLElement;
 const isDemo = "demo" in root.dataset;
+const isProxied = "proxied" in root.dataset;
 const words = new Words(new Texts(root.dataset["texts"] ?? "{}"), document.documentElement.lang);
 const clock = clockOf(root);
 const lanes = new Lanes(document.querySelector("#lanes") as unknown as SVGElement, words, clock);
@@ -95,7 +96,7 @@ function update(): void {
   const away = awayNodes();
   if (!watch.isReady(away)) return;
   const summary = summarize(watch.polls, away, scene?.summary, isDemo);
-  scene = { now: now(), summary, isDemo, morning, faults: faults.update(summary, morning?.faults ?? [], now()) };
+  scene = { now: now(), summary, isDemo, isProxied, morning, faults: faults.update(summary, morning?.faults ?? [], now()) };
 }
 
 /** set changes the fields of the page that differ. Alpine would render an equal list again. */

@@ -91,7 +91,7 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
       ],
       buttons: canAct(scene.morning) ? buttons : [],
       commands: scene.morning?.compose ? buttons.map(({ action }) => `docker compose ${composeCommands[action]} ${member.id}`) : [],
-      href: role === "unknown" && /^https?:/.test(member.http) && member.http !== location.origin ? `${member.http}/cluster` : "",
+      href: role === "unknown" && !scene.isProxied && /^https?:/.test(member.http) && member.http !== location.origin ? `${member.http}/cluster` : "",
     };
   });
 }

@@ -8,6 +8,7 @@ export interface Scene {
   summary: Summary;
   faults: Fault[]; // oldest first
   isDemo: boolean;
+  isProxied: boolean; // the browser reaches the nodes through a load balancer
   morning: Morning | undefined;
 }
 

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Texts } from "../lib/texts";
 import { cardsOf } from "./cards";
 import { Faults } from "./faults";
@@ -187,4 +187,12 @@ test("the tally names reviews and doubles only if there are some, and is open un
   expect(tallyOf({ ...morning, lost: 0, doubled: 1, compared: 3, checked: ["n1"] }, words).loss).toEqual({
     value: "0 lost, 1 twice", name: "3 checked on n1", tone: "bad",
   });
+});
+
+test("a page without any contact links to the nodes, except behind a load balancer", () => {
+  vi.stubGlobal("location", { origin: "https://school.test" });
+  const view = { node_id: "n1", elections: [], nodes: [{ id: "n1", http: "http://n1.test:8080" }] };
+  const summary = summarize(new Map([["n1", { view, at: 0, answers: false }]]), new Set());
+  const link = (isProxied) => cardsOf({ summary, faults: [], isProxied }, undefined, words)[0].href;
+  expect([link(false), link(true)]).toEqual(["http://n1.test:8080/cluster", ""]);
 });
