@@ -183,8 +183,12 @@ func TestUsers(t *testing.T) {
 func TestClusterView(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
+	w.clock.Freeze()
 	r := w.get(teacherID, "/api/v1/cluster")
 	w.want(r, http.StatusOK, "")
+	if want := w.clock.Now().UTC().Format("2006-01-02T15:04:05.000Z"); r.at("now") != want {
+		t.Errorf("now = %v, want %s", r.at("now"), want)
+	}
 	for path, want := range map[string]any{
 		"node_id": "n1", "leader_id": "n2", "epoch": "0102030000000000-1", "term": json.Number("3"), "quorum": json.Number("2"), "can_lose": json.Number("1"), "stale": false,
 	} {

@@ -71,6 +71,7 @@ type ClusterView struct {
 	Nodes     []nodeView        `json:"nodes"`
 	Elections []electionView    `json:"elections"`
 	Candidate web.Time          `json:"candidate_since,omitzero"`
+	Now       web.Time          `json:"now"` // when the view was made
 	web.Freshness
 }
 
@@ -92,6 +93,7 @@ func contact(d time.Duration) *int64 {
 
 // ClusterView returns the present view. It needs neither a leader nor a readable state.
 func (l *Live) ClusterView() ClusterView {
+	now := l.Clock.Now() // The clock is read first, so that a delay never makes a contact seem newer than it is.
 	s := l.Node.Status()
 	connections := l.counts(connectionsTopic, l.hub.Connections())
 	queued := l.counts(incomplete.WaitingTopic, l.queued())
@@ -100,7 +102,7 @@ func (l *Live) ClusterView() ClusterView {
 		NodeID: s.Node, ClusterID: s.Cluster.String(), Epoch: s.History(), LeaderID: LeaderOf(s), Term: s.Term,
 		Quorum: s.Quorum, CanLose: s.CanLose, Candidate: web.TimeOf(s.Candidate),
 		Warnings: append([]cluster.Warning{}, s.Warnings...), Nodes: []nodeView{}, Elections: []electionView{},
-		Freshness: web.FreshnessOf(s.Fresh),
+		Now: web.TimeOf(now), Freshness: web.FreshnessOf(s.Fresh),
 	}
 	if s.Health.Known {
 		out.Health = &healthView{s.Health.Healthy, s.Health.Tolerance}
@@ -139,7 +141,7 @@ func (l *Live) sendCluster(now time.Time) {
 	}
 	v := l.ClusterView()
 	full := l.encode("cluster", v)
-	v.AsOf = 0
+	v.Now, v.AsOf = 0, 0
 	for i := range v.Nodes {
 		v.Nodes[i].LastContactMS = nil
 	}

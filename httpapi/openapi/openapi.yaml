@@ -4858,6 +4858,9 @@ components:
         candidate_since:
           $ref: '#/components/schemas/Time'
           description: Since when this node stands for election. Absent if it does not.
+        now:
+          $ref: '#/components/schemas/Time'
+          description: When this node made the view, by its own clock. Each last_contact_ms counts back from it.
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}

@@ -81,7 +81,7 @@ const stream = { node: "", heard: 0, drop: (): void => undefined };
 /** now returns the server's time. It is never before that of a view, and follows a clock that is set back. */
 function now(view?: View): number {
   const own = clock.now(performance.now());
-  const lead = Date.parse(view?.as_of ?? "") - own;
+  const lead = Date.parse(view?.now ?? view?.as_of ?? "") - own;
   if (lead > ahead || (lead < ahead - setBack && !view?.stale)) ahead = lead;
   return own + ahead;
 }

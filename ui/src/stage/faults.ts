@@ -1,5 +1,5 @@
-// What has happened to the nodes. The demo knows its own faults exactly. All others follow from who answers, and from
-// the elections.
+// What has happened to the nodes. The demo reports the faults that it has caused or observed. All others follow from
+// which nodes answer, and from the elections.
 import type { Election, Member, Summary } from "./summary";
 
 /** A silent node has stopped answering. A replaced one has lost the lead, and the page knows of nothing else. */
@@ -38,8 +38,8 @@ export class Faults {
   update(s: Summary, known: Fault[], now: number): Fault[] {
     if (s.verdict !== "unreachable") for (const member of s.members) this.listen(member, now);
     this.silent = this.silent.filter((f) => s.members.some(({ id }) => id === f.node)); // A node may have been removed.
-    const silent = this.silent.filter((f) => !known.some((k) => overlap(f, k))).map((f) => sharpen(f, s.elections));
-    const seen = [...known, ...silent];
+    const silent = this.silent.filter((f) => !known.some((k) => overlap(f, k)));
+    const seen = s.elections.reduce(sharpen, [...known, ...silent].sort((a, b) => a.at - b.at));
     const unexplained = s.elections.filter((e) => e.former && !Number.isNaN(e.called) && !seen.some((f) => endsWith(f, e)));
     const all = [...seen, ...unexplained.map((e) => faultOf(e, s.members, seen))].sort((a, b) => a.at - b.at);
     return all.map((f, i) => (all.slice(i + 1).some((later) => later.node === f.node) ? f : this.follow(f, s, now)));
@@ -76,10 +76,18 @@ function startAfter(member: Member | undefined, at: number): number | undefined 
   return started > at ? started : undefined;
 }
 
-/** sharpen takes the time at which a leader fell silent from the winner, who hears it ten times as often as a probe. */
-function sharpen(f: Fault, elections: Election[]): Fault {
-  const e = elections.find((e) => e.former === f.node && !Number.isNaN(e.called) && Math.abs(e.lost - f.at) <= slack);
-  return e ? { ...f, at: e.lost } : f;
+/**
+ * sharpen corrects the time of the leader's fault that has caused an election. faults are sorted by time.
+ *
+ * A fault that a probe has found may be dated a second early or late, even after the election. The winner knows better:
+ * the leader failed between its last heartbeat and the call of the election. A time that the demo reports is kept if it
+ * lies between these, and the time of a kill is always exact.
+ */
+function sharpen(faults: Fault[], e: Election): Fault[] {
+  const cause = faults.find((f) => f.node === e.former && f.at <= e.lost + slack && f.until > e.lost);
+  if (!cause || cause.kind === "killed" || Number.isNaN(e.called)) return faults;
+  if (cause.kind !== "silent" && e.lost <= cause.at && cause.at <= e.called) return faults;
+  return faults.map((f) => (f === cause ? { ...f, at: e.lost } : f));
 }
 
 /** faultOf returns the fault before an election that the page has not seen coming. */

@@ -196,3 +196,26 @@ test("a page without any contact links to the nodes, except behind a load balanc
   const link = (isProxied) => cardsOf({ summary, faults: [], isProxied }, undefined, words)[0].href;
   expect([link(false), link(true)]).toEqual(["http://n1.test:8080/cluster", ""]);
 });
+
+test.each([
+  ["ended", 9100], ["ended", 10_050], ["ended", 10_900], ["frozen", 9100], ["frozen", 10_900],
+])("a fault that the demo reports after the election keeps the election and the figure: %s at %i", (kind, at) => {
+  const show = page();
+  const state = { up: "n2 n3", leader: "n2", elections: [first, second] };
+  show({ now: 9000, up: "n1 n2 n3", leader: "n1", morning: { faults: [] } });
+  const before = show({ ...state, now: 10_300, morning: { faults: [] } });
+  const after = show({ ...state, now: 11_500, morning: { faults: [fault("n1", kind, at)] } });
+  for (const { figure, outcome, steps } of [before, after]) {
+    expect(figure).toBe("87 ms without a leader");
+    expect(outcome).toContain("n2 took over.");
+    expect(steps.slice(0, -1)).toEqual([
+      expect.stringMatching(/^0 ms n1, the leader,/), "71 ms n2 noticed and called an election", "87 ms n2 became the leader of term 3",
+    ]);
+  }
+});
+
+test("a freeze keeps its exact time, and so does a second one soon after the election", () => {
+  const show = (...faults) => page()({ now: 12_000, up: "n2 n3", leader: "n2", elections: [first, second], morning: { faults } });
+  expect(show(fault("n1", "frozen", 10_000)).figure).toBe("57 ms without a leader");
+  expect(show(fault("n1", "frozen", 10_000, 10_500), fault("n1", "frozen", 11_500)).outcome).toContain("n1 froze. n2 is recording.");
+});

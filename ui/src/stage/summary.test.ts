@@ -69,3 +69,10 @@ test("without a front the views come from one node", () => {
   const later = summarize([up(view("n1", "n1", 8, "")), down(views[1][1]), down()]);
   expect(later.members.map((m) => m.term)).toEqual([8, 0, 0]); // n2 has never named its own
 });
+
+test("a node that is down comes back only with a newer contact", () => {
+  const polls = (third: Poll) => new Map([["n1", down()], ["n2", up(view("n2", "n2", 8, "n2 n3"))], ["n3", third]]);
+  const last = summarizeAll(polls(down()), new Set());
+  const isUp = (at: number) => summarizeAll(polls({ ...up(view("n3", "n2", 8)), at }), new Set(), last).members[0].up;
+  expect([last.members[0].up, isUp(4500), isUp(5200), isUp(5400)]).toEqual([false, false, false, true]);
+});

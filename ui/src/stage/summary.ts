@@ -26,6 +26,7 @@ export interface View {
   nodes: NodeView[];
   elections: Array<{ term: number; leader: string; former?: string; called_at?: string; at: string; leaderless_ms: number }>;
   candidate_since?: string;
+  now?: string; // when the node made the view, by its own clock; absent up to release 0.5.0
   as_of: string | null;
   stale: boolean;
   isDerived?: boolean; // from the view of another node
@@ -34,13 +35,14 @@ export interface View {
 /** Poll is the last view of a node. */
 export interface Poll {
   view: View | undefined;
-  at: number; // when the view came
+  at: number; // when the node made the view, which may be long before it arrived
   answers: boolean; // the last request got a response
 }
 
 /** Member is a node with the newest figures that are known of it. */
 export interface Member extends NodeView {
   up: boolean;
+  downAt: number; // the time of the first summary in which it was down; NaN while it is up
   missed: number; // since when it answers this page, but has lost the other nodes; NaN if it has not
   isCutOff: boolean; // that has lasted longer than the return of a node takes
   term: number; // 0 if it is unknown
@@ -94,16 +96,21 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   const at = Math.max(0, ...[...polls.values()].map((poll) => poll.at));
   const elections = electionsOf(newestFirst, last, hasOneClock ? NaN : at);
   // The page's own connection may be slow. So a node is down only if the others miss it, too, or have just replaced it.
+  // They call a dead node reachable for a while, so only a contact after it was found down brings it back.
+  const before = (id: string): Member | undefined => last?.members.find((member) => member.id === id);
   for (const [id, view] of [...alive.values()].flatMap(viewsFromOne)) {
-    const isReplaced = elections.some((e) => e.former === id && e.leader !== id && e.called > lastHeard(id, polls));
-    if (view && !alive.has(id) && !away.has(id) && !isReplaced) alive.set(id, view);
+    const heard = lastHeard(id, polls);
+    const isStillDown = heard <= (before(id)?.downAt ?? NaN);
+    const isReplaced = elections.some((e) => e.former === id && e.leader !== id && e.called > heard);
+    if (view && !alive.has(id) && !away.has(id) && !isReplaced && !isStillDown) alive.set(id, view);
   }
 
   const term = Math.max(0, ...[...alive.values()].map((view) => view.term));
   const leader = [...alive.values()].find((view) => view.term === term && alive.has(view.leader_id ?? ""))?.leader_id ?? "";
   const members = nodes.map((node) => memberOf(node, polls, alive, leader)).sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
   for (const member of members) {
-    member.missed &&= last?.members.find(({ id }) => id === member.id)?.missed || member.missed;
+    if (!member.up) member.downAt = before(member.id)?.downAt || at;
+    member.missed &&= before(member.id)?.missed || member.missed;
     member.isCutOff = at - member.missed > maxDelay;
   }
   const stalls = members.filter((member) => member.up && (member.stall || member.damaged));
@@ -136,6 +143,7 @@ function memberOf(seen: NodeView, polls: Map<string, Poll>, alive: Map<string, V
   const isMissed = id !== leader && others.length > 0 && !others.some((other) => reaches(other, id));
   return {
     ...own, up,
+    downAt: NaN,
     missed: up && isMissed && poll?.view?.stale ? poll.at : NaN,
     isCutOff: false,
     voter: seen.voter,

@@ -1,5 +1,8 @@
 // Requests the view of every node through the front that serves the page, so that a failed node is one that does not
 // respond. Without a front it derives all views from that of one node.
+//
+// Responses and frames of the stream may arrive late and in any order. Each view is therefore dated by the time at which
+// its node made it, and is dropped if something newer is known of that node.
 import { isFromNode } from "../lib/node";
 import { abortAfter } from "../lib/timeout";
 import { type Poll, type View, viewsFromOne } from "./summary";
@@ -11,6 +14,8 @@ export class Watch {
   hasFront = true;
   private readonly hasResult = new Set<string>();
   private readonly asked = new Map<string, number>(); // when a node last had its turn; Infinity during a request
+  private readonly newest = new Map<string, number>(); // the time of a node's last view or failure
+  private readonly offsets = new Map<string, number>(); // performance.now() minus a node's clock, at least
 
   /** now returns the server's time. It takes a view, which may show that the page has slept. */
   constructor(ids: string[], private readonly now: (view?: View) => number, private readonly onChange: () => void) {
@@ -32,31 +37,53 @@ export class Watch {
   /** receive takes a view that the stream has brought. */
   receive(view: View): void {
     const id = this.hasFront ? view.node_id : "";
+    const at = this.timeOf(view);
+    if (this.isOutdated(id, at)) return;
     if (this.asked.get(id) !== Infinity) this.asked.set(id, performance.now());
-    this.store(id, view);
+    this.store(id, view, at);
   }
 
-  /** forget drops the response of a node whose process has ended since. */
+  /** forget drops the responses of a node whose process has ended since, including those that are on their way. */
   forget(id: string): void {
     const poll = this.polls.get(id);
     if (poll) poll.answers = false;
+    this.newest.set(id, this.now());
   }
 
   /** start requests the view of a node. The id "" stands for the node that serves the page. */
   private start(id: string, interval: number): void {
     if (performance.now() - (this.asked.get(id) ?? -Infinity) < interval || interval === Infinity) return;
     this.asked.set(id, Infinity);
-    const began = this.now();
+    const began = performance.now();
     void this.request(id).then((view) => {
       this.asked.set(id, performance.now());
-      const isOutdated = (this.polls.get(id)?.at ?? 0) > began; // the stream has brought a newer view
-      if (!isOutdated && this.hasFront === (id !== "")) this.store(id, view);
+      if (view?.now) this.offsets.set(view.node_id, began - Date.parse(view.now));
+      const at = view?.now ? this.timeOf(view) : this.now(view) - (performance.now() - began);
+      if (!this.isOutdated(id, at) && this.hasFront === (id !== "")) this.store(id, view, at);
     });
+  }
+
+  /**
+   * timeOf returns when a view was made, by the page's clock. That is the time in the view, unless the node's clock is
+   * slow. For example, if a request of 07:00:10 has returned a view of 07:00:03, the node's times count 7 s later.
+   */
+  private timeOf(view: View): number {
+    const now = this.now(view);
+    if (!view.now) return now;
+    const made = Date.parse(view.now);
+    const maxAge = performance.now() - (made + (this.offsets.get(view.node_id) ?? -Infinity));
+    return Math.min(now, Math.max(made, now - maxAge));
+  }
+
+  /** isOutdated reports whether something newer is known of a node. A time in the future shows that the clock was set back. */
+  private isOutdated(id: string, at: number): boolean {
+    const newest = this.newest.get(id) ?? -Infinity;
+    return at < newest && newest <= this.now();
   }
 
   private async request(id: string): Promise<View | undefined> {
     const prefix = id && `/n/${encodeURIComponent(id)}`;
-    // The first request may fail because the phone has just onChange its network.
+    // The first request may fail because the phone has just changed its network.
     for (let tries = 0; tries < 2; tries++) {
       try {
         const response = await fetch(`${prefix}/api/v1/cluster`, { signal: abortAfter(timeout), cache: "no-store" });
@@ -71,12 +98,13 @@ export class Watch {
     return undefined;
   }
 
-  private store(from: string, view: View | undefined): void {
+  private store(from: string, view: View | undefined, at: number): void {
+    this.newest.set(from, view ? at : this.now());
     const ids = [...this.polls.keys()];
     const views = new Map(from ? [[from, view]] : view ? viewsFromOne(view) : ids.map((id) => [id, undefined]));
     for (const [id, own] of views) {
       const last = this.polls.get(id) ?? { view: undefined, at: 0 };
-      this.polls.set(id, own ? { view: own, at: this.now(own), answers: true } : { ...last, answers: false });
+      this.polls.set(id, own ? { view: own, at, answers: true } : { ...last, answers: false });
       this.hasResult.add(id);
     }
 
