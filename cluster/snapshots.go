@@ -3,6 +3,7 @@ package cluster
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"math"
 	"os"
 	"path/filepath"
@@ -227,12 +228,13 @@ func (n *Node) stateSize() int64 {
 
 // cleanSnapshots removes the incomplete snapshots that a crash has left. Call it before raft starts.
 func (n *Node) cleanSnapshots() error {
-	names, err := filepath.Glob(filepath.Join(n.path(datadir.Snapshots), "*.tmp"))
+	dir := n.path(datadir.Snapshots)
+	names, err := fs.Glob(os.DirFS(dir), "*.tmp")
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		err = errors.Join(err, os.RemoveAll(name))
+		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
 	}
 	return err
 }

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"hash"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -393,12 +394,12 @@ func verifyReceived(ctx context.Context, path string, want Header, opts Options)
 
 // CleanIncoming removes the files that an interrupted Receive or CreateFile left in dir.
 func CleanIncoming(dir string) error {
-	names, err := filepath.Glob(filepath.Join(dir, "*.incoming"))
+	names, err := fs.Glob(os.DirFS(dir), "*.incoming")
 	if err != nil {
 		return err
 	}
 	for _, name := range names {
-		err = errors.Join(err, os.Remove(name))
+		err = errors.Join(err, os.Remove(filepath.Join(dir, name)))
 	}
 	return err
 }

@@ -264,3 +264,18 @@ func FuzzReceive(f *testing.F) {
 		}
 	})
 }
+
+func TestIncomingFilesAreRemovedFromAFolderWithBracketsInItsName(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "Tugas [2026]")
+	left := filepath.Join(dir, "1.incoming")
+	if err := errors.Join(os.Mkdir(dir, 0o700), os.WriteFile(left, nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+
+	if err := CleanIncoming(dir); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat(left); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the file was not removed: %v", err)
+	}
+}
