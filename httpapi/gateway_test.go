@@ -3,6 +3,7 @@ package httpapi_test
 import (
 	"fmt"
 	"net/http"
+	"net/netip"
 	"net/url"
 	"regexp"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
+	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/store"
 )
@@ -197,4 +199,17 @@ func TestTrialAndNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
 	} {
 		s.want(s.send(adminID, "PUT /gateway", settings), http.StatusServiceUnavailable, "upgrading")
 	}
+}
+
+func TestLinkToTheDemosGatewayStaysAtTheLoadBalancer(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, func(c *httpapi.Config) {
+		c.TrustedProxies = []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
+	})
+	const address = "http://127.0.0.1:1/demo/gateway"
+	s.must(adminID, "PUT /gateway", fmt.Sprintf(`{"url":%q,"body":"to={phone}&text={text}","private":true}`, address))
+
+	wantParts(t, s.page(adminID, "/admin/gateway"), `href="`+address+`"`)
+	proxied := s.do(adminID, "GET", "/admin/gateway", "", "X-Forwarded-For", "192.0.2.7")
+	wantParts(t, string(proxied.body), `href="/demo/gateway"`)
 }

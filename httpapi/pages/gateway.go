@@ -19,6 +19,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
+// demoGatewayPath is where the load balancer of a demo serves the demo's gateway.
+const demoGatewayPath = "/demo/gateway"
+
 const gatewayPath = "/admin/gateway"
 
 func (s *Site) gatewayRoutes() []auth.Route {
@@ -53,8 +56,11 @@ func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 	}
 	d.Enabled, d.Origin = settings.Enabled, settings.Gateway.Origin()
 	d.HasToken, d.SendsPlainText = settings.Gateway.Token != "", settings.Gateway.SendsPlainText()
-	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, "/demo/gateway") {
+	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, demoGatewayPath) {
 		d.DemoURL = settings.Gateway.URL
+		if r.IsProxied() { // In containers, only the nodes can resolve the gateway's host.
+			d.DemoURL = demoGatewayPath
+		}
 	}
 	d.Placeholders = notices.Placeholders()
 	d.Chosen = ui.Messages{Count: load.Chosen, Minutes: settings.MinutesFor(load.Chosen)}
