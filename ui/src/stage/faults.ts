@@ -39,7 +39,7 @@ export class Faults {
     if (s.verdict !== "unreachable") for (const member of s.members) this.listen(member, now);
     this.silent = this.silent.filter((f) => s.members.some(({ id }) => id === f.node)); // A node may have been removed.
     const silent = this.silent.filter((f) => !known.some((k) => overlap(f, k)));
-    const seen = s.elections.reduce(sharpen, [...known, ...silent].sort((a, b) => a.at - b.at));
+    const seen = s.elections.reduce(sharpen, [...known.map((f) => endAtStart(f, s.members)), ...silent].sort((a, b) => a.at - b.at));
     const unexplained = s.elections.filter((e) => e.former && !Number.isNaN(e.called) && !seen.some((f) => endsWith(f, e)));
     const all = [...seen, ...unexplained.map((e) => faultOf(e, s.members, seen))].sort((a, b) => a.at - b.at);
     return all.map((f, i) => (all.slice(i + 1).some((later) => later.node === f.node) ? f : this.follow(f, s, now)));
@@ -58,7 +58,10 @@ export class Faults {
     const member = s.members.find(({ id }) => id === f.node);
     if (!member || f.kind === "replaced") return f;
     if (f.until === Infinity) {
-      this.returns.set(f.node, { behind: s.seq - member.seq });
+      // The node may catch up before the report of its return arrives, so the largest lag of this fault counts.
+      const last = this.returns.get(f.node);
+      const before = last?.seq === undefined ? (last?.behind ?? 0) : 0;
+      this.returns.set(f.node, { behind: Math.max(before, s.seq - member.seq) });
       return f;
     }
 
@@ -74,6 +77,12 @@ export class Faults {
 function startAfter(member: Member | undefined, at: number): number | undefined {
   const started = Date.parse(member?.started_at ?? "");
   return started > at ? started : undefined;
+}
+
+/** endAtStart corrects a return that a probe has found late, even after the election that the return has allowed. */
+function endAtStart(f: Fault, members: Member[]): Fault {
+  const started = startAfter(members.find(({ id }) => id === f.node), f.at) ?? Infinity;
+  return f.kind === "ended" && f.until < Infinity ? { ...f, until: Math.min(f.until, started) } : f;
 }
 
 /**
