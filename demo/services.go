@@ -64,7 +64,7 @@ func (s *supervisor) prepareExports() error {
 	urls := slices.Clone(s.cfg.Exports)
 	if s.cfg.Full {
 		// Each node writes a full copy of its own, so a change of leader does not concern SQLite.
-		urls = append(urls, "sqlite://"+(&url.URL{Path: s.layout.sqlite("{node}")}).EscapedPath())
+		urls = append(urls, SQLiteURL(s.layout.sqlite("{node}")))
 	}
 	if len(urls) == 0 {
 		return nil
@@ -81,6 +81,9 @@ func (s *supervisor) prepareExports() error {
 	s.services.flags = append(s.services.flags, "--export-url-file="+file)
 	return nil
 }
+
+// SQLiteURL returns the export URL of a file, whose path may contain spaces or percent signs.
+func SQLiteURL(path string) string { return "sqlite://" + (&url.URL{Path: path}).EscapedPath() }
 
 // close stops Redis, at once when ctx ends, and removes the passwords of the exports.
 func (s *services) close(ctx context.Context) (err error) {

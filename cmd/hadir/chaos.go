@@ -98,7 +98,7 @@ func (c *chaosCmd) ownDemo(ctx context.Context, proc *process, abort <-chan stru
 	go func() {
 		ended <- demo.Run(demoCtx, demo.Config{
 			Nodes: chaosNodes, Port: c.Port, Dir: filepath.Join(dir, "nodes"), Info: info, Program: proc.program, Env: nodeEnv(proc.environ),
-			Serve: []string{"--export-url=sqlite://" + filepath.Join(dir, "{node}.export.db")},
+			Serve: []string{"--export-url=" + demo.SQLiteURL(filepath.Join(dir, "{node}.export.db"))},
 			Out:   io.Discard, Log: log, Ready: func() { close(ready) }, Abort: abort,
 		})
 	}()
