@@ -119,6 +119,17 @@ func TestSecondFaultContinuesAnOpenGap(t *testing.T) {
 	})
 }
 
+func TestGapBeginsWithAnEarlierFaultThatIsReportedLater(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := startFakeCluster(t)
+		c.happen("n2", proc.Exited, time.Second)
+		c.NodeChanged(change("n1", proc.Froze, time.Now().Add(-time.Second)))
+		if g := c.expectAfter(t, 3*time.Second, "n3").Gap; g.Node != "n1" || !g.Recorded || g.MS != 2000 {
+			t.Errorf("%+v", g)
+		}
+	})
+}
+
 func TestGapStopsCountingAfterTheMorning(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := startFakeCluster(t)

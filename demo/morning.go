@@ -149,7 +149,8 @@ func (m *Morning) gap() *Gap {
 	return g
 }
 
-// NodeChanged notes a fault of a node, or its return. Both lead to a new comparison. Events must arrive in order.
+// NodeChanged notes a fault of a node, or its return. Both lead to a new comparison. The events of one node must
+// arrive in order.
 func (m *Morning) NodeChanged(e proc.Event) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -173,7 +174,12 @@ func (m *Morning) measure(node string, at time.Time) {
 	if g := m.gap(); g == nil || g.Recorded {
 		m.outage = &outage{node: node, first: at}
 	}
-	m.outage.last = at
+	if at.Before(m.outage.first) { // A freeze is noticed later than a kill.
+		m.outage.node, m.outage.first = node, at
+	}
+	if at.After(m.outage.last) {
+		m.outage.last = at
+	}
 	m.sent.load.Hurry()
 }
 
