@@ -402,7 +402,7 @@ secrets: ## once, for Compose: keys, passwords, certificate (HOSTS="absen.lan 19
 .PHONY: installation
 installation:
 	@[ -n "$${HADIR_SECRETS:-}" ] || grep -qs '^[^#]*HADIR_SECRETS' .env || \
-		{ echo "there is no installation in .env: run make secrets, or use docker compose for the demo" >&2; exit 1; }
+		{ echo ".env is missing or lacks HADIR_SECRETS: run make secrets, or see .env.example" >&2; exit 1; }
 
 .PHONY: up
 up: installation ## start the installation with Compose, after make docker secrets

@@ -24,10 +24,10 @@ import (
 
 // These names and ports match deploy/hadir-demo/docker-compose.yml.
 const (
-	httpPort    = ":8080" // of every service
+	httpPort    = ":8080" // of every service that runs hadir
 	controlPort = ":8081"
 
-	nginxURL    = "http://nginx" + httpPort
+	nginxURL    = "http://nginx:8088"
 	demoURL     = "http://demo" + httpPort
 	buttonsAddr = "buttons" + httpPort
 
@@ -160,7 +160,8 @@ func (d *composeDemo) watchers(dial dialFunc) []watcher {
 	return all
 }
 
-// composeBanner has the URL, the URL of the gateway, and the accounts.
+// composeBanner has the URL, the URL of the gateway, and the accounts. The command that deletes data names its project,
+// because after make secrets a plain docker compose addresses the installation.
 const composeBanner = `
 ================================================================================
   The hadir demo is ready. Open %s
@@ -168,10 +169,10 @@ const composeBanner = `
   Messages to parents appear at %s
 
 %s
-  docker compose kill node-1                kills a server
-  docker compose start node-1               starts it again
-  docker compose up -d buttons              adds buttons for both to the page
-  docker compose --profile buttons down -v  removes the demo and its data
+  docker compose kill node-1            kills a server
+  docker compose start node-1           starts it again
+  docker compose up -d buttons          adds buttons for both to the page
+  docker compose -p hadir-demo down -v  removes the demo and its data
 ================================================================================
 `
 

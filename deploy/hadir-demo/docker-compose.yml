@@ -4,8 +4,11 @@
 # compose.yaml at the top of the repository includes this file. It also works from this
 # folder, whose name is the project name, and there with docker-compose 1.29 as well.
 #
-# All passwords here are public. The demo shares no image tag, volume, data path, network
-# or variable with an installation, and its only port is bound to 127.0.0.1.
+# All passwords here are public. The demo shares no image tag, volume, network or variable
+# with an installation, and its only port is bound to 127.0.0.1.
+#
+# If an installation loses its .env, Compose merges its override file into the demo. The
+# demo therefore uses other data paths and another port inside its containers.
 
 x-base: &base
   read_only: true
@@ -68,6 +71,19 @@ x-node: &node
     <<: *healthcheck
     test: ["CMD", "/usr/local/bin/hadir", "health", "--ready"]
 
+# The images of Redis and MySQL fix their data paths. Each service mounts its volume a second
+# time, at /demo, and refuses to start if the data path leads elsewhere.
+x-database: &database
+  <<: *base
+  entrypoint:
+    - sh
+    - -c
+    - |
+      [ "$$DATA_PATH" -ef /demo ] && exec docker-entrypoint.sh "$$@"
+      echo "$$DATA_PATH is not the volume of the demo: restore .env, or run the demo in deploy/hadir-demo" >&2
+      exit 1
+    - sh
+
 # Access to the engine's socket equals root on its host, so these services need a profile.
 x-engine: &engine
   <<: *hadir
@@ -87,10 +103,6 @@ services:
       - --dir=/demo
       - --url=http://127.0.0.1:${HADIR_DEMO_PORT:-8080}
       - --history=${HADIR_DEMO_HISTORY:-30}
-    # The nodes need neither service. With this order, the URL is the last output of a start.
-    depends_on:
-      redis: {condition: service_healthy}
-      mysql: {condition: service_healthy}
     volumes: ["demo-school:/demo"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.30"}
@@ -128,7 +140,11 @@ services:
         cp /etc/nginx/hadir/*.conf /etc/nginx/demo/*.conf /tmp
         sed -i -f /etc/nginx/demo/nginx.sed /tmp/nginx.conf
         exec nginx -c /tmp/nginx.conf -g 'daemon off;'
-    ports: ["127.0.0.1:${HADIR_DEMO_PORT:-8080}:8080"]
+    # The demo prints its URL when nginx responds. This order makes that the last output of a start.
+    depends_on:
+      redis: {condition: service_healthy}
+      mysql: {condition: service_healthy}
+    ports: ["127.0.0.1:${HADIR_DEMO_PORT:-8080}:8088"]
     volumes: ["../nginx:/etc/nginx/hadir:ro", ".:/etc/nginx/demo:ro"]
     tmpfs: ["/tmp"]
     networks:
@@ -136,18 +152,19 @@ services:
       demo-port: {}
     healthcheck:
       <<: *healthcheck
-      test: ["CMD", "wget", "-q", "-Y", "off", "-O", "/dev/null", "http://127.0.0.1:8081/-/health"]
+      test: ["CMD", "wget", "-q", "-Y", "off", "-O", "/dev/null", "http://127.0.0.1:8080/-/health"]
     stop_signal: SIGTERM
 
   redis:
-    <<: *base
+    <<: *database
     image: redis:7-alpine
     user: redis
     command: ["redis-server", "--requirepass", "hadir-demo-redis", "--loglevel", "warning", "--dir", "/data",
               "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--maxmemory-policy", "noeviction"]
     environment:
+      DATA_PATH: /data
       REDISCLI_AUTH: hadir-demo-redis
-    volumes: ["demo-redis:/data"]
+    volumes: ["demo-redis:/data", "demo-redis:/demo:ro"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.20"}
     healthcheck:
@@ -155,25 +172,26 @@ services:
       test: ["CMD-SHELL", "redis-cli ping | grep -q PONG"]
 
   mysql:
-    <<: *base
+    <<: *database
     image: mysql:8.0
     user: mysql
-    command: ["--skip-name-resolve"]
+    command: ["mysqld", "--skip-name-resolve"]
     environment:
+      DATA_PATH: /var/lib/mysql
       # Root needs no password, and can connect only from inside the container.
       MYSQL_ALLOW_EMPTY_PASSWORD: "yes"
       MYSQL_ROOT_HOST: localhost
       MYSQL_DATABASE: hadir
       MYSQL_USER: hadir
       MYSQL_PASSWORD: hadir-demo-mysql
-    volumes: ["demo-mysql:/var/lib/mysql"]
+    volumes: ["demo-mysql:/var/lib/mysql", "demo-mysql:/demo:ro"]
     tmpfs: ["/tmp", "/run/mysqld"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.21"}
     healthcheck:
       <<: *healthcheck
       # The check uses TCP, because the server listens only on its socket during the first setup.
-      test: ["CMD-SHELL", "MYSQL_PWD=$$MYSQL_PASSWORD mysqladmin ping -h 127.0.0.1 -u hadir --silent"]
+      test: ["CMD-SHELL", "MYSQL_PWD=$$MYSQL_PASSWORD mysql -h 127.0.0.1 -u hadir hadir -e 'SELECT 1'"]
     stop_grace_period: 60s
 
   # docker compose up -d buttons
@@ -189,7 +207,7 @@ services:
   chaos:
     <<: *engine
     profiles: [chaos]
-    entrypoint: ["/usr/local/bin/hadir", "chaos", "--url=http://nginx:8080", "--out=/report"]
+    entrypoint: ["/usr/local/bin/hadir", "chaos", "--url=http://nginx:8088", "--out=/report"]
     command: []
     cap_add: [DAC_OVERRIDE] # The folder of the report may belong to another user.
     depends_on:

@@ -1,10 +1,10 @@
 # Adapts deploy/nginx/nginx.conf to the demo. All rules for balancing and retries stay.
 
-# The demo has no certificate. The main server takes the port of plain HTTP, and the
+# The demo has no certificate. The main server speaks plain HTTP on port 8088, and the
 # server that redirects to HTTPS answers only the health check of the container.
 /^ *ssl_/d
-s|listen 8080 default_server;|listen 127.0.0.1:8081;|
-s|listen 8443 ssl http2 default_server;|listen 8080 default_server; include routes.conf;|
+s|listen 8080 default_server;|listen 127.0.0.1:8080;|
+s|listen 8443 ssl http2 default_server;|listen 8088 default_server; include routes.conf;|
 
 # A line for each request would push the URL and the accounts out of the terminal.
 s|access_log /dev/stdout json;|access_log off;|

@@ -162,7 +162,7 @@ func TestLegacyVersionPointsToTheDemosFolder(t *testing.T) {
 	if out := c.try("config"); !strings.Contains(out, "cd "+demoFolder) {
 		t.Errorf("without .env: %s", out)
 	}
-	if out := c.inDemoFolder().run("config"); !strings.Contains(out, "127.0.0.1:8080:8080") {
+	if out := c.inDemoFolder().run("config"); !strings.Contains(out, "127.0.0.1:8080:8088") {
 		t.Errorf("the demo is not bound to loopback:\n%s", out)
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/needs"
+	"github.com/hadir-school/hadir/tests/ports"
 )
 
 // startDemo starts the demo, waits until it has printed its URL and accounts, and signs in as its administrator.
@@ -128,7 +129,7 @@ func TestComposeDemoLosesNothingWhenContainersFail(t *testing.T) {
 		p.read(card(leader, "leader"), "docker compose "+fault.command+" "+leader)
 		s.run(fault.command, leader)
 		p.read(card(leader, fault.role), "docker compose "+fault.undo+" "+leader)
-		p.read(".story", "(?s)"+leader+".* "+fault.story+".*won")
+		p.read(".story", "(?s)"+leader+".* "+fault.story+".*became the leader")
 		p.read(".loss b", "^0 lost$")
 		t.Logf("%s %s: %q", fault.command, leader, p.read(".took", `\d`))
 		s.run(fault.undo, leader)
@@ -260,8 +261,6 @@ func TestComposeDemoLeavesAnInstallationAlone(t *testing.T) {
 				demoClone = s.demo
 			}
 			demoClone.startDemo(s.demoURL)
-			demoClone.run("down")
-
 			s.install()
 			s.run("up", "-d", "--no-build")
 			s.healthy(services...)
@@ -271,7 +270,8 @@ func TestComposeDemoLeavesAnInstallationAlone(t *testing.T) {
 			admin.wantStatus(http.StatusNotFound, "GET", "/api/v1/demo/accounts", nil)
 			admin.signIn("admin@hadir.example", s.password)
 			decision := admin.acceptedCheckIn()
-			inspect := append([]string{"inspect", "-f", "{{.State.Status}} {{.State.StartedAt}}"}, s.containers(services...)...)
+			const state = "{{.State.Status}} {{.State.StartedAt}}"
+			inspect := append([]string{"inspect", "-f", state}, s.containers(services...)...)
 			before := docker(t, inspect...)
 
 			settings := s.read(".env")
@@ -282,11 +282,36 @@ func TestComposeDemoLeavesAnInstallationAlone(t *testing.T) {
 			s.try("down", "-v", "--remove-orphans")
 
 			s.write(".env", settings)
+			s.try("-p", s.project+"-demo", "down", "-v") // The demo prints this command.
 			s.run("up", "-d", "--no-build")
 			if after := docker(t, inspect...); after != before {
 				t.Errorf("the containers of the installation were\n%s\nand are\n%s", before, after)
 			}
 			admin.wantStatus(http.StatusOK, "GET", decision, nil)
 		})
+	}
+}
+
+// After the loss of .env, Compose merges the override file of the installation into the demo.
+func TestComposeDemoIsSafeWithTheOverrideFileOfAnInstallation(t *testing.T) {
+	s := newProject(t, currentCompose)
+	const override = "docker-compose.override.yml"
+	s.write(override, fmt.Sprintf(`services: {nginx: {ports: ["127.0.0.1:%d:8080"]}}`, s.port))
+	s.startDemo(s.demoURL)
+	published := &client{t: t, base: "http://" + ports.Loopback(s.port), http: &http.Client{Timeout: time.Minute}}
+	if status, _, err := published.try("GET", "/-/health", "", nil); err == nil {
+		t.Errorf("the demo responds with %d on the port of the installation", status)
+	}
+
+	data := t.TempDir()
+	must(t, os.Chmod(data, 0o777))
+	for service, path := range map[string]string{"node-1": "/data", "redis": "/data", "mysql": "/var/lib/mysql"} {
+		s.write(override, fmt.Sprintf(`services: {%s: {volumes: ["%s:%s"]}}`, service, data, path))
+		out := s.try("up", "--wait", "--no-build", service) + s.try("logs", service)
+		files, err := os.ReadDir(data)
+		must(t, err)
+		if len(files) > 0 || (service != "node-1" && !strings.Contains(out, "is not the volume of the demo")) {
+			t.Errorf("%s has written %v into the installation's data, or gives no reason:\n%s", service, files, out)
+		}
 	}
 }

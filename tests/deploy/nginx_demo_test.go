@@ -18,9 +18,10 @@ func TestNginxOfTheDemoServesPlainHTTPAndTheDemosRoutes(t *testing.T) {
 	}
 	demo := httptest.NewServer(&fakeNode{id: "demo"})
 	defer demo.Close()
+	// startNginxWith replaces only the ports of an installation with free ones.
+	usualPorts := strings.NewReplacer("listen 8088 ", "listen 8080 ", "listen 127.0.0.1:8080", "listen 8443 ")
 	lb := startNginxWith(t, map[string]string{
-		// The health check takes the free port that HTTPS has in the other tests.
-		"nginx.conf":  strings.Replace(string(conf), "listen 127.0.0.1:8081", "listen 8443 ", 1),
+		"nginx.conf":  usualPorts.Replace(string(conf)),
 		"routes.conf": strings.Replace(file(t, demoFolder, "routes.conf"), "http://demo:8080", demo.URL, 1),
 	})
 	lb.url = lb.plain
