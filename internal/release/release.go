@@ -35,10 +35,14 @@ var All = []Release{
 		Version: "0.4.0", Commit: "358962c55a7dd52b1fe19fce32940d2463162fd4",
 		Schema: 3, Level: 15, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
+	{
+		Version: "0.5.0", Commit: "afeb15295431045dd64ff11343f52e1989123b06",
+		Schema: 3, Level: 16, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.5.0-dev"
+const Current = "0.6.0-dev"
 
 // Date is the day on which Current was released, as in the changelog. It is empty between two releases.
 const Date = ""

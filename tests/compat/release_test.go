@@ -1,6 +1,7 @@
 package compat_test
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"os"
@@ -33,6 +34,7 @@ var frozen = map[uint32]string{
 	13: "0e8da3effbd03d1899cc589456fd189484870b37cafb37e45cdb86fb07bd0488",
 	14: "69df1dad932e824ed3a281fa453517cdceaa3a31cb4ddc0f80955b5d56641e6b",
 	15: "155caee778cb06ac7e90dbe3fa37f709edc97cda194336527e7cf8b476aaa865",
+	16: "6b8200aac55bac656be7c78dd6cc8cfbf8c06714d3ac9c0c5d6ea6599df4aad7",
 }
 
 // checksum returns the SHA-256 of the names and contents of the files in a directory.
@@ -89,10 +91,15 @@ var releasedFeatures = map[uint32][]string{
 		"Break", "Bulletin", "ByHand", "Clock", "Lesson", "LongDuty", "NotTaken", "Once", "Outside", "Replace", "Roll",
 		"Secret", "Span",
 	},
+	16: {
+		"ClockRun", "Doubt", "Ends", "Extension", "Key", "Minutes", "Nickname", "NonTeaching", "Observation",
+		"SentHome", "Staff", "StandIn",
+	},
 }
 
-// featureLevel matches the declaration of the command level of a feature.
-var featureLevel = regexp.MustCompile(`(?m)^const (\w+)Level(?: uint32)? = (\d+)\b`)
+// featureLevel matches the declaration of the command level of a feature. In a block of constants it matches only
+// exported names, which leaves out the field numbers of the wire format.
+var featureLevel = regexp.MustCompile(`(?m)^(?:const (\w+)|\t([A-Z]\w*))Level(?: +uint32)? += (\d+)\b`)
 
 // featureLevels reads the command level of each feature from the source.
 func featureLevels(t *testing.T) map[string]uint32 {
@@ -109,11 +116,11 @@ func featureLevels(t *testing.T) map[string]uint32 {
 			t.Fatal(err)
 		}
 		for _, m := range featureLevel.FindAllStringSubmatch(string(source), -1) {
-			level, err := strconv.ParseUint(m[2], 10, 32)
+			level, err := strconv.ParseUint(m[3], 10, 32)
 			if err != nil {
 				t.Fatal(err)
 			}
-			levels[m[1]] = uint32(level)
+			levels[cmp.Or(m[1], m[2])] = uint32(level)
 		}
 	}
 	return levels

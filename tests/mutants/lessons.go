@@ -37,4 +37,9 @@ var lessonMutants = []mutant{
 		edits: []edit{{"fsm/observation.go", "err != nil || isClosed {", "err != nil || (isClosed && false) {"}},
 		pkgs:  []string{"./fsm"}, run: "TestClosedMonthKeepsItsObservations",
 	},
+	{
+		name: "closed-journal-recounted", breaks: "an upgrade changes the totals in a closed month's teaching journal",
+		edits: []edit{{"school/reports/teaching/table.go", "m.Code = attendance.Unknown", "m.Unsure = false"}},
+		pkgs:  promiseTests,
+	},
 }

@@ -135,6 +135,7 @@ var All = []Slot{
 	call("from-0.1.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.1.0").checks(formats),
 	call("from-0.2.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.2.0").checks(formats),
 	call("from-0.3.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.3.0").checks(formats),
+	call("from-0.4.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.4.0").checks(formats),
 	call("dist", "dist").
 		checks("deploy/dist.sh deploy/deb go.mod ui/package.json"),
 	call("other-systems", "build-other-systems", "check-peers").

@@ -6,6 +6,7 @@
 // The released program and the current one each live through the same story of a school, and their responses are
 // compared. Then the current program restores the backup of the release, and starts on its data directories.
 // Beside that, a school that was set up in the browser is upgraded, and is restored from its nightly backup.
+// A hosted school is upgraded with the keys that it has sent to a guardian.
 // Differences fail the test unless they are in the list of exceptions. A closed month has none, and
 // the letters of an open one may differ only in A and ?.
 // HADIR_UPGRADE_FROM chooses the releases.
@@ -82,6 +83,9 @@ func (g *guard) run(sv services) {
 	}
 	if since(g.release, "0.3.0") {
 		parts["setup"] = func(g *guard) { g.followSetup(sv.zone) }
+	}
+	if since(g.release, "0.5.0") {
+		parts["hosted"] = func(g *guard) { g.followKeys(sv.zone) }
 	}
 
 	var running sync.WaitGroup
@@ -195,6 +199,8 @@ func (g *guard) compareRestored(node *site) {
 	g.compareScript("restore", node, http.StatusUnauthorized)
 	g.compareFamilies("restore", node)
 	g.compareOutside("restore", node)
+	g.compareStandIn("restore", node, accessOnDuty)
+	g.compareObservations("restore", node)
 }
 
 // upgrade starts the current program on the data directories of the release.
@@ -221,6 +227,7 @@ func (g *guard) upgrade() {
 	g.compareGuardiansPhone()
 	g.compareFamilies("upgrade", s.site)
 	g.compareOutside("upgrade", s.site)
+	g.compareStandIn("upgrade", s.site, accessOnDuty)
 
 	// A deletion is announced a week before it begins.
 	s.stop()
@@ -228,6 +235,8 @@ func (g *guard) upgrade() {
 	awaitUpkeep(s.site)
 	g.compareReads("a week later", s.site, timeless(s.stored.reads))
 	g.compareTables("a week later")
+	g.compareStandIn("a week later", s.site, accessOffDuty)
+	g.compareObservations("a week later", s.site)
 	g.runCommands()
 	s.stop()
 }

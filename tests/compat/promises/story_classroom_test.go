@@ -15,6 +15,7 @@ type classroom struct {
 	id            int
 	pupils        []int // six, in the order of their names
 	office, clerk int
+	standIn       int // a second teacher; zero before 0.5.0
 }
 
 // foundClassroom creates the people and the groups.
@@ -57,8 +58,12 @@ func (s *school) teach() {
 	s.shiftMorning()
 	s.ringBells()
 	s.holdLesson()
+	s.nameStandIn()
 	s.enterOpenMonth()
+	s.expectObservations()
+	s.enterJournalDays()
 	s.signRecap()
+	s.signJournal()
 	s.signTimesheet()
 	s.keepJournal()
 	s.replaceSecrets()
@@ -83,7 +88,11 @@ func (s *school) shiftMorning() {
 		s.do(fmt.Sprint("check-in under a wrong clock ", n), "POST /checkins",
 			object{"type": "in", "user_id": id}, as(s.device))
 	}
-	s.expect("letters under a wrong clock", s.lettersOf(s.room.id, s.date(0)), "TTTTAA")
+	want := "TTTTAA"
+	if since(s.release, "0.5.0") {
+		want = "TTTT??" // Late check-ins do not show that the gate has worked.
+	}
+	s.expect("letters under a wrong clock", s.lettersOf(s.room.id, s.date(0)), want)
 
 	admin := s.browsers["admin"]
 	s.submit("/admin/clock/suggest", admin,
@@ -176,7 +185,11 @@ func (s *school) keepJournal() {
 		marks = append(marks, marksOf(lesson))
 	}
 	slices.Sort(marks)
-	s.expect("marks of all lessons", strings.Join(marks, " "), "BHHHAA HHHHAA HHHHTA HHTBAA")
+	want := "BHHHAA HHHHAA HHHHTA HHTBAA"
+	if since(s.release, "0.5.0") {
+		want = "BBSIBA BHHHAA HHHHAA HHHHAA HHHHAA HHHHTA HHTBAA" // with the lessons of enterJournalDays
+	}
+	s.expect("marks of all lessons", strings.Join(marks, " "), want)
 
 	file := s.do("journal as a file", "GET "+journal, nil)
 	s.expect("topics in the journal", fmt.Sprint(strings.Count(string(file.raw), topic)), "1")

@@ -4,18 +4,31 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/hadir-school/hadir/internal/release"
 )
 
-// sampleDays are the first days of a month of the classroom, with their letters in 0.4.0. Other days are not taken.
-var sampleDays = []struct{ name, letters string }{
-	{"all present", "HHHHHH"},
-	{"a roll with marks", "SITAHH"},
-	{"a day that is not taken", "??????"},
-	{"a sick note after a roll", "HHHHHH"},
-	{"cards of half of the class, a note and a lesson", "HHTAAA"},
-	{"one card and a lesson", "H?????"},
-	{"two sick notes", "SS????"},
-	{"a lesson as the roll", "HHHHTA"},
+// classDay is a day of the classroom, with the attendance codes that 0.4.0 and later releases compute for it.
+type classDay struct{ name, in040, since050 string }
+
+// letters returns the attendance codes of the day when a release has entered it.
+func (d classDay) letters(r release.Release) string {
+	if since(r, "0.5.0") {
+		return d.since050
+	}
+	return d.in040
+}
+
+// sampleDays are the first days of a month of the classroom.
+var sampleDays = []classDay{
+	{"all present", "HHHHHH", "HHHHHH"},
+	{"a roll with marks", "SITAHH", "SITAHH"},
+	{"a day that is not taken", "??????", "??????"},
+	{"a sick note after a roll", "HHHHHH", "SHHHHH"},
+	{"cards of half of the class, a note and a lesson", "HHTAAA", "HHTHAA"},
+	{"one card and a lesson", "H?????", "HHHHAA"},
+	{"two sick notes", "SS????", "SS????"},
+	{"a lesson as the roll", "HHHHTA", "HHHHTA"},
 }
 
 // enterSampleDays enters a day of the classroom for each source of a letter. day returns a date of the month.
@@ -53,7 +66,7 @@ func (s *school) enterSampleDays(month string, day func(int) string) {
 	s.expect(month+": a lesson is the roll", fmt.Sprint(field(asRoll.body, "is_roll")), "true")
 
 	for d, want := range sampleDays {
-		s.expect(month+": letters of "+want.name, s.lettersOf(s.room.id, day(d+1)), want.letters)
+		s.expect(month+": letters of "+want.name, s.lettersOf(s.room.id, day(d+1)), want.letters(s.release))
 	}
 }
 
@@ -67,13 +80,14 @@ func (g *guard) compareOpenMonth(when string, at *site) {
 		return
 	}
 	unseen := strings.NewReplacer("?", "A")
-	for d, was := range sampleDays {
+	for d, sample := range sampleDays {
+		was := sample.letters(g.release)
 		is, promise := at.lettersOf(s.room.id, monthsBefore(s.stored.at, 2, d+1)), storage
-		if unseen.Replace(is) != unseen.Replace(was.letters) {
+		if unseen.Replace(is) != unseen.Replace(was) {
 			promise = signatures
 		}
-		if is != was.letters {
-			g.add(promise, "%s: open month: letters of %s were %s, are %s", when, was.name, was.letters, is)
+		if is != was {
+			g.add(promise, "%s: open month: letters of %s were %s, are %s", when, sample.name, was, is)
 		}
 	}
 }
@@ -84,7 +98,7 @@ func (s *school) signRecap() {
 	s.enterSampleDays("last month", day)
 	month := s.closeFor("classroom", s.room.id)
 	for d, want := range sampleDays {
-		s.expect("signed letters of "+want.name, s.lettersOf(s.room.id, day(d+1)), want.letters)
+		s.expect("signed letters of "+want.name, s.lettersOf(s.room.id, day(d+1)), want.letters(s.release))
 	}
 
 	recap := "/recap" + month
