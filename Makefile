@@ -151,16 +151,12 @@ SINCE ?=
 SLOTS := go run ./tests/tools/slot -since '$(SINCE)'
 
 .PHONY: slot
-slot: ## the slots of what has changed, each of about two minutes (SINCE: after this commit; SLOT: names, or all)
+slot: ## the slots of what has changed, each of about two minutes (SINCE: after this commit, by default the upstream branch; SLOT: names, or all)
 	@$(SLOTS) $(SLOT)
 
 .PHONY: slots
 slots: ## the slots and their folders (SLOT=due: those that make slot runs)
 	@$(SLOTS) -list $(if $(filter file,$(origin SLOT)),all,$(SLOT))
-
-.PHONY: slot-names
-slot-names:
-	@$(SLOTS) -names $(SLOT)
 
 .PHONY: slot-packages
 slot-packages:

@@ -38,6 +38,6 @@ func slotOf(t testing.TB) Slot {
 		}
 	}
 
-	t.Fatalf("%s is a long test in no slot, so CI would never run it: add it to tests/slots/slots.go", test)
+	t.Fatalf("%s is a long test in no slot, so it would never run: add it to tests/slots/slots.go", test)
 	return Slot{}
 }

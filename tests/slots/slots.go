@@ -1,6 +1,6 @@
-// Package slots lists the checks that are too long for every run of CI. Each slot takes about two minutes on two
-// cores with a warm build cache, and names the folders that it checks. CI runs the slots whose folders have changed,
-// and then others in rotation, as long as it has time. make test-full runs them all.
+// Package slots lists the checks that are too long for make test and make test-system. Each slot takes about two
+// minutes on two cores with a warm build cache, and names the folders that it checks. make slot runs the slots whose
+// folders have changed, CI runs the slots that .ci/run names, and make test-full runs them all.
 //
 // A long test calls [SkipUnlessLong], or [Long] to choose its size. Both fail a test that is in no slot.
 package slots
@@ -34,7 +34,7 @@ const scripts = "ui/src ui/build httpapi/web/request.go tests/browser/webdriver"
 // webKit has the packages with which the tests control WebKitGTK.
 var webKit = []string{"webkit2gtk-driver", "gir1.2-webkit2-4.1", "python3-gi", "xvfb"}
 
-// All has the slots in the order of the rotation.
+// All lists the slots.
 var All = []Slot{
 	long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
 		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer").

@@ -12,11 +12,10 @@ import (
 	"github.com/hadir-school/hadir/tests/tools/gittest"
 )
 
-// commit changes a file, and commits it at a time of some day.
-func commit(t *testing.T, clock, file, text string) {
+// commit changes a file, and commits it.
+func commit(t *testing.T, file, text string) {
 	t.Helper()
 	gittest.Tree{file: text}.Write(t)
-	t.Setenv("GIT_COMMITTER_DATE", "2026-11-23T"+clock+":00Z")
 	gittest.CommitAll(t)
 }
 
@@ -36,24 +35,27 @@ func wantDue(t *testing.T, since, want string) {
 	}
 }
 
-func TestChangesAreTheLastBatchOrWhatUpstreamLacks(t *testing.T) {
+func TestChangesAreThoseAfterACommitOrWhatUpstreamLacks(t *testing.T) {
 	gittest.EnterDir(t)
 	gittest.Run(t, "init")
-	commit(t, "07:00", "tests/system/x_test.go", "func TestChaos(t *testing.T) {}")
-	wantDue(t, "", "chaos")
+	commit(t, "tests/system/x_test.go", "func TestChaos(t *testing.T) {}")
+	if due, err := choose([]string{"due"}, ""); !errors.Is(err, errNoBase) {
+		t.Errorf("without an upstream branch, the result is %v and %v", due, err)
+	}
 
-	commit(t, "10:30", "deploy/systemd/hadir.service", "1")
-	commit(t, "13:00", "tests/schoolday/judge.py", "1")
-	wantDue(t, "", "letters package")
+	commit(t, "tests/system/x_test.go", "func TestChaos(t *testing.T) { t.Log() }")
+	commit(t, "deploy/systemd/hadir.service", "1")
+	commit(t, "tests/schoolday/judge.py", "1")
+	wantDue(t, "HEAD~3", "chaos letters package")
 	wantDue(t, "HEAD~1", "letters")
 	wantDue(t, "HEAD", "")
 
 	clone := filepath.Join(t.TempDir(), "clone")
 	gittest.Run(t, "clone", ".", clone)
 	t.Chdir(clone)
-	wantDue(t, "", "letters package")
+	wantDue(t, "", "")
 
-	commit(t, "13:01", "deploy/tunnel/nginx.conf", "1")
+	commit(t, "deploy/tunnel/nginx.conf", "1")
 	wantDue(t, "", "from-home")
 	if err := os.Remove("deploy/systemd/hadir.service"); err != nil {
 		t.Fatal(err)

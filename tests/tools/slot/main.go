@@ -1,14 +1,13 @@
 // Command slot runs slots of package slots, at the top of a clone.
 //
-//	slot [-list | -names | -debian] [-since COMMIT] NAME|due|others|all …
+//	slot [-list | -debian] [-since COMMIT] NAME|due|all …
 //
-// The word due stands for the slots whose files have changed, the most urgent first, and others for the rest in the
-// order of the rotation. Without -since, the changes are those that the upstream branch lacks. If it lacks none, as
-// in a fresh clone, they are those of the last three hours of the history.
+// The word due stands for the slots whose files have changed. Without -since, the changes are those that the upstream
+// branch lacks.
 //
-// With -list it prints the slots with their folders, with -names only their names, and with -debian the packages that
-// they need. Otherwise it runs all of them, also after a failure, and prints their results and times. A slot whose
-// tests lack a program is left out, and does not fail the run.
+// With -list it prints the slots with their folders, and with -debian the packages that they need. Otherwise it runs
+// all of them, also after a failure, and prints their results and times. A slot whose tests lack a program is left
+// out, and does not fail the run.
 package main
 
 import (
@@ -28,7 +27,6 @@ var errFailed = errors.New("a slot has failed")
 
 func main() {
 	list := flag.Bool("list", false, "print the slots and their folders")
-	names := flag.Bool("names", false, "print the names of the slots")
 	debian := flag.Bool("debian", false, "print the packages of Debian that the slots need")
 	since := flag.String("since", "", "`commit` after which a change makes a slot due")
 	flag.Parse()
@@ -41,10 +39,6 @@ func main() {
 	case *list:
 		for _, s := range chosen {
 			fmt.Printf("%-16s %s\n", s.Name, strings.Join(s.Folders, " "))
-		}
-	case *names:
-		for _, s := range chosen {
-			fmt.Println(s.Name)
 		}
 	case *debian:
 		for _, s := range chosen {
@@ -82,7 +76,7 @@ func slotsOf(word, since string) ([]slots.Slot, error) {
 	if word == "all" {
 		return slots.All, nil
 	}
-	if word != "due" && word != "others" {
+	if word != "due" {
 		s, err := slots.Named(word)
 		return []slots.Slot{s}, err
 	}
@@ -91,11 +85,7 @@ func slotsOf(word, since string) ([]slots.Slot, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot find what has changed: %w", err)
 	}
-	due, others := slots.Plan(change)
-	if word == "due" {
-		return due, nil
-	}
-	return others, nil
+	return slots.Due(change), nil
 }
 
 func run(chosen []slots.Slot) (failure error) {
