@@ -36,6 +36,9 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 		b.addGuardians()
 	}
 	b.addDepartment(today)
+	if s.HasCampus {
+		b.addCampus()
+	}
 
 	start := min(attendance.Minute(minute)+startsIn, attendance.DayMinutes-1)
 	start -= start % 5

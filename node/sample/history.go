@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/checkin/area"
 	"github.com/hadir-school/hadir/school/facts"
 )
 
@@ -129,7 +130,17 @@ func (p personDay) addCheckIn(kind attendance.Kind, from attendance.Minute, span
 	if kind == attendance.In {
 		p.arrivals[p.user] = at
 	}
-	p.addBy(p.user, at, kind.String(), attendance.CheckIn{UserID: p.user, Kind: kind})
+
+	body := attendance.CheckIn{UserID: p.user, Kind: kind}
+	if p.HasCampus && !UsesPhone(p.user) {
+		p.add(at, gate, p.key(kind.String()), body)
+		return
+	}
+	if p.HasCampus {
+		body.Location = PhoneLocation(p.user, p.day, kind)
+		body.Place = area.Locate(body.Location, []attendance.Place{campus})
+	}
+	p.addBy(p.user, at, kind.String(), body)
 }
 
 func (p personDay) addNote(by uint64, code attendance.Code, state attendance.NoteState) {
@@ -139,6 +150,9 @@ func (p personDay) addNote(by uint64, code attendance.Code, state attendance.Not
 }
 
 func (p personDay) addBy(by uint64, at attendance.Millis, what string, body attendance.Body) {
-	key := fmt.Sprintf("sample-%s-%d-%d", what, int(p.day), p.user)
-	p.add(at, attendance.Principal{Kind: attendance.UserPrincipal, ID: by}, key, body)
+	p.add(at, attendance.Principal{Kind: attendance.UserPrincipal, ID: by}, p.key(what), body)
+}
+
+func (p personDay) key(what string) string {
+	return fmt.Sprintf("sample-%s-%d-%d", what, int(p.day), p.user)
 }

@@ -57,7 +57,7 @@ func New(history int) (*School, error) {
 		}
 		hashes[role] = h
 	}
-	s := &School{Name: "SMAN 1 Contoh", History: history, Department: "Guru", HasGuardians: true}
+	s := &School{Name: "SMAN 1 Contoh", History: history, Department: "Guru", HasGuardians: true, HasCampus: true}
 	s.Users = []Person{{Name: Admin().Name, Email: Admin().Email, Role: "admin", PasswordHash: hashes["admin"]}}
 	add := func(role string) uint64 {
 		name := nameOf(len(s.Users) - 1)

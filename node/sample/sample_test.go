@@ -71,6 +71,7 @@ func TestSampleSchoolHasAccountsForAllPeople(t *testing.T) {
 func twoClasses(history int) *School {
 	s := &School{History: history, Groups: []Group{{Name: "X"}, {Name: "XII", Early: true}}}
 	s.Department, s.HasGuardians = "Guru", true
+	s.HasCampus = true
 	for id := uint64(1); id <= 50; id++ {
 		s.Users = append(s.Users, Person{Name: "Siswa", Role: "student"})
 		class := &s.Groups[min(1, (id-1)/10)]

@@ -22,6 +22,8 @@ type School struct {
 	// Department is the name of the group of all teachers; "" for none.
 	Department   string `json:"department,omitempty"`
 	HasGuardians bool   `json:"guardians,omitempty"`
+	// HasCampus adds an area and a gate. The check-ins of the history then come from the gate, or from phones.
+	HasCampus bool `json:"campus,omitempty"`
 	// GatewayURL receives the messages to guardians; "" for none.
 	GatewayURL string `json:"gateway_url,omitempty"`
 }
