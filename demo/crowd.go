@@ -55,6 +55,14 @@ func (c *crowd) Next() (user uint64, kind string) {
 	return c.taps[i].user, []string{"in", "out"}[wave%2]
 }
 
+// upcoming returns the people of the next check-ins, for the length of one wave.
+func (c *crowd) upcoming() (users []uint64) {
+	for i := range c.taps {
+		users = append(users, c.taps[(c.turn+i)%len(c.taps)].user)
+	}
+	return users
+}
+
 // Pause returns the time until the next check-in.
 func (c *crowd) Pause() time.Duration {
 	i := c.turn % len(c.taps)

@@ -16,6 +16,7 @@
 //     end, it compares the nodes with the decisions (compare.go).
 //   - gateway takes the messages to guardians, and shows them on a page.
 //   - crowd chooses who checks in when: everyone arrives within three minutes, then everyone leaves.
+//   - senders chooses how: at the gate, or by phone with the person's own session and a location.
 //
 // # In containers
 //

@@ -199,11 +199,20 @@ func (m *Morning) Close() {
 }
 
 func (m *Morning) run(ctx context.Context) error {
-	admin, err := m.signIn(ctx)
+	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
+	admin, err := signIn(ctx, front, sample.Admin().Email, sample.Admin().Password)
 	if err != nil {
 		return err
 	}
-	people, err := admin.People(ctx)
+	gate, err := findGate(ctx, admin)
+	if err != nil {
+		return err
+	}
+	users, err := admin.Users(ctx)
+	if err != nil {
+		return err
+	}
+	people, err := api.PeopleOf(users)
 	if err != nil {
 		return err
 	}
@@ -219,14 +228,20 @@ func (m *Morning) run(ctx context.Context) error {
 	if m.crowd == nil {
 		m.crowd = newCrowd(slices.DeleteFunc(people, func(id uint64) bool { return away[id] }))
 	}
+	senders := newSenders(gate, users, m.crowd.upcoming())
 	running := load.Start(load.Config{
-		Rate: 1, Pause: m.crowd.Pause, URLs: []string{m.cfg.Front}, TryTimeout: tryTimeout, StopTimeout: settleTime, MaxOpen: maxOpen,
-	}, admin, m.crowd)
+		Rate: 1, Pause: m.crowd.Pause, Prepare: senders.prepare, URLs: []string{m.cfg.Front},
+		TryTimeout: tryTimeout, StopTimeout: settleTime, MaxOpen: maxOpen,
+	}, gate, m.crowd)
 	sent := &checkIns{load: running, admin: admin, after: before.Self().Seq}
 	m.sent = sent
 	m.mu.Unlock()
 	stop := context.AfterFunc(m.life, func() { running.Abort() })
 	defer stop()
+	// The sign-ins outlast ctx, because the last check-ins may wait for them.
+	signIns, endSignIns := context.WithCancel(m.life)
+	defer endSignIns()
+	m.wg.Go(func() { senders.signInPhones(signIns, front, m.cfg.Log) })
 
 	<-ctx.Done()
 	now := time.Now().UTC()
@@ -236,20 +251,6 @@ func (m *Morning) run(ctx context.Context) error {
 	sent.settled = time.Now()
 	m.mu.Unlock()
 	return m.compareAtEnd(sent)
-}
-
-// signIn signs in as the administrator. It waits while the cluster cannot decide, because mornings
-// are started during failovers, too.
-func (m *Morning) signIn(ctx context.Context) (admin api.Client, err error) {
-	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
-	timeout := api.Await(ctx, func() error {
-		admin, err = front.SignIn(ctx, sample.Admin().Email, sample.Admin().Password)
-		if p, ok := errors.AsType[*api.Problem](err); ok && p.Status < http.StatusInternalServerError {
-			return nil // a refusal is final
-		}
-		return err
-	})
-	return admin, cmp.Or(timeout, err)
 }
 
 // ServeHTTP handles GET for the report and POST …/start and …/stop. It does not check

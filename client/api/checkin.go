@@ -15,6 +15,9 @@ type CheckIn struct {
 	Latitude  *float64 `json:"latitude,omitempty"`
 	Longitude *float64 `json:"longitude,omitempty"`
 	UserID    uint64   `json:"user_id,omitempty"`
+
+	AccuracyM     *float64 `json:"accuracy_m,omitempty"`
+	LocationError string   `json:"location_error,omitempty"` // denied, unavailable or timeout
 }
 
 // Attendance is an accepted check-in.

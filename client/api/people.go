@@ -56,11 +56,16 @@ func (c Client) Users(ctx context.Context) ([]User, error) {
 
 // People returns the ids of the active users who are not administrators. It returns an error if
 // there is none.
-func (c Client) People(ctx context.Context) (ids []uint64, err error) {
+func (c Client) People(ctx context.Context) ([]uint64, error) {
 	all, err := c.Users(ctx)
 	if err != nil {
 		return nil, err
 	}
+	return PeopleOf(all)
+}
+
+// PeopleOf returns the result of [Client.People] for a list of users.
+func PeopleOf(all []User) (ids []uint64, err error) {
 	for _, u := range all {
 		if u.Active && u.Role != "admin" {
 			ids = append(ids, u.ID)

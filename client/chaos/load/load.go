@@ -36,6 +36,9 @@ type Config struct {
 	// RetryUnauthorized retries requests after a response with status 401, which an empty cluster
 	// sends until a backup is restored.
 	RetryUnauthorized bool
+	// Prepare returns the sender and the body of an operation, once before its first try. It may wait until ctx ends.
+	// Without it, the client of Start sends the user's id and the type.
+	Prepare func(ctx context.Context, op *Op) (api.Client, api.CheckIn)
 }
 
 // Source chooses the person and the type of each check-in.
@@ -134,9 +137,12 @@ func (l *Load) pause(op *Op, try int) time.Duration {
 
 // do retries an operation until it is decided.
 func (l *Load) do(op *Op) {
-	body := api.CheckIn{Type: op.Type, UserID: op.User}
+	by, body := l.by, api.CheckIn{Type: op.Type, UserID: op.User}
+	if l.cfg.Prepare != nil {
+		by, body = l.cfg.Prepare(l.life, op)
+	}
 	for i := 0; l.life.Err() == nil; i++ {
-		if l.try(op, l.cfg.URLs[(op.N+i)%len(l.cfg.URLs)], body) {
+		if l.try(op, by.At(l.cfg.URLs[(op.N+i)%len(l.cfg.URLs)]), body) {
 			return
 		}
 		_ = clock.Sleep(l.life, clock.System{}, l.pause(op, i), nil) // the loop checks life
@@ -147,10 +153,10 @@ func (l *Load) do(op *Op) {
 const maxTries = 1000
 
 // try sends the check-in or polls for its decision. It reports whether it got one.
-func (l *Load) try(op *Op, base string, body api.CheckIn) (decided bool) {
+func (l *Load) try(op *Op, at api.Client, body api.CheckIn) (decided bool) {
 	ctx, cancel := context.WithTimeout(l.life, l.cfg.TryTimeout)
 	defer cancel()
-	at, start := l.by.At(base), time.Now()
+	start := time.Now()
 	var r *api.Response
 	var err error
 	polled := l.cfg.PollRecorded && op.N%2 == 1 && !op.Recorded.IsZero()
@@ -160,7 +166,7 @@ func (l *Load) try(op *Op, base string, body api.CheckIn) (decided bool) {
 		r, err = at.Do(ctx, http.MethodPost, "/api/v1/checkins", op.Key, body)
 	}
 	now := time.Now()
-	t := Try{URL: base, After: start.Sub(op.Start), Took: now.Sub(start)}
+	t := Try{URL: at.Base, After: start.Sub(op.Start), Took: now.Sub(start)}
 	var d api.Decision
 	status, unexpected := 0, ""
 	if err != nil {

@@ -221,7 +221,7 @@ func (s *camera) openPage(lang, email, password string) (*chromium.Page, func(),
 		return nil, nil, err
 	}
 	err = errors.Join(
-		d.AllowLocation(true), p.SetLocation(-6.2009, 106.8451, 14), p.SetTimeZone(zoneName), p.ShiftClock(s.shift),
+		d.AllowLocation(true), p.SetLocation(-6.2004, 106.7997, 14), p.SetTimeZone(zoneName), p.ShiftClock(s.shift),
 	)
 	if err == nil {
 		_, err = p.Open(s.demo.Client.Base + "/?lang=" + lang)

@@ -1,0 +1,136 @@
+package demo
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/node/sample"
+)
+
+// signInPause spreads the sign-ins of the phones, because each costs a node one password hash. Phones arrive at less
+// than half of this rate, so a check-in finds its session ready.
+const signInPause = 250 * time.Millisecond
+
+// senders chooses the client of each check-in of a morning: the person's own phone, or the gate.
+type senders struct {
+	gate   api.Client
+	phones map[uint64]*phone
+	queue  []*phone // in the order of their first check-ins
+}
+
+// phone is the phone of one person.
+type phone struct {
+	owner   api.User
+	ready   chan struct{} // closed after the sign-in
+	session *api.Client   // nil if the sign-in was refused
+}
+
+// newSenders returns the senders of some users. arrivals has their ids, in the order of their check-ins.
+func newSenders(gate api.Client, users []api.User, arrivals []uint64) *senders {
+	byID := make(map[uint64]api.User)
+	for _, u := range users {
+		byID[u.ID] = u
+	}
+
+	s := &senders{gate: gate, phones: make(map[uint64]*phone)}
+	for _, id := range arrivals {
+		if sample.UsesPhone(id) && s.phones[id] == nil {
+			s.phones[id] = &phone{owner: byID[id], ready: make(chan struct{})}
+			s.queue = append(s.queue, s.phones[id])
+		}
+	}
+	return s
+}
+
+// findGate returns the client of the sample school's gate. If the school lacks that device or has revoked it, the
+// administrator enters the check-ins instead.
+func findGate(ctx context.Context, admin api.Client) (api.Client, error) {
+	gate := admin
+	gate.Token = sample.GateToken
+	err := api.Await(ctx, func() error {
+		r, err := gate.Do(ctx, http.MethodGet, "/api/v1/checkins/"+api.NewKey(), "", nil)
+		if err != nil {
+			return err
+		}
+		if r.Status >= http.StatusInternalServerError {
+			return fmt.Errorf("cannot check the token of the gate: %s", r)
+		}
+		if r.Status == http.StatusUnauthorized {
+			gate = admin
+		}
+		return nil
+	})
+	return gate, err
+}
+
+// signInPhones signs in one phone after another, until all are ready or ctx ends.
+func (s *senders) signInPhones(ctx context.Context, front api.Client, log *slog.Logger) {
+	for _, p := range s.queue {
+		account := sample.Person{Email: p.owner.Email, Role: p.owner.Role}.Account()
+		session, err := signIn(ctx, front, account.Email, account.Password)
+		if ctx.Err() != nil {
+			return
+		}
+		if err != nil {
+			log.Info("cannot sign in a phone: its owner uses the gate", "user", p.owner.ID, "error", err)
+		} else {
+			p.session = &session
+		}
+		close(p.ready)
+
+		if clock.Sleep(ctx, clock.System{}, signInPause, nil) != nil {
+			return
+		}
+	}
+}
+
+// signIn returns a client with a session. It waits while the cluster cannot respond, because mornings run during
+// failovers, too.
+func signIn(ctx context.Context, front api.Client, login, password string) (session api.Client, err error) {
+	timeout := api.Await(ctx, func() error {
+		try, cancel := context.WithTimeout(ctx, tryTimeout)
+		defer cancel()
+		session, err = front.SignIn(try, login, password)
+		if p, ok := errors.AsType[*api.Problem](err); ok && p.Status < http.StatusInternalServerError {
+			return nil // a refusal is final
+		}
+		return err
+	})
+	return session, cmp.Or(timeout, err)
+}
+
+// prepare returns the client and the body of a check-in. It waits for the sign-in of a phone.
+func (s *senders) prepare(ctx context.Context, op *load.Op) (api.Client, api.CheckIn) {
+	p := s.phones[op.User]
+	if p == nil || !p.awaitSession(ctx) {
+		return s.gate, api.CheckIn{Type: op.Type, UserID: op.User}
+	}
+
+	kind, _ := attendance.ParseKind(op.Type) // The crowd has only valid types.
+	l := sample.PhoneLocation(op.User, 0, kind)
+	body := api.CheckIn{Type: op.Type, LocationError: l.Error.String()}
+	if l.Known {
+		body.Latitude, body.Longitude = new(float64(l.LatE7)/1e7), new(float64(l.LonE7)/1e7)
+		body.AccuracyM = new(float64(l.AccuracyCM) / 100)
+	}
+	return *p.session, body
+}
+
+// awaitSession waits for the sign-in, and reports whether it has succeeded.
+func (p *phone) awaitSession(ctx context.Context) bool {
+	select {
+	case <-p.ready:
+		return p.session != nil
+	case <-ctx.Done():
+		return false
+	}
+}
