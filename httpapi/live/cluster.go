@@ -152,3 +152,16 @@ func (l *Live) sendCluster(now time.Time) {
 	l.view, l.viewAt = withoutAges, now
 	l.hub.Publish(stream.Cluster, nil, full)
 }
+
+// statusFrame tells a client whether the node that serves its stream is up to date.
+type statusFrame struct {
+	HasLeader bool `json:"has_leader"`
+	Stale     bool `json:"stale"`
+	Queued    int  `json:"queued"` // check-ins that wait on this node
+}
+
+// status returns the answer to the message "status" of a client.
+func (l *Live) status() []byte {
+	s := l.Node.Status()
+	return l.encode("status", statusFrame{HasLeader: s.Leader != "", Stale: s.Fresh.Stale, Queued: l.queued()})
+}

@@ -112,11 +112,27 @@ func (c *client) readMessages(conn *websocket.Conn) error {
 			c.close(Invalid, `send objects such as {"t":"ping"}`)
 			return nil
 		}
-		if t == "ping" { // others are ignored: a newer node may know them
+		switch t { // Other messages are ignored, because a newer node may know them.
+		case "ping":
 			c.enqueue(func(t *todo) { t.mark = true })
 			c.wake()
+		case "status":
+			c.sendStatus()
 		}
 	}
+}
+
+// sendStatus sends the status of the node, unless the client is a pupil.
+func (c *client) sendStatus() {
+	if c.hub.cfg.Status == nil || c.audience.Load().IsAlone() {
+		return
+	}
+	data := c.hub.cfg.Status()
+	if data == nil {
+		return
+	}
+	c.enqueue(func(t *todo) { t.messages = append(t.messages, topicFrame("status", data)) })
+	c.wake()
 }
 
 // countFrame counts a received frame. After too many it closes the connection and returns false.

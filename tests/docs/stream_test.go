@@ -42,9 +42,9 @@ func topicFrames() []string {
 	}
 }
 
-// frameLiteral matches the ways in which the source names the type of a frame: as the first argument of numbered, as
-// the field T, and in a constant with the beginning of its JSON.
-var frameLiteral = regexp.MustCompile("(?:\\bnumbered\\(|\\bT: +|= `\\{\"t\":)\"([a-z_]+)\"")
+// frameLiteral matches the ways in which the source names the type of a frame: as the first argument of numbered or
+// topicFrame, as the field T, and in a constant with the beginning of its JSON.
+var frameLiteral = regexp.MustCompile("(?:\\b(?:numbered|topicFrame)\\(|\\bT: +|= `\\{\"t\":)\"([a-z_]+)\"")
 
 // positionFrames returns the types of all other frames. The program has no list of them, so they are read from the
 // source of the two packages that write frames.
