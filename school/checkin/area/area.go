@@ -1,8 +1,8 @@
 // Package area compares locations with the places of the site.
 //
-// It uses floats, whose results may differ between machines. So only the node that receives a check-in calls it, and
-// the command carries the result. Each place is projected on a plane at its first point: places are small, and the
-// error grows only where the result is clear.
+// It uses floats, whose results may differ between machines. So only the node that receives a check-in calls
+// [Locate], and the command carries the result. Each place is projected on a plane at its first point: places are
+// small, and the error grows only where the result is clear.
 package area
 
 import (
@@ -17,10 +17,7 @@ func Locate(l attendance.Location, places []attendance.Place) attendance.Placeme
 	if !l.Known || len(places) == 0 {
 		return 0
 	}
-	nearest := math.Inf(1)
-	for _, p := range places {
-		nearest = min(nearest, distance(p, project(l.Point(), p.Points[0])))
-	}
+	nearest := flatDistance(l.Point(), places)
 	switch accuracy := float64(l.AccuracyCM) / 100; {
 	case nearest <= -accuracy:
 		return attendance.Inside
@@ -30,6 +27,40 @@ func Locate(l attendance.Location, places []attendance.Place) attendance.Placeme
 	return attendance.Uncertain
 }
 
+// flatDistance returns the metres from the edge of the nearest place, on its plane; negative inside.
+func flatDistance(point attendance.Point, places []attendance.Place) float64 {
+	nearest := math.Inf(1)
+	for _, p := range places {
+		nearest = min(nearest, distance(p, Project(point, p.Points[0])))
+	}
+	return nearest
+}
+
+// Distance returns the metres from the edge of the nearest place. It is negative inside a place, and infinite without
+// places. A distant point is measured along the surface of the earth, because a plane is wrong by thousands of
+// kilometres on another continent.
+func Distance(point attendance.Point, places []attendance.Place) float64 {
+	const maxFlat = 100_000 // metres
+	if flat := flatDistance(point, places); flat < maxFlat {
+		return flat
+	}
+
+	nearest := math.Inf(1)
+	for _, p := range places {
+		nearest = min(nearest, greatCircle(point, p.Points[0]))
+	}
+	return nearest
+}
+
+// greatCircle returns the metres between two points on a sphere.
+func greatCircle(a, b attendance.Point) float64 {
+	east, _ := a.From(b)
+	sinA, cosA := math.Sincos(float64(a.LatE7) * radiansE7)
+	sinB, cosB := math.Sincos(float64(b.LatE7) * radiansE7)
+	cosine := sinA*sinB + cosA*cosB*math.Cos(float64(east)*radiansE7)
+	return earthRadius * math.Acos(min(max(cosine, -1), 1))
+}
+
 // Offset is a position in metres from the first point of a place.
 type Offset struct{ East, North float64 }
 
@@ -37,16 +68,18 @@ type Offset struct{ East, North float64 }
 func Corners(p attendance.Place) []Offset {
 	corners := make([]Offset, len(p.Points))
 	for i, point := range p.Points {
-		corners[i] = project(point, p.Points[0])
+		corners[i] = Project(point, p.Points[0])
 	}
 	return corners
 }
 
-func project(p, origin attendance.Point) Offset {
-	const (
-		earthRadius = 6_371_000 // metres
-		radiansE7   = math.Pi / 180 / 1e7
-	)
+const (
+	earthRadius = 6_371_000 // metres
+	radiansE7   = math.Pi / 180 / 1e7
+)
+
+// Project returns the position of a point on the plane that touches the earth at origin.
+func Project(p, origin attendance.Point) Offset {
 	east, north := p.From(origin)
 	return Offset{
 		East:  float64(east) * radiansE7 * earthRadius * math.Cos(float64(origin.LatE7)*radiansE7),

@@ -1,6 +1,7 @@
 package area_test
 
 import (
+	"math"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -52,5 +53,18 @@ func TestLocate(t *testing.T) {
 	}
 	if got := area.Locate(attendance.Location{}, one(circle)); got != 0 {
 		t.Errorf("no location: %s", got)
+	}
+}
+
+func TestDistanceIsFromTheEdgeAndFollowsTheEarth(t *testing.T) {
+	places := []attendance.Place{{Points: []attendance.Point{{}}, RadiusM: 100}}
+	for point, want := range map[attendance.Point]float64{
+		{}:              -100,
+		{LatE7: 27_000}: 200,
+		{LatE7: 600_000_000, LonE7: attendance.MaxLonE7}: 13_343_391, // 120° across the pole
+	} {
+		if got := area.Distance(point, places); math.Abs(got-want) > 1 {
+			t.Errorf("%v is %.0f m away, want %.0f", point, got, want)
+		}
 	}
 }
