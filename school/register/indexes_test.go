@@ -22,6 +22,7 @@ type indexes struct {
 	*school
 	rolls    Rolls
 	suspects Suspects
+	feed     Feed
 	counter  today.Counter
 	untaken  untaken.Index
 	past     past.Index
@@ -133,8 +134,10 @@ func (x *indexes) readOlderState() {
 
 		x.compare(&x.rolls, older)
 		x.checkSuspects(older)
+		_, err := x.feed.Totals(older)
+		x.Must(err)
 		// These may return the newer result. The next check shows that the older state has not damaged them.
-		_, err := x.requests.List(older)
+		_, err = x.requests.List(older)
 		x.Must(err)
 		x.totals(&x.counter, older)
 		x.recent(&x.untaken, older)
@@ -148,6 +151,7 @@ func (x *indexes) readOlderState() {
 func (x *indexes) check(s *access.Scope) {
 	x.compare(&x.rolls, s)
 	x.checkSuspects(s)
+	x.checkFeed(s)
 	x.checkUntaken(s)
 	x.checkPast(s)
 
@@ -170,6 +174,30 @@ func (x *indexes) checkSuspects(s *access.Scope) {
 	x.Must(err)
 	x.equal("doubts", got, want)
 	x.seen["doubt"] += len(want.Flagged)
+}
+
+func (x *indexes) checkFeed(s *access.Scope) {
+	read := func(f *Feed) (FeedTotals, []Position, []Attempt) {
+		totals, err := f.Totals(s)
+		x.Must(err)
+		positions, err := f.Positions(s, 5)
+		x.Must(err)
+		page, _, err := f.Page(s, NewList())
+		x.Must(err)
+		return totals, positions, page
+	}
+	gotTotals, gotPositions, gotPage := read(&x.feed)
+	totals, positions, page := read(new(Feed))
+	x.equal("totals of the feed", gotTotals, totals)
+	x.equal("positions", gotPositions, positions)
+	x.equal("check-ins", gotPage, page)
+
+	x.seen["position"] += len(positions)
+	for _, a := range page {
+		if a.Winner != 0 {
+			x.seen["duplicate"]++
+		}
+	}
 }
 
 func (x *indexes) checkUntaken(s *access.Scope) {
@@ -225,7 +253,9 @@ func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
 			}
 		})
 	}
-	for _, name := range []string{"pruning", "shifted event", "arrival", "request", "doubt", "session not taken"} {
+	for _, name := range []string{
+		"pruning", "shifted event", "arrival", "request", "doubt", "session not taken", "position", "duplicate",
+	} {
 		if seen[name] == 0 {
 			t.Errorf("the schools had no %s", name)
 		}

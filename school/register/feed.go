@@ -1,0 +1,278 @@
+package register
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Feed is an index of today's records and duplicates, for the page that shows them live. It holds no names or
+// coordinates, so an erasure leaves nothing in it. The zero value is ready for use, and its methods may be called
+// concurrently.
+type Feed struct {
+	mu         sync.Mutex
+	events     presentFollower
+	records    []feedEntry // ascending by seq
+	duplicates []feedEntry // ascending by seq
+}
+
+// feedEntry holds the fields of a check-in that filters and totals need.
+type feedEntry struct {
+	seq, user uint64
+	at        attendance.Millis
+	day       attendance.Day
+	kind      attendance.Kind
+	node      string
+	place     attendance.Placement
+	isByCard  bool
+}
+
+// read calls f while the index covers the state of s. The index may also have the events of a newer state.
+func (x *Feed) read(s *access.Scope, f func()) error {
+	start, err := s.PresentSince(s.Now())
+	if err != nil {
+		return err
+	}
+
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if err := x.events.follow(s.ReadTx, start, x.reset, x.add); err != nil {
+		return err
+	}
+	f()
+	return nil
+}
+
+func (x *Feed) reset() { x.records, x.duplicates = nil, nil }
+
+// add lists an event if it is a record or a duplicate of the present, and removes a record that it withdraws.
+func (x *Feed) add(e attendance.Event) {
+	tap, _ := e.Detail.(attendance.Tap)
+	if e.Type == attendance.RecordWithdrawn {
+		x.records = slices.DeleteFunc(x.records, func(r feedEntry) bool { return r.seq == tap.Winner })
+		return
+	}
+	if tap.At < x.events.start {
+		return
+	}
+
+	entry := feedEntry{
+		seq: e.Seq, user: tap.UserID, at: tap.At, day: tap.Day, kind: tap.Kind, node: e.ReceivedBy(), place: tap.Place,
+		isByCard: e.Evidence().By.Kind == attendance.DevicePrincipal,
+	}
+	switch {
+	case e.Type.MakesRecord():
+		x.records = append(x.records, entry)
+	case e.Type.IsDuplicate():
+		x.duplicates = append(x.duplicates, entry)
+	}
+}
+
+// isIn reports whether a state has the check-in, and whether its day has begun.
+func (e feedEntry) isIn(m store.Meta, today attendance.Day) bool {
+	return m.FirstSeq <= e.seq && e.seq <= m.Seq && e.day <= today
+}
+
+// FeedTotals are the totals of today's records.
+type FeedTotals struct {
+	ByNode map[string]int               // by the node that received them
+	Places map[attendance.Placement]int // of those that came with a position
+	ByCard int                          // from a kiosk or a machine
+}
+
+// Totals counts today's records of the people whom s sees.
+func (x *Feed) Totals(s *access.Scope) (FeedTotals, error) {
+	t := FeedTotals{ByNode: make(map[string]int), Places: make(map[attendance.Placement]int)}
+	err := x.eachRecord(s, func(e feedEntry) {
+		t.ByNode[e.node]++
+		switch {
+		case e.isByCard:
+			t.ByCard++
+		case e.place != 0:
+			t.Places[e.place]++
+		}
+	})
+	return t, err
+}
+
+// Position is where a check-in was made.
+type Position struct {
+	attendance.Point
+	Place attendance.Placement
+}
+
+// Positions returns the positions of today's latest records of the people whom s sees, oldest first, at most limit. It
+// omits the records that [FeedTotals.Places] omits. s must be a scope that may read coordinates.
+func (x *Feed) Positions(s *access.Scope, limit int) ([]Position, error) {
+	var seqs []uint64
+	err := x.eachRecord(s, func(e feedEntry) {
+		if !e.isByCard && e.place != 0 {
+			seqs = append(seqs, e.seq)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	var positions []Position
+	for _, seq := range seqs[max(0, len(seqs)-limit):] {
+		e, err := s.Event(seq)
+		if err != nil {
+			return nil, err
+		}
+		if tap, _ := e.Detail.(attendance.Tap); tap.Location.Known { // Its user may be erased.
+			positions = append(positions, Position{tap.Location.Point(), tap.Place})
+		}
+	}
+	return positions, nil
+}
+
+// eachRecord calls f with today's records of the people whom s sees, oldest first.
+func (x *Feed) eachRecord(s *access.Scope, f func(feedEntry)) error {
+	var records []feedEntry
+	if err := x.read(s, func() { records = slices.Clone(x.records) }); err != nil {
+		return err
+	}
+
+	seesAll := s.Everyone()
+	own, isLimited := s.OwnPeople()
+	m, today := s.Meta(), s.Today()
+	for _, e := range records {
+		if _, isOwn := slices.BinarySearch(own, e.user); isLimited && !isOwn {
+			continue
+		}
+		if e.isIn(m, today) && (seesAll || s.Sees(e.user)) {
+			f(e)
+		}
+	}
+	return nil
+}
+
+// CountDuplicates returns the number of today's duplicates. It counts none unless s sees everyone.
+func (x *Feed) CountDuplicates(s *access.Scope) (int, error) {
+	all, err := x.duplicatesOf(s, NewList())
+	return len(all), err
+}
+
+// duplicatesOf returns today's duplicates that match a list in all but the name. It returns none unless s sees
+// everyone.
+func (x *Feed) duplicatesOf(s *access.Scope, l List) (found []feedEntry, err error) {
+	if !s.Everyone() {
+		return nil, nil
+	}
+	m, today := s.Meta(), s.Today()
+	err = x.read(s, func() {
+		for _, e := range x.duplicates {
+			if e.isIn(m, today) && l.matches(e) {
+				found = append(found, e)
+			}
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	return slices.DeleteFunc(found, func(e feedEntry) bool {
+		_, wasShifted := s.ResolvedBy(e.seq)
+		return wasShifted
+	}), nil
+}
+
+// matches reports whether a check-in passes the filters of the list, apart from the name and the cursor.
+func (l List) matches(e feedEntry) bool {
+	isOfUser := l.UserID == 0 || e.user == l.UserID
+	isOfKind := l.Kind == 0 || e.kind == l.Kind
+	isOfNode := l.Node == "" || e.node == l.Node
+	return isOfUser && isOfKind && isOfNode && l.From <= e.day && e.day <= l.To
+}
+
+// Attempt is a check-in in a list: a record, or a duplicate that the first-write-wins rule has rejected.
+type Attempt struct {
+	attendance.Record        // its ID is the seq of the event, also for a duplicate
+	Winner            uint64 // the record that a duplicate has lost to; 0 for a record
+}
+
+// Attempts returns the records of a list as attempts.
+func Attempts(records []attendance.Record) []Attempt {
+	attempts := make([]Attempt, len(records))
+	for i, r := range records {
+		attempts[i].Record = r
+	}
+	return attempts
+}
+
+// Page is like [List.Page], but also returns today's duplicates, each at its time. Records and duplicates together fill
+// the limit of the list.
+func (x *Feed) Page(s *access.Scope, l List) ([]Attempt, store.Cursor, error) {
+	records, next, err := l.Page(s)
+	if err != nil {
+		return nil, store.Cursor{}, err
+	}
+	duplicates, err := x.duplicatesOf(s, l)
+	if err != nil {
+		return nil, store.Cursor{}, err
+	}
+	duplicates, err = l.between(s, duplicates, next)
+	if err != nil {
+		return nil, store.Cursor{}, err
+	}
+
+	page := Attempts(records)
+	for _, d := range duplicates {
+		e, err := s.Event(d.seq)
+		if err != nil {
+			return nil, store.Cursor{}, err
+		}
+		tap, _ := e.Detail.(attendance.Tap)
+		a := Attempt{Record: RowOf(e), Winner: tap.Winner}
+		a.ID, a.Node = d.seq, d.node
+		a.Location = tap.Location
+		page = append(page, a)
+	}
+	slices.SortFunc(page, func(a, b Attempt) int {
+		return cmp.Or(cmp.Compare(b.At, a.At), cmp.Compare(b.ID, a.ID))
+	})
+	if len(page) <= l.Limit {
+		return page, next, nil
+	}
+
+	page = page[:l.Limit]
+	next, err = l.cursorAt(s.ReadTx, page[l.Limit-1].Record)
+	if err != nil {
+		return nil, store.Cursor{}, err
+	}
+	return page, next, nil
+}
+
+// between returns the newest duplicates that belong on a page which ends at next, and whose users have the name of the
+// list. It returns one more than the limit if there are more, so that the page gets a next one.
+func (l List) between(s *access.Scope, duplicates []feedEntry, next store.Cursor) (kept []feedEntry, err error) {
+	isBefore := func(e feedEntry, c store.Cursor) bool { return e.at < c.At || (e.at == c.At && e.seq < c.Seq) }
+	slices.SortFunc(duplicates, func(a, b feedEntry) int {
+		return cmp.Or(cmp.Compare(b.at, a.at), cmp.Compare(b.seq, a.seq))
+	})
+
+	for _, e := range duplicates {
+		if len(kept) > l.Limit || (!next.IsZero() && isBefore(e, next)) {
+			break
+		}
+		if !l.Before.IsZero() && !isBefore(e, l.Before) {
+			continue
+		}
+		if l.Name != "" {
+			days, err := l.keeps(s, e.user)
+			if err != nil {
+				return nil, err
+			}
+			if len(days) == 0 {
+				continue
+			}
+		}
+		kept = append(kept, e)
+	}
+	return kept, nil
+}
