@@ -124,6 +124,7 @@ type probe struct {
 	body   string
 	media  string // of the body, if it is not JSON
 	shows  string // text that shows the subject in a list
+	counts bool   // the list only counts people, so other tests must check whom it counts
 	noOwn  bool   // callers have none of their own
 	want   []int  // allowed statuses besides 2xx
 }
@@ -535,6 +536,8 @@ var probes = map[string]probe{
 	"GET /doubts":                      {shows: `>{name}</strong>`},
 	"GET /doubts/list":                 {shows: `>{name}</strong>`},
 	"GET /records":                     {shows: `datetime="{at}"`},
+	"GET /records/rows":                {shows: `datetime="{at}"`},
+	"GET /records/totals":              {counts: true},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews":                    {body: "seqs={record}&decision=reject", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /reviews/{seq}":              {path: "/reviews/{record}", body: "key=" + key1 + "&decision=reject&note=no", media: formMedia, want: []int{http.StatusSeeOther}},
@@ -788,7 +791,7 @@ func (m *matrix) cell(route routeInfo, p probe, column caller, user int, may boo
 	if route.Subject == "people" && route.Reach[column.kind] != "none" && (!script || route.AdmitsAPITokens()) {
 		// All callers get the list; its content differs.
 		shows := strings.Contains(string(r.body), m.fill(p.shows, user))
-		if r.StatusCode != http.StatusOK || shows != may {
+		if r.StatusCode != http.StatusOK || (shows != may && !p.counts) {
 			m.t.Errorf("status %d, subject is in the list: %v, want %v: %s", r.StatusCode, shows, may, r.body)
 		}
 		return

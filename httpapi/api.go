@@ -250,7 +250,7 @@ func New(c Config) (*API, error) {
 		},
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),
-		Untaken: new(untaken.Index), Past: letters,
+		Untaken: new(untaken.Index), Past: letters, Feed: new(register.Feed),
 	})
 	if err != nil {
 		a.Close(context.Background())

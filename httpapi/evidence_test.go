@@ -29,17 +29,29 @@ func newCampus(t *testing.T) school {
 func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 	t.Parallel()
 	for _, tc := range []struct {
-		who                   int
-		body, json, csv, text string
+		who                        int
+		body, json, csv, text, row string
 	}{
-		{aniID, atSchool, `"inside","by":"self"`, "inside,self", "inside the area"},
-		{aniID, inBed, `"outside","by":"self"`, "outside,self", "outside the area"},
-		{aniID, inParis, `"outside","by":"self"`, "outside,self", "outside the area"},
-		{aniID, `"latitude":-6.2109,"longitude":106.8451,"accuracy_m":2000`, `"uncertain","by":"self"`, "uncertain,self", "location uncertain"},
-		{aniID, `"location_error":"denied"`, `"unknown","by":"self"`, "unknown,self", "self check-in"},
-		{teacherID, `"user_id":3`, `"unknown","by":2`, "unknown,2", "by Guru"},
-		{teacherID, `"user_id":3,` + inBed, `"outside","by":2`, "outside,2", "outside the area by Guru"},
-		{deviceID, `"user_id":3`, `"unknown","by":"device"`, "unknown,device", "gate"},
+		{aniID, atSchool, `"inside","by":"self"`, "inside,self", "inside the area", "At school phone, ± 12 m"},
+		{aniID, inBed, `"outside","by":"self"`, "outside,self", "outside the area", "▲ Outside the area phone, ± 30 m"},
+		{
+			aniID, inParis, `"outside","by":"self"`, "outside,self", "outside the area",
+			"▲ Outside the area phone, ± 5 km",
+		},
+		{
+			aniID, `"latitude":-6.2109,"longitude":106.8451,"accuracy_m":2000`, `"uncertain","by":"self"`,
+			"uncertain,self", "location uncertain", "Location uncertain phone, ± 2 km",
+		},
+		{
+			aniID, `"location_error":"denied"`, `"unknown","by":"self"`, "unknown,self", "self check-in",
+			"Not shared phone",
+		},
+		{teacherID, `"user_id":3`, `"unknown","by":2`, "unknown,2", "by Guru", "No location by Guru"},
+		{
+			teacherID, `"user_id":3,` + inBed, `"outside","by":2`, "outside,2", "outside the area by Guru",
+			"▲ Outside the area phone, ± 30 m · by Guru",
+		},
+		{deviceID, `"user_id":3`, `"unknown","by":"device"`, "unknown,device", "gate", "Gate device"},
 	} {
 		s := newCampus(t)
 		body := `{"type":"in",` + tc.body + `}`
@@ -50,7 +62,7 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 		}
 		file := s.must(teacherID, "GET /attendances?format=csv", "")
 		wantParts(t, string(file.body), ","+tc.csv+",false,none,false\r\n")
-		wantParts(t, wordsOf(s.page(teacherID, "/records")), "Ani 06:50:00 WIB · "+tc.text+" Arrived")
+		wantParts(t, wordsOf(s.page(teacherID, "/records")), "06:50:00 Ani X-1 n1 "+tc.row+" Arrived")
 		for _, path := range []string{"/groups/1", "/people/3/days/" + tuesday} {
 			wantParts(t, wordsOf(s.page(teacherID, path)), "Present 06:50 · "+tc.text)
 		}

@@ -93,7 +93,7 @@ func TestDashboardHasOneCellForEachPupil(t *testing.T) {
 	}
 
 	w.want(w.checkIn(citraID, key1, checkInBody), http.StatusCreated, "")
-	page = w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "1 dari 2 siswa masuk", `class="name">Budi<`)
+	page = w.wantPage(w.get(teacherID, "/dashboard"), http.StatusOK, "1 dari 2 siswa masuk", "<strong>Budi<")
 	wantAbsent(t, page, "Citra", "X-2")
 	w.wantPage(w.get(adminID, "/dashboard"), http.StatusOK, "Budi", "Citra")
 	w.wantPage(w.get(aniID, "/dashboard"), http.StatusForbidden)

@@ -60,7 +60,8 @@ var (
 		POST /people/{id}/days/{date}/departures,
 		POST /people/{id}/days/{date}/corrections, POST /people/{id}/days/{date}/corrections/delete,
 
-		GET /records, GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
+		GET /records, GET /records/rows, GET /records/totals,
+		GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
 		GET /month-end/{month}, POST /month-end/{month}, GET /month-end/{month}/sheets, GET /month-end/{month}/excel,
 		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
 )

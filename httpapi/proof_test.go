@@ -73,7 +73,8 @@ func TestGateCodeAndPhoneAreShownAsEvidence(t *testing.T) {
 	s.wantProof(aniID, `{"type":"in",`+atSchool+`}`, newPhone(t)(scan()), true, "known")
 	wantParts(t, string(s.must(teacherID, "GET /attendances?format=csv", "").body), ",inside,self,true,known,false\r\n")
 	wantParts(t, string(s.must(adminID, "GET /logs", "").body), `"gate_code":true,"device":"known"`)
-	for _, path := range []string{"/records", "/groups/1", "/people/3/days/" + tuesday} {
+	wantParts(t, wordsOf(s.page(teacherID, "/records")), "At school phone, ± 12 m · gate code")
+	for _, path := range []string{"/groups/1", "/people/3/days/" + tuesday} {
 		wantParts(t, wordsOf(s.page(teacherID, path)), "gate code, inside the area")
 	}
 	wantAbsent(t, s.page(adminID, "/doubts"), "Ani")

@@ -148,7 +148,15 @@ func adminPages() map[string]any {
 	records := ui.Records{
 		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, List: list,
 		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", User: 3},
-		Person: bad, Days: []ui.Day{{Rows: rows}}, Sparse: true,
+		Person: bad, Sparse: true, Part: "/records/rows?q=%3C",
+		Days: []ui.CheckInDay{{Date: at, Rows: []ui.CheckInRow{
+			{Row: rows[0], Class: bad, HasLinks: true, Place: "gate", Device: bad, Means: "card"},
+			{Row: rows[1], Role: ani, Place: "outside", Distance: 2300, Accuracy: 20, Means: "phone", First: &rows[0]},
+		}}},
+		Totals: ui.RecordTotals{
+			Nodes: []ui.NodeCount{{Name: bad, Count: 2}}, Recorded: 2, Duplicates: 1, LacksArea: true,
+			Where: ui.NewWherePlot([]ui.Area{{Points: []ui.PlotPoint{{}}, Radius: 100}}, []ui.Spot{{Place: "outside"}}),
+		},
 	}
 	return map[string]any{
 		"queue":      queue,

@@ -24,6 +24,7 @@ type AdminHome struct {
 	EarliestDay time.Time  // that the page offers as the first day that counts; zero if that is decided
 	Classes     ClassTable // empty unless a checklist is due
 
+	Live  Live // of Today
 	Today Summary
 	Menu  []MenuGroup
 }

@@ -23,6 +23,7 @@ type Frame struct {
 	OnlyGuardians bool      // likewise, and the first page and the guide are closed there
 	IsCopy        bool      // the school is a restored copy, which sends nothing
 	IsSinglePC    bool      // the school has one server, and is no demo
+	HasOneServer  bool      // the pages omit the names of nodes and their latency
 	NoGate        bool      // pupils do not check in at a gate, so no page offers cards
 	Warnings      []Warning // for an administrator
 	Snapshot      bool      // the page has letters or records, does not refresh them, and may be loaded again

@@ -124,7 +124,7 @@ var sections = map[string]string{
 	"LetterheadPage": "admin#logo-and-letterhead",
 	"Tokens":         "admin#devices",
 	"Pairing":        "admin#devices",
-	"Records":        "admin#what-has-happened",
+	"Records":        "evidence#todays-check-ins",
 	"Audit":          "admin#what-has-happened",
 	"Journal":        "admin#what-has-happened",
 	"Online":         "admin#the-servers",

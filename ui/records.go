@@ -1,6 +1,11 @@
 package ui
 
-// Records has attendance records of many people, newest day first.
+import (
+	"time"
+	"unicode/utf8"
+)
+
+// Records has the check-ins of many people, newest day first.
 type Records struct {
 	Inputs
 	List
@@ -8,14 +13,79 @@ type Records struct {
 
 	Filter RecordFilter
 	Person string // name of the only person; "" for all people
-	Days   []Day
+	Days   []CheckInDay
 	Sparse bool // the page is not full, because the search stopped at its limit
+
+	Live   Live
+	Part   string // the address from which the rows refresh; "" unless new check-ins belong on this page
+	Pace   int    // the minimum number of milliseconds between two refreshes of the rows
+	Totals RecordTotals
 }
+
+// IsLive reports whether new check-ins appear on the page.
+func (r Records) IsLive() bool { return r.Part != "" }
 
 // RecordFilter is the filter of the records, as entered.
 type RecordFilter struct {
 	Date, From, To, Name, Kind, Node string
 	User                             uint64 // 0 for all people
+}
+
+// CheckInDay has the check-ins of one day, newest first.
+type CheckInDay struct {
+	Date time.Time
+	Rows []CheckInRow
+}
+
+// CheckInRow is a record or a duplicate in the table of check-ins. Its ID is the seq of its event.
+type CheckInRow struct {
+	Row
+	// IsKnown marks a row that the browser already shows. It is sent empty, and only its ID is set.
+	IsKnown bool
+
+	Class    string // "" for a person without a class
+	Role     Person // with only the fields of the role; shown for a person without a class
+	HasLinks bool   // to the person and the activity log
+
+	Place    string // inside, outside, uncertain, recorded, denied, none or gate
+	Device   string // the name of the gate; "" if the viewer may not see it
+	Distance Metres // from the school's area; 0 unless the viewer may read the coordinates
+	Accuracy Metres // 0 unless the viewer may read the coordinates
+	Means    string // phone, card, machine or device; "" for a check-in by another user without a location
+
+	First *Row // the record that this duplicate has lost to, with At and Node; nil for a record
+}
+
+// RecordTotals has the figures of today beside the table of check-ins.
+type RecordTotals struct {
+	Nodes      []NodeCount // empty for a school with one server
+	Recorded   int
+	Duplicates int // 0 unless the viewer is an administrator
+
+	LacksArea bool       // the school has no area, and the viewer can add one
+	Where     *WherePlot // nil without an area, and for a viewer who may not read the coordinates
+}
+
+// NodeCount is the number of records that a node has received.
+type NodeCount struct {
+	Name  string
+	Count int
+}
+
+// Percent returns the count of a node as a percentage of that of the busiest node.
+func (t RecordTotals) Percent(node NodeCount) int {
+	most := 1
+	for _, n := range t.Nodes {
+		most = max(most, n.Count)
+	}
+	return 100 * node.Count / most
+}
+
+// nodeHue returns the colour of a node, from the last character of its name. The names n1, n2 and n3 get the colours 1,
+// 2 and 3. src/lib/receipt.ts has the same rule.
+func nodeHue(name string) int {
+	last, _ := utf8.DecodeLastRuneInString(name)
+	return (int(last) + 2) % hues
 }
 
 // Online is the list of people who are connected.

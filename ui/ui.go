@@ -81,9 +81,8 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		}
 		return lang.Text(shown(key), args...), nil
 	}
-	clock := func(t time.Time) string {
-		return strings.ReplaceAll(t.Format("15:04:05"), ":", clockSeparator) + " " + zoneName(t)
-	}
+	seconds := func(t time.Time) string { return strings.ReplaceAll(t.Format("15:04:05"), ":", clockSeparator) }
+	clock := func(t time.Time) string { return seconds(t) + " " + zoneName(t) }
 	number := func(n any) string { return grouped(fmt.Sprint(n), thousandsSeparator) }
 	toJSON := func(v any) (string, error) {
 		b, err := json.Marshal(v)
@@ -123,16 +122,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			}
 			return text("show." + name)
 		},
-		// texts returns the texts whose keys have one of the prefixes, for a script.
-		"texts": func(prefixes ...string) (string, error) {
-			out := make(map[string]string)
-			for key, text := range lang.language().Texts() {
-				if slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(key, p) }) {
-					out[key] = text
-				}
-			}
-			return toJSON(out)
-		},
+		"texts": scriptTexts(lang),
 		// translated returns "" if the English text is to be shown.
 		"translated": func(r Reason) string {
 			if !known(texts.MistakePrefix + r.Code) {
@@ -162,6 +152,9 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 			digits := strconv.FormatFloat(float64(d.Microseconds())/1000, 'f', 1, 64)
 			return strings.Replace(digits, ".", lang.Text("separator.decimal"), 1)
 		},
+		"metres":   func(m Metres) string { return m.text(lang.Text("separator.decimal"), thousandsSeparator) },
+		"seconds":  seconds,
+		"nodehue":  nodeHue,
 		"asset":    p.AssetURL,
 		"scripted": func() bool { return p.AssetURL(mainScript) != "" },
 		"icon": func(key string) (string, error) {
@@ -181,6 +174,31 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"tally":      func(name string, count int) Tally { return Tally{name, count} },
 		"pair":       func(key string, at time.Time) dated { return dated{key, at} },
 		"warning":    func(w Warning) string { return w.textOf(lang, shown(w.textKey())) },
+	}
+}
+
+// scriptTexts returns the function texts of the templates, which returns the texts whose keys have one of some
+// prefixes, as JSON for a script. It keeps each result, because finding them reads all texts of the language.
+func scriptTexts(lang Lang) func(prefixes ...string) (string, error) {
+	var kept sync.Map // by the prefixes, which are constants of the templates
+	return func(prefixes ...string) (string, error) {
+		id := strings.Join(prefixes, " ")
+		if found, ok := kept.Load(id); ok {
+			return found.(string), nil
+		}
+
+		out := make(map[string]string)
+		for key, text := range lang.language().Texts() {
+			if slices.ContainsFunc(prefixes, func(p string) bool { return strings.HasPrefix(key, p) }) {
+				out[key] = text
+			}
+		}
+		encoded, err := json.Marshal(out)
+		if err != nil {
+			return "", err
+		}
+		kept.Store(id, string(encoded))
+		return string(encoded), nil
 	}
 }
 

@@ -15,6 +15,7 @@ type view struct {
 	Back       Link   // replaces the way back to the page's tab; zero for none
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
+	Synced     bool   // the sync indicator is shown while all is well, too
 }
 
 // viewFuncs describe a page to its frame, as in: titled . .Page.Name | back "/admin/people" (t "hub.people").
@@ -53,6 +54,10 @@ var viewFuncs = map[string]any{
 	},
 	"full": func(v view) view {
 		v.Full = true
+		return v
+	},
+	"synced": func(v view) view {
+		v.Synced = true
 		return v
 	},
 	"ownheading": func(v view) view {

@@ -18,6 +18,7 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 	p := newPage(s, adminTab.Key, s.readAdminHome)
 	return []auth.Route{
 		get(adminPath, access.Admins, p.show),
+		part(adminPath+"/today", access.Admins, newPage(s, "", s.readLiveFigures).part("schooltoday")),
 		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
 		post(adminPath+"/aside/extras", access.Admins, p.form(skipExtras)),
 		post(adminPath+"/first-day", access.Admins, p.form(setFirstDay)),
@@ -39,7 +40,7 @@ func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 // readAdminHome reads what waits for the administrator, the checklist that is due, and today's attendance.
 func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	t := s.newContactStatuses(r)
-	err := r.readState(func(tx *access.Scope) (err error) {
+	err := r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) (err error) {
 		d.Menu = adminHomeMenu(tx)
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
 			return err
@@ -54,6 +55,7 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	})
 
 	t.complete()
+	d.Stale = d.Live.Stale
 	d.Untold = t.untold(0, "")
 	if err != nil {
 		return err
@@ -118,11 +120,17 @@ func earliestLapses(all []checklist.Vacancy) (lapses []ui.Lapse) {
 	return lapses
 }
 
+// readLiveFigures reads the part of the page that a script refreshes.
+func (s *Site) readLiveFigures(r *request, d *ui.AdminHome) error {
+	return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) error { return s.readSchoolToday(tx, d) })
+}
+
 func (s *Site) readSchoolToday(tx *access.Scope, d *ui.AdminHome) error {
 	classes, _, err := s.readClasses(tx)
 	if err != nil {
 		return err
 	}
+	refreshAt(&d.Live, classes...)
 	d.Today = summaryOf(classes)
 	return nil
 }

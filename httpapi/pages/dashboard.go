@@ -198,7 +198,7 @@ func oneIf(yes bool) int {
 }
 
 // maxLatestRows bounds the list of records on the dashboard.
-const maxLatestRows = 10
+const maxLatestRows = 5
 
 // arrivalsSince returns the arrivals by minute from a time until the end of a day. Those before its midnight have
 // negative minutes.

@@ -55,6 +55,7 @@ type Config struct {
 	Past     *past.Index
 	Untaken  *untaken.Index
 	Suspects *register.Suspects
+	Feed     *register.Feed
 	Requests *facts.Requests
 	CheckIns *checkin.Service
 	Operator *admin.Operator
@@ -130,7 +131,7 @@ func keepChoice(r *auth.Request, cookie, value string) {
 func (s *Site) frame(r *auth.Request) ui.Frame {
 	status := s.Node.Status()
 	f := ui.Frame{Lang: langOf(r), Pulse: s.pulse(status, r.Began), IsOutside: r.IsOutside}
-	f.IsSinglePC = s.isSinglePC(status)
+	f.IsSinglePC, f.HasOneServer = s.isSinglePC(status), hasOneServer(status)
 	f.OnlyGuardians = r.IsOutside && !r.Home.IsOpenToMembers()
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
@@ -142,6 +143,9 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 	}
 	return f
 }
+
+// hasOneServer reports whether the names of nodes would mean nothing to the users of a site.
+func hasOneServer(status cluster.Status) bool { return len(status.Nodes) < 2 }
 
 // pulse summarises the state of the cluster.
 func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
@@ -238,9 +242,11 @@ func (s *Site) screen(r *auth.Request, status int, active string, page any) erro
 	if _, p := locate(path); active != "" && !s.lacks(p.item.Href) {
 		placeIn(&f, path, hidden)
 	}
-	switch page.(type) {
-	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.Records, ui.PersonDay, ui.AtRisk, ui.Weeks, ui.People:
+	switch page := page.(type) {
+	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonDay, ui.AtRisk, ui.Weeks, ui.People:
 		f.Snapshot = f.Here != ""
+	case ui.Records:
+		f.Snapshot = f.Here != "" && !page.IsLive()
 	case ui.Cluster:
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
 	case ui.SinglePC: // Its content has the whole verdict.

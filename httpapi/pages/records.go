@@ -1,35 +1,39 @@
 package pages
 
 import (
-	"math"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/names"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	recordsPath = "/records"
-	onlinePath  = "/online"
-)
+const recordsPath = "/records"
+
+// recordFilters are the parameters that select records.
+var recordFilters = []string{"date", "from", "to", "user_id", "type", "node_id", "q"}
 
 func (s *Site) recordRoutes() []auth.Route {
-	p := newPage(s, "records", s.readRecords, "date", "from", "to", "user_id", "type", "node_id", "q", "cursor")
-	online, lists := newPage(s, "records", s.readOnline), access.Staff.About(access.People)
+	p := newPage(s, "records", s.readRecords, slices.Concat(recordFilters, []string{"cursor"})...)
+	rows := newPage(s, "", s.readRecords, slices.Concat(recordFilters, []string{"epoch", "after"})...)
+	lists := access.Staff.About(access.People)
 	return []auth.Route{
 		get(recordsPath, lists, p.show).FromHome(),
-		get(onlinePath, lists, online.show).FromHome().AboutMachine(),
-		part(onlinePath+"/list", lists, online.part("onlinelist")).FromHome().AboutMachine(),
+		part(recordsPath+"/rows", lists, rows.part("recordrows")).FromHome(),
+		part(recordsPath+"/totals", lists, newPage(s, "", s.readRecordTotals).part("recordtotals")).FromHome(),
 	}
 }
 
-// readRecords lists the records that the caller may see, newest first.
+// The minimum number of milliseconds between two refreshes of the rows. A search by name, and the list of a user who
+// sees only some people, may read thousands of records to fill a page.
+const fastPace, slowPace = 150, 1000
+
+// readRecords lists the check-ins that the caller may see, newest first. A browser that refreshes the rows passes the
+// epoch and the seq of its last response, and gets the rows up to that seq empty.
 func (s *Site) readRecords(r *request, d *ui.Records) error {
 	q := r.query
 	l := register.ReadList(q)
@@ -37,24 +41,25 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"),
 		Node: q.Text("node_id"), User: l.UserID,
 	}
+	known := q.Number("after", 0, input.MaxID, 0)
 	if err := q.Done(); err != nil {
 		return r.refuseQuery(err)
 	}
 
-	filter := []string{
-		"date", d.Filter.Date, "from", d.Filter.From, "to", d.Filter.To, "user_id", q.Text("user_id"), "type", d.Filter.Kind,
-		"node_id", d.Filter.Node, "q", d.Filter.Name,
+	var filter []string
+	for _, name := range recordFilters {
+		filter = append(filter, name, q.Text(name))
 	}
 	if !l.Before.IsZero() {
 		d.Newest = address(recordsPath, filter...)
 	}
-	return r.readState(func(tx *access.Scope) error {
-		// The page has no coordinates or addresses, so the principal sees everyone on it. The file has both.
+	return r.readLive(&d.Live, func(tx *access.Scope, today attendance.Day) error {
+		// The principal sees everyone on the page, without their coordinates. The file has coordinates and addresses.
 		view := tx.ToView(attendance.Day(0).Onwards())
-		if view.AllPupils() == tx.AllPupils() {
+		if mayReadCoordinates(tx, view) {
 			d.Downloads = downloads("/attendances", filter...)
 		}
-		page, next, err := l.Page(view)
+		page, next, err := s.checkInsOf(r, view, l)
 		if err != nil {
 			return err
 		}
@@ -66,13 +71,39 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		if !next.IsZero() {
 			d.Older, d.Sparse = address(recordsPath, append(filter, "cursor", next.String())...), len(page) < l.Limit
 		}
-		rows, err := uiRows(tx.ReadTx, page)
-		if err != nil {
+
+		if q.Text("epoch") != d.Live.Epoch { // After a restore, the same seq names another event.
+			known = 0
+		}
+		if d.Days, err = s.newCheckInRows(r, tx).byDay(page, known); err != nil {
 			return err
 		}
-		d.Days = byDay(rows)
-		return nil
+		if r.Route.Part || !l.Before.IsZero() || today < l.From || l.To < today {
+			return nil
+		}
+
+		d.Part, d.Pace = address(recordsPath+"/rows", filter...), slowPace
+		if l.Name == "" && view.Everyone() {
+			d.Pace = fastPace
+		}
+		d.Totals, err = s.recordTotals(r, tx, view)
+		return err
 	})
+}
+
+// mayReadCoordinates reports whether the caller may read the coordinates of all people in a view.
+func mayReadCoordinates(tx, view *access.Scope) bool { return view.AllPupils() == tx.AllPupils() }
+
+// checkInsOf returns a page of a list. Only administrators see duplicates.
+func (s *Site) checkInsOf(r *request, view *access.Scope, l register.List) ([]register.Attempt, store.Cursor, error) {
+	if r.Kind() == access.Admin {
+		return s.Feed.Page(view, l)
+	}
+	records, next, err := l.Page(view)
+	if err != nil {
+		return nil, store.Cursor{}, err
+	}
+	return register.Attempts(records), next, nil
 }
 
 // nodeNames returns the names of all nodes, and one that was asked for, which may have left.
@@ -84,24 +115,4 @@ func (s *Site) nodeNames(asked string) (names []string) {
 		names = append(names, asked)
 	}
 	return names
-}
-
-// readOnline reads the connected people whom the caller may see.
-func (s *Site) readOnline(r *request, d *ui.Online) error {
-	if err := r.query.Done(); err != nil {
-		return err
-	}
-	all, _, fresh, err := s.Live.Present(r.Request, cluster.Read{}, 0, math.MaxInt)
-	if err != nil {
-		return err
-	}
-	for _, p := range all {
-		d.Rows = append(d.Rows, ui.OnlinePerson{ID: p.UserID, Name: p.Name, Nodes: p.Nodes, Times: p.Connections})
-		d.Connections += p.Connections
-	}
-	names.Sort(d.Rows, func(p ui.OnlinePerson) string { return p.Name })
-	d.People, d.More = len(all), len(all) > store.MaxPage
-	d.Rows = d.Rows[:min(len(all), store.MaxPage)]
-	d.Stale = fresh.Stale
-	return nil
 }

@@ -60,6 +60,7 @@ func (s *Site) Routes() []auth.Route {
 		s.personDayRoutes(),
 		s.batchRoutes(),
 		s.recordRoutes(),
+		s.onlineRoutes(),
 		s.reviewRoutes(),
 		s.doubtRoutes(),
 

@@ -37,7 +37,7 @@ func TestDashboardUpdatesInPlace(t *testing.T) {
 		t.Errorf("%s has moved under the pointer", got)
 	}
 
-	p.click("#arrivals summary")
+	must(t, p.Hover("#lead")) // The order may change again.
 	demo.checkIn(t, demo.students[1], "in")
 	p.await(fmt.Sprintf("document.querySelector('#arrivals').innerText.includes(%q)", demo.students[1].Name))
 	if got := p.text(firstClass); got != "X-2" {

@@ -99,6 +99,9 @@ func ofTheDay(s *source) map[string]values {
 		"latereason.*": s.among("ui", "traffic overslept rain vehicle family"),
 		"incomplete.*": s.from("school/incomplete", "names").and(s.among("httpapi/pages", "starting")),
 
+		"means.*": s.among(pages, "phone card machine device"),
+		"where.*": s.among(pages, "inside uncertain recorded denied none gate"),
+
 		"checkin_at.*": kinds,
 		"checkins.*":   kinds,
 		"clears.*":     s.from(rules, "partNames"),

@@ -8,6 +8,7 @@ import { optional } from "./lib/optional";
 import { forget, recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
+import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
 import { forgetUnsent, unsent, unsentTitles } from "./lib/unsent";
 
@@ -69,18 +70,25 @@ for (const button of document.querySelectorAll<HTMLElement>("[data-sign-out]")) 
 
 const refreshSoon = throttled("hadir:refresh", 500);
 
+// Each page with a stream warns when the stream is lost, or when its node cannot decide.
+const sync = document.querySelector<HTMLElement>("#sync");
+const indicator = sync && now ? indicate(sync, clockOf(now)) : {};
+
 // A page with data-live refreshes its parts after each event of attendance, and at once after a change of a fact. With
 // the value "school" it also shows people whose events the user does not receive. With data-group it has a row
 // for each member of that group, and ignores what concerns only others.
 const live = document.querySelector<HTMLElement>("[data-live]");
 if (live) {
   const refreshNow = throttled("hadir:changed", 50);
-  const refreshAfter = throttled("hadir:changed", 500, 50);
+  const parts = [...document.querySelectorAll<HTMLElement>("[data-poll]")];
+  const paced = parts.map((part) => throttled("hadir:changed", 500, part.dataset["pace"] ? 0 : 50, part));
+  const refreshAfter = (index: number): void => paced.forEach((refresh) => refresh(index));
   const group = Number(live.dataset["group"] ?? 0);
   const isMine = aboutGroup(group);
   const isElsewhere = (user: unknown): boolean => group > 0 && typeof user === "number" && !document.getElementById(`person-${user}`);
   const position = { epoch: live.dataset["epoch"] ?? "", seq: Number(live.dataset["seq"]) };
   follow(["attendance", "facts"], position, {
+    ...indicator,
     event: (frame) => {
       if (!String(frame["type"]).startsWith("fact.") && !isElsewhere(frame["user_id"])) refreshAfter(Number(frame["index"]));
     },
@@ -96,5 +104,5 @@ if (live) {
 // A page with data-topic refreshes its parts after each frame of that topic.
 const topic = document.querySelector<HTMLElement>("[data-topic]")?.dataset["topic"];
 if (topic) {
-  follow([topic], undefined, { other: (frame) => frame.t === topic && refreshSoon() });
+  follow([topic], undefined, { ...indicator, other: (frame) => frame.t === topic && refreshSoon() });
 }

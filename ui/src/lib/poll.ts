@@ -46,6 +46,8 @@ export function poll(part: HTMLElement): void {
     const page = new DOMParser().parseFromString(html, "text/html");
     const fresh = page.querySelector("main") ?? page.body;
     if (!refused && seqOf(fresh) < seqOf(part) && requestedAt - shownAt < holdTime) return;
+    // The script of a page may change the content before it is shown, or hold it back.
+    if (!refused && !part.dispatchEvent(new CustomEvent("hadir:fresh", { detail: fresh, cancelable: true }))) return;
     shownAt = requestedAt;
     show(fresh, Number(response.headers.get("X-Hadir-Index")));
   };
@@ -76,12 +78,13 @@ export function poll(part: HTMLElement): void {
   timer = setTimeout(refresh, until(every));
   // Other scripts send this event when there is new data, with its index if they know it.
   document.addEventListener("hadir:refresh", (event) => void refresh((event as CustomEvent<number | undefined>).detail));
-  // This one is about a change by another user, which leaves the state of the servers as it is.
-  document.addEventListener("hadir:changed", (event) => {
-    if (part.matches(".pulse")) return;
+  // This one is about a change by another user, which leaves the state of the servers as it is. It is for all parts, or
+  // for this one.
+  const changed = (event: Event): void => {
     wanted = Math.max(wanted, (event as CustomEvent<number>).detail);
     void refresh();
-  });
+  };
+  if (!part.matches(".pulse")) [document, part].forEach((target) => target.addEventListener("hadir:changed", changed));
   document.addEventListener("visibilitychange", () => void refresh());
 }
 

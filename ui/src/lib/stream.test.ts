@@ -1,10 +1,18 @@
 import { beforeEach, expect, test } from "vitest";
-import { type Frame, type Position, type Socket, Stream } from "./stream";
+import { type Frame, type Position, type Socket, Stream, type Watcher } from "./stream";
 
 class Fake implements Socket {
   onmessage: Socket["onmessage"] = null;
   onclose: Socket["onclose"] = null;
+  sent: string[] = [];
+  closed = false;
   constructor(readonly url: URL) {}
+  send(text: string) {
+    this.sent.push((JSON.parse(text) as Frame).t);
+  }
+  close() {
+    this.closed = true;
+  }
   receive(frame: Frame) {
     this.onmessage?.({ data: JSON.stringify(frame) });
   }
@@ -16,9 +24,10 @@ class Fake implements Socket {
 let sockets: Fake[];
 let timers: Array<{ ms: number; work: () => void; off: boolean }>;
 let hidden: boolean;
+let now = 0;
 let seen: Array<number | string>;
 
-function open(position?: Position): Stream {
+function open(position?: Position, more: Watcher = {}): Stream {
   const stream = new Stream(
     ["attendance"],
     position,
@@ -27,6 +36,7 @@ function open(position?: Position): Stream {
       other: (frame) => seen.push(frame.t),
       reset: (reason) => seen.push(`reset ${reason}`),
       connected: (node) => seen.push(node === undefined ? "down" : `up ${node}`),
+      ...more,
     },
     {
       open: (url) => {
@@ -41,6 +51,7 @@ function open(position?: Position): Stream {
         return () => (timer.off = true);
       },
       hidden: () => hidden,
+      now: () => now,
     },
   );
   stream.start();
@@ -117,4 +128,64 @@ test("wake does not open a second connection", () => {
   stream.wake();
   expect(sockets.length).toBe(2);
   expect(timers[0]?.off).toBe(true);
+});
+
+const hello = { t: "hello", node: "n1", epoch: "c-1", seq: 0, resume: "ok" };
+const probing: Watcher = { status: ({ queued, roundTrip }) => seen.push(`${queued} queued, ${roundTrip} ms`) };
+
+/** elapse runs the only timer that is set. */
+function elapse(): void {
+  const [timer, ...others] = timers.filter(({ off }) => !off);
+  expect(others).toEqual([]);
+  timer!.off = true;
+  now += timer!.ms;
+  timer!.work();
+}
+
+test("each status has the round trip of its own request", () => {
+  open(undefined, probing);
+  last().receive(hello);
+  now += 14;
+  last().receive({ t: "status", data: { queued: 0 } });
+  elapse();
+  last().receive({ t: "event", seq: 1 }); // The node is slow, but not silent.
+  elapse();
+  now += 5;
+  last().receive({ t: "status", data: { queued: 1 } });
+  last().receive({ t: "status", data: { queued: 2 } });
+  expect(seen).toEqual(["up n1", "0 queued, 14 ms", 1, "1 queued, 2405 ms", "2 queued, 5 ms"]);
+});
+
+test("a node that falls silent is dropped within five seconds", () => {
+  open(undefined, probing);
+  const start = now;
+  last().receive(hello);
+  last().receive({ t: "status", data: { queued: 0 } });
+  elapse();
+  elapse();
+  expect(seen.at(-1)).toBe("down");
+  expect(now - start).toBeLessThan(5000);
+  expect(last().closed).toBe(true);
+
+  elapse();
+  expect(sockets.length).toBe(2);
+  elapse(); // The next node does not even say hello.
+  expect(last().closed).toBe(true);
+});
+
+test("a node that answers only the ping stays connected", () => {
+  open(undefined, probing);
+  last().receive(hello);
+  for (let i = 0; i < 3; i++) {
+    last().receive({ t: "mark", seq: 0 });
+    elapse();
+  }
+  expect(seen).toEqual(["up n1"]);
+  expect(last().sent.slice(0, 2)).toEqual(["status", "ping"]);
+});
+
+test("a page without an indicator sends nothing", () => {
+  open();
+  last().receive(hello);
+  expect([last().sent, timers]).toEqual([[], []]);
 });

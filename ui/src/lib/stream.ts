@@ -18,6 +18,16 @@ export interface Position {
 export interface Socket {
   onmessage: ((event: { data: unknown }) => void) | null;
   onclose: ((event: { code: number }) => void) | null;
+  send(text: string): void;
+  close(): void;
+}
+
+/** NodeStatus is a node's answer to the message "status". */
+export interface NodeStatus {
+  has_leader: boolean;
+  stale: boolean;
+  queued: number;
+  roundTrip: number; // measured by this page, in milliseconds
 }
 
 export interface Deps {
@@ -25,6 +35,7 @@ export interface Deps {
   random(): number;
   later(ms: number, work: () => void): () => void; // returns a function that cancels work
   hidden(): boolean;
+  now(): number; // monotonic, in milliseconds
 }
 
 export interface Watcher {
@@ -36,14 +47,22 @@ export interface Watcher {
   reset?(reason: string): void;
   /** connected receives the name of the node after each connection, and undefined when it is lost. */
   connected?(node: string | undefined): void;
+  /** status receives the status of the node regularly. With it, a connection that falls silent counts as lost. */
+  status?(status: NodeStatus): void;
 }
 
 const maxWait = 2000;
 const forbidden = 4003; // close code: the user may not read the stream
+const abnormal = 1006; // close code: the connection has ended without a close frame
+const probeInterval = 2400; // A silent node is noticed within two intervals, which is less than 5 s.
+const helloTimeout = 7000; // nginx tries another node after 5 s
 
 export class Stream {
   private socket: Socket | undefined;
   private cancelRetry: (() => void) | undefined;
+  private cancelProbe: (() => void) | undefined;
+  private heard = false; // a frame has arrived since the last probe
+  private askedAt: number[] = []; // of the status messages without an answer, oldest first
   private failed = 0;
   private ended = false;
 
@@ -71,11 +90,10 @@ export class Stream {
       if (this.socket === socket) this.receive(data);
     };
     socket.onclose = ({ code }) => {
-      if (this.socket !== socket) return;
-      this.socket = undefined;
-      this.watcher.connected?.(undefined);
-      this.reconnect(code);
+      if (this.socket === socket) this.lose(code);
     };
+    this.askedAt = [];
+    this.expectFrame(helloTimeout);
   }
 
   /** wake connects at once, for a page that is visible again or a phone that is back online. */
@@ -84,7 +102,33 @@ export class Stream {
     this.start();
   }
 
-  private reconnect(code: number): void {
+  /** expectFrame drops the connection unless a frame arrives within a time. A frozen node keeps its connections open. */
+  private expectFrame(ms: number): void {
+    if (!this.watcher.status) return;
+    this.cancelProbe?.();
+    this.heard = false;
+    this.cancelProbe = this.deps.later(ms, () => {
+      if (this.heard) return this.probe();
+      const { socket } = this;
+      this.lose(abnormal);
+      socket?.close();
+    });
+  }
+
+  /** probe asks the node for its status. A node of 0.5.0 answers only the ping. */
+  private probe(): void {
+    if (!this.watcher.status) return;
+    this.askedAt = [...this.askedAt.slice(-9), this.deps.now()];
+    this.socket?.send('{"t":"status"}');
+    this.socket?.send('{"t":"ping"}');
+    this.expectFrame(probeInterval);
+  }
+
+  /** lose reports the end of the connection, and schedules the next one. */
+  private lose(code: number): void {
+    this.socket = undefined;
+    this.cancelProbe?.();
+    this.watcher.connected?.(undefined);
     this.ended = code === forbidden;
     if (this.ended || this.deps.hidden()) return; // wake reconnects when the page is visible again
     this.cancelRetry = this.deps.later(wait(this.failed++, maxWait, this.deps.random()), () => this.start());
@@ -93,11 +137,18 @@ export class Stream {
   private receive(data: unknown): void {
     if (typeof data !== "string") return;
     const frame = JSON.parse(data) as Frame;
+    this.heard = true;
     switch (frame.t) {
       case "hello":
         this.failed = 0;
         this.hello(frame);
+        this.probe();
         return;
+      case "status": {
+        const askedAt = this.askedAt.shift();
+        if (askedAt !== undefined) this.watcher.status?.({ ...(frame["data"] as NodeStatus), roundTrip: this.deps.now() - askedAt });
+        return;
+      }
       case "event":
       case "mark":
         if (frame.seq === undefined || (this.position && frame.seq <= this.position.seq)) return;
@@ -129,6 +180,7 @@ export const browser: Deps = {
     return () => clearTimeout(id);
   },
   hidden: () => document.hidden,
+  now: () => performance.now(),
 };
 
 /** follow starts a stream and wakes it when the page is visible again or back online. */

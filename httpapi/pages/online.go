@@ -1,0 +1,42 @@
+package pages
+
+import (
+	"math"
+
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+const onlinePath = "/online"
+
+func (s *Site) onlineRoutes() []auth.Route {
+	p, lists := newPage(s, "records", s.readOnline), access.Staff.About(access.People)
+	return []auth.Route{
+		get(onlinePath, lists, p.show).FromHome().AboutMachine(),
+		part(onlinePath+"/list", lists, p.part("onlinelist")).FromHome().AboutMachine(),
+	}
+}
+
+// readOnline reads the connected people whom the caller may see.
+func (s *Site) readOnline(r *request, d *ui.Online) error {
+	if err := r.query.Done(); err != nil {
+		return err
+	}
+	all, _, fresh, err := s.Live.Present(r.Request, cluster.Read{}, 0, math.MaxInt)
+	if err != nil {
+		return err
+	}
+	for _, p := range all {
+		d.Rows = append(d.Rows, ui.OnlinePerson{ID: p.UserID, Name: p.Name, Nodes: p.Nodes, Times: p.Connections})
+		d.Connections += p.Connections
+	}
+	names.Sort(d.Rows, func(p ui.OnlinePerson) string { return p.Name })
+	d.People, d.More = len(all), len(all) > store.MaxPage
+	d.Rows = d.Rows[:min(len(all), store.MaxPage)]
+	d.Stale = fresh.Stale
+	return nil
+}

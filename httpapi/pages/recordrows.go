@@ -1,0 +1,183 @@
+package pages
+
+import (
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin/area"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// checkInRows builds the rows of the table of check-ins. It is valid as long as its scope.
+type checkInRows struct {
+	tx         *access.Scope // decides whose coordinates the caller may read
+	zone       site
+	isAdmin    bool
+	showsNodes bool
+}
+
+func (s *Site) newCheckInRows(r *request, tx *access.Scope) checkInRows {
+	return checkInRows{
+		tx: tx, zone: site(tx.Params().Zone), isAdmin: r.Kind() == access.Admin,
+		showsNodes: !hasOneServer(s.Node.Status()),
+	}
+}
+
+// byDay returns the rows of a page, split by day. Rows up to the seq known are left empty.
+func (b checkInRows) byDay(page []register.Attempt, known uint64) (days []ui.CheckInDay, err error) {
+	for _, a := range page {
+		row := ui.CheckInRow{Row: ui.Row{ID: a.ID}, IsKnown: true}
+		if a.ID > known {
+			if row, err = b.row(a); err != nil {
+				return nil, err
+			}
+		}
+
+		at := b.zone.local(a.At)
+		if len(days) == 0 || days[len(days)-1].Date.Format(time.DateOnly) != at.Format(time.DateOnly) {
+			days = append(days, ui.CheckInDay{Date: at})
+		}
+		day := &days[len(days)-1]
+		day.Rows = append(day.Rows, row)
+	}
+	return days, nil
+}
+
+// row returns the row of a record or a duplicate.
+func (b checkInRows) row(a register.Attempt) (ui.CheckInRow, error) {
+	plain, err := uiRows(b.tx.ReadTx, []attendance.Record{a.Record})
+	if err != nil {
+		return ui.CheckInRow{}, err
+	}
+	row := ui.CheckInRow{Row: plain[0], HasLinks: b.isAdmin}
+	row.Node = b.node(a.Node)
+	row.Evidence.Labels = slices.DeleteFunc(row.Evidence.Labels, isPlaceLabel)
+
+	if err := b.addClass(&row); err != nil {
+		return ui.CheckInRow{}, err
+	}
+	if err := b.addWinner(&row, a.Winner); err != nil {
+		return ui.CheckInRow{}, err
+	}
+	if a.Evidence.By.Kind != attendance.DevicePrincipal {
+		b.addLocation(&row, a.Record)
+		return row, nil
+	}
+	if err := b.addDevice(&row, a.Record); err != nil {
+		return ui.CheckInRow{}, err
+	}
+	return row, nil
+}
+
+// isPlaceLabel reports whether the place and the means of a row already say what a label says.
+func isPlaceLabel(l ui.Label) bool {
+	return slices.Contains([]ui.Label{"inside", "outside", "uncertain", "gate", "none"}, l)
+}
+
+// node returns the name of a node, or "" in a school with one server.
+func (b checkInRows) node(name string) string {
+	if !b.showsNodes {
+		return ""
+	}
+	return name
+}
+
+// addClass adds the present class of the person, or else the role.
+func (b checkInRows) addClass(row *ui.CheckInRow) (err error) {
+	if row.Class, err = classOf(b.tx.ReadTx, row.User); err != nil || row.Class != "" {
+		return err
+	}
+	u, err := b.tx.User(row.User)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	row.Role = ui.Person{Role: u.Role.String(), NonTeaching: u.NonTeaching}
+	return nil
+}
+
+// addWinner adds the record that a duplicate has lost to. A time correction may have withdrawn that record since.
+func (b checkInRows) addWinner(row *ui.CheckInRow, winner uint64) error {
+	if winner == 0 {
+		return nil
+	}
+	row.First = new(ui.Row)
+	first, err := b.tx.Record(winner)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	row.First.At, row.First.Node = b.zone.local(first.At), b.node(first.Node)
+	return nil
+}
+
+// addDevice describes a check-in at a kiosk or a machine. Only administrators see the names of devices.
+func (b checkInRows) addDevice(row *ui.CheckInRow, r attendance.Record) error {
+	e, err := b.tx.Event(r.ID)
+	if err != nil {
+		return err
+	}
+	tap, _ := e.Detail.(attendance.Tap)
+	row.Place, row.Means = "gate", "device"
+	if tap.Badge.Kind == attendance.MachinePIN {
+		row.Means = "machine"
+	} else if tap.ByBadge() {
+		row.Means = "card"
+	}
+	if r.Evidence.Place == attendance.Outside {
+		row.Place = r.Evidence.Place.String()
+	}
+	if !b.isAdmin {
+		return nil
+	}
+
+	token, err := b.tx.Token(r.Evidence.By.ID)
+	if errors.Is(err, store.ErrNotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	row.Device = token.Name
+	return nil
+}
+
+// addLocation describes a check-in by a user. The distance and the accuracy come from the coordinates, so they need the
+// permission to read those.
+func (b checkInRows) addLocation(row *ui.CheckInRow, r attendance.Record) {
+	row.Place = placeOf(r)
+	if r.Location.Known || r.Evidence.By == (attendance.Principal{Kind: attendance.UserPrincipal, ID: r.UserID}) {
+		row.Means = "phone"
+	}
+	day, _ := b.tx.Params().Zone.Day(r.At)
+	if !r.Location.Known || b.tx.NeedSome(r.UserID, day.Only()) != nil {
+		return
+	}
+
+	row.Accuracy = ui.Metres(r.Location.AccuracyCM) / 100
+	if places := b.tx.Places(); r.Evidence.Place == attendance.Outside && len(places) > 0 {
+		row.Distance = ui.Metres(max(0, area.Distance(r.Location.Point(), places)))
+	}
+}
+
+// placeOf returns the place of a user's check-in, as in ui.CheckInRow.
+func placeOf(r attendance.Record) string {
+	switch {
+	case r.Evidence.Place != 0:
+		return r.Evidence.Place.String()
+	case r.Location.Known: // The school had no area.
+		return "recorded"
+	case r.Location.Error == attendance.LocationDenied:
+		return "denied"
+	}
+	return "none"
+}

@@ -1,0 +1,90 @@
+package pages
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin/area"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// maxPositions bounds the positions in the plot.
+const maxPositions = 500
+
+// readRecordTotals reads the part beside the table of check-ins.
+func (s *Site) readRecordTotals(r *request, d *ui.Records) error {
+	return r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) (err error) {
+		d.Totals, err = s.recordTotals(r, tx, tx.ToView(attendance.Day(0).Onwards()))
+		return err
+	})
+}
+
+// recordTotals returns today's totals of the people in a view. The filters of the table do not apply to them.
+func (s *Site) recordTotals(r *request, tx, view *access.Scope) (out ui.RecordTotals, err error) {
+	totals, err := s.Feed.Totals(view)
+	if err != nil {
+		return out, err
+	}
+	for _, n := range totals.ByNode {
+		out.Recorded += n
+	}
+	out.Nodes = s.nodeCounts(totals.ByNode)
+
+	places := tx.Places()
+	if r.Kind() == access.Admin {
+		out.LacksArea = len(places) == 0
+		if out.Duplicates, err = s.Feed.CountDuplicates(view); err != nil {
+			return out, err
+		}
+	}
+	if len(places) == 0 || !mayReadCoordinates(tx, view) {
+		return out, nil
+	}
+
+	positions, err := s.Feed.Positions(tx, maxPositions)
+	if err != nil {
+		return out, err
+	}
+	out.Where = plotOf(places, positions)
+	out.Where.AtSchool, out.Where.Away = totals.Places[attendance.Inside], totals.Places[attendance.Outside]
+	out.Where.Unsure, out.Where.ByCard = totals.Places[attendance.Uncertain], totals.ByCard
+	return out, nil
+}
+
+// nodeCounts returns the count of each member, and of each former member that has one. It returns none in a school with
+// one server.
+func (s *Site) nodeCounts(byNode map[string]int) (counts []ui.NodeCount) {
+	if hasOneServer(s.Node.Status()) {
+		return nil
+	}
+	names := slices.AppendSeq(s.nodeNames(""), maps.Keys(byNode))
+	slices.Sort(names)
+	for _, name := range slices.Compact(names) {
+		counts = append(counts, ui.NodeCount{Name: name, Count: byNode[name]})
+	}
+	return counts
+}
+
+// plotOf draws at least one place and some positions, on the plane at the first place.
+func plotOf(places []attendance.Place, positions []register.Position) *ui.WherePlot {
+	origin := places[0].Points[0]
+	areas := make([]ui.Area, len(places))
+	for i, place := range places {
+		areas[i].Radius = float64(place.RadiusM)
+		for _, point := range place.Points {
+			areas[i].Points = append(areas[i].Points, ui.PlotPoint(area.Project(point, origin)))
+		}
+	}
+
+	spots := make([]ui.Spot, len(positions))
+	for i, p := range positions {
+		spots[i] = ui.Spot{PlotPoint: ui.PlotPoint(area.Project(p.Point, origin)), Place: p.Place.String()}
+		if p.Place == attendance.Outside {
+			spots[i].Distance = ui.Metres(max(0, area.Distance(p.Point, places)))
+		}
+	}
+	return ui.NewWherePlot(areas, spots)
+}

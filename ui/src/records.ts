@@ -1,0 +1,92 @@
+// The live table of check-ins. New rows appear at the top, unless the user is reading or has paused the table.
+import { Texts } from "./lib/texts";
+
+const fullInterval = 10_000; // between two requests for all rows, which also bring changed names and erasures
+const pausedPace = 1000; // between two refreshes while rows are held back
+
+const table = document.querySelector("#records") as HTMLElement;
+const pause = document.querySelector("#pause") as HTMLButtonElement;
+const held = document.querySelector("#held") as HTMLButtonElement;
+const texts = new Texts(held.dataset["texts"] ?? "{}");
+const { poll: address = "", pace = "" } = table.dataset;
+
+let fullAt = performance.now(); // when all rows were last shown
+
+const rowsOf = (part: Element): HTMLElement[] => [...part.querySelectorAll<HTMLElement>("tbody tr")];
+const isPaused = (): boolean => pause.getAttribute("aria-pressed") === "true";
+const refresh = (): boolean => table.dispatchEvent(new CustomEvent("hadir:changed", { detail: 0 }));
+
+/** isHeld reports whether the rows must stay: the user has paused them, has scrolled down, or has the focus in them. */
+function isHeld(): boolean {
+  return isPaused() || table.getBoundingClientRect().top < 0 || table.contains(document.activeElement);
+}
+
+/** askForNewRows makes the next request omit the rows that the page has. */
+function askForNewRows(): void {
+  const { epoch = "", seq = "" } = table.querySelector<HTMLElement>("[data-seq]")?.dataset ?? {};
+  table.dataset["poll"] = `${address}${address.includes("?") ? "&" : "?"}${new URLSearchParams({ epoch, after: seq })}`;
+}
+
+/** announce shows how many rows are held back. If new rows fill the whole response, its next page may have more. */
+function announce(fresh: HTMLElement): void {
+  const rows = rowsOf(fresh);
+  const count = rows.filter((row) => !document.getElementById(row.id)).length;
+  const mayBeMore = count === rows.length && fresh.querySelector(".pager") !== null;
+  held.textContent = texts.get(mayBeMore ? "records.new.many" : "records.new", count);
+  held.hidden = count === 0;
+}
+
+/** complete fills the empty rows of a response from the page. It returns false if the page lacks one of them. */
+function complete(fresh: HTMLElement[]): boolean {
+  const empty = fresh.filter((row) => !row.hasChildNodes());
+  if (empty.length === 0) fullAt = performance.now();
+  return empty.every((row) => {
+    const shown = document.getElementById(row.id);
+    if (shown) row.replaceWith(shown.cloneNode(true));
+    return shown;
+  });
+}
+
+table.addEventListener("hadir:fresh", (event) => {
+  const fresh = (event as CustomEvent<HTMLElement>).detail;
+  table.dataset["pace"] = isHeld() ? String(pausedPace) : pace;
+  if (isHeld()) {
+    announce(fresh);
+    return event.preventDefault();
+  }
+
+  held.hidden = true;
+  if (complete(rowsOf(fresh))) return;
+  event.preventDefault();
+  table.dataset["poll"] = address;
+  refresh();
+});
+
+table.addEventListener("hadir:shown", () => {
+  if (performance.now() - fullAt < fullInterval) askForNewRows();
+  else table.dataset["poll"] = address;
+});
+
+/** release shows the rows that were held back, if nothing holds them any longer. */
+function release(): void {
+  if (!held.hidden && !isHeld()) {
+    held.hidden = true;
+    refresh();
+  }
+}
+
+pause.addEventListener("click", () => {
+  pause.setAttribute("aria-pressed", String(!isPaused()));
+  release();
+});
+held.addEventListener("click", () => {
+  pause.setAttribute("aria-pressed", "false");
+  pause.focus(); // The pressed button disappears, and the header is above the first row.
+  scrollTo(0, 0);
+  release();
+});
+addEventListener("scroll", release, { passive: true });
+table.addEventListener("focusout", () => setTimeout(release));
+
+pause.hidden = false;
+askForNewRows();

@@ -1,0 +1,166 @@
+package ui
+
+import (
+	"fmt"
+	"math"
+	"strconv"
+	"strings"
+)
+
+// Metres is a distance.
+type Metres float64
+
+// text returns the distance as "12 m", "2.3 km" or "120 km".
+func (m Metres) text(decimalSeparator, thousandsSeparator string) string {
+	switch rounded := math.Round(float64(m)); {
+	case rounded < 1000:
+		return fmt.Sprintf("%.0f m", rounded)
+	case rounded < 100_000:
+		kilometres := strconv.FormatFloat(math.Round(rounded/100)/10, 'f', -1, 64)
+		return strings.Replace(kilometres, ".", decimalSeparator, 1) + " km"
+	default:
+		return grouped(fmt.Sprintf("%.0f", rounded/1000), thousandsSeparator) + " km"
+	}
+}
+
+// PlotPoint is a position in metres from the origin of a plot.
+type PlotPoint struct{ East, North float64 }
+
+// Area is a place of the school: a circle around its only point, or a polygon.
+type Area struct {
+	Points []PlotPoint
+	Radius float64 // 0 for a polygon
+}
+
+// Spot is the position of a check-in.
+type Spot struct {
+	PlotPoint
+	Place    string // inside, outside or uncertain
+	Distance Metres // from the nearest area
+}
+
+// WherePlot is a drawing of the school's area with the positions of check-ins. Its paths are SVG path data.
+type WherePlot struct {
+	Areas                      string
+	Inside, Outside, Uncertain string
+	Farthest                   *PlotLabel // of the check-ins outside; nil for none
+
+	Scale      Metres // the distance that the scale bar shows
+	ScaleWidth int
+
+	AtSchool, Away, Unsure, ByCard int // all records of today, also those beyond the positions in the plot
+}
+
+// PlotLabel is a distance beside a position.
+type PlotLabel struct {
+	X, Y     int
+	Anchor   string // start or end
+	Distance Metres
+}
+
+// The plot has the size of the template's viewBox. The areas fill its middle, and no mark is closer to its edge than
+// plotMargin.
+const (
+	plotWidth, plotHeight = 260, 240
+	plotMargin            = 16
+	areaShare             = 0.7
+)
+
+// NewWherePlot draws at least one area and some positions. A position beyond the plot is drawn at the edge, in its
+// direction from the centre.
+func NewWherePlot(areas []Area, spots []Spot) *WherePlot {
+	v := viewOf(areas)
+	p := &WherePlot{Areas: v.outline(areas)}
+	p.Scale = scaleFor(plotWidth / 3 / v.perMetre)
+	p.ScaleWidth = int(math.Round(float64(p.Scale) * v.perMetre))
+
+	var inside, outside, uncertain strings.Builder
+	for _, s := range spots {
+		x, y := v.clamped(s.PlotPoint)
+		switch s.Place {
+		case "inside":
+			fmt.Fprintf(&inside, "M%d %dh0", x, y)
+		case "outside":
+			fmt.Fprintf(&outside, "M%d %dl6 11h-12z", x, y-6)
+			if p.Farthest == nil || s.Distance > p.Farthest.Distance {
+				p.Farthest = labelAt(x, y, s.Distance)
+			}
+		default:
+			fmt.Fprintf(&uncertain, "M%d %dh8m-4-4v8", x-4, y)
+		}
+	}
+	p.Inside, p.Outside = inside.String(), outside.String()
+	p.Uncertain = uncertain.String()
+	return p
+}
+
+// labelAt returns a label on the side of a mark that faces the centre, above the scale bar.
+func labelAt(x, y int, distance Metres) *PlotLabel {
+	const gap, aboveScale = 10, plotHeight - 2*plotMargin - 2
+	if x < plotWidth/2 {
+		return &PlotLabel{X: x + gap, Y: min(y+4, aboveScale), Anchor: "start", Distance: distance}
+	}
+	return &PlotLabel{X: x - gap, Y: y + 4, Anchor: "end", Distance: distance}
+}
+
+// scaleFor returns the longest distance of 1, 2 or 5 times a power of ten that is at most limit.
+func scaleFor(limit float64) Metres {
+	power := math.Pow(10, math.Floor(math.Log10(limit)))
+	for _, factor := range []float64{5, 2} {
+		if factor*power <= limit {
+			return Metres(factor * power)
+		}
+	}
+	return Metres(power)
+}
+
+// plotView converts metres to the units of the plot.
+type plotView struct {
+	centre   PlotPoint
+	perMetre float64
+}
+
+// viewOf returns the view that has all areas in its middle.
+func viewOf(areas []Area) plotView {
+	west, south := math.Inf(1), math.Inf(1)
+	east, north := math.Inf(-1), math.Inf(-1)
+	for _, a := range areas {
+		for _, p := range a.Points {
+			west, east = min(west, p.East-a.Radius), max(east, p.East+a.Radius)
+			south, north = min(south, p.North-a.Radius), max(north, p.North+a.Radius)
+		}
+	}
+
+	const minSpan = 10 // metres; the corners of a polygon may lie on one line
+	perMetre := areaShare * min(plotWidth/max(east-west, minSpan), plotHeight/max(north-south, minSpan))
+	return plotView{centre: PlotPoint{(west + east) / 2, (south + north) / 2}, perMetre: perMetre}
+}
+
+// fromCentre returns a position in units to the right of and below the centre of the plot.
+func (v plotView) fromCentre(o PlotPoint) (x, y float64) {
+	return (o.East - v.centre.East) * v.perMetre, (v.centre.North - o.North) * v.perMetre
+}
+
+// clamped returns the coordinates of a position, which is moved towards the centre until it is within the margin.
+func (v plotView) clamped(o PlotPoint) (x, y int) {
+	right, down := v.fromCentre(o)
+	excess := max(1, math.Abs(right)/(plotWidth/2-plotMargin), math.Abs(down)/(plotHeight/2-plotMargin))
+	return int(math.Round(plotWidth/2 + right/excess)), int(math.Round(plotHeight/2 + down/excess))
+}
+
+// outline returns the edges of the areas.
+func (v plotView) outline(areas []Area) string {
+	var path strings.Builder
+	for _, a := range areas {
+		path.WriteString("M")
+		for _, p := range a.Points {
+			x, y := v.fromCentre(p)
+			fmt.Fprintf(&path, " %.1f %.1f", plotWidth/2+x-a.Radius*v.perMetre, plotHeight/2+y)
+		}
+		if r := a.Radius * v.perMetre; r > 0 { // A circle is two arcs, from its western point.
+			fmt.Fprintf(&path, "a%.1[1]f %.1[1]f 0 0 0 %.1[2]f 0a%.1[1]f %.1[1]f 0 0 0 -%.1[2]f 0", r, 2*r)
+		}
+		path.WriteString("z")
+	}
+	return path.String()
+}
