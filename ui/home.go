@@ -79,6 +79,10 @@ type Result struct {
 	Key    string
 	Seq    uint64 // number of the decision; 0 for none
 	Mark   Member // zero unless this check-in is the arrival
+
+	Node      string // that has received the check-in; "" until it is decided
+	FirstNode string // that has received the record of a duplicate; "" for other decisions
+	LatencyMS int64  // from the request to the decision
 }
 
 // Again reports whether the user should send the same check-in again.

@@ -173,8 +173,9 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	out := answer.Result.Outcome
 	d.Look, d.Reason = out.Status.String(), out.Reason.String()
 	d.At, d.Seq = zone.local(out.At), out.Seq
+	d.Node, d.LatencyMS = s.Node.Name(), max(1, s.Clock.Now().Sub(r.Began).Milliseconds())
 	if out.Status == attendance.DuplicateStatus && out.Record != nil {
-		d.At = zone.local(out.Record.At)
+		d.At, d.FirstNode = zone.local(out.Record.At), out.Record.Node
 	}
 	if out.Status == attendance.AcceptedStatus && kind == attendance.In {
 		err = judgeArrival(r, answer.Result.Index, d)

@@ -27,7 +27,7 @@ func TestRemovedKeyIsReported(t *testing.T) {
 		"skip":              "a template",
 		"error.limited":     "Go, through a template",
 		"sheet.sum":         "a report",
-		"proof.copied":      "a script",
+		"proof.copies":      "a script",
 		"every.7":           "a select",
 		"gatewayfault.url":  "the constants of a type",
 		"event.user.erased": "a table of names",

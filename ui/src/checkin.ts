@@ -6,9 +6,11 @@ import { differs, watchClock } from "./lib/compare";
 import { optional } from "./lib/optional";
 import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
 import { type Profile, recall, remember } from "./lib/profile";
-import { locationOf, type Place, watch } from "./lib/place";
+import { locationOf, type Place, watchWhileVisible } from "./lib/place";
 import { proofHeaders, scanOf } from "./lib/proof";
-import { codeOf, type Decision, decisionOf, type Letter, type Look, lookOf, type Progress, type Step, stepsOf } from "./lib/receipt";
+import {
+  codeOf, type Decision, decisionOf, detailsOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
+} from "./lib/receipt";
 import { follow } from "./lib/stream";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
@@ -35,7 +37,9 @@ Alpine.data("checkin", () => ({
   icon: "",
   heading: "",
   detail: "",
+  via: "",
   proof: "",
+  details: "",
   code: "",
   steps: [] as Step[],
   pending: "",
@@ -53,6 +57,7 @@ Alpine.data("checkin", () => ({
     if (online) remember(profile);
     const { user: owner } = profile;
     const clock = new Clock(Date.now() + profile.ahead, performance.now(), profile.offset, document.documentElement.lang);
+    const format: Format = { text, time: (ms) => clock.exact(ms), distance, hasOneServer: "singleServer" in data };
     let place: Place = { state: "seeking" };
     let lastResponse = online ? performance.now() : -recent;
     let connected = false;
@@ -92,8 +97,11 @@ Alpine.data("checkin", () => ({
       // The phone's clock measured the time; the steps show the server's.
       const madeAt = clock.now(performance.now()) - (Date.now() - current.madeAt);
       const copies = progress.get(d.attendance?.seq ?? 0);
-      this.steps = stepsOf(current, madeAt, copies, text, (ms) => clock.exact(ms));
-      this.proof = copies ? text("proof.safe", copies.applied_on) : text("proof.heading");
+      this.via = viaOf(current, format);
+      this.steps = stepsOf(current, madeAt, copies, format);
+      this.details = detailsOf(current, format);
+      const stored = d.status === "accepted" && !format.hasOneServer ? (copies?.applied_on ?? 0) : 0;
+      this.proof = stored > 0 ? texts.count("proof.stored", stored, stored) : text("proof.heading");
     };
 
     const count = async (): Promise<void> => {
@@ -143,11 +151,12 @@ Alpine.data("checkin", () => ({
       const type = form.dataset["kind"] as Direction;
       const reachable = navigator.onLine && (connected || performance.now() - lastResponse < recent);
       const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
-      const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place, Date.now()) : {}) };
+      const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place) : {}) };
       if (!navigator.onLine || !online) body.offline = true; // in other cases the outbox marks it, if it has to wait
       current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
       progress.clear();
+      Object.assign(this, { via: "", proof: text("proof.heading"), steps: [], details: "", code: "" });
       look(type, "sending", ""); // it is not on the disk yet
       const added = outbox.add(body, scan?.code);
       sendPlainly = async () => {
@@ -231,12 +240,9 @@ Alpine.data("checkin", () => ({
         this.placeText = text(poor ? "place.poor" : "place.found", distance(next.accuracy));
       } else if (next.state === "failed") {
         this.placeText = text(isSecureContext ? `place.${next.why}` : "place.insecure");
-      }
+      } else this.placeText = text("place.seeking");
     };
-    if (profile.locate) {
-      this.placeText = text("place.seeking");
-      watch(showPlace);
-    }
+    if (profile.locate) watchWhileVisible(showPlace);
 
     // The code leaves the address, so that no bookmark keeps it.
     const readScan = (): void => {

@@ -4,7 +4,7 @@ import { optional } from "./optional";
 
 export type Place =
   | { state: "seeking" }
-  | { state: "found"; latitude: number; longitude: number; accuracy: number; at: number }
+  | { state: "found"; latitude: number; longitude: number; accuracy: number }
   | { state: "failed"; why: "denied" | "unavailable" | "timeout" };
 
 /** Location has the fields of a check-in about the location. */
@@ -15,18 +15,16 @@ export interface Location {
   location_error?: "denied" | "unavailable" | "timeout";
 }
 
-const maxAge = 60_000; // an older fix is not the present location
 const timeout = 15_000;
 
-/** locationOf returns the location to send with a check-in. An old fix counts as a timeout. */
-export function locationOf(place: Place, now: number): Location {
+/** locationOf returns the location to send with a check-in. */
+export function locationOf(place: Place): Location {
   switch (place.state) {
     case "seeking":
       return { location_error: "timeout" };
     case "failed":
       return { location_error: place.why };
     case "found":
-      if (now - place.at > maxAge) return { location_error: "timeout" };
       return {
         latitude: Number(place.latitude.toFixed(7)),
         longitude: Number(place.longitude.toFixed(7)),
@@ -40,12 +38,27 @@ export function watch(changed: (place: Place) => void, stop?: AbortSignal): void
   const reasons = { 1: "denied", 2: "unavailable", 3: "timeout" } as const;
   const start = (): number =>
     navigator.geolocation.watchPosition(
-      ({ coords, timestamp }) =>
-        changed({ state: "found", latitude: coords.latitude, longitude: coords.longitude, accuracy: coords.accuracy, at: Math.min(timestamp, Date.now()) }),
+      ({ coords }) => changed({ state: "found", latitude: coords.latitude, longitude: coords.longitude, accuracy: coords.accuracy }),
       (error) => changed({ state: "failed", why: reasons[error.code as 1 | 2 | 3] ?? "unavailable" }),
       { enableHighAccuracy: true, timeout, maximumAge: 0 },
     );
   const id = isSecureContext ? optional(start) : undefined;
   if (id === undefined) return changed({ state: "failed", why: "unavailable" });
   stop?.addEventListener("abort", () => navigator.geolocation.clearWatch(id));
+}
+
+/**
+ * watchWhileVisible calls changed with each new place. A browser reports only changes, so the fix of a phone that lies
+ * still stays valid. A hidden page gets no reports, so it forgets its fix, and seeks a new one when it is visible again.
+ */
+export function watchWhileVisible(changed: (place: Place) => void, page: Document = document, start = watch): void {
+  let watching: AbortController | undefined;
+  const restart = (): void => {
+    watching?.abort();
+    watching = new AbortController();
+    changed({ state: "seeking" });
+    if (!page.hidden) start(changed, watching.signal);
+  };
+  page.addEventListener("visibilitychange", restart);
+  restart();
 }

@@ -1,10 +1,17 @@
 import { expect, test } from "vitest";
 import type { CheckIn } from "./outbox";
-import { codeOf, decisionOf, lookOf, stepsOf } from "./receipt";
+import { codeOf, decisionOf, detailsOf, lookOf, type Progress, stepsOf, viaOf } from "./receipt";
 
 const base: CheckIn = { key: "k", owner: 1, body: { type: "in", client_time: "" }, madeAt: 0, tries: 1, state: "waiting", status: 0 };
 const text = (key: string, ...values: Array<string | number>) => [key, ...values].join(" ");
-const time = (ms: number) => String(ms);
+const format = { text, time: String, distance: (metres: number) => `${metres} m`, hasOneServer: false };
+const alone = { ...format, hasOneServer: true };
+
+const sync = { handled_by: "n2", leader: "n1", forwarded: true, latency_ms: { total: 11.6, forward: 2.2, commit: 9 } };
+const record = { node_id: "n2", latitude: -6.2, longitude: 106.8, accuracy_m: 12, evidence: { place: "inside" } };
+const decidedAs = (answer: object): CheckIn => ({ ...base, state: "decided", answer: { seq: 9, ...answer } });
+const accepted = decidedAs({ status: "accepted", attendance: record, sync });
+const duplicate = decidedAs({ status: "duplicate", attendance: { ...record, node_id: "n3" }, sync });
 
 test("the look follows the state, and the status of a decision", () => {
   expect(lookOf(base, true)).toBe("sending");
@@ -42,20 +49,45 @@ test("only a decision is shown as one", () => {
 });
 
 test("a step is done only after a response or the stream confirms it", () => {
-  const done = (checkIn: CheckIn, progress?: Parameters<typeof stepsOf>[2]) => stepsOf(checkIn, 5, progress, text, time).map((s) => s.done);
+  const done = (checkIn: CheckIn, progress?: Progress) => stepsOf(checkIn, 5, progress, format).map((s) => s.done);
   expect(done(base)).toEqual([true, false, false, false]);
   expect(done({ ...base, state: "recorded", answer: { received_at: "1970-01-01T00:00:01Z" } })).toEqual([true, true, false, false]);
-  const decided: CheckIn = {
-    ...base,
-    state: "decided",
-    answer: { status: "accepted", attendance: { timestamp: "1970-01-01T00:00:02Z" }, sync: { seq: 9 } },
-  };
-  expect(done(decided)).toEqual([true, true, true, false]);
-  expect(done(decided, { seq: 9, applied_on: 2, of: 3 })).toEqual([true, true, true, false]);
-  expect(done(decided, { seq: 9, applied_on: 3, of: 3 })).toEqual([true, true, true, true]);
-  expect(done({ ...decided, answer: { status: "duplicate" } })).toEqual([true, true, true]);
-  const steps = stepsOf(decided, 5, undefined, text, time);
-  expect(steps[0]?.time).toBe("5");
-  expect(steps[1]).toEqual({ done: true, label: "proof.received", time: "2000" });
-  expect(steps[2]?.label).toBe("proof.confirmed 9");
+  expect(done(accepted)).toEqual([true, true, true, false]);
+  expect(done(accepted, { seq: 9, applied_on: 2, of: 3 })).toEqual([true, true, true, false]);
+  expect(done(accepted, { seq: 9, applied_on: 3, of: 3 })).toEqual([true, true, true, true]);
+  expect(done(duplicate)).toEqual([true, true, true]);
+});
+
+test("the path names the nodes of the response, and none that it lacks", () => {
+  const path = (checkIn: CheckIn, f = format) => stepsOf(checkIn, 5, { seq: 9, applied_on: 3, of: 3 }, f).map((s) => `${s.name}/${s.note}`);
+  expect(path(accepted)).toEqual(["proof.phone/5", "n2/proof.received", "n1/proof.leader", "proof.share 3 3/proof.copies"]);
+  expect(path(decidedAs({ status: "accepted", attendance: record })).slice(1, 3)).toEqual(["n2/proof.received", "proof.server/proof.decided"]);
+  expect(path(accepted, alone)).toEqual(["proof.phone/5", "proof.server/proof.received", "proof.server/proof.decided"]);
+  expect(stepsOf(accepted, 5, undefined, format).map((s) => s.look)).toEqual(["plain", "hue-2", "hue-1", "plain"]);
+});
+
+test("the receipt has the recorded location, the node and the latency", () => {
+  const at = (fields: object) => viaOf(decidedAs({ status: "accepted", attendance: { node_id: "n2", ...fields } }), format);
+  expect(viaOf(accepted, format)).toBe("proof.inside 12 m · proof.via n2 · proof.ms 12");
+  expect(viaOf(accepted, alone)).toBe("proof.inside 12 m");
+  expect(at({ ...record, evidence: { place: "outside" } })).toBe("proof.outside 12 m · proof.via n2");
+  expect(at({ ...record, latitude: 0, evidence: { place: "uncertain" } })).toBe("proof.located 12 m · proof.via n2");
+  expect(at({ latitude: null, location_error: "denied" })).toBe("proof.not_shared · proof.via n2");
+  expect(at({ latitude: null, location_error: "timeout" })).toBe("proof.no_location · proof.via n2");
+  expect(at({ latitude: null })).toBe("proof.via n2");
+  expect(viaOf(base, format)).toBe("");
+});
+
+test("a duplicate names the node of the record that won, and never that record's location", () => {
+  expect(viaOf(duplicate, format)).toBe("proof.first_now n3 n2 · proof.ms 12");
+  expect(viaOf(decidedAs({ status: "duplicate", attendance: record }), format)).toBe("proof.first n2");
+  expect(viaOf(duplicate, alone)).toBe("");
+  expect(detailsOf(duplicate, format)).toBe("proof.forwarded 2 9 proof.number 9");
+});
+
+test("the details have only times that were measured", () => {
+  expect(detailsOf(accepted, format)).toBe("proof.forwarded 2 9 proof.number 9 proof.coordinates -6.20000 106.80000");
+  expect(detailsOf(decidedAs({ status: "review", sync: { ...sync, forwarded: false } }), format)).toBe("proof.committed 9 proof.number 9");
+  expect(detailsOf(duplicate, alone)).toBe("proof.number 9");
+  expect(detailsOf(base, format)).toBe("");
 });

@@ -1,4 +1,4 @@
-// The receipt of a check-in: its state, and the proof from the phone to all nodes.
+// The receipt of a check-in: its state, and its path from the phone to all nodes.
 import type { CheckIn } from "./outbox";
 
 /** Decision has the fields that are read from the response to POST /checkins. */
@@ -7,8 +7,29 @@ export interface Decision {
   reason?: string;
   code?: string; // of a refusal
   received_at?: string;
-  attendance?: { timestamp: string; first_seen_at: string; seq: number };
-  sync?: { index: number; seq: number };
+  seq?: number;
+  attendance?: Attendance; // of a duplicate: the record that has won
+  sync?: Sync; // only in the response of the request that was decided
+}
+
+interface Attendance {
+  timestamp: string;
+  first_seen_at: string;
+  seq: number;
+  node_id: string;
+  latitude?: number | null;
+  longitude?: number | null;
+  accuracy_m?: number | null;
+  location_error?: string | null;
+  evidence?: { place: string };
+}
+
+interface Sync {
+  index: number;
+  handled_by: string;
+  leader: string;
+  forwarded: boolean;
+  latency_ms: { total: number; forward: number; commit: number };
 }
 
 const decisions = ["accepted", "duplicate", "review", "rejected"] as const;
@@ -57,32 +78,85 @@ export interface Progress {
   of: number;
 }
 
-export interface Step {
-  done: boolean;
-  label: string;
-  time: string;
+/** Format has what a receipt needs of its page. */
+export interface Format {
+  text(key: string, ...values: Array<string | number>): string;
+  time(ms: number): string;
+  distance(metres: number): string;
+  hasOneServer: boolean; // the receipt then has no node names and no latency
 }
 
-/** stepsOf returns the steps of a check-in. text and time format for the page. */
-export function stepsOf(
-  checkIn: CheckIn,
-  madeAt: number,
-  progress: Progress | undefined,
-  text: (key: string, ...values: Array<string | number>) => string,
-  time: (ms: number) => string,
-): Step[] {
-  const d = (checkIn.answer ?? {}) as Decision;
-  const decided = checkIn.state === "decided";
-  const received = d.received_at ?? (d.status === "accepted" ? d.attendance?.timestamp : undefined);
-  const steps = [
-    { done: true, label: text("proof.pressed"), time: time(madeAt) },
-    { done: decided || checkIn.state === "recorded", label: text("proof.received"), time: received ? time(Date.parse(received)) : "" },
-    { done: decided, label: d.sync ? text("proof.confirmed", d.sync.seq) : text("proof.unconfirmed"), time: "" },
-  ];
-  if (decided && progress) {
-    steps.push({ done: progress.applied_on >= progress.of, label: text("proof.copied", progress.applied_on, progress.of), time: "" });
-  } else if (!decided || d.status === "accepted") { // other decisions have no progress
-    steps.push({ done: false, label: text("proof.uncopied"), time: "" });
+const answerOf = (checkIn: CheckIn): Decision => (checkIn.answer ?? {}) as Decision;
+const joined = (...parts: Array<string | false | undefined>): string => parts.filter(Boolean).join(" · ");
+const wholeMs = (ms: number): number => Math.max(1, Math.round(ms));
+
+/** placeOf returns what a record says about its location, or "" if the page has not asked for one. */
+function placeOf(record: Attendance, f: Format): string {
+  if (record.location_error) return f.text(record.location_error === "denied" ? "proof.not_shared" : "proof.no_location");
+  if (typeof record.latitude !== "number") return "";
+  const accuracy = f.distance(record.accuracy_m ?? 0);
+  if (record.evidence?.place === "inside") return f.text("proof.inside", accuracy);
+  return f.text(record.evidence?.place === "outside" ? "proof.outside" : "proof.located", accuracy);
+}
+
+/** viaOf returns the line with the location, the node and the latency of a decided check-in. */
+export function viaOf(checkIn: CheckIn, f: Format): string {
+  const { status, attendance, sync } = answerOf(checkIn);
+  const record = status === "accepted" ? attendance : undefined;
+  const place = record && placeOf(record, f);
+  if (f.hasOneServer) return place ?? "";
+
+  const latency = sync && f.text("proof.ms", wholeMs(sync.latency_ms.total));
+  if (status === "duplicate" && attendance) {
+    return joined(sync ? f.text("proof.first_now", attendance.node_id, sync.handled_by) : f.text("proof.first", attendance.node_id), latency);
   }
-  return steps;
+  const node = sync?.handled_by ?? record?.node_id;
+  return joined(place, node && f.text("proof.via", node), latency);
+}
+
+/** Step is a station on the path of a check-in. */
+export interface Step {
+  done: boolean;
+  name: string;
+  note: string;
+  look: string; // a class that colours the name
+}
+
+/** hueOf returns the class that colours a node's name. nodeHue in records.go has the same rule. */
+const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.length - 1) + 2) % 5}`;
+
+/** stepsOf returns the path of a check-in. A step is done only after a response or the stream confirms it. */
+export function stepsOf(checkIn: CheckIn, madeAt: number, progress: Progress | undefined, f: Format): Step[] {
+  const { status, attendance, sync } = answerOf(checkIn);
+  const decided = checkIn.state === "decided";
+  const atNode = (node: string | undefined, done: boolean, note: string): Step =>
+    node && !f.hasOneServer ? { done, name: node, note, look: hueOf(node) } : { done, name: f.text("proof.server"), note, look: "plain" };
+
+  const receiver = sync?.handled_by ?? (status === "accepted" ? attendance?.node_id : undefined);
+  const steps = [
+    { done: true, name: f.text("proof.phone"), note: f.time(madeAt), look: "plain" },
+    atNode(receiver, decided || checkIn.state === "recorded", f.text("proof.received")),
+    atNode(sync?.leader, decided, f.text(sync && !f.hasOneServer ? "proof.leader" : "proof.decided")),
+  ];
+  if (f.hasOneServer || (decided && status !== "accepted")) return steps; // Other decisions have no progress.
+
+  const copies = decided ? progress : undefined;
+  const done = copies !== undefined && copies.applied_on >= copies.of;
+  const name = copies ? f.text("proof.share", copies.applied_on, copies.of) : "…";
+  return [...steps, { done, name, note: f.text("proof.copies"), look: done ? "good" : "plain" }];
+}
+
+/** detailsOf returns the sentences below the path: the measured times, the number, and the recorded coordinates. */
+export function detailsOf(checkIn: CheckIn, f: Format): string {
+  const { status, seq, attendance, sync } = answerOf(checkIn);
+  const sentences = [];
+  if (sync && !f.hasOneServer) {
+    const [forward, commit] = [wholeMs(sync.latency_ms.forward), wholeMs(sync.latency_ms.commit)];
+    sentences.push(sync.forwarded ? f.text("proof.forwarded", forward, commit) : f.text("proof.committed", commit));
+  }
+  if (seq) sentences.push(f.text("proof.number", seq));
+  if (status === "accepted" && typeof attendance?.latitude === "number") {
+    sentences.push(f.text("proof.coordinates", attendance.latitude.toFixed(5), attendance.longitude?.toFixed(5) ?? ""));
+  }
+  return sentences.join(" ");
 }
