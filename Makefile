@@ -351,6 +351,10 @@ bench: ## benchmarks (BENCH: arguments)
 bench-morning: build ## a school's morning with open pages, on real processes (MORNING: arguments)
 	go run ./tests/bench/morning $(MORNING)
 
+.PHONY: bench-records
+bench-records: build ## the live records page: delay from another node, rows, CPU time (RECORDS: arguments; needs Chromium)
+	go run ./tests/bench/records $(RECORDS)
+
 .PHONY: bench-peers
 bench-peers: build ## hadir beside etcd and a bare WebSocket server, in turns (PEERS: other arguments)
 	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream)
