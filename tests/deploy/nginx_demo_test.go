@@ -3,28 +3,22 @@ package deploy_test
 import (
 	"net/http"
 	"net/http/httptest"
-	"os/exec"
-	"path/filepath"
+	"os"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestNginxOfTheDemoServesPlainHTTPAndTheDemosRoutes(t *testing.T) {
-	script, original := filepath.Join(root, demoFolder, "nginx.sed"), filepath.Join(root, "deploy/nginx/nginx.conf")
-	conf, err := exec.Command("sed", "-f", script, original).Output()
+	demo := httptest.NewServer(&fakeNode{id: "demo"})
+	defer demo.Close()
+	lb := startNginxWith(t, harness.NginxOptions{Demo: demo.Listener.Addr().String()})
+	conf, err := os.ReadFile(lb.Config)
 	must(t, err)
 	if strings.Contains(string(conf), "/run/secrets") {
 		t.Error("the configuration reads a secret, which the demo lacks")
 	}
-	demo := httptest.NewServer(&fakeNode{id: "demo"})
-	defer demo.Close()
-	// startNginxWith replaces only the ports of an installation with free ones.
-	usualPorts := strings.NewReplacer("listen 8088 ", "listen 8080 ", "listen 127.0.0.1:8080", "listen 8443 ")
-	lb := startNginxWith(t, map[string]string{
-		"nginx.conf":  usualPorts.Replace(string(conf)),
-		"routes.conf": strings.Replace(file(t, demoFolder, "routes.conf"), "http://demo:8080", demo.URL, 1),
-	})
-	lb.url = lb.plain
 
 	for request, want := range map[string]string{
 		"GET /":                          "node-",

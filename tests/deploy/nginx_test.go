@@ -3,19 +3,11 @@ package deploy_test
 import (
 	"bytes"
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"maps"
-	"net"
 	"net/http"
-	"net/http/httptest"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"sync"
 	"testing"
@@ -24,214 +16,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/tests/ports"
 )
-
-// fakeNode is a node behind nginx whose responses the test chooses.
-type fakeNode struct {
-	id     string
-	server *httptest.Server
-
-	mu       sync.Mutex
-	received []receivedRequest
-	handler  func(w http.ResponseWriter, r *http.Request) // nil for status 200
-}
-
-type receivedRequest struct {
-	method, path, body string
-	header             http.Header
-	host               string
-}
-
-func (n *fakeNode) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	body, _ := io.ReadAll(r.Body)
-	n.mu.Lock()
-	n.received = append(n.received, receivedRequest{r.Method, r.URL.RequestURI(), string(body), r.Header.Clone(), r.Host})
-	handler := n.handler
-	n.mu.Unlock()
-	w.Header().Set("X-Hadir-Node", n.id)
-	if handler != nil {
-		handler(w, r)
-	}
-}
-
-func (n *fakeNode) handle(handler func(http.ResponseWriter, *http.Request)) {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	n.handler = handler
-}
-
-// breakConnection closes the connection instead of responding. The node may have executed the
-// request.
-func breakConnection(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }
-
-func respondWith(status int) func(http.ResponseWriter, *http.Request) {
-	return func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(status) }
-}
-
-// loadBalancer is nginx with the configuration of deploy/nginx and three fake nodes.
-type loadBalancer struct {
-	nodes  []*fakeNode
-	client *http.Client
-	url    string // https
-	plain  string // http
-	iclock string // for machines
-	log    string // path of the access log
-	errors string // path of the error log
-	tls    *tls.Config
-}
-
-func startNginx(t *testing.T) *loadBalancer {
-	t.Helper()
-	return startNginxWith(t, nil)
-}
-
-// startNginxWith starts nginx with configuration files that replace or extend those of deploy/nginx.
-func startNginxWith(t *testing.T, replaced map[string]string) *loadBalancer {
-	t.Helper()
-	require(t, "nginx", installed("nginx"))
-	dir := t.TempDir()
-	lb := &loadBalancer{log: filepath.Join(dir, "access.log"), errors: filepath.Join(dir, "error.log")}
-	port, err := ports.Free(3)
-	if err != nil {
-		t.Fatal(err)
-	}
-	changes := []string{
-		"listen 8080 ", "listen " + ports.Loopback(port) + " ", "listen 8443 ", "listen " + ports.Loopback(port+1) + " ",
-		"listen 8090 ", "listen " + ports.Loopback(port+2) + " ",
-		"/run/secrets/tls_cert", dir + "/server.crt", "/run/secrets/tls_key", dir + "/server.key",
-		"# absen.sekolah.example", "absen.sekolah.example",
-		"/tmp/", dir + "/", "/dev/stdout", lb.log, "/dev/stderr", lb.errors,
-	}
-	for i := range 3 {
-		n := &fakeNode{id: fmt.Sprintf("node-%d", i+1)}
-		n.server = httptest.NewServer(n)
-		t.Cleanup(n.server.Close)
-		lb.nodes = append(lb.nodes, n)
-		changes = append(changes, n.id+":8080", n.server.Listener.Addr().String(), n.id+":8090", n.server.Listener.Addr().String())
-	}
-	hadir(t, "dev-cert", "--dir", dir, "absen.lan")
-	adapt := strings.NewReplacer(changes...)
-	entries, err := os.ReadDir(filepath.Join(root, "deploy/nginx"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	files := map[string]string{}
-	for _, e := range entries {
-		files[e.Name()] = file(t, "deploy/nginx", e.Name())
-	}
-	maps.Copy(files, replaced)
-	for name, text := range files {
-		must(t, os.WriteFile(filepath.Join(dir, name), []byte(adapt.Replace(text)), 0o600))
-	}
-	args := []string{"-p", dir, "-c", filepath.Join(dir, "nginx.conf"), "-g", "daemon off;"}
-	if os.Geteuid() == 0 {
-		args[len(args)-1] += " user root;" // only root can read the directory
-	}
-	cmd := exec.Command("nginx", args...)
-	var output bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &output, &output
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	ended := make(chan error, 1)
-	go func() { ended <- cmd.Wait() }()
-	t.Cleanup(func() {
-		cmd.Process.Signal(os.Interrupt) //nolint:errcheck // it may have ended
-		<-ended                          //nolint:errcheck // it was interrupted
-		if t.Failed() {
-			b, _ := os.ReadFile(lb.errors) //nolint:errcheck // only for the log
-			t.Logf("nginx: %s%s", &output, b)
-		}
-	})
-	lb.plain, lb.url = "http://"+ports.Loopback(port), "https://"+ports.Loopback(port+1)
-	lb.iclock = "http://" + ports.Loopback(port+2)
-	ca, err := os.ReadFile(filepath.Join(dir, "ca.crt"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	lb.tls = &tls.Config{RootCAs: x509.NewCertPool(), ServerName: "absen.lan"}
-	lb.tls.RootCAs.AppendCertsFromPEM(ca)
-	lb.client = &http.Client{
-		Transport:     &http.Transport{TLSClientConfig: lb.tls.Clone(), ForceAttemptHTTP2: true},
-		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-	}
-	t.Cleanup(lb.client.CloseIdleConnections)
-	ctx, cancel := context.WithTimeout(t.Context(), 30*time.Second)
-	defer cancel()
-	err = api.Await(ctx, func() error {
-		select {
-		case err := <-ended:
-			ended <- err
-			return fmt.Errorf("nginx ended: %w: %s", err, &output)
-		default:
-		}
-		c, err := net.Dial("tcp", ports.Loopback(port+1))
-		if err == nil {
-			err = c.Close()
-		}
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return lb
-}
-
-type response struct {
-	status int
-	header http.Header
-	body   string
-	proto  string
-}
-
-func (lb *loadBalancer) send(t *testing.T, method, path, body string, header ...string) response {
-	t.Helper()
-	out, err := lb.do(t.Context(), method, path, body, header...)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return out
-}
-
-func (lb *loadBalancer) do(ctx context.Context, method, path, body string, header ...string) (response, error) {
-	ctx, cancel := context.WithTimeout(ctx, time.Minute)
-	defer cancel()
-	req, err := http.NewRequestWithContext(ctx, method, lb.url+path, strings.NewReader(body))
-	if err != nil {
-		return response{}, err
-	}
-	for i := 0; i < len(header); i += 2 {
-		if header[i] == "Host" {
-			req.Host = header[i+1]
-		}
-		req.Header.Set(header[i], header[i+1])
-	}
-	resp, err := lb.client.Do(req)
-	if err != nil {
-		return response{}, err
-	}
-	defer resp.Body.Close()
-	b, err := io.ReadAll(resp.Body)
-	return response{resp.StatusCode, resp.Header, string(b), resp.Proto}, err
-}
-
-// takeRequests returns the requests that the nodes have received since the last call.
-func (lb *loadBalancer) takeRequests() (out []receivedRequest) {
-	for _, n := range lb.nodes {
-		n.mu.Lock()
-		out = append(out, n.received...)
-		n.received = nil
-		n.mu.Unlock()
-	}
-	return out
-}
-
-func (lb *loadBalancer) handleAll(handler func(http.ResponseWriter, *http.Request)) {
-	for _, n := range lb.nodes {
-		n.handle(handler)
-	}
-}
 
 const (
 	checkIns    = "/api/v1/checkins"
@@ -565,7 +350,7 @@ func TestStreamTicketsAreNotLogged(t *testing.T) {
 	if l := lines[0]; l["path"] != "/api/v1/stream" || l["status"] != 101.0 || strings.Contains(fmt.Sprint(lines), "OPENSESAME") {
 		t.Errorf("access log: %v", lines)
 	}
-	b, err := os.ReadFile(lb.errors)
+	b, err := os.ReadFile(lb.ErrorLog)
 	if err != nil || len(b) == 0 || bytes.Contains(b, []byte("OPENSESAME")) {
 		t.Errorf("error log: %v\n%s", err, b)
 	}
@@ -577,7 +362,7 @@ func (lb *loadBalancer) lines(t *testing.T, n int) (out []map[string]any) {
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
 	defer cancel()
 	err := api.Await(ctx, func() error {
-		b, err := os.ReadFile(lb.log)
+		b, err := os.ReadFile(lb.AccessLog)
 		if err != nil {
 			return err
 		}
@@ -632,7 +417,7 @@ func TestPlainHTTPIsRedirected(t *testing.T) {
 		"absen.lan:8080":    "https://absen.lan:8443/today?x=1",
 		"192.168.1.10:8080": "https://192.168.1.10:8443/today?x=1",
 	} {
-		req, err := http.NewRequestWithContext(t.Context(), "POST", lb.plain+"/today?x=1", http.NoBody)
+		req, err := http.NewRequestWithContext(t.Context(), "POST", lb.PlainURL+"/today?x=1", http.NoBody)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -686,7 +471,7 @@ func TestErrorPageWithoutNodes(t *testing.T) {
 func TestUploadOfAMachineIsRetriedAndItsPortServesNothingElse(t *testing.T) {
 	t.Parallel()
 	lb := startNginx(t)
-	lb.url = lb.iclock
+	lb.url = lb.MachineURL
 	lb.nodes[0].handle(breakConnection)
 	lb.nodes[1].handle(respondWith(http.StatusServiceUnavailable))
 	lines := strings.Repeat("17\t2026-11-23 06:58:14\t0\t1\n", 30_000)
@@ -696,7 +481,7 @@ func TestUploadOfAMachineIsRetriedAndItsPortServesNothingElse(t *testing.T) {
 	if out := lb.send(t, "GET", "/api/v1/users", ""); out.status != http.StatusNotFound {
 		t.Errorf("API: %+v", out)
 	}
-	for _, path := range []string{lb.log, lb.errors} {
+	for _, path := range []string{lb.AccessLog, lb.ErrorLog} {
 		if b, err := os.ReadFile(path); err != nil || bytes.Contains(b, []byte("CKJF1")) {
 			t.Errorf("%s has the serial number: %s: %v", path, b, err)
 		}

@@ -2,5 +2,5 @@ package harness
 
 import "syscall"
 
-// dieWithParent makes the kernel kill the child when this process ends.
-func dieWithParent(a *syscall.SysProcAttr) { a.Pdeathsig = syscall.SIGKILL }
+// dieWithParent makes the kernel send a signal to the child when this process ends.
+func dieWithParent(a *syscall.SysProcAttr, sig syscall.Signal) { a.Pdeathsig = sig }

@@ -5,4 +5,4 @@ package harness
 import "syscall"
 
 // dieWithParent does nothing: only Linux can end a process with its parent.
-func dieWithParent(*syscall.SysProcAttr) {}
+func dieWithParent(*syscall.SysProcAttr, syscall.Signal) {}

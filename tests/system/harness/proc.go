@@ -126,6 +126,11 @@ var starter = sync.OnceValue(func() func(*exec.Cmd) error {
 
 // Start starts a program. env is added to the environment of this process.
 func Start(name, path string, args, env []string) (*Proc, error) {
+	return startWithSignal(name, path, args, env, syscall.SIGKILL)
+}
+
+// startWithSignal starts a program that gets the signal atEnd when this process ends.
+func startWithSignal(name, path string, args, env []string, atEnd syscall.Signal) (*Proc, error) {
 	p := &Proc{Name: name, Stdout: &Output{}, Stderr: &Output{}, gone: make(chan struct{}), code: -1}
 	p.cmd = exec.Command(path, args...)
 	// By default the race detector sleeps for a second at the end of a program.
@@ -134,7 +139,7 @@ func Start(name, path string, args, env []string) (*Proc, error) {
 	// Wait must return although a grandchild may still hold the pipe.
 	p.cmd.WaitDelay = 2 * time.Second
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	dieWithParent(p.cmd.SysProcAttr)
+	dieWithParent(p.cmd.SysProcAttr, atEnd)
 	if err := starter()(p.cmd); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
