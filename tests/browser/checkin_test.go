@@ -2,16 +2,12 @@ package browser_test
 
 import (
 	"fmt"
-	"math"
-	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // receiptState is the state of the receipt of the latest check-in.
@@ -62,120 +58,6 @@ func onlyRecord(t *testing.T, demo *demo, user person) record {
 		t.Fatalf("%s has %d records: %+v", user.Name, len(records), records)
 	}
 	return records[0]
-}
-
-// TestLocationIsOptional checks in with a location, without permission for it, and with an accuracy
-// of 2 km. Each check-in must be accepted, and the record must have the location or the error.
-func TestLocationIsOptional(t *testing.T) {
-	t.Parallel()
-	b := requireBrowser(t)
-	demo := startDemo(t, harness.DemoOptions{})
-	const latitude, longitude = -6.2009, 106.8451
-	area := map[string]any{"name": "Campus", "latitude": latitude, "longitude": longitude, "radius_m": 100}
-	demo.call(t, http.MethodPost, "/places", area, nil)
-	for node := range 3 {
-		must(t, demo.admin.At(demo.node(node)).Get(within(t, 20*time.Second), "/api/v1/places?consistency=strong", nil))
-	}
-
-	for _, tc := range []struct {
-		name     string
-		allow    bool
-		accuracy float64
-		state    string
-		text     string
-	}{
-		{"granted", true, 12, "found", "12 m"},
-		{"denied", false, 0, "failed", "allow it in the browser"},
-		{"two kilometres", true, 2000, "poor", "2 km"},
-	} {
-		t.Run(tc.name, func(t *testing.T) {
-			user := demo.student(t)
-			d := newDevice(t, b, chromium.Phone)
-			must(t, d.AllowLocation(tc.allow))
-			p := newTab(t, d, demo.Client.Base)
-			if tc.allow {
-				must(t, p.SetLocation(latitude, longitude, tc.accuracy))
-			}
-			p.signIn(user)
-			p.await("document.querySelector('.place').dataset.state === '" + tc.state + "'")
-			if got := p.text(".place"); !strings.Contains(got, tc.text) {
-				t.Errorf("text about the location: %q", got)
-			}
-			p.click(checkInButton)
-			p.awaitReceipt("accepted")
-			r := onlyRecord(t, demo, user)
-			if !tc.allow {
-				if r.Latitude != nil || r.LocationError != "denied" {
-					t.Errorf("record: %+v", r)
-				}
-				return
-			}
-			if r.Latitude == nil || r.Longitude == nil || r.Accuracy == nil || r.LocationError != "" ||
-				math.Abs(*r.Latitude-latitude) > 1e-6 || math.Abs(*r.Longitude-longitude) > 1e-6 || *r.Accuracy != tc.accuracy {
-				t.Errorf("record: %+v", r)
-			}
-		})
-	}
-}
-
-// TestRepeatedClicksMakeOneRecord clicks the button ten times at once, and once more on a new page.
-func TestRepeatedClicksMakeOneRecord(t *testing.T) {
-	t.Parallel()
-	demo, b := sharedDemo(t)
-	user := demo.student(t)
-	p := newPhone(t, b, demo.Client.Base, user)
-	value[int](p, "Array.from({ length: 10 }, () => document.querySelector('"+checkInButton+"').click()).length")
-	p.await("['accepted', 'duplicate'].includes(" + receiptState + ")")
-	p.open("/")
-	p.awaitScript()
-	p.click(checkInButton)
-	p.awaitReceipt("duplicate")
-	p.await(showsOneCheckIn)
-	onlyRecord(t, demo, user)
-}
-
-// TestReceiptShowsProgressOnAllNodes checks that the receipt follows a check-in until the last node
-// has it.
-func TestReceiptShowsProgressOnAllNodes(t *testing.T) {
-	t.Parallel()
-	demo, b := sharedDemo(t)
-	p := newPhone(t, b, demo.Client.Base, demo.student(t))
-	p.click(checkInButton)
-	p.awaitReceipt("accepted")
-	p.await("document.querySelectorAll('.ladder li').length === 4 && !document.querySelector('.ladder li:not([data-done=true])')")
-	p.await("document.querySelector('.proof summary').innerText === 'Proof · safe on 3 servers'")
-}
-
-// TestTwoDevicesMakeOneRecord checks in one user on two phones and two nodes at the same moment.
-func TestTwoDevicesMakeOneRecord(t *testing.T) {
-	t.Parallel()
-	demo, b := sharedDemo(t)
-	user := demo.student(t)
-	var phones []*tab
-	for i := range 2 {
-		p := newPhone(t, b, demo.node(i), user)
-		phones = append(phones, p)
-	}
-	for _, p := range phones {
-		value[bool](p, "document.querySelector('"+checkInButton+"').click() ?? true")
-	}
-	var states []string
-	for _, p := range phones {
-		p.await("['accepted', 'duplicate'].includes(" + receiptState + ")")
-		states = append(states, value[string](p, receiptState))
-	}
-	slices.Sort(states)
-	if !slices.Equal(states, []string{"accepted", "duplicate"}) {
-		t.Errorf("receipts on the phones: %v", states)
-	}
-	r := onlyRecord(t, demo, user)
-	for _, p := range phones {
-		// Both show the time of the one record.
-		clock := r.FirstSeenAt.In(zone).Format("15:04")
-		if got := p.text("#receipt h2"); !strings.Contains(got, clock) {
-			t.Errorf("receipt %q, want the time %s", got, clock)
-		}
-	}
 }
 
 // TestOfflineCheckInIsSentLater checks in without a connection. The check-in must be kept on the

@@ -46,6 +46,7 @@ func run(m *testing.M) (code int, err error) {
 	}
 	defer os.RemoveAll(tmp)
 	defer demos.Close()
+	defer deployments.Close()
 	defer func() {
 		if browser != nil {
 			browser.Close()
