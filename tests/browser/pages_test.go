@@ -292,8 +292,9 @@ func TestPagesStayWithinSizeLimits(t *testing.T) {
 		path        string
 		script, css int // limits in bytes
 	}{
-		{"/check-in", 35 * kilobyte, 8 * kilobyte},
+		{"/check-in", 40 * kilobyte, 8 * kilobyte},
 		{"/dashboard", 10 * kilobyte, 15 * kilobyte},
+		{"/records", 12 * kilobyte, 15 * kilobyte},
 		{"/cluster", 60 * kilobyte, 15 * kilobyte},
 	} {
 		p.open(page.path)

@@ -114,6 +114,7 @@ var All = []Slot{
 		"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
 		"TestTeachersAndKiosksSeeAWrongClock",
 		"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
+		"TestRecordsHoldNewRowsBackWhileTheUserReads",
 		"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",
 		"TestPhoneScansTheCodeOfAnOfflineScreenAndIsFlaggedWhenItIsShared",
 		"TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass",

@@ -357,6 +357,6 @@ func (s *camera) awaitSpread(p *chromium.Page) func() error {
 	return func() error {
 		ctx, cancel := context.WithTimeout(s.ctx, 20*time.Second)
 		defer cancel()
-		return p.Await(ctx, "!document.querySelector('.ladder li:not([data-done=true])')")
+		return p.Await(ctx, "document.querySelectorAll('.path [data-done=true]').length === 4")
 	}
 }
