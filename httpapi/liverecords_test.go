@@ -57,7 +57,7 @@ func TestRecordsShowNodeLocationAndResult(t *testing.T) {
 		"06:50:03 Ani X-1 n1 Not shared phone Duplicate first at 06:50:00 via n1",
 		"06:50:00 Ani X-1 n1 At school phone, ± 12 m Arrived")
 	wantParts(t, wordsOf(s.page(adminID, "/records/totals")),
-		"Received by n1 3 n2 0 n3 0 3 recorded today · 1 duplicate rejected", "● 1 at school ▲ 1 outside 1 by card")
+		"Received by n1 3 n2 0 n3 0 3 recorded today · 1 duplicate rejected", "● 1 at school ▲ 1 outside 1 at the gate")
 
 	file := string(s.must(adminID, "GET /attendances?format=csv", "").body)
 	if rows := strings.Count(file, "\r\n") - 1; rows != 3 {
@@ -86,7 +86,7 @@ func TestTeacherSeesOwnClassWithoutDuplicates(t *testing.T) {
 		"06:50:00 Ani X-1 n1 At school phone, ± 12 m Arrived")
 	totals := wordsOf(s.page(teacherID, "/records/totals"))
 	wantParts(t, totals, "n1 2 n2 0 n3 0 2 recorded today", "1 at school")
-	wantAbsent(t, totals, "duplicate", "by card")
+	wantAbsent(t, totals, "duplicate", "at the gate")
 }
 
 func TestPrincipalSeesNoCoordinatesOfOtherClasses(t *testing.T) {
@@ -111,6 +111,24 @@ func TestPlotHasOnlyThePositionsThatTheViewerMayRead(t *testing.T) {
 	s.must(adminID, "PATCH "+user, `{"active":false}`)
 	s.must(adminID, "POST "+user+"/erase", "")
 	wantAbsent(t, s.page(adminID, "/records"), `class="outside"`, " km", "Citra")
+}
+
+// The night of class X-1 runs from Monday 22:00 to Tuesday 06:00. The table has Monday's rows under their own date.
+func TestTotalsCountOnlyTheCalendarDayDuringANight(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "POST /places", campus)
+	s.assignHours(`"group_id":1`, "22:00", "06:00")
+	s.setClock(monday, "21:55")
+	s.must(aniID, "POST /checkins", `{"type":"in",`+inBed+`}`)
+	s.want(s.send(aniID, "POST /checkins", `{"type":"in"}`), http.StatusConflict, "")
+	s.setClock(tuesday, "00:30")
+	s.must(budiID, "POST /checkins", `{"type":"in",`+atSchool+`}`)
+
+	wantParts(t, s.page(adminID, "/records"), ">Duplicate<")
+	totals := wordsOf(s.page(adminID, "/records/totals"))
+	wantParts(t, totals, "1 recorded today")
+	wantAbsent(t, totals, "duplicate", "outside", " km")
 }
 
 func TestSchoolWithoutAnAreaGetsALinkToTheSetting(t *testing.T) {

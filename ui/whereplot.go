@@ -48,7 +48,7 @@ type WherePlot struct {
 	Scale      Metres // the distance that the scale bar shows
 	ScaleWidth int
 
-	AtSchool, Away, Unsure, ByCard int // all records of today, also those beyond the positions in the plot
+	AtSchool, Away, Unsure, AtGate int // all records of today, also those beyond the positions in the plot
 }
 
 // PlotLabel is a distance beside a position.

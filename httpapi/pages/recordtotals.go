@@ -50,7 +50,7 @@ func (s *Site) recordTotals(r *request, tx, view *access.Scope) (out ui.RecordTo
 	}
 	out.Where = plotOf(places, positions)
 	out.Where.AtSchool, out.Where.Away = totals.Places[attendance.Inside], totals.Places[attendance.Outside]
-	out.Where.Unsure, out.Where.ByCard = totals.Places[attendance.Uncertain], totals.ByCard
+	out.Where.Unsure, out.Where.AtGate = totals.Places[attendance.Uncertain], totals.AtGate
 	return out, nil
 }
 

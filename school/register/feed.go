@@ -28,7 +28,7 @@ type feedEntry struct {
 	kind      attendance.Kind
 	node      string
 	place     attendance.Placement
-	isByCard  bool
+	isAtGate  bool
 }
 
 // read calls f while the index covers the state of s. The index may also have the events of a newer state.
@@ -62,7 +62,7 @@ func (x *Feed) add(e attendance.Event) {
 
 	entry := feedEntry{
 		seq: e.Seq, user: tap.UserID, at: tap.At, day: tap.Day, kind: tap.Kind, node: e.ReceivedBy(), place: tap.Place,
-		isByCard: e.Evidence().By.Kind == attendance.DevicePrincipal,
+		isAtGate: e.Evidence().By.Kind == attendance.DevicePrincipal,
 	}
 	switch {
 	case e.Type.MakesRecord():
@@ -81,7 +81,7 @@ func (e feedEntry) isIn(m store.Meta, today attendance.Day) bool {
 type FeedTotals struct {
 	ByNode map[string]int               // by the node that received them
 	Places map[attendance.Placement]int // of those that came with a position
-	ByCard int                          // from a kiosk or a machine
+	AtGate int                          // from a kiosk or a machine
 }
 
 // Totals counts today's records of the people whom s sees.
@@ -90,8 +90,8 @@ func (x *Feed) Totals(s *access.Scope) (FeedTotals, error) {
 	err := x.eachRecord(s, func(e feedEntry) {
 		t.ByNode[e.node]++
 		switch {
-		case e.isByCard:
-			t.ByCard++
+		case e.isAtGate:
+			t.AtGate++
 		case e.place != 0:
 			t.Places[e.place]++
 		}
@@ -110,7 +110,7 @@ type Position struct {
 func (x *Feed) Positions(s *access.Scope, limit int) ([]Position, error) {
 	var seqs []uint64
 	err := x.eachRecord(s, func(e feedEntry) {
-		if !e.isByCard && e.place != 0 {
+		if !e.isAtGate && e.place != 0 {
 			seqs = append(seqs, e.seq)
 		}
 	})
@@ -131,7 +131,8 @@ func (x *Feed) Positions(s *access.Scope, limit int) ([]Position, error) {
 	return positions, nil
 }
 
-// eachRecord calls f with today's records of the people whom s sees, oldest first.
+// eachRecord calls f with today's records of the people whom s sees, oldest first. It omits those of a night from
+// before midnight, because the permissions of yesterday may differ.
 func (x *Feed) eachRecord(s *access.Scope, f func(feedEntry)) error {
 	var records []feedEntry
 	if err := x.read(s, func() { records = slices.Clone(x.records) }); err != nil {
@@ -145,7 +146,7 @@ func (x *Feed) eachRecord(s *access.Scope, f func(feedEntry)) error {
 		if _, isOwn := slices.BinarySearch(own, e.user); isLimited && !isOwn {
 			continue
 		}
-		if e.isIn(m, today) && (seesAll || s.Sees(e.user)) {
+		if e.day == today && e.isIn(m, today) && (seesAll || s.Sees(e.user)) {
 			f(e)
 		}
 	}
@@ -154,7 +155,9 @@ func (x *Feed) eachRecord(s *access.Scope, f func(feedEntry)) error {
 
 // CountDuplicates returns the number of today's duplicates. It counts none unless s sees everyone.
 func (x *Feed) CountDuplicates(s *access.Scope) (int, error) {
-	all, err := x.duplicatesOf(s, NewList())
+	today := NewList()
+	today.From = s.Today()
+	all, err := x.duplicatesOf(s, today)
 	return len(all), err
 }
 

@@ -114,3 +114,25 @@ func TestLivePagesWarnWhileTheirNodeIsFrozen(t *testing.T) {
 	desk.await(isQuiet)
 	demo.healthy(t)
 }
+
+// failOnce makes the next request for the rows fail, and keeps the regular refresh from repairing that.
+const failOnce = `{
+	const fetchNow = fetch;
+	let failed = false;
+	window.fetch = (url, options) => {
+		if (!url.startsWith("/records/rows")) return fetchNow(url, options);
+		if (failed && url.includes("min_index")) return fetchNow(url, options);
+		failed ||= url.includes("min_index");
+		return Promise.reject(new TypeError("no answer"));
+	};
+}`
+
+func TestRecordsRepeatAFailedRequestForANewRow(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := demo.openRecords(t, b, demo.Client.Base)
+	value[any](p, failOnce+"; null")
+	pupil := demo.student(t)
+	demo.checkIn(t, pupil, "in")
+	p.await(isFirstRow(pupil))
+}

@@ -8,23 +8,29 @@ const table = document.querySelector("#records") as HTMLElement;
 const pause = document.querySelector("#pause") as HTMLButtonElement;
 const held = document.querySelector("#held") as HTMLButtonElement;
 const texts = new Texts(held.dataset["texts"] ?? "{}");
-const { poll: address = "", pace = "" } = table.dataset;
+const { pace = "" } = table.dataset;
 
 let fullAt = performance.now(); // when all rows were last shown
+let isBehind = false; // a response was held back
 
 const rowsOf = (part: Element): HTMLElement[] => [...part.querySelectorAll<HTMLElement>("tbody tr")];
 const isPaused = (): boolean => pause.getAttribute("aria-pressed") === "true";
-const refresh = (): boolean => table.dispatchEvent(new CustomEvent("hadir:changed", { detail: 0 }));
+
+/** refreshAll fetches all rows. */
+function refreshAll(): void {
+  delete table.dataset["since"];
+  table.dispatchEvent(new CustomEvent("hadir:changed", { detail: 0 }));
+}
 
 /** isHeld reports whether the rows must stay: the user has paused them, has scrolled down, or has the focus in them. */
 function isHeld(): boolean {
   return isPaused() || table.getBoundingClientRect().top < 0 || table.contains(document.activeElement);
 }
 
-/** askForNewRows makes the next request omit the rows that the page has. */
+/** askForNewRows makes the request after the next event omit the rows that the page has. */
 function askForNewRows(): void {
   const { epoch = "", seq = "" } = table.querySelector<HTMLElement>("[data-seq]")?.dataset ?? {};
-  table.dataset["poll"] = `${address}${address.includes("?") ? "&" : "?"}${new URLSearchParams({ epoch, after: seq })}`;
+  table.dataset["since"] = new URLSearchParams({ epoch, after: seq }).toString();
 }
 
 /** announce shows how many rows are held back. If new rows fill the whole response, its next page may have more. */
@@ -50,7 +56,8 @@ function complete(fresh: HTMLElement[]): boolean {
 table.addEventListener("hadir:fresh", (event) => {
   const fresh = (event as CustomEvent<HTMLElement>).detail;
   table.dataset["pace"] = isHeld() ? String(pausedPace) : pace;
-  if (isHeld()) {
+  isBehind = isHeld();
+  if (isBehind) {
     announce(fresh);
     return event.preventDefault();
   }
@@ -58,21 +65,20 @@ table.addEventListener("hadir:fresh", (event) => {
   held.hidden = true;
   if (complete(rowsOf(fresh))) return;
   event.preventDefault();
-  table.dataset["poll"] = address;
-  refresh();
+  refreshAll();
 });
 
 table.addEventListener("hadir:shown", () => {
   if (performance.now() - fullAt < fullInterval) askForNewRows();
-  else table.dataset["poll"] = address;
+  else delete table.dataset["since"];
 });
 
 /** release shows the rows that were held back, if nothing holds them any longer. */
 function release(): void {
-  if (!held.hidden && !isHeld()) {
-    held.hidden = true;
-    refresh();
-  }
+  if (!isBehind || isHeld()) return;
+  isBehind = false;
+  held.hidden = true;
+  refreshAll();
 }
 
 pause.addEventListener("click", () => {

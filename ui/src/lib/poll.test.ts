@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { delay, inUse } from "./poll";
+import { delay, inUse, isOlder } from "./poll";
 
 test("the delay grows with failures up to four times, with a jitter of a quarter", () => {
   expect(delay(1000, 0, 0)).toBe(750);
@@ -16,4 +16,13 @@ test("a part is in use while a form in it has the focus or a ticked box", () => 
   expect(inUse(part(form, false), page as unknown as Document)).toBe(true);
   expect(inUse(part({}, true), page as unknown as Document)).toBe(true);
   expect(inUse(part({}, false), page as unknown as Document)).toBe(false);
+});
+
+test("content with a lower seq is older, unless it is from a restored history", () => {
+  const at = (dataset: object) => ({ querySelector: () => ({ dataset }) }) as unknown as HTMLElement;
+  const shown = at({ epoch: "c-1", seq: "10" });
+  expect(isOlder(at({ epoch: "c-1", seq: "9" }), shown)).toBe(true);
+  expect(isOlder(at({ seq: "9" }), shown)).toBe(true); // A node of 0.5.0 names no history.
+  expect(isOlder(at({ epoch: "c-1", seq: "10" }), shown)).toBe(false);
+  expect(isOlder(at({ epoch: "c-2", seq: "9" }), shown)).toBe(false);
 });

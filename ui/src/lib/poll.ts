@@ -5,6 +5,8 @@ import { isFromNode } from "./node";
 import { abortAfter } from "./timeout";
 
 const maxFactor = 4; // of the interval, after failures
+const quickRetries = 2; // of a request for a known change, which another node may answer
+const quickRetryWait = 300;
 const holdTime = 30_000; // for which a node that is behind cannot replace newer content
 const sortInterval = 10_000; // between two changes of the order of a list with data-steady
 
@@ -35,7 +37,9 @@ export function poll(part: HTMLElement): void {
 
   const load = async (url: string, index?: number): Promise<void> => {
     const requestedAt = performance.now();
-    const address = index ? `${url}${url.includes("?") ? "&" : "?"}min_index=${index}` : url;
+    // A request for a known change adds data-since, with which a script can ask for less than the whole content.
+    const query = [`min_index=${index}`, part.dataset["since"]].filter(Boolean).join("&");
+    const address = index ? `${url}${url.includes("?") ? "&" : "?"}${query}` : url;
     const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(3000) });
     if (!isFromNode(response) && !url.startsWith("/demo/")) throw new Error("a proxy has responded");
     if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
@@ -45,7 +49,7 @@ export function poll(part: HTMLElement): void {
     if (requestedAt < shownAt || url !== part.dataset["poll"] || (!refused && inUse(part))) return;
     const page = new DOMParser().parseFromString(html, "text/html");
     const fresh = page.querySelector("main") ?? page.body;
-    if (!refused && seqOf(fresh) < seqOf(part) && requestedAt - shownAt < holdTime) return;
+    if (!refused && isOlder(fresh, part) && requestedAt - shownAt < holdTime) return;
     // The script of a page may change the content before it is shown, or hold it back.
     if (!refused && !part.dispatchEvent(new CustomEvent("hadir:fresh", { detail: fresh, cancelable: true }))) return;
     shownAt = requestedAt;
@@ -55,6 +59,7 @@ export function poll(part: HTMLElement): void {
   const refresh = async (index?: number): Promise<void> => {
     clearTimeout(timer);
     const url = part.dataset["poll"];
+    let retries = false;
     if (url && !document.hidden) {
       // Requests must not pile up on a slow node. One with an index is the user's own change, and does not wait.
       outdated = loading === url && !index;
@@ -64,11 +69,14 @@ export function poll(part: HTMLElement): void {
       wanted = 0;
       failed = await load(url, minIndex).then(() => 0, () => failed + 1);
       loading = "";
+      retries = minIndex > 0 && failed > 0 && failed <= quickRetries;
+      if (retries) wanted = Math.max(wanted, minIndex);
       // After a single failure another node may respond, so only the second one is shown.
       part.classList.toggle("lost", failed > (part.hasChildNodes() ? 1 : 0));
     }
     clearTimeout(timer); // of a refresh that ended meanwhile
-    timer = setTimeout(refresh, outdated ? 0 : until(delay(every, failed, Math.random())));
+    const wait = retries ? quickRetryWait : until(delay(every, failed, Math.random()));
+    timer = setTimeout(refresh, outdated ? 0 : wait);
     outdated = false;
   };
 
@@ -94,9 +102,17 @@ function isPointedAt(element: Element): boolean {
   return element.matches(":hover") || element.querySelector(focus) !== null;
 }
 
-/** seqOf returns the last event that the content of a part includes, or 0 if it names none. */
-function seqOf(part: HTMLElement): number {
-  return Number(part.querySelector<HTMLElement>("[data-seq]")?.dataset["seq"] ?? 0);
+/** positionOf returns the history and the last event that the content of a part includes, as far as it names them. */
+function positionOf(part: HTMLElement): { epoch: string; seq: number } {
+  const { epoch = "", seq = "0" } = part.querySelector<HTMLElement>("[data-seq]")?.dataset ?? {};
+  return { epoch, seq: Number(seq) };
+}
+
+/** isOlder reports whether some content is from before other content. After a restore, a lower seq is not older. */
+export function isOlder(fresh: HTMLElement, shown: HTMLElement): boolean {
+  const [a, b] = [positionOf(fresh), positionOf(shown)];
+  const isRestored = a.epoch !== "" && b.epoch !== "" && a.epoch !== b.epoch;
+  return !isRestored && a.seq < b.seq;
 }
 
 /** dueOf returns the time at which the content of a part is due for a refresh, or NaN if it names none. */

@@ -109,7 +109,7 @@ test("waits grow to two seconds, and start again after a connection", () => {
 });
 
 test("a hidden page reconnects when it is visible; a forbidden stream never does", () => {
-  const stream = open({ epoch: "c-1", seq: 0 });
+  const stream = open({ epoch: "c-1", seq: 0 }, { ended: () => seen.push("ended") });
   hidden = true;
   last().drop(1006);
   expect(timers.length).toBe(0);
@@ -118,6 +118,7 @@ test("a hidden page reconnects when it is visible; a forbidden stream never does
   last().drop(4003);
   stream.wake();
   expect(sockets.length).toBe(2);
+  expect(seen).toEqual(["down", "down", "ended"]);
 });
 
 test("wake does not open a second connection", () => {

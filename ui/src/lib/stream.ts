@@ -47,6 +47,8 @@ export interface Watcher {
   reset?(reason: string): void;
   /** connected receives the name of the node after each connection, and undefined when it is lost. */
   connected?(node: string | undefined): void;
+  /** ended reports that the user may no longer read the stream, so that it will not be connected again. */
+  ended?(): void;
   /** status receives the status of the node regularly. With it, a connection that falls silent counts as lost. */
   status?(status: NodeStatus): void;
 }
@@ -130,6 +132,7 @@ export class Stream {
     this.cancelProbe?.();
     this.watcher.connected?.(undefined);
     this.ended = code === forbidden;
+    if (this.ended) this.watcher.ended?.();
     if (this.ended || this.deps.hidden()) return; // wake reconnects when the page is visible again
     this.cancelRetry = this.deps.later(wait(this.failed++, maxWait, this.deps.random()), () => this.start());
   }

@@ -7,7 +7,8 @@ const asOf = "06:58:41";
 
 test.each<[Omit<Connection, "asOf">, string, string, string]>([
   [{ node: "n2", status }, "live", "live · via n2 · ms 14", "live"],
-  [{ node: "n2" }, "live", "live · via n2", "live"],
+  [{ node: "n2" }, "connected", "connected · via n2", "connected"],
+  [{ hasEnded: true }, "ended", "ended · as_of 06:58:41", "ended · as_of 06:58:41"],
   [{}, "reconnecting", "reconnecting · as_of 06:58:41", "reconnecting · as_of 06:58:41"],
   [{ node: "n2", status: { ...status, has_leader: false, queued: 12 } }, "no-quorum", "no_quorum n2 · queued 12", "not_deciding · queued 12"],
   [{ node: "n2", status: { ...status, has_leader: false, stale: true } }, "no-quorum", "no_quorum n2", "not_deciding"],

@@ -7,34 +7,37 @@ import { Texts } from "./texts";
 export interface Connection {
   node?: string; // undefined while the stream is lost
   status?: NodeStatus; // undefined until the node has answered; a node of 0.5.0 never does
+  hasEnded?: boolean; // the stream will not be connected again
   asOf: string; // the time of day until which the page is known to be complete
 }
 
 export interface Indicator {
-  state: "live" | "reconnecting" | "no-quorum" | "behind";
+  state: "live" | "connected" | "reconnecting" | "ended" | "no-quorum" | "behind";
   text: string;
 }
 
 type Text = (key: string, ...values: Array<string | number>) => string;
 
 /** indicatorOf returns what the indicator shows. A school with one server sees no node names and no latency. */
-export function indicatorOf({ node, status, asOf }: Connection, hasOneServer: boolean, text: Text): Indicator {
+export function indicatorOf({ node, status, hasEnded, asOf }: Connection, hasOneServer: boolean, text: Text): Indicator {
   const joined = (...parts: Array<string | false | undefined>): string => parts.filter(Boolean).join(" · ");
+  if (hasEnded) return { state: "ended", text: joined(text("sync.ended"), text("sync.as_of", asOf)) };
   if (node === undefined) return { state: "reconnecting", text: joined(text("sync.reconnecting"), text("sync.as_of", asOf)) };
-  if (status && !status.has_leader) {
+  if (!status) return { state: "connected", text: joined(text("sync.connected"), !hasOneServer && text("sync.via", node)) };
+  if (!status.has_leader) {
     const what = hasOneServer ? text("sync.not_deciding") : text("sync.no_quorum", node);
     return { state: "no-quorum", text: joined(what, status.queued > 0 && text("sync.queued", status.queued)) };
   }
-  if (status?.stale) {
+  if (status.stale) {
     return { state: "behind", text: joined(hasOneServer ? text("sync.not_deciding") : text("sync.behind", node), text("sync.as_of", asOf)) };
   }
   if (hasOneServer) return { state: "live", text: text("sync.live") };
-  const latency = status && text("sync.ms", Math.max(1, Math.round(status.roundTrip)));
+  const latency = text("sync.ms", Math.max(1, Math.round(status.roundTrip)));
   return { state: "live", text: joined(text("sync.live"), text("sync.via", node), latency) };
 }
 
-/** indicate returns the part of a watcher that updates the indicator. Only one with data-always shows the state "live". */
-export function indicate(element: HTMLElement, clock: Clock): Pick<Watcher, "connected" | "status"> {
+/** indicate returns the part of a watcher that updates the indicator. Without data-always, it shows only warnings. */
+export function indicate(element: HTMLElement, clock: Clock): Pick<Watcher, "connected" | "ended" | "status"> {
   const texts = new Texts(element.dataset["texts"] ?? "{}");
   const ahead = clock.now(performance.now()) - Date.now(); // the monotonic clock stops while a laptop sleeps
   const now = (): string => clock.exact(Date.now() + ahead);
@@ -43,14 +46,16 @@ export function indicate(element: HTMLElement, clock: Clock): Pick<Watcher, "con
   const show = (next: Connection): void => {
     connection = next;
     const { state, text } = indicatorOf(connection, "singleServer" in element.dataset, (key, ...values) => texts.get(key, ...values));
-    element.setAttribute("aria-live", state === "live" ? "off" : "polite"); // A screen reader must not read each latency.
+    const warns = state !== "live" && state !== "connected";
+    element.setAttribute("aria-live", warns ? "polite" : "off"); // A screen reader must not read each latency.
     element.dataset["state"] = state;
-    element.hidden = state === "live" && !("always" in element.dataset);
+    element.hidden = !warns && !("always" in element.dataset);
     if (element.textContent !== text) element.textContent = text;
   };
 
   return {
     connected: (node) => show({ asOf: connection.asOf, ...(node === undefined ? {} : { node }) }),
+    ended: () => show({ asOf: connection.asOf, hasEnded: true }),
     status: (status) => show({ ...connection, status, asOf: status.has_leader && !status.stale ? now() : connection.asOf }),
   };
 }
