@@ -3,6 +3,7 @@ package browser_test
 import (
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -131,3 +132,20 @@ func onlyClaim(t *testing.T, demo *demo, user person) {
 // showsOneCheckIn holds for a day with one check-in. That has a row only if the day's mark does not show all of it.
 const showsOneCheckIn = `((rows) => rows === 1 || (rows === 0 && !!document.querySelector(".today [data-arrived]")))(
 	document.querySelectorAll(".today li").length)`
+
+// recordLooks makes the page list each look that its receipt gets.
+const recordLooks = `window.looks = [];
+new MutationObserver(([{ target }]) => looks.at(-1) !== target.dataset.look && looks.push(target.dataset.look))
+	.observe(document.querySelector("#receipt"), { attributeFilter: ["data-look"] }); null`
+
+func TestReceiptOfAnAnsweredCheckInNeverSaysThatItWaits(t *testing.T) {
+	t.Parallel()
+	demo, b := sharedDemo(t)
+	p := newPhone(t, b, demo.Client.Base, demo.student(t))
+	value[any](p, recordLooks)
+	p.click(checkInButton)
+	p.await("looks.includes('accepted')")
+	if looks := value[[]string](p, "looks"); slices.Contains(looks, "waiting") {
+		t.Errorf("the receipt had the looks %v", looks)
+	}
+}

@@ -121,7 +121,8 @@ Alpine.data("checkin", () => ({
           const reply = await deps.send(checkIn);
           if (reply) lastResponse = performance.now();
           if (reply?.status === 401) location.assign("/");
-          sending = broken = false;
+          if (!reply) sending = false; // After a reply, the receipt waits until the outbox has stored it.
+          broken = false;
           sendPlainly = undefined;
           show();
           return reply;
@@ -135,6 +136,7 @@ Alpine.data("checkin", () => ({
         },
         changed: (checkIn) => {
           if (!current || current.key === checkIn.key || checkIn.state === "refused") current = checkIn;
+          if (checkIn.tries > 0) sending = false;
           show();
           void count();
           if (checkIn.state === "decided") {
