@@ -158,13 +158,17 @@ func TestSchoolWithOneServerSeesNoNodeNames(t *testing.T) {
 func TestRefreshOmitsTheRowsThatThePageHas(t *testing.T) {
 	t.Parallel()
 	s := newCampus(t)
-	s.must(aniID, "POST /checkins", `{"type":"in"}`)
+	first := s.must(citraID, "POST /checkins", `{"type":"in"}`).at("seq")
+	second := s.must(aniID, "POST /checkins", `{"type":"in"}`).at("seq")
 	position := rowsPosition.FindStringSubmatch(s.page(adminID, "/records"))
 	s.must(budiID, "POST /checkins", `{"type":"in"}`)
 
 	const ani, budi = "06:50:00 Ani X-1 n1 No location phone Arrived", "06:50:00 Budi X-1 n1 No location phone Arrived"
-	s.wantRecordRows(adminID, "/records/rows?epoch="+position[1]+"&after="+position[2], budi, "")
-	s.wantRecordRows(adminID, "/records/rows?epoch=before-a-restore&after="+position[2], budi, ani)
+	refresh := "/records/rows?epoch=" + position[1] + "&after=" + position[2]
+	s.wantRecordRows(adminID, refresh, budi)
+	wantParts(t, s.page(adminID, refresh), fmt.Sprintf(`</tr><tr data-known="%v %v"></tr></tbody>`, second, first))
+	s.wantRecordRows(adminID, "/records/rows?epoch=before-a-restore&after="+position[2],
+		budi, ani, "06:50:00 Citra X-2 n1 No location phone Arrived")
 }
 
 func TestOnlyTheFirstPageWithTodayIsLive(t *testing.T) {

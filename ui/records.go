@@ -40,8 +40,9 @@ type CheckInDay struct {
 // CheckInRow is a record or a duplicate in the table of check-ins. Its ID is the seq of its event.
 type CheckInRow struct {
 	Row
-	// IsKnown marks a row that the browser already shows. It is sent empty, and only its ID is set.
-	IsKnown bool
+	// Known has the ids of consecutive rows that the browser already shows, separated by spaces. One empty row stands
+	// for them all, and its other fields are zero.
+	Known string
 
 	Class    string // "" for a person without a class
 	Role     Person // with only the fields of the role; shown for a person without a class

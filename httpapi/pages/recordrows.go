@@ -3,7 +3,7 @@ package pages
 import (
 	"errors"
 	"slices"
-	"time"
+	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
@@ -28,24 +28,36 @@ func (s *Site) newCheckInRows(r *request, tx *access.Scope) checkInRows {
 	}
 }
 
-// byDay returns the rows of a page, split by day. Rows up to the seq known are left empty.
+// byDay returns the rows of a page, split by day. Rows up to the seq known are only named by their ids.
 func (b checkInRows) byDay(page []register.Attempt, known uint64) (days []ui.CheckInDay, err error) {
+	var lastDay attendance.Day
 	for _, a := range page {
-		row := ui.CheckInRow{Row: ui.Row{ID: a.ID}, IsKnown: true}
-		if a.ID > known {
-			if row, err = b.row(a); err != nil {
-				return nil, err
-			}
+		if day, _ := attendance.Zone(b.zone).Day(a.At); len(days) == 0 || day != lastDay {
+			days, lastDay = append(days, ui.CheckInDay{Date: b.zone.local(a.At)}), day
 		}
 
-		at := b.zone.local(a.At)
-		if len(days) == 0 || days[len(days)-1].Date.Format(time.DateOnly) != at.Format(time.DateOnly) {
-			days = append(days, ui.CheckInDay{Date: at})
-		}
 		day := &days[len(days)-1]
+		if a.ID <= known {
+			day.Rows = appendKnown(day.Rows, a.ID)
+			continue
+		}
+		row, err := b.row(a)
+		if err != nil {
+			return nil, err
+		}
 		day.Rows = append(day.Rows, row)
 	}
 	return days, nil
+}
+
+// appendKnown appends the id of a row that the browser has. Consecutive ids share one row.
+func appendKnown(rows []ui.CheckInRow, id uint64) []ui.CheckInRow {
+	text := strconv.FormatUint(id, 10)
+	if len(rows) == 0 || rows[len(rows)-1].Known == "" {
+		return append(rows, ui.CheckInRow{Known: text})
+	}
+	rows[len(rows)-1].Known += " " + text
+	return rows
 }
 
 // row returns the row of a record or a duplicate.

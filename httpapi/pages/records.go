@@ -30,10 +30,10 @@ func (s *Site) recordRoutes() []auth.Route {
 
 // The minimum number of milliseconds between two refreshes of the rows. A search by name, and the list of a user who
 // sees only some people, may read thousands of records to fill a page.
-const fastPace, slowPace = 150, 1000
+const fastPace, slowPace = 180, 1000
 
 // readRecords lists the check-ins that the caller may see, newest first. A browser that refreshes the rows passes the
-// epoch and the seq of its last response, and gets the rows up to that seq empty.
+// epoch and the seq of its last response, and gets only the ids of the rows up to that seq.
 func (s *Site) readRecords(r *request, d *ui.Records) error {
 	q := r.query
 	l := register.ReadList(q)

@@ -33,24 +33,39 @@ function askForNewRows(): void {
   table.dataset["since"] = new URLSearchParams({ epoch, after: seq }).toString();
 }
 
+/** knownIn returns the ids of the rows that an empty row of a response stands for. */
+const knownIn = (row: HTMLElement): string[] => row.dataset["known"]?.split(" ").map((seq) => `event-${seq}`) ?? [];
+
 /** announce shows how many rows are held back. If new rows fill the whole response, its next page may have more. */
 function announce(fresh: HTMLElement): void {
   const rows = rowsOf(fresh);
-  const count = rows.filter((row) => !document.getElementById(row.id)).length;
+  const count = rows.filter((row) => row.id && !document.getElementById(row.id)).length;
   const mayBeMore = count === rows.length && fresh.querySelector(".pager") !== null;
   held.textContent = texts.get(mayBeMore ? "records.new.many" : "records.new", count);
   held.hidden = count === 0;
 }
 
-/** complete fills the empty rows of a response from the page. It returns false if the page lacks one of them. */
+/** complete replaces the empty rows of a response by one mark for each row. It returns false if the page lacks one. */
 function complete(fresh: HTMLElement[]): boolean {
-  const empty = fresh.filter((row) => !row.hasChildNodes());
+  const empty = fresh.filter((row) => !row.id);
   if (empty.length === 0) fullAt = performance.now();
+  const markOf = (id: string): HTMLElement => {
+    const mark = Object.assign(document.createElement("tr"), { id });
+    mark.dataset["keep"] = "";
+    return mark;
+  };
   return empty.every((row) => {
-    const shown = document.getElementById(row.id);
-    if (shown) row.replaceWith(shown.cloneNode(true));
-    return shown;
+    const ids = knownIn(row);
+    row.replaceWith(...ids.map(markOf));
+    return ids.every((id) => document.getElementById(id));
   });
+}
+
+/** insertNew puts the new rows of a response in their places. Otherwise the refresh would move each row below them. */
+function insertNew(fresh: HTMLElement[]): void {
+  for (const row of fresh.reverse()) {
+    if (!document.getElementById(row.id)) document.getElementById(row.nextElementSibling?.id ?? "")?.before(row.cloneNode(true));
+  }
 }
 
 table.addEventListener("hadir:fresh", (event) => {
@@ -63,7 +78,7 @@ table.addEventListener("hadir:fresh", (event) => {
   }
 
   held.hidden = true;
-  if (complete(rowsOf(fresh))) return;
+  if (complete(rowsOf(fresh))) return insertNew(rowsOf(fresh));
   event.preventDefault();
   refreshAll();
 });

@@ -120,8 +120,9 @@ function dueOf(part: HTMLElement): number {
   return performance.now() + Number(part.querySelector<HTMLElement>("[data-due]")?.dataset["due"]);
 }
 
-/** prepare keeps what the user has unfolded, and reports whether an element has changed. */
+/** prepare keeps what the user has unfolded, and reports whether an element has changed. One with data-keep has not. */
 function prepare(shown: HTMLElement, fresh: HTMLElement): boolean {
+  if (fresh.hasAttribute("data-keep")) return false;
   if (shown instanceof HTMLDetailsElement) fresh.toggleAttribute("open", shown.open);
   return !shown.isEqualNode(fresh);
 }
