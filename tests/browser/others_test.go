@@ -69,7 +69,7 @@ func (m morning) withOutages() {
 	m.signIn(m.student(t))
 	m.await(clockRuns)
 	m.click(checkInButton)
-	m.awaitText(".proof summary", "safe on 3 servers") // Only the stream reports that.
+	m.awaitText(".proof h2", "Stored on 3 servers") // Only the stream reports that.
 	m.signOut()
 
 	pupil := m.student(t)
