@@ -123,7 +123,7 @@ func (s *Site) explainFault(err error, d *ui.Backups) (next, error) {
 func (s *Site) chooseFolder(r *request, in *form, d *ui.Backups) (next, error) {
 	node, dir := in.text("node"), in.text("dir")
 	switch {
-	case !slices.Contains(s.nodeNames(""), node):
+	case !slices.Contains(s.nodeNames(), node):
 		return s.explainFault(backup.ErrNoAnswer, d)
 	case dir == "" && !in.values.Has("default"):
 		return s.explainFault(backup.ErrFolder, d)
@@ -136,7 +136,7 @@ func (s *Site) chooseFolder(r *request, in *form, d *ui.Backups) (next, error) {
 
 func (s *Site) downloadBackup(r *request, in *form, d *ui.Backups) (next, error) {
 	node, name := in.text("node"), in.text("file")
-	if !slices.Contains(s.nodeNames(""), node) {
+	if !slices.Contains(s.nodeNames(), node) {
 		return s.explainFault(backup.ErrNoAnswer, d)
 	}
 	content, size, err := s.Backups.Open(r.Context(), r.Caller, node, name)

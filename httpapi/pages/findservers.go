@@ -24,7 +24,7 @@ func (s *Site) findServersRoutes() []auth.Route {
 
 func (s *Site) readFindServers(r *request, d *ui.FindServers) error {
 	d.Servers = s.servers(r)
-	if found := r.query.Text("found"); slices.Contains(s.nodeNames(""), found) {
+	if found := r.query.Text("found"); slices.Contains(s.nodeNames(), found) {
 		d.Found = found
 	}
 	return nil

@@ -106,13 +106,10 @@ func (s *Site) checkInsOf(r *request, view *access.Scope, l register.List) ([]re
 	return register.Attempts(records), next, nil
 }
 
-// nodeNames returns the names of all nodes, and one that was asked for, which may have left.
-func (s *Site) nodeNames(asked string) (names []string) {
+// nodeNames returns the names of all nodes.
+func (s *Site) nodeNames() (names []string) {
 	for _, n := range s.Node.Status().Nodes {
 		names = append(names, n.Name)
-	}
-	if asked != "" && !slices.Contains(names, asked) {
-		names = append(names, asked)
 	}
 	return names
 }

@@ -60,7 +60,7 @@ func (s *Site) nodeCounts(byNode map[string]int) (counts []ui.NodeCount) {
 	if hasOneServer(s.Node.Status()) {
 		return nil
 	}
-	names := slices.AppendSeq(s.nodeNames(""), maps.Keys(byNode))
+	names := slices.AppendSeq(s.nodeNames(), maps.Keys(byNode))
 	slices.Sort(names)
 	for _, name := range slices.Compact(names) {
 		counts = append(counts, ui.NodeCount{Name: name, Count: byNode[name]})
