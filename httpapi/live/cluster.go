@@ -153,7 +153,7 @@ func (l *Live) sendCluster(now time.Time) {
 	l.hub.Publish(stream.Cluster, nil, full)
 }
 
-// statusFrame tells a client whether the node that serves its stream is up to date.
+// statusFrame reports whether the node that serves its stream is up to date.
 type statusFrame struct {
 	HasLeader bool `json:"has_leader"`
 	Stale     bool `json:"stale"`

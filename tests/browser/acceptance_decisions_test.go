@@ -23,7 +23,7 @@ func TestAcceptanceLaggingNodeBecomesConsistent(t *testing.T) {
 	user, r := d.arrive(t, d.url(leader))
 	current.awaitRow(user, clockOf(r.Timestamp), "Arrived")
 	if value[bool](lagging, shows(rowsOf(user), user.Name)) {
-		t.Error("the page of the frozen node shows the check-in")
+		t.Error("the frozen node's page shows the check-in")
 	}
 
 	must(t, process.Signal(syscall.SIGCONT))
