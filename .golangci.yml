@@ -56,7 +56,7 @@ linters:
             - github.com/hadir-school/hadir/attendance
             - github.com/hadir-school/hadir/internal/advice
             - github.com/hadir-school/hadir/tests/scratch
-            - github.com/hadir-school/hadir/tests/slots
+            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "fsm sees store and attendance only"}
         pure:
@@ -81,7 +81,7 @@ linters:
             - github.com/hadir-school/hadir/attendance
             - github.com/hadir-school/hadir/tests/ports
             - github.com/hadir-school/hadir/tests/scratch
-            - github.com/hadir-school/hadir/tests/slots
+            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "cluster sees fsm, store and attendance only"}
         carriers:
@@ -102,7 +102,7 @@ linters:
           allow:
             - github.com/hadir-school/hadir/internal
             - github.com/hadir-school/hadir/tests/scratch
-            - github.com/hadir-school/hadir/tests/slots
+            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "raftlog stores bytes: it sees no network and no state"}
         redis:
@@ -198,7 +198,7 @@ linters:
             - github.com/hadir-school/hadir/store
             - github.com/hadir-school/hadir/attendance
             - github.com/hadir-school/hadir/tests/scratch
-            - github.com/hadir-school/hadir/tests/slots
+            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "school sees nothing beside or above itself"}
             - {pkg: net/http, desc: "school would be the same without HTTP"}
@@ -238,7 +238,7 @@ linters:
             - github.com/hadir-school/hadir/attendance
             - github.com/hadir-school/hadir/tests/needs
             - github.com/hadir-school/hadir/tests/scratch
-            - github.com/hadir-school/hadir/tests/slots
+            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "httpapi sees no command and no database driver"}
         node:

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // In each round a user is erased while one node has a fault. Then all nodes must catch up, and in the end they must
@@ -20,7 +20,7 @@ import (
 func TestPurgesUnderFaultsKeepEveryDecision(t *testing.T) {
 	t.Parallel()
 	rounds := 1
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		rounds = 30
 	}
 	g, all := newFaultyGroup(t, func(_ int, c *Config) { c.BoltLog, c.RaftMultiplier = false, 2 })

@@ -8,7 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // misdating has the true days of three saves, and those that the clock has shown. Monday is 0.
@@ -347,7 +347,7 @@ func TestShiftTicksOnlyThoseWhomARollHasFound(t *testing.T) {
 }
 
 func TestShiftLeavesALessonThatWasChangedWeeksLater(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	answers := []string{"HA"}
 	w := newWeek(t, len(answers))
 	w.setClock(w.zone.At(w.monday, 7*60))

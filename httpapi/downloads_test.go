@@ -13,8 +13,8 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // awkwardNames are texts that a spreadsheet is tempted to split, convert or compute.
@@ -129,7 +129,7 @@ func computed(cells []calcCell) (formulas []string) {
 
 func TestDownloadsOpenRightInLibreOffice(t *testing.T) {
 	t.Parallel()
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	needs.Programs(t, "libreoffice", "soffice")
 	const comma, semicolon, all = "44", "59", "44/59/9"
 	profile := t.TempDir()

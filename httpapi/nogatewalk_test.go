@@ -14,7 +14,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/presstest"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 var (
@@ -79,7 +79,8 @@ func newMorningWithoutAGate(t *testing.T) *livedSchool {
 	return s
 }
 
-// TestNoPageAssumesAGateBeforeTheRoll opens the pages about today as each role. Its slot follows all links from there.
+// TestNoPageAssumesAGateBeforeTheRoll opens the pages about today as each role. As a long test, it follows
+// all links from there.
 func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
 	t.Parallel()
 	pagesOf := map[string][]string{
@@ -107,7 +108,7 @@ func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
 			for _, path := range paths {
 				v.Start = append(v.Start, managedNode.URL+path)
 			}
-			if paths != nil && !slots.Long(t) {
+			if paths != nil && !longtest.Enabled(t) {
 				b.Leaves = []string{"/"}
 			}
 			if _, err := presstest.Crawl(t.Context(), site, v, b); err != nil {

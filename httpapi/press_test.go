@@ -13,7 +13,7 @@ import (
 
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/presstest"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // notOffered has the routes of pages that the test cannot reach, each with its reason.
@@ -30,14 +30,14 @@ var notOffered = map[string]string{
 	"POST /family/key":             "only a message leads to its form",
 	"POST /admin/restored/done":    "it needs a former cluster, which only a real restore records",
 	"POST /admin/new-rules":        "it needs letters from below command level 16",
-	"POST /admin/aside/extras":     "it needs a setup near its end; the slot year presses it",
+	"POST /admin/aside/extras":     "it needs a setup near its end; the long test year presses it",
 }
 
 // TestEveryOfferOfEveryPageWorks presses the links and forms of all pages as each role. Package presstest has
-// the rules. Its slot presses more of each family, and the choices of each list.
+// the rules. As a long test, it presses more of each family, and the choices of each list.
 func TestEveryOfferOfEveryPageWorks(t *testing.T) {
 	t.Parallel()
-	seen := &crawls{isWide: slots.Long(t), routes: make(map[string]bool)}
+	seen := &crawls{isWide: longtest.Enabled(t), routes: make(map[string]bool)}
 	withGate, withoutGate := newLivedSchool(t, true), newLivedSchool(t, false)
 	restored := newRestoredSchool(t)
 	withoutGate.site.query = foreignParams // So each page also shows that it ignores them.

@@ -16,8 +16,8 @@ import (
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
 
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/scratch"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // volatileDisk knows what is synced. At one write it makes an image of the disk after a power loss: each unsynced
@@ -241,7 +241,7 @@ func (v *volatileDisk) changeUntilLoss(s *LogStore, r *rand.Rand, term *uint64) 
 // last loss, which may also strike during a start.
 func TestPowerLossKeepsTheLog(t *testing.T) {
 	seeds := uint64(3)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		seeds = 300
 	}
 	for seed := range seeds {

@@ -10,12 +10,12 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/demo"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 func TestFullDemoAgreesWithItsSQLCopiesAfterFaults(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	needs.Programs(t, "redis", "redis-server")
 	d := startDemo(t, filepath.Join(t.TempDir(), "a demo"), "--full", "--history=0")
 	ctx := t.Context()

@@ -21,7 +21,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/node/certs/acme/acmetest"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 func TestMain(m *testing.M) {
@@ -30,7 +30,7 @@ func TestMain(m *testing.M) {
 	}
 	for _, e := range os.Environ() { // ignore the developer's settings
 		name, _, _ := strings.Cut(e, "=")
-		isForTests := strings.HasPrefix(name, "HADIR_CI") || slots.IsOwnVariable(name) || name == "HADIR_TEST_REQUIRE"
+		isForTests := strings.HasPrefix(name, "HADIR_CI") || longtest.IsOwnVariable(name) || name == "HADIR_TEST_REQUIRE"
 		if strings.HasPrefix(name, "HADIR_") && !isForTests {
 			os.Unsetenv(name) //nolint:errcheck // test
 		}

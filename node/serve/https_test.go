@@ -20,8 +20,8 @@ import (
 	"github.com/hadir-school/hadir/node/certs/https"
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/ports"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // chosenNode is a node that starts from stored choices.
@@ -118,7 +118,7 @@ func TestNodesThatWereSetUpShareOneAuthority(t *testing.T) {
 }
 
 func TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	for _, method := range []string{"http", "rfc2136"} {
 		t.Run(method, func(t *testing.T) {
 			nodes, admin := startChosen(t, 3)

@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/ports"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 func TestAdvertisedURLIsTheSchoolsOnlyBehindAProxy(t *testing.T) {
@@ -88,7 +88,7 @@ func startNginx(t *testing.T, node string) string {
 }
 
 func TestSetupBehindNginxHasOnlyTheAdvertisedAddress(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	const origin, secret = "https://smp1.yayasan.test", "kopi tubruk pagi"
 	o := withoutFlags(t)
 	o.HTTPAddr = ports.Loopback(must(ports.Free(1)))

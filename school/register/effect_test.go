@@ -9,7 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 type userDay struct {
@@ -98,7 +98,7 @@ func (x *indexes) checkEffects(body attendance.Body) {
 func TestNoLetterChangesOutsideTheEffectOfAnEvent(t *testing.T) {
 	t.Parallel()
 	schools := uint64(4)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		schools = 60
 	}
 	seen := make(map[string]int)

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/today"
 	"github.com/hadir-school/hadir/school/register/untaken"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 const teacher = 2 + pupils // the id
@@ -236,7 +236,7 @@ func (x *indexes) equal(what string, got, want any) {
 func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
 	t.Parallel()
 	schools := uint64(3)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		schools = 30
 	}
 	seen := make(map[string]int)

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // checkPast reads some of the pupils in some period, and fails unless the result is that of a new computation.
@@ -70,7 +70,7 @@ func (x *indexes) lateEvent() attendance.Body {
 func TestKeptLettersEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	schools := uint64(6)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		schools = 40
 	}
 	for seed := range schools {

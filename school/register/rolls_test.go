@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 const (
@@ -180,7 +180,7 @@ func TestKeptRollsEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	codes := make(map[attendance.Code]bool)
 	schools := uint64(3)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		schools = 100
 	}
 	for seed := range schools {

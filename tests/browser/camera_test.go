@@ -20,7 +20,7 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -164,7 +164,7 @@ func cameraKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *ta
 }
 
 func TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	const cards = 36
 	printer := requireBrowser(t)
 	demo := startDemo(t, harness.DemoOptions{})

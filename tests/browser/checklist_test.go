@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // The demo has no checklist on the administrator's first page, so this test starts a new school.
 func TestFirstPageWithAChecklistIsAccessible(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	b, script := requireBrowser(t), requireAxe(t)
 	school, err := harness.New(harness.Options{Bin: bin, Dir: t.TempDir(), Nodes: 1})

@@ -9,11 +9,11 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	create := func(path string, body map[string]any) uint64 {

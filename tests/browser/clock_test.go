@@ -9,7 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -54,7 +54,7 @@ func (p *tab) wantNoWarning() {
 }
 
 func TestTeachersAndKiosksSeeAWrongClock(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	b, axe := requireBrowser(t), requireAxe(t)
 	s := startDemo(t, harness.DemoOptions{})
@@ -99,7 +99,7 @@ func TestTeachersAndKiosksSeeAWrongClock(t *testing.T) {
 }
 
 func TestRollAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	b := requireBrowser(t)
 	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.
@@ -163,7 +163,7 @@ func TestRollAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
 }
 
 func TestReviewerGivesACheckInAnotherTime(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	s, b := sharedDemo(t)
 	pupil := s.student(t)

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -92,7 +92,7 @@ func startWatched(t *testing.T) *demo {
 }
 
 func TestPageShowsKillFreezeAndLostMajorityAndLosesNothing(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	b, axe := requireBrowser(t), requireAxe(t)
 	demo := startWatched(t)
 	p := newTab(t, newDevice(t, b, chromium.Desktop), demo.Client.Base)
@@ -151,7 +151,7 @@ func TestPageShowsKillFreezeAndLostMajorityAndLosesNothing(t *testing.T) {
 // A school has neither the demo's faults nor a front. Its page must tell a failover from the nodes' views alone, also
 // to someone who opens it afterwards.
 func TestPageAtANodeTellsARealFailover(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	demo := startWatched(t)
 	view, err := demo.admin.Cluster(within(t, 5*time.Second))
 	must(t, err)

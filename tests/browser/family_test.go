@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 func (p *tab) scanPrint() []string {
@@ -49,7 +49,7 @@ func codesOf(t *testing.T, pdf []byte) []string {
 }
 
 func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	needs.Programs(t, "zbarimg", "zbarimg", "pdftoppm")
 	demo, b := sharedDemo(t)
 	var pupil, class struct{ ID uint64 }

@@ -3,12 +3,12 @@ package browser_test
 import (
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestTripOfAClassTakesTwoTapsAndIsOneRow(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	b := requireBrowser(t)
 	s := startDemo(t, harness.DemoOptions{})
 	defer s.Close()

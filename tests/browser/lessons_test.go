@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -29,7 +29,7 @@ type lessonDay struct {
 }
 
 func TestDayOfLessonsOnAPhone(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	b := requireBrowser(t)
 	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // oldBrowser removes features that the oldest supported browsers lack.
@@ -13,7 +13,7 @@ const oldBrowser = `delete AbortSignal.timeout; delete String.prototype.replaceA
 	delete Navigator.prototype.locks; delete Navigator.prototype.storage; delete Navigator.prototype.wakeLock;`
 
 func TestStubbornPhoneChecksIn(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	const plainForm = "location.pathname === '/check-in' || !document.querySelector('#receipt')"
@@ -40,7 +40,7 @@ func TestStubbornPhoneChecksIn(t *testing.T) {
 }
 
 func TestStubbornKioskSendsCardsAndPromisesNothingFalse(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	p := newKiosk(t, demo, b, demo.node(0))

@@ -9,17 +9,17 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestMorningWithOutagesInFirefox(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	beginMorning(t, openWindow(t, "firefox")).withOutages()
 }
 
 func TestMorningWithOutagesInWebKit(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	beginMorning(t, openWindow(t, "webkit")).withOutages()
 }
 

@@ -15,8 +15,8 @@ import (
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/browser/tour"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // readAxe returns the script of axe-core.
@@ -69,7 +69,7 @@ const (
 	butContrast  = `, rules: { "color-contrast": { enabled: false } }`
 )
 
-// The slots of the long tests check the other looks, too. Large text may have less contrast, so colours are checked at
+// The long tests check the other looks, too. Large text may have less contrast, so colours are checked at
 // the usual size.
 var (
 	usualLook  = look{text: 100}
@@ -106,7 +106,7 @@ func (p *tab) runAxe(script, name string) {
 		}
 	}
 	run(usualLook)
-	if !slots.Long(p.t) {
+	if !longtest.Enabled(p.t) {
 		return
 	}
 
@@ -195,7 +195,7 @@ func TestHeaderAndBarHaveTwoRowsOnASmallPhone(t *testing.T) {
 }
 
 func TestPagesAreAccessibleInIndonesian(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	checkAllPages(t, "id")
 }

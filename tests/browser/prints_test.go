@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -27,7 +27,7 @@ type printout struct {
 
 // TestEveryPrintIsWholeInEachBrowser keeps the PDFs in the folder HADIR_PRINTS, if that is set.
 func TestEveryPrintIsWholeInEachBrowser(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	requireBrowser(t)
 	needs.Programs(t, "pdftotext", "pdftotext", "pdftoppm")

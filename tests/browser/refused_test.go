@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/tests/browser/tour"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // refusals are scripts that take the optional parts from a browser. A part throws as soon as a page names it, as the
@@ -28,7 +28,7 @@ var refusals = map[string]string{
 }
 
 func TestRefusedPartsOfTheBrowserStopNoPage(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	for name, script := range refusals {
 		t.Run(name, func(t *testing.T) {

@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // The shared demo has no lessons, so TestPagesAreAccessible does not reach these pages.
 func TestJournalIsAccessibleAndPrintsWithItsSignatures(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	b, script := requireBrowser(t), requireAxe(t)
 	needs.Programs(t, "pdftotext", "pdftotext")

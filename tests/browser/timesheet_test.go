@@ -9,13 +9,13 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 func TestTimesheetAndSummaryOfFiftyPrintOnOnePage(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	b := requireBrowser(t)
 	needs.Programs(t, "pdftotext", "pdftotext")

@@ -11,8 +11,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/scratch"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // A false alarm would refuse the backups of a school.
@@ -69,7 +69,7 @@ func examine(t *testing.T, dir string, file []byte) (hash attendance.Hash, err e
 // hash differs, which the nodes compare. With -v it prints the numbers of docs/develop/limits.md.
 func TestFlippedBitsAreFound(t *testing.T) {
 	flips := 150
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		flips = 20_000
 	}
 	g, dir := readGolden(t, 13), scratch.Dir(t)

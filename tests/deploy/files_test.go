@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 
 	"go.yaml.in/yaml/v3"
 )
@@ -160,7 +160,7 @@ func dashboard(t *testing.T) map[string][]string {
 // TestRulesLoad checks the rules, their unit tests and every expression of the dashboard with
 // promtool.
 func TestRulesLoad(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	require(t, "promtool", installed("promtool"))
 	promtool := func(args ...string) {
 		t.Helper()

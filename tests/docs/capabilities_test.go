@@ -24,8 +24,8 @@ func TestEachAcceptanceTestHasOneCapability(t *testing.T) {
 
 func TestNoSlotContainsAnAcceptanceTest(t *testing.T) {
 	t.Parallel()
-	if strings.Contains(readAll(t, "../browser/acceptance_*_test.go"), "/tests/slots\"") {
-		t.Error("an acceptance test imports package slots, but every CI run must include the whole suite")
+	if strings.Contains(readAll(t, "../browser/acceptance_*_test.go"), "/tests/longtest\"") {
+		t.Error("an acceptance test imports package longtest, but every CI run must include the whole suite")
 	}
 }
 

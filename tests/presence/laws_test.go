@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // sizeOfLaws returns the number of generated schools, and the days of each.
 func sizeOfLaws(t *testing.T) (schools, days int) {
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		return 8, 5
 	}
 	return 2, 1

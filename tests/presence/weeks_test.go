@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 var kindsOfSchools = []kindOfSchool{{true, 60}, {false, 60}, {true, 200}, {false, 200}}
@@ -24,13 +24,13 @@ func eachSchool(t *testing.T, count int, test func(*testing.T, kindOfSchool, *ra
 	}
 }
 
-// TestWeeksAgreeWithTheTruth compares letters, marks and messages with where each child was. Its slot has 160 days,
-// and also bounds the wrong results that careless adults and dead gates cause.
+// TestWeeksAgreeWithTheTruth compares letters, marks and messages with where each child was. As a long test, it
+// covers 160 days, and also bounds the wrong results that careless adults and dead gates cause.
 func TestWeeksAgreeWithTheTruth(t *testing.T) {
 	t.Parallel()
 	schools, days := 2, 3
 	sum := new(tally)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		schools, days = 16, 10
 		t.Cleanup(func() { sum.checkBounds(t) })
 	}

@@ -1,5 +1,5 @@
-// Package schoolday_test compares attendance.Judge with the reference model judge.py, on 5 000 days. Its slot has
-// 200 000.
+// Package schoolday_test compares attendance.Judge with the reference model judge.py, on 5 000 days.
+// As a long test, it covers 200 000.
 //
 //	HADIR_TEST_REQUIRE=python  fail without python3 instead of skipping the test
 //	HADIR_SEED=n               other days
@@ -20,8 +20,8 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // sample is the input of the model. Facts are in the order of their entry.
@@ -75,7 +75,7 @@ type mark struct {
 func TestJudgeMatchesModel(t *testing.T) {
 	needs.Programs(t, "python", "python3")
 	rounds := 1
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		rounds = 40
 	}
 	for round := range rounds { // the model uses one core

@@ -19,7 +19,7 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -27,7 +27,7 @@ import (
 // do not reach back that far. With the default flags a log keeps 10 240 entries, which may hold all
 // events of the test: an entry has many check-ins.
 func absenceOptions(t *testing.T) (events uint64, flags []string) {
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		return 200_000, []string{"--snapshot-kib", "8192", "--trailing-logs", "1024"}
 	}
 	return 2_000, []string{"--snapshot-kib", "64", "--trailing-logs", "8"}

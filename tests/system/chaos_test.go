@@ -15,8 +15,8 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/report"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/ports"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -39,7 +39,7 @@ func startChaos(t *testing.T, temp string, args ...string) *harness.Proc {
 // TestChaos injects the faults of one seed into a demo under load, such as the loss of the leader,
 // of a majority and of all nodes. No check-in may be lost or doubled.
 func TestChaos(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	const duration = time.Minute
 	temp := t.TempDir()

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -69,7 +69,7 @@ func TestNothingIsHandedOutWithoutScripts(t *testing.T) {
 }
 
 func TestMakeInstallWorksInAClone(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	root, err := harness.ModuleRoot()
 	must(t, err)

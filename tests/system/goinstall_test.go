@@ -17,7 +17,7 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/hadir-school/hadir/client/api"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -25,7 +25,7 @@ import (
 // TestGoAloneInstallsAUsableProgram runs both recipes of the manual. A school then begins with the program that was
 // installed without a clone.
 func TestGoAloneInstallsAUsableProgram(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	m := newGoMachine(t)
 	commit := m.publishWorkingTree()

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/judge"
 	"github.com/hadir-school/hadir/client/chaos/load"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // awaitPage waits until the page of the servers has a text, and returns it.
@@ -77,7 +77,7 @@ func checkSchool(t *testing.T, ops []*load.Op, clients ...api.Client) {
 
 // All computers have the same host name, and no flag names an address or a key.
 func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	if !isolate(t) {
 		return

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/plan"
 	"github.com/hadir-school/hadir/client/chaos/target"
 	"github.com/hadir-school/hadir/node/sample"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -23,7 +23,7 @@ import (
 // check-ins must not call itself healthy, and must do so again when the fault has ended. After a wrong clock, that
 // takes the answer of an administrator.
 func TestVerdictAgreesWithACheckInUnderEveryFault(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	for name, c := range map[string]struct {
 		nodes, victims int

@@ -19,8 +19,8 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -70,7 +70,7 @@ certbot() {
 
 // TestParentReportsASickChildThroughATunnel follows the recipe of the manual, with a real sshd, ssh and nginx.
 func TestParentReportsASickChildThroughATunnel(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	needs.Programs(t, "nginx", "nginx", "openssl")
 	needs.Programs(t, "ssh", "ssh", "/usr/sbin/sshd")

@@ -20,8 +20,8 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -30,7 +30,7 @@ const hostedSchools, hostedPupils = 20, 40
 // TestTwentyHostedSchoolsOutliveAKillAndTheirServer follows docs/operate/hosting.md from a new server to its loss. With
 // HADIR_IDLE=1m it measures 200 idle schools for that time instead.
 func TestTwentyHostedSchoolsOutliveAKillAndTheirServer(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	requireBrowser(t)
 	needs.Programs(t, "systemd", "apt", "systemd-nspawn", "mkfs.ext4", "rclone", "nginx")
 	deb := isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")

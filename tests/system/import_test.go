@@ -13,7 +13,7 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/school/imports/roster"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -81,7 +81,7 @@ func wideList(t *testing.T, pupils int) []byte {
 }
 
 func TestLargeImportFitsTheDefaultContainer(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	if harness.Race() {
 		t.Skip("the race detector multiplies the memory")
 	}

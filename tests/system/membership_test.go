@@ -11,7 +11,7 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -226,7 +226,7 @@ func TestEmptiedDiskHasNoVote(t *testing.T) {
 // together with a permanent read replica. Then it changes the cluster key.
 func TestClusterGrowsAndShrinksUnderLoad(t *testing.T) {
 	t.Parallel()
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	c := newMembershipCluster(t, harness.Options{Nodes: 6})
 	all := c.Nodes
 	first, replica := all[0], all[5]

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // The school has two classes. Bayu has none, and Sri is the principal.
@@ -35,7 +35,7 @@ const (
 // TestSchoolWithoutAGateLivesAMonthByTheGuide follows docs/school/first-week.md, homeroom.md and principal.md on
 // phones. It notes where each person really was, and compares that with the pages of each day and the signed sheets.
 func TestSchoolWithoutAGateLivesAMonthByTheGuide(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	m := &schoolMonth{
 		schoolYear: newSchoolYear(t), phones: make(map[string]*phone),

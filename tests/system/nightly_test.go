@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/released"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -49,7 +49,7 @@ func (p *pc) confirmCopy() {
 }
 
 func TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	old := onLoopback(t, bin).openSetup()
 	old.foundSchool()

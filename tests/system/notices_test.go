@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -205,7 +205,7 @@ func (m *morning) answer(a gatewaytest.Answer) {
 // TestMessagesOfAMorningWithAnOutage follows one morning through an outage, a gateway that fails, two killed leaders
 // and a retraction.
 func TestMessagesOfAMorningWithAnOutage(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	m := newMorning(t)
 	m.outage()

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // debianScript keeps all changes to the system in memory, and lets the package find a running systemd. apt knows no
@@ -42,7 +42,7 @@ var setupLink = regexp.MustCompile(`http://` + schoolAddress + `:\d+/setup\?key=
 // bootDebian returns a machine with a package in its current directory, or false outside of isolate.
 func bootDebian(t *testing.T) (machine, bool) {
 	t.Helper()
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	needs.Programs(t, "apt", "apt", "systemd-analyze")
 	deb := isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")

@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/ports"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -43,7 +43,7 @@ func TestEmptyDirectoryLeadsToTheFirstCard(t *testing.T) {
 // TestFirstStartLeadsToASignIn goes from an empty directory to the administrator's pages. The process is killed
 // during the setup, and again as soon as a file shows that the founding has come to a certain point.
 func TestFirstStartLeadsToASignIn(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	for _, killAt := range []string{"never", "cluster.key", "choices.json", "node.db", "raft.wal", "local.token"} {
 		t.Run(killAt, func(t *testing.T) { firstStart(t, killAt) })

@@ -13,13 +13,13 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 // streamDuration returns how long clients of the stream change nodes while leaders are killed.
 func streamDuration(t *testing.T) time.Duration {
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		return time.Minute
 	}
 	return 8 * time.Second

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/needs"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -43,7 +43,7 @@ type windows struct {
 // bootWindows returns a new Windows, or false outside of isolate.
 func bootWindows(t *testing.T) (windows, bool) {
 	t.Helper()
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	needs.Programs(t, "wine", "wine")
 	program := isolateWithDist(t, "windows/amd64", "hadir_*_windows_amd64.exe")
 	if program == "" {

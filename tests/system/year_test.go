@@ -16,9 +16,9 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/ports"
 	"github.com/hadir-school/hadir/tests/released"
-	"github.com/hadir-school/hadir/tests/slots"
 	"github.com/hadir-school/hadir/tests/system/harness"
 	"github.com/hadir-school/hadir/tests/timeshift"
 )
@@ -40,7 +40,7 @@ const (
 // TestSchoolLivesAYearByTheGuide follows docs/school/first-week.md and school-year.md in a browser. Between the days
 // the server restarts with a later clock. Only a pupil whose card was on a printed page can check in.
 func TestSchoolLivesAYearByTheGuide(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	t.Parallel()
 	y := newSchoolYear(t)
 

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 func TestLargeFilesAreReadOrRefusedByName(t *testing.T) {
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	const end = "</sheetData></worksheet>"
 	start := "<worksheet><sheetData>" + inline(grid("Nama|NIS\nAyu|26101"))
 	rows := func(row string, times int) []byte {

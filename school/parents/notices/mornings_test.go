@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // TestMornings lives through whole school days, each from a seed, and compares what the parents hear with where their
@@ -19,7 +19,7 @@ import (
 func TestMornings(t *testing.T) {
 	t.Parallel()
 	first, count := uint64(0), uint64(60) // The short run always has the same days, so that it finds each mutant.
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		seed, err := strconv.ParseUint(cmp.Or(os.Getenv("HADIR_SEED"), "0"), 10, 64)
 		if err != nil {
 			t.Fatal(err)

@@ -9,7 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // itemsOf returns the status of each item that an index finds without a look at any roll.
@@ -83,7 +83,7 @@ func TestKeptOpenItemsEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	seen := make(map[Status]bool)
 	seeds := uint64(10)
-	if slots.Long(t) {
+	if longtest.Enabled(t) {
 		seeds = 100
 	}
 	for seed := range seeds {

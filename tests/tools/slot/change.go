@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
@@ -13,24 +13,24 @@ var errNoBase = errors.New("the branch has no upstream: name a commit, as in mak
 
 // readChange returns what has changed in the working tree since a commit. The default is the last commit that the
 // upstream branch contains.
-func readChange(since string) (slots.Change, error) {
+func readChange(since string) (longtest.Change, error) {
 	if since == "" {
 		shared, err := gitLines("merge-base", "HEAD", "@{upstream}")
 		if err != nil {
-			return slots.Change{}, fmt.Errorf("%w: %w", errNoBase, err)
+			return longtest.Change{}, fmt.Errorf("%w: %w", errNoBase, err)
 		}
 		since = shared[0]
 	}
 
 	files, err := gitLines("diff", "--name-only", "--no-renames", "--end-of-options", since, "--")
 	if err != nil {
-		return slots.Change{}, err
+		return longtest.Change{}, err
 	}
 	tests, err := readTests()
 	if err != nil {
-		return slots.Change{}, err
+		return longtest.Change{}, err
 	}
-	return slots.Change{Files: files, Tests: tests}, nil
+	return longtest.Change{Files: files, Tests: tests}, nil
 }
 
 // readTests returns the files that define each test.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/tools/gittest"
 )
 
@@ -68,9 +68,9 @@ func TestChangesAreThoseAfterACommitOrWhatUpstreamLacks(t *testing.T) {
 }
 
 func TestChooseKnowsNamesAndAll(t *testing.T) {
-	for words, want := range map[string]int{"all": len(slots.All), "mysql chaos": 2, "": 0, "mysql nothing": 0} {
+	for words, want := range map[string]int{"all": len(longtest.All), "mysql chaos": 2, "": 0, "mysql nothing": 0} {
 		got, err := choose(strings.Fields(words), "")
-		if errors.Is(err, slots.ErrUnknown) != (want == 0) || len(got) != want {
+		if errors.Is(err, longtest.ErrUnknown) != (want == 0) || len(got) != want {
 			t.Errorf("%q: got %d slots and %v, want %d", words, len(got), err, want)
 		}
 	}

@@ -20,7 +20,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 var errFailed = errors.New("a slot has failed")
@@ -57,11 +57,11 @@ func fail(err error) {
 }
 
 // choose returns the slots that some words stand for.
-func choose(words []string, since string) ([]slots.Slot, error) {
+func choose(words []string, since string) ([]longtest.Slot, error) {
 	if len(words) == 0 {
-		return nil, slots.ErrUnknown
+		return nil, longtest.ErrUnknown
 	}
-	var chosen []slots.Slot
+	var chosen []longtest.Slot
 	for _, word := range words {
 		some, err := slotsOf(word, since)
 		if err != nil {
@@ -72,23 +72,23 @@ func choose(words []string, since string) ([]slots.Slot, error) {
 	return chosen, nil
 }
 
-func slotsOf(word, since string) ([]slots.Slot, error) {
+func slotsOf(word, since string) ([]longtest.Slot, error) {
 	if word == "all" {
-		return slots.All, nil
+		return longtest.All, nil
 	}
 	if word != "due" {
-		s, err := slots.Named(word)
-		return []slots.Slot{s}, err
+		s, err := longtest.Named(word)
+		return []longtest.Slot{s}, err
 	}
 
 	change, err := readChange(since)
 	if err != nil {
 		return nil, fmt.Errorf("cannot find what has changed: %w", err)
 	}
-	return slots.Due(change), nil
+	return longtest.Due(change), nil
 }
 
-func run(chosen []slots.Slot) (failure error) {
+func run(chosen []longtest.Slot) (failure error) {
 	if len(chosen) == 0 {
 		fmt.Println("no slot is due")
 	}

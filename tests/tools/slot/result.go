@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 // skipped matches a line of the list in which gotest names the skipped tests: package, test, and reason.
@@ -13,7 +13,7 @@ var skipped = regexp.MustCompile(`(?m)^  \S+ ((Test\w*)\S*: (.*))$`)
 
 // resultOf returns the result of a slot that has not failed. It has passed only if none of its own long tests was left
 // out, and no other test has lacked a program or a right.
-func resultOf(s slots.Slot, output string) string {
+func resultOf(s longtest.Slot, output string) string {
 	var leftOut []string
 	for _, line := range skipped.FindAllStringSubmatch(output, -1) {
 		if slices.Contains(s.Long, line[2]) || strings.HasPrefix(line[3], "needs ") {

@@ -4,13 +4,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/tests/slots"
+	"github.com/hadir-school/hadir/tests/longtest"
 )
 
 func TestSlotWithATestLeftOutHasNotPassed(t *testing.T) {
-	long, race := slots.Slot{Long: []string{"TestTunnel"}}, slots.Slot{}
+	long, race := longtest.Slot{Long: []string{"TestTunnel"}}, longtest.Slot{}
 	for _, tc := range []struct {
-		slot         slots.Slot
+		slot         longtest.Slot
 		output, want string
 	}{
 		{long, "left out: 0\nslowest:\n     9.0 s  tests/system TestTunnel\n", "passed"},

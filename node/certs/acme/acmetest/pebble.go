@@ -16,8 +16,8 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/node/certs/authority"
+	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/ports"
-	"github.com/hadir-school/hadir/tests/slots"
 )
 
 // Pebble is a running authority.
@@ -31,7 +31,7 @@ type Pebble struct {
 // long one.
 func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebble {
 	t.Helper()
-	slots.SkipUnlessLong(t)
+	longtest.Only(t)
 	check := func(err error) {
 		t.Helper()
 		if err != nil {

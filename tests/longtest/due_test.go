@@ -1,4 +1,4 @@
-package slots
+package longtest
 
 import (
 	"path/filepath"

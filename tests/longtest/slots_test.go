@@ -1,4 +1,4 @@
-package slots
+package longtest
 
 import (
 	"fmt"
@@ -126,7 +126,7 @@ func TestLongTestRunsInItsSlotAndFailsWithoutOne(t *testing.T) {
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			SkipUnlessLong(r)
+			Only(r)
 		}()
 		<-done
 
@@ -139,8 +139,8 @@ func TestLongTestRunsInItsSlotAndFailsWithoutOne(t *testing.T) {
 
 func TestNoTestDecidesByItselfWhetherItIsLong(t *testing.T) {
 	for _, path := range goFiles(t) {
-		if filepath.Dir(path) != "tests/slots" && strings.Contains(read(t, path), longVariable) {
-			t.Errorf("%s uses %s: call slots.Long or slots.SkipUnlessLong", path, longVariable)
+		if filepath.Dir(path) != "tests/longtest" && strings.Contains(read(t, path), longVariable) {
+			t.Errorf("%s uses %s: call longtest.Enabled or longtest.Only", path, longVariable)
 		}
 	}
 }

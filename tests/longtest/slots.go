@@ -1,9 +1,9 @@
-// Package slots lists the checks that are too long for make test and make test-system. Each slot takes about two
+// Package longtest lists the checks that are too long for make test and make test-system. Each slot takes about two
 // minutes on two cores with a warm build cache, and names the folders that it checks. make slot runs the slots whose
 // folders have changed, CI runs the slots that .ci/run names, and make test-full runs them all.
 //
-// A long test calls [SkipUnlessLong], or [Long] to choose its size. Both fail a test that is in no slot.
-package slots
+// A long test calls [Only], or [Enabled] to choose its size. Both fail a test that is in no slot.
+package longtest
 
 import (
 	"errors"

@@ -1,4 +1,4 @@
-package slots
+package longtest
 
 import (
 	"os"
@@ -13,17 +13,17 @@ const longVariable = "HADIR_LONG"
 // IsOwnVariable reports whether a slot sets an environment variable. A TestMain that clears the environment keeps it.
 func IsOwnVariable(name string) bool { return name == longVariable }
 
-// Long reports whether a test runs at its full size, as it does in its slot. It fails a test that is in no slot.
-func Long(t testing.TB) bool {
+// Enabled reports whether a test runs at its full size, as it does in its slot. It fails a test that is in no slot.
+func Enabled(t testing.TB) bool {
 	t.Helper()
 	slotOf(t)
 	return os.Getenv(longVariable) == "1"
 }
 
-// SkipUnlessLong skips a test that runs only in its slot. It fails a test that is in no slot.
-func SkipUnlessLong(t testing.TB) {
+// Only skips a test that runs only in its slot. It fails a test that is in no slot.
+func Only(t testing.TB) {
 	t.Helper()
-	if !Long(t) {
+	if !Enabled(t) {
 		t.Skipf("make slot SLOT=%s runs it", slotOf(t).Name)
 	}
 }
@@ -38,6 +38,6 @@ func slotOf(t testing.TB) Slot {
 		}
 	}
 
-	t.Fatalf("%s is a long test in no slot, so it would never run: add it to tests/slots/slots.go", test)
+	t.Fatalf("%s is a long test in no slot, so it would never run: add it to tests/longtest/slots.go", test)
 	return Slot{}
 }
