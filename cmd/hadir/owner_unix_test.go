@@ -14,9 +14,7 @@ import (
 )
 
 func TestCommandsUnderSudoLeaveTheFilesToTheOwner(t *testing.T) {
-	if os.Geteuid() != 0 {
-		needs.Missing(t, "root", "only root can give files away")
-	}
+	needs.Root(t) // Only root can give files away.
 	const service, stranger = 65534, 65533
 	for _, command := range [][]string{
 		{"recover"}, {"rollback", "--to=0.3.0"}, {"serve", "--cluster-key-file=missing", "--data-dir"},
@@ -56,9 +54,7 @@ func TestCommandsUnderSudoLeaveTheFilesToTheOwner(t *testing.T) {
 }
 
 func TestOnlyFilesWithinADataDirectoryAreGivenAway(t *testing.T) {
-	if os.Geteuid() != 0 {
-		needs.Missing(t, "root", "only root can give files away")
-	}
+	needs.Root(t) // Only root can give files away.
 	const service = 65534
 	t.Chdir(t.TempDir())
 	err := errors.Join(

@@ -54,9 +54,7 @@ func sharedDeployment(t *testing.T) *deployment {
 	t.Helper()
 	needs.Programs(t, "nginx", "nginx")
 	needs.Programs(t, "redis", "redis-server")
-	if err := harness.HasMySQL(); err != nil {
-		needs.Missing(t, "mysql", err)
-	}
+	needs.Check(t, "mysql", harness.HasMySQL())
 	b := requireBrowser(t)
 
 	d := deployments.Take(t, func() *deployment { return startDeployment(t, b) })

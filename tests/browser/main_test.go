@@ -106,9 +106,7 @@ type person struct {
 // requireBrowser returns the browser, or skips the test.
 func requireBrowser(t *testing.T) *chromium.Browser {
 	t.Helper()
-	if err := requirements(); err != nil {
-		needs.Missing(t, "chromium", err)
-	}
+	needs.Check(t, "chromium", requirements())
 	must(t, buildOnce())
 	must(t, startBrowser())
 	return browser

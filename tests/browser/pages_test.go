@@ -32,9 +32,7 @@ func readAxe() (string, error) {
 func requireAxe(t *testing.T) string {
 	t.Helper()
 	script, err := readAxe()
-	if err != nil {
-		needs.Missing(t, "chromium", err)
-	}
+	needs.Check(t, "chromium", err)
 	return script
 }
 

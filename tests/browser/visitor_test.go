@@ -66,7 +66,7 @@ func startWindow(t *testing.T, name string) window {
 	}
 	b, err := start(t.TempDir())
 	if errors.Is(err, webdriver.ErrNotInstalled) {
-		needs.Missing(t, name, err)
+		needs.Check(t, name, err)
 	}
 	must(t, err)
 	t.Cleanup(b.Close)

@@ -76,7 +76,7 @@ type serversPage struct {
 func openServersPage(t *testing.T, url string) serversPage {
 	t.Helper()
 	_, err := chromium.Find()
-	require(t, "chromium", err)
+	needs.Check(t, "chromium", err)
 	b, err := chromium.Start()
 	must(t, err)
 	t.Cleanup(b.Close)

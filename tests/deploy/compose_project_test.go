@@ -6,6 +6,7 @@ import (
 	"context"
 	"crypto/tls"
 	"crypto/x509"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -32,13 +33,14 @@ const demoFolder = "deploy/hadir-demo"
 // findCompose returns the command of a version of Compose. HADIR_TEST_COMPOSE names a binary outside the PATH.
 func findCompose(t *testing.T, version string) []string {
 	t.Helper()
+	needs.NotShort(t, version)
 	for _, command := range [][]string{{os.Getenv("HADIR_TEST_COMPOSE")}, {"docker", "compose"}, {"docker-compose"}} {
 		out, err := exec.Command(command[0], append(command[1:], "version", "--short")...).Output()
 		if err == nil && bytes.HasPrefix(out, []byte("1.")) == (version == legacyCompose) {
 			return command
 		}
 	}
-	needs.Missing(t, version, "this version of Compose is not installed")
+	needs.Check(t, version, errors.New("this version of Compose is not installed"))
 	return nil
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/hadir-school/hadir/tests/longtest"
 
+	"github.com/hadir-school/hadir/tests/needs"
 	"go.yaml.in/yaml/v3"
 )
 
@@ -161,7 +162,7 @@ func dashboard(t *testing.T) map[string][]string {
 // promtool.
 func TestRulesLoad(t *testing.T) {
 	longtest.Only(t)
-	require(t, "promtool", installed("promtool"))
+	needs.Programs(t, "promtool", "promtool")
 	promtool := func(args ...string) {
 		t.Helper()
 		if out, err := exec.Command("promtool", args...).CombinedOutput(); err != nil {

@@ -44,28 +44,12 @@ func TestMain(m *testing.M) {
 
 func program(t *testing.T) string {
 	t.Helper()
+	needs.NotShort(t, "a built hadir")
 	bin, err := binary()
 	if err != nil {
 		t.Fatal(err)
 	}
 	return bin
-}
-
-// require skips the test because of err, unless err is nil. It fails the test if HADIR_TEST_REQUIRE
-// contains name.
-func require(t *testing.T, name string, err error) {
-	t.Helper()
-	if err != nil {
-		needs.Missing(t, name, err)
-	}
-}
-
-// installed returns an error if a program is not installed.
-func installed(name string) error {
-	if _, err := exec.LookPath(name); err != nil {
-		return fmt.Errorf("%s is not installed", name)
-	}
-	return nil
 }
 
 func file(t *testing.T, parts ...string) string {

@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -77,7 +78,7 @@ func startNginx(t *testing.T) *loadBalancer {
 // startNginxWith starts nginx with a new certificate and fake nodes, which it adds to the options.
 func startNginxWith(t *testing.T, o harness.NginxOptions) *loadBalancer {
 	t.Helper()
-	require(t, "nginx", installed("nginx"))
+	needs.Programs(t, "nginx", "nginx")
 	o.Dir = t.TempDir()
 	lb := &loadBalancer{}
 	for i := range o.Nodes {

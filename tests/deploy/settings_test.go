@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // composeFile has the checked settings of docker-compose.yml.
@@ -112,6 +114,7 @@ func TestNodesAllowPrometheusToReadMetrics(t *testing.T) {
 // TestSecretsAreCreatedOnce runs deploy/secrets.sh repeatedly. It must create every secret of the
 // Compose file, with different values in each directory, and must keep existing ones.
 func TestSecretsAreCreatedOnce(t *testing.T) {
+	needs.Programs(t, "shell", "sh", "cp")
 	dir := t.TempDir()
 	for _, name := range []string{".env.example", "deploy"} {
 		if out, err := exec.Command("cp", "-r", filepath.Join(root, name), dir).CombinedOutput(); err != nil {

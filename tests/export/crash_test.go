@@ -24,9 +24,7 @@ import (
 // the database must have all events up to the watermark, and in the end every row must match its
 // event.
 func TestEveryEventIsExportedOnceDespiteCrashes(t *testing.T) {
-	if err := harness.HasMySQL(); err != nil {
-		needs.Missing(t, "mysql", err)
-	}
+	needs.Check(t, "mysql", harness.HasMySQL())
 	const events = 20_000
 	dir := scratch.Dir(t)
 	school, err := exporttest.New(dir, "n1")

@@ -113,9 +113,7 @@ func (s *sharedServer) close() {
 // sharedMySQL returns the shared server and starts it if necessary.
 func sharedMySQL(t testing.TB) *harness.MySQL {
 	t.Helper()
-	if err := harness.HasMySQL(); err != nil {
-		needs.Missing(t, "mysql", err)
-	}
+	needs.Check(t, "mysql", harness.HasMySQL())
 	shared.mu.Lock()
 	defer shared.mu.Unlock()
 	if shared.db == nil {

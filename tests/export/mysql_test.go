@@ -137,9 +137,7 @@ func TestStoppedTargetContinuesAfterRepair(t *testing.T) {
 // TestServerFailuresStopTheExportUntilRepaired changes settings that apply to a whole server, so it starts
 // its own.
 func TestServerFailuresStopTheExportUntilRepaired(t *testing.T) {
-	if err := harness.HasMySQL(); err != nil {
-		needs.Missing(t, "mysql", err)
-	}
+	needs.Check(t, "mysql", harness.HasMySQL())
 	t.Parallel()
 	server, err := harness.StartMySQL(withTimeout(t, 60*time.Second), t.TempDir())
 	must(t, err)

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // ciStandIns replace the programs that .ci/run calls. make fails for the arguments in FAIL, and leaves a process
@@ -36,6 +38,7 @@ func runCI(t *testing.T, variables ...string) (output string, code int) {
 	if runtime.GOOS != "linux" {
 		t.Skip("CI runs on Linux")
 	}
+	needs.Programs(t, "shell", "bash")
 	bin := filepath.Join(t.TempDir(), "bin")
 	must(t, os.Mkdir(bin, 0o700))
 	must(t, os.WriteFile(filepath.Join(bin, "run"), []byte(read(t, ".ci/run")), 0o700))

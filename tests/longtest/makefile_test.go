@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // printArguments replaces a program. It prints each argument, and each variable that holds a path, in angle brackets.
@@ -14,6 +16,7 @@ printf '<%s>\n' "$@" "$GOBIN" "$HADIR_BIN" "$HADIR_MYSQLD"
 `
 
 func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
+	needs.Programs(t, "make", "make", "bash")
 	temp, err := filepath.EvalSymlinks(t.TempDir())
 	must(t, err)
 	clone := filepath.Join(temp, "Tugas Jum'at é (2)")

@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/internal/release"
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 const root = "../.."
@@ -209,6 +210,7 @@ func TestRaceDetectorReachesEveryPackageOfTheProgram(t *testing.T) {
 
 // make expands the dollar sign of a pattern, so a slot doubles it.
 func TestPatternOfASlotPassesMakeUnchanged(t *testing.T) {
+	needs.Programs(t, "make", "make", "bash")
 	chaos, err := Named("chaos")
 	must(t, err)
 	cmd := exec.Command("make", append([]string{"--dry-run", "-C", root}, chaos.Make...)...)

@@ -1,8 +1,12 @@
-// Package needs decides what happens to a test whose machine lacks a program or a right. The test is skipped, unless
-// the comma-separated list in HADIR_TEST_REQUIRE has the name of what is missing. CI lists all that it installs.
+// Package needs skips tests that need more than Go: another program, root, the git history, or a built hadir.
+//
+// With -short, all of these tests are skipped, so go test -short runs the same tests on every machine. Without -short,
+// a test is skipped only if its requirement is missing. It fails instead if the comma-separated list in
+// HADIR_TEST_REQUIRE contains the name of the requirement. CI lists everything that it installs.
 package needs
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"slices"
@@ -15,21 +19,43 @@ func Required(name string) bool {
 	return slices.Contains(strings.Split(os.Getenv("HADIR_TEST_REQUIRE"), ","), name)
 }
 
-// Missing ends a test because the requirement name is missing.
-func Missing(t testing.TB, name string, why any) {
+// Check ends a test unless it can use the requirement name. The error explains why the requirement is missing, and is
+// nil if the machine has it.
+func Check(t testing.TB, name string, missing error) {
 	t.Helper()
-	if Required(name) {
-		t.Fatalf("%s is required: %v", name, why)
+	NotShort(t, name)
+	if missing == nil {
+		return
 	}
-	t.Skipf("needs %s: %v", name, why) // tests/tools/slot looks for the first word.
+	if Required(name) {
+		t.Fatalf("%s is required: %v", name, missing)
+	}
+	t.Skipf("needs %s: %v", name, missing) // tests/tools/runlong looks for the first word.
+}
+
+// NotShort skips a test under -short, and names what the test needs.
+func NotShort(t testing.TB, what string) {
+	t.Helper()
+	if testing.Short() {
+		t.Skipf("needs %s: skipped with -short", what)
+	}
 }
 
 // Programs ends a test unless all programs of the requirement name are installed.
 func Programs(t testing.TB, name string, programs ...string) {
 	t.Helper()
 	for _, program := range programs {
-		if _, err := exec.LookPath(program); err != nil {
-			Missing(t, name, err)
-		}
+		_, err := exec.LookPath(program)
+		Check(t, name, err)
 	}
+}
+
+// Root ends a test unless it runs as root.
+func Root(t testing.TB) {
+	t.Helper()
+	var missing error
+	if os.Geteuid() != 0 {
+		missing = errors.New("the test runs as another user")
+	}
+	Check(t, "root", missing)
 }

@@ -3,9 +3,12 @@ package ports
 import (
 	"os/exec"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 func TestProbeIsNotInheritedByAStartingProcess(t *testing.T) {
+	needs.Programs(t, "shell", "true")
 	port, err := Free(1)
 	if err != nil {
 		t.Fatal(err)

@@ -48,6 +48,7 @@ func find(t *testing.T, version string) release.Release {
 // history lacks its commit.
 func Program(t *testing.T, version string) string {
 	t.Helper()
+	needs.NotShort(t, "history")
 	r := find(t, version)
 	if !slices.Contains(Chosen(t), r) {
 		t.Skipf("make upgrade-test HADIR_UPGRADE_FROM=%s runs it", version)
@@ -57,9 +58,7 @@ func Program(t *testing.T, version string) string {
 		tree, archive := t.TempDir(), filepath.Join(t.TempDir(), "source.tar")
 		// In CI the clone belongs to another user. git archive executes nothing from it.
 		err := run(t.Context(), root(t), "git", "-c", "safe.directory=*", "archive", "--output="+archive, r.Commit)
-		if err != nil {
-			needs.Missing(t, "history", err)
-		}
+		needs.Check(t, "history", err)
 		must(t, run(t.Context(), tree, "tar", "-xf", archive))
 		build(t, tree, program, shiftedTime(t), fmt.Sprintf("-X main.version=%s -X main.commit=%s", version, r.Commit))
 	})
@@ -94,6 +93,7 @@ func lock(t *testing.T, dir string) (unlock func()) {
 // Current builds the program of this source in the same way, and returns its path.
 func Current(t *testing.T) string {
 	t.Helper()
+	needs.NotShort(t, "a built hadir")
 	must(t, harness.DependOnSources())
 	program := filepath.Join(t.TempDir(), "hadir")
 	build(t, root(t), program, shiftedTime(t), "")
@@ -104,6 +104,7 @@ func Current(t *testing.T) string {
 // shifted.
 func Next(t *testing.T) string {
 	t.Helper()
+	needs.NotShort(t, "a built hadir")
 	must(t, harness.DependOnSources())
 	return shared(t, "next", func(program string) { build(t, root(t), program, nextLevel(t), "") })
 }

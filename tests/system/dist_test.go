@@ -74,9 +74,7 @@ func TestMakeInstallWorksInAClone(t *testing.T) {
 	root, err := harness.ModuleRoot()
 	must(t, err)
 	clone, dest := filepath.Join(t.TempDir(), "Tugas Jum'at é"), filepath.Join(t.TempDir(), "Ma'arif 1")
-	if err := call("git", "clone", "--quiet", "--depth=1", "--no-local", root, clone); err != nil {
-		needs.Missing(t, "history", err.Error())
-	}
+	needs.Check(t, "history", call("git", "clone", "--quiet", "--depth=1", "--no-local", root, clone))
 	if out, err := runMake(t, clone, "install", "PREFIX=/opt/school", "DESTDIR="+dest); err != nil {
 		t.Fatalf("make install: %v\n%s", err, out)
 	}

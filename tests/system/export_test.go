@@ -44,9 +44,7 @@ func listExports(t *testing.T, c api.Client) (list []exportStatus, err error) {
 // killed. In the end every copy must match the events.
 func TestExportIsCompleteAfterFailures(t *testing.T) {
 	t.Parallel()
-	if err := harness.HasMySQL(); err != nil {
-		needs.Missing(t, "mysql", err.Error())
-	}
+	needs.Check(t, "mysql", harness.HasMySQL())
 	const secret = "s3cret-word"
 	server, err := harness.StartMySQL(within(t, 60*time.Second), t.TempDir())
 	must(t, err)

@@ -18,9 +18,7 @@ const schoolAddress = "192.168.1.11"
 func requireNamespaces(t *testing.T) {
 	t.Helper()
 	needs.Programs(t, "netns", "ip", "iptables")
-	if err := call("unshare", "--net", "--pid", "--mount-proc", "--fork", "ip", "link"); err != nil {
-		needs.Missing(t, "netns", err)
-	}
+	needs.Check(t, "netns", call("unshare", "--net", "--pid", "--mount-proc", "--fork", "ip", "link"))
 }
 
 // isolate runs a test again, with more variables, in a process that has its own network and mounts. It reports whether

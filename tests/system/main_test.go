@@ -11,6 +11,7 @@ package system_test
 import (
 	"cmp"
 	"context"
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -31,6 +32,12 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	flag.Parse()
+	if testing.Short() {
+		fmt.Println("all system tests need a built hadir: skipped with -short")
+		return
+	}
+
 	code, err := run(m)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "system tests:", err)

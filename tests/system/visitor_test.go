@@ -1,6 +1,7 @@
 package system_test
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"regexp"
@@ -18,11 +19,10 @@ import (
 // requireBrowser ends a test unless Chromium is installed and the pages have their scripts.
 func requireBrowser(t *testing.T) {
 	t.Helper()
-	if _, err := chromium.Find(); err != nil {
-		needs.Missing(t, "chromium", err)
-	}
+	_, err := chromium.Find()
+	needs.Check(t, "chromium", err)
 	if _, err := os.Stat("../../ui/dist/kiosk.js"); err != nil {
-		needs.Missing(t, "chromium", "the scripts of the pages are missing: install Node and run make assets")
+		needs.Check(t, "chromium", errors.New("the JavaScript is not built: install Node and run make assets"))
 	}
 }
 

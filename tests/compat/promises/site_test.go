@@ -36,9 +36,7 @@ type services struct {
 }
 
 func startServices(t *testing.T) services {
-	if err := harness.HasMySQL(); err != nil {
-		needs.Missing(t, "mysql", err)
-	}
+	needs.Check(t, "mysql", harness.HasMySQL())
 	dir, err := os.MkdirTemp("", "hadir-db-") // the path of a socket must be short
 	must(t, err)
 	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })

@@ -208,10 +208,7 @@ var darkModules = regexp.MustCompile(`M(\d+) (\d+)h(\d+)v1h-\d+z`)
 
 // scan returns the text of the one QR code on a page, as a scanner reads it.
 func (s *site) scan(page response) string {
-	_, err := exec.LookPath("zbarimg")
-	if err != nil {
-		needs.Missing(s.t, "zbarimg", err)
-	}
+	needs.Programs(s.t, "zbarimg", "zbarimg")
 
 	const pixels, maxModules = 4, 64
 	paper := image.NewGray(image.Rect(0, 0, pixels*maxModules, pixels*maxModules))

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/needs"
 )
 
 // Tree is the content of files by their paths.
@@ -22,8 +24,10 @@ func (files Tree) Write(t *testing.T) {
 }
 
 // EnterDir makes an empty directory the working directory. Git finds no clone and no configuration there.
+// It skips the test if git is not installed.
 func EnterDir(t *testing.T) {
 	t.Helper()
+	needs.Programs(t, "git", "git")
 	dir := t.TempDir()
 	t.Chdir(dir)
 	for _, variable := range os.Environ() {
