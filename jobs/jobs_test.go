@@ -9,7 +9,6 @@ import (
 	"log/slog"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -288,7 +287,7 @@ func TestJobsStayInMemoryWhileRedisHangs(t *testing.T) {
 	a.awaitRedis(t)
 	kept := a.startJob(t, jobs.Task{Kind: "echo"})
 	a.await(t, kept, jobs.Done)
-	r.Signal(syscall.SIGSTOP)
+	r.Pause()
 	id := a.startJob(t, jobs.Task{Kind: "echo"})
 	if where, _ := jobs.Split(id); where != "a" {
 		t.Errorf("the job is at %q", where)
@@ -297,7 +296,7 @@ func TestJobsStayInMemoryWhileRedisHangs(t *testing.T) {
 	if _, err := a.jobs.Find(t.Context(), kept); !errors.Is(err, jobs.ErrAway) {
 		t.Errorf("a job in the hanging redis: %v", err)
 	}
-	r.Signal(syscall.SIGCONT)
+	r.Resume()
 	s.clock.Advance(time.Minute)
 	a.awaitRedis(t)
 	a.await(t, kept, jobs.Done)

@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"net"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -78,7 +77,7 @@ func TestFailureOpensBreaker(t *testing.T) {
 	for what, f := range map[string]struct {
 		breakRedis, repair func(*redistest.Server)
 	}{
-		"hanging":   {func(r *redistest.Server) { r.Signal(syscall.SIGSTOP) }, func(r *redistest.Server) { r.Signal(syscall.SIGCONT) }},
+		"hanging":   {(*redistest.Server).Pause, (*redistest.Server).Resume},
 		"dead":      {(*redistest.Server).Kill, (*redistest.Server).Restart},
 		"read-only": {func(r *redistest.Server) { r.Must("REPLICAOF", "127.0.0.1", "1") }, func(r *redistest.Server) { r.Must("REPLICAOF", "NO", "ONE") }},
 	} {

@@ -171,7 +171,8 @@ func TestDemoLosesNothingWhenTheLeaderIsKilled(t *testing.T) {
 		t.Fatalf("code %d: %s%s", c, out, d.errs)
 	}
 	for _, n := range now.Nodes {
-		if err := syscall.Kill(n.PID, 0); err == nil {
+		process, err := os.FindProcess(n.PID)
+		if err == nil && process.Signal(syscall.Signal(0)) == nil {
 			t.Errorf("%s, pid %d, still runs", n.ID, n.PID)
 		}
 		if _, err := os.Stat(filepath.Join(n.DataDir, "state.db")); err != nil {

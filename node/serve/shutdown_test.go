@@ -3,7 +3,6 @@ package serve
 import (
 	"io"
 	"strings"
-	"syscall"
 	"testing"
 
 	"github.com/hadir-school/hadir/redis/redistest"
@@ -23,8 +22,8 @@ func TestShutdownDoesNotWaitForAHangingRedis(t *testing.T) {
 		text, err := io.ReadAll(resp.Body)
 		return err == nil && strings.Contains(string(text), "hadir_mirror_up 1") && strings.Contains(string(text), `hadir_jobs{state="failed"} 0`)
 	})
-	r.Signal(syscall.SIGSTOP)
-	defer r.Signal(syscall.SIGCONT)
+	r.Pause()
+	defer r.Resume()
 	if err := stop(); err != nil {
 		t.Error(err)
 	}

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"testing"
 	"time"
 
@@ -404,22 +403,22 @@ func TestCheckInsAreCopiedAfterRedisReturns(t *testing.T) {
 	a.awaitRedis(true)
 
 	// While Redis hangs, only the first request waits for it.
-	r.Signal(syscall.SIGSTOP)
+	r.Pause()
 	for i := range 50 {
 		if got := a.queued(uint64(i+10), "hangs"); got != "[{a true}]" {
 			t.Errorf("copies: %s", got)
 		}
 	}
-	r.Signal(syscall.SIGCONT)
+	r.Resume()
 	redistest.Await(t, "all entries have copies", func() bool { return copies(t, a) == 52 })
 	a.awaitRedis(true)
-	r.Signal(syscall.SIGSTOP)
+	r.Pause()
 	started := time.Now()
 	a.stop()
 	if took := time.Since(started); took > 20*time.Second {
 		t.Errorf("it took %s to stop while redis hangs", took)
 	}
-	r.Signal(syscall.SIGCONT)
+	r.Resume()
 }
 
 // A restarted Redis may have lost its last second of copies and still have the marker.

@@ -7,7 +7,6 @@ import (
 	"crypto/sha256"
 	"log/slog"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -86,7 +85,7 @@ func TestHangingRedisDelaysOneRead(t *testing.T) {
 	r := redistest.Start(t)
 	a := start(t, r, 1, 1)
 	awaitUp(t, a)
-	r.Signal(syscall.SIGSTOP)
+	r.Pause()
 	for range 1000 { // minutes, if each of them waited
 		if _, hit := a.Get(t.Context(), sha256.Sum256(nil)); hit {
 			t.Fatal("a hit")
@@ -95,7 +94,7 @@ func TestHangingRedisDelaysOneRead(t *testing.T) {
 	if a.Up() {
 		t.Error("a hanging redis counts as reachable")
 	}
-	r.Signal(syscall.SIGCONT)
+	r.Resume()
 	awaitUp(t, a)
 	r.Kill()
 	redistest.Await(t, "redis counts as unreachable", func() bool { return !a.Up() })

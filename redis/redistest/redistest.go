@@ -66,14 +66,14 @@ func (s *Server) Restart() {
 // Kill kills the process.
 func (s *Server) Kill() {
 	if s.cmd != nil {
-		s.Signal(syscall.SIGKILL)
+		s.signal(syscall.SIGKILL)
 		_ = s.cmd.Wait() // killed
 		s.cmd = nil
 	}
 }
 
-// Signal sends a signal to the process.
-func (s *Server) Signal(sig syscall.Signal) {
+// signal sends a signal to the process.
+func (s *Server) signal(sig syscall.Signal) {
 	if err := s.cmd.Process.Signal(sig); err != nil {
 		s.t.Error(err)
 	}
