@@ -25,8 +25,11 @@ NFPM        := $(TOOLS)/nfpm@$(NFPM_VERSION)/nfpm
 RUFF        := $(TOOLS)/ruff@$(RUFF_VERSION)
 ESLINT      := tests/tools/eslint
 
-# make check-new ignores the lines that this commit has, in whatever file.
-LINT_BASELINE := 358962c5
+# make check-new ignores the lines of this commit.
+LINT_BASELINE := ea87a2fd
+
+# $(call missing,NAME,CHECK) reports a check that cannot run without NAME, and fails if HADIR_TEST_REQUIRE lists NAME.
+missing = echo "left out: $(2), $(1) is missing"; [[ ",$${HADIR_TEST_REQUIRE:-}," != *,$(1),* ]]
 
 # Exact, whatever the resolver prefers: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with
 # raft v1.8.0, and the bbolt that raft-boltdb asks for is too old.
@@ -38,6 +41,8 @@ COMMIT  := $(shell git rev-parse -q --verify HEAD 2>/dev/null)
 STAMP   := $(COMMIT)$(if $(shell git status --porcelain 2>/dev/null),-dirty)
 SOURCE_DATE := $(shell git log -1 --format=%cs 2>/dev/null)
 VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/release.go)
+# The packages that the binary is built from.
+PRODUCT  = $(filter $(MODULE)/%,$(shell go list -deps ./cmd/hadir))
 
 # Each commit gives the tests another seed: a number from its hash, or 1 outside git.
 HADIR_SEED ?= $(if $(COMMIT),$(shell echo $$((16#$(shell echo $(COMMIT) | cut -c1-7) + 1))),1)
@@ -242,33 +247,44 @@ check-generated:
 			diff -u <(grep -v '^// 	protoc  ' $$f) <(grep -v '^// 	protoc  ' "$$tmp/$$f") || { echo "$$f is out of date: run make generate"; exit 1; }; \
 		done; \
 		echo "generated code is up to date"; \
-	elif [[ ",$${HADIR_TEST_REQUIRE:-}," == *,protoc,* ]]; then \
-		echo "protoc is required and not installed"; exit 1; \
-	else \
-		echo "left out: generated code was not compared, protoc is not installed"; \
-	fi
+	else $(call missing,protoc,generated code); fi
 
 # A mutant whose text is gone tests nothing; this only looks, make mutants runs them.
 .PHONY: check-mutants
 check-mutants:
 	@go run ./tests/mutants -list | { grep -Ev "^[a-z]" || true; }
 
-# For macOS the packages with files for one system, and for Windows the types of the whole program, without the
-# minutes of a build. make dist builds the programs.
+# For macOS, only the packages with files for one system are compiled. make dist builds the whole binaries.
 .PHONY: check-other-systems
 check-other-systems:
 	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build $$(find . -name '*_other.go' -exec dirname {} \; | sort -u)
-	go run -exec 'env GOOS=windows GOARCH=amd64' ./tests/tools/crosscheck ./cmd/hadir
+	@echo "GOOS=windows go vet"; GOOS=windows GOARCH=amd64 go vet $(PRODUCT)
 
 .PHONY: lint
-lint: $(GOLANGCI) ## golangci-lint, go vet in it
+lint: lint-go lint-scripts ## run golangci-lint (with go vet), eslint, shellcheck and ruff
+
+.PHONY: lint-go
+lint-go: $(GOLANGCI)
 	$(GOLANGCI) run ./...
 
-.PHONY: check-new
-check-new: linters ## new and changed lines: their width and form, eslint, shellcheck, ruff
-	@go run ./tests/tools/lintnew $(LINT_BASELINE)
+SHELL_SCRIPTS = $(shell grep -rlIE --exclude-dir=node_modules --exclude='*.go' '^.!/.*[/ ](ba)?sh$$' .ci deploy tests)
 
-# Without micromamba, an installed ruff serves. check-new names the linters that are missing.
+.PHONY: lint-scripts
+lint-scripts: linters
+	@if [ -n "$(HAVE_NPM)" ]; then $(ESLINT)/node_modules/.bin/eslint --config $(ESLINT)/eslint.config.mjs 'ui/**/*.ts'; \
+	else $(call missing,eslint,the linter of TypeScript); fi
+	@if command -v shellcheck >/dev/null; then shellcheck $(SHELL_SCRIPTS); \
+	else $(call missing,shellcheck,the linter of shell scripts); fi
+	@if command -v ruff >/dev/null; then ruff check --quiet --no-cache; else $(call missing,ruff,the linter of Python); fi
+
+.PHONY: check-new
+check-new: $(GOLANGCI) ## check the width and form of new and changed lines
+	@if git cat-file -e $(LINT_BASELINE) 2>/dev/null; then \
+		$(GOLANGCI) run --enable-only lll --new-from-rev $(LINT_BASELINE) ./...; \
+		go run ./tests/tools/lintnew $(LINT_BASELINE); \
+	else $(call missing,history,the checks of new lines); fi
+
+# Without micromamba, an installed ruff is used.
 export PATH := $(CURDIR)/$(RUFF)/bin:$(PATH)
 
 .PHONY: linters
@@ -310,8 +326,8 @@ check-vulnerabilities: $(GOVULNCHECK)
 		echo "****************************************************************************"; \
 	else echo "$$out"; exit 1; fi
 
-$(GOLANGCI): .golangci.yml
-	tests/tools/golangci.sh $(GOLANGCI_VERSION) "$$PWD/$@"
+$(GOLANGCI):
+	GOBIN="$$PWD/$(@D)" go install github.com/golangci/golangci-lint/v2/cmd/golangci-lint@$(GOLANGCI_VERSION)
 
 $(GOVULNCHECK):
 	GOBIN="$$PWD/$(@D)" go install golang.org/x/vuln/cmd/govulncheck@$(GOVULNCHECK_VERSION)

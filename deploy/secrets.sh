@@ -56,6 +56,7 @@ printf 'redis://:%s@redis:6379/0\n' "$(cat "$dir/redis.password")" | put redis.u
 printf 'mysql://hadir:%s@mysql:3306/hadir\n' "$(cat "$dir/mysql.password")" | put export.url
 
 if [ ! -e "$dir/tls/server.crt" ] || [ $# -gt 0 ]; then
+    # shellcheck disable=SC2046 # Each address is an argument.
     [ $# -gt 0 ] || set -- "$(hostname)" $(hostname -I 2>/dev/null || true)
     # Containers reach nginx by the name nginx.
     hadir dev-cert --dir tls "$@" nginx

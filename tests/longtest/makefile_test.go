@@ -20,8 +20,8 @@ func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
 	temp, err := filepath.EvalSymlinks(t.TempDir())
 	must(t, err)
 	clone := filepath.Join(temp, "Tugas Jum'at é (2)")
-	files := map[string]string{"Makefile": read(t, "Makefile"), ".golangci.yml": "", "internal/release/release.go": ""}
-	for name := range strings.FieldsSeq("path/go path/micromamba path/install deploy/dist.sh tests/tools/golangci.sh") {
+	files := map[string]string{"Makefile": read(t, "Makefile"), "internal/release/release.go": ""}
+	for name := range strings.FieldsSeq("path/go path/micromamba path/install deploy/dist.sh") {
 		files[name] = printArguments
 	}
 	for name, text := range files {

@@ -5,7 +5,11 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"os/exec"
+	"slices"
+	"strings"
 )
 
 // Output runs a program and returns its output, also if it fails. The error includes the program's own message.
@@ -25,4 +29,28 @@ func Git(args ...string) (string, error) {
 		return "", fmt.Errorf("git %s: %w", args[0], err)
 	}
 	return string(out), nil
+}
+
+// Files returns the sorted paths of the regular files that git tracks or would add, below the working directory.
+func Files() ([]string, error) {
+	list, err := Git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate")
+	if err != nil {
+		return nil, err
+	}
+
+	var paths []string
+	for path := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == 0 }) {
+		info, err := os.Lstat(path)
+		if errors.Is(err, fs.ErrNotExist) {
+			continue // The deletion is not committed yet.
+		}
+		if err != nil {
+			return nil, err
+		}
+		if info.Mode().IsRegular() {
+			paths = append(paths, path)
+		}
+	}
+	slices.Sort(paths)
+	return paths, nil
 }

@@ -1,4 +1,4 @@
-// make check-new applies these rules to new and changed lines. None of them needs types: tsc checks those.
+// make lint applies these rules. None of them needs types: tsc checks those.
 //
 // This package is apart from ui/, because typescript-eslint parses with TypeScript 6 and ui/ has TypeScript 7.
 import js from "@eslint/js";

@@ -4,7 +4,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"path"
 	"regexp"
 	"strings"
 )
@@ -17,39 +16,35 @@ const unchecked = "result is used before its error is checked: check the error d
 // ofTests matches the paths of tests, and of the packages that only tests use.
 var ofTests = regexp.MustCompile(`_test\.go$|^tests/|/[a-z]+test/`)
 
-func isGo(f file) bool        { return path.Ext(f.path) == ".go" }
-func isOfProgram(f file) bool { return !ofTests.MatchString(f.path) }
-
 // checkForm finds statements that do more than a reader expects of one line, and guards that are late or hidden.
-func checkForm(_ string, files []file) ([]finding, error) {
-	var findings []finding
-	for _, f := range files {
-		positions := token.NewFileSet()
-		source := strings.Join(f.lines, "\n")
-		tree, err := parser.ParseFile(positions, f.path, source, parser.ParseComments|parser.SkipObjectResolution)
-		if err != nil {
-			return nil, err
-		}
-		if ast.IsGenerated(tree) {
-			continue
-		}
-
-		excused := excusedLines(tree, positions)
-		ast.PreorderStack(tree, nil, func(node ast.Node, ancestors []ast.Node) bool {
-			if message, last := faultOfForm(node, ancestors); message != "" {
-				line := positions.Position(node.Pos()).Line
-				more := positions.Position(last.Pos()).Line - line
-				if message == unchecked && excused[line] {
-					return true
-				}
-				findings = append(findings, finding{
-					path: f.path, line: line, more: more, message: message,
-					isNeverOld: message == unchecked && isOfProgram(f),
-				})
-			}
-			return true
-		})
+func checkForm(f file) ([]finding, error) {
+	positions := token.NewFileSet()
+	source := strings.Join(f.lines, "\n")
+	tree, err := parser.ParseFile(positions, f.path, source, parser.ParseComments|parser.SkipObjectResolution)
+	if err != nil {
+		return nil, err
 	}
+	if ast.IsGenerated(tree) {
+		return nil, nil
+	}
+
+	var findings []finding
+	excused := excusedLines(tree, positions)
+	ast.PreorderStack(tree, nil, func(node ast.Node, ancestors []ast.Node) bool {
+		message, last := faultOfForm(node, ancestors)
+		if message == "" {
+			return true
+		}
+		line := positions.Position(node.Pos()).Line
+		if message == unchecked && excused[line] {
+			return true
+		}
+		findings = append(findings, finding{
+			line: line, more: positions.Position(last.Pos()).Line - line, message: message,
+			isNeverOld: message == unchecked && !ofTests.MatchString(f.path),
+		})
+		return true
+	})
 	return findings, nil
 }
 

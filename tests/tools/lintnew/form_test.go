@@ -10,7 +10,7 @@ func wantFaults(t *testing.T, want int, bodies ...string) {
 	t.Helper()
 	for _, body := range bodies {
 		lines := strings.Split("package p\nfunc f() {\n"+body+"\n}", "\n")
-		got, err := checkForm("", []file{{path: "a.go", lines: lines}})
+		got, err := checkForm(file{path: "a.go", lines: lines})
 		if err != nil || len(got) != want {
 			t.Errorf("%s\ngot %v, %v, want %d findings", body, got, err, want)
 		}
@@ -81,7 +81,7 @@ func TestCommentWithAReasonAllowsAPartialResult(t *testing.T) {
 func TestUncheckedResultIsRefusedInOldLinesOfTheProgram(t *testing.T) {
 	const late = "package p\nfunc f() {\nv, err := g()\nh(v)\ncheck(err)\n}\n"
 	enterClone(t, tree{"a.go": late, "a_test.go": late, "tests/b.go": late, "school/schooltest/c.go": late})
-	wantFindings(t, "form", "a.go:3")
+	wantFindings(t, "a.go:3")
 }
 
 func TestEmptyCaseIsRefusedAsAGuard(t *testing.T) {
@@ -108,5 +108,5 @@ func TestFaultOfSeveralLinesIsOldOnlyAsAWhole(t *testing.T) {
 		"moved_test.go": head + guard + late + tail,
 		"new_test.go":   head + strings.ReplaceAll(late+guard, "h(v)", "k(v)") + tail,
 	}.Write(t)
-	wantFindings(t, "form", "new_test.go:3", "new_test.go:7")
+	wantFindings(t, "new_test.go:3", "new_test.go:7")
 }

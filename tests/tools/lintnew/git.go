@@ -1,8 +1,6 @@
 package main
 
 import (
-	"errors"
-	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -18,16 +16,12 @@ type file struct {
 
 // readFiles reads the regular files that git tracks or would add.
 func readFiles() ([]file, error) {
-	list, err := command.Git("ls-files", "-z", "--cached", "--others", "--exclude-standard", "--deduplicate")
+	paths, err := command.Files()
 	if err != nil {
 		return nil, err
 	}
 	var files []file
-	for path := range strings.FieldsFuncSeq(list, func(r rune) bool { return r == 0 }) {
-		info, err := os.Lstat(path)
-		if errors.Is(err, fs.ErrNotExist) || err == nil && !info.Mode().IsRegular() {
-			continue
-		}
+	for _, path := range paths {
 		text, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
@@ -58,14 +52,10 @@ func readBaseline(commit string) (baseline, error) {
 	return old, nil
 }
 
-// hasLinesOf reports whether the baseline has the lines of a finding in one of the files, adjacent and in their order.
-func (b baseline) hasLinesOf(f finding, files []file) bool {
-	i := slices.IndexFunc(files, func(in file) bool { return in.path == f.path })
-	if i < 0 || f.line < 1 || f.line+f.more > len(files[i].lines) {
-		return false
-	}
+// contains reports whether the baseline contains some lines, adjacent and in their order.
+func (b baseline) contains(aligned []string) bool {
 	var lines []string
-	for _, line := range files[i].lines[f.line-1 : f.line+f.more] {
+	for _, line := range aligned {
 		lines = append(lines, unaligned(line))
 	}
 	return slices.ContainsFunc(b.places[lines[0]], func(first int) bool {

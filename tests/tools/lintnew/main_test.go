@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -21,20 +20,10 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// enterClone makes a new clone the working directory. It has hadir's configuration of the linters, and the files in
-// a commit with the tag "baseline".
+// enterClone makes a new clone the working directory. The files are in a commit with the tag "baseline".
 func enterClone(t *testing.T, files tree) {
 	t.Helper()
-	hadir, err := filepath.Abs("../../..")
-	must(t, err)
 	gittest.EnterDir(t)
-	for _, name := range []string{"ruff.toml", eslintDir + "/eslint.config.mjs"} {
-		text, err := os.ReadFile(filepath.Join(hadir, name))
-		must(t, err)
-		tree{name: string(text)}.Write(t)
-	}
-	must(t, os.Symlink(filepath.Join(hadir, eslintDir, "node_modules"), eslintDir+"/node_modules"))
-
 	files.Write(t)
 	gittest.Run(t, "init")
 	gittest.CommitAll(t)
@@ -43,48 +32,41 @@ func enterClone(t *testing.T, files tree) {
 
 var place = regexp.MustCompile(`(?m)^[^:\n]+:\d+`)
 
-// wantFindings runs one check, and compares the lines that it reports, as path:number.
-func wantFindings(t *testing.T, name string, want ...string) {
+// wantFindings compares the lines that lintnew reports, as path:number.
+func wantFindings(t *testing.T, want ...string) {
 	t.Helper()
-	c := checks[slices.IndexFunc(checks, func(c check) bool { return c.name == name })]
-	if !c.installed() && !required(name) {
-		t.Skipf("%s is not installed: run make linters", name)
-	}
 	var out strings.Builder
-	err := run(&out, "baseline", []check{c})
+	err := run(&out, "baseline")
 	got := slices.Compact(slices.Sorted(slices.Values(place.FindAllString(out.String(), -1))))
 	if !slices.Equal(got, want) || len(want) == 0 && err != nil || len(want) > 0 && !errors.Is(err, errFindings) {
 		t.Errorf("got error %v and this output, want findings at %v:\n%s", err, want, &out)
 	}
 }
 
-// comment returns a line of Go with a width.
-func comment(columns int) string { return "// " + strings.Repeat("é", columns-3) + "\n" }
+// wideLine returns a line with a width.
+func wideLine(columns int) string { return strings.Repeat("é", columns) + "\n" }
 
 func TestFindingsCountOnNewLinesOnly(t *testing.T) {
 	for _, c := range []struct {
-		check, extension string
-		head             string // a first line without a finding
-		old, planted     string // lines with a finding
+		extension    string
+		head         string // a first line without a finding
+		old, planted string // lines with a finding
 	}{
-		{"width", ".go", "package p\n", comment(130), comment(121)},
-		{"width", ".html", "<p>\n", comment(170), comment(161)},
-		{"eslint", ".test.ts", "export {};\n", "export let a: any;\n", "export let b: any;\n"},
-		{"shellcheck", "", "#!/usr/bin/env bash\n", "echo $1\n", "echo $2\n"},
-		{"ruff", ".py", "\"\"\"A module.\"\"\"\n", "import os\n", "import sys\n"},
+		{".go", "package p\n", "var a, b, c = 1, 2, 3\n", "var d, e, f = 1, 2, 3\n"},
+		{".html", wideLine(160), wideLine(170), "\t" + wideLine(157)},
 	} {
-		t.Run(c.check+c.extension, func(t *testing.T) {
+		t.Run(c.extension, func(t *testing.T) {
 			kept, moved, added := "kept"+c.extension, "to/moved"+c.extension, "new file"+c.extension
 			enterClone(t, tree{kept: c.head + c.old, "from" + c.extension: c.head + c.old, ".gitignore": "/ignored*\n"})
 			must(t, os.Remove("from"+c.extension))
 			tree{moved: c.head + c.old, "ignored" + c.extension: c.head + c.planted}.Write(t)
-			wantFindings(t, c.check)
+			wantFindings(t)
 
 			// The planted line is committed in one file, uncommitted in the second, and untracked in the third.
 			tree{moved: c.head + c.planted + c.old}.Write(t)
 			gittest.CommitAll(t)
 			tree{kept: c.head + c.old + c.planted, added: c.head + c.planted}.Write(t)
-			wantFindings(t, c.check, kept+":3", added+":2", moved+":2")
+			wantFindings(t, kept+":3", added+":2", moved+":2")
 		})
 	}
 }
@@ -104,87 +86,22 @@ func TestPackedStatementsAreRefused(t *testing.T) {
 	if d.Rows, err = read(); err != nil {}
 }
 `}.Write(t)
-	wantFindings(t, "form", "a.go:5", "a.go:6", "a.go:7", "a.go:8", "a.go:9")
+	wantFindings(t, "a.go:5", "a.go:6", "a.go:7", "a.go:8", "a.go:9")
 }
 
-func TestSyntaxErrorCountsOnAnOldLine(t *testing.T) {
-	for check, files := range map[string]tree{
-		"eslint":     {"a.ts": "}"},
-		"shellcheck": {"a.sh": "fi"},
-		"ruff":       {"a.py": ")"},
-	} {
-		t.Run(check, func(t *testing.T) {
-			enterClone(t, files)
-			for name := range files {
-				wantFindings(t, check, name+":1")
-			}
-		})
-	}
-}
-
-func TestWidthLimits(t *testing.T) {
-	long := `"` + strings.Repeat("x", 120) + `"`
-	enterClone(t, tree{"aligned.go": "package p\nvar a = " + long + "\n"})
+func TestRealignedAndGeneratedLinesAreNotNew(t *testing.T) {
+	enterClone(t, tree{"aligned.go": "package p\nvar a, b, c = 1, 2, 3\n"})
 	tree{
-		"aligned.go":   "package p\nvar a    = " + long + "\n",
-		"full.go":      "package p\n" + comment(120) + "\t" + comment(116),
-		"full.html":    comment(160),
-		"generated.go": "// Code generated by a test. DO NOT EDIT.\n\npackage p\n" + comment(121),
-		"indented.go":  "package p\n\tvar a = " + long + "\n",
-		"tab.go":       "package p\n\t" + comment(117),
+		"aligned.go":   "package p\nvar a, b, c    = 1, 2, 3\n",
+		"generated.go": "// Code generated by a test. DO NOT EDIT.\n\npackage p\nvar d, e, f = 1, 2, 3\n",
+		"indented.go":  "package p\n\tvar a, b, c = 1, 2, 3\n",
 	}.Write(t)
-	wantFindings(t, "width", "indented.go:2", "tab.go:2")
+	wantFindings(t, "indented.go:2")
 }
 
-func TestPythonNeedsAnnotationsOutsideTests(t *testing.T) {
-	const plain = "def double(n):\n    return 2 * n\n"
-	enterClone(t, nil)
-	tree{
-		"deploy/plain.py":      plain,
-		"deploy/test_plain.py": plain,
-		"deploy/typed.py":      "def double(n: int) -> int:\n    return 2 * n\n",
-		"tests/model/plain.py": plain,
-	}.Write(t)
-	wantFindings(t, "ruff", "deploy/plain.py:1")
-}
-
-func TestLeftOutIsPrintedAndFailsIfRequired(t *testing.T) {
-	missing := []check{{name: "ruff", program: "./missing"}}
-	for _, c := range []struct {
-		name, requirement, want string
-		enter                   func(*testing.T)
-	}{
-		{"program", "ruff", "left out: ruff", func(t *testing.T) { enterClone(t, nil) }},
-		{"clone", "history", "left out: all checks", gittest.EnterDir},
-		{"commit", "history", "left out: all checks", func(t *testing.T) {
-			gittest.EnterDir(t)
-			gittest.Run(t, "init")
-		}},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			c.enter(t)
-			var out strings.Builder
-			t.Setenv("HADIR_TEST_REQUIRE", "redis")
-			if err := run(&out, "baseline", missing); err != nil || !strings.HasPrefix(out.String(), c.want) {
-				t.Errorf("got %v and %q, want %q", err, &out, c.want)
-			}
-			t.Setenv("HADIR_TEST_REQUIRE", "redis,"+c.requirement)
-			if err := run(&out, "baseline", missing); !errors.Is(err, errRequired) {
-				t.Errorf("got %v, want %v", err, errRequired)
-			}
-		})
-	}
-}
-
-func TestFailedLinterIsAnError(t *testing.T) {
-	for _, end := range []string{"exit 1", "echo []; exit 2"} {
-		t.Run(end, func(t *testing.T) {
-			enterClone(t, tree{"linter": "#!/bin/sh\necho bad configuration >&2; " + end + "\n"})
-			broken := check{name: "shellcheck", program: "./linter", reads: isShell, run: shellcheck}
-			err := run(t.Output(), "baseline", []check{broken})
-			if err == nil || !strings.Contains(err.Error(), "bad configuration") {
-				t.Errorf("got %v, want the linter's message", err)
-			}
-		})
+func TestUnknownCommitIsAnError(t *testing.T) {
+	enterClone(t, tree{"a.go": "package p\n"})
+	if err := run(t.Output(), "unknown"); err == nil || errors.Is(err, errFindings) {
+		t.Errorf("got %v, want the error of git", err)
 	}
 }
