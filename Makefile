@@ -143,7 +143,7 @@ test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the
 	@$(if $(RACE),,HADIR_BIN="$$PWD/bin/hadir") $(GOTEST) -only system -- \
 		-p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
 
-# The small packages whose goroutines carry a check-in or an event. The slots have the others.
+# The small packages whose goroutines carry a check-in or an event. The long tests cover the others.
 RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/... ./redis ./export/webhook \
 	./httpapi/live ./httpapi/stream ./school/parents/notices ./node/serve ./tests/simulation
 
@@ -151,25 +151,35 @@ RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/.
 test-race: ## the race detector on the small packages that own goroutines
 	@$(MAKE) --no-print-directory test RACE=1 PKG='$(RACED)'
 
-SLOT  ?= due
-SINCE ?=
-SLOTS := go run ./tests/tools/slot -since '$(SINCE)'
+LONG    ?= $(SLOT)
+SINCE   ?=
+RUNLONG := go run ./tests/tools/runlong -since '$(SINCE)'
 
-.PHONY: slot
-slot: ## the slots of what has changed, each of about two minutes (SINCE: after this commit, by default the upstream branch; SLOT: names, or all)
-	@$(SLOTS) $(SLOT)
+.PHONY: test-long
+test-long: ## run the long tests of what has changed (LONG: names, or all; SINCE: a commit)
+	@$(RUNLONG) $(or $(LONG),due)
 
-.PHONY: slots
-slots: ## the slots and their folders (SLOT=due: those that make slot runs)
-	@$(SLOTS) -list $(if $(filter file,$(origin SLOT)),all,$(SLOT))
+.PHONY: list-long
+list-long: ## list the long tests and the folders that they check (LONG=due: those of what has changed)
+	@$(RUNLONG) -list $(or $(LONG),all)
 
-.PHONY: slot-packages
-slot-packages:
-	@$(SLOTS) -debian $(SLOT)
+.PHONY: long-packages
+long-packages: ## print the Debian packages that the long tests need (LONG: names, or all)
+	@$(RUNLONG) -debian $(or $(LONG),due)
+
+# These targets, and the variable SLOT, are aliases.
+.PHONY: slot slots slot-packages
+slot: test-long
+slots: list-long
+slot-packages: long-packages
 
 .PHONY: test-full
-test-full: linters ## the three targets above, every slot, cases, fuzz, mutants, and Compose where a container engine runs
-	@$(MAKE) --no-print-directory --keep-going test test-system test-race slot cases fuzz mutants test-compose SLOT=all
+test-full: ## run every test, for hours; a second run resumes with what has not passed
+	@$(RUNLONG) -resume full
+
+.PHONY: test-go-alone
+test-go-alone: ## run go test -short without root, git history, Node or any other program
+	@tests/tools/go-alone.sh
 
 .PHONY: test-compose
 test-compose: ## the image, and an installation and the demo under faults (needs a container engine)

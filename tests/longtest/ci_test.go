@@ -84,9 +84,9 @@ var ciSteps = []string{
 	"=== test", "ran make test",
 	"=== system+check", "ran make test-system", "ran make check",
 	"=== race", "ran make test-race",
-	"=== simulation", "ran make slot SLOT=simulation",
-	"=== weeks", "ran make slot SLOT=weeks",
-	"=== failover", "ran make slot SLOT=failover",
+	"=== simulation", "ran make test-long LONG=simulation",
+	"=== weeks", "ran make test-long LONG=weeks",
+	"=== failover", "ran make test-long LONG=failover",
 }
 
 // wantSteps checks that a run has taken the steps up to last, and has then printed its times and its result.
@@ -102,15 +102,15 @@ func wantSteps(t *testing.T, output, last, result string) {
 func TestCIRunsEveryPhaseInOrderAtAnyElapsedTime(t *testing.T) {
 	// Bash continues to count from the value of SECONDS that it inherits.
 	output, code := runCI(t, "SECONDS=36000")
-	wantSteps(t, output, "ran make slot SLOT=failover", "=== passed")
+	wantSteps(t, output, "ran make test-long LONG=failover", "=== passed")
 	if code != 0 {
 		t.Errorf("the exit code is %d", code)
 	}
 }
 
-func TestCINamesOnlySlotsThatExist(t *testing.T) {
+func TestCINamesOnlySuitesThatExist(t *testing.T) {
 	for _, step := range ciSteps {
-		if _, name, isSlot := strings.Cut(step, "SLOT="); isSlot {
+		if _, name, isSuite := strings.Cut(step, "LONG="); isSuite {
 			_, err := Named(name)
 			must(t, err)
 		}
@@ -122,7 +122,7 @@ func TestCIStopsAtAFailingPhase(t *testing.T) {
 		{"test", "test", "test"},
 		{"test-system", "check", "system+check"},
 		{"check", "check", "system+check"},
-		{"slot SLOT=weeks", "slot SLOT=weeks", "weeks"},
+		{"test-long LONG=weeks", "test-long LONG=weeks", "weeks"},
 	} {
 		output, code := runCI(t, "FAIL="+tc.call)
 		wantSteps(t, output, "ran make "+tc.last, "=== failed: "+tc.phase)
@@ -134,7 +134,7 @@ func TestCIStopsAtAFailingPhase(t *testing.T) {
 
 func TestCIFailsForALeftoverProcessAndKillsIt(t *testing.T) {
 	output, code := runCI(t, "LINGER=test")
-	wantSteps(t, output, "ran make slot SLOT=failover", "=== failed: no process left behind")
+	wantSteps(t, output, "ran make test-long LONG=failover", "=== failed: no process left behind")
 	if code != 1 {
 		t.Errorf("the exit code is %d", code)
 	}

@@ -13,8 +13,8 @@ type Change struct {
 	Tests map[string][]string
 }
 
-// Due returns the slots whose files have changed.
-func Due(c Change) (due []Slot) {
+// Due returns the suites whose files have changed.
+func Due(c Change) (due []Suite) {
 	for _, s := range All {
 		if c.touches(s) {
 			due = append(due, s)
@@ -23,10 +23,10 @@ func Due(c Change) (due []Slot) {
 	return due
 }
 
-// touches reports whether a file in the folders of a slot, or the file of one of its long tests, has changed.
-func (c Change) touches(s Slot) bool {
+// touches reports whether a file in the folders of a suite, or the file of one of its long tests, has changed.
+func (c Change) touches(s Suite) bool {
 	patterns := slices.Clone(s.Folders)
-	for _, test := range s.Long {
+	for _, test := range s.Tests {
 		patterns = append(patterns, c.Tests[test]...)
 	}
 

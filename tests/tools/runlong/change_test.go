@@ -25,11 +25,7 @@ func wantDue(t *testing.T, since, want string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var got []string
-	for _, s := range due {
-		got = append(got, s.Name)
-	}
-	slices.Sort(got)
+	got := slices.Sorted(slices.Values(longtest.Names(due)))
 	if strings.Join(got, " ") != want {
 		t.Errorf("due are %q, want %q", got, want)
 	}
@@ -46,8 +42,8 @@ func TestChangesAreThoseAfterACommitOrWhatUpstreamLacks(t *testing.T) {
 	commit(t, "tests/system/x_test.go", "func TestChaos(t *testing.T) { t.Log() }")
 	commit(t, "deploy/systemd/hadir.service", "1")
 	commit(t, "tests/schoolday/judge.py", "1")
-	wantDue(t, "HEAD~3", "chaos letters package")
-	wantDue(t, "HEAD~1", "letters")
+	wantDue(t, "HEAD~3", "chaos package register")
+	wantDue(t, "HEAD~1", "register")
 	wantDue(t, "HEAD", "")
 
 	clone := filepath.Join(t.TempDir(), "clone")
@@ -68,10 +64,13 @@ func TestChangesAreThoseAfterACommitOrWhatUpstreamLacks(t *testing.T) {
 }
 
 func TestChooseKnowsNamesAndAll(t *testing.T) {
-	for words, want := range map[string]int{"all": len(longtest.All), "mysql chaos": 2, "": 0, "mysql nothing": 0} {
+	for words, want := range map[string]int{
+		"all": len(longtest.All), "full": len(longtest.Full), "mysql chaos": 2, "from-0.1.0 upgrades": 1,
+		"": 0, "mysql nothing": 0,
+	} {
 		got, err := choose(strings.Fields(words), "")
 		if errors.Is(err, longtest.ErrUnknown) != (want == 0) || len(got) != want {
-			t.Errorf("%q: got %d slots and %v, want %d", words, len(got), err, want)
+			t.Errorf("%q: got %d suites and %v, want %d", words, len(got), err, want)
 		}
 	}
 }

@@ -1,8 +1,8 @@
-// Package longtest lists the checks that are too long for make test and make test-system. Each slot takes about two
-// minutes on two cores with a warm build cache, and names the folders that it checks. make slot runs the slots whose
-// folders have changed, CI runs the slots that .ci/run names, and make test-full runs them all.
+// Package longtest lists the tests that are too long for make test and make test-system, in suites. A suite takes a
+// few minutes on two cores with a warm build cache, and names the folders that it checks. make test-long runs the
+// suites whose folders have changed, CI runs those that .ci/run names, and make test-full runs them all.
 //
-// A long test calls [Only], or [Enabled] to choose its size. Both fail a test that is in no slot.
+// A long test calls [Only], or [Enabled] to choose its size. Both fail a test that is in no suite.
 package longtest
 
 import (
@@ -12,35 +12,34 @@ import (
 	"strings"
 )
 
-// Slot is one call of make.
-type Slot struct {
+// Suite is one call of make.
+type Suite struct {
 	Name   string
 	Make   []string // targets and variables
-	Long   []string // the long tests that it runs
+	Tests  []string // the test functions that it runs at full size
 	Debian []string // packages that it needs beyond those of every run
 
-	// Folders has the paths of what the slot checks, from the top of the clone: folders with all that is below them,
+	// Aliases are other names that select the suite.
+	Aliases []string
+
+	// Folders has the paths of what the suite checks, from the top of the clone: folders with all that is below them,
 	// or files. A path may be a pattern of [path.Match]. The files of the long tests need not be named.
 	Folders []string
 }
 
-// formats are the folders that read what a release has stored, or talk to its nodes.
-const formats = "internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
-	"tests/compat/promises tests/released"
+// otherBrowsers lists the packages with which the tests control Firefox and WebKitGTK.
+var otherBrowsers = []string{"firefox-esr", "webkit2gtk-driver", "gir1.2-webkit2-4.1", "python3-gi", "xvfb"}
 
-// scripts are the folders that decide whether the pages work in another browser.
-const scripts = "ui/src ui/build httpapi/web/request.go tests/browser/webdriver"
+// doubleTimeout is for suites whose test binary runs for much longer than the others.
+const doubleTimeout = "TIMEOUT=30m"
 
-// webKit has the packages with which the tests control WebKitGTK.
-var webKit = []string{"webkit2gtk-driver", "gir1.2-webkit2-4.1", "python3-gi", "xvfb"}
-
-// All lists the slots.
-var All = []Slot{
-	long("first-start", "./tests/system", "TestFirstStartLeadsToASignIn",
-		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer").
-		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers"),
-	long("proxy", "./node/serve", "TestSetupBehindNginxHasOnlyTheAdvertisedAddress").
-		checks("node/setup node/serve/https.go httpapi/pages/address.go httpapi/web/proxy.go"),
+// All lists the suites.
+var All = []Suite{
+	long("first-start", "./tests/system ./node/serve", "TestFirstStartLeadsToASignIn",
+		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer",
+		"TestSetupBehindNginxHasOnlyTheAdvertisedAddress").alias("proxy").
+		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers " +
+			"httpapi/pages/address.go httpapi/web/proxy.go"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
 	long("month", "./tests/system", "TestSchoolWithoutAGateLivesAMonthByTheGuide").
@@ -82,26 +81,25 @@ var All = []Slot{
 	long("disks", "./cluster ./cluster/raftlog ./tests/compat",
 		"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound").
 		checks("store cluster/raftlog cluster/snapshot*.go cluster/retention.go internal/fsync"),
-	long("letters", "./tests/schoolday", "TestJudgeMatchesModel").
-		checks("attendance/*.go tests/schoolday"),
-	long("rolls", "./school/register", "TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
-		"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts").
-		checks("school/register store/follow.go store/turnouts.go attendance/judge.go attendance/steady.go"),
-	long("effects", "./school/register ./fsm", "TestNoLetterChangesOutsideTheEffectOfAnEvent",
-		"TestShiftLeavesALessonThatWasChangedWeeksLater").
-		checks("attendance/*.go store/register.go store/turnouts.go fsm"),
+	long("register", "./school/register ./fsm ./tests/schoolday", "TestJudgeMatchesModel",
+		"TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
+		"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts", "TestNoLetterChangesOutsideTheEffectOfAnEvent",
+		"TestShiftLeavesALessonThatWasChangedWeeksLater").alias("letters", "rolls", "effects").
+		checks("attendance/*.go school/register store/follow.go store/register.go store/turnouts.go fsm " +
+			"tests/schoolday"),
 	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",
 		"TestStubbornPhoneChecksIn", "TestStubbornKioskSendsCardsAndPromisesNothingFalse",
 		"TestTripOfAClassTakesTwoTapsAndIsOneRow", "TestRefusedPartsOfTheBrowserStopNoPage").
 		checks("ui/src school/checkin"),
-	long("firefox", "./tests/browser", "TestMorningWithOutagesInFirefox").with("firefox-esr").checks(scripts),
-	long("webkit", "./tests/browser", "TestMorningWithOutagesInWebKit").with(webKit...).checks(scripts),
-	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(append(webKit, "firefox-esr")...).
+	long("browsers", "./tests/browser", "TestMorningWithOutagesInFirefox", "TestMorningWithOutagesInWebKit").
+		with(otherBrowsers...).alias("firefox", "webkit").
+		checks("ui/src ui/build httpapi/web/request.go tests/browser/webdriver"),
+	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(otherBrowsers...).
 		checks("ui/css ui/templates tests/browser/webdriver"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
-		checks("school/lessons ui/lesson.go ui/src/lib/rollform.ts httpapi/pages/lesson*.go " +
-			"ui/src/lib/compare.ts httpapi/pages/deviceday.go"),
+		checks("school/lessons ui/lesson.go ui/css ui/templates ui/src httpapi/pages/lesson*.go " +
+			"httpapi/pages/deviceday.go"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
 		checks("ui/src/stage ui/src/cluster.ts ui/templates/stage.html ui/css/cluster.css demo/*.go demo/front " +
@@ -112,7 +110,6 @@ var All = []Slot{
 		"TestThreeDesksOnOneMorning", "TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum",
 		"TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan",
 		"TestImportedPupilSignsInWithTheirSlip", "TestFrontDeskLinksTheCardThatTheKioskDidNotKnow",
-		"TestTeachersAndKiosksSeeAWrongClock",
 		"TestQueueAndExportPagesUpdateThemselves", "TestReceiptsAreAccessible",
 		"TestRecordsHoldNewRowsBackWhileTheUserReads",
 		"TestAreaIsDrawnByWalkingAndFlagsACheckInWithoutAQuorum",
@@ -133,21 +130,20 @@ var All = []Slot{
 		checks("cluster fsm store queue tests/simulation"),
 	call("mysql", "mysql-test").
 		checks("export/*.go export/migrations tests/export"),
-	call("from-0.1.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.1.0").checks(formats),
-	call("from-0.2.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.2.0").checks(formats),
-	call("from-0.3.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.3.0").checks(formats),
-	call("from-0.4.0", "upgrade-test", "HADIR_UPGRADE_FROM=0.4.0").checks(formats),
-	call("dist", "dist").
-		checks("deploy/dist.sh deploy/deb go.mod ui/package.json"),
-	call("other-systems", "build-other-systems", "check-peers").
-		checks("go.mod tests/bench/peers client/api client/bench tests/system/harness */*/*_other.go */*/*_unix.go"),
+	call("upgrades", "upgrade-test", "HADIR_UPGRADE_FROM=all", doubleTimeout).
+		alias("from-0.1.0", "from-0.2.0", "from-0.3.0", "from-0.4.0").
+		checks("internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
+			"tests/compat/promises tests/released"),
+	call("builds", "dist", "build-other-systems", "check-peers").alias("dist", "other-systems").
+		checks("deploy/dist.sh deploy/deb go.mod ui/package.json tests/bench/peers client/api client/bench " +
+			"tests/system/harness */*/*_other.go */*/*_unix.go"),
+	call("go-alone", "test-go-alone").
+		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").
 		checks("internal/clock tests/timeshift school/*/*_test.go httpapi/*_test.go"),
 
-	race("cluster-1", "./cluster").set("RUN=^Test[A-L]").checks("cluster"),
-	race("cluster-2", "./cluster").set("SKIP=^Test[A-L]").checks("cluster"),
-	race("httpapi-1", "./httpapi").set("RUN=^Test[A-Q]").checks("httpapi"),
-	race("httpapi-2", "./httpapi").set("SKIP=^Test[A-Q]").checks("httpapi"),
+	race("cluster", "./cluster").set(doubleTimeout).alias("race-cluster-1", "race-cluster-2").checks("cluster"),
+	race("http", "./httpapi").set(doubleTimeout).alias("race-httpapi-1", "race-httpapi-2").checks("httpapi"),
 	race("state", "./fsm ./store ./tests/compat").checks("fsm store"),
 	race("export", "./export/... ./tests/export").checks("export"),
 	race("commands", "./cmd/... ./node/... ./demo/... ./client/...").checks("cmd node demo client"),
@@ -156,41 +152,69 @@ var All = []Slot{
 		checks("attendance cluster/*/* httpapi/*/* internal jobs queue redis school ui/*.go ui/guide"),
 }
 
-func call(name string, args ...string) Slot { return Slot{Name: name, Make: args} }
+// Full lists the steps of make test-full. The ordinary tests come first, because they find most bugs soonest.
+var Full = slices.Concat(
+	targets("test", "test-system", "test-race"),
+	All,
+	targets("cases", "fuzz", "mutants", "test-compose"),
+)
 
-// long returns a slot that runs some long tests of some packages.
-func long(name, packages string, tests ...string) Slot {
+// targets returns one suite for each target of the Makefile.
+func targets(names ...string) (suites []Suite) {
+	for _, name := range names {
+		suites = append(suites, call(name, name))
+	}
+	return suites
+}
+
+func call(name string, args ...string) Suite { return Suite{Name: name, Make: args} }
+
+// long returns a suite that runs some long tests of some packages.
+func long(name, packages string, tests ...string) Suite {
 	s := call(name, "test", longVariable+"=1", "PKG="+packages, "RUN=^("+strings.Join(tests, "|")+")$$")
-	s.Long = tests
+	s.Tests = tests
 	return s
 }
 
-func race(name, packages string) Slot { return call("race-"+name, "test", "RACE=1", "PKG="+packages) }
+func race(name, packages string) Suite { return call("race-"+name, "test", "RACE=1", "PKG="+packages) }
 
-func (s Slot) with(packages ...string) Slot {
+func (s Suite) with(packages ...string) Suite {
 	s.Debian = packages
 	return s
 }
 
-func (s Slot) set(variable string) Slot {
+func (s Suite) alias(names ...string) Suite {
+	s.Aliases = names
+	return s
+}
+
+func (s Suite) set(variable string) Suite {
 	s.Make = append(s.Make, variable)
 	return s
 }
 
-// checks sets the folders of a slot, which are separated by spaces.
-func (s Slot) checks(folders string) Slot {
+// checks sets the folders of a suite, which are separated by spaces.
+func (s Suite) checks(folders string) Suite {
 	s.Folders = strings.Fields(folders)
 	return s
 }
 
-// ErrUnknown means that no slot has a name.
-var ErrUnknown = errors.New("no such slot: make slots lists them")
+// ErrUnknown means that no suite has a name.
+var ErrUnknown = errors.New("no such long test: make list-long lists them")
 
-// Named returns the slot with a name, or ErrUnknown.
-func Named(name string) (Slot, error) {
-	i := slices.IndexFunc(All, func(s Slot) bool { return s.Name == name })
+// Named returns the suite with a name or an alias, or ErrUnknown.
+func Named(name string) (Suite, error) {
+	i := slices.IndexFunc(All, func(s Suite) bool { return s.Name == name || slices.Contains(s.Aliases, name) })
 	if i < 0 {
-		return Slot{}, fmt.Errorf("%q: %w", name, ErrUnknown)
+		return Suite{}, fmt.Errorf("%q: %w", name, ErrUnknown)
 	}
 	return All[i], nil
+}
+
+// Names returns the names of some suites.
+func Names(suites []Suite) (names []string) {
+	for _, s := range suites {
+		names = append(names, s.Name)
+	}
+	return names
 }

@@ -15,7 +15,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/tests/needs"
 )
 
@@ -35,8 +34,8 @@ func read(t *testing.T, path string) string {
 	return string(text)
 }
 
-// variable returns the words of a variable that a slot gives to make.
-func (s Slot) variable(name string) []string {
+// variable returns the words of a variable that a suite gives to make.
+func (s Suite) variable(name string) []string {
 	for _, arg := range s.Make {
 		if value, ok := strings.CutPrefix(arg, name+"="); ok {
 			return strings.Fields(value)
@@ -81,16 +80,16 @@ func testsOf(t *testing.T, folders []string) (names []string) {
 	return names
 }
 
-// A slot passes without running anything if its test has been renamed or moved.
-func TestLongTestsExistInThePackagesOfTheirSlot(t *testing.T) {
+// A suite passes without running anything if its test has been renamed or moved.
+func TestLongTestsExistInThePackagesOfTheirSuite(t *testing.T) {
 	for _, s := range All {
-		if len(s.Long) == 0 {
+		if len(s.Tests) == 0 {
 			continue
 		}
 		found := testsOf(t, s.variable("PKG"))
-		for _, name := range s.Long {
+		for _, name := range s.Tests {
 			if !slices.Contains(found, name) {
-				t.Errorf("slot %s: %s is not in %v", s.Name, name, s.variable("PKG"))
+				t.Errorf("suite %s: %s is not in %v", s.Name, name, s.variable("PKG"))
 			}
 		}
 	}
@@ -114,13 +113,13 @@ func (r *fatalRecorder) Skipf(format string, args ...any) {
 	runtime.Goexit()
 }
 
-func TestLongTestRunsInItsSlotAndFailsWithoutOne(t *testing.T) {
+func TestLongTestRunsInItsSuiteAndFailsWithoutOne(t *testing.T) {
 	for _, tc := range []struct{ name, long, failure, skip string }{
 		{name: "TestChaos", long: "1"},
 		{name: "TestChaos/part", long: "1"},
-		{name: "TestChaos", skip: "make slot SLOT=chaos runs it"},
-		{name: "TestForgotten", failure: "TestForgotten is a long test in no slot"},
-		{name: "TestForgotten", long: "1", failure: "TestForgotten is a long test in no slot"},
+		{name: "TestChaos", skip: "make test-long LONG=chaos runs it"},
+		{name: "TestForgotten", failure: "TestForgotten is a long test in no suite"},
+		{name: "TestForgotten", long: "1", failure: "TestForgotten is a long test in no suite"},
 	} {
 		t.Setenv(longVariable, tc.long)
 		r := &fatalRecorder{TB: t, name: tc.name}
@@ -146,28 +145,29 @@ func TestNoTestDecidesByItselfWhetherItIsLong(t *testing.T) {
 	}
 }
 
-func TestSlotsHaveUniqueNamesAndCallExistingTargets(t *testing.T) {
+func TestSuitesShareNoNameOrTestAndCallExistingTargets(t *testing.T) {
 	makefile := read(t, "Makefile")
 	seen := make(map[string]bool)
-	for _, s := range All {
-		if seen[s.Name] {
-			t.Errorf("two slots have the name %s", s.Name)
+	for _, s := range Full {
+		for _, name := range slices.Concat([]string{s.Name}, s.Aliases, s.Tests) {
+			if seen[name] {
+				t.Errorf("two suites contain %s", name)
+			}
+			seen[name] = true
 		}
-		seen[s.Name] = true
 		for _, arg := range s.Make {
 			if !strings.Contains(arg, "=") && !strings.Contains(makefile, "\n.PHONY: "+arg+"\n") {
-				t.Errorf("slot %s: the Makefile has no target %s", s.Name, arg)
+				t.Errorf("suite %s: the Makefile has no target %s", s.Name, arg)
 			}
 		}
 	}
 }
 
-func TestEachOlderReleaseHasASlot(t *testing.T) {
-	for _, r := range release.All {
-		_, err := Named("from-" + r.Version)
-		if older := r != release.Newest(); older != (err == nil) {
-			t.Errorf("release %s: older than the newest is %t, and its slot gives the error %v", r.Version, older, err)
-		}
+func TestUpgradesStartFromEveryRelease(t *testing.T) {
+	upgrades, err := Named("upgrades")
+	must(t, err)
+	if from := upgrades.variable("HADIR_UPGRADE_FROM"); !slices.Equal(from, []string{"all"}) {
+		t.Errorf("the upgrades start from %q", from)
 	}
 }
 
@@ -203,13 +203,13 @@ func TestRaceDetectorReachesEveryPackageOfTheProgram(t *testing.T) {
 	}
 	for _, folder := range tested(t, "./...", "-./tests/...") {
 		if !slices.Contains(raced, folder) {
-			t.Errorf("no slot runs %s with the race detector", folder)
+			t.Errorf("no suite runs %s with the race detector", folder)
 		}
 	}
 }
 
-// make expands the dollar sign of a pattern, so a slot doubles it.
-func TestPatternOfASlotPassesMakeUnchanged(t *testing.T) {
+// make expands the dollar sign of a pattern, so a suite doubles it.
+func TestPatternOfASuitePassesMakeUnchanged(t *testing.T) {
 	needs.Programs(t, "make", "make", "bash")
 	chaos, err := Named("chaos")
 	must(t, err)

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/tests/tools/command"
 )
 
-var errNoBase = errors.New("the branch has no upstream: name a commit, as in make slot SINCE=main, or set SLOT")
+var errNoBase = errors.New("the branch has no upstream: name a commit, as in make test-long SINCE=main, or set LONG")
 
 // readChange returns what has changed in the working tree since a commit. The default is the last commit that the
 // upstream branch contains.

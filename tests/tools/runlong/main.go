@@ -1,0 +1,102 @@
+// Command runlong runs the suites of package longtest, at the top of a clone.
+//
+//	runlong [-list | -debian | -resume] [-since COMMIT] NAME|due|all|full …
+//
+// The word due selects the suites whose files have changed. Without -since, the changes are those that the upstream
+// branch lacks. The word full selects every suite and the other steps of make test-full.
+//
+// With -list it prints the suites with their folders, and with -debian the packages that they need. Otherwise it runs
+// all of them, also after a failure, and prints their results and times. A suite that lacks a program is reported as
+// left out. It has not passed, but it does not fail the run.
+//
+// With -resume it records each suite that passes, and skips the suites that have passed on the same source tree.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/tests/longtest"
+)
+
+func main() {
+	if err := run(); err != nil {
+		fmt.Fprintln(os.Stderr, "runlong:", err)
+		os.Exit(1)
+	}
+}
+
+func run() error {
+	list := flag.Bool("list", false, "print the suites and their folders")
+	debian := flag.Bool("debian", false, "print the Debian packages that the suites need")
+	resume := flag.Bool("resume", false, "skip the suites that have passed on this source tree")
+	since := flag.String("since", "", "`commit` after which a change makes a suite due")
+	flag.Parse()
+
+	chosen, err := choose(flag.Args(), *since)
+	if err != nil {
+		return err
+	}
+	switch {
+	case *list:
+		for _, s := range chosen {
+			fmt.Printf("%-16s %s\n", s.Name, strings.Join(s.Folders, " "))
+		}
+		return nil
+	case *debian:
+		var packages []string
+		for _, s := range chosen {
+			packages = append(packages, s.Debian...)
+		}
+		slices.Sort(packages)
+		fmt.Println(strings.Join(slices.Compact(packages), " "))
+		return nil
+	case *resume:
+		return resumeSuites(os.Stdout, chosen)
+	}
+	return runSuites(os.Stdout, chosen, func(longtest.Suite) error { return nil })
+}
+
+// choose returns the suites that some words select, each suite once.
+func choose(words []string, since string) ([]longtest.Suite, error) {
+	if len(words) == 0 {
+		return nil, longtest.ErrUnknown
+	}
+	var chosen []longtest.Suite
+	for _, word := range words {
+		some, err := suitesOf(word, since)
+		if err != nil {
+			return nil, err
+		}
+		for _, s := range some {
+			if !slices.Contains(longtest.Names(chosen), s.Name) {
+				chosen = append(chosen, s)
+			}
+		}
+	}
+	return chosen, nil
+}
+
+func suitesOf(word, since string) ([]longtest.Suite, error) {
+	switch word {
+	case "all":
+		return longtest.All, nil
+	case "full":
+		return longtest.Full, nil
+	case "due":
+		change, err := readChange(since)
+		if err != nil {
+			return nil, fmt.Errorf("cannot find what has changed: %w", err)
+		}
+		return longtest.Due(change), nil
+	}
+
+	s, err := longtest.Named(word)
+	if err != nil {
+		return nil, err
+	}
+	return []longtest.Suite{s}, nil
+}
