@@ -1,5 +1,4 @@
-# hadir: `make help` lists what there is. It wants Go and nothing else; Node and
-# protoc only where a target says so.
+# make help lists the targets. They need only Go, unless their description names another program.
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DELETE_ON_ERROR:
@@ -44,9 +43,10 @@ VERSION := $(shell sed -n 's/^const Current = "\(.*\)"$$/\1/p' internal/release/
 # The packages that the binary is built from.
 PRODUCT  = $(filter $(MODULE)/%,$(shell go list -deps ./cmd/hadir))
 
-# Each commit gives the tests another seed: a number from its hash, or 1 outside git.
-HADIR_SEED ?= $(if $(COMMIT),$(shell echo $$((16#$(shell echo $(COMMIT) | cut -c1-7) + 1))),1)
+# The seed is fixed, so that every run draws the same cases. CI passes another seed for each commit.
+HADIR_SEED ?= 1
 export HADIR_SEED
+export RAPID_SEED = $(HADIR_SEED)
 
 # With these flags one build cache serves every target and every clone. The commit goes in by -ldflags.
 export GOFLAGS := $(sort -buildvcs=false -trimpath $(GOFLAGS))
@@ -61,10 +61,15 @@ RACEFLAGS := -race '-gcflags=modernc.org/...=-dwarf=false -race=false'
 # make lint does what go vet does.
 TESTFLAGS = -timeout $(TIMEOUT) -run '$(RUN)' $(if $(SKIP),-skip '$(SKIP)') -vet=off $(if $(RACE),$(RACEFLAGS))
 
+# A target is listed if its line ends with "## Group: description".
 .PHONY: help
-help: ## this list
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
-	@echo "  variables: PKG=./store/... RUN=TestName RACE=1 DATE=2031-03-01 SHARE=1/4 HADIR_SEED=1 HADIR_TEST_REQUIRE=redis,…"
+help:
+	@for group in Common Test Check Deployment Benchmark Generator; do \
+		echo "$$group targets:"; \
+		awk -F ":.*## $$group: " '/^[a-z-]+:/ && NF == 2 { printf "  %-15s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST)); \
+		echo; \
+	done
+	@echo "Test variables: PKG=./store/... RUN=TestName RACE=1 HADIR_SEED=2. See docs/develop/testing.md for more."
 
 # The pages' scripts are built by Node and embedded; without Node the program is
 # built all the same and its pages work without them.
@@ -73,7 +78,7 @@ UI_SOURCES := $(wildcard ui/src/*.ts ui/src/*/*.ts ui/css/*.css ui/build/*.mjs) 
 
 .PHONY: assets
 ifneq ($(HAVE_NPM),)
-assets: ui/dist/app.css ## the pages' scripts and style sheet (needs Node)
+assets: ui/dist/app.css ## Generator: build the JavaScript and CSS (needs Node)
 
 ui/node_modules/.installed: ui/package.json ui/package-lock.json
 	cd ui && npm ci --silent --no-audit --no-fund
@@ -87,7 +92,7 @@ assets:
 endif
 
 .PHONY: build
-build: assets ## bin/hadir
+build: assets ## Common: build bin/hadir
 	go build -ldflags '-X main.commit=$(STAMP) -X main.date=$(SOURCE_DATE)' -o bin/hadir ./cmd/hadir
 
 # What is handed out or installed must have its scripts: a kiosk does nothing without them.
@@ -105,19 +110,19 @@ PREFIX  ?= /usr/local
 BINDIR  := $(patsubst ~/%,$(HOME)/%,$(PREFIX)/bin)
 
 .PHONY: dist
-dist: scripts $(if $(filter linux/%,$(TARGETS)),$(NFPM)) ## programs, .deb packages and checksums into dist/ (TARGETS=linux/amd64: only some; needs Node)
+dist: scripts $(if $(filter linux/%,$(TARGETS)),$(NFPM)) ## Common: build binaries and Debian packages into dist/ (TARGETS=linux/amd64; needs Node)
 	@deploy/dist.sh $(call quote,$(DIST)) $(VERSION) '$(STAMP)' "$$PWD/$(NFPM)" $(TARGETS)
 
 $(NFPM):
 	GOBIN="$$PWD/$(@D)" go install github.com/goreleaser/nfpm/v2/cmd/nfpm@$(NFPM_VERSION)
 
 .PHONY: install
-install: scripts build ## the program into /usr/local/bin (PREFIX=~/.local, DESTDIR; needs Node)
+install: scripts build ## Common: install hadir into /usr/local/bin (PREFIX=~/.local, DESTDIR; needs Node)
 	install -d $(call quote,$(DESTDIR)$(BINDIR))
 	install -m 755 bin/hadir $(call quote,$(DESTDIR)$(BINDIR)/hadir)
 
 .PHONY: demo
-demo: build ## three nodes, a front, sample people, SQLite and Redis on this machine (DEMO: arguments)
+demo: build ## Common: start three nodes and a sample school on this machine (DEMO: arguments)
 	@bin/hadir demo --full $(DEMO)
 
 # Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
@@ -126,7 +131,7 @@ GOTEST  := go run ./tests/tools/gotest
 SLOWEST := ./cluster ./httpapi ./tests/system ./tests/browser ./tests/compat/promises
 
 .PHONY: test
-test: assets $(if $(PKG),,test-ui) ## the packages that start no server and no browser (PKG: these, of either kind)
+test: assets $(if $(PKG),,test-ui) ## Common: run the tests that start no service and no browser (PKG: any packages)
 	@$(GOTEST) $(if $(PKG),,-only plain) $(if $(DATE),-date $(DATE)) -- \
 		$(if $(PKG),-parallel $(if $(RACE),2,4),-p 3 -parallel $(if $(RACE),2,8)) $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./...)'
 
@@ -139,7 +144,7 @@ programs: build
 
 # Each of these tests is several processes with real timeouts. More than four of them starve each other on two cores.
 .PHONY: test-system
-test-system: programs ## real processes, Redis, MariaDB, nginx and Chromium; the upgrade from the newest release
+test-system: programs ## Common: run the tests with real processes, Redis, MariaDB, nginx and Chromium
 	@$(if $(RACE),,HADIR_BIN="$$PWD/bin/hadir") $(GOTEST) -only system -- \
 		-p 2 -parallel 2 $(TESTFLAGS) '$(or $(PKG),$(SLOWEST) ./... -./tests/released)'
 
@@ -148,23 +153,36 @@ RACED := ./cluster/gossip ./cluster/rpc ./cluster/transport ./queue/... ./jobs/.
 	./httpapi/live ./httpapi/stream ./school/parents/notices ./node/serve ./tests/simulation
 
 .PHONY: test-race
-test-race: ## the race detector on the small packages that own goroutines
+test-race: ## Test: run the race detector on the small packages that own goroutines
 	@$(MAKE) --no-print-directory test RACE=1 PKG='$(RACED)'
+
+# These packages test a hadir in another process, whose coverage go test does not measure.
+OUT_OF_PROCESS := ./tests/system ./tests/browser ./tests/deploy ./tests/compat/promises ./tests/released
+
+.PHONY: cover
+cover: assets ## Common: report test coverage by top-level package, and write coverage.out
+	@mkdir -p .cache
+	@$(GOTEST) -- -p 3 -parallel 4 $(TESTFLAGS) -coverprofile=.cache/coverage.raw \
+		-coverpkg=$$(tr ' ' , <<<'$(filter-out %/pb,$(PRODUCT))') '$(or $(PKG),$(SLOWEST) ./... $(OUT_OF_PROCESS:%=-%))' | \
+		sed 's/.coverage: .*//; /^coverage: /d'
+	@awk -v module=$(MODULE) -v merged=coverage.out -f tests/tools/cover.awk .cache/coverage.raw
+	@rm .cache/coverage.raw
+	@echo "To see the uncovered lines, run: go tool cover -html=coverage.out"
 
 LONG    ?= $(SLOT)
 SINCE   ?=
 RUNLONG := go run ./tests/tools/runlong -since '$(SINCE)'
 
 .PHONY: test-long
-test-long: ## run the long tests of what has changed (LONG: names, or all; SINCE: a commit)
+test-long: ## Common: run the long tests of what has changed (LONG: names, or all; SINCE: a commit)
 	@$(RUNLONG) $(or $(LONG),due)
 
 .PHONY: list-long
-list-long: ## list the long tests and the folders that they check (LONG=due: those of what has changed)
+list-long: ## Test: list the long tests and the folders that they check (LONG=due: those of what has changed)
 	@$(RUNLONG) -list $(or $(LONG),all)
 
 .PHONY: long-packages
-long-packages: ## print the Debian packages that the long tests need (LONG: names, or all)
+long-packages: ## Test: print the Debian packages that the long tests need (LONG: names, or all)
 	@$(RUNLONG) -debian $(or $(LONG),due)
 
 # These targets, and the variable SLOT, are aliases.
@@ -174,15 +192,15 @@ slots: list-long
 slot-packages: long-packages
 
 .PHONY: test-full
-test-full: ## run every test, for hours; a second run resumes with what has not passed
+test-full: ## Test: run every test, for hours; a second run resumes with what has not passed
 	@$(RUNLONG) -resume full
 
 .PHONY: test-go-alone
-test-go-alone: ## run go test -short without root, git history, Node or any other program
+test-go-alone: ## Test: run go test -short without root, git history, Node or any other program
 	@tests/tools/go-alone.sh
 
 .PHONY: test-compose
-test-compose: ## the image, and an installation and the demo under faults (needs a container engine)
+test-compose: ## Test: test the image, an installation and the demo under faults (needs a container engine)
 	@if ! docker info >/dev/null 2>&1; then echo "left out: Compose, no container engine runs"; exit; fi; \
 	$(MAKE) --no-print-directory docker; \
 	HADIR_IMAGE=$(IMAGE) HADIR_TEST_REQUIRE=docker $(GOTEST) -- -vet=off -timeout 40m -run Compose ./tests/deploy
@@ -191,7 +209,7 @@ test-compose: ## the image, and an installation and the demo under faults (needs
 CASES := 200000
 
 .PHONY: cases
-cases: ## the properties with 200 000 cases
+cases: ## Test: run the property tests with 200,000 cases
 	@HADIR_CASES=$$(($(CASES) / $(notdir $(SHARE)))) HADIR_SEED=$$(($(HADIR_SEED) + $(CASES) * $(firstword $(subst /, ,$(SHARE))))) \
 		$(GOTEST) -- -vet=off -timeout 2h './export ./fsm ./queue ./attendance'
 
@@ -200,12 +218,12 @@ test-ui: assets
 	@if [ -n "$(HAVE_NPM)" ]; then cd ui && npm run -s test; else echo "left out: the scripts' tests, Node is not installed"; fi
 
 .PHONY: upgrade-test
-upgrade-test: ## the promises of the newest release, an upgrade from it node by node, and the way back (HADIR_UPGRADE_FROM: a version, or all)
+upgrade-test: ## Test: test compatibility, upgrade and rollback (HADIR_UPGRADE_FROM: a version, or all)
 	@HADIR_TEST_REQUIRE=history,redis,mysql,zbarimg $(MAKE) --no-print-directory test-system PKG='./tests/compat/promises ./tests/system' \
 		RUN='Releases|ARelease|RollingUpgrade|NodesGoBack|AnotherProtocol'
 
 .PHONY: mysql-test
-mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## the export on real MySQL servers (needs micromamba)
+mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## Test: test the export on real MySQL servers (needs micromamba)
 	for server in $^; do \
 		HADIR_MYSQLD="$$PWD/$$server" HADIR_TEST_REQUIRE=mysql go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/export; \
 	done
@@ -216,14 +234,14 @@ $(TOOLS)/mysql@%/bin/mysqld:
 SIMULATE ?= 1m
 
 .PHONY: simulation
-simulation: ## the whole core under faults, in virtual time, seed after seed from HADIR_SEED (SIMULATE=1h: for longer than a minute)
+simulation: ## Test: simulate the cluster under faults for a minute (SIMULATE=1h: longer)
 	HADIR_SIMULATE=$(SIMULATE) go test -count=1 -v -timeout 0 -vet=off $(if $(RACE),$(RACEFLAGS)) ./tests/simulation | grep -Ev '^(=== |    --- PASS)'
 
 .PHONY: check
-check: check-code check-other-systems check-vulnerabilities ## everything but tests: check-code, other systems, known vulnerabilities
+check: check-code check-other-systems check-vulnerabilities ## Common: run the linters and all other static checks
 
 .PHONY: check-code
-check-code: check-format check-ui check-modules check-generated check-mutants check-new lint check-deploy ## format, modules, generated code, stale mutants, new lines, lint, files of deploy/
+check-code: check-format check-ui check-modules check-generated check-mutants check-new lint check-deploy ## Check: run check without the builds for other systems and the vulnerability scan
 
 .PHONY: check-format
 check-format:
@@ -271,7 +289,7 @@ check-other-systems:
 	@echo "GOOS=windows go vet"; GOOS=windows GOARCH=amd64 go vet $(PRODUCT)
 
 .PHONY: lint
-lint: lint-go lint-scripts ## run golangci-lint (with go vet), eslint, shellcheck and ruff
+lint: lint-go lint-scripts ## Check: run golangci-lint (with go vet), eslint, shellcheck and ruff
 
 .PHONY: lint-go
 lint-go: $(GOLANGCI)
@@ -288,7 +306,7 @@ lint-scripts: linters
 	@if command -v ruff >/dev/null; then ruff check --quiet --no-cache; else $(call missing,ruff,the linter of Python); fi
 
 .PHONY: check-new
-check-new: $(GOLANGCI) ## check the width and form of new and changed lines
+check-new: $(GOLANGCI) ## Check: check the width and form of new and changed lines
 	@if git cat-file -e $(LINT_BASELINE) 2>/dev/null; then \
 		$(GOLANGCI) run --enable-only lll --new-from-rev $(LINT_BASELINE) ./...; \
 		go run ./tests/tools/lintnew $(LINT_BASELINE); \
@@ -309,7 +327,7 @@ $(RUFF)/bin/ruff:
 	micromamba create -q -y -p "$$PWD/$(RUFF)" --override-channels -c conda-forge --no-deps ruff=$(RUFF_VERSION)
 
 .PHONY: imports
-imports: ## the packages from top to bottom, each with those that it imports
+imports: ## Check: list the packages from the top layer down, each with its imports
 	@edges=$$(go list -f '{{$$p := .ImportPath}}{{range .Imports}}{{$$p}} {{.}}{{"\n"}}{{end}}' ./... | \
 		sed -n 's|^$(MODULE)/\([^ ]*\) $(MODULE)/\(.*\)|\1 \2|p' | grep -v '^tests/'); \
 	tsort <<< "$$edges" | while read -r package; do \
@@ -351,38 +369,38 @@ pebble: $(PEBBLE)
 	@echo "$$PWD/$(PEBBLE)"
 
 .PHONY: tools
-tools: $(GOLANGCI) $(GOVULNCHECK) linters ## the pinned tools of make check
+tools: $(GOLANGCI) $(GOVULNCHECK) linters ## Check: install the pinned tools of make check into .cache/
 
 PROTO := attendance/pb/command.proto
 
 protoc = protoc --plugin=protoc-gen-go="$$(go tool -n protoc-gen-go)" --go_out="$(1)" --go_opt=module=$(MODULE) $(PROTO)
 
 .PHONY: generate
-generate: ## generated code anew (needs protoc)
+generate: ## Generator: regenerate the protobuf code (needs protoc)
 	$(call protoc,.)
 
 .PHONY: fuzz
-fuzz: ## every fuzz target for FUZZTIME
+fuzz: ## Test: run every fuzz target for FUZZTIME
 	@tests/tools/fuzz.sh $(FUZZTIME) $(SHARE)
 
 .PHONY: mutants
-mutants: ## seeded mistakes, each of which the tests must notice
+mutants: ## Test: insert known bugs, and check that the tests find each of them
 	@go run ./tests/mutants -share $(SHARE)
 
 .PHONY: bench
-bench: ## benchmarks (BENCH: arguments)
+bench: ## Benchmark: run the benchmarks (BENCH: arguments)
 	go run ./tests/bench $(BENCH)
 
 .PHONY: bench-morning
-bench-morning: build ## a school's morning with open pages, on real processes (MORNING: arguments)
+bench-morning: build ## Benchmark: measure a school morning with open pages, on real processes (MORNING: arguments)
 	go run ./tests/bench/morning $(MORNING)
 
 .PHONY: bench-records
-bench-records: build ## the live records page: delay from another node, rows, CPU time (RECORDS: arguments; needs Chromium)
+bench-records: build ## Benchmark: measure the live records page (RECORDS: arguments; needs Chromium)
 	go run ./tests/bench/records $(RECORDS)
 
 .PHONY: bench-peers
-bench-peers: build ## hadir beside etcd and a bare WebSocket server, in turns (PEERS: other arguments)
+bench-peers: build ## Benchmark: compare hadir with etcd and a bare WebSocket server (PEERS: arguments)
 	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream)
 
 # Also the packages that only tests and benchmarks use.
@@ -393,35 +411,35 @@ build-other-systems:
 
 # Not in check, because compiling etcd takes a minute.
 .PHONY: check-peers
-check-peers: ## the module of bench-peers
+check-peers: ## Check: vet the separate module of bench-peers
 	cd tests/bench/peers && go mod tidy -diff && go vet .
 
 .PHONY: chaos
-chaos: build ## a demo is broken under load for a minute; the report goes to chaos-report/ (CHAOS: arguments)
+chaos: build ## Test: inject faults into a demo under load, and write chaos-report/ (CHAOS: arguments)
 	@bin/hadir chaos --out chaos-report $(CHAOS)
 
 .PHONY: chaos-full
-chaos-full: build ## three seeds, three minutes each
+chaos-full: build ## Test: run chaos with three seeds, for three minutes each
 	@for seed in 1 2 3; do bin/hadir chaos --out chaos-report --duration 3m --seed $$seed; done
 
 .PHONY: screenshots
-screenshots: assets ## pictures of every page into screenshots/ (needs Chromium)
+screenshots: assets ## Generator: capture every page into screenshots/ (needs Chromium)
 	go run ./tests/browser/screenshots
 
 .PHONY: pictures
-pictures: assets ## the pictures of the manual and the README anew (needs Chromium, and the font Roboto)
+pictures: assets ## Generator: retake the pictures of the manual and the README (needs Chromium and the font Roboto)
 	go run ./tests/browser/screenshots -manual -dir docs
 
 IMAGE   ?= hadir:dev
 COMPOSE ?= $(if $(shell docker compose version 2>/dev/null),docker compose,docker-compose)
 
 .PHONY: docker
-docker: ## the image IMAGE (hadir:dev; DOCKER_FLAGS: more for docker build)
+docker: ## Deployment: build the image (IMAGE=hadir:dev; DOCKER_FLAGS: arguments of docker build)
 	DOCKER_BUILDKIT=1 docker build -t $(IMAGE) --build-arg VERSION=$(VERSION) --build-arg COMMIT=$(STAMP) \
 		--build-arg SOURCE_DATE=$(SOURCE_DATE) $(DOCKER_FLAGS) .
 
 .PHONY: secrets
-secrets: ## once, for Compose: keys, passwords, certificate (HOSTS="absen.lan 192.168.1.10") into secrets/
+secrets: ## Deployment: create keys, passwords and a certificate in secrets/ (HOSTS="absen.lan 192.168.1.10")
 	@HADIR_IMAGE=$(IMAGE) deploy/secrets.sh $(HOSTS)
 
 # Without the setting HADIR_SECRETS, Compose would act on the demo.
@@ -431,15 +449,15 @@ installation:
 		{ echo ".env is missing or lacks HADIR_SECRETS: run make secrets, or see .env.example" >&2; exit 1; }
 
 .PHONY: up
-up: installation ## start the installation with Compose, after make docker secrets
+up: installation ## Deployment: start the installation with Compose, after make docker secrets
 	$(COMPOSE) up -d --no-build
 	@echo "hadir listens for HTTPS on $$($(COMPOSE) port nginx 8443 2>/dev/null). Unless .env says otherwise,"
 	@echo "sign in as admin@hadir.example with the password in secrets/admin.password."
 
 .PHONY: down
-down: installation ## stop the installation, and keep its data
+down: installation ## Deployment: stop the installation, and keep its data
 	$(COMPOSE) down
 
 .PHONY: clean
-clean: ## what make built, pinned tools included
-	rm -rf bin dist .cache screenshots ui/node_modules ui/dist/* $(ESLINT)/node_modules
+clean: ## Common: remove everything that make has built or installed in this clone
+	rm -rf bin dist .cache coverage.out screenshots ui/node_modules ui/dist/* $(ESLINT)/node_modules

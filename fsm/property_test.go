@@ -162,8 +162,7 @@ var shares = map[string]int{
 
 const defaultCases = 300
 
-// property checks f defaultCases times, or for its share of HADIR_CASES if that is more. HADIR_SEED sets the seed,
-// so that CI checks other cases for each commit and a failure can be repeated.
+// property checks f defaultCases times, or for its share of HADIR_CASES if that is more. HADIR_SEED sets the seed.
 func property(t *testing.T, f func(*rapid.T)) {
 	t.Helper()
 	cases := defaultCases

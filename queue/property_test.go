@@ -287,7 +287,7 @@ func TestCheckInHasOneDecision(t *testing.T) {
 			rt.Fatal(err)
 		}
 	}
-	// A hundred scenarios, or a share of HADIR_CASES; HADIR_SEED changes with each commit.
+	// A hundred scenarios, or a share of HADIR_CASES. HADIR_SEED sets the seed.
 	cases := 100
 	for name, set := range map[string]func(n int){
 		"HADIR_CASES": func(n int) { cases = max(cases, n/100) },

@@ -23,10 +23,12 @@ import (
 // until the test closes descriptor 3.
 var ciStandIns = map[string]string{
 	"go":         "",
+	"git":        "echo 00000ff0123",
 	"micromamba": "",
 	"dpkg-query": "echo installed",
 	"linger":     "echo $$; exec >&-; read -r line <&3",
 	"make": `echo "ran make $*"
+echo "seed $HADIR_SEED, flags $GOFLAGS"
 if [ "$*" = "$LINGER" ]; then exec 4>&1; echo "lingering $(linger &)"; fi
 [ "$*" != "$FAIL" ]`,
 }
@@ -85,6 +87,7 @@ var ciSteps = []string{
 	"=== system+check", "ran make test-system", "ran make check",
 	"=== race", "ran make test-race",
 	"=== simulation", "ran make test-long LONG=simulation",
+	"=== mornings", "ran make test-long LONG=mornings",
 	"=== weeks", "ran make test-long LONG=weeks",
 	"=== failover", "ran make test-long LONG=failover",
 }
@@ -105,6 +108,13 @@ func TestCIRunsEveryPhaseInOrderAtAnyElapsedTime(t *testing.T) {
 	wantSteps(t, output, "ran make test-long LONG=failover", "=== passed")
 	if code != 0 {
 		t.Errorf("the exit code is %d", code)
+	}
+}
+
+func TestCITakesItsSeedFromTheCommitAndNoResultFromTheCache(t *testing.T) {
+	output, _ := runCI(t, "GOFLAGS=-trimpath")
+	if want := "ran make test\nseed 256, flags -trimpath -count=1\n"; !strings.Contains(output, want) {
+		t.Errorf("the output lacks %q:\n%s", want, output)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -53,6 +54,19 @@ func TestMakePassesPathsUnchangedInAnyFolder(t *testing.T) {
 		}
 		if want := "<" + clone + "/" + tt.path; !strings.Contains(string(out), want) {
 			t.Errorf("make %s passes no %s:\n%s", tt.target, want, out)
+		}
+	}
+}
+
+// A target would vanish from the list if its description named no known group.
+func TestHelpListsEveryDescribedTarget(t *testing.T) {
+	needs.Programs(t, "make", "make", "bash")
+	out, err := exec.CommandContext(t.Context(), "make", "-s", "-C", root, "help").Output()
+	must(t, err)
+
+	for _, target := range regexp.MustCompile(`(?m)^([a-z-]+):.*## `).FindAllStringSubmatch(read(t, "Makefile"), -1) {
+		if !strings.Contains(string(out), "\n  "+target[1]+" ") {
+			t.Errorf("make help lacks %s", target[1])
 		}
 	}
 }
