@@ -866,8 +866,28 @@ func TestMetricsNeedATokenOrADirectRequestFromAnAllowedAddress(t *testing.T) {
 // A handler of a route about people must consult its scope before it sends or proposes anything.
 func TestHandlerWithoutScopeSendsNothing(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t)
-	for _, path := range w.api.AddRoutesWithoutScope() {
+	handlers := map[string]func(*auth.Request) error{
+		"/forgot/json":  func(r *auth.Request) error { return r.SendJSON(http.StatusOK, "secret") },
+		"/forgot/plain": func(r *auth.Request) error { return r.SendText(http.StatusCreated, "secret") },
+		"/forgot/see":   func(r *auth.Request) error { return r.Redirect("/secret") },
+		"/forgot/write": func(r *auth.Request) error {
+			_, err := r.Writer().Write([]byte("secret"))
+			return err
+		},
+		"/forgot/act": func(r *auth.Request) error {
+			_, err := r.Propose(r.Context(), "", attendance.Audit{Action: "secret"})
+			return err
+		},
+	}
+	w := newWorld(t, func(c *httpapi.Config) {
+		for path, do := range handlers {
+			c.ExtraRoutes = append(c.ExtraRoutes, auth.Route{
+				Method: http.MethodPost, Path: path, Access: access.SignedIn.About(access.Person), Do: do,
+			})
+		}
+	})
+
+	for path := range handlers {
 		for _, who := range []int{aniID, teacherID, adminID} {
 			before := w.node.proposals()
 			r := w.do(who, "POST", path, "")

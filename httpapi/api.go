@@ -119,6 +119,11 @@ type Config struct {
 	Hashers int
 	// PasswordCost is that of new passwords. Optional: password.DefaultCost.
 	PasswordCost password.Cost
+	// ExtraRoutes are appended to the route table. The same access checks apply to them. Optional.
+	ExtraRoutes []auth.Route
+	// Trace is called with each request after its handler has returned, unless the response was aborted. It runs on
+	// the goroutine of the request, and must neither keep the request nor write to its response. Optional.
+	Trace func(*auth.Request)
 }
 
 const (
@@ -172,9 +177,6 @@ type API struct {
 	turns    *auth.Turns
 	router   router
 	iclock   router // of the listener for machines
-	// trace receives each request at its end. The tests compare it with the description of
-	// the API.
-	trace func(*auth.Request)
 }
 
 // New starts the API of a node. End it with Close.
@@ -263,10 +265,11 @@ func New(c Config) (*API, error) {
 	return a, nil
 }
 
-// Routes returns the route table: those of the JSON API, the pages and the check of the public address. A hosted
-// school lacks those about the machine.
+// Routes returns the route table: the JSON API, the pages, the check of the public address and Config.ExtraRoutes.
+// A hosted school lacks the routes about the machine.
 func (a *API) Routes() []auth.Route {
 	table := slices.Concat(a.rest.Routes(), a.pages.Routes(), auth.AboutMachine(selfcheck.Routes(a.home)))
+	table = append(table, a.ExtraRoutes...)
 	return slices.DeleteFunc(table, func(r auth.Route) bool { return r.OfMachine && a.Hosting.IsOn() })
 }
 
@@ -284,6 +287,9 @@ func (a *API) Notices() *notices.Sender { return a.notices }
 
 // Home returns the checker of the public address. The owner of the API runs it.
 func (a *API) Home() *home.Checker { return a.home }
+
+// Hub returns the hub of the stream, which tracks this node's connections and their subscriptions. Close closes it.
+func (a *API) Hub() *stream.Hub { return a.live.Hub() }
 
 // QueueChanged reports a changed entry of this node's queue to the stream. It does not block.
 func (a *API) QueueChanged(e store.OutboxEntry) { a.live.QueueChanged(e) }

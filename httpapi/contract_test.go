@@ -16,7 +16,6 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/openapi"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -101,7 +100,7 @@ const problemMedia = "application/problem+json"
 // check compares a response with the description of its operation. It ignores routes
 // without one; TestContractIsComplete finds them.
 func (l *ledger) check(r *http.Request, status int, header http.Header, body []byte) error {
-	key, path, found := httpapi.RouteOf(r)
+	key, path, found := operationOf(r)
 	method := strings.ToLower(r.Method)
 	if r.Method == http.MethodHead {
 		method = "get"
@@ -221,7 +220,7 @@ func (l *ledger) validate(body []byte, keys ...string) error {
 }
 
 // record records what a handler has read of a request.
-func (l *ledger) record(c httpapi.Call) error {
+func (l *ledger) record(c tracedRequest) error {
 	op := lookup(l.doc, "paths", c.Path, strings.ToLower(c.Method))
 	if c.Scoped && c.Narrow && c.Subject == access.Nothing {
 		return fmt.Errorf("%s consults its scope, but its subject is %s: set the subject in the route table", c.Key, c.Subject)
@@ -361,9 +360,9 @@ func TestContractIsComplete(t *testing.T) {
 		if route.Page || !strings.HasPrefix(route.Path, "/api/v1/") {
 			continue
 		}
-		key := route.Method + " " + httpapi.PlainPath(route.Path)
+		key := route.Method + " " + plainPath(route.Path)
 		routes[key] = true
-		op := object(lookup(l.doc, "paths", httpapi.PlainPath(route.Path), strings.ToLower(route.Method)))
+		op := object(lookup(l.doc, "paths", plainPath(route.Path), strings.ToLower(route.Method)))
 		if op == nil {
 			t.Errorf("openapi.yaml does not describe %s", key)
 			continue

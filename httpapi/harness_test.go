@@ -407,21 +407,21 @@ func newWorld(t testing.TB, options ...func(*httpapi.Config)) *world {
 	for _, option := range options {
 		option(&c)
 	}
-	w.config = c
-	if w.api, err = httpapi.New(c); err != nil {
-		t.Fatal(err)
-	}
+	w.config = c // It lacks the trace, so an API that a test builds from it records nothing in the ledger.
 	l, err := contract()
 	if err != nil {
 		t.Fatal(err)
 	}
 	taken := &violations{}
 	w.violations = taken
-	w.api.Trace(func(c httpapi.Call) {
+	c.Trace = traceTo(func(c tracedRequest) {
 		if err := l.record(c); err != nil {
 			taken.add(err)
 		}
 	})
+	if w.api, err = httpapi.New(c); err != nil {
+		t.Fatal(err)
+	}
 	t.Cleanup(func() {
 		for _, err := range taken.take() {
 			t.Errorf("contract: %v", err)

@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/presstest"
 )
 
@@ -58,7 +57,7 @@ func TestNoOfferLeadsAHostedSchoolToItsMachine(t *testing.T) {
 			lacked[route.Path] = route.OfMachine
 		}
 		s.world = s.hosted(smp1)
-		s.site.api, s.site.trace = s.api, func(httpapi.Call) {}
+		s.site.api, s.site.trace = s.api, func(tracedRequest) {}
 		for _, user := range users {
 			visitor := s.user(smp1.URL, user)
 			visitor.Cookies[0].Name = hostedSession

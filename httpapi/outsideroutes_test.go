@@ -174,6 +174,7 @@ func TestPagesOutsideOfferNothingThatIsClosed(t *testing.T) {
 	}
 	m.checkIn(deviceID, key1, `{"type":"in","card":"7"}`) // The front desk lists an unknown card.
 	m.world = m.outside(forMembers)
+	table := newRouteTable(m.api.Routes())
 
 	for _, route := range m.routes() {
 		if route.Outside == auth.Closed || !route.Page || route.Method != http.MethodGet {
@@ -186,7 +187,7 @@ func TestPagesOutsideOfferNothingThatIsClosed(t *testing.T) {
 					method = http.MethodPost
 				}
 				to, err := url.Parse(html.UnescapeString(target[2]))
-				if err != nil || !m.api.IsOpenOutside(&http.Request{Method: method, URL: to}) {
+				if err != nil || !table.isOpenOutside(&http.Request{Method: method, URL: to}) {
 					t.Errorf("%s offers %s %s to user %d", route.Path, method, target[2], who)
 				}
 			}

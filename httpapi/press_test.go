@@ -11,7 +11,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/presstest"
 	"github.com/hadir-school/hadir/tests/longtest"
 )
@@ -75,7 +74,7 @@ type crawls struct {
 	routes map[string]bool // by method and path
 }
 
-func (s *crawls) trace(c httpapi.Call) {
+func (s *crawls) trace(c tracedRequest) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.routes[c.Key] = true
@@ -106,7 +105,7 @@ func wantAllPagesReached(t *testing.T, routes []routeInfo, reached map[string]bo
 	t.Helper()
 	unused := maps.Clone(notOffered)
 	for _, r := range routes {
-		key := r.Method + " " + httpapi.PlainPath(r.Path)
+		key := r.Method + " " + plainPath(r.Path)
 		if !r.Page || reached[key] {
 			continue
 		}

@@ -38,7 +38,7 @@ type pressedSite struct {
 	dir     string // for the states of forks
 	gateway gateway.Endpoint
 	query   string // is added to each request for a page
-	trace   func(httpapi.Call)
+	trace   func(tracedRequest)
 }
 
 // ServeHTTP implements http.Handler. The host selects the listener.
@@ -101,12 +101,12 @@ func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
 	c.SelfCheck = &http.Client{Transport: &fork}
 	c.Queue = &fakeQueue{node: fork.node, entries: make(map[string]store.OutboxEntry)}
 	c.Jobs = s.api.Jobs.(promptJobs).copyFor(func() *httpapi.API { return fork.api })
+	c.Trace = traceTo(s.trace)
 	if fork.api, err = httpapi.New(c); err != nil {
 		return err
 	}
 	defer fork.api.Close(context.Background())
 	node.hasStarted.Store(true)
-	fork.api.Trace(s.trace)
 	return f(&fork)
 }
 

@@ -164,8 +164,8 @@ func (a *API) finish(r *auth.Request) {
 		}
 		a.fail(r, problem.New(problem.CodeInternal, "Look up the request id in the log of this node."))
 	}
-	if a.trace != nil {
-		a.trace(r)
+	if a.Trace != nil {
+		a.Trace(r)
 	}
 	a.record(r)
 	took := a.Clock.Now().Sub(r.Began)
