@@ -233,9 +233,6 @@ linters:
             - github.com/hadir-school/hadir/fsm
             - github.com/hadir-school/hadir/store
             - github.com/hadir-school/hadir/attendance
-            - github.com/hadir-school/hadir/tests/needs
-            - github.com/hadir-school/hadir/tests/scratch
-            - github.com/hadir-school/hadir/tests/longtest
           deny:
             - {pkg: github.com/hadir-school/hadir, desc: "httpapi sees no command and no database driver"}
         node:

@@ -128,7 +128,7 @@ demo: build ## Common: start three nodes and a sample school on this machine (DE
 # Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
 # The slowest packages start first.
 GOTEST  := go run ./tests/tools/gotest
-SLOWEST := ./cluster ./httpapi ./tests/system ./tests/browser ./tests/compat/promises
+SLOWEST := ./cluster ./tests/http ./tests/system ./tests/browser ./tests/compat/promises
 
 .PHONY: test
 test: assets $(if $(PKG),,test-ui) ## Common: run the tests that start no service and no browser (PKG: any packages)

@@ -11,7 +11,7 @@
 //	      auth routes, sign-in, cookies, limits
 //	        web one request and its response
 //
-// journal, metrics, openapi and stream are leaves. presstest is the crawler of the test that presses every page.
+// journal, metrics, openapi and stream are leaves. The black-box tests of all these packages are in tests/http.
 //
 // No decision depends on what another node keeps here: sessions are signed texts, and everything else is in the
 // replicated state.

@@ -1,6 +1,6 @@
 // Package openapi holds the description of the HTTP API, an OpenAPI 3.1 document.
 //
-// openapi.yaml is written by hand. The tests of package httpapi check every response
+// openapi.yaml is written by hand. The tests in tests/http check every response
 // that they receive against it, and the route table against its paths.
 //
 // Only schemas that no response uses have "additionalProperties: false", because later releases add fields to

@@ -15,7 +15,7 @@ func TestImportedPupilSignsInWithTheirSlip(t *testing.T) {
 	t.Parallel()
 	b, axe := requireBrowser(t), requireAxe(t)
 	demo := startDemo(t, harness.DemoOptions{})
-	file, err := os.ReadFile("../../httpapi/testdata/mistyped.csv")
+	file, err := os.ReadFile("../http/testdata/mistyped.csv")
 	must(t, err)
 	p := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
 	p.signIn(demo.account(t, "admin"))

@@ -49,8 +49,8 @@ var All = []Suite{
 	long("from-home", "./tests/system", "TestParentReportsASickChildThroughATunnel").with("openssh-server").
 		checks("deploy/tunnel docs/operate/from-home.md school/site/home school/parents/link httpapi/selfcheck " +
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
-	long("press", "./httpapi", "TestEveryOfferOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRoll").
-		checks("httpapi/pages httpapi/presstest ui/templates school/access"),
+	long("press", "./tests/http", "TestEveryOfferOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRoll").
+		checks("httpapi/pages tests/http/press* ui/templates school/access"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices"),
 	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheLetterOfAClassmate",
@@ -74,7 +74,7 @@ var All = []Suite{
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 		"TestNodeReturnsBySnapshotAfterLongAbsence").
 		checks("cluster httpapi/stream"),
-	long("files", "./tests/system ./school/imports/table ./httpapi ./tests/deploy",
+	long("files", "./tests/system ./school/imports/table ./tests/http ./tests/deploy",
 		"TestLargeImportFitsTheDefaultContainer", "TestLargeFilesAreReadOrRefusedByName",
 		"TestDownloadsOpenRightInLibreOffice", "TestRulesLoad").with("libreoffice-calc").
 		checks("school/imports school/reports/sheet export/report deploy/prometheus"),
@@ -140,14 +140,15 @@ var All = []Suite{
 	call("go-alone", "test-go-alone").
 		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").
-		checks("internal/clock tests/timeshift school/*/*_test.go httpapi/*_test.go"),
+		checks("internal/clock tests/timeshift school/*/*_test.go tests/http"),
 
 	race("cluster", "./cluster").set(doubleTimeout).alias("race-cluster-1", "race-cluster-2").checks("cluster"),
-	race("http", "./httpapi").set(doubleTimeout).alias("race-httpapi-1", "race-httpapi-2").checks("httpapi"),
+	race("http", "./tests/http").set(doubleTimeout).alias("race-httpapi-1", "race-httpapi-2").
+		checks("httpapi tests/http"),
 	race("state", "./fsm ./store ./tests/compat").checks("fsm store"),
 	race("export", "./export/... ./tests/export").checks("export"),
 	race("commands", "./cmd/... ./node/... ./demo/... ./client/...").checks("cmd node demo client"),
-	race("rest", "./... -./cluster -./httpapi -./fsm -./store -./export/... -./cmd/... -./node/... -./demo/... "+
+	race("rest", "./... -./cluster -./fsm -./store -./export/... -./cmd/... -./node/... -./demo/... "+
 		"-./client/... -./tests/...").
 		checks("attendance cluster/*/* httpapi/*/* internal jobs queue redis school ui/*.go ui/guide"),
 }

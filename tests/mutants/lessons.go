@@ -10,7 +10,7 @@ var lessonMutants = []mutant{
 	{
 		name: "dead-gate-is-sure", breaks: "an absence in a lesson looks certain on a day without the gate",
 		edits: []edit{{"school/lessons/marks.go", "ofDay.Letter() == attendance.Unknown", "ofDay.Letter() == 0"}},
-		pkgs:  []string{"./httpapi"}, run: "TestAbsenceInAClassThatIsNotTakenIsUnsure",
+		pkgs:  []string{"./tests/http"}, run: "TestAbsenceInAClassThatIsNotTakenIsUnsure",
 	},
 	{
 		name: "lesson-entered-twice", breaks: "two phones store one lesson twice",
@@ -20,7 +20,7 @@ var lessonMutants = []mutant{
 	{
 		name: "teacher-changes-any-lesson", breaks: "a teacher enters lessons in the name of another",
 		edits: []edit{{"school/access/lessons.go", "if l.TeacherID == s.Viewer.ID {", "if true {"}},
-		pkgs:  []string{"./httpapi"}, run: "TestRightsToLessons",
+		pkgs:  []string{"./tests/http"}, run: "TestRightsToLessons",
 	},
 	{
 		name: "tick-beats-note", breaks: "a sick note changes nothing after All present",

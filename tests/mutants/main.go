@@ -47,7 +47,7 @@ func (m mutant) weight() int {
 	switch m.pkgs[0] {
 	case "./tests/compat/promises":
 		return 12
-	case "./httpapi", "./cluster", "./node/serve":
+	case "./tests/http", "./cluster", "./node/serve":
 		return 4
 	default:
 		return 1

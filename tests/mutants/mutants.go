@@ -367,17 +367,17 @@ var mutants = append([]mutant{
 	{
 		name: "removal-takes-today", breaks: "a pupil who leaves at 10:00 loses the letter of that morning",
 		edits: []edit{{"fsm/listchange.go", "case since == today || since == undated:", "case since == today:"}},
-		pkgs:  []string{"./httpapi"}, run: "TestChangesOfListsLeaveTheDayItsLetters",
+		pkgs:  []string{"./tests/http"}, run: "TestChangesOfListsLeaveTheDayItsLetters",
 	},
 	{
 		name: "new-teacher-has-old-days", breaks: "a teacher reads and changes the days of a pupil in an earlier class",
 		edits: []edit{{"school/access/days.go", "days = days.Without(asMember)", "_ = asMember"}},
-		pkgs:  []string{"./httpapi"}, run: "TestRightsToADayFollowTheClassOfThatDay",
+		pkgs:  []string{"./tests/http"}, run: "TestRightsToADayFollowTheClassOfThatDay",
 	},
 	{
 		name: "revoked-device-in-memory", breaks: "a device keeps the rights that it had when it was used last",
 		edits: []edit{{tx, "old attendance.Token) error {\n\tt.principals = nil\n", "old attendance.Token) error {\n"}},
-		pkgs:  []string{"./httpapi"}, run: "TestDeviceLosesRightsAtOnce",
+		pkgs:  []string{"./tests/http"}, run: "TestDeviceLosesRightsAtOnce",
 	},
 	{
 		name: "pairing-code-twice", breaks: "two devices are paired with one code",
@@ -471,17 +471,17 @@ var mutants = append([]mutant{
 	{
 		name: "batch-checks-one-person", breaks: "a teacher enters a note for pupils of other classes",
 		edits: []edit{{"school/facts/batch.go", "range b.People() {", "range b.People()[:1] {"}},
-		pkgs:  []string{"./httpapi"}, run: "TestBatchNeedsTheRightsForEachPerson",
+		pkgs:  []string{"./tests/http"}, run: "TestBatchNeedsTheRightsForEachPerson",
 	},
 	{
 		name: "duty-reaches-other-days", breaks: "the front desk changes days other than today",
 		edits: []edit{{"school/access/duty.go", "days == days.Since.Only() && ", ""}},
-		pkgs:  []string{"./httpapi"}, run: "TestRightsOfEachDesk",
+		pkgs:  []string{"./tests/http"}, run: "TestRightsOfEachDesk",
 	},
 	{
 		name: "club-sees-guardians", breaks: "the teacher of a department sees the numbers of guardians",
 		edits: []edit{{"school/access/rights.go", "{ownClasses, anyDay,", "{ownGroups, anyDay,"}},
-		pkgs:  []string{"./httpapi"}, run: "TestOnlyTeachersInChargeSeeGuardians",
+		pkgs:  []string{"./tests/http"}, run: "TestOnlyTeachersInChargeSeeGuardians",
 	},
 	{
 		name: "night-ends-at-midnight", breaks: "pages and buttons switch to the next night at midnight",
@@ -494,7 +494,7 @@ var mutants = append([]mutant{
 			"school/access/actions.go", "return s.with(g), nil",
 			"g.always |= s.granted(change, days).atNight\nreturn s.with(g), nil",
 		}},
-		pkgs: []string{"./httpapi"}, run: "TestFrontDeskReachesTheRunningNight",
+		pkgs: []string{"./tests/http"}, run: "TestFrontDeskReachesTheRunningNight",
 	},
 	{
 		name: "revision-twice", breaks: "two requests store the same revision of a month",
@@ -548,14 +548,14 @@ var mutants = append([]mutant{
 		edits: []edit{{
 			"school/access/sender.go", "_, err = c.Read(ctx, Strong, ", "_, err = c.Read(ctx, cluster.Read{}, ",
 		}},
-		pkgs: []string{"./httpapi"}, run: "TestRevokedCallerChangesNothingThroughANodeThatIsBehind",
+		pkgs: []string{"./tests/http"}, run: "TestRevokedCallerChangesNothingThroughANodeThatIsBehind",
 	},
 	{
 		name: "action-unconfirmed", breaks: "a deactivated administrator restores through a node that is behind",
 		edits: []edit{{
 			"school/access/sender.go", "_, err := c.Read(ctx, Strong, ", "_, err := c.Read(ctx, cluster.Read{}, ",
 		}},
-		pkgs: []string{"./httpapi"}, run: "TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind",
+		pkgs: []string{"./tests/http"}, run: "TestRevokedCallerPerformsNoActionThroughANodeThatIsBehind",
 	},
 	{
 		name: "retry-after-expiry", breaks: "the retry of a check-in is refused once its coordinates have expired",
@@ -567,7 +567,7 @@ var mutants = append([]mutant{
 	{
 		name: "barcode-beats-card", breaks: "a number that is a card and another person's NIS checks one of them in",
 		edits: []edit{{"school/checkin/scan.go", "byNumber != byCard:", "byNumber == byCard:"}},
-		pkgs:  []string{"./httpapi"}, run: "TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson",
+		pkgs:  []string{"./tests/http"}, run: "TestBarcodeCountsOnlyWithTheSettingAndNeverForTheWrongPerson",
 	},
 	{
 		name: "card-of-any-group", breaks: "the device of a group checks in the cards of all people",
@@ -707,12 +707,12 @@ var mutants = append([]mutant{
 	{
 		name: "import-unconfirmed", breaks: "the page deactivates much of a school without a second confirmation",
 		edits: []edit{{"school/imports/roster/importer.go", "if result.DeactivatesMany() && !many {", "if false {"}},
-		pkgs:  []string{"./httpapi"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
+		pkgs:  []string{"./tests/http"}, run: "TestDeactivatingAFifthNeedsASecondConfirmation",
 	},
 	{
 		name: "import-resets-passwords", breaks: "a second import resets the passwords that people have chosen",
 		edits: []edit{{"school/imports/roster/plan.go", `if w.oldHash == "" || p.ReplacePasswords {`, "if true {"}},
-		pkgs:  []string{"./httpapi"}, run: "TestSecondImportKeepsThePasswordsThatPeopleHaveChosen",
+		pkgs:  []string{"./tests/http"}, run: "TestSecondImportKeepsThePasswordsThatPeopleHaveChosen",
 	},
 	{
 		name: "level-of-one", breaks: "the command level is raised to what one server supports",
@@ -759,7 +759,7 @@ var mutants = append([]mutant{
 	{
 		name: "streak-capped", breaks: "the days of absence in a row end after a week",
 		edits: []edit{{"school/register/streak.go", "k.ended || k.floor >= days.Since", "k != nil"}},
-		pkgs:  []string{"./httpapi"}, run: "TestDaysOfAbsenceInARowAreExact",
+		pkgs:  []string{"./tests/http"}, run: "TestDaysOfAbsenceInARowAreExact",
 	},
 
 	// Indexes in memory.
@@ -793,7 +793,7 @@ var mutants = append([]mutant{
 	{
 		name: "token-used-twice", breaks: "a second server gets the cluster key for a used token",
 		edits: []edit{{"school/site/servers/tokens.go", `all[i].Claim != "" &&`, `all[i].Claim == "-" &&`}},
-		pkgs:  []string{"./httpapi"}, run: "TestServerTokenWorksOnce",
+		pkgs:  []string{"./tests/http"}, run: "TestServerTokenWorksOnce",
 	},
 	{
 		name: "pin-ignored", breaks: "a new server sends its token to a stranger",
@@ -834,7 +834,7 @@ var mutants = append([]mutant{
 	{
 		name: "sheet-without-password", breaks: "a stolen session reads the cluster key",
 		edits: []edit{{"httpapi/auth/password.go", "return a.confirm(r, r.User.ID, text)", "return nil"}},
-		pkgs:  []string{"./httpapi"}, run: "TestRecoverySheet",
+		pkgs:  []string{"./tests/http"}, run: "TestRecoverySheet",
 	},
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",

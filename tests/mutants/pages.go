@@ -8,6 +8,6 @@ var pageMutants = []mutant{
 			{"httpapi/pages/idranges.go", "len(plain) <= maxPlainRanges", "len(plain) <= maxPlainRanges<<10"},
 			{"httpapi/pages/query.go", "len(malformed) > 0 ||", "len(malformed) > 0 || len(values.Get(name)) > 200 ||"},
 		},
-		pkgs: []string{"./httpapi"}, run: "TestButtonsPrintAClassWhoseIDsAreScattered",
+		pkgs: []string{"./tests/http"}, run: "TestButtonsPrintAClassWhoseIDsAreScattered",
 	},
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/hadir-school/hadir/httpapi/presstest"
+	"github.com/hadir-school/hadir/tests/http/presstest"
 )
 
 // answer is what a teacher does in the row of a pupil.

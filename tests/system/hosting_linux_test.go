@@ -226,7 +226,7 @@ func (s *hostedSchool) wantEachPupilOnce() {
 	})
 }
 
-// wantSchoolsApart checks the walls that the machine makes. The tests of httpapi have each page and each form.
+// wantSchoolsApart checks the walls that the machine makes. The tests in tests/http cover each page and each form.
 func (s server) wantSchoolsApart(a, b *hostedSchool) {
 	t := s.t
 	var contract struct {

@@ -50,9 +50,9 @@ test.each([
   expect(newInHeader(line)).toEqual([feature]);
 });
 
-// A test of package httpapi holds that file against the server.
+// A test in tests/http holds that file against the server.
 test("the oldest browsers know the headers of the server, or can do without them", () => {
-  const lines = readFileSync(new URL("../../httpapi/testdata/headers.txt", import.meta.url), "utf8").trim().split("\n");
+  const lines = readFileSync(new URL("../../tests/http/testdata/headers.txt", import.meta.url), "utf8").trim().split("\n");
   expect(lines.flatMap(newInHeader).filter((feature) => !optional.has(feature))).toEqual([]);
   // MDN's data lacks this: 'self' covers no WebSocket in Safari 15.
   expect(lines.join("\n")).toMatch(/connect-src 'self' wss:/);

@@ -1,0 +1,78 @@
+package http_test
+
+import (
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestAuditPageKeepsItsOldParameters(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.want(w.checkIn(aniID, key1, checkInBody), http.StatusCreated, "")
+	w.want(w.checkIn(aniID, key2, checkInBody), http.StatusConflict, "")
+	edit := w.postForm(adminID, "/admin/people/5", "name=Citra+<M>&email=citra@sekolah.test&role=student")
+	w.wantDone(edit, "/admin/people/5", "changed")
+	show := func(query string, parts ...string) string {
+		t.Helper()
+		return w.wantPage(w.get(adminID, "/admin/audit?"+query), http.StatusOK, parts...)
+	}
+
+	const changed, duplicate = "<strong>Admin</strong> mengubah data <strong>Citra &lt;M&gt;</strong>", " absen ganda<"
+	page := show("", changed, "Nama: Citra menjadi Citra &lt;M&gt;", "user:1", "Kode pemeriksa sampai #")
+	wantAbsent(t, page, duplicate)
+	page = show("kind=all&days=1", changed, duplicate, "&#34;delta_ms&#34;")
+	if strings.Index(page, changed) > strings.Index(page, duplicate) {
+		t.Error("the newest act is not the first")
+	}
+	wantAbsent(t, show("who=ani&event_type=attendance.duplicate&node_id=n1", duplicate), " absen<", changed)
+	show("node_id=n7", "Tidak ada kegiatan yang cocok.")
+	show("at=999999", changed)
+	w.wantPage(w.get(adminID, "/admin/audit?event_type=party"), http.StatusBadRequest, `id="wrong-event_type"`)
+	for _, query := range []string{"at=x", "kind=party", "days=0"} {
+		w.wantPage(w.get(adminID, "/admin/audit?"+query), http.StatusBadRequest)
+	}
+
+	record := regexp.MustCompile(`/admin/audit\?at=(\d+)`).FindStringSubmatch(string(w.get(adminID, "/records").body))
+	_, rows, _ := strings.Cut(show("at="+record[1]), `<details class="act"`)
+	if first, _, _ := strings.Cut(rows, "</li>"); !strings.HasPrefix(first, " open>") ||
+		!strings.Contains(first, "#"+record[1]) {
+		t.Error("the requested event is not the first")
+	}
+}
+
+func TestAuditPageHasOneRowForEachRequest(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	newest := func(parts ...string) {
+		t.Helper()
+		_, rows, _ := strings.Cut(s.page(adminID, "/admin/audit?lang=en"), `<summary class="row">`)
+		row, _, _ := strings.Cut(rows, "</summary>")
+		wantParts(t, wordsOf(row), parts...)
+	}
+
+	s.openRoll(teacherID, rollOfClass).all().save()
+	newest("took the roll of X-1", "3 present")
+
+	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"`+monday+`","code":"sick","reason":"Letter"}`)
+	newest("Admin changed the attendance of Ani", "For Monday, 23 November 2026 · “Letter”")
+
+	s.form(teacherID, linksPage, "", http.StatusSeeOther)
+	newest("made 3 links for parents")
+}
+
+func TestImportIsOneRowOfTheAuditPage(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	rows := func() int { return strings.Count(string(w.get(adminID, "/admin/audit").body), `<details class="act"`) }
+	before := rows()
+	w.importBasic("name,email,role,class\nDewi,dewi@x.test,student,X-1\nEka,eka@x.test,student,X-2\n", "")
+	w.importBasic("name,email,role\nFajar,fajar@x.test,student\nGita,gita@x.test,student\n", "")
+
+	if got := rows() - before; got != 2 {
+		t.Errorf("two imports have %d rows", got)
+	}
+	wantParts(t, wordsOf(w.wantPage(w.get(adminID, "/admin/audit?lang=en"), http.StatusOK)),
+		"Admin imported the data of", "added 2 people · set the class or department of 2 people")
+}

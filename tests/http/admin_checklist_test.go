@@ -1,0 +1,204 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/school/facts"
+)
+
+func withoutDemo(c *httpapi.Config) { c.Demo, c.Accounts = nil, nil }
+
+var stepPattern = regexp.MustCompile(`id="step-(\w+)" data-state="(\w+)"`)
+
+// steps returns the state of each step on a page of the administrator.
+func (w *world) steps(path string) map[string]string {
+	w.t.Helper()
+	states := make(map[string]string)
+	for _, m := range stepPattern.FindAllStringSubmatch(w.wantPage(w.get(adminID, path), http.StatusOK), -1) {
+		states[m[1]] = m[2]
+	}
+	return states
+}
+
+// beginsWithChecklist reports whether the first page of the administrator has the progress of the checklist.
+func (w *world) beginsWithChecklist() bool {
+	w.t.Helper()
+	return strings.Contains(w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "<progress")
+}
+
+func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, withoutDemo)
+	week := attendance.Version{Since: 20_000, Week: facts.UsualWeek()}
+	w.node.setUp(t, attendance.PutFact{Content: facts.NewSiteSchedule(week)})
+	w.node.setUp(t, attendance.PutFact{Content: facts.SiteAssignment(1)})
+	want := func(step, state string) {
+		t.Helper()
+		if got := w.steps("/admin/checklist")[step]; got != state {
+			t.Fatalf("step %s is %q, want %q", step, got, state)
+		}
+	}
+	api := func(method, path, body string) {
+		t.Helper()
+		if r := w.do(adminID, method, "/api/v1"+path, body); r.StatusCode >= http.StatusMultipleChoices {
+			t.Fatalf("%s: %s", path, r.body)
+		}
+	}
+	want("people", "done")
+	want("teachers", "done")
+	want("homerooms", "open")
+	api("PATCH", "/groups/2", `{"add_teachers":[2]}`)
+	want("homerooms", "done")
+	for _, duty := range []string{"principal", "front_desk"} {
+		want(duty, "open")
+		api("POST", "/duties", fmt.Sprintf(`{"user_id":2,"kind":%q,"first":"2026-11-23","last":"9999-12-31"}`, duty))
+		want(duty, "done")
+	}
+	for _, pupil := range []uint64{aniID, budiID, citraID} {
+		want("guardians", "open")
+		w.addGuardian(pupil, "6280000001234")
+	}
+	want("guardians", "done")
+	w.wantPage(w.get(adminID, "/check-in"), http.StatusOK, `class="checkin"`)
+	w.wantPage(w.get(adminID, "/admin"), http.StatusOK, "langkah selesai")
+
+	// The hours of a new cluster count once a person has saved them, also unchanged.
+	want("hours", "open")
+	day := `[{"start":"07:00","end":"14:15"}]`
+	api("PATCH", "/schedules/1", fmt.Sprintf(`{"since":%q,"week":[%s[],[]]}`, week.Since, strings.Repeat(day+",", 5)))
+	want("hours", "done")
+
+	want("calendar", "open")
+	api("POST", "/special-days", `{"name":"Libur","first":"2027-02-08","kind":"off"}`)
+	want("calendar", "done")
+
+	for _, pupil := range []int{aniID, budiID, citraID} {
+		want("cards", "open")
+		api("PUT", fmt.Sprintf("/users/%d/identifiers/card", pupil), fmt.Sprintf(`{"value":"056353748%d"}`, pupil))
+		w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, fmt.Sprintf("%d dari 3 siswa", pupil-aniID+1))
+	}
+	want("cards", "done")
+
+	api("POST", "/tokens", `{"name":"Belum dipasangkan","scope":"kiosk"}`)
+	want("kiosk", "open")
+	w.wantDone(w.postForm(adminID, "/admin/checklist", "aside=kiosk"), "/admin/checklist", "changed")
+	want("kiosk", "aside")
+	w.wantDone(w.postForm(adminID, "/admin/checklist", "resume=kiosk"), "/admin/checklist", "changed")
+	want("kiosk", "open")
+	api("POST", "/tokens", `{"name":"Pembaca"}`)
+	want("kiosk", "done")
+
+	for _, form := range []string{"aside=counting", "aside=nothing", ""} {
+		w.wantPage(w.postForm(adminID, "/admin/checklist", form), http.StatusBadRequest)
+	}
+	w.wantDone(w.postForm(adminID, "/admin/aside/extras", ""), "/admin", "changed")
+	for _, step := range []string{"phone", "messages", "home"} {
+		want(step, "aside")
+	}
+	want("backup", "open")
+	for step, state := range w.steps("/admin/checklist") {
+		if state == "open" && step != "counting" {
+			w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")
+		}
+	}
+	params := attendance.DefaultParams()
+	params.CountsFrom = attendance.Undecided
+	w.node.setUp(t, attendance.SetParams{Params: params})
+	past := w.postForm(adminID, "/admin/first-day", "counts_from=2026-11-22")
+	w.wantPage(past, http.StatusBadRequest, "wrong-first-day")
+	want("counting", "open")
+	w.wantDone(w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23"), "/admin", "changed")
+	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "langkah selesai")
+}
+
+func TestChecklistFinishedBeforeAnUpgradeStaysOffTheFirstPage(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	params := attendance.DefaultParams()
+	params.CountsFrom = 20_000
+	s.node.setUp(t, attendance.SetParams{Params: params})
+	week := strings.Repeat(`[{"start":"07:00","end":"14:15"}],`, 5)
+	s.must(adminID, "PATCH /schedules/1", `{"since":"2026-11-24","week":[`+week+`[],[]]}`)
+
+	recent := []string{"phone", "messages", "home"}
+	for step, state := range s.steps("/admin/checklist") {
+		if state != "open" || slices.Contains(recent, step) {
+			continue
+		}
+		if !s.beginsWithChecklist() {
+			t.Errorf("the first page lacks the checklist while step %s is open", step)
+		}
+		s.form(adminID, "/admin/checklist", "aside="+step, http.StatusSeeOther)
+	}
+	if s.beginsWithChecklist() {
+		t.Errorf("the first page has the checklist for %v", s.steps("/admin"))
+	}
+	for _, step := range recent {
+		if got := s.steps("/admin/checklist")[step]; got != "open" {
+			t.Errorf("step %s is %q, want it open", step, got)
+		}
+	}
+}
+
+func TestSchoolInUseAndDemoKeepTheirFirstPage(t *testing.T) {
+	t.Parallel()
+	if newWorld(t).beginsWithChecklist() {
+		t.Error("the demo begins with the checklist")
+	}
+
+	w := newWorld(t, withoutDemo)
+	for _, kind := range []string{"in", "out"} {
+		if !w.beginsWithChecklist() {
+			t.Fatal("a few check-ins have ended the checklist")
+		}
+		for _, pupil := range []int{aniID, budiID, citraID} {
+			w.want(w.do(pupil, "POST", "/api/v1/checkins", `{"type":"`+kind+`"}`), http.StatusCreated, "")
+		}
+	}
+	if w.beginsWithChecklist() {
+		t.Error("a school in use begins with the checklist")
+	}
+	if got := w.steps("/admin/checklist")["counting"]; got != "done" {
+		t.Errorf("a school that counts all days is asked for the first: %s", got)
+	}
+}
+
+func TestDevicesShowTheirLastContactAfterARestart(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "devices.json")
+	keep := func(c *httpapi.Config) { c.DevicesFile = file }
+	w := newWorld(t, keep)
+	secret, _ := w.do(adminID, "POST", "/api/v1/tokens", `{"name":"Gerbang"}`).doc["token"].(string)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Belum ada kontak yang tercatat")
+	w.do(0, "POST", "/api/v1/checkins", `{"type":"in","user_id":3}`, "Authorization", "Bearer "+secret)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Terhubung, pukul", "Ada server yang tidak menjawab")
+	w.api.Close(t.Context())
+
+	w = newWorld(t, keep)
+	w.do(adminID, "POST", "/api/v1/tokens", `{"name":"Gerbang"}`)
+	w.clock.Advance(10 * time.Minute)
+	w.wantPage(w.get(adminID, "/admin/tokens"), http.StatusOK, "Terakhir terhubung 23 Nov 2026")
+}
+
+func TestOnlyTheFirstKioskGetsAProposedName(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	const form, proposal = "/admin/tokens?scope=kiosk", `value="Gate"`
+	wantAbsent(t, s.page(adminID, form), proposal) // The school has a card reader.
+
+	s.must(adminID, "DELETE /tokens/1", "")
+	wantParts(t, s.page(adminID, form), proposal)
+	wantAbsent(t, s.page(adminID, "/admin/tokens?scope=display"), proposal)
+	s.posted("/admin/tokens", "name=Gate&scope=kiosk", http.StatusCreated)
+	wantAbsent(t, s.page(adminID, form), proposal)
+}

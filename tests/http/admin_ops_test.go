@@ -1,0 +1,187 @@
+package http_test
+
+import (
+	"errors"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/export/report"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/jobs"
+)
+
+func newOpsWorld(t *testing.T) (*world, *fakeBacklog, *fakeExports) {
+	t.Helper()
+	d, e := &fakeBacklog{}, &fakeExports{}
+	return newWorld(t, func(c *httpapi.Config) { c.Backlog, c.Exports = d, e }), d, e
+}
+
+// The page shows waiting and failed entries, and filters them.
+func TestQueuePage(t *testing.T) {
+	t.Parallel()
+	w, _, _ := newOpsWorld(t)
+	page := w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach", "800 ms · 99% at most 4 s", ">Ani ",
+		`name="pick.n1/17"`, `name="pick.redis/rubbish"`, queuedKey, `<option value="foreign">foreign (1)</option>`, "Events refused by a database: 1", "no</strong>",
+		`name="seq" value="7"`)
+	wantAbsent(t, page, "does not answer</span><dl")
+	page = w.wantPage(w.get(adminID, "/admin/queue?reason=foreign"), http.StatusOK, `name="pick.redis/rubbish"`, `<option value="foreign" selected>`,
+		`data-poll="/admin/queue/failed?reason=foreign"`, "dengan alasan ini")
+	wantAbsent(t, page, `name="pick.n1/17"`)
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue/failed?where=n1"), http.StatusOK, `name="pick.n1/17"`), "<html", "pick.redis")
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue/numbers"), http.StatusOK, "n2", "out of reach"), "<html")
+	w.wantPage(w.get(0, "/admin/queue/numbers"), http.StatusUnauthorized)
+	w.wantPage(w.get(adminID, "/admin/settings"), http.StatusOK, `href="/cluster"`, `href="/admin/export"`)
+	for _, path := range []string{"/admin/queue", "/admin/queue/failed", "/admin/export", "/admin/export/list"} {
+		w.wantPage(w.get(teacherID, path), http.StatusForbidden)
+	}
+}
+
+// The link changes the language on the same page, and a cookie keeps it on others.
+func TestLanguageIsRemembered(t *testing.T) {
+	t.Parallel()
+	w, _, _ := newOpsWorld(t)
+	for _, path := range []string{
+		"/check-in", "/history", "/groups", "/groups/1", "/dashboard", "/cluster", "/records", "/reviews", "/online",
+		"/admin", "/admin/people/3", "/admin/export", "/api/docs",
+	} {
+		r := w.get(adminID, path+"?lang=en")
+		w.wantPage(r, http.StatusOK, `<html lang="en">`)
+		if !strings.Contains(r.Header.Get("Set-Cookie"), "hadir_lang=en") {
+			t.Errorf("%s does not set the language cookie", path)
+		}
+	}
+	w.wantPage(w.get(adminID, "/me?lang=en"), http.StatusOK, `href="/me?lang=id"`)
+	w.wantPage(w.get(0, "/api/docs?lang=en"), http.StatusOK, `href="/api/docs?lang=id"`)
+	w.wantPage(w.postForm(0, "/sign-in", "login=x&password=y"), http.StatusUnauthorized, `href="/?lang=en"`)
+}
+
+// Jobs are counted by kind and state, and failed ones can be retried.
+func TestQueuePageShowsJobs(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, func(c *httpapi.Config) {
+		c.Webhooks = fakeHooks{}
+		c.Backlog = &fakeBacklog{jobs: []jobs.Job{
+			{ID: jobID, Kind: "report", State: jobs.Done}, {ID: "n1-1795388400000002", Kind: "report", State: jobs.Failed, Reason: "the disk is full"},
+			{ID: "n1-1795388400000003", Kind: "of_tomorrow", State: jobs.Running},
+		}}
+	})
+	w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, "Reports", "1 done", "1 failed", "of_tomorrow", "1 running", "the disk is full", `name="pick.n1/1795388400000002"`,
+		`<dt>Failed</dt><dd>3</dd>`)
+	hook, _ := fakeHooks{}.Status(t.Context())
+	w.wantPage(w.get(adminID, "/admin/queue/numbers"), http.StatusOK, hook[0].Name, hook[0].Place)
+	s := w.subscribe(adminID, "topics=queue")
+	if f := s.next("queue"); field(f, "data", "jobs", "report", "failed") != 1. || field(f, "data", "jobs", "of_tomorrow", "running") != 1. || field(f, "data", "failed") != 3. {
+		t.Errorf("queue topic: %s", f["text"])
+	}
+}
+
+// An action applies to one entry, the selected ones, or all of a reason or place. Invalid forms have
+// no effect.
+func TestQueuePageActions(t *testing.T) {
+	t.Parallel()
+	w, d, _ := newOpsWorld(t)
+	for _, tc := range []struct {
+		form, result string
+		actions      []string
+		audit        string
+	}{
+		{"one=n1/17", "retried", []string{"{Place:n1 Dismiss:false IDs:[17] Reason: All:false}"}, "queue.retried n1/17"},
+		{"act=retry&pick.n1/17=yes&pick.redis/rubbish=yes", "retried", []string{
+			"{Place:n1 Dismiss:false IDs:[17] Reason: All:false}", "{Place:redis Dismiss:false IDs:[rubbish] Reason: All:false}",
+		}, "queue.retried 2 entries"},
+		{"act=retry_all&where=n1&reason=no", "retried", []string{"{Place:n1 Dismiss:false IDs:[] Reason:no All:false}"}, "queue.retried n1 by reason"},
+		{"act=retry_all&reason=no", "retried", []string{
+			"{Place:n1 Dismiss:false IDs:[] Reason:no All:false}", "{Place:n2 Dismiss:false IDs:[] Reason:no All:false}",
+			"{Place:redis Dismiss:false IDs:[] Reason:no All:false}",
+		}, "queue.retried by reason"},
+		{"act=dismiss&pick.n1/17=yes&note=by+a+test", "dismissed", []string{"{Place:n1 Dismiss:true IDs:[17] Reason: All:false}"}, "queue.dismissed n1/17 by a test"},
+		{"act=dismiss_all&where=redis&note=away", "dismissed", []string{"{Place:redis Dismiss:true IDs:[] Reason: All:true}"}, "queue.dismissed redis all away"},
+	} {
+		d.actions = nil
+		w.wantDone(w.postForm(adminID, "/admin/queue/act", tc.form), "/admin/queue", tc.result)
+		if slices.Sort(d.actions); !slices.Equal(d.actions, tc.actions) {
+			t.Errorf("%s: %q, want %q", tc.form, d.actions, tc.actions)
+		}
+		if notes := w.audit(); len(notes) == 0 || notes[len(notes)-1] != tc.audit {
+			t.Errorf("%s: audit trail %q", tc.form, notes)
+		}
+	}
+	d.actions = nil
+	before := len(w.audit())
+	w.wantPage(w.postForm(adminID, "/admin/queue/act?lang=en", "act=retry"), http.StatusBadRequest, "Select at least one first.")
+	w.wantPage(w.postForm(adminID, "/admin/queue/act?lang=en", "act=dismiss_all&reason=no"), http.StatusBadRequest, "Write the reason", `<option value="no" selected>`)
+	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=dismiss&pick.n1/17=yes&note="+strings.Repeat("x", 1001)), http.StatusBadRequest, `id="wrong-why"`)
+	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=burn&pick.n1/17=yes"), http.StatusBadRequest)
+	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=retry&pick.rubbish=yes"), http.StatusBadRequest)
+	w.wantPage(w.postForm(teacherID, "/admin/queue/act", "act=retry_all"), http.StatusForbidden)
+	if len(d.actions) != 0 || len(w.audit()) != before {
+		t.Errorf("invalid input had an effect: %q", d.actions)
+	}
+	d.gone = "n2"
+	r := w.postForm(adminID, "/admin/queue/act", "act=retry_all")
+	where, err := url.Parse(r.Header.Get("Location"))
+	if err != nil || where.Query().Get("missing") != "n2" {
+		t.Fatalf("a node that does not answer: %s", where)
+	}
+	w.wantPage(w.get(adminID, where.String()), http.StatusOK, "Tidak menjawab, jadi tidak dilakukan di sana: n2")
+}
+
+func TestParkedEventsCanBeRetried(t *testing.T) {
+	t.Parallel()
+	w, _, e := newOpsWorld(t)
+	form := "target=" + url.QueryEscape(copyName)
+	w.wantDone(w.postForm(adminID, "/admin/queue/parked", form+"&seq=7"), "/admin/queue", "retried")
+	w.wantDone(w.postForm(adminID, "/admin/queue/parked", form+"&all=yes"), "/admin/queue", "retried")
+	if want := []string{"retry " + copyName + " [7]", "retry " + copyName + " []"}; !slices.Equal(e.calls, want) {
+		t.Errorf("calls %q, want %q", e.calls, want)
+	}
+	for _, bad := range []string{form, form + "&seq=x", form + "&seq=0", "seq=7"} {
+		w.wantPage(w.postForm(adminID, "/admin/queue/parked", bad), http.StatusBadRequest)
+	}
+	w.wantPage(w.postForm(adminID, "/admin/queue/parked", "target=x&all=yes"), http.StatusNotFound)
+	e.fails = report.ErrTarget
+	w.wantPage(w.postForm(adminID, "/admin/queue/parked?lang=en", form+"&all=yes"), http.StatusServiceUnavailable, "The target database cannot be reached.")
+	if len(e.calls) != 3 {
+		t.Errorf("invalid input had an effect: %q", e.calls)
+	}
+}
+
+// The page shows the state of a target, the result of its verification, and the possible actions.
+func TestExportPage(t *testing.T) {
+	t.Parallel()
+	w, _, e := newOpsWorld(t)
+	w.wantPage(w.get(adminID, "/admin/export?lang=en"), http.StatusOK, copyName, "stopped", "A table or a column is missing", "no such column", "#40", "2 events · 2 s",
+		`href="/admin/queue"`, `data-topic="queue"`, `value="verify"`)
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/export/list"), http.StatusOK, copyName), "<html")
+	form := "target=" + url.QueryEscape(copyName)
+	w.wantPage(w.postForm(adminID, "/admin/export/act?lang=en", form+"&act=verify"), http.StatusOK, "1 row differs from the original data", "2026-11-23", "Anu")
+	for act, result := range map[string]string{"keep": "export_kept", "empty": "export_empty", "retire": "export_retired"} {
+		w.wantDone(w.postForm(adminID, "/admin/export/act", form+"&act="+act), "/admin/export", result)
+	}
+	slices.Sort(e.calls)
+	want := []string{"reset " + copyName + ` ""`, "reset " + copyName + ` "empty"`, "reset " + copyName + ` "retire"`, "verify " + copyName}
+	if !slices.Equal(e.calls, want) {
+		t.Errorf("calls %q, want %q", e.calls, want)
+	}
+	if notes := w.audit(); len(notes) != 3 {
+		t.Errorf("audit trail: %q", notes)
+	}
+	for _, bad := range []string{form, form + "&act=burn", "act=verify"} {
+		w.wantPage(w.postForm(adminID, "/admin/export/act", bad), http.StatusBadRequest)
+	}
+	w.wantPage(w.postForm(adminID, "/admin/export/act", "target=x&act=verify"), http.StatusNotFound)
+	for err, text := range map[error]string{
+		report.ErrTarget: "cannot be reached", report.ErrNothingToDo: "nothing to decide", report.ErrNeedsEmpty: "Choose to empty it", report.ErrConfigured: "command line",
+	} {
+		e.fails = err
+		r := w.postForm(adminID, "/admin/export/act?lang=en", form+"&act=keep")
+		if w.wantPage(r, r.StatusCode, text); r.StatusCode < 400 {
+			t.Errorf("%v: %d", err, r.StatusCode)
+		}
+	}
+	e.fails = errors.New("of tomorrow")
+	w.wantPage(w.postForm(adminID, "/admin/export/act", form+"&act=keep"), http.StatusInternalServerError)
+}

@@ -1,0 +1,72 @@
+package http_test
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/store"
+)
+
+// switchesOn returns the names of the switches that are on.
+func (s school) switchesOn() string {
+	s.t.Helper()
+	var on []string
+	if err := s.node.machine.State().View(func(tx *store.ReadTx) error {
+		for _, setting := range settings.All {
+			if setting.IsSwitch() && setting.Switch.IsOn(tx) {
+				on = append(on, setting.Name)
+			}
+		}
+		return nil
+	}); err != nil {
+		s.t.Fatal(err)
+	}
+	return strings.Join(on, " ")
+}
+
+func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	page := s.page(adminID, "/admin/params")
+	for _, setting := range settings.All {
+		wantParts(t, page, `name="`+setting.Name+`"`)
+	}
+
+	// The form turns the gate off and the rights on. Meanwhile, another page ends the check-out.
+	typed := s.settingsForm() + "&was.gate=yes&was.check_out=yes&check_out=on&was.wider_rights=no&wider_rights=on"
+	s.form(adminID, "/admin/params/check-out", "check_out=no", http.StatusSeeOther)
+	asked := string(s.form(adminID, "/admin/params", typed, http.StatusOK).body)
+	if got := strings.Count(asked, `<th scope="row">`); got != 3 || s.switchesOn() != "gate staff_attendance" {
+		t.Fatalf("%d changes are listed, and %q is on; want 3, and no effect yet", got, s.switchesOn())
+	}
+
+	_, confirmation, _ := strings.Cut(asked, "card changes")
+	confirmation, _, _ = strings.Cut(confirmation, "</form>")
+	confirmed := url.Values{"step": {"apply"}}
+	for _, m := range inputs.FindAllStringSubmatch(confirmation, -1) {
+		confirmed.Set(m[1], m[2])
+	}
+	s.form(adminID, "/admin/params", confirmed.Encode(), http.StatusSeeOther)
+	if got, want := s.switchesOn(), "staff_attendance wider_rights"; got != want {
+		t.Errorf("%q is on, want %q", got, want)
+	}
+	wantParts(t, s.page(adminID, "/admin/params"), `required value="6"`)
+}
+
+func TestExistingSchoolIsOfferedTheWiderRightsOnce(t *testing.T) {
+	t.Parallel()
+	for answer, want := range map[string]bool{"yes": true, "no": false} {
+		s := newSchool(t)
+		wantParts(t, s.page(adminID, "/admin"), `action="/admin/params/wider-rights"`)
+		answered := s.postForm(adminID, "/admin/params/wider-rights", "return=/admin&wider_rights="+answer)
+		s.wantDone(answered, "/admin", "changed")
+
+		wantAbsent(t, s.page(adminID, "/admin"), "wider-rights")
+		if got := strings.Contains(s.switchesOn(), "wider_rights"); got != want {
+			t.Errorf("after %s, the rights are on: %v", answer, got)
+		}
+	}
+}

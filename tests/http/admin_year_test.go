@@ -1,0 +1,131 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+var openYearStep = regexp.MustCompile(`id="year-(\w+)" data-state="open"`)
+
+// wantOpenYearSteps checks the keys of the open steps of the new school year.
+func (s school) wantOpenYearSteps(want string) {
+	s.t.Helper()
+	var got []string
+	for _, m := range openYearStep.FindAllStringSubmatch(s.page(adminID, "/admin/checklist"), -1) {
+		got = append(got, m[1])
+	}
+	if strings.Join(got, " ") != want {
+		s.t.Errorf("open steps %q, want %q", got, want)
+	}
+}
+
+func TestChecklistReturnsFromJuneToAugust(t *testing.T) {
+	t.Parallel()
+	for day, want := range map[string]bool{
+		"2027-05-31": false, "2027-06-01": true, "2027-08-31": true, "2027-09-01": false,
+	} {
+		s := newSchool(t, withoutDemo)
+		s.travelTo(day)
+		if got := strings.Contains(s.page(adminID, "/admin"), "School year 2027/2028"); got != want {
+			t.Errorf("%s: the first page has the new year: %t", day, got)
+		}
+	}
+}
+
+func TestPromotionBeforeJuneNamesTheNextStep(t *testing.T) {
+	t.Parallel()
+	for day, want := range map[string]string{"2027-04-30": "!School year", "2027-05-01": "School year 2027/2028"} {
+		s := newSchool(t, withoutDemo)
+		s.travelTo(day)
+		promoted := s.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2&to.2=0", http.StatusSeeOther)
+		s.wantWords(adminID, promoted.Header.Get("Location"), "Next: ")
+		s.wantWords(adminID, "/admin", want)
+	}
+
+	demo := newSchool(t)
+	promoted := demo.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2", http.StatusSeeOther)
+	demo.wantWords(adminID, promoted.Header.Get("Location"), "Next: New pupils")
+}
+
+func TestSchoolThatBeginsInJulyIsSetUpAndNotPromoted(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	s.must(adminID, "PATCH /settings", `{"counts_from":"2027-07-12"}`)
+	for _, day := range []string{"2027-06-21", "2027-07-19"} {
+		s.travelTo(day)
+		s.wantWords(adminID, "/admin", "Setting up", "!School year")
+	}
+}
+
+func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	for _, pupil := range []int{aniID, budiID, citraID} {
+		s.giveCard(pupil, fmt.Sprint("056353748", pupil))
+	}
+	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-23","last":"2027-06-30"}`)
+	s.travelTo("2027-06-21")
+	s.wantOpenYearSteps("promotion new_pupils homerooms guardians holidays duties graduates")
+	s.wantWords(adminID, "/admin", "Principal: the duty needs a successor Guru, until 30 Jun 2027")
+	for _, step := range []string{"homerooms", "guardians"} {
+		s.form(adminID, "/admin/aside", "aside=2027."+step, http.StatusSeeOther)
+	}
+
+	// Ani and Budi move to the class of Citra, who graduates.
+	promoted := s.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2&to.2=0", http.StatusSeeOther)
+	s.wantWords(adminID, promoted.Header.Get("Location"), "Next: New pupils")
+	wantParts(t, s.page(adminID, "/admin/people/import"), `value="2027-07-12"`)
+	s.wantWords(adminID, "/admin", "School begins on Monday, 12 July 2027")
+
+	// A new pupil needs a card before the first day, and the graduate is not counted.
+	pupil := s.must(adminID, "POST /users", `{"name":"Dewi","role":"student"}`).at("id")
+	s.must(adminID, "POST /groups/1/join", fmt.Sprintf(`{"users":[%v],"since":"2027-07-12"}`, pupil))
+	s.wantOpenYearSteps("cards holidays duties graduates")
+	s.wantWords(adminID, "/admin", "2 of 3 pupils have a card", "Wait until 12 Jul 2027")
+	s.form(adminID, "/admin/aside", "aside=2027.cards", http.StatusSeeOther)
+	s.wantWords(adminID, "/admin", "1 pupil has no card")
+
+	s.must(adminID, "POST /special-days", `{"name":"Libur","kind":"off","first":"2027-06-28","last":"2027-07-11"}`)
+	s.wantOpenYearSteps("holidays duties graduates")
+	s.must(adminID, "POST /special-days", `{"name":"Kemerdekaan","kind":"off","first":"2027-08-17"}`)
+	s.form(adminID, "/admin/duties/fill", "teacher.principal.0.1=2&first.principal.0.1=2027-07-01", http.StatusSeeOther)
+	s.wantWords(adminID, "/admin", "!needs a successor")
+
+	for _, day := range []string{"2027-07-11", "2027-07-12"} {
+		s.travelTo(day)
+		s.wantOpenYearSteps("graduates")
+		s.form(adminID, "/admin/promotion/graduates", "", http.StatusSeeOther)
+	}
+	s.wantOpenYearSteps("")
+	if s.storedUser(citraID).Active || !s.storedUser(aniID).Active {
+		t.Error("the graduate is active, or a pupil is not")
+	}
+
+	// What was put aside in one year is asked again in the next.
+	s.travelTo("2028-06-01")
+	s.wantOpenYearSteps("promotion new_pupils cards homerooms guardians holidays graduates")
+}
+
+func TestFirstPageOfAnAdministratorSaysNoZero(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.checkInAt("06:58", aniID, "in")
+	page := s.page(adminID, "/admin")
+	wantAbsent(t, page, `id="waiting"`)
+	wantParts(t, wordsOf(page), "33% 1 of 3")
+	wantAbsent(t, wordsOf(page), " 0 ")
+}
+
+func TestDutyOfATeacherWhoHasLeftIsAWarning(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.form(adminID, "/admin/duties", "user_id=2&kind=counsellor&first="+monday, http.StatusSeeOther)
+	s.wantWords(adminID, "/admin", "!needs a successor")
+	s.node.setUp(t, attendance.DeactivateUser{UserID: teacherID})
+	s.wantWords(adminID, "/admin", "Counsellor: the duty needs a successor Guru is no longer an active teacher")
+}

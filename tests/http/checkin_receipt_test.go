@@ -1,0 +1,18 @@
+package http_test
+
+import "testing"
+
+func TestReceiptWithoutJavaScriptNamesTheNodeAndTheLatency(t *testing.T) {
+	t.Parallel()
+	s := newCampus(t)
+	receipt := func(key string) string {
+		r := s.do(aniID, "POST", "/check-in?lang=en", "type=in&key="+key, "Content-Type", formMedia)
+		return wordsOf(string(r.body))
+	}
+	wantParts(t, receipt(key1), "You can put your phone away. via n1 · 1 ms")
+	wantParts(t, receipt(key2), "First via n1, now via n1 · 1 ms")
+
+	s.keepOneServer()
+	wantAbsent(t, receipt(key2), "n1", " ms")
+	wantParts(t, s.page(aniID, "/check-in"), "data-single-server")
+}

@@ -1,0 +1,221 @@
+package http_test
+
+import (
+	"html"
+	"net/http"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+const anisMonday = "/people/3/days/" + monday
+
+var (
+	fixFormPattern  = regexp.MustCompile(`(?s)<form[^>]*/corrections".*?</form>`)
+	fixInputPattern = regexp.MustCompile(`<input[^>]*name="([^"]*)"[^>]*>`)
+	fixValuePattern = regexp.MustCompile(`value="([^"]*)"`)
+	fixCodePattern  = regexp.MustCompile(`<option value="(\w+)" selected>`)
+)
+
+// fixForm returns the fields that a browser would send from the first form of a correction on Ani's Monday.
+func (s school) fixForm() url.Values {
+	s.t.Helper()
+	form := fixFormPattern.FindString(s.page(adminID, anisMonday))
+	values := url.Values{"code": {""}}
+	for _, input := range fixInputPattern.FindAllStringSubmatch(form, -1) {
+		if strings.Contains(input[0], `"checkbox"`) && !strings.Contains(input[0], " checked") {
+			continue
+		}
+		values.Set(input[1], "")
+		if value := fixValuePattern.FindStringSubmatch(input[0]); value != nil {
+			values.Set(input[1], html.UnescapeString(value[1]))
+		}
+	}
+	if code := fixCodePattern.FindStringSubmatch(form); code != nil {
+		values.Set("code", code[1])
+	}
+	values.Del("key")
+	return values
+}
+
+// sendFix sends a form with some changes, such as "in=06:55". The value "off" removes a field.
+func (s school) sendFix(form url.Values, status int, changes ...string) {
+	s.t.Helper()
+	form.Set("reason", "kartu")
+	for _, change := range changes {
+		name, value, _ := strings.Cut(change, "=")
+		if form.Set(name, value); value == "off" {
+			form.Del(name)
+		}
+	}
+	s.form(adminID, anisMonday+"/corrections", form.Encode(), status)
+}
+
+func fill(changes ...string) step {
+	return func(s school) { s.sendFix(s.fixForm(), http.StatusSeeOther, changes...) }
+}
+
+func refuse(changes ...string) step {
+	return func(s school) { s.sendFix(s.fixForm(), http.StatusBadRequest, changes...) }
+}
+
+func atLevel(level uint32) step {
+	return func(s school) {
+		s.setLevel(level)
+		s.node.set(func(n *fakeNode) { n.level = level })
+	}
+}
+
+func shows(field, want string) step {
+	return func(s school) {
+		if got := s.fixForm().Get(field); got != want {
+			s.t.Errorf("the form has %s=%q, want %q", field, got, want)
+		}
+	}
+}
+
+func TestScenariosOfCorrections(t *testing.T) {
+	t.Parallel()
+	in := func(clock string) step { return gate("in", monday, clock) }
+	is := func(want string) step { return expect(monday, want) }
+	repeat := func(clock string) step {
+		return func(s school) {
+			s.want(s.send(deviceID, "POST /checkins", offline("in", monday, clock)), http.StatusConflict, "")
+		}
+	}
+	const box0650, box0900 = "pick.in.1795391400000", "pick.in.1795399200000"
+	for name, steps := range map[string][]step{
+		"the form shows the standing correction": {
+			fill("in=06.55"), shows("in", "06:55"), fill("out=11:30"), is("present -165 left_early corrected"),
+			fill("code=sick"), shows("code", "sick"), fill("out=12:00"), is("sick corrected"),
+			fill("in=07:30"), is("late 30 -135 left_early corrected"), fill("out="), is("late 30 corrected"),
+			fill("code=absent"), fill("code="), is("late 30 corrected"),
+			fill("in="), is("absent corrected not_taken"),
+		},
+		"an old form keeps the work of another teacher": {
+			func(s school) {
+				form := s.fixForm()
+				correct(`"in":"06:55"`)(s)
+				s.sendFix(form, http.StatusSeeOther, "out=14:15")
+			},
+			is("present corrected"),
+		},
+		"a departure before the arrival": {
+			in("07:00"), refuse("out=06:30"), fill("out=11:00"), refuse("in=12:00"), refuse("in=7 o'clock"),
+		},
+		"a box discards one check-in": {
+			in("06:50"), in("09:00"), fill(box0650 + "=on"), is("late 120 corrected"), shows(box0650, "on"),
+			fill("out=14:15"), is("late 120 corrected"), fill(box0650 + "=off"), is("present corrected"),
+		},
+		"a night is typed as on a clock": {
+			hoursOn(monday, `[{"start":"22:00","end":"30:00"}]`), fill("in=00.20", "out=06:00"),
+			is("late 140 corrected"), shows("in", "00:20"), shows("out", "06:00"),
+			fill("in=21:55", "out=23:30"), is("present -390 left_early corrected"),
+		},
+		"none discards no later check-in": {
+			in("06:50"), in("09:00"), correct(`"in":"none"`), is("late 120 corrected"),
+			correct(`"in":"none"`), is("absent corrected"), in("12:00"), is("late 300 corrected"),
+			enter("PATCH /corrections/2", `{"text":"teman"}`), is("late 300 corrected"),
+			enter("DELETE /corrections/2", ""), is("late 120 corrected"),
+			enter("PATCH /corrections/1", `{"in":"keep"}`), is("present corrected"),
+			enter("PATCH /corrections/1", `{"in":"none"}`), is("late 120 corrected"),
+			correct(`"clear":["discards"]`), is("present corrected"),
+		},
+		"a duplicate counts if it follows the discard": {
+			in("07:08"), repeat("07:09"), correct(`"in":"none"`), is("absent corrected"),
+			repeat("07:08"), is("absent corrected"), repeat("07:12"), is("late 12 corrected"),
+			repeat("07:05"), is("present corrected"),
+		},
+		"none discards the last departure": {
+			in("06:50"), gate("out", monday, "09:00"), correct(`"out":"none"`), is("present corrected"),
+			gate("out", monday, "14:00"), is("present -15 left_early corrected"),
+		},
+		"none leaves the other session of a stay alone": {
+			hoursOn(monday, splitDay), in("06:55"), gate("out", monday, "17:05"),
+			correct(`"session":2,"in":"none"`), is("present/absent corrected"), enter("DELETE /corrections/1", ""),
+			correct(`"session":1,"out":"none"`), is("present corrected/present"),
+		},
+		"a key protects the boxes": {
+			in("06:50"), in("09:00"),
+			func(s school) {
+				first, again, other := s.fixForm(), s.fixForm(), s.fixForm()
+				s.sendFix(first, http.StatusSeeOther, "key="+key1, box0900+"=on")
+				s.sendFix(again, http.StatusSeeOther, "key="+key1, box0900+"=on")
+				s.sendFix(other, http.StatusUnprocessableEntity, "key="+key1, box0650+"=on")
+			},
+			is("present corrected"),
+		},
+		"deleting one of several": {
+			in("07:25"), correct(`"in":"06:55"`), correct(`"out":"14:00"`), correct(`"code":"sick"`),
+			enter("PATCH /corrections/1", `{"text":"benar"}`), is("sick corrected"),
+			enter("DELETE /corrections/3", ""), is("present -15 left_early corrected"),
+			enter("DELETE /corrections/1", ""), is("late 25 -15 left_early corrected"),
+		},
+		"a retry discards nothing more": {
+			in("06:50"), in("09:00"),
+			func(s school) {
+				const none = `{"user_id":3,"date":"2026-11-23","reason":"teman","in":"none"}`
+				for range 2 {
+					s.must(adminID, "POST /corrections", none, "Idempotency-Key", key1)
+				}
+			},
+			is("late 120 corrected"),
+		},
+		"during and after an upgrade": {
+			atLevel(attendance.ClaimLevel), in("06:50"), fill("in=07:30"), fill("out=14:00"),
+			is("late 30 -15 left_early corrected"), fill("in="), fill(box0650 + "=on"), is("absent corrected"),
+			func(s school) {
+				const clears = `{"user_id":3,"date":"2026-11-23","reason":"x","clear":["in"]}`
+				s.want(s.send(adminID, "POST /corrections", clears), http.StatusBadRequest, "")
+			},
+			atLevel(attendance.Level), in("09:00"), is("absent corrected"), fill("out=14:15"), is("absent corrected"),
+			fill("pick.in.0=off"), is("present corrected"),
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			s.setClock(sunday, "12:00")
+			for _, step := range steps {
+				step(s)
+			}
+		})
+	}
+}
+
+func TestClosedMonthOffersNoDeletion(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	correct(`"code":"sick"`)(s)
+	wantParts(t, s.page(adminID, anisMonday), `name="delete"`)
+	s.setClock("2026-12-01", "09:00")
+	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
+	wantAbsent(t, s.page(adminID, anisMonday), `name="delete"`)
+	fill("code=")(s)
+	s.wantAni(monday, "absent corrected not_taken")
+}
+
+func TestRecapCountsAStayAcrossTwoSessions(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	hoursOn(monday, splitDay)(s)
+	s.setClock(monday, "20:00")
+	gate("in", monday, "06:55")(s)
+	gate("out", monday, "17:05")(s)
+	s.wantAni(monday, "present/present")
+	wantParts(t, string(s.must(aniID, "GET /recap?month=2026-11", "").body), `"present":1,`)
+}
+
+func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.checkInAt("07:00", aniID, "in")
+	s.setClock(monday, "09:00")
+	correct(`"code":"sick"`)(s)
+	wantParts(t, wordsOf(s.page(adminID, "/desk/inside")),
+		"Nobody is recorded as at school", "May still be at school (1)", "Ani")
+	correct(`"out":"09:00"`)(s)
+	wantAbsent(t, s.page(adminID, "/desk/inside"), "Ani", "May still be")
+}

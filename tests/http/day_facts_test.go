@@ -1,0 +1,188 @@
+package http_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+)
+
+func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ path, create, change, want string }{
+		{"/schedules", `{"name":"A",` + weekFrom(monday, splitDay) + `}`, `{"name":"B"}`, `"name":"B","versions":[{"since":"2026-11-23"`},
+		{
+			"/assignments", `{"to":"person","user_id":3,"schedule_id":1,"since":"2026-11-02","until":"2026-12-01"}`,
+			`{"to":"group","user_id":null,"group_id":2,"schedule_id":1,"since":"2026-11-03","replaces_class":true}`,
+			`"to":"group","group_id":2,"schedule_id":1,"since":"2026-11-03",` +
+				`"until":"2026-12-01","replaces_class":true}`,
+		},
+		{
+			"/special-days", `{"name":"A","first":"2027-02-08","last":"2027-02-09","kind":"off","groups":[2],"keep_days_off":false}`,
+			`{"name":"B","first":"2027-02-10","last":"2027-03-09","kind":"hours","sessions":` + laterDay + `,"keep_days_off":true}`,
+			`"last":"2027-03-09","groups":[2],"kind":"hours","sessions":[{"start":"07:30","tolerance":10,"absent_from":"08:30",`,
+		},
+		{
+			"/notes", `{"user_id":3,"first":"2026-11-23","session":1,"code":"sick","text":"demam"}`,
+			`{"user_id":3,"first":"2026-11-24","last":"2026-11-25","session":0,"code":"on_duty","text":""}`,
+			`"last":"2026-11-25","session":0,"code":"on_duty","state":"approved","text":""}`,
+		},
+		{
+			"/notes", `{"user_id":3,"first":"2026-11-23","reason":"permit","from":"09:00","until":"10:00"}`,
+			`{"reason":"official_travel","code":"on_duty","from":"22:00","until":"02:00"}`,
+			`"code":"on_duty","state":"approved","text":"","from":"22:00","until":"26:00","reason":"official_travel"}`,
+		},
+		{
+			"/corrections", `{"user_id":3,"date":"2026-11-23","session":2,"code":"late","reason":"a","text":"b"}`,
+			`{"user_id":3,"date":"2026-11-20","session":1,"in":"06:55","out":"none","code":"","reason":"c",` +
+				`"clear":["code"]}`,
+			`"date":"2026-11-20","session":1,"in":"06:55","out":"none","reason":"c","text":"b","clear":["code"]}`,
+		},
+		{
+			"/duties", `{"user_id":2,"kind":"front_desk","first":"2026-11-23","last":"2026-12-18","weekday":1}`,
+			`{"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
+			`"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
+		},
+		{
+			"/places", campus, `{"name":"B","corners":` + triangle + `}`,
+			`"name":"B","shape":"polygon","corners":` + triangle + `}`,
+		},
+		{
+			"/places", `{"name":"A","corners":` + triangle + `}`, `{"latitude":-6.2,"longitude":106.8,"radius_m":10}`,
+			`"name":"A","shape":"circle","latitude":-6.2,"longitude":106.8,"radius_m":10}`,
+		},
+	} {
+		s := newSchool(t)
+		created := s.must(adminID, "POST "+c.path, c.create, "Idempotency-Key", key1)
+		path := fmt.Sprint(c.path, "/", created.doc["id"])
+		changed := s.must(adminID, "PATCH "+path, c.change, "Idempotency-Key", key2)
+		for _, r := range []reply{changed, s.get(adminID, created.Header.Get("Location")), s.must(adminID, "GET "+c.path, "")} {
+			wantParts(t, string(r.body), c.want)
+		}
+		s.must(adminID, "DELETE "+path, "", "Idempotency-Key", key3)
+		wantParts(t, string(s.must(adminID, "GET /logs?event_type=fact.deleted", "").body), c.want)
+
+		before := s.node.proposals()
+		if !bytes.Equal(s.must(adminID, "POST "+c.path, c.create, "Idempotency-Key", key1).body, created.body) ||
+			!bytes.Equal(s.must(adminID, "PATCH "+path, c.change, "Idempotency-Key", key2).body, changed.body) {
+			t.Errorf("%s: a retry has another response", c.path)
+		}
+		s.must(adminID, "DELETE "+path, "", "Idempotency-Key", key3)
+		s.want(s.send(adminID, "PATCH "+path, c.create, "Idempotency-Key", key2), http.StatusUnprocessableEntity, "key_reused")
+		s.want(s.send(adminID, "DELETE "+path, ""), http.StatusNotFound, "not_found")
+		if s.node.proposals() != before {
+			t.Errorf("%s: a retry was proposed", c.path)
+		}
+	}
+}
+
+func TestWhoMayEnterWhichFact(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	note := func(user int, first, more string) string {
+		return fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick"%s}`, user, first, more)
+	}
+	fix := func(user int, day string) string {
+		return fmt.Sprintf(`{"user_id":%d,"date":%q,"reason":"x"}`, user, day)
+	}
+	const approve, withdraw = `{"state":"approved"}`, `{"state":"withdrawn"}`
+	for _, c := range []struct {
+		name                   string
+		who                    int
+		request, body, problem string
+	}{
+		{"a pupil requests", aniID, "POST /notes", note(aniID, monday, ""), ""},
+		{"but no duty", aniID, "POST /notes", `{"first":"2026-11-23","code":"on_duty"}`, "forbidden"},
+		{"and nothing approved", aniID, "POST /notes", note(aniID, monday, `,"state":"approved"`), "own_case"},
+		{"cannot approve", aniID, "PATCH /notes/1", approve, "own_case"},
+		{"cannot extend", aniID, "PATCH /notes/1", `{"last":"2026-12-23"}`, "forbidden"},
+		{"withdraws", aniID, "PATCH /notes/1", withdraw, ""},
+		{"the teacher approves", teacherID, "PATCH /notes/1", approve, ""},
+		{"which the pupil cannot undo", aniID, "PATCH /notes/1", withdraw, "own_case"},
+		{"7 days back", teacherID, "POST /notes", note(aniID, "2026-11-16", ""), ""},
+		{"8 days back", teacherID, "POST /notes", note(aniID, "2026-11-15", ""), "forbidden"},
+		{"nor by a change", teacherID, "PATCH /notes/2", `{"first":"2026-11-15"}`, "forbidden"},
+		{"an admin on any day", adminID, "PATCH /notes/2", `{"first":"2026-11-02"}`, ""},
+		{"which the teacher cannot undo", teacherID, "PATCH /notes/2", `{"first":"2026-11-16"}`, "forbidden"},
+		{"or delete", teacherID, "DELETE /notes/2", "", "forbidden"},
+		{"a correction of today", teacherID, "POST /corrections", fix(aniID, monday), ""},
+		{"of 7 days ago", teacherID, "POST /corrections", fix(aniID, "2026-11-16"), ""},
+		{"of 8 days ago", teacherID, "POST /corrections", fix(aniID, "2026-11-15"), "forbidden"},
+		{"of tomorrow", teacherID, "POST /corrections", fix(aniID, tuesday), "forbidden"},
+		{"of the teacher's own day", teacherID, "POST /corrections", fix(teacherID, monday), "own_case"},
+		{"of the admin's own day", adminID, "POST /corrections", fix(adminID, monday), "own_case"},
+		{"an admin requests", adminID, "POST /notes", note(adminID, monday, ""), ""},
+		{"and cannot approve either", adminID, "PATCH /notes/3", approve, "own_case"},
+	} {
+		r := s.send(c.who, c.request, c.body)
+		if (c.problem == "") != (r.StatusCode < 300) || (c.problem != "" && r.code() != c.problem) {
+			t.Errorf("%s: %d %s", c.name, r.StatusCode, r.body)
+		}
+	}
+	for query, want := range map[string]string{
+		"state=requested": "[3]", "user_id=3": "[1 2]", "date=2026-11-16": "[2]", "from=2026-11-17": "[1 3]", "limit=1&cursor=1": "[2]",
+	} {
+		if got := ids(s.must(adminID, "GET /notes?"+query, ""), "id"); fmt.Sprint(got) != want {
+			t.Errorf("%s: %v, want %s", query, got, want)
+		}
+	}
+}
+
+func TestChangeOfAFactThatWasChangedMeanwhileIsRefused(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	seq, err := s.must(adminID, "GET /schedules/1", "").doc["seq"].(json.Number).Int64()
+	if err != nil {
+		t.Fatal(err)
+	}
+	s.node.set(func(n *fakeNode) {
+		n.onPropose = func(r cluster.Request) error {
+			r.Command.Key, r.Command.Body = "", attendance.PutFact{ID: 1, Seq: uint64(seq), Content: attendance.Schedule{Name: "first"}}
+			_, err := n.apply(r)
+			return err
+		}
+	})
+	for range 2 {
+		r := s.send(adminID, "PATCH /schedules/1", `{`+weekFrom(monday, laterDay)+`}`, "Idempotency-Key", key1)
+		s.want(r, http.StatusConflict, "fact_changed")
+	}
+}
+
+func TestInvalidFactsNameTheirFieldOrReason(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	week := func(sessions string) string { return `{` + weekFrom(monday, sessions) + `}` }
+	for _, c := range [][3]string{
+		{"POST /schedules", `{"name":"A"}`, "since"},
+		{"PATCH /schedules/1", `{"since":"2026-11-23","week":[[]]}`, "not_week"},
+		{"PATCH /schedules/1", week(`null`), "week[0]"},
+		{"PATCH /schedules/1", week(`[7]`), "week[0][0]"},
+		{"PATCH /schedules/1", week(`[{"start":"7.00","end":"14:00"}]`), "week[0][0].start"},
+		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"02:15"}]`), "is not within 07:01 … 31:00"},
+		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"14:00","late":5}]`), "week[0][0].late"},
+		{"PATCH /schedules/1", week(`[{"start":"07:00","end":"14:00"},{"start":"13:00","end":"15:00"}]`), "session_order"},
+		{"DELETE /schedules/1", "", "schedule_in_use"},
+		{"DELETE /schedules/1/versions/2026-11-01", "", "schedule_in_use"},
+		{"DELETE /schedules/1/versions/2026-11-02", "", "unknown_fact"},
+		{"POST /assignments", `{"schedule_id":1,"since":"2026-11-23"}`, "to"},
+		{"PATCH /assignments/1", `{"to":"group"}`, "to"},
+		{"PATCH /assignments/1", `{"until":"2026-11-01"}`, "until"},
+		{"PATCH /assignments/1", `{"schedule_id":9}`, "unknown_schedule"},
+		{"PATCH /assignments/1", `{"group_id":9}`, "unknown_group"},
+		{"POST /special-days", `{"name":"A","first":"2026-11-23","kind":"hours"}`, "kind"},
+		{"POST /notes", `{"user_id":3,"first":"2026-11-23","last":"2026-11-22","code":"sick"}`, "last"},
+		{"POST /notes", `{"user_id":3,"first":"2026-11-23","code":"present"}`, "is not one of: sick, excused, on_duty, late"},
+		{"POST /notes", `{"user_id":99,"first":"2026-11-23","code":"sick"}`, "unknown_user"},
+		{"POST /corrections", `{"user_id":3,"date":"2026-11-23"}`, "reason"},
+		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","clear":["all"],"reason":"x"}`, "clear"},
+		{"POST /corrections", `{"user_id":3,"date":"2026-11-23","in":"09:00","out":"08:00","reason":"x"}`, "is after out"},
+	} {
+		if r := s.send(adminID, c[0], c[1]); r.StatusCode/100 != 4 || !bytes.Contains(r.body, []byte(`:"`+c[2]+`"`)) {
+			t.Errorf("%s %s: want %s: %s", c[0], c[1], c[2], r.body)
+		}
+	}
+}

@@ -1,0 +1,111 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.addGuardian(aniID, anisPhone)
+	s.node.setUp(t, attendance.PutFact{Content: anisLink})
+	s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "– Not here yet")
+	s.wantWords(teacherID, "/", "Ani Not here yet")
+
+	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	s.wantWords(teacherID, "/", "Roll not taken yet", "!Not here yet")
+	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Roll not taken yet"), "Not here yet")
+	s.wantWords(teacherID, "/groups/1", "Ani Not taken", "!ot here yet")
+	s.wantWords(teacherID, "/people/3/days/"+monday, "? Not taken")
+	s.wantWords(adminID, "/dashboard", "1 class not taken yet", "!%")
+	wantAbsent(t, s.page(teacherID, "/groups/1"), "wa.me")
+	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
+
+	s.openRoll(teacherID, rollOfClass).all().set(aniID, "absent").save()
+	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!1 not taken")
+	s.wantWords(adminID, "/dashboard", "2 of 3 pupils are present")
+}
+
+func TestNewPupilAfterTheRollLeavesTheClassInTheShare(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.openRoll(teacherID, rollOfClass).all().save()
+	s.addPupil("Bayu", 1, monday)
+	s.setClock(monday, "10:15")
+	s.wantWords(adminID, "/dashboard",
+		"100% 3 of 3 pupils came to school 1 pupil is not taken, so not counted. 3 on time 1 not taken",
+		"X-1 3/4 1 not taken")
+}
+
+func TestPagesNameTicksAndMisses(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.mustTeach(`"present":[3,4]`)
+
+	s.wantWords(adminID, "/desk/inside", "X-1 (2) Ani Budi ticked at 09:00, Matematika", "Not known (1)")
+	s.wantWords(teacherID, "/people/4/days/"+monday,
+		"What teachers have seen ticked at 09:00, Matematika X-1", "!· corrected")
+	wantAbsent(t, s.page(adminID, "/admin/audit"), "observation&#34;")
+	wantParts(t, string(s.must(adminID, "GET /logs?user_id=4", "").body), `"observation"`)
+}
+
+func TestRollNamesAMissOnlyUntilThePupilChecksIn(t *testing.T) {
+	t.Parallel()
+	s := newLessonSchool(t)
+	s.mustTeach(`"missing":[3,4]`)
+	s.wantWords(teacherID, rollOfClass, "Budi missed at 09:00, Matematika")
+
+	s.checkInAt("09:10", budiID, "in")
+	s.wantWords(teacherID, rollOfClass, "skipped period 3–4, Matematika", "!missed at 09:00")
+}
+
+func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMissedTwice(t *testing.T) {
+	t.Parallel()
+	const item = `href="/groups/1/roll-call?date=` + monday + `&amp;session=1#seat-3"`
+	s := newLessonSchool(t)
+	s.mustTeach(`"present":[4],"missing":[3]`)
+	wantAbsent(t, s.page(teacherID, "/"), item)
+
+	s.setClock(monday, "10:35")
+	s.mustTeach(`"from":"10:30","until":"11:15","first":5,"last":5,"present":[4],"missing":[3]`)
+	wantParts(t, s.page(teacherID, "/"), item)
+	wantParts(t, s.page(teacherID, "/groups/1"), item)
+	s.wantWords(teacherID, "/doubts", "Seen, then missed twice 1 Ani")
+
+	s.openRoll(teacherID, rollOfClass).save() // She has found Ani.
+	wantAbsent(t, s.page(teacherID, "/"), item)
+	s.openRoll(teacherID, rollOfClass).set(aniID, "away").save()
+	wantParts(t, s.page(teacherID, "/"), item)
+
+	s.openRoll(teacherID, rollOfClass).set(aniID, "never").save()
+	wantAbsent(t, s.page(teacherID, "/"), item)
+	s.wantWords(teacherID, "/people/3/days/"+monday, "A Absent", "missed at 09:00, Matematika")
+}
+
+func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {
+	t.Parallel()
+	const day = "from=" + monday + "&to=" + monday
+	const roll = `href="/groups/3/roll-call?date=` + monday + `&amp;session=1"`
+	s := newStaff(t)
+	s.setClock(tuesday, "06:00")
+
+	s.wantSarisRow(monday, "?||||||Not taken")
+	s.wantWords(adminID, "/timesheets?user_id=7&"+day, "Work days 0", "Absent 0 · Not taken 1",
+		"left out of the figures: 23 November 2026", "Rules of edition 16")
+	wantParts(t, s.page(teacherID, "/timesheets?"+day), roll)
+	wantAbsent(t, s.page(sariID, "/timesheets?"+day), roll)
+
+	wantParts(t, string(s.must(adminID, "GET /timesheets?user_id=7&"+day, "").body),
+		`"code":"absent","kind":"absent","not_taken":true`, `"work_days":1,`, `"absent":1,"not_taken":1,`)
+	wantParts(t, string(s.must(adminID, "GET /recap?group_id=3&"+day, "").body), `"absent":1,"not_taken":1,`)
+	file := s.csvOf("GET /timesheets?user_id=7&" + day)
+	absent, last := slices.Index(file[0], "A"), len(file[0])-1
+	if got := fmt.Sprintln(file[1][absent], file[0][last], file[1][last]); got != "0 Days not taken 1\n" {
+		t.Errorf("the file has %q as A and as its last column", got)
+	}
+}

@@ -1,0 +1,59 @@
+package http_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+func TestEnrolmentNeverGuessesTheBaseOfEightDigits(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.form(adminID, "/admin/cards/1?user_id=3", "card=97329565", http.StatusBadRequest)
+	for format, want := range map[string]string{"decimal": "0097329565", "hex": "2536674661", "typed": "0097329565"} {
+		s.form(adminID, "/admin/cards/1?user_id=3", "card=97329565&format="+format, http.StatusSeeOther)
+		if got := s.storedUser(aniID).Card; got != want {
+			t.Errorf("%s: card %s, want %s", format, got, want)
+		}
+	}
+}
+
+func TestUntestedKioskFindsACardInEitherBase(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.pairKiosk()
+	s.giveCard(aniID, "97329565")
+	s.giveCard(budiID, "0x0100123456")
+	for _, tc := range [][3]string{
+		{"97329565", "hex", `"look":"unknown"`},
+		{"97329565", "untested", `"person":"Ani`},
+		{"0100123456", "untested", `"person":"Budi`},
+	} {
+		r := s.do(kioskID, "POST", "/kiosk/cards", `{"type":"in","card":"`+tc[0]+`","card_format":"`+tc[1]+`"}`)
+		wantParts(t, string(r.body), tc[2])
+	}
+}
+
+func TestLongCardCountsFromItsLevelOn(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.pairKiosk()
+	s.setLevel(attendance.LongCardLevel - 1)
+	r := s.do(kioskID, "POST", "/kiosk/cards", `{"type":"in","card":"04A1B2C3D45E80"}`)
+	s.want(r, http.StatusBadRequest, "")
+	wantParts(t, string(r.body), "has more than 32 bits, which needs this version of hadir on all nodes")
+
+	// The number of one card begins with that of the other.
+	s.setLevel(attendance.LongCardLevel)
+	for _, card := range []string{"04A1B2C3D45E80", "04A1B2C3D4"} {
+		if got := s.readCard("07:00", "in", card); got != "unknown 07:00" {
+			t.Errorf("%s: %s", card, got)
+		}
+	}
+	s.giveCard(aniID, "04:a1:b2:c3:d4")
+	wantParts(t, wordsOf(s.page(adminID, "/desk")), "1 unknown card or PIN Card …5e80 07:00")
+	if got := s.readCard("07:01", "in", "04A1B2C3D4"); got != "again 07:00 Ani · X-1" {
+		t.Errorf("kiosk: %s", got)
+	}
+}

@@ -1,0 +1,68 @@
+package http_test
+
+import (
+	"fmt"
+	"html"
+	"net/http"
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/ui"
+)
+
+func (s school) previewCalendar(body string) reply {
+	return s.do(adminID, "POST", "/admin/calendar/preview", body, "Content-Type", uploadMedia, "Accept-Language", "en")
+}
+
+func TestCalendarMessagesNameCausePlaceAndRemedy(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for file, want := range map[string]string{
+		"Kapan,Nama\n2032-12-25,A":            "line 1 has no column for the date: “Kapan”, “Nama”. Give",
+		"date,name\n17/8/2032,A\n8/18/2032,B": "Line 2 begins with the day (“17/8/2032”), line 3 with the month",
+		"%PDF-1.7\n":                          "PDF",
+		strings.Repeat("a", 1<<20+1):          "larger than 1 MB",
+		strings.Repeat("a", 2<<20):            "larger than 1 MB",
+	} {
+		s.wantPage(s.previewCalendar(calendarUpload(file)), http.StatusBadRequest, want)
+	}
+
+	const file = "first,last,name,type,kelas\n2032-01-01,2033-01-01,A,,X\n" +
+		"2032-04-21,,Kartini,Perayaan,\n2032-05-01,,Buruh,,\n2032-05-03,,Rapat,,"
+	s.wantPage(s.previewCalendar(calendarUpload(file)), http.StatusOK, "Ignored columns: “kelas”", `Buruh" checked`,
+		"Line 2 · It lasts 367 days, longer than the limit of 366", `Kartini">`, "Line 3 · Only an observance",
+		`Rapat">`, "Line 5 · Nothing says that the whole school is closed")
+}
+
+func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const ask = "does not show whether “5/1/2032” begins with the day or the month"
+	page := s.wantPage(s.previewCalendar(calendarUpload("Subject,Start Date\nNyepi,5/1/2032")), http.StatusOK, ask)
+	wantAbsent(t, page, " checked")
+
+	file := html.UnescapeString(regexp.MustCompile(`name="copy" value="([^"]+)"`).FindStringSubmatch(page)[1])
+	choose := func(order string) reply {
+		const part = "--grenze\r\nContent-Disposition: form-data; name=%s\r\n\r\n%s\r\n"
+		return s.previewCalendar(fmt.Sprintf(part+part+"--grenze--\r\n", "copy", file, "order", order))
+	}
+	s.wantPage(choose("month"), http.StatusOK, `2032-05-01 Nyepi" checked`, "Read the day first")
+	s.wantPage(choose("day"), http.StatusOK, `2032-01-05 Nyepi" checked`, "Read the month first")
+	s.wantPage(choose("year"), http.StatusBadRequest, "send it again")
+}
+
+func TestEveryCodeOfCalendarsHasAText(t *testing.T) {
+	t.Parallel()
+	source, err := os.ReadFile("../../school/imports/calendar/note.go")
+	codes := regexp.MustCompile(`Code = "(\w+)"`).FindAllSubmatch(source, -1)
+	if err != nil || len(codes) == 0 {
+		t.Fatal("found no codes: ", err)
+	}
+	for _, code := range codes {
+		if key := "flaw." + string(code[1]); key != "flaw.table" && ui.English.Text(key) == "" {
+			t.Errorf("%s has no text", key)
+		}
+	}
+}

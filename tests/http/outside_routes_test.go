@@ -1,0 +1,208 @@
+package http_test
+
+import (
+	"html"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/site/home"
+)
+
+// The routes that the internet can reach. Before you add one, check that it hands out no credential, shows nothing of
+// the servers, and builds no address from the header Host.
+var (
+	openToAll = routeList(`
+		GET /family, POST /family, GET /family/{id}, POST /family/{id}, POST /family/{id}/withdraw,
+		GET /family/ask, POST /family/ask, GET /family/key, POST /family/key,
+		GET /family/{id}/report, POST /family/{id}/report,
+		POST /family/{id}/arrivals, GET /assets/{name}, GET /manifest.webmanifest, GET /pulse, GET /whose-school`)
+
+	openToMembers = routeList(`
+		POST /api/v1/session, GET /api/v1/session, DELETE /api/v1/session, GET /api/v1/stream,
+		POST /api/v1/checkins, GET /api/v1/checkins/{key},
+		GET /api/v1/attendances, GET /api/v1/recap, GET /api/v1/timesheets, GET /api/v1/at-risk,
+		GET /api/v1/lessons,
+
+		GET /, POST /sign-in, POST /sign-out, POST /sign-out/everywhere, GET /check-in, POST /check-in, GET /today,
+		GET /history, POST /history, GET /me, GET /more, GET /offline, GET /offline/roll,
+		GET /offline/classes, POST /groups/{id}/arrivals, GET /sw.js,
+		GET /account, POST /account/password, POST /account/sessions, POST /account/nickname,
+		GET /guide, GET /guide/{page}, GET /guide/images/{lang}/{name},
+
+		GET /agenda/board, GET /agenda/own, GET /dashboard, GET /dashboard/board, GET /groups, GET /groups/list,
+		GET /groups/{id}, GET /groups/{id}/board, GET /groups/{id}/members, GET /groups/{id}/class-list,
+		GET /groups/{id}/practice, POST /groups/{id}/practice,
+		GET /groups/{id}/roll-call, POST /groups/{id}/roll-call, GET /groups/{id}/guardians,
+		GET /groups/{id}/stand-in, POST /groups/{id}/stand-in, POST /groups/{id}/stand-in/delete,
+		GET /groups/{id}/notes, POST /groups/{id}/notes,
+		GET /teaching, GET /lessons/new, POST /lessons/new,
+		GET /lessons/{id}, POST /lessons/{id}, POST /lessons/{id}/delete,
+		GET /note-batches, POST /note-batches, GET /note-batches/{id}, POST /note-batches/{id},
+
+		GET /desk, GET /desk/board, GET /desk/inside, GET /desk/inside/list, POST /desk/hours, POST /desk/hours/delete,
+		GET /desk/report, GET /people/{id}/days/{date}/slip/sheet, POST /people/{id}/days/{date}/arrival,
+		GET /desk/messages, POST /desk/messages/send, POST /desk/messages/discard,
+
+		POST /notes/{id}, GET /notes/{id}/slip, POST /people/{id}/notes, POST /people/{id}/sent-home,
+		POST /people/{id}/check-in, POST /people/{id}/messages, GET /people/{id}/summons,
+		GET /people/{id}/guardians, POST /people/{id}/guardians, POST /people/{id}/guardians/delete,
+		GET /people/{id}/days/{date}, GET /people/{id}/days/{date}/slip, POST /people/{id}/days/{date}/slip,
+		POST /people/{id}/days/{date}/notes, POST /people/{id}/days/{date}/notes/end,
+		POST /people/{id}/days/{date}/departures,
+		POST /people/{id}/days/{date}/corrections, POST /people/{id}/days/{date}/corrections/delete,
+
+		GET /records, GET /records/rows, GET /records/totals,
+		GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
+		GET /month-end/{month}, POST /month-end/{month}, GET /month-end/{month}/sheets, GET /month-end/{month}/excel,
+		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
+)
+
+func routeList(text string) (routes []string) {
+	for route := range strings.SplitSeq(text, ",") {
+		routes = append(routes, strings.TrimSpace(route))
+	}
+	return routes
+}
+
+const publicOrigin = "https://hadir.example.org"
+
+var (
+	forGuardians = home.Settings{IsOpen: true, Address: publicOrigin}
+	forMembers   = home.Settings{IsOpen: true, Address: publicOrigin, AdmitsMembers: true}
+)
+
+// outside stores settings, and returns the same world as the visitors of a tunnel reach it.
+func (w *world) outside(way home.Settings) *world {
+	w.t.Helper()
+	w.setHome(way)
+	server := httptest.NewUnstartedServer(nil)
+	server.Config = httpapi.NewServer(http.HandlerFunc(w.api.ServeOutside), w.config.Log)
+	server.Start()
+	w.t.Cleanup(server.Close)
+
+	out := *w
+	out.url, out.transport = server.URL, server.Client().Transport
+	return &out
+}
+
+// isSchoolOnly reports whether a response is the problem or the page of a closed route.
+func isSchoolOnly(r reply) bool {
+	return r.StatusCode == http.StatusForbidden && strings.Contains(string(r.body), "school_only")
+}
+
+// probeOutside sends the probe of a route about Ani, slowly enough for the share of the outside.
+func (m *matrix) probeOutside(route routeInfo, who int) reply {
+	m.t.Helper()
+	m.clock.Advance(5 * time.Millisecond)
+	return m.request(route, probes[route.Method+" "+route.Path], who, aniID)
+}
+
+func TestOnlyTheListedRoutesAreOpenOutside(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		way     home.Settings
+		open    []string
+		callers []caller
+	}{
+		"closed":    {home.Settings{AdmitsMembers: true}, nil, columns[2:3]},
+		"guardians": {forGuardians, openToAll, columns[2:3]},
+		"members":   {forMembers, slices.Concat(openToAll, openToMembers), columns},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := newMatrix(t)
+			m.world = m.outside(tc.way)
+			unseen := slices.Clone(tc.open)
+
+			for _, route := range m.routes() {
+				key := route.Method + " " + route.Path
+				unseen = slices.DeleteFunc(unseen, func(other string) bool { return other == key })
+				isListed, before := slices.Contains(tc.open, key), m.node.proposals()
+				for _, who := range tc.callers {
+					if r := m.probeOutside(route, who.user); isSchoolOnly(r) == isListed {
+						t.Errorf("%s as %s: status %d, listed as open: %t", key, who.name, r.StatusCode, isListed)
+						break
+					}
+				}
+				if !isListed && m.node.proposals() != before {
+					t.Errorf("%s is closed, and had an effect", key)
+				}
+			}
+			if len(unseen) > 0 {
+				t.Errorf("listed, and not in the table: %q", unseen)
+			}
+		})
+	}
+}
+
+func TestAdministratorsAndTokensAreGuestsOutside(t *testing.T) {
+	t.Parallel()
+	m := newMatrix(t)
+	m.world = m.outside(forMembers)
+	for _, route := range m.routes() {
+		if route.Outside == auth.Closed {
+			continue
+		}
+		guest := m.probeOutside(route, 0)
+		for _, who := range []int{adminID, scriptID, deviceID, displayID, kioskID, gateID} {
+			r := m.probeOutside(route, who)
+			if r.StatusCode != guest.StatusCode && !route.IsFamily() || strings.Contains(string(r.body), `"member"`) {
+				t.Errorf("%s %s as %d: %d, want %d", route.Method, route.Path, who, r.StatusCode, guest.StatusCode)
+			}
+		}
+	}
+}
+
+// targetPattern matches what a page links to, loads or polls, and where its forms go.
+var targetPattern = regexp.MustCompile(`(method="post"[^>]* action|formaction|action|href|src|data-poll)="(/[^"#]*)`)
+
+func TestPagesOutsideOfferNothingThatIsClosed(t *testing.T) {
+	t.Parallel()
+	m := newMatrix(t)
+	today := attendance.Dates{First: 20_779, Last: 20_781}
+	for _, post := range []attendance.DutyKind{attendance.FrontDeskDuty, attendance.PrincipalDuty} {
+		m.node.setUp(t, attendance.PutFact{Content: attendance.Duty{UserID: teacherID, Post: post, Dates: today}})
+	}
+	m.checkIn(deviceID, key1, `{"type":"in","card":"7"}`) // The front desk lists an unknown card.
+	m.world = m.outside(forMembers)
+	table := newRouteTable(m.api.Routes())
+
+	for _, route := range m.routes() {
+		if route.Outside == auth.Closed || !route.Page || route.Method != http.MethodGet {
+			continue
+		}
+		for _, who := range []int{0, aniID, teacherID, guardianID} {
+			for _, target := range targetPattern.FindAllStringSubmatch(string(m.probeOutside(route, who).body), -1) {
+				method := http.MethodGet
+				if strings.HasPrefix(target[1], "method") || target[1] == "formaction" {
+					method = http.MethodPost
+				}
+				to, err := url.Parse(html.UnescapeString(target[2]))
+				if err != nil || !table.isOpenOutside(&http.Request{Method: method, URL: to}) {
+					t.Errorf("%s offers %s %s to user %d", route.Path, method, target[2], who)
+				}
+			}
+		}
+	}
+}
+
+func TestClosedPageNamesTheSchoolsWiFi(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t).outside(forGuardians)
+	for _, path := range []string{"/", "/admin"} {
+		_, english := getPage(w, w.browser(), path+"?lang=en")
+		wantParts(t, english, "This page works only on the school&#39;s Wi-Fi.", `href="/family"`)
+		wantNone(t, english, "To the first page", `href="/guide`)
+		_, indonesian := getPage(w, w.browser(), path+"?lang=id")
+		wantParts(t, indonesian, "hanya bisa dibuka lewat Wi-Fi sekolah")
+	}
+}

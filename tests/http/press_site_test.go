@@ -1,0 +1,177 @@
+//go:build !race
+
+package http_test
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/export/gateway"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/http/presstest"
+)
+
+// pressedSite is a school as a presstest.Site.
+//
+// No form reaches another host. The domain, the backups, the exports and the search for servers end in the fakes of
+// the harness, and the check of the public address in RoundTrip. Only the gateway gets a real request, so each fork
+// aims it at the stand-in, whatever a form has stored.
+type pressedSite struct {
+	api  *httpapi.API
+	node *fakeNode
+
+	dir     string // for the states of forks
+	gateway gateway.Endpoint
+	query   string // is added to each request for a page
+	trace   func(tracedRequest)
+}
+
+// ServeHTTP implements http.Handler. The host selects the listener.
+func (s *pressedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if s.query != "" && !strings.HasPrefix(r.URL.Path, web.Prefix+"/") {
+		r.URL.RawQuery += "&" + s.query
+	}
+	if "https://"+r.Host == publicOrigin {
+		s.node.clock.Advance(outsidePace)
+		s.api.ServeOutside(w, r)
+		return
+	}
+	s.api.ServeHTTP(w, r)
+}
+
+// outsidePace keeps a visitor from outside within the rate.
+const outsidePace = 50 * time.Millisecond
+
+// RoundTrip implements http.RoundTripper as a tunnel from every public address.
+func (s *pressedSite) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, in := httptest.NewRecorder(), httptest.NewRequestWithContext(r.Context(), r.Method, r.URL.String(), nil)
+	in.Header = r.Header.Clone()
+	in.Header.Add("X-Forwarded-For", "203.0.113.2")
+	s.api.ServeOutside(response, in)
+	return response.Result(), nil
+}
+
+// Fork implements presstest.Site. The copy has an API of its own, so it also starts with full rates and empty indexes.
+func (s *pressedSite) Fork(f func(presstest.Site) error) (err error) {
+	original := s.node.machine.State()
+	content, err := os.ReadFile(original.Path())
+	if err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp(s.dir, "")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	path := filepath.Join(dir, "state.db")
+	if err := os.WriteFile(path, content, 0o600); err != nil {
+		return err
+	}
+	state, err := store.OpenState(path, original.Options())
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, state.Close()) }()
+
+	fork := *s
+	fork.node = &fakeNode{clock: s.node.clock, level: s.node.level, applied: s.node.Applied(), status: s.node.status}
+	fork.node.machine = fsm.New(state, fsm.Options{Halt: func(reason error) { panic(reason) }})
+	if err := fork.aimGateway(); err != nil {
+		return err
+	}
+
+	c, node := s.api.Config, &streamlessNode{fakeNode: fork.node}
+	c.Node, c.Watcher = node, streamlessWatch{newWatch(fork.node)}
+	c.Metrics = nil // Each API registers its own.
+	c.SelfCheck = &http.Client{Transport: &fork}
+	c.Queue = &fakeQueue{node: fork.node, entries: make(map[string]store.OutboxEntry)}
+	c.Jobs = s.api.Jobs.(promptJobs).copyFor(func() *httpapi.API { return fork.api })
+	c.Trace = traceTo(s.trace)
+	if fork.api, err = httpapi.New(c); err != nil {
+		return err
+	}
+	defer fork.api.Close(context.Background())
+	node.hasStarted.Store(true)
+	return f(&fork)
+}
+
+// aimGateway replaces a stored gateway with the stand-in. Each POST goes to a new fork, so this precedes each trial.
+func (s *pressedSite) aimGateway() error {
+	var settings notices.Settings
+	err := s.node.machine.State().View(func(tx *store.ReadTx) (err error) {
+		settings, err = notices.StoredSettings(tx, itemKeys)
+		return err
+	})
+	if err != nil || settings.Gateway.URL == "" || settings.Gateway == s.gateway {
+		return err
+	}
+
+	settings.Gateway = s.gateway
+	put, err := notices.SettingsItem(itemKeys).Put(settings)
+	if err != nil {
+		return err
+	}
+	result, err := s.node.apply(cluster.Request{Command: attendance.SystemCommand("n1", "", put)})
+	if err != nil {
+		return err
+	}
+	if result.Outcome.Status != attendance.DoneStatus {
+		return errors.New("cannot aim the gateway at the stand-in")
+	}
+	return nil
+}
+
+// streamlessNode shows no state to an API that starts, and streamlessWatch reports no commits. So the stream, which
+// no offer opens, stays empty. Loading the latest events into it would be half of the cost of a fork.
+type streamlessNode struct {
+	*fakeNode
+	hasStarted atomic.Bool
+}
+
+func (n *streamlessNode) Read(
+	ctx context.Context, how cluster.Read, f func(*store.ReadTx) error,
+) (cluster.Freshness, error) {
+	if !n.hasStarted.Load() {
+		return cluster.Freshness{}, nil
+	}
+	return n.fakeNode.Read(ctx, how, f)
+}
+
+type streamlessWatch struct{ *fakeWatch }
+
+func (streamlessWatch) Subscribe(func(fsm.Commit)) {}
+
+// promptJobs runs each job before Start returns.
+type promptJobs struct{ *fakeJobs }
+
+func (p promptJobs) Start(ctx context.Context, t jobs.Task) (jobs.Job, error) {
+	job, err := p.fakeJobs.Start(ctx, t)
+	if err != nil {
+		return job, err
+	}
+	_ = p.work(ctx) // The job keeps the error, and its page shows it.
+	return job, nil
+}
+
+func (p promptJobs) copyFor(api func() *httpapi.API) promptJobs {
+	return promptJobs{&fakeJobs{
+		api: api, jobs: slices.Clone(p.jobs), tasks: slices.Clone(p.tasks), results: slices.Clone(p.results),
+	}}
+}
+
+func (p promptJobs) forget() { *p.fakeJobs = fakeJobs{api: p.api} }

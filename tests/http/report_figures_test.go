@@ -1,0 +1,80 @@
+package http_test
+
+import (
+	"fmt"
+	"net/url"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// newSchoolOfAllLetters returns a school at 09:00 whose X-1 has 7 pupils. Ani is present and has requested leave, Budi
+// is late and has left, and the others are sick, excused, on duty and twice absent. Citra in X-2 has the day off. The
+// teacher is late.
+func newSchoolOfAllLetters(t *testing.T) school {
+	t.Helper()
+	s := newSchool(t)
+	for _, name := range []string{"Sinta", "Indra", "Dewi", "Agus", "Asep"} {
+		s.node.setUp(t, attendance.PutUser{Name: name, Role: attendance.Student, Active: new(true)})
+	}
+	s.must(adminID, "POST /groups/1/join", `{"users":[7,8,9,10,11],"since":"2026-11-23"}`)
+	s.must(adminID, "POST /groups", `{"name":"Guru","kind":"department","members":[2]}`)
+	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-23","kind":"off","groups":[2]}`)
+	s.must(adminID, "POST /corrections", `{"user_id":7,"date":"2026-11-23","code":"sick","reason":"x"}`)
+	s.must(adminID, "POST /notes", `{"user_id":8,"first":"2026-11-23","code":"excused"}`)
+	s.must(adminID, "POST /notes", `{"user_id":9,"first":"2026-11-23","code":"on_duty"}`)
+	s.must(aniID, "POST /notes", `{"first":"2026-11-23","code":"sick"}`)
+	s.checkInAt("06:59", aniID, "in")
+	s.checkInAt("07:30", budiID, "in")
+	s.checkInAt("07:30", teacherID, "in")
+	s.checkInAt("07:45", budiID, "out")
+	s.setClock(monday, "09:00")
+	s.callRoll(1, monday)
+	return s
+}
+
+func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
+	t.Parallel()
+	s := newSchoolOfAllLetters(t)
+	const chips = "1 on time 1 late 1 sick 1 excused 1 on school duty 2 absent"
+	for path, want := range map[string][]string{
+		"/dashboard": {
+			"29% 2 of 7 pupils came to school The late are included.", "X-1 2/7 2 absent", "1 of 1 staff came 1 late",
+			chips + " 1 without school 1 open request 1 left",
+		},
+		"/desk": {
+			chips + " 1 without school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
+			"Needs action 1 Ani", "2 absent Agus", "3 sick or on leave", "Sinta X-1 · Sick",
+		},
+		"/groups/1": {chips + " 1 left"},
+		"/groups/1/members": {
+			"2 of 7 have arrived 1 on time · 1 late · 1 sick · 1 excused · 1 on school duty · 2 absent",
+		},
+	} {
+		wantParts(t, wordsOf(s.page(adminID, path)), want...)
+	}
+
+	for show, want := range map[string]string{
+		"present": "Ani", "late": "Budi", "sick": "Sinta", "excused": "Indra", "on_duty": "Dewi", "absent": "Agus Asep",
+		"not_yet": "", "no_school": "Citra", "left": "Budi", "requests": "Ani", "visitors": "",
+	} {
+		page := s.page(adminID, "/groups?show="+show)
+		for name := range strings.FieldsSeq("Ani Budi Citra Sinta Indra Dewi Agus Asep") {
+			if listed := strings.Contains(page, name); listed != strings.Contains(want, name) {
+				t.Errorf("%s: %s is listed: %t", show, name, listed)
+			}
+		}
+	}
+
+	wall := s.signedIn(aniID)
+	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
+	_, page := getPage(s.world, wall, "/wall/counts")
+	wantParts(t, wordsOf(page), "2 dari 7 sudah datang", "29 % siswa", "2 alpa · 3 berhalangan 1 libur")
+	wantAbsent(t, page, "belum datang", "sick", "absent")
+
+	for _, user := range []int{10, 11} {
+		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","code":"sick"}`, user))
+	}
+	wantParts(t, wordsOf(s.page(adminID, "/dashboard")), "X-1 2/7 3 sick · 1 excused · 1 on school duty")
+}

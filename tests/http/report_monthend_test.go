@@ -1,0 +1,175 @@
+package http_test
+
+import (
+	"bytes"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/school/settings"
+)
+
+const (
+	monthEnd = "/month-end/2026-11"
+	yusufID  = 7 // of newMonthEnd
+)
+
+// newMonthEnd returns a school on 1 December whose teacher is the principal. X-2 was not taken on the 30th, Ani's
+// request for the 27th waits, and Yusuf of the staff has an A on the 30th.
+func newMonthEnd(t *testing.T) school {
+	t.Helper()
+	s := newSchool(t)
+	s.node.setUpAll(t, settings.WiderRights.Put(true),
+		attendance.PutUser{Name: "Yusuf", Role: attendance.Teacher, Active: new(true)},
+		attendance.PutGroup{Name: "Guru", Kind: attendance.Department},
+		attendance.Join{GroupID: 3, Users: []uint64{yusufID}, DayRange: (firstOfNovember + 29).Onwards()})
+	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
+	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-27","code":"sick","state":"requested"}`)
+	s.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-01","last":"2026-11-30","code":"on_duty"}`)
+	s.setClock("2026-12-01", "07:10")
+	s.token[adminID], s.token[teacherID] = "", ""
+	s.callRolls(1, "2026-11-02", "2026-11-30")
+	s.callRolls(2, "2026-11-02", "2026-11-28")
+	s.callRolls(3, "2026-11-30", "2026-11-30")
+	return s
+}
+
+func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	s.wantWords(teacherID, "/dashboard", "November 2026 is over")
+	s.wantWords(adminID, "/admin", "November 2026 is over")
+	s.wantWords(teacherID, "/recap?month=2026-11", "34% attended Whole school · 3 pupils · 25 school days")
+
+	const back = "return=%2Fmonth-end%2F2026-11"
+	page := s.page(teacherID, monthEnd)
+	wantParts(t, wordsOf(page), "34% attended", "3 things are still open", "X-2 Not taken: 30 November 2026",
+		"Yusuf Unexplained: 30 November 2026 Change", "Ani · Sick", "keep their “?”", "2 class recaps Timesheets")
+	roll, day := "/groups/2/roll-call?date=2026-11-30&session=1&"+back, "/people/7/days/2026-11-30?"+back
+	wantParts(t, page, strings.ReplaceAll(roll, "&", "&amp;"), day)
+	s.form(teacherID, monthEnd, "open=2", http.StatusConflict)
+
+	for _, form := range [][3]string{
+		{roll, "/groups/2/roll-call", "date=2026-11-30&session=1&was.5=&pick.5=on&reason=x"},
+		{day, "/people/7/days/2026-11-30/corrections", "code=absent&reason=confirmed"},
+	} {
+		wantParts(t, s.page(teacherID, form[0]), `name="return" value="`+monthEnd+`"`)
+		to := s.form(teacherID, form[1], form[2]+"&"+back, http.StatusSeeOther).Header.Get("Location")
+		if !strings.HasPrefix(to, monthEnd+"?did=") {
+			t.Errorf("%s leads to %s", form[1], to)
+		}
+	}
+	s.press(teacherID, monthEnd, "approved")
+	s.wantWords(teacherID, monthEnd, "Complete", "Close and print all", "!still open")
+	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "!Revision 1")
+
+	s.setIncomplete(incomplete.NodeAway)
+	wantParts(t, string(s.form(teacherID, monthEnd, "", http.StatusConflict).body), `name="anyway"`)
+	s.setIncomplete(0)
+	for range 2 {
+		papers := s.page(teacherID, s.form(teacherID, monthEnd, "", http.StatusSeeOther).Header.Get("Location"))
+		wantParts(t, papers, "data-autoprint")
+		wantParts(t, wordsOf(papers), "Total 3 1 0 48 26 0 65")
+		wantAbsent(t, papers, "raft", "Revision 2")
+		for group, times := range map[int]int{1: 2, 2: 2, 3: 1} { // The summary names those of the classes.
+			code := s.sheet(fmt.Sprint("month=2026-11&group_id=", group)).Fingerprint
+			if n := strings.Count(papers, "Revision 1 · fingerprint "+code); n != times {
+				t.Errorf("the revision of group %d is printed %d times", group, n)
+			}
+		}
+	}
+	s.wantWords(teacherID, "/dashboard", "!is over")
+	s.wantWords(teacherID, monthEnd, "The month is closed", "Print all", "!Close and print all")
+
+	book, err := excelize.OpenReader(bytes.NewReader(s.get(teacherID, monthEnd+"/excel").body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := book.GetSheetList(); !slices.Equal(got, []string{"Seluruh sekolah", "X-1", "X-2", "Guru"}) {
+		t.Errorf("the worksheets are %q", got)
+	}
+}
+
+func TestMonthEndShowsAMonthThatIsPartlyClosedAndChanged(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
+	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-02","kind":"off"}`)
+	s.wantWords(teacherID, "/dashboard", "Closed so far: 1 of 3")
+	s.wantWords(teacherID, monthEnd, "2 things are still open", "Closed so far: 1 of 3",
+		"X-1 Changed since it was closed")
+
+	s.form(teacherID, monthEnd, "open=2&shown=9999", http.StatusSeeOther)
+	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "Draft: changed since revision 1")
+	s.wantWords(teacherID, monthEnd, "until an admin stores a new revision", "!Close and print all")
+
+	wantParts(t, string(s.form(adminID, monthEnd, "", http.StatusBadRequest).body), `id="wrong-reason"`)
+	s.form(adminID, monthEnd, "reason=holiday", http.StatusSeeOther)
+	s.wantWords(teacherID, monthEnd+"/sheets", "Revision 2", "!drafts")
+}
+
+func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	s.wantWords(adminID, "/month-end/2026-12", "after its last school day", "!Close and print all")
+	s.wantWords(adminID, "/month-end/2026-10", "no school days to close")
+	s.want(s.get(adminID, "/month-end/november"), http.StatusNotFound, "")
+
+	// November's letters of the staff stay, and are closed, so the page must show them.
+	s.node.setUp(t, settings.StaffAttendance.Put(false))
+	s.wantWords(adminID, monthEnd, "3 things are still open", "Yusuf", "Timesheets")
+
+	s.node.setUp(t, settings.WiderRights.Put(false))
+	s.wantWords(teacherID, "/dashboard", "!is over")
+	s.wantWords(teacherID, "/recap?month=2026-11", "Whole school", "!The month's end")
+	s.want(s.get(teacherID, monthEnd), http.StatusForbidden, "")
+	s.form(teacherID, monthEnd, "open=9", http.StatusForbidden)
+}
+
+func TestHomeroomTeacherIsRemindedOfTheLastMonthUntilItIsClosed(t *testing.T) {
+	t.Parallel()
+	const hint = "X/3: check November 2026 before it is closed Days with A: 9"
+	s := newNovember(t)
+	s.wantWords(teacherID, "/", "!before it is closed") // She could repair only seven days.
+	s.node.setUp(t, settings.WiderRights.Put(true))
+	s.wantWords(teacherID, "/", hint, "!is over")
+	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
+	s.wantWords(teacherID, "/", "!before it is closed")
+}
+
+func TestMonthEndLeavesOutStaffWhoDidNotCountInThatMonth(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	s.node.setUp(t, settings.StaffAttendance.Put(false))
+	s.setClock("2027-01-01", "07:10")
+	s.token[adminID] = signToken(bytes.Repeat([]byte{7}, 32), adminID, 0, 0, s.clock.Now().AddDate(0, 0, 1))
+	s.wantWords(adminID, "/month-end/2026-12/sheets", "X-1", "!Yusuf")
+}
+
+func TestMonthEndClosesNothingOverARequestThatItHasNotShown(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	shown := regexp.MustCompile(`name="shown" value="(\d+)"`).FindStringSubmatch(s.page(adminID, monthEnd))[1]
+	s.callRolls(2, "2026-11-30", "2026-11-30")
+	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-26","code":"sick","state":"requested"}`)
+
+	s.form(adminID, monthEnd, "open=3&shown="+shown, http.StatusConflict)
+	s.wantWords(adminID, monthEnd, "3 things are still open")
+}
+
+func TestFormOfRelease040ClosesAllGroups(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	if to := s.form(adminID, "/recap?month=2026-11", "", http.StatusSeeOther).Header.Get("Location"); to != monthEnd {
+		t.Errorf("with a roll that is not taken, the form leads to %s", to)
+	}
+	s.form(adminID, "/recap?month=2026-11", "anyway=on", http.StatusSeeOther)
+	s.wantWords(adminID, monthEnd+"/sheets", "Revision 1", "!Draft")
+}

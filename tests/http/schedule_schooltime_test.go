@@ -1,0 +1,151 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// timeCard returns the markup of a card of the page of the school's time, in English.
+func (s school) timeCard(id, query string) string {
+	s.t.Helper()
+	_, card, found := strings.Cut(s.page(adminID, "/admin/time"+query), `<section class="card" id="`+id+`">`)
+	if !found {
+		s.t.Fatalf("the page has no card %s", id)
+	}
+	card, _, _ = strings.Cut(card, "</section>")
+	return card
+}
+
+func TestSchoolTimeReadsTrulyForEachKindOfWeek(t *testing.T) {
+	t.Parallel()
+	day := func(start, end string) string { return fmt.Sprintf(`[{"start":%q,"end":%q}]`, start, end) }
+	week := func(days ...string) string { return strings.Join(days, ",") + strings.Repeat(",[]", 7-len(days)) }
+	usual, night := day("07:00", "14:00"), day("22:00", "06:00")
+	const tiles = "Start 07:00 Late from 07:11 Absent from 08:00 End 14:00 "
+
+	s := newSchool(t)
+	for week, want := range map[string]string{
+		week(usual, usual, usual, usual, day("07:00", "11:20")): tiles + "Monday–Friday. Friday until 11:20. In effect",
+		week(day("06:30", "14:00"), usual, usual, "[]", usual, usual): tiles +
+			"Monday–Wednesday, Friday–Saturday. Monday 06:30–14:00 · late from 06:41 · absent from 07:30. In effect",
+		week(splitDay, splitDay, day("07:00", "12:00")): "Session 2 Start 13:00 Late from 13:11 Absent from 14:00 " +
+			"End 17:00 Monday–Wednesday. Wednesday 07:00–12:00 · late",
+		week(night, night): "Absent from 23:00 End, next day 06:00 Monday–Tuesday. In effect since 23 Nov 2026.",
+		week(`[{"start":"07:00","end":"14:00","tolerance":90}]`): "On time until 08:30 Absent from 08:00",
+		week("[]"): "No school on any day.",
+	} {
+		s.must(adminID, "PATCH /schedules/1", fmt.Sprintf(`{"since":%q,"week":[%s]}`, monday, week))
+		wantParts(t, wordsOf(s.timeCard("hours", "")), want)
+	}
+}
+
+func TestSchoolTimeInventsNothingForASchoolWithoutHours(t *testing.T) {
+	t.Parallel()
+	s := school{newWorld(t)}
+	s.clock.Freeze()
+	wantParts(t, s.timeCard("hours", ""), "There are no school hours yet")
+	wantParts(t, s.timeCard("bells", ""), "None yet")
+	wantParts(t, s.timeCard("others", ""), "Everyone follows")
+	wantAbsent(t, s.timeCard("days", ""), "No school")
+
+	s.form(adminID, "/admin/schedule", strings.Replace(weekForm, monday, friday, 1), http.StatusSeeOther)
+	hours := wordsOf(s.timeCard("hours", ""))
+	wantParts(t, hours, "No school hours apply today. From 27 Nov 2026 Monday–Tuesday 06:30–14:15")
+	wantAbsent(t, hours, "Start", "In effect")
+}
+
+func TestSchoolTimeAnnouncesEachLaterChangeOfTheSite(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(adminID, "PATCH /schedules/1", `{`+weekFrom("2026-11-09", usualDay)+`}`) // It changes nothing.
+	s.must(adminID, "POST /schedules", `{"name":"Ujian",`+weekFrom("2026-11-01", splitDay)+`}`)
+	s.must(adminID, "POST /assignments", `{"to":"site","schedule_id":2,"since":"2026-12-07","until":"2026-12-14"}`)
+	s.assignHours(`"group_id":1`, "13:00", "17:30")
+	hours := wordsOf(s.timeCard("hours", ""))
+	wantParts(t, hours,
+		"In effect since 1 Nov 2026. From 7 Dec 2026 Monday 07:00–12:00", "From 14 Dec 2026 Monday–Thursday")
+	wantAbsent(t, hours, "9 Nov", "17:30", "Today")
+
+	s.form(adminID, "/admin/calendar", "name=Banjir&kind=off&first="+monday, http.StatusSeeOther)
+	wantParts(t, s.timeCard("hours", ""), `class="alert">There is no school today`)
+}
+
+func TestSchoolTimeGroupsThoseWithTheSameHours(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for _, owner := range []string{`"group_id":1`, `"group_id":2`, `"user_id":2`, `"user_id":4`} {
+		s.assignHours(owner, "13:00", "17:30")
+	}
+	s.assignHours(`"user_id":5`, "22:00", "30:00")
+	card := s.timeCard("others", "")
+	wantParts(t, wordsOf(card),
+		"X-1, X-2, Budi and 1 more Monday–Sunday 13:00–17:30 X-1 X-2 Budi Guru", "Citra Monday–Sunday 22:00–06:00")
+	wantParts(t, card, `href="/admin/hours/own?user_id=2"`, `href="/admin/hours/own?user_id=5"`)
+
+	s.form(adminID, classHours, "usual_from="+friday, http.StatusSeeOther)
+	wantParts(t, wordsOf(s.timeCard("others", "")),
+		"X-1 Monday–Sunday 13:00–17:30 From 27 Nov 2026: the usual hours", "X-2, Budi, Guru Monday")
+}
+
+func TestSchoolTimeDrawsTheBellsOfEachDay(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const plan = "bell_start=07:00&bell_minutes=45&bell_count=2&after_0=1&break_0=15&pick.0=on&pick.7=on"
+	s.wantDone(s.postForm(adminID, "/admin/bells", plan), "/admin/time", "bells_saved")
+	card := s.timeCard("bells", "")
+	wantParts(t, card, `aria-label="Period 1: 07:00–07:45. Period 2: 08:00–08:45. "`, `<svg x="50.0%" width="37.5%">`)
+	wantParts(t, wordsOf(card), "Monday 07:00–08:45", "Saturday no lessons Special hours 07:00–08:45")
+	wantAbsent(t, card, "Sunday", "style=")
+}
+
+func TestSchoolTimeMarksTheDaysAsTheyAreJudged(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for _, entry := range []string{
+		`"name":"Lalu","first":"2026-11-10","kind":"off"`,
+		`"name":"Pilkada","first":"2026-12-02","kind":"off"`,
+		`"name":"Ujian","first":"2026-11-30","last":"2026-12-07","kind":"hours","keep_days_off":true,` +
+			`"sessions":[{"start":"08:00","end":"11:00"}]`,
+		`"name":"Wisata","first":"2026-12-09","kind":"off","groups":[1]`,
+		`"name":"Imlek","first":"2027-02-06","kind":"off"`,
+	} {
+		s.must(adminID, "POST /special-days", "{"+entry+"}")
+	}
+
+	card := s.timeCard("days", "?month=2026-12")
+	var cells []string
+	for _, cell := range regexp.MustCompile(`<td class="([^"]*)"`).FindAllStringSubmatch(card, 9) {
+		cells = append(cells, cell[1])
+	}
+	if got, want := strings.Join(cells, ","), "warn,bad,warn,warn,warn,plain,warn,, some"; got != want {
+		t.Errorf("1 to 9 December are %q, want %q", got, want)
+	}
+	wantOrder(t, "the calendar", card,
+		"Ujian", "Pilkada", "Wisata", "After December 2026 (1)", "Imlek", "Before December 2026 (1)", "Lalu")
+	wantParts(t, card, "month=2026-11#days", "month=2027-01#days", "only X-1")
+
+	deleted := s.postForm(adminID, "/admin/calendar/delete?month=2026-12", "delete=1")
+	wantParts(t, s.wantDone(deleted, "/admin/time", "fact_deleted"), `id="month">Desember 2026`)
+	added := s.postForm(adminID, "/admin/calendar", "name=Nyepi&kind=off&first=2027-03-09")
+	wantParts(t, s.wantDone(added, "/admin/time", "fact_saved"), `id="month">Maret 2027`)
+	for _, month := range []string{"2026-13", "0026-11", "besok"} {
+		s.wantPage(s.get(adminID, "/admin/time?month="+month), http.StatusBadRequest)
+	}
+}
+
+func TestFormerListsLeadToTheirSectionOfSchoolTime(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	for from, want := range map[string]string{
+		"/admin/hours":                   "/admin/time#others",
+		"/admin/hours?q=citra&lang=en":   "/admin/time?q=citra&lang=en#others",
+		"/admin/calendar?did=fact_saved": "/admin/time?did=fact_saved#days",
+	} {
+		if got := s.get(adminID, from).Header.Get("Location"); got != want {
+			t.Errorf("%s leads to %q, want %q", from, got, want)
+		}
+	}
+}

@@ -1,0 +1,132 @@
+package http_test
+
+import (
+	"bytes"
+	"encoding/csv"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/school/incomplete"
+)
+
+const (
+	warningEN = "Check-ins may be missing: a server does not answer."
+	warningID = "Data absen mungkin belum lengkap: ada server yang tidak menjawab."
+)
+
+func (s school) setIncomplete(r incomplete.Reasons) {
+	s.node.set(func(n *fakeNode) { n.incomplete = r })
+}
+
+func (s school) linesOf(file []byte) [][]string {
+	s.t.Helper()
+	lines, err := csv.NewReader(bytes.NewReader(file)).ReadAll()
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return lines
+}
+
+func TestPagesSayThatCheckInsMayBeMissing(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.assignDuty("front_desk")
+	display := s.browser()
+	postPage(s.world, display, "/wall", url.Values{"code": {s.newDisplay("[1]")}})
+	for _, reasons := range []incomplete.Reasons{0, incomplete.NodeAway | incomplete.Queued} {
+		s.setIncomplete(reasons)
+		for lang, warning := range map[string]string{"en": warningEN, "id": warningID} {
+			check := func(path, page string) {
+				if strings.Contains(wordsOf(page), warning) != (reasons != 0) {
+					t.Errorf("%s in %s with %q: %s", path, lang, reasons.Names(), wordsOf(page))
+				}
+			}
+			for _, path := range []string{
+				"/groups/1", "/desk", "/desk/inside", "/dashboard", "/people/3/days/" + monday, "/history", "/recap",
+				"/records", "/pulse",
+			} {
+				check(path, s.page(teacherID, path+"?lang="+lang))
+			}
+			_, wall := getPage(s.world, display, "/wall/counts?lang="+lang)
+			check("wall", wall)
+		}
+	}
+	wantParts(t, s.page(teacherID, "/recap"), `<p class="site status">`+warningEN, " data-reload>")
+	if page := s.page(0, "/"); strings.Contains(page, warningEN) {
+		t.Error("a guest learns that a server is away")
+	}
+	for reason := incomplete.NoLeader; reason <= incomplete.SetAside; reason <<= 1 {
+		s.setIncomplete(reason)
+		wantParts(t, s.page(aniID, "/"), "Check-ins may be missing: ")
+	}
+}
+
+func TestResponsesAndFilesSayThatCheckInsMayBeMissing(t *testing.T) {
+	t.Parallel()
+	w, jobs := newJobsWorld(t)
+	s := school{w}
+	s.must(aniID, "POST /checkins", `{"type":"in"}`)
+	file := func(request, body string) []byte {
+		r := s.must(adminID, request, body)
+		if r.StatusCode != http.StatusAccepted {
+			return r.body
+		}
+		if err := jobs.work(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		return s.get(adminID, r.Header.Get("Location")+"/result").body
+	}
+	for _, c := range []struct{ request, body, head, cell string }{
+		{"GET /recap?format=csv", "", "Peringatan", warningID},
+		{"POST /reports/recap?format=csv&lang=en&view=report_card", "", "Warning", warningEN},
+		{"GET /attendances?format=csv", "", "warning", "check-ins may be missing: node_away queued"},
+		{"POST /reports", `{"from":"2020-01-01"}`, "warning", "check-ins may be missing: node_away queued"},
+	} {
+		s.setIncomplete(0)
+		want := s.linesOf(file(c.request, c.body))
+		want[0] = append(want[0], c.head)
+		for i := range want[1:] {
+			want[i+1] = append(want[i+1], c.cell)
+		}
+		s.setIncomplete(incomplete.NodeAway | incomplete.Queued)
+		if got := s.linesOf(file(c.request, c.body)); len(got) < 2 || !slices.EqualFunc(got, want, slices.Equal) {
+			t.Errorf("%s: %q, want %q", c.request, got, want)
+		}
+	}
+	for _, request := range []string{"GET /recap?format=xlsx", "POST /reports/recap"} {
+		if got, err := s.workbook(file(request, "")).GetCellValue("X-2", "A3"); got != "Draf · "+warningID {
+			t.Errorf("%s: %q, %v", request, got, err)
+		}
+	}
+	for reasons, want := range map[incomplete.Reasons]string{0: "[]", incomplete.Queued: "[queued]"} {
+		s.setIncomplete(reasons)
+		for _, path := range []string{"/days", "/recap", "/stats/today"} {
+			if got := fmt.Sprint(s.must(teacherID, "GET "+path, "").doc["incomplete"]); got != want {
+				t.Errorf("%s: incomplete is %s, want %s", path, got, want)
+			}
+		}
+	}
+}
+
+func TestPageAsksBeforeItClosesAnIncompleteMonth(t *testing.T) {
+	t.Parallel()
+	s := newNovember(t)
+	s.setIncomplete(incomplete.NodeAway)
+	asked := s.form(adminID, "/recap?"+november, "", http.StatusConflict)
+	wantParts(t, string(asked.body), `name="anyway" value="on" required data-focus`)
+	if got := s.sheet(november).Revision; got != 0 {
+		t.Errorf("revision %d without an answer", got)
+	}
+	s.form(adminID, "/recap?"+november, "anyway=on", http.StatusSeeOther)
+	if got := s.sheet(november).Revision; got != 1 {
+		t.Errorf("revision %d after the answer", got)
+	}
+	closed := s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
+	if got := fmt.Sprint(closed.doc["incomplete"]); got != "[node_away]" {
+		t.Errorf("the API closes with the reasons %s", got)
+	}
+}
