@@ -119,6 +119,17 @@ func (p *Pages) ServiceWorker() []byte { return p.assets["sw.js"].Content }
 // AssetURL returns the URL of an asset by its plain name, or "" if it was not built.
 func (p *Pages) AssetURL(name string) string { return p.urls[name] }
 
+// assetLink is AssetURL for templates. They omit a missing script, but always link a style sheet, which an outdated
+// ui/dist may lack. An empty href would refer to the page itself, so a missing sheet gets a URL without a hash. The
+// resulting 404 names the file.
+func (p *Pages) assetLink(name string) string {
+	url := p.AssetURL(name)
+	if url == "" && path.Ext(name) == ".css" {
+		return "/assets/" + name
+	}
+	return url
+}
+
 // Asset returns the asset with a hashed name, if it exists. exact reports whether the hash is that
 // of the content, so that browsers may cache it.
 func (p *Pages) Asset(name string) (a Asset, exact, exists bool) {

@@ -53,6 +53,19 @@ func TestEveryAssetOfATemplateIsServed(t *testing.T) {
 	}
 }
 
+func TestMissingStyleSheetIsLinkedByName(t *testing.T) {
+	p := mustLoad(t, false)
+	delete(p.urls, "office.css") // An outdated ui/dist lacks a new sheet.
+	page, err := p.Render("People", Frame{Lang: English}, People{})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if want := `<link rel="stylesheet" href="/assets/office.css">`; !strings.Contains(string(page), want) {
+		t.Errorf("the page lacks %s:\n%s", want, page)
+	}
+}
+
 func TestTemplatesLinkOnlyWhatTheProgramHas(t *testing.T) {
 	guarded := regexp.MustCompile(`\{\{(- )?with asset "\w+\.js"\}\}<script type="module" src="\{\{\.\}\}">|` +
 		`<link rel="stylesheet" href="\{\{asset "\w+\.css"\}\}">|` +

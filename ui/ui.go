@@ -155,7 +155,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"metres":   func(m Metres) string { return m.text(lang.Text("separator.decimal"), thousandsSeparator) },
 		"seconds":  seconds,
 		"nodehue":  nodeHue,
-		"asset":    p.AssetURL,
+		"asset":    p.assetLink,
 		"scripted": func() bool { return p.AssetURL(mainScript) != "" },
 		"icon": func(key string) (string, error) {
 			if d, ok := icons[key]; ok {
