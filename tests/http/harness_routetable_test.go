@@ -2,6 +2,7 @@ package http_test
 
 import (
 	"net/http"
+	"net/url"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,6 +55,12 @@ func (table routeTable) find(r *http.Request) (_ auth.Route, found bool) {
 		}
 	}
 	return auth.Route{}, false
+}
+
+// HasRoute implements presstest.Router.
+func (table routeTable) HasRoute(method, path string) bool {
+	_, found := table.find(&http.Request{Method: method, URL: &url.URL{Path: path}})
+	return found
 }
 
 // isOpenOutside reports whether the route of a request is open at the outside listener.

@@ -54,6 +54,9 @@ func (s *pressedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.api.ServeHTTP(w, r)
 }
 
+// HasRoute implements presstest.Router.
+func (*pressedSite) HasRoute(method, path string) bool { return fullTable().HasRoute(method, path) }
+
 // outsidePace keeps a visitor from outside within the rate.
 const outsidePace = 50 * time.Millisecond
 

@@ -42,7 +42,7 @@ type Breadth struct {
 type Fault struct {
 	Page   string // path and query of the page with the offer
 	Offer  string // method, path and query, and the fields of a POST
-	Status int
+	Status int    // 0 if a Router has found the fault
 	Text   string // of the response
 }
 
@@ -56,6 +56,10 @@ type Report struct {
 // be copied.
 func Crawl(ctx context.Context, site Site, v Visitor, breadth Breadth) (Report, error) {
 	c := &crawler{Breadth: breadth, answers: v.Answers, seen: make(map[string]bool), taken: make(map[string]int)}
+	if router, ok := site.(Router); ok {
+		c.router, c.checked = router, make(map[string]bool)
+	}
+
 	var first []offer
 	for _, start := range v.Start {
 		to, err := url.Parse(start)
@@ -76,6 +80,8 @@ type crawler struct {
 	answers map[string]string
 	seen    map[string]bool // by identity
 	taken   map[string]int  // by family
+	router  Router          // nil unless the site implements it
+	checked map[string]bool // by method and path
 	report  Report
 }
 
@@ -89,6 +95,9 @@ func (c *crawler) exploreFork(ctx context.Context, site Site, b browser, queue [
 			found, err := c.press(ctx, b, queue[0])
 			if err != nil {
 				return fmt.Errorf("%s: %w", queue[0], err)
+			}
+			if c.router != nil {
+				c.report.Faults = append(c.report.Faults, unrouted(c.router, found, c.checked)...)
 			}
 			for _, o := range c.choose(found) {
 				if o.method == http.MethodPost {

@@ -11,7 +11,7 @@
 // Each POST goes to a fork of the site. So a form that signs out or erases something changes only what follows it.
 //
 // Offers are a family if they stand on the same kind of page and differ only in values with digits, such as ids and
-// days. Only a few of each family are pressed, so the crawl ends.
+// days. Only a few of each family are pressed, so the crawl ends. A [Router] checks that the others have a route.
 //
 // A test that takes one way through the pages uses a [Browser], which reads and sends forms as the crawl does.
 //

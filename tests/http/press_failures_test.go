@@ -1,0 +1,77 @@
+package http_test
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/http/presstest"
+)
+
+// A failed form is shown again at the address of its POST, which often lacks GET. An empty or relative link on that
+// page would end in 405. The crawl never sees most of these pages, because its node never fails.
+func TestFailedFormsOfferOnlyExistingRoutes(t *testing.T) {
+	t.Parallel()
+	failures := []struct{ propose, read error }{
+		{propose: cluster.ErrUnknown},
+		{propose: cluster.ErrNoLeader},
+		{propose: context.DeadlineExceeded, read: context.DeadlineExceeded},
+	}
+	users := map[string]int{
+		"guest": 0, "student": aniID, "teacher": teacherID, "admin": adminID, "guardian": guardianID, "kiosk": kioskID,
+	}
+
+	for _, route := range newWorld(t).routes() {
+		if !route.Page || route.Method != http.MethodPost {
+			continue
+		}
+		t.Run(route.Path, func(t *testing.T) {
+			t.Parallel()
+			m := newMatrix(t)
+			filled := probes["POST "+route.Path]
+			empty := probe{path: filled.path, media: formMedia}
+			for _, failure := range failures {
+				m.node.set(func(n *fakeNode) { n.proposeErr, n.readErr = failure.propose, failure.read })
+				for _, kind := range slices.Sorted(maps.Keys(users)) {
+					if route.Reach[kind] == "none" {
+						continue
+					}
+					what := kind + ", " + failure.propose.Error()
+					wantOffersRouted(t, what, m.request(route, filled, users[kind], aniID))
+					wantOffersRouted(t, what+", empty form", m.request(route, empty, users[kind], aniID))
+				}
+			}
+		})
+	}
+}
+
+// wantOffersRouted checks that the redirect of a response, or each link and form of its page, has a route.
+func wantOffersRouted(t *testing.T, what string, r reply) {
+	t.Helper()
+	if r.StatusCode == http.StatusSeeOther {
+		to, err := r.Location()
+		if err != nil {
+			t.Fatalf("%s: %v", what, err)
+		}
+		if !fullTable().HasRoute(http.MethodGet, to.Path) {
+			t.Errorf("%s: the redirect to %s has no route", what, to)
+		}
+		return
+	}
+	if !strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") {
+		return
+	}
+
+	faults, err := presstest.Unrouted(fullTable(), r.Request.URL, r.body)
+	if err != nil {
+		t.Fatalf("%s: %v", what, err)
+	}
+	t.Logf("%s: status %d", what, r.StatusCode)
+	for _, f := range faults {
+		t.Errorf("%s: the page offers %s, which has no route", what, f.Offer)
+	}
+}
