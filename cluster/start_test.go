@@ -51,8 +51,12 @@ func (c *laterClock) Now() time.Time { return time.Now().Add(time.Duration(c.ski
 
 func TestManyEntriesMakeASnapshotDue(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Snapshots.Entries = gateEntries })
+	g := newGroup(t, 1, noSeeds)
 	g.startAll()
+	g.stop(0) // The first start counts as a lull, in which fewer entries make a snapshot due.
+
+	g.configs[0].Snapshots.Entries = gateEntries
+	g.start(0)
 	g.passGate(0)
 	g.await("a snapshot", func() bool { return g.nodes[0].snapshotIndex() >= gateEntries })
 }
@@ -60,10 +64,12 @@ func TestManyEntriesMakeASnapshotDue(t *testing.T) {
 func TestStartAfterANightIsALull(t *testing.T) {
 	t.Parallel()
 	later := new(laterClock)
-	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Clock, c.Snapshots.Entries = later, 4*gateEntries })
+	g := newGroup(t, 1, noSeeds, func(_ int, c *Config) { c.Clock = later })
 	g.startAll()
 	g.passGate(0)
 	g.stop(0)
+
+	g.configs[0].Snapshots.Entries = 4 * gateEntries // The first start was also a lull, so the limit begins here.
 	g.start(0)
 	if g.nodes[0].rested {
 		t.Error("a restart within the rush counts as a lull")
