@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -29,24 +28,33 @@ func noScrub(_ int, c *Config) { c.Scrub = ScrubPolicy{Pause: time.Hour} }
 // busyGroup returns running nodes whose first check-in is followed by more than a thousand events.
 func busyGroup(t *testing.T, n int, change ...func(int, *Config)) (g *group, first uint64) {
 	t.Helper()
-	g = newGroup(t, n, append([]func(int, *Config){func(_ int, c *Config) { c.RaftMultiplier = 2 }}, change...)...)
+	g = newGroup(t, n, change...)
 	g.startAll()
 	leader := g.leader()
 	g.await("the newest level", func() bool { return g.nodes[leader].level() == attendance.Level })
 	first = g.checkIn(leader, 1, "first").Outcome.Seq
-	var wg sync.WaitGroup
-	for w := range 100 {
-		wg.Go(func() {
-			for i := range 11 {
-				if _, err := g.nodes[leader].Propose(g.ctx(), checkIn(3, fmt.Sprint(w, "-", i))); err != nil {
-					t.Error(err)
-				}
-			}
-		})
+	for entry := range 11 {
+		var batch []Dated
+		for i := range 100 {
+			batch = append(batch, Dated{Command: checkIn(3, fmt.Sprint(entry, "-", i)).Command})
+		}
+		g.proposeBatch(batch)
 	}
-	wg.Wait()
 	g.awaitEqual(leader, n)
 	return g, first
+}
+
+// proposeBatch submits commands with keys to the leader and, like Propose, follows a change of leader. It uses one
+// caller: on a busy machine, the retries of a hundred callers take the CPU time that an election needs.
+func (g *group) proposeBatch(batch []Dated) {
+	g.t.Helper()
+	g.await("a leader decides the batch", func() bool {
+		err := g.nodes[g.leader()].leader.proposeInOrder(0, batch...)
+		if err != nil && !errors.Is(err, ErrNoLeader) && !errors.Is(err, ErrUnknown) {
+			g.t.Fatal(err)
+		}
+		return err == nil
+	})
 }
 
 // flipRow flips a bit of a row in a node's state.db, whether the node runs or not.
