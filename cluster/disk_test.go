@@ -108,7 +108,10 @@ func TestFollowersSeeLeaderWithFullDiskAsNoLeader(t *testing.T) {
 	g := newGroup(t, 3, disks)
 	g.startAll()
 	leader := g.leader()
-	g.nodes[leader].disk.low.Store(true) // with a command already queued
+	free[leader].Store(1)
+	g.await("the leader reports its disk", g.nodes[leader].disk.low.Load)
+
+	// This command was queued before the disk became full.
 	p, err := newPending(checkIn(1, "k").Command, time.Now())
 	if err != nil {
 		t.Fatal(err)
@@ -117,7 +120,6 @@ func TestFollowersSeeLeaderWithFullDiskAsNoLeader(t *testing.T) {
 	if a := <-p.done; !errors.Is(a.err, ErrDiskLow) || !errors.Is(codeOf(a.err).err(), ErrNoLeader) {
 		t.Errorf("%v, over the wire %v", a.err, codeOf(a.err).err())
 	}
-	free[leader].Store(1)
 	if r := g.checkIn((leader+1)%3, 1, "k"); r.Outcome.Status != attendance.AcceptedStatus {
 		t.Errorf("through another node: %+v", r.Outcome)
 	}

@@ -436,12 +436,15 @@ func TestCallToLeaderEndsWhenLeaderChanges(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3)
 	g.startAll()
+	// A new leader refuses commands until it has stored its time, and callLeader does not retry.
+	g.checkIn(0, 1, "before")
+	g.awaitEqual(0, 3)
 	leader := g.leader()
 	n := g.nodes[(leader+1)%3]
 	hold, held := make(chan struct{}), make(chan struct{})
 	var on atomic.Bool
-	g.nodes[leader].Subscribe(func(fsm.Commit) {
-		if on.CompareAndSwap(true, false) {
+	g.nodes[leader].Subscribe(func(c fsm.Commit) {
+		if len(c.Events) > 0 && on.CompareAndSwap(true, false) {
 			close(held)
 			<-hold
 		}

@@ -148,10 +148,17 @@ func (g *group) startAll() {
 			}
 		})
 	}
-	g.await("set up", func() bool {
-		_, err := g.nodes[0].Read(g.ctx(), Read{}, func(tx *store.ReadTx) error { _, err := tx.Secret("session"); return err })
-		return err == nil
-	})
+	// Each node commits its state at its own pace, so even the leader may be the last to show the setup.
+	readSecret := func(tx *store.ReadTx) error {
+		_, err := tx.Secret("session")
+		return err
+	}
+	for _, n := range g.nodes {
+		g.await("set up", func() bool {
+			_, err := n.Read(g.ctx(), Read{}, readSecret)
+			return err == nil
+		})
+	}
 }
 
 // waitLimit is the time limit of each wait, long enough for a busy machine with the race detector.
