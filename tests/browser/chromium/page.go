@@ -227,7 +227,7 @@ func (p *Page) Await(ctx context.Context, expression string) error {
 }
 
 // clickPoint scrolls to an element and returns its centre, unless it is disabled or covered by
-// another element.
+// another element. Its arguments are the selector, and statements to run if the element can be reached.
 const clickPoint = `(() => {
 	const el = document.querySelector(%q);
 	if (!el || el.disabled) return [];
@@ -235,10 +235,21 @@ const clickPoint = `(() => {
 	const box = el.getBoundingClientRect();
 	const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
 	if (!el.contains(document.elementFromPoint(x, y))) return [];
-	window.pressed = false;
-	el.addEventListener("click", () => (window.pressed = true), { once: true, capture: true });
+	%s
 	return [x, y];
 })()`
+
+// guardClick records whether the next click hits the element el, and cancels a click that misses it. A live page may
+// move before the click arrives. The click would then follow another link, or open a dialog that covers the element.
+const guardClick = `window.pressed = false;
+	removeEventListener("click", window.clickGuard, true);
+	window.clickGuard = (event) => {
+		window.pressed = event.composedPath().includes(el);
+		if (window.pressed) return;
+		event.preventDefault();
+		event.stopImmediatePropagation();
+	};
+	addEventListener("click", window.clickGuard, { once: true, capture: true });`
 
 // pressed is also true on the page that the click has opened.
 const pressed = "window.pressed !== false"
@@ -248,7 +259,7 @@ func (p *Page) Click(selector string) error {
 	ctx, cancel := context.WithTimeout(p.ctx, actionTimeout)
 	defer cancel()
 	err := api.Await(ctx, func() error {
-		at, err := Eval[[]float64](p, fmt.Sprintf(clickPoint, selector))
+		at, err := Eval[[]float64](p, fmt.Sprintf(clickPoint, selector, guardClick))
 		if err != nil {
 			return err
 		}
@@ -272,7 +283,7 @@ func (p *Page) Click(selector string) error {
 
 // Hover moves the pointer to an element.
 func (p *Page) Hover(selector string) error {
-	at, err := Eval[[]float64](p, fmt.Sprintf(clickPoint, selector))
+	at, err := Eval[[]float64](p, fmt.Sprintf(clickPoint, selector, ""))
 	if err != nil {
 		return err
 	}
