@@ -42,15 +42,40 @@ func newKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *tab {
 	return p
 }
 
-// show holds a card to the reader, and waits until the page has shown one of the looks.
+// watchResults lists the looks of a kiosk's results in window.looks. It also drops the timer that hides a result,
+// unless the look is in window.expiring. That timer is the first that the kiosk sets after a change of the look.
+const watchResults = `if (!window.looks) {
+	const result = document.querySelector("#result");
+	new MutationObserver(() => looks.push(result.dataset.look)).observe(result, { attributes: true });
+
+	const changes = new MutationObserver(() => {});
+	changes.observe(result, { attributeFilter: ["data-look"] });
+	const setTimer = setTimeout;
+	window.setTimeout = (...args) => {
+		const look = changes.takeRecords().length > 0 && result.dataset.look;
+		return look && !expiring.includes(look) ? 0 : setTimer(...args);
+	};
+}
+window.looks = [];
+window.expiring = %q.split(" ");
+true`
+
+// show holds a card to the reader, and waits until the page has shown one of the looks. Other looks do not expire:
+// a kiosk shows "stored" while a response is slow, and shows the response only until "stored" has expired.
 func (p *tab) show(card string, looks ...string) {
 	p.t.Helper()
-	// A result lasts two seconds, so the page keeps the list.
-	value[bool](p, `{ const result = document.querySelector("#result");
-		if (!window.looks) new MutationObserver(() => looks.push(result.dataset.look)).observe(result, { attributes: true });
-		window.looks = []; true }`)
+	wanted := strings.Join(looks, " ")
+	value[bool](p, fmt.Sprintf(watchResults, wanted))
 	must(p.t, p.ReadCard(card))
-	p.await(fmt.Sprintf("looks.some((look) => %q.split(' ').includes(look))", strings.Join(looks, " ")))
+	p.await(fmt.Sprintf("looks.some((look) => %q.split(' ').includes(look))", wanted))
+}
+
+// showAndKeep is like show, but the result stays on the screen until the next card.
+func (p *tab) showAndKeep(card, look string) {
+	p.t.Helper()
+	value[bool](p, fmt.Sprintf(watchResults, ""))
+	must(p.t, p.ReadCard(card))
+	p.await(fmt.Sprintf("looks.includes(%q)", look))
 }
 
 // awaitRecord waits for the only record of a pupil.
@@ -100,7 +125,7 @@ func TestFrontDeskLinksTheCardThatTheKioskDidNotKnow(t *testing.T) {
 	t.Parallel()
 	demo, b := sharedDemo(t)
 	kiosk, pupil := newKiosk(t, demo, b, demo.node(0)), demo.student(t)
-	kiosk.show(fmt.Sprintf("dead%04d", pupil.ID), "unknown") // the demo is shared, so each run needs a new card
+	kiosk.showAndKeep(fmt.Sprintf("dead%04d", pupil.ID), "unknown") // the demo is shared, so each run needs a new card
 	kiosk.checkAccessibility(requireAxe(t), "the kiosk")
 
 	desk := newTab(t, newDevice(t, b, chromium.Desktop), demo.node(1))
