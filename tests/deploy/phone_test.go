@@ -76,7 +76,7 @@ func checkInByPhone(t *testing.T, s *composeProject) {
 		func() error { return p.Click("button.main") },
 		func() error { return p.Await(ctx, "document.querySelector('.place')?.dataset.state === 'found'") },
 		func() error {
-			return p.Await(ctx, "window.isSecureContext && navigator.serviceWorker.controller !== undefined")
+			return p.Await(ctx, "window.isSecureContext && navigator.serviceWorker.controller !== null")
 		},
 		func() error { return p.Click("[data-kind=in] button") },
 		func() error { return p.Await(ctx, "document.querySelector('#receipt')?.dataset.look === 'accepted'") },
