@@ -55,7 +55,8 @@ PKG      ?=
 RUN      ?= .
 SHARE    ?= 1/1
 FUZZTIME ?= 10s
-TIMEOUT  ?= 15m
+# This ends a test binary that hangs. tests/browser needs about half of it on a slow machine.
+TIMEOUT  ?= 30m
 # SQLite is C translated to Go: the race detector finds nothing in it and makes it three times as slow.
 RACEFLAGS := -race '-gcflags=modernc.org/...=-dwarf=false -race=false'
 # make lint does what go vet does.

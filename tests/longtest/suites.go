@@ -30,9 +30,6 @@ type Suite struct {
 // otherBrowsers lists the packages with which the tests control Firefox and WebKitGTK.
 var otherBrowsers = []string{"firefox-esr", "webkit2gtk-driver", "gir1.2-webkit2-4.1", "python3-gi", "xvfb"}
 
-// doubleTimeout is for suites whose test binary runs for much longer than the others.
-const doubleTimeout = "TIMEOUT=30m"
-
 // All lists the suites.
 var All = []Suite{
 	long("first-start", "./tests/system ./node/serve", "TestFirstStartLeadsToASignIn",
@@ -130,7 +127,7 @@ var All = []Suite{
 		checks("cluster fsm store queue tests/simulation"),
 	call("mysql", "mysql-test").
 		checks("export/*.go export/migrations tests/export"),
-	call("upgrades", "upgrade-test", "HADIR_UPGRADE_FROM=all", doubleTimeout).
+	call("upgrades", "upgrade-test", "HADIR_UPGRADE_FROM=all").
 		alias("from-0.1.0", "from-0.2.0", "from-0.3.0", "from-0.4.0").
 		checks("internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
 			"tests/compat/promises tests/released"),
@@ -142,9 +139,8 @@ var All = []Suite{
 	call("date", "test", "DATE=future", "PKG=./...").
 		checks("internal/clock tests/timeshift school/*/*_test.go tests/http"),
 
-	race("cluster", "./cluster").set(doubleTimeout).alias("race-cluster-1", "race-cluster-2").checks("cluster"),
-	race("http", "./tests/http").set(doubleTimeout).alias("race-httpapi-1", "race-httpapi-2").
-		checks("httpapi tests/http"),
+	race("cluster", "./cluster").alias("race-cluster-1", "race-cluster-2").checks("cluster"),
+	race("http", "./tests/http").alias("race-httpapi-1", "race-httpapi-2").checks("httpapi tests/http"),
 	race("state", "./fsm ./store ./tests/compat").checks("fsm store"),
 	race("export", "./export/... ./tests/export").checks("export"),
 	race("commands", "./cmd/... ./node/... ./demo/... ./client/...").checks("cmd node demo client"),
