@@ -366,7 +366,13 @@ func (s *survivor) replaceLog(configuration raft.Configuration, index, term, epo
 			return fmt.Errorf("write raft.db: %w", err)
 		}
 	}
-	return errors.Join(s.logs.SetUint64(raftlog.KeyTerm, term), s.own.SetEpoch(epoch), s.own.SetMember())
+	if err := s.logs.SetUint64(raftlog.KeyTerm, term); err != nil {
+		return fmt.Errorf("write raft.db: %w", err)
+	}
+	if err := s.own.SetEpoch(epoch); err != nil {
+		return err
+	}
+	return s.own.SetMember()
 }
 
 // finish puts a complete copy in place, if there is one. Each step may have been done before.
@@ -400,12 +406,20 @@ func finish(dir string) (done Recovery, begun bool, err error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
 	}
-	err = errors.Join(fsync.Dir(before), fsync.Dir(work), fsync.Dir(dir), os.Remove(path), fsync.Dir(dir))
-	if err == nil {
-		err = os.RemoveAll(work)
+
+	// The marker stays until the renames are durable, so that another run can repeat them after a power cut.
+	if err := errors.Join(fsync.Dir(before), fsync.Dir(work), fsync.Dir(dir)); err != nil {
+		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
 	}
+	if err := os.Remove(path); err != nil {
+		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
+	}
+
 	m.Done.Before = before
-	return m.Done, true, err
+	if err := fsync.Dir(dir); err != nil {
+		return m.Done, true, err
+	}
+	return m.Done, true, os.RemoveAll(work)
 }
 
 // replace moves current to old and next to current, unless that was done before.

@@ -38,7 +38,10 @@ func actAsOwner(dir string) error {
 	if err != nil || owner == nil {
 		return err
 	}
-	if err := errors.Join(syscall.Setgid(int(owner.Gid)), syscall.Setuid(int(owner.Uid))); err != nil {
+	if err := syscall.Setgid(int(owner.Gid)); err != nil {
+		return fmt.Errorf("cannot act as the owner of %s: %w", dir, err)
+	}
+	if err := syscall.Setuid(int(owner.Uid)); err != nil {
 		return fmt.Errorf("cannot act as the owner of %s: %w", dir, err)
 	}
 	return nil

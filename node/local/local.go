@@ -52,7 +52,10 @@ func Serve(dir string, node Node, upkeep Upkeep) (stop func() error, err error) 
 	}
 	h, path := handler{node, upkeep, rand.Text()}, filepath.Join(dir, fileName)
 	// A file of an earlier run would keep its mode.
-	if err := errors.Join(os.RemoveAll(path), os.WriteFile(path, []byte(l.Addr().String()+" "+h.token), 0o600)); err != nil {
+	if err := os.RemoveAll(path); err != nil {
+		return nil, errors.Join(err, l.Close())
+	}
+	if err := os.WriteFile(path, []byte(l.Addr().String()+" "+h.token), 0o600); err != nil {
 		return nil, errors.Join(err, l.Close())
 	}
 	server := &http.Server{Handler: h, ReadTimeout: timeout}

@@ -52,7 +52,10 @@ func NewDemo(ctx context.Context, cfg DemoConfig) (*Target, error) {
 		NodeKinds: append([]plan.Kind{plan.Kill, plan.Pause, plan.Stop, plan.Restart, plan.Slow}, slices.Sorted(maps.Keys(nodeFaults))...),
 	}
 	t.Replace = func(ctx context.Context, node string) error {
-		return errors.Join(faults.Save(cfg.Faults[node], faults.State{}), d.replace(ctx, node))
+		if err := faults.Save(cfg.Faults[node], faults.State{}); err != nil {
+			return err
+		}
+		return d.replace(ctx, node)
 	}
 	return t, nil
 }
@@ -113,7 +116,10 @@ func (d *demo) replace(ctx context.Context, node string) error {
 	d.mu.Lock()
 	d.expected = append(d.expected, slices.DeleteFunc(exits, func(x string) bool { return !strings.HasPrefix(x, node+" ") })...)
 	d.mu.Unlock()
-	return errors.Join(os.RemoveAll(d.data[node]), d.restore(ctx, node))
+	if err := os.RemoveAll(d.data[node]); err != nil {
+		return err
+	}
+	return d.restore(ctx, node)
 }
 
 func (d *demo) get(ctx context.Context, path string, out any) error {
