@@ -107,6 +107,8 @@ func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled 
 		return false, nil // probably settled and forgotten: its key returns the decision
 	case err != nil:
 		return false, errWaits
+	case known.Damaged != nil:
+		return false, nil // The copy replaces the damaged entry.
 	case known.State == store.OutboxDecided:
 		return true, nil
 	}
