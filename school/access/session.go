@@ -100,7 +100,7 @@ func OpenToken(token string, secrets ...[]byte) (c Claims, ok bool) {
 		return c, false
 	}
 	b, err := base64.RawURLEncoding.Strict().DecodeString(text)
-	if err != nil {
+	if err != nil || len(b) != tokenBytes { // The decoder skips line breaks.
 		return c, false
 	}
 	content, mac := b[:claimsBytes], b[claimsBytes:]
