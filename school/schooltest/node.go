@@ -17,9 +17,15 @@ import (
 // open creates an empty state for the school.
 func (s *School) open() {
 	s.T.Helper()
+	s.openAt(filepath.Join(scratch.Dir(s.T), "state.db"))
+}
+
+// openAt opens or creates the state in a file.
+func (s *School) openAt(path string) {
+	s.T.Helper()
 	// The large map lets a test write while it holds a transaction for reading.
 	options := store.Options{NoSync: true, MmapSize: 1 << 26}
-	state, err := store.OpenState(filepath.Join(scratch.Dir(s.T), "state.db"), options)
+	state, err := store.OpenState(path, options)
 	s.Must(err)
 	s.T.Cleanup(func() { s.Must(state.Close()) })
 

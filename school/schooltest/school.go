@@ -11,7 +11,8 @@
 //	s.CheckIn(attendance.In, ani)
 //	rolls, err := schooltest.Read(s, teacher, new(register.Rolls).All)
 //
-// A test that needs a node to fail embeds the School in a type of its own, and overrides that method.
+// [EachFault] fails each read and write of an operation in turn, and [School.Damage] makes stored rows unreadable. For
+// any other failure, a test embeds the School in a type of its own and overrides a method.
 package schooltest
 
 import (
