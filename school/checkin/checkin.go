@@ -81,7 +81,8 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) 
 			return queue.Answer{}, err
 		}
 	}
-	b := svc.withEvidence(ctx, c, req)
+	// Valid with an error: most check-ins need no proof.
+	b, proofErr := svc.withEvidence(ctx, c, req)
 	b.FromOutside = c.ThroughTunnel()
 	if b.Subject() == 0 {
 		b.UserID = c.User.ID
@@ -99,6 +100,10 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) 
 	b.Place = area.Locate(b.Location, svc.Places())
 	answer, err := svc.decide(ctx, c, req.Received, req.Key, b)
 	if err != nil {
+		// A client discards a refused check-in. This gate code may be valid, so the client must retry.
+		if proofErr != nil && req.Proofs.GateCode != "" && problem.IsCode(err, problem.CodeUnprovenPlace) {
+			err = proofErr
+		}
 		p := *problem.Of(err)
 		p.Key = req.Key
 		svc.Count(string(p.Code), false)
@@ -131,15 +136,16 @@ func shownTo(c *access.Caller, sender attendance.Principal, out attendance.Outco
 }
 
 // withEvidence returns the check-in of a request with what supports its place and its time. Evidence that cannot be
-// read is left out.
-func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Request) attendance.CheckIn {
+// read is left out. An error means that the proofs could not be verified; the check-in is valid without them.
+func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Request) (attendance.CheckIn, error) {
 	received := attendance.MillisOf(req.Received)
-	b, err := withProofs(ctx, c, received, req.Key, req.Body, req.Proofs)
-	if err != nil {
+	b, proofErr := withProofs(ctx, c, received, req.Key, req.Body, req.Proofs)
+	if proofErr != nil {
 		svc.Log.Warn("cannot verify the proofs of a check-in: it continues without them",
-			"request", c.RequestID(), "error", err)
+			"request", c.RequestID(), "error", proofErr)
 	}
-	if b, err = svc.withClaim(ctx, c, received, b); err != nil {
+	b, err := svc.withClaim(ctx, c, received, b)
+	if err != nil {
 		svc.Log.Warn("cannot find the session of a claim: it continues without one",
 			"request", c.RequestID(), "error", err)
 	}
@@ -148,7 +154,7 @@ func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Requ
 	if c.Kind() == access.Kiosk {
 		b.ClaimTrusted = b.ClientTime != 0
 	}
-	return b
+	return b, proofErr
 }
 
 // followSchedule leaves the direction of a badge to the state machine, and adds an estimate for the lists of queued
