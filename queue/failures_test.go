@@ -179,3 +179,22 @@ func TestImportReportsAFailedWrite(t *testing.T) {
 		}
 	})
 }
+
+// The node loses its quorum after the leader's response, and before it has applied the decision.
+func TestRetryGetsTheDecisionFromTheOutbox(t *testing.T) {
+	simulate(t, func(t *testing.T, s *testCluster) {
+		n := s.node("n1")
+		defer n.stop()
+		n.setLink(false)
+		n.wantQueued(1, in, "k")
+		n.setLink(true)
+		n.awaitDrained()
+		n.setLink(false)
+		n.set(func(p *proc) { p.lastSeen = 0 })
+
+		event, _ := s.decision(1, "k")
+		if got := n.wantDecided(1, in, "k", accepted).Outcome; !got.Replayed || got.Seq != event.Seq {
+			t.Errorf("got %+v, want a replay of event %d", got, event.Seq)
+		}
+	})
+}

@@ -13,12 +13,15 @@ import (
 	"testing/iotest"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/httpapi/zkteco"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/machines"
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 )
@@ -148,5 +151,31 @@ func TestUploadIsNotConfirmedWithDamagedRows(t *testing.T) {
 				t.Errorf("got %v, want ErrCorrupt", err)
 			}
 		})
+	}
+}
+
+// doubtingNode is a node whose time is in doubt.
+type doubtingNode struct{ access.Node }
+
+func (n doubtingNode) Status() cluster.Status {
+	status := n.Node.Status()
+	status.Time.Doubt = "unknown"
+	return status
+}
+
+func TestUploadIsNotConfirmedWhileTheTimeIsInDoubt(t *testing.T) {
+	t.Parallel()
+	base := schooltest.New(t)
+	base.Cluster.Node = doubtingNode{base}
+	if err := newSchool(base).upload(attlog, strings.NewReader(punches)); !errors.Is(err, problem.ErrTimeUnknown) {
+		t.Errorf("got %v, want ErrTimeUnknown", err)
+	}
+}
+
+func TestUploadWithTooManyLinesIsNotConfirmed(t *testing.T) {
+	t.Parallel()
+	body := strings.NewReader(punches + strings.Repeat("\n", attendance.MaxBundle))
+	if err := newSchool(schooltest.New(t)).upload(attlog, body); !problem.IsCode(err, problem.CodeTooLarge) {
+		t.Errorf("got %v, want %s", err, problem.CodeTooLarge)
 	}
 }

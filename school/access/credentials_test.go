@@ -167,3 +167,18 @@ func TestPairingCodePairsAtMostOneDeviceUnderEachFault(t *testing.T) {
 		}
 	})
 }
+
+// The state forgets a sign-out at the stored expiry, so no token may outlive that time.
+func TestExtendedSessionIsStoredUnderEachFault(t *testing.T) {
+	t.Parallel()
+	schooltest.EachFault(t, func(s *schooltest.School, inject func(func())) {
+		c := signIn(s)
+		before := s.Entries()
+		inject(func() {
+			token, err := c.Extend(s.T.Context(), "Firefox")
+			if (err == nil) != (token != "") || token != "" && s.Entries() == before {
+				s.T.Errorf("got %q, %v after %d new log entries", token, err, s.Entries()-before)
+			}
+		})
+	})
+}

@@ -180,3 +180,46 @@ func TestInvalidKeyOpensNothing(t *testing.T) {
 		})
 	}
 }
+
+func TestGuardianLosesAccessDuringARequest(t *testing.T) {
+	t.Parallel()
+	for name, tt := range map[string]struct {
+		want   error
+		change func(school)
+	}{
+		"replaced link":  {access.ErrNoLink, func(s school) { s.putLink(attendance.LinkReplaced) }},
+		"damaged link":   {store.ErrCorrupt, func(s school) { s.Damage("facts") }},
+		"damaged secret": {store.ErrCorrupt, func(s school) { s.Damage("secrets") }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s, ctx := newSchool(schooltest.New(t)), t.Context()
+			token, err := s.open(s.putLink(attendance.LinkIssued), rightDigits)
+			s.Must(err)
+			c, err := s.Cluster.Guardian(ctx, ani, token, access.Purpose{})
+			s.Must(err)
+			tt.change(s)
+
+			_, err = c.Read(ctx, cluster.Read{}, func(*access.Scope) error { return nil })
+			if !errors.Is(err, tt.want) {
+				t.Errorf("running request: got %v, want %v", err, tt.want)
+			}
+			if _, err := s.Cluster.Guardian(ctx, ani, token, access.Purpose{}); !errors.Is(err, tt.want) {
+				t.Errorf("new request: got %v, want %v", err, tt.want)
+			}
+		})
+	}
+}
+
+func TestMalformedCodeOrTokenOpensNothing(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	s.putLink(attendance.LinkIssued)
+	for _, text := range []string{"", "1", "1.", "1-", "x.y"} {
+		if _, err := s.open(link.Visit{Code: text}, rightDigits); !errors.Is(err, access.ErrNoLink) {
+			t.Errorf("code %q: got %v, want ErrNoLink", text, err)
+		}
+		if _, err := s.Cluster.Guardian(t.Context(), ani, text, access.Purpose{}); !errors.Is(err, access.ErrNoLink) {
+			t.Errorf("token %q: got %v, want ErrNoLink", text, err)
+		}
+	}
+}
