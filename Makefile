@@ -1,4 +1,4 @@
-# make help lists the targets. They need only Go, unless their description names another program.
+# make help lists the targets. docs/develop/testing.md explains the tests, and what they need.
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DELETE_ON_ERROR:
@@ -61,6 +61,8 @@ TIMEOUT  ?= 30m
 RACEFLAGS := -race '-gcflags=modernc.org/...=-dwarf=false -race=false'
 # make lint does what go vet does.
 TESTFLAGS = -timeout $(TIMEOUT) -run '$(RUN)' $(if $(SKIP),-skip '$(SKIP)') -vet=off $(if $(RACE),$(RACEFLAGS))
+# Go's test cache does not see RAPID_SEED, so only the default seed may use the cache.
+TESTFLAGS += $(if $(filter-out 1,$(HADIR_SEED)),-count=1)
 
 # A target is listed if its line ends with "## Group: description".
 .PHONY: help
@@ -226,7 +228,7 @@ upgrade-test: ## Test: test compatibility, upgrade and rollback (HADIR_UPGRADE_F
 .PHONY: mysql-test
 mysql-test: $(MYSQL_VERSIONS:%=$(TOOLS)/mysql@%/bin/mysqld) ## Test: test the export on real MySQL servers (needs micromamba)
 	for server in $^; do \
-		HADIR_MYSQLD="$$PWD/$$server" HADIR_TEST_REQUIRE=mysql go test -count=1 -vet=off -timeout $(TIMEOUT) ./tests/export; \
+		HADIR_MYSQLD="$$PWD/$$server" HADIR_TEST_REQUIRE=mysql $(GOTEST) -- -vet=off -timeout $(TIMEOUT) ./tests/export; \
 	done
 
 $(TOOLS)/mysql@%/bin/mysqld:
@@ -339,16 +341,13 @@ imports: ## Check: list the packages from the top layer down, each with its impo
 check-deploy:
 	@tests/deploy/check.sh
 
-# Where there is a timeout command (not on a Mac), a silent network ends the wait too.
-TIMEOUT120 := $(if $(shell command -v timeout),timeout 120)
-
 # Exit code 3 means findings. Anything else that names the database means that it
 # could not be read, which is no finding and must not look like a clean result.
 .PHONY: check-vulnerabilities
 check-vulnerabilities: $(GOVULNCHECK)
-	@code=0; out=$$($(TIMEOUT120) $(GOVULNCHECK) ./... 2>&1) || code=$$?; \
+	@code=0; out=$$($(GOVULNCHECK) ./... 2>&1) || code=$$?; \
 	if [ $$code -eq 0 ]; then echo "$$out" | tail -n 1; \
-	elif [ $$code -ne 3 ] && { [ $$code -eq 124 ] || grep -q 'fetching vulnerabilities' <<<"$$out"; }; then \
+	elif [ $$code -ne 3 ] && grep -q 'fetching vulnerabilities' <<<"$$out"; then \
 		echo "****************************************************************************"; \
 		echo "*** NOT CHECKED: the vulnerability database is out of reach from here.   ***"; \
 		echo "*** Run make check-vulnerabilities where it is, before a release.        ***"; \

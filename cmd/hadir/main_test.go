@@ -30,7 +30,8 @@ func TestMain(m *testing.M) {
 	}
 	for _, e := range os.Environ() { // ignore the developer's settings
 		name, _, _ := strings.Cut(e, "=")
-		isForTests := strings.HasPrefix(name, "HADIR_CI") || longtest.IsOwnVariable(name) || name == "HADIR_TEST_REQUIRE"
+		isForTests := strings.HasPrefix(name, "HADIR_CI") || longtest.IsOwnVariable(name) ||
+			name == "HADIR_TEST_REQUIRE"
 		if strings.HasPrefix(name, "HADIR_") && !isForTests {
 			os.Unsetenv(name) //nolint:errcheck // test
 		}

@@ -22,7 +22,7 @@ func newPTY(t *testing.T) (pty, *os.File) {
 	t.Helper()
 	user, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	if err != nil {
-		t.Skipf("no pseudo terminal here: %v", err)
+		t.Skipf("needs a pseudo terminal: %v", err)
 	}
 	t.Cleanup(func() { user.Close() }) //nolint:errcheck // test
 	if err := unix.IoctlSetPointerInt(int(user.Fd()), unix.TIOCSPTLCK, 0); err != nil {
@@ -34,7 +34,7 @@ func newPTY(t *testing.T) (pty, *os.File) {
 	}
 	tty, err := os.OpenFile(fmt.Sprint("/dev/pts/", n), os.O_RDWR|unix.O_NOCTTY, 0)
 	if err != nil {
-		t.Skipf("no pseudo terminal here: %v", err)
+		t.Skipf("needs a pseudo terminal: %v", err)
 	}
 	fd, err := unix.Dup(int(tty.Fd())) // stays open after the program has closed tty
 	if err != nil {

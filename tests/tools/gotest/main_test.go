@@ -69,3 +69,13 @@ func TestOnlyPlainPackagesOfTodayMayUseTheCache(t *testing.T) {
 		}
 	}
 }
+
+func TestReasonOfASkipIsItsLastMessage(t *testing.T) {
+	output := []string{
+		"=== RUN   TestJobs\n", "    a_test.go:1: seed 7\n",
+		"    a_test.go:2: needs redis:\n", "        not found\n", "--- SKIP: TestJobs (0.00s)\n",
+	}
+	if got := reason(output); got != "needs redis: not found" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -100,10 +100,9 @@ func reason(output []string) string {
 		if line == "" || strings.HasPrefix(line, "=== ") || strings.HasPrefix(line, "--- ") {
 			continue
 		}
-		if _, rest, ok := strings.Cut(line, ".go:"); ok {
-			if _, why, ok := strings.Cut(rest, ": "); ok {
-				line = why
-			}
+		if prefix := messagePrefix.FindString(line); prefix != "" {
+			messages = nil // Earlier messages are logs.
+			line = line[len(prefix):]
 		}
 		messages = append(messages, line)
 	}

@@ -26,11 +26,15 @@ func readChange(since string) (longtest.Change, error) {
 	if err != nil {
 		return longtest.Change{}, err
 	}
+	untracked, err := gitLines("ls-files", "--others", "--exclude-standard")
+	if err != nil {
+		return longtest.Change{}, err
+	}
 	tests, err := readTests()
 	if err != nil {
 		return longtest.Change{}, err
 	}
-	return longtest.Change{Files: files, Tests: tests}, nil
+	return longtest.Change{Files: append(files, untracked...), Tests: tests}, nil
 }
 
 // readTests returns the files that define each test.

@@ -57,6 +57,8 @@ func TestChangesAreThoseAfterACommitOrWhatUpstreamLacks(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantDue(t, "", "from-home package")
+	gittest.Tree{"deploy/host/untracked": "1"}.Write(t)
+	wantDue(t, "", "from-home hosting package")
 
 	if due, err := choose([]string{"due"}, "no-such-commit"); err == nil {
 		t.Errorf("an unknown commit gives %v and no error", due)
