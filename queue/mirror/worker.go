@@ -108,7 +108,7 @@ func (w *worker) checkOrigin(ctx context.Context, e store.OutboxEntry) (settled 
 	case err != nil:
 		return false, errWaits
 	case known.Damaged != nil:
-		return false, nil // The copy replaces the damaged entry.
+		return false, nil //nolint:nilerr // The copy replaces the damaged entry.
 	case known.State == store.OutboxDecided:
 		return true, nil
 	}

@@ -56,9 +56,12 @@ func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 func TestEveryCodeOfCalendarsHasAText(t *testing.T) {
 	t.Parallel()
 	source, err := os.ReadFile("../../school/imports/calendar/note.go")
+	if err != nil {
+		t.Fatal(err)
+	}
 	codes := regexp.MustCompile(`Code = "(\w+)"`).FindAllSubmatch(source, -1)
-	if err != nil || len(codes) == 0 {
-		t.Fatal("found no codes: ", err)
+	if len(codes) == 0 {
+		t.Fatal("found no codes")
 	}
 	for _, code := range codes {
 		if key := "flaw." + string(code[1]); key != "flaw.table" && ui.English.Text(key) == "" {
