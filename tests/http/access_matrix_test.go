@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // routeInfo is a row of the route table.
@@ -794,6 +795,10 @@ func (m *matrix) cell(route routeInfo, p probe, column caller, user int, may boo
 		if r.StatusCode != http.StatusOK || (shows != may && !p.counts) {
 			m.t.Errorf("status %d, subject is in the list: %v, want %v: %s", r.StatusCode, shows, may, r.body)
 		}
+		return
+	}
+	if may && route.Path == "/sw.js" && !ui.HasScripts() {
+		m.want(r, http.StatusNotFound, "not_found") // Go alone builds no service worker.
 		return
 	}
 	if may {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/ui"
 )
 
 var (
@@ -149,7 +150,9 @@ func TestSchoolWithOneServerSeesNoNodeNames(t *testing.T) {
 	s.keepOneServer()
 	for _, path := range []string{"/records", "/dashboard"} {
 		page := s.page(adminID, path)
-		wantParts(t, page, "data-single-server")
+		if ui.HasScripts() { // The attribute belongs to the sync indicator, which needs JavaScript.
+			wantParts(t, page, "data-single-server")
+		}
 		wantAbsent(t, wordsOf(page), "n1", "Received by")
 	}
 	wantParts(t, wordsOf(s.page(adminID, "/records")), "Duplicate first at 06:50:00", "3 recorded today")

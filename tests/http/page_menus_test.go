@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/ui"
 )
 
 var (
@@ -242,6 +243,8 @@ func TestSchoolWithoutAGateSeesNoCardsOrMachines(t *testing.T) {
 				continue
 			}
 			words := reportCard.ReplaceAllString(wordsOf(string(r.body)), "")
+			// A build without JavaScript lists everything that it lacks.
+			words = strings.ReplaceAll(words, ui.English.Text("unbuilt"), "")
 			for _, at := range gateThings.FindAllStringIndex(words, -1) {
 				t.Errorf("user %d reads on %s: …%s…", who, link, words[max(0, at[0]-50):min(len(words), at[1]+30)])
 			}
