@@ -69,11 +69,34 @@ func (w *world) wantPage(r reply, status int, parts ...string) string {
 	return string(r.body)
 }
 
+// randomFormKey matches the UUIDs that forms carry as idempotency keys.
+var randomFormKey = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+
+// pageContains reports whether a page contains a text. It ignores a match inside a random key, which may contain
+// digits such as "9999-" by chance. A search for a whole key finds that key.
+func pageContains(page, text string) bool {
+	if !strings.Contains(page, text) {
+		return false
+	}
+	return randomFormKey.MatchString(text) || strings.Contains(randomFormKey.ReplaceAllString(page, "…"), text)
+}
+
+func TestDigitsOfARandomKeyAreNotContentOfAPage(t *testing.T) {
+	t.Parallel()
+	const key = "01a2cebb-5fcb-7cc4-9999-6f63cf0a599d"
+	const page = `<input name="key" value="` + key + `"><time datetime="0001-01-01">`
+	for text, want := range map[string]bool{"9999-": false, "1970": false, "0001-": true, key: true} {
+		if got := pageContains(page, text); got != want {
+			t.Errorf("%q: got %t, want %t", text, got, want)
+		}
+	}
+}
+
 // wantAbsent checks that parts are not on a page.
 func wantAbsent(t *testing.T, page string, parts ...string) {
 	t.Helper()
 	for _, part := range parts {
-		if strings.Contains(page, part) {
+		if pageContains(page, part) {
 			t.Errorf("%q is on the page:\n%s", part, page)
 		}
 	}
