@@ -9,16 +9,36 @@ import (
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/node/sample"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
+// demoHistory is the number of days in which the sample school gets a pupil at risk.
+const demoHistory = 7
+
+// awaitSummons waits until the counsellor is offered a summons. Her first page counts only the present semester, so in
+// its first days she finds the pupil in the list for the whole history.
+func awaitSummons(t *testing.T, counsellor *tab) {
+	t.Helper()
+	today := attendance.DateOf(time.Now().In(zone))
+	first := today - demoHistory
+	if first >= recap.Semester(today).Since {
+		counsellor.await(`document.querySelector('#at-risk a[aria-label^="Summons"]')`)
+		return
+	}
+	counsellor.await(`document.querySelector('#at-risk a[href="/at-risk"]')`)
+	counsellor.open(fmt.Sprintf("/at-risk?from=%s&to=%s", first, today))
+	counsellor.await(`document.querySelector('main a[aria-label^="Summons"]')`)
+}
+
 func TestEachAccountOfTheDemoHasSomethingToSee(t *testing.T) {
 	t.Parallel()
 	b := requireBrowser(t)
-	s := startDemo(t, harness.DemoOptions{History: 7})
+	s := startDemo(t, harness.DemoOptions{History: demoHistory})
 	defer s.Close()
 	signIn := func(button int) *tab {
 		p := newTab(t, newDevice(t, b, chromium.Phone), s.Client.Base)
@@ -30,8 +50,8 @@ func TestEachAccountOfTheDemoHasSomethingToSee(t *testing.T) {
 	principal := signIn(2)
 	principal.await(`["late", "sick", "absent", "present", "not_yet"].every((code) => document.querySelector(".cells ." + code))`)
 	counsellor := signIn(3)
-	counsellor.await(`document.querySelector('#at-risk a[aria-label^="Summons"]')`)
 	counsellor.await("document.querySelector('#truants a')")
+	awaitSummons(t, counsellor)
 	frontDesk := signIn(4)
 	frontDesk.await("document.querySelector('#at-desk li')")
 	teacher := signIn(5)
