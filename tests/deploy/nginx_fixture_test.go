@@ -27,6 +27,8 @@ type fakeNode struct {
 	mu       sync.Mutex
 	received []receivedRequest
 	handler  func(w http.ResponseWriter, r *http.Request) // nil for status 200
+	probes   []receivedRequest
+	onProbe  func(w http.ResponseWriter, r *http.Request) // nil for status 200
 }
 
 type receivedRequest struct {
@@ -37,14 +39,29 @@ type receivedRequest struct {
 
 func (n *fakeNode) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
-	n.mu.Lock()
-	n.received = append(n.received, receivedRequest{r.Method, r.URL.RequestURI(), string(body), r.Header.Clone(), r.Host})
-	handler := n.handler
-	n.mu.Unlock()
+	handler := n.record(receivedRequest{r.Method, r.URL.RequestURI(), string(body), r.Header.Clone(), r.Host})
 	w.Header().Set("X-Hadir-Node", n.id)
 	if handler != nil {
 		handler(w, r)
 	}
+}
+
+// record stores a request, and returns its handler. Only the probes of nginx have the method HEAD.
+func (n *fakeNode) record(r receivedRequest) http.HandlerFunc {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if r.method == http.MethodHead {
+		n.probes = append(n.probes, r)
+		return n.onProbe
+	}
+	n.received = append(n.received, r)
+	return n.handler
+}
+
+func (n *fakeNode) handleProbes(handler http.HandlerFunc) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.onProbe = handler
 }
 
 func (n *fakeNode) handle(handler func(http.ResponseWriter, *http.Request)) {

@@ -23,9 +23,9 @@ const (
 	checkInBody = `{"type":"in"}`
 )
 
-// TestOnlyReadsAndKeyedCheckInsAreRetried checks that nginx retries a request on another node only
+// TestOnlySafeRequestsAreRetried checks that nginx retries a request on another node only
 // if a second execution changes nothing.
-func TestOnlyReadsAndKeyedCheckInsAreRetried(t *testing.T) {
+func TestOnlySafeRequestsAreRetried(t *testing.T) {
 	key := []string{"Idempotency-Key", "0193b3a0-0000-7000-8000-000000000001"}
 	for name, tc := range map[string]struct {
 		method, path string
@@ -45,7 +45,8 @@ func TestOnlyReadsAndKeyedCheckInsAreRetried(t *testing.T) {
 		"a keyed check-in at the limit":      {"POST", checkIns, key, respondWith(429), 1, 429},
 		"another keyed POST":                 {"POST", "/api/v1/users", key, breakConnection, 1, 502},
 		"a keyed POST below check-ins":       {"POST", checkIns + "/x", key, breakConnection, 1, 502},
-		"a sign-in":                          {"POST", "/api/v1/session", nil, breakConnection, 1, 502},
+		"a sign-in":                          {"POST", "/api/v1/session", nil, breakConnection, 3, 502},
+		"a sign-in at a busy node":           {"POST", "/sign-in", nil, respondWith(503), 1, 503},
 		"a check-in of a page":               {"POST", "/check-in", key, breakConnection, 1, 502},
 		"a change":                           {"PATCH", "/api/v1/users/1", key, breakConnection, 1, 502},
 		"a restore":                          {"POST", "/api/v1/restore", key, breakConnection, 1, 502},
@@ -80,7 +81,7 @@ func TestDeadNodeIsSkipped(t *testing.T) {
 	for i := range 30 {
 		method, path := "GET", "/today"
 		if i%2 == 1 {
-			method, path = "POST", "/api/v1/session"
+			method, path = "POST", "/api/v1/users"
 		}
 		if out := lb.send(t, method, path, ""); out.status != 200 {
 			t.Errorf("request %d: %d %s", i, out.status, out.body)
@@ -109,8 +110,8 @@ func TestRequestsAreSpreadOverNodes(t *testing.T) {
 	}
 }
 
-// TestFrozenNodeIsSkipped has a node that accepts connections and never responds.
-func TestFrozenNodeIsSkipped(t *testing.T) {
+// TestRequestIsRetriedIfItsNodeFreezes has a node that answers its probes, but no request.
+func TestRequestIsRetriedIfItsNodeFreezes(t *testing.T) {
 	lb := startNginx(t)
 	done := make(chan struct{})
 	lb.nodes[2].handle(func(http.ResponseWriter, *http.Request) { <-done })
