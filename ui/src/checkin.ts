@@ -43,6 +43,7 @@ Alpine.data("checkin", () => ({
   code: "",
   steps: [] as Step[],
   pending: "",
+  reconnecting: false,
 
   init() {
     const data = this.$el.dataset;
@@ -218,6 +219,7 @@ Alpine.data("checkin", () => ({
       },
       connected: (node) => {
         connected = node !== undefined;
+        this.reconnecting = online && !connected;
         if (!connected || (!online && this.failed)) return; // a new page would hide the refusal
         if (!online) return location.replace("/check-in");
         lastResponse = performance.now();

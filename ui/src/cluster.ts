@@ -3,7 +3,8 @@
 import Alpine from "@alpinejs/csp";
 import { copy } from "./lib/clipboard";
 import { clockOf } from "./lib/clock";
-import { browser, follow, type Frame } from "./lib/stream";
+import { follow, type Frame } from "./lib/stream";
+import { indicate } from "./lib/sync";
 import { Texts } from "./lib/texts";
 import { type Card, cardsOf } from "./stage/cards";
 import { copiesOf, type Copy, type QueueFrame } from "./stage/copies";
@@ -25,7 +26,6 @@ const interval = 1000; // between two requests to a node
 const fastInterval = 100; // while a node returns
 const drawInterval = 300;
 const hurry = 2000; // After a button the page asks as often as it draws, for so long.
-const silence = 3500; // The topic cluster has a frame each second, so a stream that is silent for longer hangs.
 const setBack = 10 * 60_000; // The clocks of two nodes differ by less.
 const copiedFor = 1500; // how long a command shows that it was copied
 const earlier = 200; // events before the page was opened that are shown, if they are new enough
@@ -76,7 +76,7 @@ let queues: QueueFrame | undefined;
 let online: Map<string, number> | undefined;
 let shownAt = 0;
 let hurryUntil = 0;
-const stream = { node: "", heard: 0, drop: (): void => undefined };
+let streamNode = ""; // empty while the stream is lost
 
 /** now returns the server's time. It is never before that of a view, and follows a clock that is set back. */
 function now(view?: View): number {
@@ -124,7 +124,7 @@ function show(scene: Scene): void {
   });
 
   const copies = queues ? copiesOf(scene, queues, words) : [];
-  const [wires, rate] = wiresOf(scene, copies, stream.node, rates, words);
+  const [wires, rate] = wiresOf(scene, copies, streamNode, rates, words);
   set({
     front: watch.hasFront ? words.text("stage.front") : words.text("stage.checkins"),
     rate: rate > 0 ? words.text("stage.rate", words.number(rate, rate < 1 ? 1 : 0)) : words.text("stage.quiet"),
@@ -193,14 +193,13 @@ function tick(): void {
   if (document.hidden) return;
   watch.tick(intervalOf);
   if (isDemo && watch.hasFront) void askDemo();
-  if (stream.node && (awayNodes().has(stream.node) || performance.now() - stream.heard > silence)) stream.drop();
+  if (awayNodes().has(streamNode)) stream.drop();
   if (!scene || performance.now() - shownAt < drawInterval) return;
   shownAt = performance.now();
   show({ ...scene, now: now() });
 }
 
 function receive(frame: Frame): void {
-  stream.heard = performance.now();
   if (frame.t === "cluster") watch.receive(frame["data"] as View);
   if (frame.t === "queue") queues = frame["data"] as QueueFrame;
   if (frame.t !== "presence") return;
@@ -208,25 +207,24 @@ function receive(frame: Frame): void {
   online = new Map(nodes.map((node) => [node.node_id, node.user_ids.length]));
 }
 
-/** open connects the stream. A frozen node keeps its connections open, so the page must be able to drop one. */
-function open(url: string): WebSocket {
-  const socket = browser.open(url) as WebSocket;
-  stream.drop = () => {
-    socket.dispatchEvent(new CloseEvent("close"));
-    socket.close();
-  };
-  return socket;
-}
+// The indicator warns only of a lost stream, because the page itself shows the status of each node.
+const sync = document.querySelector<HTMLElement>("#sync");
+const indicator = sync ? indicate(sync, clock) : {};
 
 const topics = ["attendance", "cluster", "presence", ...("queue" in root.dataset ? ["queue"] : [])];
-follow(topics, { epoch: root.dataset["epoch"] ?? "", seq: Math.max(0, Number(root.dataset["seq"]) - earlier) }, {
+const stream = follow(topics, { epoch: root.dataset["epoch"] ?? "", seq: Math.max(0, Number(root.dataset["seq"]) - earlier) }, {
   event: (frame) => {
     if (frame.seq && String(frame["type"]).startsWith("attendance.")) lanes.check({ seq: frame.seq, at: Date.parse(String(frame["at"])) });
   },
   other: receive,
   reset: (reason) => reason === "epoch" && location.reload(), // A restore begins with new terms.
-  connected: (node = "") => Object.assign(stream, { node, heard: performance.now() }),
-}, { ...browser, open: open as typeof browser.open });
+  connected: (node) => {
+    streamNode = node ?? "";
+    indicator.connected?.(node);
+  },
+  ended: () => indicator.ended?.(),
+  status: (status) => status.has_leader && !status.stale && indicator.status?.(status),
+});
 
 Alpine.data("servers", () => ({
   page,

@@ -1,7 +1,7 @@
 // The wall display. Its clock goes on without a connection, and all classes fit on the screen.
 import { clockOf } from "./lib/clock";
 
-const maxAge = 10_000; // of the counts, before they turn grey
+const maxAge = 4500; // of the counts, before they turn grey
 const maxCell = 64; // pixels
 const minCell = 6;
 
@@ -36,4 +36,4 @@ fit();
 setInterval(() => {
   time.textContent = clock.short(clock.now(performance.now()));
   if (performance.now() - shownAt > maxAge) wall.toggleAttribute("data-old", true);
-}, 1000);
+}, 500);

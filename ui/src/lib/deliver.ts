@@ -1,13 +1,15 @@
 // Sends the form of a roll or a lesson until a server has decided.
 import { encode, type Fields } from "./fields";
 import { isUndecided, send } from "./send";
-import { abortAfter } from "./timeout";
+import { abortAfter, growing } from "./timeout";
 
-const timeout = 15_000; // of one attempt
+const timeout = 5000; // of the first attempt
 
 /** deliver returns the decision. Each attempt has the fields of that moment, and is left out if fields throws. */
 export function deliver(url: string, fields: () => Fields, waiting: () => void): Promise<Response> {
-  const post = async (): Promise<Response> => fetch(url, { method: "POST", body: encode(fields()), signal: abortAfter(timeout) });
+  let failed = 0;
+  const post = async (): Promise<Response> =>
+    fetch(url, { method: "POST", body: encode(fields()), signal: abortAfter(growing(timeout, failed++)) });
   return send({ post, waiting, sleep: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random }, isUndecided);
 }
 

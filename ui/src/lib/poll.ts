@@ -2,10 +2,11 @@
 // that URL, where the server renders it. Only elements that differ are changed.
 import morphdom from "morphdom";
 import { isFromNode } from "./node";
-import { abortAfter } from "./timeout";
+import { abortAfter, growing } from "./timeout";
 
+const timeout = 3000; // of the first attempt
 const maxFactor = 4; // of the interval, after failures
-const quickRetries = 2; // of a request for a known change, which another node may answer
+const quickRetries = 2; // of a failed request, which another node may answer
 const quickRetryWait = 300;
 const holdTime = 30_000; // for which a node that is behind cannot replace newer content
 const sortInterval = 10_000; // between two changes of the order of a list with data-steady
@@ -40,7 +41,7 @@ export function poll(part: HTMLElement): void {
     // A request for a known change adds data-since, with which a script can ask for less than the whole content.
     const query = [`min_index=${index}`, part.dataset["since"]].filter(Boolean).join("&");
     const address = index ? `${url}${url.includes("?") ? "&" : "?"}${query}` : url;
-    const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(3000) });
+    const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(growing(timeout, failed)) });
     if (!isFromNode(response) && !url.startsWith("/demo/")) throw new Error("a proxy has responded");
     if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
     const refused = response.status === 403; // the right has ended: the response is a page that says so
@@ -67,12 +68,14 @@ export function poll(part: HTMLElement): void {
       loading = url;
       const minIndex = Math.max(index ?? 0, wanted);
       wanted = 0;
+      const startedAt = performance.now();
       failed = await load(url, minIndex).then(() => 0, () => failed + 1);
       loading = "";
-      retries = minIndex > 0 && failed > 0 && failed <= quickRetries;
+      retries = failed > 0 && failed <= quickRetries;
       if (retries) wanted = Math.max(wanted, minIndex);
-      // After a single failure another node may respond, so only the second one is shown.
-      part.classList.toggle("lost", failed > (part.hasChildNodes() ? 1 : 0));
+      // After a single failure another node may respond, so it is shown only if it took long.
+      const mayWait = part.hasChildNodes() && performance.now() - startedAt < timeout / 2;
+      part.classList.toggle("lost", failed > (mayWait ? 1 : 0));
     }
     clearTimeout(timer); // of a refresh that ended meanwhile
     const wait = retries ? quickRetryWait : until(delay(every, failed, Math.random()));

@@ -24,6 +24,7 @@ class Fake implements Socket {
 let sockets: Fake[];
 let timers: Array<{ ms: number; work: () => void; off: boolean }>;
 let hidden: boolean;
+let readyNode: string | undefined;
 let now = 0;
 let seen: Array<number | string>;
 
@@ -52,6 +53,7 @@ function open(position?: Position, more: Watcher = {}): Stream {
       },
       hidden: () => hidden,
       now: () => now,
+      readyNode: () => Promise.resolve(readyNode),
     },
   );
   stream.start();
@@ -59,9 +61,11 @@ function open(position?: Position, more: Watcher = {}): Stream {
 }
 
 const last = () => sockets.at(-1)!;
+const waits = () => timers.filter(({ off }) => !off).map(({ ms }) => ms);
 
 beforeEach(() => {
   [sockets, timers, hidden, seen] = [[], [], false, []];
+  readyNode = undefined;
 });
 
 test("resumes after the last event at the next node, without repeating events", () => {
@@ -71,8 +75,8 @@ test("resumes after the last event at the next node, without repeating events", 
   for (const seq of [10, 11, 12]) last().receive({ t: "event", seq });
   last().receive({ t: "mark", seq: 15 });
   last().drop(1006);
-  expect(timers[0]?.ms).toBe(400);
-  timers[0]?.work();
+  expect(waits()).toEqual([400]);
+  elapse();
   expect(last().url.searchParams.get("after")).toBe("15");
   last().receive({ t: "hello", node: "n2", epoch: "c-1", seq: 16, resume: "ok" });
   last().receive({ t: "event", seq: 15 });
@@ -92,17 +96,17 @@ test("without a position the stream starts at the head", () => {
   last().receive({ t: "hello", node: "n1", epoch: "c-1", seq: 5 });
   last().receive({ t: "event", seq: 6 });
   last().drop(4001);
-  timers[0]?.work();
+  elapse();
   expect(last().url.searchParams.get("after")).toBe("6");
 });
 
 test("waits grow to two seconds, and start again after a connection", () => {
   open({ epoch: "c-1", seq: 0 });
-  for (let i = 0; i < 5; i++) {
+  for (const ms of [400, 800, 1600, 2000, 2000]) {
     last().drop(1006);
-    timers.at(-1)?.work();
+    expect(waits()).toEqual([ms]);
+    elapse();
   }
-  expect(timers.map((timer) => timer.ms)).toEqual([400, 800, 1600, 2000, 2000]);
   last().receive({ t: "hello", epoch: "c-1", seq: 0, resume: "ok" });
   last().drop(1006);
   expect(timers.at(-1)?.ms).toBe(400);
@@ -112,7 +116,7 @@ test("a hidden page reconnects when it is visible; a forbidden stream never does
   const stream = open({ epoch: "c-1", seq: 0 }, { ended: () => seen.push("ended") });
   hidden = true;
   last().drop(1006);
-  expect(timers.length).toBe(0);
+  expect(waits()).toEqual([]);
   stream.wake();
   expect(sockets.length).toBe(2);
   last().drop(4003);
@@ -126,9 +130,10 @@ test("wake does not open a second connection", () => {
   stream.wake();
   expect(sockets.length).toBe(1);
   last().drop(1006);
+  const retry = timers.at(-1);
   stream.wake();
   expect(sockets.length).toBe(2);
-  expect(timers[0]?.off).toBe(true);
+  expect(retry?.off).toBe(true);
 });
 
 const hello = { t: "hello", node: "n1", epoch: "c-1", seq: 0, resume: "ok" };
@@ -154,7 +159,7 @@ test("each status has the round trip of its own request", () => {
   now += 5;
   last().receive({ t: "status", data: { queued: 1 } });
   last().receive({ t: "status", data: { queued: 2 } });
-  expect(seen).toEqual(["up n1", "0 queued, 14 ms", 1, "1 queued, 2405 ms", "2 queued, 5 ms"]);
+  expect(seen).toEqual(["up n1", "0 queued, 14 ms", 1, "1 queued, 2005 ms", "2 queued, 5 ms"]);
 });
 
 test("a node that falls silent is dropped within five seconds", () => {
@@ -185,8 +190,45 @@ test("a node that answers only the ping stays connected", () => {
   expect(last().sent.slice(0, 2)).toEqual(["status", "ping"]);
 });
 
-test("a page without an indicator sends nothing", () => {
+test("a page without an indicator drops a silent node, too", () => {
   open();
   last().receive(hello);
-  expect([last().sent, timers]).toEqual([[], []]);
+  elapse();
+  expect(seen).toEqual(["up n1", "down"]);
+});
+
+test("the first attempt is reported within five seconds, and later ones get more time", () => {
+  open();
+  for (const ms of [4000, 8000, 12_000, 12_000]) {
+    expect(waits()).toEqual([ms]);
+    elapse();
+    elapse();
+  }
+  expect(seen).toEqual(["down", "down", "down", "down"]);
+});
+
+test.each([
+  { has_leader: true, stale: true, ready: "n2", leaves: true },
+  { has_leader: false, stale: false, ready: "n2", leaves: true },
+  { has_leader: false, stale: true, ready: undefined, leaves: false },
+  { has_leader: true, stale: true, ready: "n1", leaves: false },
+  { has_leader: true, stale: false, ready: "n2", leaves: false },
+])("a node that is cut off is left only for another node that is ready: %o", async ({ ready, leaves, ...data }) => {
+  readyNode = ready;
+  open();
+  last().receive(hello);
+  last().receive({ t: "status", data });
+  await Promise.resolve();
+  expect(last().closed).toBe(leaves);
+});
+
+test("a late answer about a ready node does not drop the next connection", async () => {
+  readyNode = "n2";
+  open();
+  last().receive(hello);
+  last().receive({ t: "status", data: { stale: true } });
+  last().drop(1006);
+  elapse();
+  await Promise.resolve();
+  expect(last().closed).toBe(false);
 });

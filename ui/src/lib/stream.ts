@@ -1,7 +1,9 @@
 // A connection to the stream that is restored when it is lost: the first attempt comes
 // within 400 ms, at any node, and resumes after the last event that was received.
+// A connection also counts as lost if it falls silent, or if its node is cut off while another node is ready.
 import { wait } from "./backoff";
 import { optional } from "./optional";
+import { abortAfter, growing } from "./timeout";
 
 export interface Frame {
   t: string;
@@ -36,6 +38,7 @@ export interface Deps {
   later(ms: number, work: () => void): () => void; // returns a function that cancels work
   hidden(): boolean;
   now(): number; // monotonic, in milliseconds
+  readyNode(): Promise<string | undefined>; // the node that a request reaches now, if it can get decisions
 }
 
 export interface Watcher {
@@ -49,20 +52,21 @@ export interface Watcher {
   connected?(node: string | undefined): void;
   /** ended reports that the user may no longer read the stream, so that it will not be connected again. */
   ended?(): void;
-  /** status receives the status of the node regularly. With it, a connection that falls silent counts as lost. */
+  /** status receives the status of the node regularly. Pupils receive none. */
   status?(status: NodeStatus): void;
 }
 
 const maxWait = 2000;
 const forbidden = 4003; // close code: the user may not read the stream
 const abnormal = 1006; // close code: the connection has ended without a close frame
-const probeInterval = 2400; // A silent node is noticed within two intervals, which is less than 5 s.
-const helloTimeout = 7000; // nginx tries another node after 5 s
+const probeInterval = 2000; // A silent node is noticed within two intervals, so a page has recovered within 5 s.
+const helloTimeout = 2 * probeInterval; // of the first attempt
 
 export class Stream {
   private socket: Socket | undefined;
   private cancelRetry: (() => void) | undefined;
   private cancelProbe: (() => void) | undefined;
+  private node = ""; // that serves the socket
   private heard = false; // a frame has arrived since the last probe
   private askedAt: number[] = []; // of the status messages without an answer, oldest first
   private failed = 0;
@@ -95,7 +99,7 @@ export class Stream {
       if (this.socket === socket) this.lose(code);
     };
     this.askedAt = [];
-    this.expectFrame(helloTimeout);
+    this.expectFrame(growing(helloTimeout, this.failed));
   }
 
   /** wake connects at once, for a page that is visible again or a phone that is back online. */
@@ -104,22 +108,30 @@ export class Stream {
     this.start();
   }
 
+  /** drop ends the connection without waiting for its node, and connects again. */
+  drop(): void {
+    const { socket } = this;
+    if (!socket) return;
+    this.lose(abnormal);
+    socket.close();
+  }
+
   /** expectFrame drops the connection unless a frame arrives within a time. A frozen node keeps its connections open. */
   private expectFrame(ms: number): void {
-    if (!this.watcher.status) return;
     this.cancelProbe?.();
     this.heard = false;
-    this.cancelProbe = this.deps.later(ms, () => {
-      if (this.heard) return this.probe();
-      const { socket } = this;
-      this.lose(abnormal);
-      socket?.close();
-    });
+    this.cancelProbe = this.deps.later(ms, () => (this.heard ? this.probe() : this.drop()));
+  }
+
+  /** leaveForReadyNode drops the connection if a load balancer offers another node that is ready. */
+  private async leaveForReadyNode(): Promise<void> {
+    const { socket } = this;
+    const ready = await this.deps.readyNode();
+    if (ready && ready !== this.node && this.socket === socket) this.drop();
   }
 
   /** probe asks the node for its status. A node of 0.5.0 answers only the ping. */
   private probe(): void {
-    if (!this.watcher.status) return;
     this.askedAt = [...this.askedAt.slice(-9), this.deps.now()];
     this.socket?.send('{"t":"status"}');
     this.socket?.send('{"t":"ping"}');
@@ -147,11 +159,9 @@ export class Stream {
         this.hello(frame);
         this.probe();
         return;
-      case "status": {
-        const askedAt = this.askedAt.shift();
-        if (askedAt !== undefined) this.watcher.status?.({ ...(frame["data"] as NodeStatus), roundTrip: this.deps.now() - askedAt });
+      case "status":
+        this.status(frame["data"] as NodeStatus);
         return;
-      }
       case "event":
       case "mark":
         if (frame.seq === undefined || (this.position && frame.seq <= this.position.seq)) return;
@@ -163,6 +173,12 @@ export class Stream {
     }
   }
 
+  private status(status: NodeStatus): void {
+    const askedAt = this.askedAt.shift();
+    if (askedAt !== undefined) this.watcher.status?.({ ...status, roundTrip: this.deps.now() - askedAt });
+    if (status.stale || !status.has_leader) void this.leaveForReadyNode();
+  }
+
   private hello(frame: Frame): void {
     const epoch = String(frame["epoch"]);
     const first = this.position === undefined;
@@ -170,12 +186,13 @@ export class Stream {
       this.position = { epoch, seq: frame.seq ?? 0 };
       if (!first) this.watcher.reset?.(String(frame["reason"] ?? ""));
     }
-    this.watcher.connected?.(String(frame["node"] ?? ""));
+    this.node = String(frame["node"] ?? "");
+    this.watcher.connected?.(this.node);
   }
 }
 
 /** browser has the dependencies of a Stream in a page. */
-export const browser: Deps = {
+const browser: Deps = {
   open: (url) => new WebSocket(new URL(url, location.href.replace(/^http/, "ws"))) as Socket,
   random: () => Math.random(),
   later: (ms, work) => {
@@ -184,15 +201,20 @@ export const browser: Deps = {
   },
   hidden: () => document.hidden,
   now: () => performance.now(),
+  readyNode: async () => {
+    const response = await fetch("/readyz?decide", { signal: abortAfter(probeInterval) }).catch(() => undefined);
+    return response?.ok ? (response.headers.get("X-Hadir-Node") ?? undefined) : undefined;
+  },
 };
 
 /** follow starts a stream and wakes it when the page is visible again or back online. */
-export function follow(topics: string[], position: Position | undefined, watcher: Watcher, deps = browser): void {
-  const stream = new Stream(topics, position, watcher, deps);
+export function follow(topics: string[], position: Position | undefined, watcher: Watcher): Stream {
+  const stream = new Stream(topics, position, watcher, browser);
   stream.start();
   document.addEventListener("visibilitychange", () => {
     if (!document.hidden) stream.wake();
   });
   addEventListener("online", () => stream.wake());
   addEventListener("pageshow", () => stream.wake());
+  return stream;
 }

@@ -4,3 +4,9 @@ export function abortAfter(ms: number): AbortSignal {
   setTimeout(() => controller.abort(), ms);
   return controller.signal;
 }
+
+/**
+ * growing returns the timeout after some failed attempts. The first is short, because its node may hang.
+ * Later ones allow for a weak signal.
+ */
+export const growing = (first: number, failed: number): number => first * Math.min(failed + 1, 3);

@@ -1,0 +1,44 @@
+package browser_test
+
+import (
+	"slices"
+	"syscall"
+	"testing"
+
+	"github.com/hadir-school/hadir/cluster/faults"
+)
+
+func TestPageLeavesANodeThatIsCutOff(t *testing.T) {
+	d := sharedDeployment(t)
+	p := d.livePage(t, d.nginx.URL, "/records")
+	cutOff := p.awaitLive()
+	file := d.info.Nodes[slices.Index(nodeNames, cutOff)].Faults
+	must(t, faults.Save(file, faults.State{Mute: true}))
+	p.await(shows("#sync", "Live") + " && !" + shows("#sync", cutOff))
+
+	user, r := d.arrive(t, d.nginx.URL)
+	p.awaitRow(user, r.Node, "Arrived")
+	must(t, faults.Save(file, faults.State{}))
+}
+
+func TestEveryPageWithAStreamReportsAFrozenNodeAndReconnects(t *testing.T) {
+	d := sharedDeployment(t)
+	_, followers := d.roles(t)
+	base := d.url(followers[0])
+	pages := []*tab{
+		d.phone(t, base, d.student(t)),
+		d.adminPage(t, base, "/dashboard"), d.adminPage(t, base, "/cluster"), d.adminPage(t, base, "/admin/queue"),
+	}
+	node, err := d.process(followers[0])
+	must(t, err)
+
+	const warns = `document.body.innerText.includes("Reconnecting")`
+	must(t, node.Freeze(within(t, patience)))
+	for _, p := range pages {
+		p.await(warns)
+	}
+	must(t, node.Signal(syscall.SIGCONT))
+	for _, p := range pages {
+		p.await("!" + warns)
+	}
+}
