@@ -14,8 +14,10 @@ import (
 // Each member probes the others. The answers are for people, for autopilot and for the
 // time; they change no membership.
 const (
-	probeEvery   = 500 * time.Millisecond
+	probeEvery = 500 * time.Millisecond
+	// probeTimeout is scaled by Config.RaftMultiplier: a new leader proposes only after a majority has answered.
 	probeTimeout = time.Second
+	// reachableFor is not scaled. Probes overlap, so the responses of a slow peer still arrive once per probeEvery.
 	reachableFor = 2 * time.Second
 )
 
@@ -92,7 +94,7 @@ func (n *Node) probeLoop(ctx context.Context) {
 
 // probe asks a server for its status and reports whether it answered.
 func (n *Node) probe(ctx context.Context, s server) bool {
-	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
+	ctx, cancel := context.WithTimeout(ctx, probeTimeout*time.Duration(n.cfg.RaftMultiplier))
 	defer cancel()
 	var committed uint64
 	if n.member() {

@@ -37,9 +37,10 @@ type stallConn struct {
 
 func (c *stallConn) Read(p []byte) (int, error) {
 	if c.midMessage.Load() {
-		stop := c.l.cfg.Clock.AfterFunc(stallTimeout, func() {
+		timeout := c.l.cfg.scale(stallTimeout)
+		stop := c.l.cfg.Clock.AfterFunc(timeout, func() {
 			c.l.cfg.Logger.Warn("raft connection closed: peer stalled in the middle of a message",
-				"peer", c.peer.ID, "addr", c.peer.Addr, "after", stallTimeout)
+				"peer", c.peer.ID, "addr", c.peer.Addr, "after", timeout)
 			c.raw.Close() //nolint:errcheck // the reader gets the error
 		})
 		defer stop()

@@ -66,6 +66,8 @@ type Config struct {
 	Guest func(ctx context.Context, conn net.Conn) error
 	// Clock drives all timeouts.
 	Clock clock.Clock
+	// Multiplier multiplies the timeouts of handshakes and of raft's RPCs, for slow machines. Optional: 1.
+	Multiplier int
 	// Rand is a cryptographic source. It may be unsafe for concurrent use.
 	Rand io.Reader
 	// Logger receives refused peers (once a minute each) and accept errors.
@@ -94,6 +96,11 @@ func (c *Config) check() error {
 		c.Wrap = func(raw net.Conn) net.Conn { return raw }
 	}
 	return nil
+}
+
+// scale returns a timeout times the multiplier.
+func (c *Config) scale(timeout time.Duration) time.Duration {
+	return timeout * time.Duration(max(1, c.Multiplier))
 }
 
 // Listener is the TCP port of a node, and dials the ports of other nodes. All methods are safe for
@@ -309,7 +316,7 @@ func hostOf(raw net.Conn) string {
 
 // serve runs the handshake of an inbound connection and passes it to its server.
 func (l *Listener) serve(raw net.Conn) {
-	ctx, end := l.withTimeout(l.life, handshakeTimeout)
+	ctx, end := l.withTimeout(l.life, l.cfg.scale(handshakeTimeout))
 	conn, err := interruptible(ctx, raw, func() (*Conn, error) { return l.serverHandshake(ctx, raw) })
 	end()
 	if err == nil && conn.peer.Protocol == ProtocolJoin {
@@ -333,7 +340,7 @@ func (l *Listener) deliver(conn *Conn) error {
 	if q == nil {
 		return ErrClosed
 	}
-	expired, stop := clock.After(l.cfg.Clock, handshakeTimeout)
+	expired, stop := clock.After(l.cfg.Clock, l.cfg.scale(handshakeTimeout))
 	defer stop()
 	return q.offer(conn, expired)
 }

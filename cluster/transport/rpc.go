@@ -55,7 +55,7 @@ func (l *Listener) Call(ctx context.Context, target Target, method string, body 
 // CallAt calls a method of whichever node has an address, over a connection of its own. It returns that node if the
 // handshake has succeeded, even with an error.
 func (l *Listener) CallAt(ctx context.Context, addr, method string, body []byte) (Peer, []byte, error) {
-	conn, err := l.Dial(ctx, ProtocolRPC, Target{Addr: addr}, rpcDialTimeout)
+	conn, err := l.Dial(ctx, ProtocolRPC, Target{Addr: addr}, l.cfg.scale(rpcDialTimeout))
 	if err != nil {
 		return Peer{}, nil, fmt.Errorf("%w: %w", rpc.ErrUnreachable, err)
 	}
@@ -126,7 +126,7 @@ func (l *Listener) client(target Target) *client {
 
 // connect connects a client and reads from its connection until that ends.
 func (l *Listener) connect(c *client, target Target) {
-	conn, err := l.Dial(l.life, ProtocolRPC, target, rpcDialTimeout)
+	conn, err := l.Dial(l.life, ProtocolRPC, target, l.cfg.scale(rpcDialTimeout))
 	if err != nil {
 		c.err, c.failed = err, l.cfg.Clock.Now()
 		close(c.dialled)
