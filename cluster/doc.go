@@ -99,6 +99,11 @@
 // process continues, and reports the stall. A leader also resigns, once, if a voter has not caught up for ten seconds
 // without receiving a snapshot: its own link may be the cause.
 //
+// Raft also keeps a leader that accepts no connections, although the followers cannot forward to it. Each node notes
+// whether its traffic with a peer flows in one direction only (contacts.go). A node that a majority cannot connect to
+// resigns and stays out of elections, while another voter has two-way contact with a majority (reach.go). This needs
+// no messages besides the probes.
+//
 // # Damage
 //
 // Each node reads its whole state.db slowly, and compares its state hash with the others' while the cluster is idle

@@ -40,7 +40,8 @@ func (n *Node) succeed(ctx context.Context) {
 	for {
 		select {
 		case leader := <-n.lost:
-			if n.refuses(ctx, leader) {
+			// A firewall also refuses connections, while the process behind it runs.
+			if !n.blockedTo(leader.ID) && n.refuses(ctx, leader) {
 				n.elect(ctx, leader.ID)
 			}
 		case <-ctx.Done():

@@ -48,9 +48,12 @@ func (n *Node) serve(peer transport.Peer) rpc.Handler {
 		}()
 		own := n.clusterID()
 		member := !own.IsZero() && peer.ClusterID == own.String()
+		if member {
+			n.peers.contacts.note(peer.ID, inbound)
+		}
 		switch {
 		case method == methodProbe:
-			return n.serveProbe(member, body), nil
+			return n.serveProbe(peer.ID, member, body), nil
 		case method == methodAdmit:
 			return n.serveAdmit(ctx, peer, body)
 		case !member:

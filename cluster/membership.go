@@ -309,9 +309,10 @@ func (m *membership) noteApply(err error) {
 
 // transfer transfers leadership to another voter, transferTo to one server.
 func (m *membership) transfer(ctx context.Context) error {
-	// raft chooses by the log, and may choose a silent, stalled or damaged voter again and again.
+	// raft chooses by the log, and may choose a silent, cut off, stalled or damaged voter again and again.
 	voters, answering := countVoters(m.servers(), func(s server) bool { return m.answers(s.target.ID) })
-	if _, stalled := m.fitVoter(func(p peerProbe) bool { return !p.fit() }); stalled || answering < voters {
+	_, unfit := m.fitVoter(func(p peerProbe) bool { return !p.fit() || p.reach.has(reportCutOff) })
+	if unfit || answering < voters {
 		if s, ok := m.nextLeader(peerProbe.fit); ok {
 			return m.transferTo(ctx, s.target)
 		}

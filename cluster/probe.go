@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Each member probes the others. The answers are for people, for autopilot and for the
+// Each member probes the others. The answers are for people, for the watchdog, for autopilot and for the
 // time; they change no membership.
 const (
 	probeEvery = 500 * time.Millisecond
@@ -26,6 +26,8 @@ type peers struct {
 	mu     sync.Mutex
 	byID   map[string]peerProbe
 	states peerStates
+
+	contacts contacts
 }
 
 type peerProbe struct {
@@ -77,6 +79,7 @@ func (m *membership) promotable(id string) bool {
 func (n *Node) probeLoop(ctx context.Context) {
 	for {
 		n.keepTime()
+		n.peers.contacts.endRound()
 		servers := n.servers()
 		for _, s := range servers {
 			if !s.self {
@@ -112,6 +115,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	}
 	if err == nil {
 		p.stall = decodeStall(sections[sectionStall])
+		p.reach = decodeReach(sections[sectionReach])
 		p.damaged = len(sections[sectionDamage]) > 0
 		p.paired = len(sections[sectionPaired]) > 0
 		err = p.decodeSite(sections[sectionTime], sections[sectionTimeDetails])
@@ -126,6 +130,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	now := n.clock.Now()
 	trip := now.Sub(start)
 	n.book.put(s.target)
+	n.peers.contacts.note(s.target.ID, outbound)
 	n.peers.put(s.target.ID, peerProbe{
 		probe: p, at: now, asked: start.Add(trip / 2), doubt: attendance.Millis(trip.Milliseconds()/2 + 1), answer: true,
 		behind: max(p.lastIndex, p.commit) < committed, // after a snapshot the log may end before the commit index
@@ -134,7 +139,7 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 }
 
 // serveProbe responds to a probe. Only members get published states.
-func (n *Node) serveProbe(member bool, known []byte) []byte {
+func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	var states []byte
 	if member {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
@@ -144,6 +149,7 @@ func (n *Node) serveProbe(member bool, known []byte) []byte {
 	site, details := n.encodeSiteProbe()
 	return encodeSections(
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
+		[]byte{byte(n.reportReach(sender))},
 	)
 }
 
@@ -197,9 +203,10 @@ type probe struct {
 	free      uint64 // bytes left on its disk
 	health    Health // of the leader
 	unhealthy []string
-	stall     Stall // in a section of its own
-	damaged   bool  // in a section of its own
-	paired    bool  // in a section of its own
+	stall     Stall       // in a section of its own
+	damaged   bool        // in a section of its own
+	paired    bool        // in a section of its own
+	reach     reachReport // in a section of its own
 
 	site *siteProbe // in a section of its own; nil for a node of 0.3.0
 }

@@ -49,6 +49,9 @@ type progressSample struct {
 	voterLags       bool // another voter lacks committed entries
 	hasSuccessor    bool // another voter is up to date, and makes progress
 
+	yieldsAsUnreachable bool // a majority cannot connect to this node, and another voter could lead
+	othersHaveLeader    bool // another voter reports a leader
+
 	stateWrites, logWrites uint64 // odd during a write
 	commits                uint64 // of state.db, also of a restored one
 	replicated             uint64 // entries that followers have accepted
@@ -70,6 +73,7 @@ type watchdog struct {
 	resignedTerm     uint64        // the term in which this node has resigned; 0 once a later one has a leader
 	starved          time.Duration // for how long a voter has been stalled under this leader
 	resignedForVoter bool          // this node has resigned for that voter
+	reach            reachWatch
 
 	stateHangs, logHangs, noProgress, blocksOthers, leaderless, allFollow, recovers streak
 }
@@ -113,11 +117,12 @@ func (w *watchdog) judge(s progressSample) (v stallFinding) {
 	// If the quorum needs this node and its log hangs, another leader could commit nothing either.
 	othersCould := s.otherIsFit && (logHangs == 0 || s.replaceable)
 	blocks := w.blocksOthers.update(s.leads && stands && othersCould) >= w.patience
-	if starves := w.starvesVoter(s); (blocks || starves) && w.resignedTerm != s.term {
+	unreachable, staysOut := w.judgeReach(s)
+	if starves := w.starvesVoter(s); (unreachable || blocks || starves) && w.resignedTerm != s.term {
 		v.resign, w.resignedTerm = true, s.term
 	}
 	othersMayWin := w.leaderless.update(!s.leaderKnown) < w.abstainFor
-	v.abstain = othersMayWin && (hangs || s.yieldsAsDamaged || w.resignedTerm != 0)
+	v.abstain = staysOut || othersMayWin && (hangs || s.yieldsAsDamaged || w.resignedTerm != 0)
 	return v
 }
 
@@ -154,8 +159,7 @@ func (n *Node) watchProgress(ctx context.Context) {
 			n.logStall(v.stall)
 		}
 		if v.resign {
-			n.log.Error("leader makes no progress, giving way to another node", "term", s.term, "after", w.patience,
-				"voter_behind", s.voterStalled)
+			n.logResignation(s)
 			n.transport.Resign(s.term)
 		}
 	}
@@ -165,7 +169,7 @@ func (n *Node) watchProgress(ctx context.Context) {
 func (n *Node) sample() progressSample {
 	s := progressSample{
 		stateWrites: n.machine.Writes(), logWrites: n.logs.Writes(), commits: uint64(n.committedAt.Load()),
-		replaceable: n.replaceable(),
+		replaceable: n.replaceable(), yieldsAsUnreachable: n.yieldsAsUnreachable(),
 	}
 	s.replicated, s.installing = n.transport.Replication()
 	_, s.otherIsFit = n.fitVoter(func(p peerProbe) bool { return p.stall != StallDisk && (!p.damaged || p.stall == "") })
@@ -173,6 +177,7 @@ func (n *Node) sample() progressSample {
 	_, s.voterStalled = n.fitVoter(func(p peerProbe) bool { return p.stall == StallBehind && !p.damaged && !p.diskLow })
 	_, s.voterLags = n.fitVoter(func(p peerProbe) bool { return p.behind })
 	_, s.hasSuccessor = n.transferTarget(peerProbe.canLead)
+	_, s.othersHaveLeader = n.fitVoter(func(p peerProbe) bool { return p.leader != "" })
 
 	role, term, leader := n.role()
 	s.term, s.leads, s.leaderKnown = term, role == Leader, leader != ""
@@ -196,10 +201,10 @@ func (m *membership) fitVoter(fits func(peerProbe) bool) (server, bool) {
 	return server{}, false
 }
 
-// transferTarget returns a fit voter that is up to date. With any other, raft would refuse all entries while the
-// transfer of leadership waits for it, and then fail after an election timeout.
+// transferTarget returns a fit voter that is up to date and in contact with a majority. With any other, raft would
+// refuse all entries while the transfer of leadership waits for it, and then fail after an election timeout.
 func (m *membership) transferTarget(fits func(peerProbe) bool) (server, bool) {
-	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) })
+	return m.fitVoter(func(p peerProbe) bool { return !p.behind && fits(p) && !p.reach.has(reportCutOff) })
 }
 
 // nextLeader returns a fit voter to replace a leader that must step down. It prefers one that is up to date.
@@ -208,6 +213,16 @@ func (m *membership) nextLeader(fits func(peerProbe) bool) (server, bool) {
 		return s, true
 	}
 	return m.fitVoter(fits)
+}
+
+func (n *Node) logResignation(s progressSample) {
+	if s.yieldsAsUnreachable {
+		n.log.Error("majority cannot connect to this leader, giving way to another node: "+
+			"check the firewall and --peer-advertise", "term", s.term, "addr", n.listener.Addr().String())
+		return
+	}
+	n.log.Error("leader makes no progress, giving way to another node", "term", s.term, "after", n.cfg.patience,
+		"voter_behind", s.voterStalled)
 }
 
 func (n *Node) logStall(s Stall) {

@@ -155,6 +155,7 @@ const (
 	sectionPaired
 	sectionTime
 	sectionTimeDetails
+	sectionReach
 	probeSections
 )
 

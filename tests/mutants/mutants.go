@@ -636,8 +636,13 @@ var mutants = append([]mutant{
 		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true,
 	},
 	{
+		name: "unreachable-leader-stays", breaks: "a leader behind a firewall stops the cluster",
+		edits: []edit{{"cluster/stall.go", "(unreachable ||", "(unreachable && false ||"}},
+		pkgs:  clusterTests, run: "TestUnreachableLeaderResignsAndStaysOut", simulated: true,
+	},
+	{
 		name: "starving-leader-stays", breaks: "a follower never gets a snapshot that the leader's link cannot carry",
-		edits: []edit{{"cluster/stall.go", "(blocks || starves)", "(blocks || starves && false)"}},
+		edits: []edit{{"cluster/stall.go", "blocks || starves)", "blocks || starves && false)"}},
 		pkgs:  clusterTests, run: "TestLeaderLeavesAVoterThatStandsToAnotherOnce", simulated: true,
 	},
 	{

@@ -1,0 +1,117 @@
+package cluster
+
+import (
+	"slices"
+	"time"
+)
+
+// Raft needs only the connections that the leader opens, but followers forward commands over their own. So raft keeps
+// a leader behind a firewall, although no other node can use it. This file decides when such a node gives way.
+
+// reachReport is the section of a probe's response in which a node reports on its connections.
+type reachReport uint8
+
+const (
+	reportSent    reachReport = 1 << iota // unset for a node of 0.5.0 or older
+	reportBlocked                         // it cannot connect to the sender of the probe
+	reportCutOff                          // it could not lead: it lacks two-way contact with a working majority
+)
+
+func (r reachReport) has(flag reachReport) bool { return r&flag != 0 }
+
+func decodeReach(section []byte) reachReport {
+	if len(section) == 0 {
+		return 0
+	}
+	return reachReport(section[0])
+}
+
+// reportReach returns this node's report for the sender of a probe.
+func (m *membership) reportReach(sender string) reachReport {
+	report := reportSent
+	if m.blockedTo(sender) {
+		report |= reportBlocked
+	}
+	if !isMajority(m.servers(), func(s server) bool { return s.self || m.works(s) && !m.blockedFrom(s.target.ID) }) {
+		report |= reportCutOff
+	}
+	return report
+}
+
+func isMajority(servers []server, match func(server) bool) bool {
+	voters, matching := countVoters(servers, match)
+	return matching > voters/2
+}
+
+// works reports whether another server answers and can store entries.
+func (m *membership) works(s server) bool {
+	return !s.self && m.answers(s.target.ID) && m.peers.get(s.target.ID).stall != StallDisk
+}
+
+// blockedTo reports whether a member runs, but this node cannot connect to it.
+func (m *membership) blockedTo(id string) bool {
+	return m.peers.contacts.only(id, inbound) && !m.answers(id) &&
+		slices.ContainsFunc(m.servers(), func(s server) bool { return s.target.ID == id })
+}
+
+// blockedFrom reports whether a peer runs, but cannot connect to this node. A peer that does not know of this node yet
+// sends no requests either, so the peer must confirm the failure if its version can.
+func (m *membership) blockedFrom(id string) bool {
+	if !m.peers.contacts.only(id, outbound) {
+		return false
+	}
+	p := m.peers.get(id)
+	if p.reach.has(reportSent) {
+		return p.reach.has(reportBlocked)
+	}
+	return p.role != Joining && p.role != Stopping
+}
+
+// isUnreachable reports whether running voters cannot connect to this node, and the remaining ones are no majority.
+func (m *membership) isUnreachable(servers []server) bool {
+	_, blocked := countVoters(servers, func(s server) bool { return m.blockedFrom(s.target.ID) })
+	return blocked > 0 && !isMajority(servers, func(s server) bool {
+		id := s.target.ID
+		return m.answers(id) && !m.blockedFrom(id) || m.blockedTo(id)
+	})
+}
+
+// yieldsAsUnreachable reports whether a majority cannot reach this node, and could use another voter as its leader.
+// Without such a voter an unreachable leader is better than none: it still decides the commands of its own clients.
+func (m *membership) yieldsAsUnreachable() bool {
+	servers := m.servers()
+	if !m.isUnreachable(servers) {
+		return false
+	}
+	othersAreMajority := isMajority(servers, m.works) // the best guess about a voter that sends no report
+	_, found := m.fitVoter(func(p peerProbe) bool {
+		return p.canLead() && !p.reach.has(reportCutOff) && (p.reach.has(reportSent) || othersAreMajority)
+	})
+	return found
+}
+
+// firstBackoff is how long an unreachable leader waits before it resigns for the second time.
+const firstBackoff = time.Minute
+
+// reachWatch is the state of the watchdog's rule for an unreachable node.
+type reachWatch struct {
+	leading, leaderless streak
+	backoff             time.Duration
+}
+
+// judgeReach returns whether this node must resign or stay out of elections because it is unreachable. If the others
+// fail to elect a leader, the node stands again, and each further resignation waits twice as long.
+func (w *watchdog) judgeReach(s progressSample) (resign, abstain bool) {
+	r := &w.reach
+	if !s.yieldsAsUnreachable {
+		*r = reachWatch{}
+		return false, false
+	}
+	// The delay lets the reports of the peers catch up with a failure that this node has seen first.
+	resign = r.leading.update(s.leads) >= w.patience/4+r.backoff
+	if resign {
+		r.backoff = max(firstBackoff, 2*r.backoff)
+	}
+	// An unreachable node receives no heartbeats, so it learns of a leader only from its probes.
+	return resign, r.leaderless.update(!s.leaderKnown && !s.othersHaveLeader) < w.abstainFor
+}
