@@ -169,6 +169,9 @@ type NodeStatus struct {
 	DiskFree    uint64 // bytes left on its disk; 0 when unknown
 	Stall       Stall  // why its work stands still; empty while it does not answer
 	Damaged     bool   // its state.db waits for a repair
+	// Blocked reports whether it runs, but the answering node cannot connect to it. For the answering node itself, it
+	// reports whether a majority cannot connect.
+	Blocked bool
 
 	Paired     bool          // see Config.Paired
 	ClockAhead time.Duration // of the answering node's machine, at least; 0 while it does not answer

@@ -122,7 +122,7 @@
 // refuses one that it has no room to unpack (snapshotroom.go).
 //
 // A node that runs but refuses this one, for its version, key, cluster or epoch, is logged and shown by Status
-// (refusals.go).
+// (refusals.go). Status also shows the connections that are blocked in one direction.
 //
 // # Invariants
 //

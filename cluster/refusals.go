@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// Cause is why two nodes refuse each other until a person acts.
+// Cause is why two running nodes cannot talk to each other until a person acts.
 type Cause string
 
 // The causes.
@@ -22,6 +22,9 @@ const (
 	OtherKey     Cause = "key"     // the nodes share no cluster key
 	OtherCluster Cause = "cluster" // a node of another cluster has the address of the member
 	OtherEpoch   Cause = "epoch"   // the member was recovered without this node
+
+	BlockedTo   Cause = "blocked_to"   // this node cannot connect to the member, whose requests arrive
+	BlockedFrom Cause = "blocked_from" // the member answers, but cannot connect to this node
 )
 
 // Explain returns the cause and the remedy in words. The text is public: it has no address and no version.
@@ -35,6 +38,12 @@ func (c Cause) Explain() string {
 		return "a node of another cluster answers at its address: stop that node, or start it with an empty directory"
 	case OtherEpoch:
 		return "it was recovered without this node: move this data directory away and start this node as a new one"
+	case BlockedTo:
+		return "it runs, but this node cannot connect to it: " +
+			"allow its peer port in the firewalls of both, and check its --peer-advertise"
+	case BlockedFrom:
+		return "it runs, but cannot connect to this node: " +
+			"allow this node's peer port in the firewalls of both, and check this node's --peer-advertise"
 	}
 	return string(c)
 }
@@ -139,6 +148,22 @@ func (r *refusals) recent(now time.Time) recentRefusals {
 }
 
 type recentRefusals map[link]refusedAt
+
+// withBlocked returns the refusals together with the blocked connections that no refusal explains.
+func (m *membership) withBlocked(refused recentRefusals, servers []server) recentRefusals {
+	all := make(recentRefusals)
+	maps.Copy(all, refused)
+	for _, s := range servers {
+		switch id := s.target.ID; {
+		case refused.of(id) != "":
+		case m.blockedTo(id):
+			all[link{id, transport.ProtocolRPC}] = refusedAt{cause: BlockedTo}
+		case m.blockedFrom(id):
+			all[link{id, transport.ProtocolRPC}] = refusedAt{cause: BlockedFrom}
+		}
+	}
+	return all
+}
 
 // of returns the cause for a server, or "".
 func (r recentRefusals) of(id string) Cause {

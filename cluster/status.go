@@ -27,15 +27,19 @@ func (n *Node) Status() Status {
 	s.Health = leader.health
 	newest, voters, alive, diskLow := own.seq, 0, 0, false
 	servers := n.servers()
+	refused := n.refusals.recent(now)
+	obstacles := n.withBlocked(refused, servers)
 	for _, member := range servers {
 		node := NodeStatus{ID: member.target.ID, Name: member.name(), Address: member.target.Addr, Voter: member.voter}
 		if member.self {
 			node.fill(own)
 			node.Reachable = true
+			node.Blocked = n.isUnreachable(servers)
 		} else {
 			p := n.peers.get(member.target.ID)
 			node.fill(p.probe)
 			node.Reachable = p.reachable(now)
+			node.Blocked = obstacles.of(node.ID) == BlockedTo
 			node.LastContact = -1
 			if p.answer {
 				node.LastContact = now.Sub(p.at)
@@ -50,7 +54,7 @@ func (n *Node) Status() Status {
 		node.Healthy = !s.Health.Known || !slices.Contains(leader.unhealthy, node.ID)
 		if member.voter {
 			voters++
-			if node.Reachable && node.Stall == "" {
+			if node.Reachable && !node.Blocked && node.Stall == "" {
 				alive++
 			}
 		}
@@ -66,8 +70,7 @@ func (n *Node) Status() Status {
 		s.Quorum = voters/2 + 1
 	}
 	s.CanLose = max(0, alive-s.Quorum)
-	refused := n.refusals.recent(now)
-	s.Refusals, s.Excluded = refused.list(), refused.excludes(servers, own.leader, s.Quorum)
+	s.Refusals, s.Excluded = obstacles.list(), refused.excludes(servers, own.leader, s.Quorum)
 	if voters == 2 {
 		s.Warnings = append(s.Warnings, TwoVoters)
 	}

@@ -21,6 +21,7 @@ type Server struct {
 	Replica  bool // it never gets a vote
 	Out      bool // down or stuck
 	Down     bool
+	Blocked  bool // it runs, but connections to it fail
 	Full     bool // its disk is
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
 	ClockAhead  time.Duration
@@ -30,6 +31,8 @@ type Server struct {
 // Role returns the last part of the key of its text serverrole.KEY.
 func (s Server) Role() string {
 	switch {
+	case s.Blocked:
+		return "blocked"
 	case s.Down:
 		return "down"
 	case s.Out:
@@ -74,19 +77,22 @@ func (s Servers) Tone() string {
 }
 
 // Out returns the names of the voters that are down or stuck.
-func (s Servers) Out() (names []string) {
-	for _, row := range s.Rows {
-		if row.Out && row.Voter {
-			names = append(names, row.Name)
-		}
-	}
-	return names
+func (s Servers) Out() []string { return s.names(func(r Server) bool { return r.Out && r.Voter }) }
+
+// ToStart returns the names of the voters that a start may bring back.
+func (s Servers) ToStart() []string {
+	return s.names(func(r Server) bool { return r.Out && r.Voter && !r.Blocked })
 }
 
+// Blocked returns the names of the servers that run, but accept no connections.
+func (s Servers) Blocked() []string { return s.names(func(r Server) bool { return r.Blocked }) }
+
 // Down returns the names of the servers that do not answer.
-func (s Servers) Down() (names []string) {
+func (s Servers) Down() []string { return s.names(func(r Server) bool { return r.Down }) }
+
+func (s Servers) names(matches func(Server) bool) (names []string) {
 	for _, row := range s.Rows {
-		if row.Down {
+		if matches(row) {
 			names = append(names, row.Name)
 		}
 	}

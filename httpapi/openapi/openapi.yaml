@@ -4872,7 +4872,12 @@ components:
       required: [node_id, cause, detail]
       properties:
         node_id: {type: string, description: Name of the other node., examples: [n2]}
-        cause: {type: string, description: 'What differs: version, key, cluster or epoch.', examples: [version]}
+        cause:
+          type: string
+          description: >-
+            What differs: version, key, cluster or epoch. For a firewall or a wrong advertised address: blocked_to (this
+            node cannot connect to the other) or blocked_from (the other cannot connect to this node).
+          examples: [version]
         detail:
           type: string
           description: The cause and the remedy in words.

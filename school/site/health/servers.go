@@ -52,19 +52,23 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		about("time_upgrade", Stopping, isOld)
 		v.add("time_changes", Stopping)
 	}
+	v.addBlocked(s)
+	isOut := func(n cluster.NodeStatus) bool { return servers.IsOut(n) && !n.Blocked }
+	isMissed := func(n cluster.NodeStatus) bool { return n.Voter && isOut(n) }
+	isStopped := len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped
 	isStuck := func(n cluster.NodeStatus) bool { return n.Stall != "" && (n.Name == s.Node || n.Name == s.Leader) }
 	switch {
 	case s.Starting:
 		v.add("starting", Stopping)
-	case len(s.Nodes) > 0 && servers.OutlookOf(s) == servers.Stopped:
-		about("no_quorum", Stopping, func(n cluster.NodeStatus) bool { return n.Voter && servers.IsOut(n) })
+	case isStopped && slices.ContainsFunc(s.Nodes, isMissed):
+		about("no_quorum", Stopping, isMissed)
 	case slices.ContainsFunc(s.Nodes, isStuck):
 		about("stalled", Stopping, isStuck)
 	case s.Leader == "" || s.Fresh.Stale:
 		v.add("no_leader", Stopping)
 		fallthrough
 	default:
-		about("server_out", Warning, servers.IsOut)
+		about("server_out", Warning, isOut)
 	}
 
 	about("damaged", Grave, func(n cluster.NodeStatus) bool { return n.Damaged })
@@ -81,6 +85,25 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		})
 	}
 	return v.sorted()
+}
+
+// addBlocked adds the connections that are blocked in one direction, from this node and to it.
+func (v *Verdict) addBlocked(s cluster.Status) {
+	level := Warning
+	isNeeded := func(n cluster.NodeStatus) bool { return n.Blocked && (n.Name == s.Node || n.Name == s.Leader) }
+	if slices.ContainsFunc(s.Nodes, isNeeded) {
+		level = Grave
+	}
+	names := make(map[cluster.Cause][]string)
+	for _, r := range s.Refusals {
+		names[r.Cause] = append(names[r.Cause], r.Node)
+	}
+	if from := names[cluster.BlockedFrom]; len(from) > 0 {
+		v.add("blocked", level, s.Node, strings.Join(from, ", "))
+	}
+	for _, to := range names[cluster.BlockedTo] {
+		v.add("blocked", level, to, s.Node)
+	}
 }
 
 // maxClockOff is the difference of a machine's clock that is worth a warning.

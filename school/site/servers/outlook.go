@@ -71,8 +71,10 @@ func LeavesTwo(s cluster.Status, id string) bool {
 	return remaining == 2
 }
 
-// IsOut reports whether a server is down or stuck.
-func IsOut(n cluster.NodeStatus) bool { return !n.Reachable || n.Stall != "" }
+// IsOut reports whether a server is down or stuck, or has no leader because it accepts no connections.
+func IsOut(n cluster.NodeStatus) bool {
+	return !n.Reachable || n.Stall != "" || n.Blocked && n.State == cluster.Candidate
+}
 
 // ClockDiffers reports whether the clock of a server is further from that of the answering node than the site allows.
 func ClockDiffers(n cluster.NodeStatus, skew time.Duration) bool {

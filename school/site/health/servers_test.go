@@ -1,0 +1,61 @@
+package health
+
+import (
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/hadir-school/hadir/cluster"
+)
+
+func TestBlockedServerIsNamedAndNotCalledDown(t *testing.T) {
+	t.Parallel()
+	blockTo := func(s *cluster.Status, i int) {
+		s.Nodes[i].Reachable, s.Nodes[i].Blocked = false, true
+		s.Refusals = append(s.Refusals, cluster.Refusal{Node: s.Nodes[i].Name, Cause: cluster.BlockedTo})
+	}
+	noLeader := Finding{Key: "no_leader", Level: Stopping}
+	// Each case changes the status of n1, which follows n2.
+	for name, c := range map[string]struct {
+		change func(*cluster.Status)
+		want   Verdict
+	}{
+		"another follower": {
+			func(s *cluster.Status) { blockTo(s, 2) },
+			Verdict{{"blocked", Warning, []any{"n3", "n1"}}},
+		},
+		"the leader, and the third node is down": {
+			func(s *cluster.Status) {
+				blockTo(s, 1)
+				s.Nodes[2].Reachable = false
+			},
+			Verdict{{"no_quorum", Stopping, []any{"n3"}}, {"blocked", Grave, []any{"n2", "n1"}}},
+		},
+		"the leader of two": {
+			func(s *cluster.Status) {
+				blockTo(s, 1)
+				s.Nodes, s.Fresh.Stale = s.Nodes[:2], true
+			},
+			Verdict{noLeader, {"blocked", Grave, []any{"n2", "n1"}}},
+		},
+		"this node": {
+			func(s *cluster.Status) {
+				s.Leader = ""
+				s.Nodes[0].Blocked, s.Nodes[0].State = true, cluster.Candidate
+				s.Refusals = []cluster.Refusal{
+					{Node: "n2", Cause: cluster.BlockedFrom}, {Node: "n3", Cause: cluster.BlockedFrom},
+				}
+			},
+			Verdict{noLeader, {"blocked", Grave, []any{"n1", "n2, n3"}}},
+		},
+	} {
+		s := cluster.Status{Node: "n1", Leader: "n2", Quorum: 2}
+		for _, node := range []string{"n1", "n2", "n3"} {
+			s.Nodes = append(s.Nodes, cluster.NodeStatus{Name: node, Voter: true, Reachable: true})
+		}
+		c.change(&s)
+		if diff := cmp.Diff(c.want, ofStatus(s)); diff != "" {
+			t.Errorf("%s (-want +got):\n%s", name, diff)
+		}
+	}
+}
