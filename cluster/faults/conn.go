@@ -17,26 +17,53 @@ const (
 	lossEvery = 10
 )
 
-// WrapConn returns the connection to use in place of one to another node.
-func (f *Faults) WrapConn(c net.Conn) net.Conn {
+// WrapConn returns the connection to use in place of one to another node. inbound means that the other node has
+// opened it.
+func (f *Faults) WrapConn(c net.Conn, inbound bool) net.Conn {
 	if f == nil {
 		return c
 	}
-	held := &conn{Conn: c, faults: f}
+	held := &conn{Conn: c, faults: f, inbound: inbound}
 	held.life, held.end = context.WithCancel(context.Background())
 	return held
 }
 
-// conn delays writes while the node is mute or its network loses packets.
+// conn delays writes while the node is mute or its network loses packets. A firewall also delays reads.
 type conn struct {
 	net.Conn
-	faults *Faults
-	life   context.Context
-	end    context.CancelFunc
+	faults  *Faults
+	inbound bool
+	life    context.Context
+	end     context.CancelFunc
 
 	mu     sync.Mutex
 	writes int
 	held   []byte // not empty while a goroutine runs send
+}
+
+func (c *conn) isBlocked(s State) bool { return c.inbound && s.Firewall }
+
+func (c *conn) isMute(s State) bool { return s.Mute || c.isBlocked(s) }
+
+// waitWhile waits for the end of a fault. It returns false if the connection is closed first.
+func (c *conn) waitWhile(active func(State) bool) bool {
+	for s, changed := c.faults.current(); active(s); s, changed = c.faults.current() {
+		select {
+		case <-changed:
+		case <-c.life.Done():
+			return false
+		}
+	}
+	return true
+}
+
+// Read implements net.Conn. It waits after the read, because a firewall may begin during it.
+func (c *conn) Read(p []byte) (int, error) {
+	n, err := c.Conn.Read(p)
+	if n > 0 && !c.waitWhile(c.isBlocked) {
+		return 0, net.ErrClosed
+	}
+	return n, err
 }
 
 // Write implements net.Conn.
@@ -45,7 +72,7 @@ func (c *conn) Write(p []byte) (int, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.writes++
-	late := s.Mute || (s.Lossy && c.writes%lossEvery == 0)
+	late := c.isMute(s) || (s.Lossy && c.writes%lossEvery == 0)
 	switch {
 	case len(c.held)+len(p) > maxHeld:
 		return 0, errFull
@@ -60,15 +87,11 @@ func (c *conn) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// send writes the delayed bytes once the node is no longer mute.
+// send writes the delayed bytes once the connection is no longer mute.
 func (c *conn) send() {
 	sleep(c.life, lossDelay)
-	for s, changed := c.faults.current(); s.Mute; s, changed = c.faults.current() {
-		select {
-		case <-changed:
-		case <-c.life.Done():
-			return
-		}
+	if !c.waitWhile(c.isMute) {
+		return
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()

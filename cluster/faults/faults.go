@@ -1,6 +1,6 @@
 // Package faults injects faults into a node from within its process: it sets the clock wrong, slows
-// and fills the disk, and delays what the node sends. hadir chaos uses it on nodes of hadir demo;
-// other nodes have no faults.
+// and fills the disk, delays what the node sends, and blocks its inbound connections. hadir chaos uses
+// it on nodes of hadir demo; other nodes have no faults.
 //
 // # Invariants
 //
@@ -28,8 +28,9 @@ type State struct {
 	ClockSeconds int64 `json:"clock_seconds,omitempty"` // how far the clock is ahead
 	WriteMillis  int64 `json:"write_millis,omitempty"`  // delay of each write to the log
 	DiskFull     bool  `json:"disk_full,omitempty"`
-	Mute         bool  `json:"mute,omitempty"`  // bytes to other nodes are delayed until this ends
-	Lossy        bool  `json:"lossy,omitempty"` // a tenth of the writes to other nodes arrives 200 ms late
+	Mute         bool  `json:"mute,omitempty"`     // bytes to other nodes are delayed until this ends
+	Lossy        bool  `json:"lossy,omitempty"`    // a tenth of the writes to other nodes arrives 200 ms late
+	Firewall     bool  `json:"firewall,omitempty"` // inbound connections carry no bytes until this ends
 }
 
 // Faults injects the current State into a node. Its methods may be called concurrently.

@@ -33,7 +33,7 @@ func TestNilFaultsChangeNothing(t *testing.T) {
 	var f *Faults
 	f.DelayWrite()
 	free, err := f.WrapFree(func() (uint64, error) { return 7, nil })()
-	if now := time.Now(); free != 7 || err != nil || f.adjust(now) != now || f.WrapConn(nil) != nil {
+	if now := time.Now(); free != 7 || err != nil || f.adjust(now) != now || f.WrapConn(nil, false) != nil {
 		t.Errorf("%d bytes free, %v, %s", free, err, f.adjust(now))
 	}
 }
@@ -59,7 +59,7 @@ func TestDelayedBytesArriveInOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := New()
 		near, far := net.Pipe()
-		c := f.WrapConn(near)
+		c := f.WrapConn(near, false)
 		got := make(chan byte, 100)
 		go func() {
 			defer close(got)
@@ -106,13 +106,41 @@ func TestDelayedBytesArriveInOrder(t *testing.T) {
 	})
 }
 
+func TestFirewallBlocksOnlyInboundConnections(t *testing.T) {
+	for _, inbound := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			f := New()
+			near, far := net.Pipe()
+			defer far.Close()
+			read := make(chan error, 1)
+			go func() {
+				_, err := f.WrapConn(near, inbound).Read(make([]byte, 1))
+				read <- err
+			}()
+			synctest.Wait()
+			f.Set(State{Firewall: true})
+			if _, err := far.Write([]byte{1}); err != nil {
+				t.Fatal(err)
+			}
+			synctest.Wait()
+			if blocked := len(read) == 0; blocked != inbound {
+				t.Errorf("inbound %t: blocked %t", inbound, blocked)
+			}
+			f.Set(State{})
+			if err := <-read; err != nil {
+				t.Errorf("after the fault: %v", err)
+			}
+		})
+	}
+}
+
 func TestMuteConnectionHasALimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := New()
 		f.Set(State{Mute: true})
 		near, far := net.Pipe()
 		defer far.Close()
-		c := f.WrapConn(near)
+		c := f.WrapConn(near, false)
 		if _, err := c.Write(make([]byte, maxHeld)); err != nil {
 			t.Error(err)
 		}

@@ -46,7 +46,7 @@ func (l *Listener) dial(ctx context.Context, proto Protocol, target Target, loca
 	if err != nil {
 		return nil, err
 	}
-	raw = l.cfg.Wrap(raw)
+	raw = l.cfg.Wrap(raw, false)
 	if !l.trackDialled(raw) {
 		raw.Close() //nolint:errcheck // never used
 		return nil, ErrClosed

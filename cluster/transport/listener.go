@@ -74,7 +74,7 @@ type Config struct {
 	Logger *slog.Logger
 	// Wrap returns the connection to use in place of a new one. Optional. hadir chaos uses it to
 	// inject faults.
-	Wrap func(net.Conn) net.Conn
+	Wrap func(raw net.Conn, inbound bool) net.Conn
 	// Network carries the connections. Optional: TCP.
 	Network Network
 }
@@ -93,7 +93,7 @@ func (c *Config) check() error {
 		c.Network = tcp{loopback: c.Keys.Insecure()}
 	}
 	if c.Wrap == nil {
-		c.Wrap = func(raw net.Conn) net.Conn { return raw }
+		c.Wrap = func(raw net.Conn, _ bool) net.Conn { return raw }
 	}
 	return nil
 }
@@ -221,7 +221,7 @@ func (l *Listener) acceptLoop() {
 		raw, err := l.ln.Accept()
 		if err == nil {
 			backoff = acceptBackoffMin
-			l.handle(l.cfg.Wrap(raw))
+			l.handle(l.cfg.Wrap(raw, true))
 			continue
 		}
 		// All other errors are retried: a node that stops accepting would silently leave the

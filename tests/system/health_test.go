@@ -30,7 +30,7 @@ func TestVerdictAgreesWithACheckInUnderEveryFault(t *testing.T) {
 		stopping       []plan.Kind // so that the test cannot pass without a check-in that fails
 	}{
 		"the only node": {1, 1, []plan.Kind{plan.FullDisk, plan.Behind}},
-		"the leader":    {3, 1, []plan.Kind{plan.FullDisk, plan.Mute}},
+		"the leader":    {3, 1, []plan.Kind{plan.FullDisk, plan.Mute, plan.Firewall}},
 		"a majority":    {3, 2, []plan.Kind{plan.FullDisk, plan.Mute, plan.Kill, plan.Pause}},
 	} {
 		t.Run(name, func(t *testing.T) {

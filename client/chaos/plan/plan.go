@@ -32,7 +32,8 @@ const (
 	Cut     Kind = "cut"     // disconnected from its network; comes back with the same address
 	Slow    Kind = "slow"    // runs only part of the time, as if behind a bad network
 
-	// A node injects these into itself. Other nodes can still reach it.
+	// A node injects these into itself. Clients can still reach it.
+	Firewall Kind = "firewall"  // it can connect to other nodes, but they cannot connect to it
 	Mute     Kind = "mute"      // it receives from other nodes; what it sends arrives when the fault ends
 	Lossy    Kind = "lossy"     // a tenth of what it sends to other nodes arrives late
 	SlowDisk Kind = "slow-disk" // each write to its log takes 300 ms longer

@@ -123,6 +123,7 @@ func TestNodeFaultsAreInTheirFile(t *testing.T) {
 	}
 	for kind, want := range map[plan.Kind]string{
 		plan.Behind: `{"clock_seconds":-25200}`, plan.SlowDisk: `{"write_millis":300}`, plan.FullDisk: `{"disk_full":true}`, plan.Mute: `{"mute":true}`,
+		plan.Firewall: `{"firewall":true}`,
 	} {
 		if err := target.Begin(within(t), "n2", kind); err != nil || read() != want {
 			t.Errorf("%s: %v, %s, want %s", kind, err, read(), want)

@@ -104,6 +104,7 @@ func (t *Target) Begin(ctx context.Context, part string, kind plan.Kind) error {
 
 // nodeFaults are the faults that a node injects into itself.
 var nodeFaults = map[plan.Kind]faults.State{
+	plan.Firewall: {Firewall: true},
 	plan.Mute:     {Mute: true},
 	plan.Remove:   {Mute: true}, // package chaos removes the node
 	plan.Lossy:    {Lossy: true},
