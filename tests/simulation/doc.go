@@ -12,6 +12,7 @@
 //
 //   - While the faults of a minority stay, each other node gets a check-in decided and serves a strong read within
 //     30 s. After the faults, all nodes do. No node sees more than 20 leaders in ten seconds.
+//   - A leader behind a firewall is replaced within 7 s, if the others can elect one (firewall_test.go).
 //   - Whatever the clocks show (clocks_test.go), the letters of past days and the planned lists stay, and each
 //     check-in counts within minutes of its true time in the end.
 //   - What was acknowledged has exactly one event, and every response matches it. What failed for certain has none.

@@ -29,6 +29,9 @@ var allFaults = []fault{
 	linkFault("late in", func(w *world, l *link) { l.delayIn = lateness(w) }),
 	linkFault("late out", func(w *world, l *link) { l.delayOut = lateness(w) }),
 	linkFault("breaking connections", func(_ *world, l *link) { l.resets = 0.03 }),
+	linkFault("inbound dropped", func(_ *world, l *link) { l.firewall.inbound = true }),
+	linkFault("inbound rejected", func(_ *world, l *link) { l.firewall.inbound, l.firewall.rejects = true, true }),
+	linkFault("outbound dropped", func(_ *world, l *link) { l.firewall.outbound = true }),
 	machineFault(cutFromOne, func(w *world, m *machine) {
 		other := oneOf(w.rand, w.all(m)).name
 		w.network.change(m.name, func(l *link) { l.cutFrom = other })

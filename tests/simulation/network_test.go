@@ -24,6 +24,14 @@ type link struct {
 	delayIn, delayOut time.Duration
 	resets            float64 // share of the writes that are lost with their connection
 	maxWrite          int     // a longer write of this host is lost with its connection; 0 for no limit
+	firewall          firewall
+}
+
+// firewall filters connections by the side that has opened them, including established ones.
+type firewall struct {
+	inbound, outbound bool
+	from              string // inbound connections of that host alone are filtered
+	rejects           bool   // it resets connections instead of dropping their packets
 }
 
 // network behaves like TCP: bytes arrive in order, lost packets are sent again, and a connection that stays silent
@@ -53,6 +61,9 @@ func (n *network) change(host string, f func(*link)) {
 	f(&l)
 	n.links[host] = l
 	for c := range n.conns {
+		if _, rejected := n.filters(c.ends()); rejected {
+			c.reset()
+		}
 		c.wakeUp()
 	}
 }
@@ -76,13 +87,24 @@ func (n *network) resetAll(host string) {
 	}
 }
 
-// passes reports whether packets get from one host to another. The caller holds mu, as for the next two methods.
+// passes reports whether packets get from one host to another. The caller holds mu, as for the next three methods.
 func (n *network) passes(from, to string) bool {
 	a, b := n.links[from], n.links[to]
 	return !a.mute && !b.deaf && a.cutFrom != to && b.cutFrom != from
 }
 
 func (n *network) connects(a, b string) bool { return n.passes(a, b) && n.passes(b, a) }
+
+// filters reports whether a firewall blocks the connections that a client opens to a server, and how.
+func (n *network) filters(client, server string) (dropped, rejected bool) {
+	if f := n.links[client].firewall; f.outbound {
+		return !f.rejects, f.rejects
+	}
+	if f := n.links[server].firewall; f.inbound || f.from == client {
+		return !f.rejects, f.rejects
+	}
+	return false, false
+}
 
 func (n *network) latency(from, to string) time.Duration {
 	return between(n.rand, 100*time.Microsecond, time.Millisecond) + n.links[from].delayOut + n.links[to].delayIn
@@ -130,7 +152,8 @@ func (e *endpoint) Dial(ctx context.Context, addr string) (net.Conn, error) {
 		e.mu.Lock()
 		host, used := e.leases.hostAt(ip)
 		connects, wait := used && e.connects(e.host, host), e.latency(e.host, host)+e.latency(host, e.host)
-		connects = connects && !e.links[e.host].gossipOnly && !e.links[host].gossipOnly
+		dropped, _ := e.filters(e.host, host)
+		connects = connects && !dropped && !e.links[e.host].gossipOnly && !e.links[host].gossipOnly
 		e.mu.Unlock()
 		if !connects {
 			wait = repeatSYN
@@ -148,11 +171,12 @@ func (e *endpoint) connect(host string) (net.Conn, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	l := e.listeners[host]
-	if e.closed || l == nil || len(l.backlog) == cap(l.backlog) {
+	_, rejected := e.filters(e.host, host)
+	if rejected || e.closed || l == nil || len(l.backlog) == cap(l.backlog) {
 		return nil, syscall.ECONNREFUSED
 	}
 
-	near := &conn{owner: e, wake: make(chan struct{}, 1)}
+	near := &conn{owner: e, dialled: true, wake: make(chan struct{}, 1)}
 	far := &conn{owner: l.owner, wake: make(chan struct{}, 1), peer: near}
 	near.peer = far
 	e.conns[near], e.conns[far] = true, true
@@ -197,14 +221,23 @@ type packet struct {
 
 // conn is one end of a connection. The mutex of the network guards it.
 type conn struct {
-	owner *endpoint
-	peer  *conn
-	wake  chan struct{} // for its reader
+	owner   *endpoint
+	peer    *conn
+	dialled bool          // its owner has opened the connection
+	wake    chan struct{} // for its reader
 
 	inbox       []packet
 	err         error // of all further calls
 	deadline    time.Time
 	silentSince time.Time
+}
+
+// ends returns the host that has opened the connection, and the host that has accepted it.
+func (c *conn) ends() (client, server string) {
+	if c.dialled {
+		return c.owner.host, c.peer.owner.host
+	}
+	return c.peer.owner.host, c.owner.host
 }
 
 func (c *conn) wakeUp() {
@@ -282,9 +315,10 @@ func (c *conn) receive(p []byte) (n int, retry time.Duration, err error) {
 	c.owner.mu.Lock()
 	defer c.owner.mu.Unlock()
 	now, here, there := time.Now(), c.owner.host, c.peer.owner.host
+	dropped, _ := c.owner.filters(c.ends())
 	retry = keepAlive
 	switch {
-	case c.owner.connects(here, there):
+	case c.owner.connects(here, there) && !dropped:
 		c.silentSince = time.Time{}
 	case c.silentSince.IsZero():
 		c.silentSince = now
@@ -304,7 +338,7 @@ func (c *conn) receive(p []byte) (n int, retry time.Duration, err error) {
 		return 0, 0, c.err
 	case retry <= 0:
 		return 0, 0, os.ErrDeadlineExceeded
-	case len(c.inbox) == 0 || !c.owner.passes(there, here):
+	case len(c.inbox) == 0 || dropped || !c.owner.passes(there, here):
 		return 0, retry, nil
 	case c.inbox[0].due.After(now):
 		return 0, min(retry, c.inbox[0].due.Sub(now)), nil
