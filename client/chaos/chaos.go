@@ -231,7 +231,7 @@ func (c *run) runLoad(ctx context.Context, people []uint64) time.Time {
 	}, c.Admin, load.AllPairs(people))
 	c.reader = load.Read(c.Admin, c.load)
 	c.faults = &faults{target: &administrator{run: c}, nodes: ids, leader: c.monitor.leader, began: c.began}
-	c.faults.progress = func(since time.Time) error { return c.awaitDecision(ctx, since) }
+	c.faults.progress = func(faulty string, since time.Time) error { return c.awaitDecision(ctx, faulty, since) }
 	c.strong = load.ReadStrongly(all, c.load)
 	c.revoked.Start(c.Admin, c.nodes, c.roundTimes())
 

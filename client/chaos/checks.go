@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/judge"
+	"github.com/hadir-school/hadir/client/chaos/load"
 	"github.com/hadir-school/hadir/client/chaos/report"
 )
 
@@ -49,12 +50,17 @@ func (c *run) awaitQueues(ctx context.Context) error {
 // maxStall is how long a majority may need for a decision while the fault of a minority stays.
 const maxStall = 30 * time.Second
 
-// awaitDecision waits until a check-in is decided that began after a time, for at most maxStall.
-func (c *run) awaitDecision(ctx context.Context, since time.Time) error {
+// awaitDecision waits until a node other than the faulty one gets a check-in decided that began after a time, for at
+// most maxStall. A leader behind a firewall still decides its own check-ins, and a retry may read such a decision on
+// any node, so only first tries count.
+func (c *run) awaitDecision(ctx context.Context, faulty string, since time.Time) error {
+	isProgress := func(op *load.Op) bool {
+		return !op.Start.Before(since) && len(op.Tries) == 1 && op.Answer.Sync.HandledBy != faulty
+	}
 	ctx, cancel := context.WithTimeout(ctx, maxStall)
 	defer cancel()
 	return api.Await(ctx, func() error {
-		if c.load.Recovery(since, since).Next.IsZero() {
+		if !slices.ContainsFunc(c.load.Decisions(), isProgress) {
 			return errors.New("no check-in is decided")
 		}
 		return nil

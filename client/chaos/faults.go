@@ -26,8 +26,8 @@ type faults struct {
 	nodes  []string
 	leader func() string // "" while there is no leader
 	began  time.Time
-	// progress waits until a check-in is decided that began after a time.
-	progress func(since time.Time) error
+	// progress waits until a node other than the faulty one gets a check-in decided that began after a time.
+	progress func(faulty string, since time.Time) error
 
 	mu     sync.Mutex
 	active []string
@@ -111,7 +111,7 @@ func (f *faults) inject(ctx context.Context, episode string, x plan.Fault, part 
 	if x.Stays && err == nil {
 		// A node needs a moment to notice some faults, so only the latest check-ins count.
 		done.Stayed = true
-		done.Stalled = f.progress(time.Now().Add(-minDuration/2)) != nil
+		done.Stalled = f.progress(part, time.Now().Add(-minDuration/2)) != nil
 	}
 	end, cancel := context.WithTimeout(context.WithoutCancel(ctx), endTimeout)
 	defer cancel()

@@ -119,8 +119,8 @@ func TestFaultStaysUntilTheMajorityDecides(t *testing.T) {
 	for stalls, result := range []error{nil, context.DeadlineExceeded} {
 		b := &fakeTarget{active: map[string]bool{}}
 		f := newTestFaults(b)
-		f.progress = func(time.Time) error {
-			if !b.active["n3"] {
+		f.progress = func(faulty string, _ time.Time) error {
+			if faulty != "n3" || !b.active["n3"] {
 				t.Error("the fault was undone before the majority had decided")
 			}
 			return result
