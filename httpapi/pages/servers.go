@@ -50,7 +50,7 @@ func (s *Site) servers(r *request) ui.Servers {
 	for _, n := range status.Nodes {
 		row := ui.Server{
 			ID: n.ID, Name: n.Name, URL: nodeURL(r, n), Here: n.Name == status.Node, Voter: n.Voter, Replica: n.Replica,
-			Out: servers.IsOut(n), Down: !n.Reachable, Full: n.DiskLow,
+			Out: servers.IsOut(n), Down: !n.Reachable, Blocked: n.Blocked, Full: n.DiskLow,
 			Leads: n.Name == status.Leader, Alone: len(status.Nodes) == 1,
 		}
 		if servers.ClockDiffers(n, skew.Duration()) {

@@ -291,6 +291,21 @@ func TestServersPageSaysWhatAFailureWouldMean(t *testing.T) {
 	wantParts(t, s.open("/admin?lang=en"), "Server n2 is down or stuck.", "The clock of server n3 is off")
 }
 
+func TestServersPageNamesAServerThatCannotBeReached(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.setStatus(func(s *cluster.Status) {
+		s.Nodes[2].Reachable, s.Nodes[2].Blocked = false, true
+		s.Refusals = []cluster.Refusal{{Node: "n3", Cause: cluster.BlockedTo}}
+	})
+	page := s.open("/cluster?lang=en")
+	wantParts(t, page, "Server n3 runs, but n1 cannot connect to it.", "Connections to n3 fail")
+	wantAbsent(t, page, "Start n3")
+	page = s.open("/cluster?lang=id")
+	wantParts(t, page, "Server n3 menyala, tetapi n1", "Server n3 tidak bisa dihubungi")
+	wantAbsent(t, page, "Nyalakan n3")
+}
+
 func TestServerIsRemovedOnThePage(t *testing.T) {
 	t.Parallel()
 	s := newServerPages(t)
