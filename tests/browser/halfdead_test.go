@@ -12,13 +12,12 @@ func TestPageLeavesANodeThatIsCutOff(t *testing.T) {
 	d := sharedDeployment(t)
 	p := d.livePage(t, d.nginx.URL, "/records")
 	cutOff := p.awaitLive()
-	file := d.info.Nodes[slices.Index(nodeNames, cutOff)].Faults
-	must(t, faults.Save(file, faults.State{Mute: true}))
+	d.setFaults(t, cutOff, faults.State{Mute: true})
 	p.await(shows("#sync", "Live") + " && !" + shows("#sync", cutOff))
 
 	user, r := d.arrive(t, d.nginx.URL)
 	p.awaitRow(user, r.Node, "Arrived")
-	must(t, faults.Save(file, faults.State{}))
+	d.setFaults(t, cutOff, faults.State{})
 }
 
 func TestEveryPageWithAStreamReportsAFrozenNodeAndReconnects(t *testing.T) {
@@ -41,4 +40,21 @@ func TestEveryPageWithAStreamReportsAFrozenNodeAndReconnects(t *testing.T) {
 	for _, p := range pages {
 		p.await("!" + warns)
 	}
+}
+
+func TestServersPageNamesALeaderBehindAFirewall(t *testing.T) {
+	d := sharedDeployment(t)
+	leader, _ := d.roles(t)
+	p := d.adminPage(t, d.nginx.URL, "/cluster")
+	d.setFaults(t, leader, faults.State{Firewall: true})
+	p.await(shows(".outcome", "cannot connect to "+leader, "firewalls"))
+	d.arrive(t, d.nginx.URL)
+
+	d.setFaults(t, leader, faults.State{})
+	p.await("!" + shows(".outcome", "cannot connect"))
+}
+
+func (d *deployment) setFaults(t *testing.T, node string, s faults.State) {
+	t.Helper()
+	must(t, faults.Save(d.info.Nodes[slices.Index(nodeNames, node)].Faults, s))
 }

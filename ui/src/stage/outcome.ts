@@ -40,7 +40,7 @@ export type Outcome = [headline: string, detail: string];
 /** outcomeOf returns the sentences above the cards. stop is a cause that only the server knows, such as a full disk. */
 export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: string, words: Words): Outcome {
   const { text } = words;
-  const { verdict, stalled, leader, members } = scene.summary;
+  const { verdict, stalled, blocked, leader, members } = scene.summary;
   const away = awayOf(scene);
   const running = members.filter(({ up }) => up).map(({ id }) => id);
   const cutOff = members.filter(({ isCutOff }) => isCutOff).map(({ id }) => id);
@@ -57,6 +57,7 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   }
   if (stalled?.damaged) return [text("view.damaged", stalled.id), text("view.damage")];
   if (stalled) return [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
+  if (blocked && away.every((id) => blocked.includes(id))) return [text("stage.blocked", ...blocked), stop || text("stage.firewall")];
   if (stop && leader && away.length === 0) return [stop, ""];
 
   const down = away.filter((id) => !frozen.includes(id));

@@ -76,3 +76,12 @@ test("a node that is down comes back only with a newer contact", () => {
   const isUp = (at: number) => summarizeAll(polls({ ...up(view("n3", "n2", 8)), at }), new Set(), last).members[0].up;
   expect([last.members[0].up, isUp(4500), isUp(5200), isUp(5400)]).toEqual([false, false, false, true]);
 });
+
+test.each([
+  ["blocked_to", ["n2", "n1"]],
+  ["blocked_from", ["n1", "n2"]],
+  ["key", undefined],
+])("the refusal %s names the blocked connection %s", (cause, link) => {
+  const refusing = { ...view("n2", "n2", 7), refusals: [{ node_id: "n1", cause }] };
+  expect(summarize([down(), up(refusing), down()]).blocked).toEqual(link);
+});

@@ -25,6 +25,7 @@ export interface View {
   term: number;
   nodes: NodeView[];
   elections: Array<{ term: number; leader: string; former?: string; called_at?: string; at: string; leaderless_ms: number }>;
+  refusals?: Array<{ node_id: string; cause: string }>;
   candidate_since?: string;
   now?: string; // when the node made the view, by its own clock; absent up to release 0.5.0
   as_of: string | null;
@@ -65,6 +66,9 @@ const maxDelay = 2000; // with which a visible page learns of an election
 
 export type Verdict = "healthy" | "fragile" | "electing" | "stalled" | "stopped" | "unreachable";
 
+/** Link is the connection that one node opens to another. */
+type Link = [from: string, to: string];
+
 export interface Summary {
   at: number; // of the newest view
   verdict: Verdict;
@@ -73,6 +77,7 @@ export interface Summary {
   canLose: number;
   members: Member[]; // by name
   stalled: Member | undefined;
+  blocked: Link | undefined; // although both of its nodes run
   elections: Election[]; // oldest first
   seq: number; // newest event
 }
@@ -126,10 +131,19 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   })();
   return {
     at, verdict, canLose, members, stalled, elections,
+    blocked: [...alive.values()].flatMap(blockedLinks)[0],
     leader: canLose < 0 ? "" : leader, // A leader notices the loss of its majority only after its lease.
     voters: voters.length,
     seq: Math.max(0, ...members.map((member) => member.seq)),
   };
+}
+
+function blockedLinks({ node_id: self, refusals = [], isDerived }: View): Link[] {
+  if (isDerived) return [];
+  return refusals.flatMap(({ node_id: peer, cause }): Link[] => {
+    if (cause === "blocked_to") return [[self, peer]];
+    return cause === "blocked_from" ? [[peer, self]] : [];
+  });
 }
 
 /** memberOf adds what a node has said of itself to what another one knows of it. */
