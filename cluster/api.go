@@ -113,7 +113,6 @@ type Status struct {
 	Starting  bool   // the node has not been up to date since its start, and nothing else explains that
 	Health    Health // by the leader's autopilot
 	Time      siteclock.Status
-	Shifting  bool   // check-ins may have the times of a wrong clock: a shift is offered or runs
 	MinFree   uint64 // see Config
 	Warnings  []Warning
 	Refusals  []Refusal // by name

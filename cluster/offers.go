@@ -17,6 +17,15 @@ const maxShifted = 7 * attendance.DayMillis
 
 func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
 
+// Shifts returns the time corrections that were proposed or running at the last adjustment of the clock. It reads no
+// state. The caller must not change the result.
+func (n *Node) Shifts() []attendance.Shift {
+	if shifts := n.shifts.Load(); shifts != nil {
+		return *shifts
+	}
+	return nil
+}
+
 // appendStep appends the commands that store a step, with its shifts. The leader must be paused.
 func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Step) ([]attendance.Body, error) {
 	all, err := tx.ClockRuns()

@@ -18,8 +18,9 @@ import (
 // timekeeper adjusts the clock of this node.
 type timekeeper struct {
 	site      *siteclock.Clock
-	shifting  atomic.Bool // the state had a shift at the last adjustment
-	adjusting sync.Mutex  // held from the read of the state to the adjustment, so that no older reading comes later
+	adjusting sync.Mutex // held from the read of the state to the adjustment, so that no older reading comes later
+
+	shifts atomic.Pointer[[]attendance.Shift] // see Node.Shifts
 
 	adjusted time.Time     // when that was last done
 	uptime   time.Duration // of the machine at that time
@@ -74,10 +75,10 @@ func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 
 		shifts, err := tx.Shifts()
 		if err != nil {
-			n.shifting.Store(false)
+			n.shifts.Store(nil)
 			return err
 		}
-		n.shifting.Store(len(shifts) > 0)
+		n.shifts.Store(&shifts)
 		if !agreed {
 			e.Gap, err = tx.GapAt(e.Stored - siteclock.SettleFor)
 		}

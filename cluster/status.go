@@ -14,7 +14,7 @@ func (n *Node) Status() Status {
 	s := Status{
 		Node: n.cfg.Name, Cluster: n.clusterID(), Former: *n.former.Load(), Epoch: n.historyEpoch.Load(),
 		Leader: transport.NodeName(own.leader), Term: own.term, Elections: n.elections.newestFirst(), Fresh: n.Freshness(),
-		Time: n.site.Status(), Shifting: n.shifting.Load(), MinFree: n.cfg.MinFree, Starting: n.isStarting(),
+		Time: n.site.Status(), MinFree: n.cfg.MinFree, Starting: n.isStarting(),
 		Candidate: n.elections.candidateSince(),
 	}
 	leader := own

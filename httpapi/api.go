@@ -85,6 +85,8 @@ type Config struct {
 	Watcher  live.Watcher
 	// Incomplete is incomplete.Monitor.Reasons.
 	Incomplete func() incomplete.Reasons
+	// Shifted is incomplete.ShiftMonitor.Shifted. Optional.
+	Shifted func() incomplete.Shifted
 	// BackupKey encrypts backups.
 	BackupKey []byte
 	// ItemKeys seal the secret items.
@@ -187,7 +189,7 @@ func New(c Config) (*API, error) {
 	c.Metrics.Watch(c.Node)
 	c.Metrics.WatchExports(c.Exports)
 	node := access.Cluster{Node: c.Node, Clock: c.Clock, Rand: c.Rand, Budget: c.Budget, Incomplete: c.Incomplete}
-	node.Hosting = c.Hosting
+	node.Shifted, node.Hosting = c.Shifted, c.Hosting
 	a := &API{
 		Config: c, origin: http.NewCrossOriginProtection(), activity: activity.New(c.Node, c.Log),
 		web: web.Config{Node: c.Node.Name(), Clock: c.Clock, Rand: c.Rand, Log: c.Log, Proxies: c.TrustedProxies, BodyTimeout: c.BodyTimeout},

@@ -27,6 +27,9 @@ type Frame struct {
 	NoGate        bool      // pupils do not check in at a gate, so no page offers cards
 	Warnings      []Warning // for an administrator
 	Snapshot      bool      // the page has letters or records, does not refresh them, and may be loaded again
+
+	// HasShiftedDays reports whether a pending time correction affects a day on the page, and Pulse has no warning.
+	HasShiftedDays bool
 }
 
 // NavItem is a tab. Its key selects the text and the icon.

@@ -4643,8 +4643,8 @@ components:
       description: >-
         Why check-ins may be missing from this response; empty if none is. no_leader and behind are about this node.
         node_away: a member does not answer. queued: check-ins wait on a node or in Redis. set_aside: check-ins wait for an
-        administrator. disk_full: a member refuses check-ins. wrong_time: the time is unknown, or check-ins may have that of
-        a wrong clock. More reasons may be added.
+        administrator. disk_full: a member refuses check-ins. wrong_time: the time is unknown, or a pending time
+        correction affects a requested day. More reasons may be added.
       items: {type: string, enum: [disk_full, wrong_time, no_leader, behind, node_away, queued, set_aside]}
       examples: [[]]
     NextCursor:

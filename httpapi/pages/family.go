@@ -107,7 +107,7 @@ func (s *Site) readChildren(
 		})
 	}
 
-	l.Incomplete = s.Incomplete() != 0
+	l.Incomplete = s.Doubts().Today() != 0
 	for i := range guardians {
 		err := read(i)
 		if err == nil && l.Live.Stale && !l.Incomplete { // Only the read itself reports that it is stale.
@@ -150,6 +150,10 @@ func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 			return err
 		}
 		d.OffersArrivals, d.GetsArrivals = offer.IsOpen, offer.IsChosen
+		if !child.Days.Has(day) {
+			day = tx.Today()
+		}
+		r.days = day.Month()
 		return readChildsYear(tx, child, day, d)
 	}); err != nil {
 		return err
@@ -184,9 +188,6 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 		return err
 	}
 	today := tx.Today()
-	if !child.Days.Has(day) {
-		day = today
-	}
 	first, shown := link.FirstDays(today), day.Month()
 	if shown.Has(today) {
 		shown = min(shown.Since, first.First).Onwards()
@@ -287,7 +288,7 @@ func (s *Site) sendFamilyProblem(r *auth.Request, p *problem.Problem) {
 			s.Log.Debug("cannot read whether keys are offered", "request", r.ID, "error", err)
 		}
 	}
-	if err := s.screen(r, p.Status(), "", page); err != nil {
+	if err := s.screen(r, p.Status(), "", attendance.DayRange{}, page); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")
 	}

@@ -101,6 +101,7 @@ func readHistory(r *request, d *ui.History) error {
 	}
 	d.First = before.IsZero()
 	return r.readState(func(tx *access.Scope) error {
+		r.days = cmp.Or(day, tx.Today()).Month()
 		if d.First {
 			if err := readOwnMonth(tx, cmp.Or(day, tx.Today()), d); err != nil {
 				return err

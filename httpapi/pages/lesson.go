@@ -107,6 +107,7 @@ func readLesson(r *request, d *ui.Lesson) error {
 			return err
 		}
 
+		r.days = draft.Day.Only()
 		stored := lessonValues(draft)
 		switch {
 		case d.Values == nil:

@@ -103,7 +103,9 @@ func (s *Site) readMonthEnd(r *request, d *ui.MonthEnd) error {
 	lang := langOf(r.Request)
 	d.Month, d.Path = month.Since.Time(), monthEndOf(month)
 	d.Recap = recapOf(recap.Selection{Days: month, View: recap.Days})
-	d.Warning, d.Asks = recap.Warning(r.Incomplete(), lang), d.Form.Problem == "" && r.status == http.StatusConflict
+	r.days = month
+	d.Warning = recap.Warning(r.Incomplete().On(month), lang)
+	d.Asks = d.Form.Problem == "" && r.status == http.StatusConflict
 
 	return r.readState(func(tx *access.Scope) error {
 		m, err := monthend.Read(r.Context(), tx, month)
@@ -231,7 +233,7 @@ func closeAll(r *request, in *form, d *ui.MonthEnd) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Incomplete() != 0 && in.text("anyway") == "" {
+	if r.Incomplete().On(month) != 0 && in.text("anyway") == "" {
 		return stay(http.StatusConflict), nil
 	}
 
@@ -259,7 +261,8 @@ func readPapers(r *request, tx *access.Scope) (month attendance.DayRange, p mont
 // readMonthPapers reads all sheets of a month. The parameter print opens the browser's dialog.
 func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	lang := langOf(r.Request)
-	d.Prints, d.Warning = r.query.Flag("print"), recap.Warning(r.Incomplete(), lang)
+	d.Prints = r.query.Flag("print")
+	missing := r.Incomplete()
 	if err := r.query.Done(); err != nil {
 		return err
 	}
@@ -274,6 +277,8 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 		return err
 	}
 
+	r.days = month
+	d.Warning = recap.Warning(missing.On(month), lang)
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Month, d.Path = month.Since.Time(), monthEndOf(month)
 	if len(p.Classes) > 0 {
@@ -294,9 +299,11 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 }
 
 func openMonthWorkbook(r *request) (attachment, error) {
+	var month attendance.DayRange
 	var p monthend.Papers
+	missing := r.Incomplete()
 	if _, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
-		_, p, err = readPapers(r, tx)
+		month, p, err = readPapers(r, tx)
 		return err
 	}); err != nil {
 		return attachment{}, err
@@ -305,7 +312,7 @@ func openMonthWorkbook(r *request) (attachment, error) {
 		return attachment{}, problem.NotFound("The month has no sheets, or too many for one file.")
 	}
 
-	file, err := p.Workbook(r.Incomplete(), langOf(r.Request))
+	file, err := p.Workbook(missing.On(month), langOf(r.Request))
 	if err != nil {
 		return attachment{}, err
 	}

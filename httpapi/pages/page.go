@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/input"
@@ -44,6 +45,10 @@ type request struct {
 	inputs   *ui.Inputs // within the data of the page; nil if that has none
 	status   int        // with which the page will be sent
 	nav      string
+
+	// days is set by a page that shows the attendance of other days than today. The frame then warns if a pending time
+	// correction affects one of them.
+	days attendance.DayRange
 }
 
 // action does what a form asks for, and returns what follows. If it fails, the page is shown again, with what the
@@ -179,7 +184,7 @@ func (p page[T]) send(r *request, d *T) error {
 			return err
 		}
 	}
-	return p.site.screen(r.Request, r.status, r.nav, *d)
+	return p.site.screen(r.Request, r.status, r.nav, r.days, *d)
 }
 
 // refuse puts a problem and its invalid fields on the page, which gets the status of the problem. It returns the errors

@@ -149,7 +149,7 @@ func hasOneServer(status cluster.Status) bool { return len(status.Nodes) < 2 }
 
 // pulse summarises the state of the cluster.
 func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
-	reasons := s.Incomplete()
+	reasons := s.Doubts().Today()
 	p := ui.Pulse{
 		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
 		Time: now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
@@ -211,10 +211,11 @@ func mayEcho(r *auth.Request, status int) bool {
 	return false
 }
 
-// screen sends a page; active is its item in the navigation.
-func (s *Site) screen(r *auth.Request, status int, active string, page any) error {
+// screen sends a page; active is its item in the navigation, and days is request.days.
+func (s *Site) screen(r *auth.Request, status int, active string, days attendance.DayRange, page any) error {
 	f := s.frame(r)
 	s.addVerdict(r, &f)
+	f.HasShiftedDays = f.Pulse.Incomplete == "" && s.Doubts().Shifted.Days.Overlaps(days)
 	var hidden []string
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School, hidden = tx.Params().School, unoffered(tx)
@@ -287,7 +288,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	if errors.Is(p, errDuplicate) {
 		page.Code = attendance.DuplicateStatus.String()
 	}
-	if err := s.screen(r, p.Status(), "", page); err != nil {
+	if err := s.screen(r, p.Status(), "", attendance.DayRange{}, page); err != nil {
 		s.Log.Error("cannot render problem", "request", r.ID, "error", err)
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")
 	}

@@ -68,6 +68,7 @@ func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
 	if err := tx.ToView(day.Only()).NeedSome(user, day.Only()); err != nil {
 		return p, err
 	}
+	r.days = day.Only()
 	person, err := register.ReadPerson(tx, user, day.Only())
 	if err != nil {
 		return p, err

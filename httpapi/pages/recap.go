@@ -62,7 +62,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	var list recap.List
 	var zone site
 	var seesSchool, mayClose bool
-	d.Warning = recap.Warning(r.Incomplete(), lang)
+	missing := r.Incomplete()
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
 		mayClose = tx.MayCloseMonth()
@@ -97,6 +97,8 @@ func readRecap(r *request, d *ui.Recap) error {
 			"from": {cmp.Or(q.Text("from"), sel.Days.Since.String())}, "to": {cmp.Or(q.Text("to"), (sel.Days.Until - 1).String())},
 		}
 	}
+	r.days = sel.Days
+	d.Warning = recap.Warning(missing.On(r.days), lang)
 	d.Period = recap.PeriodName(sel.Days, lang)
 	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
 		return r.refuse(err)
@@ -265,7 +267,7 @@ func closeMonth(r *request, in *form, _ *ui.Recap) (next, error) {
 	switch {
 	case in.text("anyway") != "":
 		closeSheets = recap.Close
-	case r.Incomplete() != 0:
+	case r.Incomplete().On(sel.Days) != 0:
 		return ask, nil
 	}
 	_, err := closeSheets(r.Context(), r.Caller, sel, in.text("reason"))

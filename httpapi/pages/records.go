@@ -46,6 +46,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		return r.refuseQuery(err)
 	}
 
+	r.days = l.Days()
 	var filter []string
 	for _, name := range recordFilters {
 		filter = append(filter, name, q.Text(name))

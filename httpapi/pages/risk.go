@@ -55,6 +55,7 @@ func datesOf(days attendance.DayRange, more ...string) []string {
 
 // uiSurvey returns the head of a page. Its form keeps what was typed.
 func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
+	r.days = v.Judged
 	d := ui.Survey{
 		Tabs:    riskTabs(tab, datesOf(v.Days, "group_id", web.Cursor(v.GroupID))...),
 		Dates:   ui.Dates{First: v.Days.Since.Time(), Last: (v.Days.Until - 1).Time()},

@@ -54,6 +54,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	if err == nil { // Otherwise the action has reported the error, or no form was sent.
 		day, session = sent.Day, sent.Session
 	}
+	r.days = day.Only()
 	return r.readState(func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, d.ID, day, session)
 		if err != nil {

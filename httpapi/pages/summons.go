@@ -40,13 +40,15 @@ func readSummons(r *request, d *ui.Summons) error {
 	}
 	q, lang := r.query, langOf(r.Request)
 	d.Pupil, d.Rounds = pupil, ui.SummonsRounds
-	d.Warning = recap.Warning(r.Incomplete(), lang)
+	missing := r.Incomplete()
 	// Valid with an error: a page that refuses its query still shows whether the state is stale.
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		letter, err := risk.ReadSummons(tx, pupil, q)
 		if err != nil {
 			return err
 		}
+		r.days = letter.Judged
+		d.Warning = recap.Warning(missing.On(r.days), lang)
 		fillSummons(d, letter, lang)
 		d.Today = tx.Today().Time()
 		readMeeting(q, letter, tx.Today(), d)

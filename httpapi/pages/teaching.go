@@ -24,6 +24,7 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 	asked, _ := r.query.Day("date")
 	return r.readState(func(tx *access.Scope) (err error) {
 		day := min(cmp.Or(asked, tx.Today()), tx.Today())
+		r.days = day.Only()
 		if d.Teaching, err = readTeaching(tx, day); err != nil {
 			return err
 		}

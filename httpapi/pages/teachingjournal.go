@@ -78,7 +78,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 
 		j, err := teaching.Read(tx, sel)
 		if err == nil {
-			d.Table, d.ByPupil = j.Table(sheet.XLSX, r.Incomplete(), lang), true
+			d.Table, d.ByPupil = j.Table(sheet.XLSX, r.Incomplete().On(j.Days), lang), true
 		}
 		return err
 	})
@@ -89,6 +89,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 		return err
 	}
 
+	r.days = sel.Days
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Period = recap.PeriodName(sel.Days, lang)
 	d.Downloads = reportDownloads("/lessons", lang, fresh, append(journalParams(sel), "substitutes", "true"))
@@ -215,7 +216,7 @@ func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d 
 	}
 	names.Sort(d.Subjects, func(l ui.Link) string { return l.Name })
 
-	d.Table, d.Held = j.Table(sheet.XLSX, r.Incomplete(), lang), j.Held()
+	d.Table, d.Held = j.Table(sheet.XLSX, r.Incomplete().On(j.Days), lang), j.Held()
 	d.Table.Link("date", func(row int) string { return d.Entries[len(d.Entries)-1-row].Href })
 	return nil
 }

@@ -44,7 +44,7 @@ func timesheetsOf(sel timesheet.Selection, more ...string) string {
 // readTimesheets reads a summary, or the sheets of the selected people. Callers who see no department get their own.
 func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	q, lang := r.query, langOf(r.Request)
-	d.Warning = recap.Warning(r.Incomplete(), lang)
+	missing := r.Incomplete()
 	var report timesheet.Report
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		sel := timesheet.ReadSelection(q, tx.Today())
@@ -90,6 +90,8 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 		return err
 	}
 
+	r.days = report.Days
+	d.Warning = recap.Warning(missing.On(r.days), lang)
 	d.Stale, d.Now = fresh.Stale, site(report.Zone).local(attendance.MillisOf(r.Began))
 	d.AsOf, d.Period = fresh.AsOf.In(d.Now.Location()), report.Period(lang)
 	d.Downloads = reportDownloads(timesheetsPath, lang, fresh, timesheetParams(report.Selection))

@@ -51,9 +51,10 @@ func (a *API) getDays(r *auth.Request) error {
 	q := r.FreshQuery(register.DaysParams...)
 	var page []register.JudgedDay
 	var next uint64
+	var days register.Days
 	missing := r.Incomplete()
 	fresh, err := r.Read(q.Fresh(), func(s *access.Scope) (err error) {
-		days := register.ReadDays(q, s.Today(), s.Now())
+		days = register.ReadDays(q, s.Today(), s.Now())
 		if err := q.Done(); err != nil {
 			return err
 		}
@@ -63,9 +64,10 @@ func (a *API) getDays(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	out := daysJSON{List: web.NewList[dayJSON](nil, web.Cursor(next), fresh), Incomplete: missing}
+	out := daysJSON{List: web.NewList[dayJSON](nil, web.Cursor(next), fresh), Incomplete: missing.On(days.Days())}
 	for _, d := range page {
 		out.Items = append(out.Items, jsonDay(d))
+		out.Incomplete |= missing.On(d.Day.Only()) // A running night session may belong to another day.
 		if at := web.Time(d.NextChange); at != 0 && (out.NextChangeAt == 0 || at < out.NextChangeAt) {
 			out.NextChangeAt = at
 		}

@@ -98,7 +98,7 @@ func sendTables(r *auth.Request, name string, form sheet.Form, fresh cluster.Fre
 func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how cluster.Read) error {
 	var whole cachedFile
 	var b bytes.Buffer
-	missing := r.Incomplete()
+	missing := r.Incomplete().On(l.Days())
 	out := register.NewFile(&b, form, missing)
 	for first := true; ; first = false {
 		var next store.Cursor

@@ -105,7 +105,7 @@ func (a *API) getLessons(r *auth.Request) error {
 		return err
 	}
 
-	out := lessonsJSON{web.NewList[lessonJSON](nil, web.Cursor(next), fresh), missing}
+	out := lessonsJSON{web.NewList[lessonJSON](nil, web.Cursor(next), fresh), missing.On(list.Days)}
 	for _, m := range page {
 		out.Items = append(out.Items, jsonLesson(m, nil))
 	}
@@ -132,7 +132,7 @@ func (a *API) sendJournal(r *auth.Request, q *input.Query, form sheet.Form) erro
 	if err != nil {
 		return err
 	}
-	return sendTables(r, j.Filename(form), form, fresh, j.Table(form, missing, a.Language(lang)))
+	return sendTables(r, j.Filename(form), form, fresh, j.Table(form, missing.On(j.Days), a.Language(lang)))
 }
 
 func getLesson(r *auth.Request) error {
@@ -145,7 +145,7 @@ func getLesson(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return r.SendJSON(http.StatusOK, jsonLesson(m, &missing))
+	return r.SendJSON(http.StatusOK, jsonLesson(m, new(missing.On(m.Days()))))
 }
 
 func postLesson(r *auth.Request) error { return putLesson(r, 0) }
@@ -171,7 +171,7 @@ func putLesson(r *auth.Request, id uint64) error {
 		return err
 	}
 
-	out := jsonLesson(saved.Marked, &missing)
+	out := jsonLesson(saved.Marked, new(missing.On(saved.Days())))
 	out.added.IsRoll = saved.IsRoll
 	if id != 0 {
 		return r.SendJSON(http.StatusOK, out)

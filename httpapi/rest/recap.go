@@ -160,10 +160,10 @@ func (a *API) getRecap(r *auth.Request) error {
 		return err
 	}
 	if spec.Format != "" {
-		tables := spec.Tables(sheets, missing, a.Language(spec.Lang))
+		tables := spec.Tables(sheets, missing.On(spec.Days), a.Language(spec.Lang))
 		return sendTables(r, spec.Filename(spec.Form()), spec.Form(), fresh, tables...)
 	}
-	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh), missing}
+	out := recapJSON{make([]sheetJSON, len(sheets)), web.FreshnessOf(fresh), missing.On(spec.Days)}
 	for i, s := range sheets {
 		out.Items[i] = jsonSheet(s)
 	}
@@ -181,7 +181,7 @@ func postClosing(r *auth.Request) error {
 	if err := in.Done(); err != nil {
 		return err
 	}
-	missing := r.Incomplete()
+	missing := r.Incomplete().On(days)
 	last, err := recap.Close(r.Context(), r.Caller, recap.Selection{GroupID: group, Days: days, View: recap.Days}, reason)
 	if err != nil {
 		return err

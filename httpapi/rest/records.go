@@ -140,7 +140,7 @@ func (a *API) getStatsToday(r *auth.Request) error {
 		return err
 	}
 	var out statsJSON
-	missing := r.Incomplete()
+	missing := r.Incomplete().Today()
 	fresh, err := a.Day.Read(r.Context(), r.Caller, how, func(s *access.Scope, totals today.Totals) (err error) {
 		var stats store.DayStats
 		if s.Reach() > access.Own {

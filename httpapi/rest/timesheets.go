@@ -181,12 +181,13 @@ func (a *API) getTimesheets(r *auth.Request) error {
 		return err
 	}
 	if isFile {
-		return sendTables(r, report.Filename(form), form, fresh, report.FileTable(form, missing, a.Language(lang)))
+		table := report.FileTable(form, missing.On(report.Days), a.Language(lang))
+		return sendTables(r, report.Filename(form), form, fresh, table)
 	}
 	out := timesheetsJSON{
 		Month: report.MonthName(), From: report.Days.Since.String(), To: (report.Days.Until - 1).String(),
 		Items: make([]timesheetJSON, len(report.Sheets)), Totals: jsonWorkTotals(report.Totals),
-		Freshness: web.FreshnessOf(fresh), Incomplete: missing,
+		Freshness: web.FreshnessOf(fresh), Incomplete: missing.On(report.Days),
 	}
 	for i, s := range report.Sheets {
 		out.Items[i] = jsonTimesheet(s, report.View)

@@ -73,6 +73,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 		watched.InRedis = n.mirror.HasCopies
 	}
 	n.incomplete = incomplete.New(watched)
+	n.shifts = &incomplete.ShiftMonitor{Node: n.node, Clock: n.clock, Log: n.log}
 	n.newJobs(keys)
 	n.backlog = &backlog.Backlog{
 		Queue: n.queue, Jobs: n.jobs, Mirror: n.mirror, Keys: keys, Clusters: func() []attendance.ClusterID { return n.node.Status().Clusters() },
@@ -87,6 +88,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	var wg sync.WaitGroup
 	wg.Go(func() { n.queue.Run(ctx) })
 	wg.Go(func() { n.incomplete.Run(ctx) })
+	wg.Go(func() { n.shifts.Run(ctx) })
 	if n.redis != nil {
 		wg.Go(func() { n.redis.Run(ctx) })
 		wg.Go(func() { n.mirror.Run(ctx, n.queue) })

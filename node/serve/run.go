@@ -145,6 +145,7 @@ type running struct {
 	mirror     *mirror.Mirror
 	backlog    *backlog.Backlog
 	incomplete *incomplete.Monitor
+	shifts     *incomplete.ShiftMonitor
 	jobs       *jobs.Jobs
 	keeper     *backup.Keeper
 	webhooks   *webhook.Hooks
@@ -287,6 +288,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
 		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
 		Incomplete:   n.incomplete.Reasons,
+		Shifted:      n.shifts.Shifted,
 		ItemKeys:     n.items.Keys,
 		SourceDate:   n.proc.SourceDate,
 		Hosting:      n.hosting(),

@@ -67,8 +67,10 @@ type Cluster struct {
 	Rand  io.Reader
 	// Budget bounds each read and each decision.
 	Budget time.Duration
-	// Incomplete is incomplete.Monitor.Reasons.
+	// Incomplete is incomplete.Monitor.Reasons. It omits the reasons of single days; see [Cluster.Doubts].
 	Incomplete func() incomplete.Reasons
+	// Shifted is incomplete.ShiftMonitor.Shifted. Optional.
+	Shifted func() incomplete.Shifted
 	// Hosting is zero unless an operator runs the school.
 	Hosting hosting.Hosting
 }
@@ -232,8 +234,17 @@ func (c *Caller) read(ctx context.Context, how cluster.Read, f func(*store.ReadT
 	return fresh, err
 }
 
+// Doubts returns why check-ins may be missing from a read that begins now.
+func (n *Cluster) Doubts() incomplete.Doubts {
+	doubts := incomplete.Doubts{AllDays: n.Incomplete()}
+	if n.Shifted != nil {
+		doubts.Shifted = n.Shifted()
+	}
+	return doubts
+}
+
 // Incomplete returns why check-ins may be missing from a read that begins now.
-func (c *Caller) Incomplete() incomplete.Reasons { return c.cluster.Incomplete() }
+func (c *Caller) Incomplete() incomplete.Doubts { return c.cluster.Doubts() }
 
 // Strong makes a read reflect all earlier decisions.
 var Strong = cluster.Read{Consistency: cluster.Strong}

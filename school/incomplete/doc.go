@@ -1,7 +1,8 @@
 // Package incomplete answers whether check-ins may be missing from what this node shows, and why.
 //
 // A check-in that was answered with "queued" is in no letter until it is decided. Pages, files and responses with
-// letters ask [Monitor.Reasons] before they read, and pass the answer on.
+// letters take the [Doubts] before they read, and report the reasons for the days that they show. The reasons of
+// [Monitor] apply to all days. A pending time correction applies only to the days in the [ShiftIndex].
 //
 // # Invariants
 //

@@ -94,7 +94,7 @@ func (m *Monitor) Reasons() Reasons {
 	if status.Fresh.Stale {
 		r |= Behind
 	}
-	if status.Time.Doubt != "" || status.Shifting {
+	if status.Time.Doubt != "" {
 		r |= WrongTime
 	}
 	if slices.Contains(status.Warnings, cluster.DiskLow) {

@@ -28,6 +28,9 @@ func NewList() List {
 	return List{Query: store.Query{From: firstDay, To: lastDay, Limit: store.MaxPage}}
 }
 
+// Days returns the days that the list selects.
+func (l List) Days() attendance.DayRange { return attendance.Dates{First: l.From, Last: l.To}.Days() }
+
 // ListParams are the parameters that ReadList reads.
 var ListParams = []string{"date", "from", "to", "user_id", "type", "node_id", "q", "limit", "cursor"}
 

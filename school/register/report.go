@@ -96,7 +96,7 @@ func RunReport(
 		return out, fmt.Errorf("%w: cannot decode spec: %w", jobs.ErrPermanent, err)
 	}
 	var b bytes.Buffer
-	missing := owner.Incomplete()
+	missing := owner.Incomplete().On(r.list().Days())
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) error {
 		file := NewFile(&b, sheet.CSV, missing)
 		l := r.list()

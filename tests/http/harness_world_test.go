@@ -63,6 +63,7 @@ type fakeNode struct {
 	guests fakeGuests
 
 	incomplete incomplete.Reasons
+	shifted    incomplete.Shifted
 }
 
 func (n *fakeNode) reasons() incomplete.Reasons {
@@ -400,9 +401,9 @@ func newWorld(t testing.TB, options ...func(*httpapi.Config)) *world {
 			{Name: "Admin", Email: emails[adminID], Password: testPassword, Role: "admin"},
 			{Name: "Ani", Email: emails[aniID], Password: testPassword, Role: "student"},
 		},
-		Incomplete: w.node.reasons,
-		ItemKeys:   itemKeys,
-		Backups:    newBackups(&fakeKeeper{}),
+		Incomplete: w.node.reasons, Shifted: w.node.shiftedDays,
+		ItemKeys: itemKeys,
+		Backups:  newBackups(&fakeKeeper{}),
 	}
 	for _, option := range options {
 		option(&c)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/incomplete"
 )
 
@@ -129,4 +130,57 @@ func TestPageAsksBeforeItClosesAnIncompleteMonth(t *testing.T) {
 	if got := fmt.Sprint(closed.doc["incomplete"]); got != "[node_away]" {
 		t.Errorf("the API closes with the reasons %s", got)
 	}
+}
+
+func (n *fakeNode) shiftedDays() incomplete.Shifted {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return n.shifted
+}
+
+// setShifted makes a pending time correction affect one past day.
+func (s school) setShifted(date string) {
+	day, err := attendance.ParseDay(date)
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	s.node.set(func(n *fakeNode) { n.shifted.Days = attendance.DaySet{day.Only()} })
+}
+
+func TestTimeCorrectionMakesOnlyItsDaysIncomplete(t *testing.T) {
+	t.Parallel()
+	const dates, warning = "from=2026-11-23&to=2026-11-24", "a wrong clock waits"
+	s := newNovember(t)
+	s.must(aniID, "POST /checkins", `{"type":"in"}`) // A file has its warning in each row.
+	for date, want := range map[string]bool{"2026-11-23": true, "2026-10-31": false} {
+		s.setShifted(date)
+		check := func(path, body, part string) {
+			if strings.Contains(body, part) != want {
+				t.Errorf("%s with a correction of %s: warns is %t", path, date, !want)
+			}
+		}
+		for _, path := range []string{
+			"/days?" + dates, "/recap?" + november, "/timesheets?" + dates, "/at-risk?" + dates, "/weeks?" + dates,
+			"/lessons?" + dates, "/attendances?format=csv&from=2026-11-23",
+		} {
+			check(path, string(s.must(adminID, "GET "+path, "").body), "wrong_time")
+		}
+		for _, path := range []string{
+			"/recap?" + november, "/timesheets?" + dates, "/at-risk?" + dates, "/records?" + dates,
+			"/people/3/days/2026-11-23", "/history?date=2026-11-23", "/groups/1/roll-call?date=2026-11-23",
+		} {
+			check(path, s.page(adminID, path), warning)
+		}
+		wantAbsent(t, s.page(adminID, "/dashboard"), warning)
+		wantAbsent(t, string(s.must(adminID, "GET /stats/today", "").body), "wrong_time")
+	}
+
+	s.setShifted("2026-11-30")
+	s.form(adminID, "/recap?"+november, "", http.StatusConflict)
+	s.setShifted("2026-12-01")
+	s.form(adminID, "/recap?"+november, "", http.StatusSeeOther)
+
+	s.node.set(func(n *fakeNode) { n.shifted.HasToday = true })
+	wantParts(t, s.page(adminID, "/dashboard"), warning)
+	wantParts(t, string(s.must(adminID, "GET /stats/today", "").body), "wrong_time")
 }

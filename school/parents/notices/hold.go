@@ -56,6 +56,7 @@ func canBeHeld(n attendance.Notice) bool {
 type holdChecker struct {
 	*view
 	watcher *watcher
+	shifts  *incomplete.ShiftIndex
 	reasons incomplete.Reasons
 	away    []string // the nodes that did not answer
 	gates   []gate
@@ -68,11 +69,19 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 		return nil, err
 	}
 	pupil := t.pupils[n.UserID]
+	isShifted, err := in.isShifted(n)
+	if err != nil {
+		return nil, err
+	}
+	reasons := in.reasons
+	if isShifted {
+		reasons |= incomplete.WrongTime
+	}
 
 	// If a teacher marks the pupil absent at 08:20, no delayed check-in can matter. After a mark at 07:05 one can: the
 	// pupil may have come at 07:30.
 	if !pupil.isConfirmed {
-		holds = slices.Concat(in.clusterDoubts(n.Due), in.gateDoubts(t, pupil.user, n.Due))
+		holds = slices.Concat(in.clusterDoubts(reasons, n.Due), in.gateDoubts(t, pupil.user, n.Due))
 	}
 	if pupil.isUndecided {
 		holds = append(holds, Hold{Reason: Undecided, Name: pupil.user.Name, Count: 1})
@@ -96,6 +105,29 @@ func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
 	return holds, nil
 }
 
+// isShifted reports whether a pending time correction would move a record on which a notice depends. A lateness depends
+// on the pupil's own records. An absence also depends on whether the gate has worked, and so on the records of the
+// classmates, or of the whole school if the pupil has no class.
+func (in holdChecker) isShifted(n store.Notice) (bool, error) {
+	if !in.shifts.Days().Overlaps(n.Day.Only()) {
+		return false, nil
+	}
+	if n.About == attendance.Late {
+		return in.shifts.Moves(n.Day, n.UserID), nil
+	}
+
+	l, err := in.letters(n.UserID, n.Day)
+	if err != nil {
+		return false, err
+	}
+	classes := l.facts.Classes(n.Day)
+	members, err := in.UsersOf(attendance.Effect{Groups: classes, Days: n.Day.Only()})
+	if err != nil {
+		return false, err
+	}
+	return len(classes) == 0 || in.shifts.Moves(n.Day, members...), nil
+}
+
 // countsOf returns the counts of a class's session, from the cache if it has them. It also brings the usage of the
 // gates up to date.
 func (in holdChecker) countsOf(s classSession) (t classCounts, err error) {
@@ -113,8 +145,8 @@ func (in holdChecker) countsOf(s classSession) (t classCounts, err error) {
 //
 // A node that is away holds only the notices that no reservation has covered. If all queues were empty at 08:00:15 and
 // a node fails at 08:01, a notice of 08:00 passes, and a notice of 08:02 is held.
-func (in holdChecker) clusterDoubts(due attendance.Millis) (holds []Hold) {
-	reasons, away := in.reasons, in.away
+func (in holdChecker) clusterDoubts(reasons incomplete.Reasons, due attendance.Millis) (holds []Hold) {
+	away := in.away
 	if due < in.watcher.drained {
 		reasons, away = reasons&^incomplete.NodeAway, nil
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -37,10 +38,11 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 // cases:
 //   - The server started in the last hour, after the session's end, and its clock may have stood still before that.
 //   - An unfinished [attendance.Shift] would move times forward, and those begin within a day after the session's end.
+//     This delays only the retractions about pupils whose records of that day would move.
 //
 // On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll then seems to find the pupil who was
 // absent on Monday.
-func (v *view) waitsForClock(n store.Notice) (bool, error) {
+func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bool, error) {
 	if !n.Retracts || n.Session == 0 {
 		return false, nil
 	}
@@ -61,7 +63,10 @@ func (v *view) waitsForClock(n store.Notice) (bool, error) {
 	if start.MayHaveStoodStill(v.Params().Zone) && ended < start.Began && v.now < start.Began+attendance.HourMillis {
 		return true, nil
 	}
-	return slices.ContainsFunc(shifts, func(s attendance.Shift) bool {
+	if err := pending.Follow(v.ReadTx); err != nil {
+		return false, err
+	}
+	return pending.Moves(n.Day, n.UserID) && slices.ContainsFunc(shifts, func(s attendance.Shift) bool {
 		return s.By >= 0 && ended < s.From && s.From < ended+attendance.DayMillis
 	}), nil
 }
@@ -77,7 +82,7 @@ func (s *Sender) withoutNight(ctx context.Context, all []store.Notice) (ready []
 		for _, n := range all {
 			waits, err := v.waitsForMorning(n)
 			if err == nil && !waits {
-				waits, err = v.waitsForClock(n)
+				waits, err = v.waitsForClock(n, &s.leading.shifts)
 			}
 			if err != nil {
 				return err

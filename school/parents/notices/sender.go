@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
@@ -74,6 +75,7 @@ type leaderState struct {
 	settings      Settings
 	watcher
 	bundles map[uint64]bundle
+	shifts  incomplete.ShiftIndex
 
 	// lastHeld has the last time at which each open notice had a hold, or else the time at which this leader first saw
 	// the notice.
@@ -255,7 +257,12 @@ func (s *Sender) readHolds(ctx context.Context, holds map[uint64][]Hold) error {
 	heard, away := s.gatherHeartbeats(ctx)
 	reasons := s.cfg.Incomplete()
 	return s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
-		in := holdChecker{view: s.view(tx), watcher: &s.leading.watcher, reasons: reasons, away: away}
+		in := holdChecker{
+			view: s.view(tx), watcher: &s.leading.watcher, shifts: &s.leading.shifts, reasons: reasons, away: away,
+		}
+		if err := in.shifts.Follow(tx); err != nil {
+			return err
+		}
 		if err := s.leading.follow(in.view); err != nil {
 			return err
 		}

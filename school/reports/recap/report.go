@@ -44,7 +44,7 @@ func RunReport(
 		return out, fmt.Errorf("%w: cannot decode spec: %w", jobs.ErrPermanent, err)
 	}
 	var sheets []Sheet
-	missing := owner.Incomplete()
+	missing := owner.Incomplete().On(r.Days)
 	_, err = owner.Read(ctx, cluster.Read{MinIndex: r.MinIndex}, func(s *access.Scope) (err error) {
 		done := 0
 		out.Seq = s.Meta().Seq

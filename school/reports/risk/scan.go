@@ -133,7 +133,7 @@ func (v *Survey) run(
 	ctx context.Context, r Reader, q *input.Query, prepare func(*access.Scope) error, visit func(*member),
 ) (err error) {
 	c := r.Caller
-	v.Incomplete = c.Incomplete()
+	missing := c.Incomplete()
 	if v.Fresh, err = c.Read(ctx, r.How, func(s *access.Scope) error {
 		errBegin := v.begin(s, q)
 		return cmp.Or(prepare(s), errBegin)
@@ -141,6 +141,7 @@ func (v *Survey) run(
 		return err
 	}
 
+	v.Incomplete = missing.On(v.Judged)
 	for _, ids := range v.batches {
 		fresh, err := c.Read(ctx, cluster.Read{MinIndex: v.Fresh.Index}, func(s *access.Scope) error {
 			return v.judge(viewOf(s), r.Past, ids, visit)
@@ -149,7 +150,7 @@ func (v *Survey) run(
 			return err
 		}
 		v.Fresh.Stale = v.Fresh.Stale || fresh.Stale
-		v.Incomplete |= c.Incomplete()
+		v.Incomplete |= c.Incomplete().On(v.Judged)
 	}
 	return nil
 }

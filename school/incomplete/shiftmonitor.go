@@ -1,0 +1,76 @@
+package incomplete
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"sync/atomic"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Replica is what a ShiftMonitor needs of the cluster; *cluster.Node implements it.
+type Replica interface {
+	Shifts() []attendance.Shift
+	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
+}
+
+// ShiftMonitor maintains a [ShiftIndex] in the background, so that no request waits for a scan of the events. All
+// exported fields are required.
+type ShiftMonitor struct {
+	Node  Replica
+	Clock clock.Clock
+	Log   *slog.Logger
+
+	index  ShiftIndex // only Run uses it
+	result atomic.Pointer[shiftResult]
+}
+
+type shiftResult struct {
+	shifts []attendance.Shift
+	days   attendance.DaySet
+	zone   attendance.Zone
+}
+
+// Run updates the index until ctx ends.
+func (m *ShiftMonitor) Run(ctx context.Context) {
+	for {
+		m.Update(ctx)
+		if clock.Sleep(ctx, m.Clock, interval, nil) != nil {
+			return
+		}
+	}
+}
+
+// Update updates the index once. It must not be called while Run is running.
+func (m *ShiftMonitor) Update(ctx context.Context) {
+	_, err := m.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		if err := m.index.Follow(tx); err != nil {
+			return err
+		}
+		m.result.Store(&shiftResult{m.index.shifts, m.index.days, tx.Params().Zone})
+		return nil
+	})
+	if err != nil {
+		m.result.Store(nil)
+		m.Log.Debug("cannot read the days of pending time corrections", "error", err)
+	}
+}
+
+// Shifted returns the days that pending time corrections affect. Until a new correction is indexed, it affects all
+// days. Shifted may be called concurrently.
+func (m *ShiftMonitor) Shifted() Shifted {
+	shifts := m.Node.Shifts()
+	if len(shifts) == 0 {
+		return Shifted{}
+	}
+	result := m.result.Load()
+	if result == nil || !slices.Equal(result.shifts, shifts) {
+		return Shifted{Days: attendance.DaySet{attendance.Always()}, HasToday: true}
+	}
+	today, _ := result.zone.Day(attendance.MillisOf(m.Clock.Now()))
+	return Shifted{Days: result.days, HasToday: result.days.Overlaps(today.Only())}
+}

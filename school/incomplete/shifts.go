@@ -1,0 +1,200 @@
+package incomplete
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// ShiftIndex lists the days from or to which the pending time corrections would move records. A correction without
+// a proposed time has no known destination, so only the stored days of its records count.
+//
+// The zero value is ready for use. It is not safe for concurrent use.
+type ShiftIndex struct {
+	events store.EventFollower
+	shifts []attendance.Shift
+	days   attendance.DaySet
+	byUser map[uint64]attendance.DaySet
+}
+
+// Days returns the affected days of all users.
+func (x *ShiftIndex) Days() attendance.DaySet { return x.days }
+
+// Moves reports whether a record of any of the users would move from, to or within a day.
+func (x *ShiftIndex) Moves(day attendance.Day, users ...uint64) bool {
+	return slices.ContainsFunc(users, func(user uint64) bool { return x.byUser[user].Overlaps(day.Only()) })
+}
+
+// Follow updates the index to the state of tx. After an error, the index is unusable until the next call succeeds.
+func (x *ShiftIndex) Follow(tx *store.ReadTx) error {
+	shifts, err := tx.Shifts()
+	if err != nil {
+		return err
+	}
+	if !slices.Equal(shifts, x.shifts) {
+		*x = ShiftIndex{shifts: shifts}
+	}
+	if len(shifts) == 0 {
+		return nil
+	}
+	return x.events.Follow(tx, store.Indexer{Rebuild: x.rebuild, Apply: rebuildIfNeeded})
+}
+
+// rebuildIfNeeded requests a rebuild after an event that can change what a pending correction moves. New check-ins and
+// roll calls cannot, because a correction covers a fixed range of events.
+func rebuildIfNeeded(tx *store.ReadTx, e attendance.Event) error {
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		if d.ReviewOf != 0 {
+			return store.ErrRebuild
+		}
+	case attendance.Fact:
+		if d.Kind() == attendance.CorrectionFact || d.Kind() == attendance.AssignmentFact {
+			return store.ErrRebuild
+		}
+	}
+	if e.Effect(tx.Params().Zone).Everyone {
+		return store.ErrRebuild
+	}
+	return nil
+}
+
+func (x *ShiftIndex) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
+	scan, err := scanShifts(tx, x.shifts...)
+	if err != nil {
+		return 0, err
+	}
+	x.days, x.byUser = scan.days, scan.byUser
+	return tx.Meta().Seq, nil
+}
+
+// shiftScan collects the days that time corrections affect.
+type shiftScan struct {
+	tx        *store.ReadTx
+	registers map[attendance.Day]*store.Register
+	days      attendance.DaySet
+	byUser    map[uint64]attendance.DaySet
+}
+
+func scanShifts(tx *store.ReadTx, shifts ...attendance.Shift) (*shiftScan, error) {
+	scan := &shiftScan{
+		tx: tx, registers: make(map[attendance.Day]*store.Register), byUser: make(map[uint64]attendance.DaySet),
+	}
+	for _, shift := range shifts {
+		for e, err := range tx.Shifted(shift) {
+			if err != nil {
+				return nil, err
+			}
+			if err := scan.addEvent(e, shift.By); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return scan, nil
+}
+
+func (s *shiftScan) add(days attendance.DayRange, users ...uint64) {
+	s.days = s.days.With(days)
+	for _, user := range users {
+		s.byUser[user] = s.byUser[user].With(days)
+	}
+}
+
+func (s *shiftScan) addEvent(e attendance.Event, by attendance.Millis) error {
+	switch d := e.Detail.(type) {
+	case attendance.Tap:
+		return s.addCheckIn(d, by)
+	case attendance.Fact:
+		return s.addFact(e, d, by)
+	}
+	return s.addListChange(e, by)
+}
+
+func (s *shiftScan) addCheckIn(tap attendance.Tap, by attendance.Millis) error {
+	times := []attendance.Millis{tap.At, tap.At + by}
+	// A check-in that the wrong clock sent to review gets either its corrected time of receipt or its device's time.
+	if tap.OwnTime && (tap.Reason == attendance.ClockSuspect || tap.Reason == attendance.TooOld) {
+		times = []attendance.Millis{tap.At, tap.Claim + by, min(tap.ClientTime, tap.Claim+by)}
+	}
+	for _, at := range times {
+		if err := s.addTime(tap.UserID, at, tap.Kind == attendance.Out); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *shiftScan) addFact(e attendance.Event, f attendance.Fact, by attendance.Millis) error {
+	users, err := s.tx.UsersOf(e.Effect(s.tx.Params().Zone))
+	if err != nil {
+		return err
+	}
+	s.add(f.Days(), users...)
+	for _, user := range users {
+		if err := s.addTime(user, e.At+by, false); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addListChange adds a change of a class list or a deactivation. It applies from its day on, so moving it affects all
+// days in between, and moving it within a day affects none.
+func (s *shiftScan) addListChange(e attendance.Event, by attendance.Millis) error {
+	zone := s.tx.Params().Zone
+	from, _ := zone.Day(e.At)
+	to, _ := zone.Day(e.At + by)
+	if from == to {
+		return nil
+	}
+
+	effect := attendance.Effect{Days: attendance.DayRange{Since: min(from, to), Until: max(from, to) + 1}}
+	effect.Groups, effect.Users = e.DatedToday(from)
+	if change, ok := e.Detail.(attendance.UserChange); ok {
+		effect.Users = []uint64{change.User.ID}
+	}
+	users, err := s.tx.UsersOf(effect)
+	if err != nil {
+		return err
+	}
+	s.add(effect.Days, users...)
+	return nil
+}
+
+// addTime adds the days for which a user's record counts at a time: the calendar day, and an adjacent day whose session
+// is open then. A check-out before the day's first session opens can also end the stay of the previous day.
+func (s *shiftScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) error {
+	zone := s.tx.Params().Zone
+	day, _ := zone.Day(at)
+	schedule, err := s.schedule(user, day)
+	if err != nil {
+		return err
+	}
+
+	s.add(day.Only(), user)
+	for _, adjacent := range []attendance.Day{day - 1, day + 1} {
+		isOpen := func(h attendance.Hours) bool {
+			return zone.At(adjacent, h.Start+h.Opens) <= at && at < zone.At(adjacent, h.End+h.Closes+1)
+		}
+		if slices.ContainsFunc(schedule.Sessions(adjacent), isOpen) {
+			s.add(adjacent.Only(), user)
+		}
+	}
+	hasOpened := func(h attendance.Hours) bool { return zone.At(day, h.Start+h.Opens) <= at }
+	if isCheckOut && !slices.ContainsFunc(schedule.Sessions(day), hasOpened) {
+		s.add((day - 1).Only(), user)
+	}
+	return nil
+}
+
+func (s *shiftScan) schedule(user uint64, day attendance.Day) (attendance.JudgeInput, error) {
+	if s.registers[day] == nil {
+		register, err := s.tx.Register(day.Only())
+		if err != nil {
+			return attendance.JudgeInput{}, err
+		}
+		s.registers[day] = register
+	}
+	return s.registers[day].Schedule(user)
+}

@@ -1,0 +1,63 @@
+package notices
+
+import (
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// proposeShift proposes a time correction for the events that enter stores.
+func (s *school) proposeShift(by attendance.Millis, enter func()) (decline func()) {
+	shift := attendance.Shift{First: s.Meta().Seq + 1, By: by, State: attendance.ShiftOffered}
+	shift.From = s.Now()
+	enter()
+	shift.Last, shift.Until = s.Meta().Seq, s.Now()+1
+	s.Do(attendance.PutShift{Shift: shift})
+	shift.State = attendance.ShiftDeclined
+	return func() { s.Do(attendance.PutShift{Shift: shift}) }
+}
+
+func TestTimeCorrectionHoldsOnlyTheMessagesOfItsDaysAndClasses(t *testing.T) {
+	for name, tt := range map[string]struct {
+		clock string
+		by    attendance.Millis
+		want  string
+	}{
+		"within the day":          {"06:00", 25 * minute, "set_aside"},
+		"from the day":            {"06:00", -72 * hour, "set_aside"},
+		"to the day":              {"-65:00", 71 * hour, "set_aside"},
+		"within another day":      {"-65:00", 25 * minute, "sent"},
+		"unknown, on another day": {"-65:00", 0, "sent"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			s.jump(tt.clock)
+			decline := s.proposeShift(tt.by, func() { s.arrive(2) })
+			s.morning(1, 11)
+			s.runUntil("08:02")
+			s.wantStates("1 absent "+tt.want, "11 absent sent")
+
+			decline()
+			s.runUntil("08:03")
+			s.wantStates("1 absent sent", "11 absent sent")
+		})
+	}
+}
+
+func TestTimeCorrectionDelaysOnlyTheRetractionsOfItsPupils(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1, 2)
+	s.runUntil("08:01")
+	s.taken = nil
+
+	s.jump("15:20")
+	decline := s.proposeShift(15*hour, func() { s.note(1, attendance.Sick, attendance.Approved) })
+	s.jump("30:30")
+	s.note(2, attendance.Sick, attendance.Approved)
+	s.runUntil("30:31")
+	s.wantTaken("p2 is recorded as sick")
+
+	decline()
+	s.runUntil("30:32")
+	s.wantTaken("p1 is recorded as sick")
+}
