@@ -129,7 +129,10 @@ func TestNumberWithoutTheConfirmationGetsTheAbsence(t *testing.T) {
 func TestNextLeaderConfirmsAfterTheLease(t *testing.T) {
 	s := newSchool(t)
 	s.requestFromLink()
-	s.onCommit = func(attendance.Body) {
+	s.onCommit = func(b attendance.Body) {
+		if !isReservation(b) {
+			return
+		}
 		s.onCommit, s.nodes[0].isDown = nil, true
 		s.elect(1)
 	}

@@ -29,6 +29,7 @@
 //
 // The [Sender] runs on the leader, and repeats these steps (sender.go):
 //
+//	upgrade.go          adopt the decisions of an older release
 //	watch.go            follow the events, and find the pupils whose letters may have changed
 //	plan.go             compare their letters with their notices; put.go proposes the changes
 //	hold.go             find the holds, from counts.go, gates.go and usage.go; report.go publishes them to all nodes
@@ -78,6 +79,7 @@
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.
 //   - No message reports an arrival or a departure from a remote check-in; see [attendance.Remoteness].
 //   - A passage waits while another notice is ready. The school's pause after a passage delays only the next passage.
+//   - An upgrade alone causes neither a message nor a retraction.
 //   - A restored copy neither creates nor sends notices. When a person confirms that it is now the school, the releases
 //     in the backup become void, and the messages of the sessions that have opened by then are held.
 //   - The settings are one encrypted item, so the token of the gateway is readable neither in the log nor in a backup.

@@ -36,7 +36,7 @@ const (
 	Off       Reason = "off"       // messages are switched off, the settings are unreadable, or this is a copy
 	Requested Reason = "requested" // with Name: a request for leave, not from a guardian, waits for a decision
 	Restored  Reason = "restored"  // with Since: the state may lack check-ins and sent messages
-	Overdue   Reason = "overdue"   // created over an hour after its due time, or the pupil joined the class late
+	Overdue   Reason = "overdue"   // over an hour late, withheld before an upgrade, or the pupil joined late
 )
 
 // Hold is one reason to hold a message.

@@ -36,7 +36,8 @@ type view struct {
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
 	turnouts  *store.Turnouts
-	confirmed uint64 // seq at which a restored copy became the school; 0 for none
+	confirmed uint64    // seq at which a restored copy became the school; 0 for none
+	baseline  *baseline // see readStanding
 }
 
 // newView returns a view as of now, or of the replicated clock if that is later. So a leader with a slow clock never
@@ -230,8 +231,9 @@ type plan struct {
 	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
 	recent   []recentChange
 
-	bulletins []store.Notice // of all days
-	confirmed uint64         // as in view
+	bulletins []store.Notice      // of all days
+	confirmed uint64              // as in view
+	standing  map[uint64]standing // as in baseline
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
@@ -247,6 +249,9 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 		return plan{}, err
 	}
 	if p.bulletins, err = v.Bulletins(pupil); err != nil {
+		return plan{}, err
+	}
+	if p.standing, err = v.readStanding(); err != nil {
 		return plan{}, err
 	}
 	return p, nil
@@ -314,7 +319,7 @@ func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 	if original.State == attendance.NoticeSending { // That attempt ends first, so that the retraction arrives last.
 		return false
 	}
-	return original.MayHaveArrived()
+	return original.MayHaveArrived() && !p.stands(original)
 }
 
 // closes returns the time after which a session takes no check-out: 18:00.

@@ -73,6 +73,7 @@ type leaderState struct {
 	term, version uint64
 	restore       backups.Restore
 	settings      Settings
+	adopted       uint32 // the command level at which this leader has finished an adoption; see upgrade.go
 	watcher
 	bundles map[uint64]bundle
 	shifts  incomplete.ShiftIndex
@@ -131,7 +132,9 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	}
 
 	var changed []store.Notice
+	var level uint32
 	if _, err := s.cfg.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
+		level = tx.Meta().Level
 		err := s.refreshLeaderState(tx, term)
 		if err == nil && s.leading.settings.Enabled {
 			changed, err = s.leading.changes(s.view(tx))
@@ -144,6 +147,8 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	case !s.leading.settings.Enabled:
 		s.report.Store(&Report{IsOff: true})
 		return tick, nil
+	case s.leading.adopted != level:
+		return s.adopt(ctx)
 	case len(changed) > 0:
 		return s.store(ctx, changed)
 	}

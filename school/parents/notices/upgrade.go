@@ -1,0 +1,226 @@
+package notices
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
+)
+
+// A new release may compute other attendance codes and holds from the same records. Such a difference must not cause a
+// message. So a sender that may follow an older release first adopts the decisions of that release:
+//
+//   - A message that the older release did not send becomes overdue, and waits for a person.
+//   - A message that the older release did not retract stands until the pupil's attendance code changes again.
+
+// handoverTime is how long the previous sender may have needed to act. A newer message or check-in is handled as usual.
+const handoverTime = 2 * minute
+
+// baselineItem stores the result of the last adoption.
+var baselineItem = items.Plain[baseline]("notice_baseline")
+
+// baseline records which sent messages an upgrade has left standing.
+type baseline struct {
+	// Level is the command level at the adoption. Below attendance.Level, an older release may lead again, so each new
+	// leader repeats the adoption.
+	Level    uint32              `json:"level"`
+	Standing map[uint64]standing `json:"standing,omitempty"` // by the id of the notice
+}
+
+// standing describes a sent message whose attendance code has changed only through an upgrade.
+type standing struct {
+	Code  attendance.Code `json:"code"`  // under the new rules
+	Since uint64          `json:"since"` // the first event that the older release may have missed
+}
+
+// adoption contains what a sender must store before it sends anything.
+type adoption struct {
+	overdue    []store.Notice
+	baseline   baseline
+	version    uint64 // of the stored baseline
+	hasChanged bool
+}
+
+// adopt does one step of an adoption. It stores the baseline last, so that the next leader repeats an interrupted
+// adoption. The step after that finds nothing left to store, and ends the adoption.
+func (s *Sender) adopt(ctx context.Context) (wait time.Duration, _ error) {
+	var a adoption
+	err := s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
+		a, err = s.leading.planAdoption(s.view(tx))
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	if len(a.overdue) > 0 {
+		return s.store(ctx, a.overdue)
+	}
+	if a.hasChanged {
+		return 0, s.storeBaseline(ctx, a)
+	}
+	s.leading.adopted = a.baseline.Level
+	return 0, nil
+}
+
+func (s *Sender) storeBaseline(ctx context.Context, a adoption) error {
+	item, err := baselineItem.Put(a.baseline)
+	if err != nil {
+		return err
+	}
+	key, err := access.NewKey(s.cfg.Rand)
+	if err != nil {
+		return err
+	}
+	result, err := s.cfg.Submit(ctx, attendance.SystemCommand(s.cfg.Node.Name(), key, item.IfVersion(a.version)))
+	if err != nil {
+		return err
+	}
+	if isRefused(result) {
+		return fmt.Errorf("cannot store item %s: %s", item.Name, result.Outcome.Reason)
+	}
+	return nil
+}
+
+func (w *watcher) planAdoption(v *view) (adoption, error) {
+	stored, version, err := baselineItem.Get(v.ReadTx)
+	if err != nil {
+		return adoption{}, err
+	}
+	a := adoption{baseline: baseline{Level: v.Meta().Level}, version: version}
+	a.hasChanged = stored.Level != a.baseline.Level
+	if stored.Level == attendance.Level || version == 0 && !v.hasOlderHistory() {
+		return a, nil
+	}
+
+	notices, err := v.Notices(window(v.today))
+	if err != nil {
+		return adoption{}, err
+	}
+	if a.overdue, err = w.withheld(v, notices); err != nil {
+		return adoption{}, err
+	}
+	if a.baseline.Standing, err = v.findStanding(notices, stored); err != nil {
+		return adoption{}, err
+	}
+	a.hasChanged = a.hasChanged || !maps.Equal(stored.Standing, a.baseline.Standing)
+	return a, nil
+}
+
+// hasOlderHistory reports whether an older release may have decided about the messages of a school without a baseline.
+func (v *view) hasOlderHistory() bool {
+	return v.Meta().Level < attendance.Level || v.ItemVersion(attendance.NewRulesItem) != 0 ||
+		v.ItemVersion(keptSince.Name()) != 0
+}
+
+// withheld returns the messages that the previous sender has held or found needless, marked as overdue.
+func (w *watcher) withheld(v *view, stored []store.Notice) (overdue []store.Notice, _ error) {
+	planned, err := w.changes(v)
+	if err != nil {
+		return nil, err
+	}
+	for _, n := range w.open {
+		isPlanned := slices.ContainsFunc(planned, func(p store.Notice) bool { return p.ID == n.ID })
+		if !isPlanned && !v.waitsForGateway(n, stored) {
+			planned = append(planned, n)
+		}
+	}
+
+	for _, n := range planned {
+		isOld := n.Due < v.now-handoverTime && v.now < n.Expires
+		if isOld && canBeHeld(n.Notice) && !n.Overdue && n.Fault == "" {
+			n.Overdue = true
+			overdue = append(overdue, n)
+		}
+	}
+	return overdue, nil
+}
+
+// waitsForGateway reports whether a notice is queued behind an earlier notice that is being retried or was just sent.
+func (v *view) waitsForGateway(n store.Notice, stored []store.Notice) bool {
+	return slices.ContainsFunc(stored, func(other store.Notice) bool {
+		isRetried := other.State == attendance.NoticeWaiting && other.Fault != ""
+		return other.ID < n.ID && (isRetried || other.MayHaveArrived() && other.At >= v.now-handoverTime)
+	})
+}
+
+// findStanding returns the sent messages that only the new rules would retract.
+func (v *view) findStanding(notices []store.Notice, stored baseline) (map[uint64]standing, error) {
+	since, err := v.FirstSince(v.now - handoverTime)
+	if err != nil {
+		return nil, err
+	}
+
+	all := make(map[uint64]standing)
+	for _, n := range notices {
+		if earlier, ok := stored.Standing[n.ID]; ok {
+			all[n.ID] = earlier
+			continue
+		}
+		if n.Retracts || !n.MayHaveArrived() {
+			continue
+		}
+		p, err := v.plan(n.UserID, n.Day)
+		if err != nil {
+			return nil, err
+		}
+		if !p.find(n.Retraction()).State.IsOpen() && p.differsByRule(n) {
+			all[n.ID] = standing{Code: p.mark(n.Session).Letter(), Since: since}
+		}
+	}
+	return all, nil
+}
+
+// differsByRule reports whether a rule that older releases lack explains why a message names another attendance code
+// than the present one. Any other difference comes from an entry that the previous sender has missed, such as a queued
+// check-in, and needs its retraction. A release that changes the rules must add its cases here.
+func (p plan) differsByRule(n store.Notice) bool {
+	m := p.mark(n.Session)
+	switch m.Letter() {
+	case attendance.Unknown: // Up to 0.4.0, an absence needed less evidence.
+		return true
+	case attendance.NoSchool: // In 0.3.0, a pupil who was only in a club had to attend.
+		return p.facts.Classless.Overlaps(p.day.Only())
+	case attendance.Present, attendance.OnDuty: // In 0.3.0, a pupil who came despite leave could be late.
+		return n.About == attendance.Late && m.Flags&attendance.Corrected == 0 && p.hasLeaveBefore(n.Seq)
+	default:
+		return false
+	}
+}
+
+// hasLeaveBefore reports whether a note for the day was approved before an event.
+func (l letters) hasLeaveBefore(seq uint64) bool {
+	return slices.ContainsFunc(l.facts.Entered, func(f attendance.Fact) bool {
+		note, _ := f.Content.(attendance.Note)
+		return note.State == attendance.Approved && note.Days().Has(l.day) && f.Seq < seq
+	})
+}
+
+// stands reports whether only an upgrade has changed the attendance code since a message was sent. A later check-out
+// or claim leaves an absence unknown, but is new evidence that the pupil was at school.
+func (p plan) stands(n store.Notice) bool {
+	s, ok := p.standing[n.ID]
+	if !ok || s.Code != p.mark(n.Session).Letter() {
+		return false
+	}
+	hasRecord := slices.ContainsFunc(p.facts.Records, func(r attendance.Sighting) bool { return r.Seq >= s.Since })
+	hasClaim := slices.ContainsFunc(p.facts.Claims, func(c attendance.Claim) bool { return c.Seq >= s.Since })
+	return s.Code != attendance.Unknown || !hasRecord && !hasClaim
+}
+
+// readStanding returns the standing messages of the stored baseline, which it decodes once for each view.
+func (v *view) readStanding() (map[uint64]standing, error) {
+	if v.baseline == nil {
+		stored, _, err := baselineItem.Get(v.ReadTx)
+		if err != nil {
+			return nil, err
+		}
+		v.baseline = &stored
+	}
+	return v.baseline.Standing, nil
+}

@@ -1,0 +1,127 @@
+package notices
+
+import (
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// newOldSchool returns a school at 08:01 in which only an older release has run. Some pupils have not come.
+func newOldSchool(t *testing.T, missing ...uint64) *school {
+	s := newSchool(t)
+	s.Do(attendance.PutItem{Name: keptSince.Name(), Value: []byte("1")})
+	s.jump("06:50")
+	s.arrive(allBut(missing...)...)
+	s.jump("08:01")
+	return s
+}
+
+func (s *school) sendAsBefore(pupil uint64) {
+	s.storeAsBefore(pupil, attendance.NoticeSending, attendance.NoticeSent)
+}
+
+func TestUpgradeRetractsAMessageOnlyAfterANewEntry(t *testing.T) {
+	const perhaps = "p1 may have been at school, which we have yet to confirm"
+	for name, tt := range map[string]struct {
+		enter func(*school)
+		want  []string
+	}{
+		"nothing":             {func(*school) {}, nil},
+		"election":            {func(s *school) { s.elect(1) }, nil},
+		"classmate leaves":    {func(s *school) { s.checkOut(5) }, nil},
+		"request for leave":   {func(s *school) { s.note(1, attendance.Sick, attendance.Requested) }, nil},
+		"marked absent":       {func(s *school) { s.miss(1) }, nil},
+		"corrected":           {func(s *school) { s.correct(1, attendance.Sick) }, []string{"p1 is recorded as sick"}},
+		"present in a lesson": {func(s *school) { s.teach(1) }, []string{"p1 is recorded as present"}},
+		"check-out":           {func(s *school) { s.checkOut(1) }, []string{perhaps}},
+		"claim":               {func(s *school) { s.claim(1) }, []string{perhaps}},
+	} {
+		for when, entered := range map[string]string{" during the restart": "11:00", " afterwards": "11:01"} {
+			t.Run(name+when, func(t *testing.T) {
+				s := newOldSchool(t, 1, 2, 3, 4)
+				s.sendAsBefore(1)
+				s.jump("11:00")
+				s.runUntil(entered)
+				s.wantStates("1 absent sent")
+
+				tt.enter(s)
+				s.runUntil("11:02")
+				s.wantTaken(tt.want...)
+			})
+		}
+	}
+}
+
+func TestUpgradeIgnoresACheckOutThatTheOlderReleaseHasSeen(t *testing.T) {
+	s := newOldSchool(t, 1)
+	s.sendAsBefore(1)
+	s.checkOut(1)
+	s.jump("15:00")
+	s.runUntil("15:01")
+	s.wantStates("1 absent sent")
+}
+
+func TestUpgradeKeepsALatenessThatWasReportedDespiteLeave(t *testing.T) {
+	s := newOldSchool(t, 1)
+	s.note(1, attendance.Sick, attendance.Approved)
+	s.arrive(1)
+	key := attendance.NoticeKey{UserID: 1, Day: s.monday, Session: 1, About: attendance.Late, Phone: phoneOf(1)}
+	n := attendance.Notice{NoticeKey: key, GroupID: 1, Code: attendance.Late, Due: s.Now(), Expires: s.at("14:00")}
+	var stored attendance.Outcome
+	for n.State = attendance.NoticeWaiting; n.State <= attendance.NoticeSent; n.State++ {
+		stored = s.Do(attendance.PutFact{ID: stored.ID, Seq: stored.Seq, Content: n})
+	}
+
+	s.jump("31:00")
+	s.runUntil("31:01")
+	s.wantStates("1 late sent")
+	s.correct(1, attendance.Sick)
+	s.runUntil("31:02")
+	s.wantTaken("p1 is recorded as sick")
+}
+
+func TestUpgradeLeavesWithheldMessagesToAPerson(t *testing.T) {
+	s := newOldSchool(t, 1, 2, 3)
+	s.storeAsBefore(1)
+	s.storeAsBefore(2, attendance.NoticeWithdrawn)
+	s.jump("08:20")
+	s.runUntil("08:22")
+	s.wantStates("1 absent overdue", "2 absent overdue", "3 absent overdue")
+
+	s.decide(Decision{})
+	s.runUntil("08:23")
+	s.wantTaken("p1 absent", "p2 absent", "p3 absent")
+}
+
+func TestUpgradeSendsWhatTheOlderReleaseWasAboutToSend(t *testing.T) {
+	s := newOldSchool(t, 1)
+	s.runUntil("08:02")
+	s.wantTaken("p1 absent")
+
+	s = newOldSchool(t, 1, 2)
+	s.jump("08:20")
+	s.sendAsBefore(1)
+	s.storeAsBefore(2)
+	s.runUntil("08:21")
+	s.wantTaken("p2 absent")
+}
+
+func TestRollingUpgradeAdoptsTheMessagesOfEachOlderLeader(t *testing.T) {
+	s := newOldSchool(t, 1, 2, 3, 4)
+	s.Must(s.State.Update(func(tx *store.Tx) error {
+		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.Level - 1 })
+		return nil
+	}))
+	s.runUntil("08:02")
+
+	s.sendAsBefore(1)
+	s.elect(1)
+	s.runUntil("08:03")
+
+	s.sendAsBefore(2)
+	s.Do(attendance.SetLevel{Level: attendance.Level})
+	s.elect(0)
+	s.runUntil("08:04")
+	s.wantStates("1 absent sent", "2 absent sent")
+}
