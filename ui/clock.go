@@ -14,7 +14,8 @@ type ClockPage struct {
 	Servers     []ServerClock // in place of Machine, if their clocks differ so much that a person has to choose
 	Given       time.Time     // a time that is far off, and waits for a confirmation
 	Offers      []ShiftOffer
-	Running     bool // check-ins are being moved
+	Previews    map[string]*ShiftPreview // by the ID of the offer
+	Running     bool                     // check-ins are being moved
 }
 
 // ServerClock is what the clock of a server shows.
@@ -41,6 +42,20 @@ type ShiftOffer struct {
 	Rolls, Lessons    []string
 	BeforeRestart     bool
 	IsUnknown         bool // there is no suggestion, so Really is Earliest
+}
+
+// ShiftPreview counts the attendance codes that accepting an offer would change.
+type ShiftPreview struct {
+	Really    time.Time // the time for which they were counted
+	Total     int
+	Changes   []CodeChange
+	HasFailed bool
+}
+
+// CodeChange counts the changes from one attendance code to another. An empty name means no code.
+type CodeChange struct {
+	From, To string
+	Count    int
 }
 
 // Really returns the field of an offer.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"slices"
 	"strconv"
 	"time"
 
@@ -27,6 +28,7 @@ func (s *Site) clockRoutes() []auth.Route {
 		get(clockPath, access.Admins, p.show),
 		post(clockPath, access.Admins, p.form(s.setClock)),
 		post(clockPath+"/shift", access.Admins, p.form(acceptShift)),
+		post(clockPath+"/count", access.Admins, p.form(s.countShift)),
 		post(clockPath+"/leave", access.Admins, p.form(declineShift)),
 		post(clockPath+"/suggest", access.Admins, p.form(suggestShift)),
 	}
@@ -63,6 +65,54 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 				Earliest: zone.local(o.Earliest), Latest: zone.local(o.Latest), Really: zone.local(o.Earliest + o.By),
 			})
 		}
+
+		proposed := slices.DeleteFunc(offers, func(o admin.ShiftOffer) bool { return o.By == 0 })
+		if len(proposed) > 0 && d.Previews == nil && admin.IsPreviewQuick(tx.ReadTx) {
+			d.Previews = s.previewShifts(r, tx, proposed...)
+		}
+		return nil
+	})
+}
+
+// previewShifts counts the attendance codes that each offer would change. An error only marks the previews as failed,
+// because the administrator must still be able to answer.
+func (s *Site) previewShifts(r *request, tx *access.Scope, offers ...admin.ShiftOffer) map[string]*ui.ShiftPreview {
+	changes, err := s.previewer.Count(r.Context(), tx, offers, s.Node.Status().MinFree)
+	if err != nil {
+		s.Log.Warn("cannot preview a time correction", "request", r.ID, "error", err)
+	}
+
+	previews := make(map[string]*ui.ShiftPreview)
+	for _, o := range offers {
+		p := &ui.ShiftPreview{Really: site(tx.Params().Zone).local(o.Suggested()), HasFailed: err != nil}
+		for _, c := range changes[o.ID()] {
+			p.Total += c.Count
+			p.Changes = append(p.Changes, ui.CodeChange{From: c.From.String(), To: c.To.String(), Count: c.Count})
+		}
+		previews[o.ID()] = p
+	}
+	return previews
+}
+
+// countShift shows the preview for the time in the form. It stores nothing.
+func (s *Site) countShift(r *request, in *form, d *ui.ClockPage) (next, error) {
+	first, err := readMoment(r, in, "really")
+	if err != nil {
+		return nil, err
+	}
+	return stay(http.StatusOK), r.readState(func(tx *access.Scope) error {
+		offer, err := admin.FindOffer(tx.ReadTx, in.text("offer"))
+		if err != nil {
+			return err
+		}
+		if offer.Shift, err = offer.Answer(first, tx.Now()); err != nil {
+			return err
+		}
+		if offer.State == attendance.ShiftDeclined { // The form has the stored time, so nothing would move.
+			d.Previews = map[string]*ui.ShiftPreview{offer.ID(): {Really: site(tx.Params().Zone).local(first)}}
+			return nil
+		}
+		d.Previews = s.previewShifts(r, tx, offer)
 		return nil
 	})
 }

@@ -81,6 +81,7 @@ type Site struct {
 	ui        *ui.Pages
 	oldDrafts recap.OldDrafts
 	uses      home.Uses
+	previewer admin.Previewer
 	// lacks reports whether an address leads to a page that a hosted school does not have.
 	lacks func(href string) bool
 }

@@ -69,6 +69,15 @@ func (x *ShiftIndex) rebuild(tx *store.ReadTx) (seq uint64, _ error) {
 	return tx.Meta().Seq, nil
 }
 
+// DaysOf returns the days that one time correction would affect.
+func DaysOf(tx *store.ReadTx, shift attendance.Shift) (attendance.DaySet, error) {
+	scan, err := scanShifts(tx, shift)
+	if err != nil {
+		return nil, err
+	}
+	return scan.days, nil
+}
+
 // shiftScan collects the days that time corrections affect.
 type shiftScan struct {
 	tx        *store.ReadTx

@@ -497,6 +497,7 @@ var probes = map[string]probe{
 	},
 	"POST /admin/clock/leave": {media: formMedia, body: "offer=1", want: []int{409}},
 	"POST /admin/clock/shift": {media: formMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
+	"POST /admin/clock/count": {media: formMedia, body: "offer=1&really=2026-11-20T07:00", want: []int{409}},
 
 	"POST /admin/restored/done":     button("", ""),
 	"POST /admin/restored":          button("", ""),

@@ -337,3 +337,28 @@ func TestErrorForAnUnknownTimeNamesTheClock(t *testing.T) {
 	wantParts(t, page, "clock may be wrong", "Ask an admin to set the time")
 	wantAbsent(t, page, "Too few servers")
 }
+
+func TestClockPageCountsChangedCodesAndFavoursNoAnswer(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	now := attendance.MillisOf(s.clock.Now())
+	s.must(aniID, "POST /checkins", `{"type":"in"}`)
+	shift := attendance.Shift{By: 40 * attendance.MinuteMillis, State: attendance.ShiftOffered}
+	shift.From, shift.Until = now, now+1
+	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
+		shift.First, shift.Last = tx.Meta().Seq, tx.Meta().Seq
+		return tx.PutShifts([]attendance.Shift{shift})
+	}); err != nil {
+		t.Fatal(err)
+	}
+	s.clock.Advance(45 * time.Minute)
+
+	page := s.page(adminID, "/admin/clock")
+	wantParts(t, page, "1 attendance code would change.", "Present → Late: 1", "<button>Move them",
+		`<button formaction="/admin/clock/leave">`)
+	for _, really := range []string{"06:40", "06:58"} {
+		form := "offer=" + offerField.FindStringSubmatch(page)[1] + "&really=2026-11-23T" + really
+		counted := s.form(adminID, "/admin/clock/count?lang=en", form, http.StatusOK)
+		wantParts(t, string(counted.body), "no attendance code would change.", `value="2026-11-23T`+really)
+	}
+}

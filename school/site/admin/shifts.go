@@ -136,20 +136,29 @@ func ignoreMissing(err error) error {
 // ErrAnswered means that another request has answered an offer.
 var ErrAnswered = problem.New(problem.CodeResolved, "Another request has answered this offer.")
 
+// FindOffer returns the offer with an ID, or ErrAnswered.
+func FindOffer(tx *store.ReadTx, id string) (ShiftOffer, error) {
+	offers, _, err := ShiftOffers(tx)
+	if err != nil {
+		return ShiftOffer{}, err
+	}
+	i := slices.IndexFunc(offers, func(o ShiftOffer) bool { return o.ID() == id })
+	if i < 0 {
+		return ShiftOffer{}, ErrAnswered
+	}
+	return offers[i], nil
+}
+
 // AnswerShift carries out an offer, so that its earliest time falls into the minute that begins at first. It declines
 // the offer if first is 0, or is the minute which that time has.
 func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) (moves bool, _ error) {
 	var s attendance.Shift
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
-		offers, _, err := ShiftOffers(tx.ReadTx)
+		offer, err := FindOffer(tx.ReadTx, id)
 		if err != nil {
 			return err
 		}
-		i := slices.IndexFunc(offers, func(o ShiftOffer) bool { return o.ID() == id })
-		if i < 0 {
-			return ErrAnswered
-		}
-		s, err = offers[i].Answer(first, tx.Now())
+		s, err = offer.Answer(first, tx.Now())
 		return err
 	})
 	if err != nil {
