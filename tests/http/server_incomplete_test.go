@@ -184,3 +184,16 @@ func TestTimeCorrectionMakesOnlyItsDaysIncomplete(t *testing.T) {
 	wantParts(t, s.page(adminID, "/dashboard"), warning)
 	wantParts(t, string(s.must(adminID, "GET /stats/today", "").body), "wrong_time")
 }
+
+func TestTimeCorrectionIsAnErrorOnlyIfItAffectsADay(t *testing.T) {
+	t.Parallel()
+	s := newServerPages(t)
+	s.want(s.do(aniID, "POST", "/api/v1/checkins", checkInBody), http.StatusCreated, "")
+	s.send("/admin/clock/suggest", "dated_from", "2026-11-23T06:00", "dated_until", "2026-11-23T07:30")
+	for _, want := range []string{"ok\n", "error: "} {
+		if got := s.open("/health"); !strings.HasPrefix(got, want) || !strings.Contains(got, "clock was changed") {
+			t.Errorf("/health has %q, want %q and the correction", got, want)
+		}
+		s.node.set(func(n *fakeNode) { n.shifted.Days = attendance.DaySet{attendance.Always()} })
+	}
+}

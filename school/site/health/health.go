@@ -96,13 +96,14 @@ type Checker struct {
 func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	now := c.Clock.Now()
 	v, heard := c.OfServers(), c.heard.get(ctx, c.Devices, now)
+	shifted := c.Doubts().Shifted
 	_, err := c.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		if tx.IsHeld() {
 			v.add("held", Warning)
 		}
 		at := attendance.MillisOf(now)
 		return errors.Join(
-			v.addShifts(tx), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
+			v.addShifts(tx, shifted.Days), v.addBackups(tx, c.Backups, now), v.addCertificate(tx, c.Address, now),
 			v.addGateway(tx, at), v.addGates(tx, heard, at), v.addHome(tx), v.addRestore(tx),
 		)
 	})

@@ -21,14 +21,21 @@ import (
 // BackupStep is the name of the checklist's line for backups. A school that has put it aside gets no advice on them.
 const BackupStep = "backup"
 
-func (v *Verdict) addShifts(tx *store.ReadTx) error {
+// addShifts reports an unanswered time correction. It is grave only if there are affected days.
+func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error {
 	all, err := tx.Shifts()
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(all, func(s attendance.Shift) bool { return s.State == attendance.ShiftOffered }) {
-		v.add("shift", Grave)
+	if !slices.ContainsFunc(all, func(s attendance.Shift) bool { return s.State == attendance.ShiftOffered }) {
+		return nil
 	}
+
+	level := Warning
+	if len(affected) > 0 {
+		level = Grave
+	}
+	v.add("shift", level)
 	return nil
 }
 
