@@ -53,10 +53,14 @@ func (n *Node) keepTime() {
 
 	now, servers := n.clock.Now(), n.servers()
 	n.noteSleep(now)
+	voters, quorum := n.respondingVoters(servers, now)
+	e.Quorum = quorum
+	for _, p := range voters {
+		e.Others = append(e.Others, p.reading(now))
+	}
 	if view, ok := n.leadersTime(servers, now); ok {
 		n.site.Follow(view, e)
 	} else {
-		n.addVoters(&e, servers, now)
 		n.site.Judge(e)
 	}
 	n.logTime(before, n.site.Status(), e.Stored)
@@ -109,19 +113,15 @@ func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, boo
 	return view, view.Agreed
 }
 
-// addVoters adds the clocks of the other voters to the evidence.
-func (n *Node) addVoters(e *siteclock.Evidence, servers []server, now time.Time) {
+// respondingVoters returns the recent probes of the other voters, and reports whether a majority of voters responds.
+func (n *Node) respondingVoters(servers []server, now time.Time) (others []peerProbe, quorum bool) {
 	for _, s := range servers {
-		switch p := n.peers.get(s.target.ID); {
-		case !s.voter || s.self:
-		case n.isRecent(p, now):
-			e.Others = append(e.Others, p.reading(now))
-		default:
-			e.Missing++
+		if p := n.peers.get(s.target.ID); s.voter && !s.self && n.isRecent(p, now) {
+			others = append(others, p)
 		}
 	}
-	voters, answering := countVoters(servers, func(s server) bool { return n.answers(s.target.ID) })
-	e.Quorum = min(answering, voters-e.Missing) > voters/2
+	voters, self := countVoters(servers, func(s server) bool { return s.self })
+	return others, self+len(others) > voters/2
 }
 
 func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis) {
@@ -137,11 +137,11 @@ func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis)
 	}
 }
 
-// ClocksDiffer reports whether the clocks of the servers differ by about an hour or more, and neither a person nor a
-// time source has settled which is right.
+// ClocksDiffer reports whether the clocks of the servers differ by about an hour or more, and the right one is unknown.
+// A confirmation settles that only while most clocks show the time: a paused machine keeps an outdated confirmation.
 func (s Status) ClocksDiffer() bool {
 	isFar := func(n NodeStatus) bool { return n.ClockAhead.Abs() > siteclock.MaxSplit.Duration() }
-	return !s.Time.Checked && slices.ContainsFunc(s.Nodes, isFar)
+	return (!s.Time.Checked || s.Time.Disputed) && slices.ContainsFunc(s.Nodes, isFar)
 }
 
 // siteProbe is what a probe reports about the time.

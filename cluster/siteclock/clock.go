@@ -33,6 +33,10 @@ type state struct {
 	ahead   bool    // the last stored time is later than the time of the site
 	steps   []Step  // that the leader has yet to store, the oldest first
 	person  *anchor // the time that a person has set
+
+	votes    []Reading         // the clocks in the last vote of a quorum that ended without a doubt
+	votedAt  attendance.Millis // the time of the site after that vote
+	disputed bool              // see Status
 }
 
 // anchor records the offset between the time of the site and the machine's clock, at one reading of that clock.
@@ -152,9 +156,10 @@ func (c *Clock) Reading() Reading {
 // Status is the state of a Clock.
 type Status struct {
 	View
-	Machine attendance.Millis // what the clock of this machine shows
-	Paused  bool              // a leader must decide nothing: Doubt or Jumped is set, or a Step is not stored yet
-	Jumped  bool              // the leader has yet to store a step, or to set back the replicated clock
+	Machine  attendance.Millis // what the clock of this machine shows
+	Paused   bool              // a leader must decide nothing: Doubt or Jumped is set, or a Step is not stored yet
+	Jumped   bool              // the leader has yet to store a step, or to set back the replicated clock
+	Disputed bool              // at least half of the responding clocks are over MaxSplit from the time
 }
 
 // Status returns the present state.
@@ -163,7 +168,7 @@ func (c *Clock) Status() Status {
 	v := s.View
 	v.Time = attendance.MillisOf(c.timeBy(s.anchor, reading))
 	jumped := s.ahead || slices.ContainsFunc(s.steps, func(step Step) bool { return step.Shift.By != 0 })
-	return Status{v, attendance.MillisOf(reading), v.Doubt != "" || s.ahead || len(s.steps) > 0, jumped}
+	return Status{v, attendance.MillisOf(reading), v.Doubt != "" || s.ahead || len(s.steps) > 0, jumped, s.disputed}
 }
 
 // Step is a change that the leader must store: a start, a step of the time, or its first confirmation.

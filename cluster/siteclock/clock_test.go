@@ -42,20 +42,18 @@ type node struct {
 	t      *testing.T
 	pc     *machine
 	stored attendance.Millis
-	peers  int // the other voters
 }
 
 func start(t *testing.T, shows attendance.Millis, others ...Reading) *node {
 	pc := &machine{origin: time.Now(), shows: shows}
-	n := &node{New(pc, func() bool { return pc.synchronized }), t, pc, evening, len(others)}
+	n := &node{New(pc, func() bool { return pc.synchronized }), t, pc, evening}
 	n.Judge(Evidence{Stored: evening, History: 1}) // before it knows the others
 	n.judge(others...)
 	return n
 }
 
 func (n *node) judge(others ...Reading) {
-	missing := n.peers - len(others)
-	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Missing: missing, Quorum: true, Keeps: true})
+	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Quorum: true, Keeps: true})
 }
 
 // work lets time pass, and stores an entry if the time is known.
@@ -259,12 +257,14 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 	for name, c := range map[string]struct {
 		own, other attendance.Millis // by which the clocks that stay are ahead
 		lost       Trust
+		away, back Doubt // while the voter is away, and after it has returned without a source
 	}{
-		"the middle of three minutes":   {3 * minute, -3 * minute, ByMachine},
-		"the middle of fifteen minutes": {15 * minute, -15 * minute, ByMachine},
-		"a source, and two are ahead":   {7 * hour, 7 * hour, BySource},
-		"a source, and two are behind":  {-15 * minute, -15 * minute, BySource},
-		"a source, and two are flat":    {in2010 - morning, in2010 - morning, BySource},
+		"the middle of three minutes":   {3 * minute, -3 * minute, ByMachine, "", ""},
+		"the middle of fifteen minutes": {15 * minute, -15 * minute, ByMachine, "", ""},
+		"a source, and one is ahead":    {7 * hour, 0, BySource, "", ""},
+		"a source, and two are ahead":   {7 * hour, 7 * hour, BySource, Split, Split},
+		"a source, and two are behind":  {-15 * minute, -15 * minute, BySource, Split, Split},
+		"a source, and two are flat":    {in2010 - morning, in2010 - morning, BySource, Behind, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := start(t, morning+c.own, Reading{Time: morning + c.other}, Reading{morning, c.lost})
@@ -272,11 +272,13 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 			now := morning + day
 			other := Reading{Time: now + c.other}
 
+			n.Judge(Evidence{Stored: now, History: 1})
+			n.want(now, "")
 			n.judge(other)
-			n.want(now, "")
-			n.judge(other, Reading{Time: now}) // It is back, without a source.
-			n.want(now, "")
-			n.Judge(Evidence{Stored: now, History: 1, Missing: 2})
+			n.want(now, c.away)
+			n.judge(other, Reading{Time: now})
+			n.want(now, c.back)
+			n.judge(other, Reading{now, c.lost})
 			n.want(now, "")
 			n.wantNoStep()
 		})
@@ -303,7 +305,7 @@ func TestRestoreIsJudgedLikeAStart(t *testing.T) {
 		doubt       Doubt
 	}{{in2010, evening, Behind}, {in2037, evening, Ahead}, {morning, morning, ""}} {
 		pc := &machine{origin: time.Now(), shows: c.shows}
-		n := &node{New(pc, nil), t, pc, 0, 0}
+		n := &node{New(pc, nil), t, pc, 0}
 		n.judge()
 		n.want(c.shows, "")
 		n.Judge(Evidence{Stored: evening, History: 2, Quorum: true})

@@ -7,8 +7,9 @@
 // time source, such as NTP, nor a person has confirmed counts only if it is plausible given the last stored time. The
 // last stored time is the replicated clock: the latest time that a leader has stamped on an entry.
 //
-// If no clock counts, or they disagree at a start, the time is in [Doubt]. It then continues from the last stored time,
-// and the leader decides nothing. A start lasts until a quorum has agreed on a time ([View.Agreed]).
+// The time is in [Doubt] if no clock counts, if the clocks disagree at a start or a step, or if only the loss of a
+// voter or a source would cause a step. The leader then decides nothing. A start lasts until a quorum has agreed on a
+// time ([View.Agreed]).
 //
 // A step is a change of the time by more than [Tolerance]. Each start and each step begins an [attendance.ClockRun],
 // which the leader stores. A step also suggests an [attendance.Shift], which corrects the times stored before it.

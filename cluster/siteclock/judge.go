@@ -50,7 +50,7 @@ type Doubt string
 const (
 	Behind Doubt = "behind" // a clock shows a time before the last stored one
 	Ahead  Doubt = "ahead"  // all clocks show a time long after it
-	Split  Doubt = "split"  // at a start, the clocks that count are too far apart for a majority
+	Split  Doubt = "split"  // the clocks contradict each other, or a time that has overruled them
 )
 
 // View is the time of the site, with all that a follower needs to continue it if it becomes the leader.
@@ -83,7 +83,6 @@ type Evidence struct {
 	History uint64            // changes when a restore replaces the stored data
 	Gap     attendance.Span   // the time without events that contains the moment Stored - SettleFor
 	Others  []Reading         // of the other voters that answer
-	Missing int               // the number of voters that do not answer
 	Quorum  bool              // this node and those that answer are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
 	Keeps   bool              // the command level allows steps to be stored
@@ -92,13 +91,19 @@ type Evidence struct {
 // isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor.
 func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
-// Follow copies the time of the leader, or its doubt.
-func (c *Clock) Follow(leader View, e Evidence) {
+// Follow copies the time of another node, or its doubt. If the clocks support that time, Follow records them as
+// [Clock.Judge] does, because this node may be the next leader.
+func (c *Clock) Follow(other View, e Evidence) {
+	readings := append(slices.Clone(e.Others), c.Reading())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
-		c.moveTo(s, reading, now, leader.Time)
-		s.View = leader
+		c.moveTo(s, reading, now, other.Time)
+		s.View = other
 		s.history, s.steps = e.History, nil
-		s.ahead = e.Stored-leader.Time > e.Skew
+		s.ahead = e.Stored-other.Time > e.Skew
+		s.disputed = !mostShow(readings, other.Time)
+		if to, doubt := s.vote(other.Time, readings, e); doubt == "" && (to.Time-other.Time).Abs() <= Tolerance {
+			s.recordVotes(other.Time, readings, e)
+		}
 	})
 }
 
@@ -116,9 +121,8 @@ func (c *Clock) Judge(e Evidence) {
 			return
 		}
 
-		earliest, latest := s.plausibleRange(now, e, readings)
-		times, trust := s.countedTimes(readings, now, e.Missing, earliest, latest)
-		if doubt := doubtOf(times, readings, earliest, !s.Agreed && e.Stored != 0); doubt != "" {
+		to, doubt := s.vote(now, readings, e)
+		if doubt != "" {
 			// A time that was not agreed on, or that a restore has overtaken, continues from the stored one.
 			if !s.Agreed && s.Doubt == "" || now < e.Stored-Tolerance {
 				s.anchor, s.Agreed = c.anchorFor(reading, e.Stored), false
@@ -126,15 +130,70 @@ func (c *Clock) Judge(e Evidence) {
 			s.Doubt, s.Trust = doubt, ByMachine
 			return
 		}
-		to := times[(len(times)-1)/2]
-		if s.Agreed { // An even count has two medians. The time stays if it lies between them.
-			to = min(max(now, to), times[len(times)/2])
-		}
-		s.recordMove(now, to, attendance.Millis(reading.Sub(c.started).Milliseconds()), trust, e)
-		c.moveTo(s, reading, now, to)
-		s.Doubt, s.Trust = "", trust
-		s.Agreed, s.ahead = e.Quorum, e.Stored-to > e.Skew
+		s.recordMove(now, to.Time, attendance.Millis(reading.Sub(c.started).Milliseconds()), to.Trust, e)
+		s.recordVotes(to.Time, readings, e)
+		c.moveTo(s, reading, now, to.Time)
+		s.Doubt, s.Trust = "", to.Trust
+		s.Agreed, s.ahead = e.Quorum, e.Stored-to.Time > e.Skew
+		s.disputed = !mostShow(readings, to.Time)
 	})
+}
+
+// vote returns the median of the clocks that count, or the reason why they do not determine the time.
+func (s *state) vote(now attendance.Millis, all []Reading, e Evidence) (Reading, Doubt) {
+	earliest, latest := s.plausibleRange(now, e, all)
+	trust := slices.MaxFunc(all, func(a, b Reading) int { return cmp.Compare(a.Trust, b.Trust) }).Trust
+	counted := slices.DeleteFunc(slices.Clone(all), func(r Reading) bool {
+		return r.Trust < trust || trust == ByMachine && (r.Time < earliest || r.Time > latest)
+	})
+	switch {
+	case len(counted) == 0 && slices.ContainsFunc(all, func(r Reading) bool { return r.Time < earliest }):
+		return Reading{}, Behind
+	case len(counted) == 0:
+		return Reading{}, Ahead
+	}
+
+	slices.SortFunc(counted, func(a, b Reading) int { return cmp.Compare(a.Time, b.Time) })
+	to, upper := counted[(len(counted)-1)/2], counted[len(counted)/2]
+	if s.Agreed { // An even count has two medians. The time stays if it lies between them.
+		to.Time = min(max(now, to.Time), upper.Time)
+	}
+	isStart, isStep := !s.Agreed && e.Stored != 0, s.Agreed && (to.Time-now).Abs() > Tolerance
+	if (isStart || isStep) && !mostShow(counted, upper.Time) {
+		return Reading{}, Split
+	}
+	if isStep && trust == ByMachine && !s.hasGainedVotes(now, to.Time, all) {
+		return Reading{}, Split
+	}
+	return to, ""
+}
+
+// recordVotes remembers the clocks of a quorum whose vote has resulted in the time t.
+func (s *state) recordVotes(t attendance.Millis, all []Reading, e Evidence) {
+	if e.Quorum {
+		s.votes, s.votedAt = all, t
+	}
+}
+
+// hasGainedVotes reports whether more clocks show the time t than in the recorded vote. Otherwise t wins only because
+// a voter or a time source was lost, which is no evidence that t is right.
+func (s *state) hasGainedVotes(now, t attendance.Millis, all []Reading) bool {
+	return len(s.votes) > 0 && countNear(all, t, Tolerance) > countNear(s.votes, s.votedAt+t-now, Tolerance)
+}
+
+// mostShow reports whether more than half of the readings are within MaxSplit of t.
+func mostShow(all []Reading, t attendance.Millis) bool {
+	return countNear(all, t, MaxSplit) > len(all)/2
+}
+
+// countNear returns the number of readings that differ from t by at most limit.
+func countNear(readings []Reading, t, limit attendance.Millis) (count int) {
+	for _, r := range readings {
+		if (r.Time - t).Abs() <= limit {
+			count++
+		}
+	}
+	return count
 }
 
 // plausibleRange returns the earliest and the latest time that an unconfirmed clock may show and still count.
@@ -165,50 +224,6 @@ func (s CurrentRun) earliestTime(now attendance.Millis) attendance.Millis {
 		return attendance.MaxMillis
 	}
 	return s.Floor + now - s.Began
-}
-
-// countedTimes returns the times of the clocks with the greatest trust, ascending, and that trust. It leaves out
-// unconfirmed clocks outside the range from earliest to latest.
-//
-// The loss of a voter or of its time source must not move the time. So a missing voter counts as one that shows the
-// present time, and a confirmed time stays while any clock shows it.
-func (s *state) countedTimes(
-	readings []Reading, now attendance.Millis, missing int, earliest, latest attendance.Millis,
-) (times []attendance.Millis, trust Trust) {
-	isKnown := s.Agreed && s.Doubt == ""
-	if isKnown {
-		readings = slices.Concat(readings, slices.Repeat([]Reading{{Time: now}}, missing))
-	}
-	showsNow := func(r Reading) bool { return (r.Time - now).Abs() <= Tolerance }
-	if isKnown && s.Checked && slices.ContainsFunc(readings, showsNow) {
-		earliest, latest = now-Tolerance, now+Tolerance
-	}
-
-	for _, r := range readings {
-		trust = max(trust, r.Trust)
-	}
-	for _, r := range readings {
-		if r.Trust == trust && (trust != ByMachine || earliest <= r.Time && r.Time <= latest) {
-			times = append(times, r.Time)
-		}
-	}
-	slices.Sort(times)
-	return times, trust
-}
-
-// doubtOf returns why the counted times, which are sorted, do not determine the time, or "". At a start, over half of
-// them must be within MaxSplit of their median.
-func doubtOf(times []attendance.Millis, all []Reading, earliest attendance.Millis, isStart bool) Doubt {
-	isFar := func(t attendance.Millis) bool { return (t - times[len(times)/2]).Abs() > MaxSplit }
-	switch {
-	case len(times) == 0 && slices.ContainsFunc(all, func(r Reading) bool { return r.Time < earliest }):
-		return Behind
-	case len(times) == 0:
-		return Ahead
-	case isStart && len(slices.DeleteFunc(slices.Clone(times), isFar)) <= len(times)/2:
-		return Split
-	}
-	return ""
 }
 
 // moveTo changes the time of the site from now to another one. It ignores a difference of up to slack.
