@@ -40,7 +40,8 @@ func (t *timekeeper) noteSleep(now time.Time) {
 // Clock returns the time of the site. Everything on this node must use it instead of Config.Clock.
 func (n *Node) Clock() *siteclock.Clock { return n.site }
 
-// keepTime adjusts the clock: by the leader, or else by the clocks of the voters.
+// keepTime adjusts the clock: by the leader, or else by the clocks of the voters. A node without an agreed time first
+// takes the time of a voter that has one.
 func (n *Node) keepTime() {
 	n.adjusting.Lock()
 	defer n.adjusting.Unlock()
@@ -61,6 +62,9 @@ func (n *Node) keepTime() {
 	if view, ok := n.leadersTime(servers, now); ok {
 		n.site.Follow(view, e)
 	} else {
+		if view, ok := votersTime(voters, e.Stored, now); ok && !before.Agreed {
+			n.site.Follow(view, e)
+		}
 		n.site.Judge(e)
 	}
 	n.logTime(before, n.site.Status(), e.Stored)
@@ -96,21 +100,24 @@ func (n *Node) isRecent(p peerProbe, now time.Time) bool {
 	return p.reachable(now) && !p.asked.Before(n.woke)
 }
 
-// leadersTime returns the time of the leader, and reports whether this node follows it. A voter does not follow a
-// leader in doubt: the voter judges the same clocks, and may still know the time.
+// leadersTime returns the time of the leader, and reports whether this node follows it. A voter follows only an agreed
+// time, because a leader that has just started may need the voter's time.
 func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, bool) {
 	_, _, leader := n.role()
 	p := n.peers.get(leader)
-	if !n.isRecent(p, now) || p.site == nil {
-		return siteclock.View{}, false
-	}
+	view := p.view(now)
+	isVoter := slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
+	return view, n.isRecent(p, now) && (view.Agreed || view.Doubt != "" && !isVoter)
+}
 
-	view := p.site.View
-	view.Time = p.timeAt(view.Time, now)
-	if view.Doubt != "" {
-		return view, !slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
+// votersTime returns an agreed time that fits the last stored time. A voter may have missed a step or a restore.
+func votersTime(voters []peerProbe, stored attendance.Millis, now time.Time) (siteclock.View, bool) {
+	for _, p := range voters {
+		if v := p.view(now); v.Agreed && stored-siteclock.Tolerance <= v.Time && v.Time <= stored+siteclock.MaxGap {
+			return v, true
+		}
 	}
-	return view, view.Agreed
+	return siteclock.View{}, false
 }
 
 // respondingVoters returns the recent probes of the other voters, and reports whether a majority of voters responds.
@@ -208,6 +215,16 @@ func (p *probe) decodeSite(section, details []byte) error {
 func (p peerProbe) timeAt(t attendance.Millis, now time.Time) attendance.Millis {
 	t += attendance.Millis(now.Sub(p.asked).Milliseconds())
 	return min(max(attendance.MillisOf(now), t-p.doubt), t+p.doubt)
+}
+
+// view returns the time of the site on the peer. It is zero for a node of 0.3.0.
+func (p peerProbe) view(now time.Time) siteclock.View {
+	if p.site == nil {
+		return siteclock.View{}
+	}
+	view := p.site.View
+	view.Time = p.timeAt(view.Time, now)
+	return view
 }
 
 // reading returns the time by the peer's own clock.

@@ -9,7 +9,7 @@
 //
 // The time is in [Doubt] if no clock counts, if the clocks disagree at a start or a step, or if only the loss of a
 // voter or a source would cause a step. The leader then decides nothing. A start lasts until a quorum has agreed on a
-// time ([View.Agreed]).
+// time ([View.Agreed]), or until the node has copied such a time from a voter.
 //
 // A step is a change of the time by more than [Tolerance]. Each start and each step begins an [attendance.ClockRun],
 // which the leader stores. A step also suggests an [attendance.Shift], which corrects the times stored before it.

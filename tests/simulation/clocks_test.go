@@ -40,6 +40,34 @@ func TestDriftCausesNoElection(t *testing.T) {
 	runPlan(t, "three nodes", p, newCoverage())
 }
 
+func TestRestartedLeaderTakesTheTimeOfItsFollower(t *testing.T) {
+	restart := story{"the leader restarts beside a follower with a wrong clock", restartBesideWrongClock}
+	p := plan{seed: 1, nodes: 3, untilMidnight: 20 * time.Second, steps: []step{restart}}
+	runPlan(t, "three nodes", p, newCoverage())
+}
+
+// restartBesideWrongClock leaves two of three machines, whose clocks differ by hours. Only the follower knows the time,
+// and it cannot win the election because it has missed entries.
+func restartBesideWrongClock(w *world, machines []*machine) error {
+	leader, follower := machines[0], machines[1]
+	if err := w.awaitEach(machines, "the time is agreed", func(p *process) bool {
+		site := p.node.Clock().Status()
+		return site.Agreed && !site.Paused
+	}); err != nil {
+		return err
+	}
+	follower.offset.Store(int64(7 * time.Hour))
+	w.network.change(follower.name, func(l *link) { l.deaf, l.mute = true, true })
+	if err := w.checkProgress(w.all(follower)); err != nil {
+		return err
+	}
+
+	machines[2].cutPower()
+	restartWith([]*machine{leader}, 0)
+	w.network.change(follower.name, func(l *link) { *l = link{} })
+	return w.checkProgress(machines[:2])
+}
+
 // restartWith starts machines again after a power cut, with clocks that are ahead by offset.
 func restartWith(machines []*machine, offset time.Duration) {
 	for _, m := range machines {

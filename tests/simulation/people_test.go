@@ -27,7 +27,7 @@ func (w *world) skip(d time.Duration) { w.skipped.Add(int64(d)) }
 // not age.
 func (w *world) pass(d time.Duration) error {
 	if err := w.awaitEach(w.all(), "the queue is empty, or waits for the time", func(p *process) bool {
-		return p.queue.Depth().Waiting == 0 || p.node.Clock().Status().Paused || w.leaderIsInDoubt()
+		return p.queue.Depth().Waiting == 0 || p.node.Clock().Status().Paused
 	}); err != nil {
 		return err
 	}

@@ -64,14 +64,6 @@ func (w *world) siteAhead() (ahead attendance.Millis, known bool) {
 	return 0, false
 }
 
-// leaderIsInDoubt reports whether there is a leader who waits for the time. A follower may know it nevertheless.
-func (w *world) leaderIsInDoubt() bool {
-	return slices.ContainsFunc(w.all(), func(m *machine) bool {
-		p := m.running()
-		return p != nil && leads(p) && p.node.Clock().Status().Doubt != ""
-	})
-}
-
 // mayDecide reports whether all nodes run, and none waits for the time.
 func (w *world) mayDecide() bool {
 	return !slices.ContainsFunc(w.all(), func(m *machine) bool {
