@@ -13,6 +13,7 @@ description: |-
 depends: [passwd]
 recommends:
   - ca-certificates
+  # hadir.service detects only systemd-timesyncd. The alternative keeps apt from removing an installed time service.
   - systemd-timesyncd | time-daemon
 suggests: [nginx, rclone]
 contents:

@@ -26,7 +26,9 @@ cp -a /etc /run/etc
 mount --bind /run/etc /etc
 install testdata/systemctl /usr/local/bin/
 ln -sf /bin/true /usr/local/bin/apt-get
-ln -sf /bin/true /usr/local/bin/chronyc
+ln -sf /bin/true /usr/local/bin/timedatectl
+install -D /dev/null /run/systemd/timesync/synchronized
+touch -d yesterday /run/systemd/timesync/synchronized
 rm /etc/hosts
 printf '127.0.0.1 localhost\n192.168.1.11 absen.lan\n192.168.1.12 absen.lan\n192.168.1.13 absen.lan\n' > /etc/hosts
 ip link set lo up
