@@ -1,6 +1,11 @@
 package store
 
-import "github.com/hadir-school/hadir/attendance"
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
 
 // Observations returns the stored observations of a user on some days.
 func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Observations, error) {
@@ -47,6 +52,10 @@ func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet
 		}
 	}
 	if len(all) > stored {
+		// Sort is stable, so simultaneous roll calls would otherwise keep the random order of the map.
+		slices.SortStableFunc(all[stored:], func(a, b attendance.Observed) int {
+			return cmp.Compare(a.GroupID, b.GroupID)
+		})
 		all.Sort()
 	}
 	return all, nil
