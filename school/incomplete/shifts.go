@@ -7,13 +7,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ShiftIndex lists the days from or to which the pending time corrections would move records. A correction without
-// a proposed time has no known destination, so only the stored days of its records count.
+// ShiftIndex lists the days from or to which the pending time corrections would move records. For a correction without
+// a proposed time, it lists the days to which the records may belong; see possibleDays.
 //
 // The zero value is ready for use. It is not safe for concurrent use.
 type ShiftIndex struct {
 	events store.EventFollower
 	shifts []attendance.Shift
+	runs   attendance.ClockRuns
 	days   attendance.DaySet
 	byUser map[uint64]attendance.DaySet
 }
@@ -32,8 +33,12 @@ func (x *ShiftIndex) Follow(tx *store.ReadTx) error {
 	if err != nil {
 		return err
 	}
-	if !slices.Equal(shifts, x.shifts) {
-		*x = ShiftIndex{shifts: shifts}
+	runs, err := tx.ClockRuns()
+	if err != nil {
+		return err
+	}
+	if !slices.Equal(shifts, x.shifts) || !slices.Equal(runs, x.runs) {
+		*x = ShiftIndex{shifts: shifts, runs: runs}
 	}
 	if len(shifts) == 0 {
 		return nil
@@ -84,13 +89,19 @@ type shiftScan struct {
 	registers map[attendance.Day]*store.Register
 	days      attendance.DaySet
 	byUser    map[uint64]attendance.DaySet
+	possible  attendance.DayRange // the possibleDays of the current correction
 }
 
 func scanShifts(tx *store.ReadTx, shifts ...attendance.Shift) (*shiftScan, error) {
+	runs, err := tx.ClockRuns()
+	if err != nil {
+		return nil, err
+	}
 	scan := &shiftScan{
 		tx: tx, registers: make(map[attendance.Day]*store.Register), byUser: make(map[uint64]attendance.DaySet),
 	}
 	for _, shift := range shifts {
+		scan.possible = possibleDays(shift, runs, tx.Params().Zone)
 		for e, err := range tx.Shifted(shift) {
 			if err != nil {
 				return nil, err
@@ -101,6 +112,35 @@ func scanShifts(tx *store.ReadTx, shifts ...attendance.Shift) (*shiftScan, error
 		}
 	}
 	return scan, nil
+}
+
+// maxDaysBeforeStep bounds possibleDays for a clock that was years behind.
+const maxDaysBeforeStep = 7
+
+// possibleDays returns the days to which the records of a correction without a proposed time may belong. They end with
+// the day of the clock step that created the correction. The range is empty for all other corrections.
+//
+// On Tuesday a PC starts with Monday 15:20, stores some check-ins and restarts. Its clock is then set to Tuesday 06:50.
+// Those check-ins may belong to Monday or Tuesday, but not to Wednesday.
+func possibleDays(shift attendance.Shift, runs attendance.ClockRuns, zone attendance.Zone) attendance.DayRange {
+	next := slices.IndexFunc(runs, func(r attendance.ClockRun) bool { return r.First == shift.Last+1 })
+	if shift.By != 0 || next < 0 {
+		return attendance.DayRange{}
+	}
+	isPlainStart := func(r attendance.ClockRun) bool { return r.IsStart && !r.IsBehind() }
+	steps := slices.DeleteFunc(slices.Clone(runs[next:]), isPlainStart)
+	if len(steps) == 0 {
+		return attendance.DayRange{}
+	}
+
+	steppedAt := steps[0].Began
+	for _, later := range steps[1:] { // The first step may have set the clock too far ahead.
+		steppedAt = min(steppedAt, later.Began)
+	}
+	setBack := max(steps[0].After-steppedAt, 0)
+	first, _ := zone.Day(shift.From - setBack)
+	last, _ := zone.Day(steppedAt)
+	return attendance.DayRange{Since: max(first, last-maxDaysBeforeStep), Until: last + 1}
 }
 
 func (s *shiftScan) add(days attendance.DayRange, users ...uint64) {
@@ -182,6 +222,9 @@ func (s *shiftScan) addTime(user uint64, at attendance.Millis, isCheckOut bool) 
 	}
 
 	s.add(day.Only(), user)
+	if !s.possible.IsEmpty() {
+		s.add(s.possible, user)
+	}
 	for _, adjacent := range []attendance.Day{day - 1, day + 1} {
 		isOpen := func(h attendance.Hours) bool {
 			return zone.At(adjacent, h.Start+h.Opens) <= at && at < zone.At(adjacent, h.End+h.Closes+1)

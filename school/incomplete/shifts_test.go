@@ -122,3 +122,33 @@ func TestTimeCorrectionAffectsNoDayAfterItsOnlyCheckInIsRejected(t *testing.T) {
 	s.Do(attendance.Resolve{Seq: claim.Seq, Note: "was at home"})
 	s.wantDays()
 }
+
+func TestTimeCorrectionWithoutAnAmountAffectsTheDaysUpToItsStep(t *testing.T) {
+	for name, tt := range map[string]struct {
+		steps []attendance.Millis
+		want  []attendance.Day
+	}{
+		"no step":          {nil, []attendance.Day{0}},
+		"within the day":   {[]attendance.Millis{hour}, []attendance.Day{0}},
+		"ahead":            {[]attendance.Millis{2 * day}, []attendance.Day{0, 1, 2}},
+		"back":             {[]attendance.Millis{-2 * day}, []attendance.Day{-2, 0}},
+		"far ahead":        {[]attendance.Millis{30 * day}, []attendance.Day{0, 23, 24, 25, 26, 27, 28, 29, 30}},
+		"too far and back": {[]attendance.Millis{30 * day, -29 * day}, []attendance.Day{0, 1}},
+		"later step":       {[]attendance.Millis{day, 2 * day}, []attendance.Day{0, 1}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newSchool(t)
+			s.CheckIn(attendance.In, s.ani)
+			shift := attendance.Shift{First: s.Meta().Seq, Last: s.Meta().Seq, State: attendance.ShiftOffered}
+			shift.From, shift.Until = s.Now(), s.Now()+1
+			run := attendance.ClockRun{First: shift.Last + 1, Began: s.Now(), After: s.Now(), IsStart: true}
+			s.Do(attendance.PutClockRun{ClockRun: run}, attendance.PutShift{Shift: shift})
+			for _, by := range tt.steps {
+				s.monitor.Update(t.Context())
+				run = attendance.ClockRun{First: s.Meta().Seq + 1, Began: run.Began + by, After: run.Began}
+				s.Do(attendance.PutClockRun{ClockRun: run})
+			}
+			s.wantDays(tt.want...)
+		})
+	}
+}

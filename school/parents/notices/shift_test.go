@@ -61,3 +61,25 @@ func TestTimeCorrectionDelaysOnlyTheRetractionsOfItsPupils(t *testing.T) {
 	s.runUntil("30:32")
 	s.wantTaken("p1 is recorded as sick")
 }
+
+func TestTimeCorrectionWithoutAnAmountHoldsMessagesUpToTheDayOfItsStep(t *testing.T) {
+	s := newSchool(t)
+	s.jump("-57:00") // Monday's first check-in is stored under Friday.
+	start := attendance.ClockRun{Began: s.Now(), After: s.Now(), IsStart: true}
+	s.proposeShift(0, func() {
+		s.arrive(1)
+		start.First = s.Meta().Seq + 1
+	})
+	s.jump("06:40")
+	step := attendance.ClockRun{First: s.Meta().Seq + 1, Began: s.Now(), After: start.Began}
+	s.Do(attendance.PutClockRun{ClockRun: start}, attendance.PutClockRun{ClockRun: step})
+	s.morning(1, 11)
+	s.runUntil("08:02")
+	s.wantTaken("p11 absent")
+
+	s.jump("30:50")
+	s.arrive(allBut(1)...)
+	s.jump("32:00")
+	s.runUntil("32:02")
+	s.wantTaken("p1 absent")
+}
