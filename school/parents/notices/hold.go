@@ -234,7 +234,8 @@ func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8,
 
 		n = asOf(n, v.now)
 		if n.State == attendance.NoticeExpired {
-			return !a.IsConfirmed && !n.Overdue && !p.hasRequest(n.NoticeKey)
+			wasHeld := !n.Overdue || slices.Contains(p.baseline.Held, n.ID)
+			return !a.IsConfirmed && wasHeld && !p.hasRequest(n.NoticeKey)
 		}
 		return slices.ContainsFunc(holdsOf(n), isDoubt) || (report != nil && slices.Contains(report.Settling, n.ID))
 	}), nil

@@ -38,7 +38,8 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 // cases:
 //   - The server started in the last hour, after the session's end, and its clock may have stood still before that.
 //   - An unfinished [attendance.Shift] would move times forward, and those begin within a day after the session's end.
-//     This delays only the retractions about pupils whose records of that day would move.
+//     This delays only the retractions about pupils whose records of that day would move, and those that were
+//     waiting at an upgrade.
 //
 // On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll then seems to find the pupil who was
 // absent on Monday.
@@ -66,7 +67,12 @@ func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bo
 	if err := pending.Follow(v.ReadTx); err != nil {
 		return false, err
 	}
-	return pending.Moves(n.Day, n.UserID) && slices.ContainsFunc(shifts, func(s attendance.Shift) bool {
+	adopted, err := v.readBaseline()
+	if err != nil {
+		return false, err
+	}
+	isAffected := pending.Moves(n.Day, n.UserID) || slices.Contains(adopted.Held, n.ID)
+	return isAffected && slices.ContainsFunc(shifts, func(s attendance.Shift) bool {
 		return s.By >= 0 && ended < s.From && s.From < ended+attendance.DayMillis
 	}), nil
 }

@@ -37,7 +37,7 @@ type view struct {
 	registers map[attendance.Day]*store.Register
 	turnouts  *store.Turnouts
 	confirmed uint64    // seq at which a restored copy became the school; 0 for none
-	baseline  *baseline // see readStanding
+	baseline  *baseline // see readBaseline
 }
 
 // newView returns a view as of now, or of the replicated clock if that is later. So a leader with a slow clock never
@@ -231,9 +231,9 @@ type plan struct {
 	joined   attendance.Millis // when the pupil last entered a group, if that is recent and known
 	recent   []recentChange
 
-	bulletins []store.Notice      // of all days
-	confirmed uint64              // as in view
-	standing  map[uint64]standing // as in baseline
+	bulletins []store.Notice // of all days
+	confirmed uint64         // as in view
+	baseline  baseline
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
@@ -251,7 +251,7 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 	if p.bulletins, err = v.Bulletins(pupil); err != nil {
 		return plan{}, err
 	}
-	if p.standing, err = v.readStanding(); err != nil {
+	if p.baseline, err = v.readBaseline(); err != nil {
 		return plan{}, err
 	}
 	return p, nil

@@ -73,7 +73,7 @@ type leaderState struct {
 	term, version uint64
 	restore       backups.Restore
 	settings      Settings
-	adopted       uint32 // the command level at which this leader has finished an adoption; see upgrade.go
+	adoptionState // survives new settings
 	watcher
 	bundles map[uint64]bundle
 	shifts  incomplete.ShiftIndex
@@ -96,6 +96,7 @@ func New(c Config) *Sender {
 	})
 	c.Peers.Answer(questionReport, s.answerReport)
 	c.Peers.Answer(questionKey, s.answerKeyRequest)
+	c.Peers.Answer(questionAdopts, func(context.Context, []byte) ([]byte, error) { return json.Marshal(true) })
 	return s
 }
 
@@ -145,12 +146,15 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 	}
 	switch {
 	case !s.leading.settings.Enabled:
+		s.leading.wasOff = true
 		s.report.Store(&Report{IsOff: true})
 		return tick, nil
 	case s.leading.adopted != level:
 		return s.adopt(ctx)
 	case len(changed) > 0:
 		return s.store(ctx, changed)
+	case s.canFinishUpgrade(ctx):
+		return 0, s.finishUpgrade(ctx)
 	}
 
 	ready, err := s.inspect(ctx)
@@ -197,9 +201,13 @@ func (s *Sender) refreshLeaderState(tx *store.ReadTx, term uint64) error {
 		return err
 	}
 	settings.Enabled = settings.Enabled && !restore.IsCopy
-	s.leading = &leaderState{
+	next := &leaderState{
 		term: term, version: version, restore: restore, settings: settings, bundles: make(map[uint64]bundle),
 	}
+	if s.leading != nil && s.leading.term == term {
+		next.adoptionState = s.leading.adoptionState
+	}
+	s.leading = next
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
@@ -18,6 +19,10 @@ import (
 //
 //   - A message that the older release did not send becomes overdue, and waits for a person.
 //   - A message that the older release did not retract stands until the pupil's attendance code changes again.
+//   - A retraction that the older release delayed for a time correction waits for the answer to that correction.
+
+// questionAdopts fails on nodes up to 0.5.0. The command level does not distinguish 0.5.0 from its successor.
+const questionAdopts = "notices.adopts"
 
 // handoverTime is how long the previous sender may have needed to act. A newer message or check-in is handled as usual.
 const handoverTime = 2 * minute
@@ -25,11 +30,13 @@ const handoverTime = 2 * minute
 // baselineItem stores the result of the last adoption.
 var baselineItem = items.Plain[baseline]("notice_baseline")
 
-// baseline records which sent messages an upgrade has left standing.
+// baseline records the decisions of an older release that the notices themselves do not show.
 type baseline struct {
-	// Level is the command level at the adoption. Below attendance.Level, an older release may lead again, so each new
-	// leader repeats the adoption.
-	Level    uint32              `json:"level"`
+	Level uint32 `json:"level"` // the command level at the adoption
+	// IsUpgrading means that an older release may lead again, so each new leader repeats the adoption.
+	IsUpgrading bool `json:"upgrading,omitempty"`
+	// Held lists the ids of the waiting retractions, and of the waiting messages that the adoption made overdue.
+	Held     []uint64            `json:"held,omitempty"`
 	Standing map[uint64]standing `json:"standing,omitempty"` // by the id of the notice
 }
 
@@ -37,6 +44,13 @@ type baseline struct {
 type standing struct {
 	Code  attendance.Code `json:"code"`  // under the new rules
 	Since uint64          `json:"since"` // the first event that the older release may have missed
+}
+
+// adoptionState is what a leader remembers about its adoption until its term ends.
+type adoptionState struct {
+	adopted     uint32 // the command level at which this leader has finished an adoption
+	isUpgrading bool   // as in baseline
+	wasOff      bool   // messages were off at some time in this term
 }
 
 // adoption contains what a sender must store before it sends anything.
@@ -47,8 +61,8 @@ type adoption struct {
 	hasChanged bool
 }
 
-// adopt does one step of an adoption. It stores the baseline last, so that the next leader repeats an interrupted
-// adoption. The step after that finds nothing left to store, and ends the adoption.
+// adopt does one step of an adoption. It stores the baseline first, because an overdue notice no longer shows that it
+// was held. The adoption ends with the step that finds nothing left to store.
 func (s *Sender) adopt(ctx context.Context) (wait time.Duration, _ error) {
 	var a adoption
 	err := s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
@@ -58,14 +72,44 @@ func (s *Sender) adopt(ctx context.Context) (wait time.Duration, _ error) {
 	if err != nil {
 		return 0, err
 	}
-	if len(a.overdue) > 0 {
-		return s.store(ctx, a.overdue)
-	}
 	if a.hasChanged {
 		return 0, s.storeBaseline(ctx, a)
 	}
-	s.leading.adopted = a.baseline.Level
+	if len(a.overdue) > 0 {
+		return s.store(ctx, a.overdue)
+	}
+	s.leading.adopted, s.leading.isUpgrading = a.baseline.Level, a.baseline.IsUpgrading
 	return 0, nil
+}
+
+// canFinishUpgrade reports whether the baseline shows an upgrade that every node has completed.
+func (s *Sender) canFinishUpgrade(ctx context.Context) bool {
+	if !s.leading.isUpgrading || s.leading.adopted != attendance.Level {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	status := s.cfg.Node.Status()
+	answers, err := cluster.Gather[bool](ctx, status, s.cfg.Peers.Ask, questionAdopts, nil)
+	return err == nil && len(answers) == len(status.Nodes)-1
+}
+
+// finishUpgrade stores that later leaders have nothing to adopt.
+func (s *Sender) finishUpgrade(ctx context.Context) error {
+	var a adoption
+	err := s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {
+		a.baseline, a.version, err = baselineItem.Get(tx)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	a.baseline.IsUpgrading = false
+	if err := s.storeBaseline(ctx, a); err != nil {
+		return err
+	}
+	s.leading.isUpgrading = false
+	return nil
 }
 
 func (s *Sender) storeBaseline(ctx context.Context, a adoption) error {
@@ -87,14 +131,14 @@ func (s *Sender) storeBaseline(ctx context.Context, a adoption) error {
 	return nil
 }
 
-func (w *watcher) planAdoption(v *view) (adoption, error) {
+func (t *leaderState) planAdoption(v *view) (adoption, error) {
 	stored, version, err := baselineItem.Get(v.ReadTx)
 	if err != nil {
 		return adoption{}, err
 	}
 	a := adoption{baseline: baseline{Level: v.Meta().Level}, version: version}
 	a.hasChanged = stored.Level != a.baseline.Level
-	if stored.Level == attendance.Level || version == 0 && !v.hasOlderHistory() {
+	if stored.Level == attendance.Level && !stored.IsUpgrading || version == 0 && !v.hasOlderHistory() {
 		return a, nil
 	}
 
@@ -102,14 +146,32 @@ func (w *watcher) planAdoption(v *view) (adoption, error) {
 	if err != nil {
 		return adoption{}, err
 	}
-	if a.overdue, err = w.withheld(v, notices); err != nil {
+	if a.overdue, err = t.withheld(v, notices); err != nil {
 		return adoption{}, err
 	}
 	if a.baseline.Standing, err = v.findStanding(notices, stored); err != nil {
 		return adoption{}, err
 	}
-	a.hasChanged = a.hasChanged || !maps.Equal(stored.Standing, a.baseline.Standing)
+	a.baseline.IsUpgrading = true
+	a.baseline.Held = findHeld(notices, a.overdue, stored)
+	a.hasChanged = a.hasChanged || !maps.Equal(stored.Standing, a.baseline.Standing) ||
+		!slices.Equal(stored.Held, a.baseline.Held)
 	return a, nil
+}
+
+// findHeld returns the new value of baseline.Held.
+func findHeld(notices, overdue []store.Notice, stored baseline) (ids []uint64) {
+	for _, n := range notices {
+		isHeld := n.State == attendance.NoticeWaiting && (n.Retracts || containsID(overdue, n.ID))
+		if isHeld || slices.Contains(stored.Held, n.ID) {
+			ids = append(ids, n.ID)
+		}
+	}
+	return ids
+}
+
+func containsID(notices []store.Notice, id uint64) bool {
+	return slices.ContainsFunc(notices, func(n store.Notice) bool { return n.ID == id })
 }
 
 // hasOlderHistory reports whether an older release may have decided about the messages of a school without a baseline.
@@ -119,14 +181,16 @@ func (v *view) hasOlderHistory() bool {
 }
 
 // withheld returns the messages that the previous sender has held or found needless, marked as overdue.
-func (w *watcher) withheld(v *view, stored []store.Notice) (overdue []store.Notice, _ error) {
-	planned, err := w.changes(v)
+func (t *leaderState) withheld(v *view, stored []store.Notice) (overdue []store.Notice, _ error) {
+	planned, err := t.changes(v)
 	if err != nil {
 		return nil, err
 	}
-	for _, n := range w.open {
-		isPlanned := slices.ContainsFunc(planned, func(p store.Notice) bool { return p.ID == n.ID })
-		if !isPlanned && !v.waitsForGateway(n, stored) {
+	if t.wasOff { // A person has switched messages on, perhaps weeks after the upgrade. That explains the new notices.
+		planned = slices.DeleteFunc(planned, func(n store.Notice) bool { return !containsID(t.open, n.ID) })
+	}
+	for _, n := range t.open {
+		if !containsID(planned, n.ID) && !v.waitsForGateway(n, stored) {
 			planned = append(planned, n)
 		}
 	}
@@ -204,7 +268,7 @@ func (l letters) hasLeaveBefore(seq uint64) bool {
 // stands reports whether only an upgrade has changed the attendance code since a message was sent. A later check-out
 // or claim leaves an absence unknown, but is new evidence that the pupil was at school.
 func (p plan) stands(n store.Notice) bool {
-	s, ok := p.standing[n.ID]
+	s, ok := p.baseline.Standing[n.ID]
 	if !ok || s.Code != p.mark(n.Session).Letter() {
 		return false
 	}
@@ -213,14 +277,14 @@ func (p plan) stands(n store.Notice) bool {
 	return s.Code != attendance.Unknown || !hasRecord && !hasClaim
 }
 
-// readStanding returns the standing messages of the stored baseline, which it decodes once for each view.
-func (v *view) readStanding() (map[uint64]standing, error) {
+// readBaseline returns the stored baseline, which it decodes once for each view.
+func (v *view) readBaseline() (baseline, error) {
 	if v.baseline == nil {
 		stored, _, err := baselineItem.Get(v.ReadTx)
 		if err != nil {
-			return nil, err
+			return baseline{}, err
 		}
 		v.baseline = &stored
 	}
-	return v.baseline.Standing, nil
+	return *v.baseline, nil
 }

@@ -1,9 +1,13 @@
 package notices
 
 import (
+	"context"
+	"errors"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -124,4 +128,100 @@ func TestRollingUpgradeAdoptsTheMessagesOfEachOlderLeader(t *testing.T) {
 	s.elect(0)
 	s.runUntil("08:04")
 	s.wantStates("1 absent sent", "2 absent sent")
+}
+
+func TestUpgradeWithinALevelLastsUntilEveryNodeIsUpgraded(t *testing.T) {
+	keepOld := func(n *node) {
+		n.Answer(questionAdopts, func(context.Context, []byte) ([]byte, error) { return nil, errors.ErrUnsupported })
+	}
+	for name, tt := range map[string]struct {
+		prepare func(*node)
+		want    string
+	}{
+		"older node":    {keepOld, "overdue"},
+		"stopped node":  {func(n *node) { n.isDown = true }, "overdue"},
+		"upgraded node": {func(*node) {}, "sent"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newOldSchool(t, 1)
+			s.jump("07:00")
+			tt.prepare(s.nodes[1])
+			s.runUntil("07:01")
+
+			s.elect(1)
+			s.jump("08:00")
+			s.storeAsBefore(1)
+			s.jump("11:00")
+			s.nodes[1].restart()
+			s.elect(0)
+			s.runUntil("11:02")
+			s.wantStates("1 absent " + tt.want)
+
+			s.jump("30:50")
+			s.arrive(allBut(2)...)
+			s.jump("32:20")
+			s.taken = nil
+			s.elect(1)
+			s.runUntil("32:22")
+			s.wantTaken("p2 absent")
+		})
+	}
+}
+
+func TestUpgradeKeepsARetractionWaitingForATimeCorrection(t *testing.T) {
+	s := newOldSchool(t, 1)
+	s.sendAsBefore(1)
+	s.jump("15:20")
+	decline := s.proposeShift(15*hour, func() { s.checkOut(11) })
+	s.jump("30:30")
+	s.correct(1, attendance.Sick)
+	s.Put(attendance.Notice{
+		NoticeKey: s.notices()[0].Retraction(), GroupID: 1, Code: attendance.Sick, State: attendance.NoticeWaiting,
+		Due: s.Now(), Expires: s.at("192:00"),
+	})
+	s.jump("31:00")
+	s.runUntil("31:01")
+	s.elect(1)
+	s.runUntil("31:02")
+	s.wantTaken()
+
+	decline()
+	s.runUntil("31:03")
+	s.wantTaken("p1 is recorded as sick")
+}
+
+func TestSwitchingMessagesOnAfterAnUpgradeSendsTheNewMessages(t *testing.T) {
+	s := newOldSchool(t, 1, 2)
+	s.storeAsBefore(1)
+	s.configure(func(m *Settings) { m.Enabled = false })
+	s.runUntil("08:02")
+
+	s.jump("08:20")
+	s.configure(func(m *Settings) { m.Enabled = true })
+	s.runUntil("08:22")
+	s.wantStates("1 absent overdue", "2 absent sent")
+}
+
+func TestAbsenceThatWasHeldAtAnUpgradeStaysInDoubt(t *testing.T) {
+	s := newOldSchool(t, 1, 11)
+	s.jump("07:00")
+	s.addGate("Gate", attendance.KioskScope, 1)
+	s.jump("08:20")
+	s.storeAsBefore(1)
+	s.runUntil("08:21")
+	s.wantStates("1 absent gate_silent Gate, overdue", "11 absent overdue")
+
+	s.jump("14:00")
+	s.elect(1)
+	s.runUntil("14:01")
+	s.wantStates("1 absent expired", "11 absent expired")
+	for pupil, want := range map[uint64]bool{1: true, 11: false} {
+		got, err := schooltest.Read(s.School, pupil, func(scope *access.Scope) (bool, error) {
+			return IsInDoubt(scope, pupil, s.monday, 1, nil)
+		})
+		s.Must(err)
+		if got != want {
+			t.Errorf("pupil %d is in doubt: %t, want %t", pupil, got, want)
+		}
+	}
 }
