@@ -17,13 +17,13 @@ func (r *ReadTx) ScratchSpace() (dir string, bytes uint64) {
 
 // WithScratch calls f with a temporary copy of the state, which f may change. After a crash, CleanIncoming removes the
 // copy.
-func (r *ReadTx) WithScratch(ctx context.Context, f func(*State) error) error {
+func (r *ReadTx) WithScratch(ctx context.Context, f func(*State) error) (err error) {
 	dir, _ := r.ScratchSpace()
 	file, err := os.CreateTemp(dir, "scratch-*.incoming")
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.Remove(file.Name()) }() // If this fails, CleanIncoming removes the file later.
+	defer func() { err = errors.Join(err, os.Remove(file.Name())) }()
 
 	_, err = r.tx.WriteTo(&scratchWriter{file: file, canceled: ctx.Err})
 	if err := errors.Join(err, file.Close()); err != nil {

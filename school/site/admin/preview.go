@@ -3,7 +3,6 @@ package admin
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -49,12 +48,10 @@ func IsPreviewQuick(tx *store.ReadTx) bool {
 func (p *Previewer) Count(
 	ctx context.Context, s *access.Scope, offers []ShiftOffer, minFree uint64,
 ) (map[string][]CodeChange, error) {
-	if !p.running.TryLock() {
-		return nil, errors.New("another preview is running")
-	}
-	defer p.running.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, previewTimeout)
+	ctx, cancel := context.WithTimeout(ctx, previewTimeout) // This includes the wait for another preview.
 	defer cancel()
+	p.running.Lock()
+	defer p.running.Unlock()
 
 	dir, size := s.ScratchSpace()
 	if err := datadir.Reserve(func() (uint64, error) { return datadir.Free(dir) }, size+minFree); err != nil {
