@@ -24,14 +24,16 @@ type timekeeper struct {
 
 	adjusted time.Time     // when that was last done
 	uptime   time.Duration // of the machine at that time
-	woke     time.Time     // when it was last found to have slept
+	woke     time.Time     // when it was last found to have slept, or its clock to have jumped
 }
 
 // noteSleep finds out whether the machine has slept since the last adjustment. The monotonic clock stands still then,
-// so earlier probes seem recent.
+// so earlier probes seem recent. A paused virtual machine shows only a jump of its clock.
 func (t *timekeeper) noteSleep(now time.Time) {
 	_, uptime := t.site.Boot()
-	if uptime-t.uptime-time.Second > now.Sub(t.adjusted) {
+	awake := now.Sub(t.adjusted)
+	jump := now.Round(0).Sub(t.adjusted.Round(0)) - awake
+	if uptime-t.uptime-time.Second > awake || jump > siteclock.Tolerance.Duration() {
 		t.woke = now
 	}
 	t.adjusted, t.uptime = now, uptime
@@ -57,7 +59,7 @@ func (n *Node) keepTime() {
 	voters, quorum := n.respondingVoters(servers, now)
 	e.Quorum = quorum
 	for _, p := range voters {
-		e.Others = append(e.Others, p.reading(now))
+		e.Others = append(e.Others, p.voter(now))
 	}
 	if view, ok := n.leadersTime(servers, now); ok {
 		n.site.Follow(view, e)
@@ -180,7 +182,8 @@ func (n *Node) reportedWall() attendance.Millis {
 func (n *Node) encodeSiteProbe() (section, details []byte) {
 	site := n.site.Status()
 	p := siteProbe{site.View, n.site.Reading()}
-	if site.Paused && site.Doubt == "" { // A successor must find the step itself, if this node cannot store it.
+	// A successor must find the step itself, if this node has yet to make it or cannot store it.
+	if site.Doubt == "" && (site.Paused || n.site.WasSet()) {
 		p.Agreed = false
 	}
 	p.Checked = true
@@ -227,14 +230,14 @@ func (p peerProbe) view(now time.Time) siteclock.View {
 	return view
 }
 
-// reading returns the time by the peer's own clock.
-func (p peerProbe) reading(now time.Time) siteclock.Reading {
+// voter returns the peer's own clocks. Its name identifies the machine, even after it has joined again.
+func (p peerProbe) voter(now time.Time) siteclock.Voter {
 	r := siteclock.Reading{Time: p.wall}
 	if p.site != nil {
 		r = p.site.own
 	}
 	r.Time = p.timeAt(r.Time, now)
-	return r
+	return siteclock.Voter{Reading: r, ID: p.name, Machine: p.timeAt(p.wall, now)}
 }
 
 // clockAhead returns by how much the clock of the peer's machine is ahead of another one, at least.

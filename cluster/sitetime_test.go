@@ -6,6 +6,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 func TestTimeOfAVoterMustBeAgreedAndFitTheStoredData(t *testing.T) {
@@ -24,6 +25,33 @@ func TestTimeOfAVoterMustBeAgreedAndFitTheStoredData(t *testing.T) {
 		voters := []peerProbe{{}, {probe: probe{site: &siteProbe{View: c.view}}, asked: now}}
 		if view, ok := votersTime(voters, stored, now); ok != c.want || ok && view != c.view {
 			t.Errorf("%s: %+v, %t", name, view, ok)
+		}
+	}
+}
+
+// resumedClock is the clock of a virtual machine that was paused for some time.
+type resumedClock struct {
+	clock.Clock
+	pause time.Duration
+}
+
+func (c *resumedClock) Now() time.Time { return clock.Step(c.Clock.Now(), c.pause) }
+
+func TestPausedNodeWithholdsItsTimeAndDropsEarlierProbes(t *testing.T) {
+	t.Parallel()
+	machine, n := &resumedClock{Clock: clock.System{}}, new(Node)
+	n.site = siteclock.New(machine, nil)
+	n.site.Set(attendance.MillisOf(machine.Now()))
+	n.site.Judge(siteclock.Evidence{Quorum: true})
+	for _, pause := range []time.Duration{0, 15 * time.Hour} {
+		machine.pause = pause
+		var p probe
+		if err := p.decodeSite(n.encodeSiteProbe()); err != nil {
+			t.Fatal(err)
+		}
+		n.noteSleep(machine.Now())
+		if want := pause == 0; p.site.Agreed != want || n.woke.IsZero() != want {
+			t.Errorf("after a pause of %s: agreed %t, woke at %s", pause, p.site.Agreed, n.woke)
 		}
 	}
 }

@@ -34,8 +34,7 @@ type state struct {
 	steps   []Step  // that the leader has yet to store, the oldest first
 	person  *anchor // the time that a person has set
 
-	votes    []Reading         // the clocks in the last vote of a quorum that ended without a doubt
-	votedAt  attendance.Millis // the time of the site after that vote
+	machines map[string]anchor // each voter's machine clock, by ID, when it last took part in a vote without a doubt
 	disputed bool              // see Status
 }
 
@@ -151,6 +150,18 @@ func (c *Clock) Reading() Reading {
 	}
 	own.Time = attendance.MillisOf(reading.Add(person.offset))
 	return own
+}
+
+// self returns the clocks of this node.
+func (c *Clock) self() Voter {
+	return Voter{Reading: c.Reading(), Machine: attendance.MillisOf(c.machine.Now())}
+}
+
+// WasSet reports whether the machine's clock was set to another time, and a quorum has yet to vote on that. The time of
+// this node may then be outdated, for example after a pause.
+func (c *Clock) WasSet() bool {
+	s, reading := c.state.Load(), c.machine.Now()
+	return c.wasSet(s, c.self(), attendance.MillisOf(c.timeBy(s.anchor, reading)))
 }
 
 // Status is the state of a Clock.

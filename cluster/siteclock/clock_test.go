@@ -2,6 +2,7 @@ package siteclock
 
 import (
 	"cmp"
+	"strconv"
 	"testing"
 	"time"
 
@@ -52,7 +53,19 @@ func start(t *testing.T, shows attendance.Millis, others ...Reading) *node {
 	return n
 }
 
-func (n *node) judge(others ...Reading) {
+// voters identifies each reading by its position. A zero reading is an absent voter.
+func voters(readings ...Reading) (all []Voter) {
+	for i, r := range readings {
+		if r != (Reading{}) {
+			all = append(all, Voter{r, strconv.Itoa(i), r.Time})
+		}
+	}
+	return all
+}
+
+func (n *node) judge(others ...Reading) { n.judgeVoters(voters(others...)) }
+
+func (n *node) judgeVoters(others []Voter) {
 	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Quorum: true, Keeps: true})
 }
 
@@ -257,14 +270,13 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 	for name, c := range map[string]struct {
 		own, other attendance.Millis // by which the clocks that stay are ahead
 		lost       Trust
-		away, back Doubt // while the voter is away, and after it has returned without a source
 	}{
-		"the middle of three minutes":   {3 * minute, -3 * minute, ByMachine, "", ""},
-		"the middle of fifteen minutes": {15 * minute, -15 * minute, ByMachine, "", ""},
-		"a source, and one is ahead":    {7 * hour, 0, BySource, "", ""},
-		"a source, and two are ahead":   {7 * hour, 7 * hour, BySource, Split, Split},
-		"a source, and two are behind":  {-15 * minute, -15 * minute, BySource, Split, Split},
-		"a source, and two are flat":    {in2010 - morning, in2010 - morning, BySource, Behind, ""},
+		"the middle of three minutes":   {3 * minute, -3 * minute, ByMachine},
+		"the middle of fifteen minutes": {15 * minute, -15 * minute, ByMachine},
+		"a source, and one is ahead":    {7 * hour, 0, BySource},
+		"a source, and two are ahead":   {7 * hour, 7 * hour, BySource},
+		"a source, and two are behind":  {-15 * minute, -15 * minute, BySource},
+		"a source, and two are flat":    {in2010 - morning, in2010 - morning, BySource},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := start(t, morning+c.own, Reading{Time: morning + c.other}, Reading{morning, c.lost})
@@ -275,9 +287,9 @@ func TestLossOfAVoterOrOfItsSourceMovesNothing(t *testing.T) {
 			n.Judge(Evidence{Stored: now, History: 1})
 			n.want(now, "")
 			n.judge(other)
-			n.want(now, c.away)
+			n.want(now, "")
 			n.judge(other, Reading{Time: now})
-			n.want(now, c.back)
+			n.want(now, "")
 			n.judge(other, Reading{now, c.lost})
 			n.want(now, "")
 			n.wantNoStep()

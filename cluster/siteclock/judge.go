@@ -2,6 +2,7 @@ package siteclock
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -43,6 +44,13 @@ type Reading struct {
 	Trust Trust
 }
 
+// Voter is the Reading of a voter that responds.
+type Voter struct {
+	Reading
+	ID      string            // empty for this node
+	Machine attendance.Millis // the clock of its machine, which ignores a time that a person has set
+}
+
 // Doubt is why the time is unknown. It is empty while the time is known.
 type Doubt string
 
@@ -50,7 +58,7 @@ type Doubt string
 const (
 	Behind Doubt = "behind" // a clock shows a time before the last stored one
 	Ahead  Doubt = "ahead"  // all clocks show a time long after it
-	Split  Doubt = "split"  // the clocks contradict each other, or a time that has overruled them
+	Split  Doubt = "split"  // the clocks contradict each other
 )
 
 // View is the time of the site, with all that a follower needs to continue it if it becomes the leader.
@@ -82,7 +90,7 @@ type Evidence struct {
 	Seq     uint64            // the last event
 	History uint64            // changes when a restore replaces the stored data
 	Gap     attendance.Span   // the time without events that contains the moment Stored - SettleFor
-	Others  []Reading         // of the other voters that answer
+	Others  []Voter           // the other voters that answer
 	Quorum  bool              // this node and those that answer are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
 	Keeps   bool              // the command level allows steps to be stored
@@ -91,18 +99,18 @@ type Evidence struct {
 // isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor.
 func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
-// Follow copies the time of another node, or its doubt. If the clocks support that time, Follow records them as
+// Follow copies the time of another node, or its doubt. If a vote would keep that time, Follow records the clocks as
 // [Clock.Judge] does, because this node may be the next leader.
 func (c *Clock) Follow(other View, e Evidence) {
-	readings := append(slices.Clone(e.Others), c.Reading())
+	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
 		c.moveTo(s, reading, now, other.Time)
 		s.View = other
 		s.history, s.steps = e.History, nil
 		s.ahead = e.Stored-other.Time > e.Skew
 		s.disputed = !mostShow(readings, other.Time)
-		if to, doubt := s.vote(other.Time, readings, e); doubt == "" && (to.Time-other.Time).Abs() <= Tolerance {
-			s.recordVotes(other.Time, readings, e)
+		if to, doubt := c.vote(s, other.Time, readings, e); doubt == "" && (to.Time-other.Time).Abs() <= Tolerance {
+			c.recordMachines(s, reading, readings, e)
 		}
 	})
 }
@@ -110,7 +118,7 @@ func (c *Clock) Follow(other View, e Evidence) {
 // Judge adjusts the time to the median of the clocks that count, or puts it in doubt. Without a quorum, a time that was
 // agreed on continues unchanged.
 func (c *Clock) Judge(e Evidence) {
-	readings := append(slices.Clone(e.Others), c.Reading())
+	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
 		if s.history != e.History {
 			s.history = e.History
@@ -121,7 +129,7 @@ func (c *Clock) Judge(e Evidence) {
 			return
 		}
 
-		to, doubt := s.vote(now, readings, e)
+		to, doubt := c.vote(s, now, readings, e)
 		if doubt != "" {
 			// A time that was not agreed on, or that a restore has overtaken, continues from the stored one.
 			if !s.Agreed && s.Doubt == "" || now < e.Stored-Tolerance {
@@ -131,7 +139,7 @@ func (c *Clock) Judge(e Evidence) {
 			return
 		}
 		s.recordMove(now, to.Time, attendance.Millis(reading.Sub(c.started).Milliseconds()), to.Trust, e)
-		s.recordVotes(to.Time, readings, e)
+		c.recordMachines(s, reading, readings, e)
 		c.moveTo(s, reading, now, to.Time)
 		s.Doubt, s.Trust = "", to.Trust
 		s.Agreed, s.ahead = e.Quorum, e.Stored-to.Time > e.Skew
@@ -139,21 +147,42 @@ func (c *Clock) Judge(e Evidence) {
 	})
 }
 
-// vote returns the median of the clocks that count, or the reason why they do not determine the time.
-func (s *state) vote(now attendance.Millis, all []Reading, e Evidence) (Reading, Doubt) {
+// vote returns the next time of the site, or the reason why it is unknown.
+//
+// Unconfirmed clocks overrule an agreed time only if one of them was set. Otherwise their median has changed because a
+// voter, a source or a person's time came or went, which is no evidence against the time.
+func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
+	to, doubt := s.median(now, all, e)
+	if !s.Agreed || greatestTrust(all) != ByMachine || doubt == "" && (to.Time-now).Abs() <= Tolerance {
+		return to, doubt
+	}
+
+	set := slices.DeleteFunc(slices.Clone(all), func(v Voter) bool { return !c.wasSet(s, v, now) })
+	mayContinue := now >= e.Stored-Tolerance && (s.Doubt == "" || countNear(all, now, Tolerance) > 0)
+	switch {
+	case len(set) == 0 && mayContinue:
+		return Reading{Time: now}, ""
+	case doubt == "" && countNear(set, to.Time, MaxSplit) == 0:
+		return Reading{}, Split
+	}
+	return to, doubt
+}
+
+// median returns the median of the clocks that count, or the reason why they do not determine the time.
+func (s *state) median(now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	earliest, latest := s.plausibleRange(now, e, all)
-	trust := slices.MaxFunc(all, func(a, b Reading) int { return cmp.Compare(a.Trust, b.Trust) }).Trust
-	counted := slices.DeleteFunc(slices.Clone(all), func(r Reading) bool {
+	trust := greatestTrust(all)
+	counted := slices.DeleteFunc(slices.Clone(all), func(r Voter) bool {
 		return r.Trust < trust || trust == ByMachine && (r.Time < earliest || r.Time > latest)
 	})
 	switch {
-	case len(counted) == 0 && slices.ContainsFunc(all, func(r Reading) bool { return r.Time < earliest }):
+	case len(counted) == 0 && slices.ContainsFunc(all, func(r Voter) bool { return r.Time < earliest }):
 		return Reading{}, Behind
 	case len(counted) == 0:
 		return Reading{}, Ahead
 	}
 
-	slices.SortFunc(counted, func(a, b Reading) int { return cmp.Compare(a.Time, b.Time) })
+	slices.SortFunc(counted, func(a, b Voter) int { return cmp.Compare(a.Time, b.Time) })
 	to, upper := counted[(len(counted)-1)/2], counted[len(counted)/2]
 	if s.Agreed { // An even count has two medians. The time stays if it lies between them.
 		to.Time = min(max(now, to.Time), upper.Time)
@@ -162,32 +191,46 @@ func (s *state) vote(now attendance.Millis, all []Reading, e Evidence) (Reading,
 	if (isStart || isStep) && !mostShow(counted, upper.Time) {
 		return Reading{}, Split
 	}
-	if isStep && trust == ByMachine && !s.hasGainedVotes(now, to.Time, all) {
-		return Reading{}, Split
-	}
-	return to, ""
+	return to.Reading, ""
 }
 
-// recordVotes remembers the clocks of a quorum whose vote has resulted in the time t.
-func (s *state) recordVotes(t attendance.Millis, all []Reading, e Evidence) {
-	if e.Quorum {
-		s.votes, s.votedAt = all, t
-	}
+func greatestTrust(all []Voter) Trust {
+	return slices.MaxFunc(all, func(a, b Voter) int { return cmp.Compare(a.Trust, b.Trust) }).Trust
 }
 
-// hasGainedVotes reports whether more clocks show the time t than in the recorded vote. Otherwise t wins only because
-// a voter or a time source was lost, which is no evidence that t is right.
-func (s *state) hasGainedVotes(now, t attendance.Millis, all []Reading) bool {
-	return len(s.votes) > 0 && countNear(all, t, Tolerance) > countNear(s.votes, s.votedAt+t-now, Tolerance)
+// recordMachines remembers the machine clocks of a quorum. It keeps the records of absent voters.
+func (c *Clock) recordMachines(s *state, reading time.Time, all []Voter, e Evidence) {
+	if !e.Quorum {
+		return
+	}
+	machines := make(map[string]anchor)
+	maps.Copy(machines, s.machines)
+	for _, v := range all {
+		machines[v.ID] = c.anchorFor(reading, v.Machine)
+	}
+	s.machines = machines
+}
+
+// wasSet reports whether a voter's machine clock has jumped since it was recorded, to another time than now. A clock
+// without a record counts as set, unless a source or a person has confirmed the time.
+func (c *Clock) wasSet(s *state, v Voter, now attendance.Millis) bool {
+	if (v.Time - now).Abs() <= Tolerance {
+		return false
+	}
+	recorded, ok := s.machines[v.ID]
+	if !ok {
+		return !s.Checked
+	}
+	return (v.Machine - attendance.MillisOf(c.timeBy(recorded, c.machine.Now()))).Abs() > Tolerance
 }
 
 // mostShow reports whether more than half of the readings are within MaxSplit of t.
-func mostShow(all []Reading, t attendance.Millis) bool {
+func mostShow(all []Voter, t attendance.Millis) bool {
 	return countNear(all, t, MaxSplit) > len(all)/2
 }
 
 // countNear returns the number of readings that differ from t by at most limit.
-func countNear(readings []Reading, t, limit attendance.Millis) (count int) {
+func countNear(readings []Voter, t, limit attendance.Millis) (count int) {
 	for _, r := range readings {
 		if (r.Time - t).Abs() <= limit {
 			count++
@@ -197,7 +240,7 @@ func countNear(readings []Reading, t, limit attendance.Millis) (count int) {
 }
 
 // plausibleRange returns the earliest and the latest time that an unconfirmed clock may show and still count.
-func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Reading) (earliest, latest attendance.Millis) {
+func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Voter) (earliest, latest attendance.Millis) {
 	last, gap := e.Stored, MaxGap
 	if e.Trusted {
 		gap = 2 * year
@@ -205,7 +248,7 @@ func (s *state) plausibleRange(now attendance.Millis, e Evidence, all []Reading)
 	if s.Doubt != "" { // Nothing is stored in a doubt, and a clock that is behind must not end it by catching up.
 		last = max(e.Stored, now)
 	}
-	fits := func(r Reading) bool { return last-Tolerance <= r.Time && r.Time <= e.Stored+gap }
+	fits := func(r Voter) bool { return last-Tolerance <= r.Time && r.Time <= e.Stored+gap }
 	switch {
 	case e.Stored == 0:
 		return 0, attendance.MaxMillis

@@ -9,6 +9,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
+// absent is the time of a voter that does not respond.
+const absent = 0
+
 // clocks returns unconfirmed readings.
 func clocks(times ...attendance.Millis) (all []Reading) {
 	for _, t := range times {
@@ -30,7 +33,29 @@ func startConfirmed(t *testing.T, voters int, trust Trust) *node {
 }
 
 func (n *node) follow(t attendance.Millis, others ...Reading) {
-	n.Follow(View{Time: t, Agreed: true}, Evidence{Stored: n.stored, History: 1, Others: others, Quorum: true})
+	n.followView(View{Time: t, Agreed: true}, others...)
+}
+
+func (n *node) followView(v View, others ...Reading) {
+	n.Follow(v, Evidence{Stored: n.stored, History: 1, Others: voters(others...), Quorum: true})
+}
+
+// successor returns a node that has just started, and has copied the time of n.
+func (n *node) successor(shows attendance.Millis, others ...Reading) *node {
+	pc := &machine{origin: time.Now(), shows: shows}
+	next := &node{New(pc, nil), n.t, pc, n.stored}
+	next.Judge(Evidence{Stored: n.stored, History: 1})
+	next.followView(n.Status().View, others...)
+	return next
+}
+
+// wantDisputed checks that the time continues with a warning, and that other nodes may copy it.
+func (n *node) wantDisputed(at attendance.Millis) {
+	n.t.Helper()
+	n.want(at, "")
+	if disputed, set := n.Status().Disputed, n.WasSet(); !disputed || set {
+		n.t.Errorf("disputed %t, set %t, want only disputed", disputed, set)
+	}
 }
 
 func TestOnlyRespondingVotersDecideAfterAPause(t *testing.T) {
@@ -81,10 +106,10 @@ func TestOutvotedClocksDoNotWinWhenVotersDie(t *testing.T) {
 	n := start(t, morning, clocks(morning, morning, morning, morning)...)
 	n.follow(morning, clocks(morning, morning, wrong, wrong)...)
 	for range 2 {
-		n.judge(clocks(wrong, wrong)...)
-		n.want(morning, Split)
+		n.judge(clocks(absent, absent, wrong, wrong)...)
+		n.wantDisputed(morning)
 	}
-	n.judge(clocks(morning, wrong, wrong)...)
+	n.judge(clocks(morning, absent, wrong, wrong)...)
 	n.want(morning, "")
 	n.wantNoStep()
 }
@@ -100,11 +125,73 @@ func TestSuccessorMakesTheStepThatItsLeaderHasMissed(t *testing.T) {
 	n.want(morning, "")
 }
 
-func TestCopiedTimeThatNoClockShowsIsInDoubt(t *testing.T) {
-	pc := &machine{origin: time.Now(), shows: morning}
-	n := &node{New(pc, nil), t, pc, evening}
-	n.Judge(Evidence{Stored: evening, History: 1})
-	n.follow(evening, clocks(morning)...)
-	n.judge(clocks(morning)...)
-	n.want(evening, Split)
+func TestUnconfirmedCopiedTimeYieldsToTheClocks(t *testing.T) {
+	for _, others := range [][]Reading{clocks(morning), clocks(evening, morning)} {
+		n := startConfirmed(t, 3, ByMachine).successor(morning, others...)
+		n.judge(others...)
+		n.want(morning, "")
+	}
+}
+
+func TestPausedVoterWithholdsItsTimeUntilAQuorumVotes(t *testing.T) {
+	for _, trust := range []Trust{ByMachine, BySource, ByPerson} {
+		n := startConfirmed(t, 3, trust)
+		n.pc.shows, n.pc.synchronized = morning, false
+		n.Judge(Evidence{Stored: evening, History: 1})
+		before := n.WasSet()
+		n.judge(clocks(morning, morning)...)
+		n.want(morning, "")
+		if after := n.WasSet(); !before || after {
+			t.Errorf("trust %d: withheld before %t, after %t", trust, before, after)
+		}
+	}
+}
+
+func TestReturnOfAWrongClockMovesNothing(t *testing.T) {
+	const wrong = morning + 7*hour
+	for _, third := range []attendance.Millis{wrong, absent} {
+		n := start(t, wrong, Reading{morning, BySource}, Reading{Time: third})
+		for _, others := range [][]Reading{
+			clocks(morning, third), clocks(morning), clocks(morning, wrong), clocks(absent, wrong),
+		} {
+			for _, leader := range []*node{n, n.successor(wrong, others...)} {
+				leader.judge(others...)
+				leader.wantDisputed(morning)
+				leader.wantNoStep()
+			}
+		}
+	}
+}
+
+func TestTimeOfAPersonSurvivesRestartsInTurn(t *testing.T) {
+	const now, wrong = morning + 2*day, morning + 2*day + 7*hour
+	n := start(t, morning+7*hour, clocks(morning+7*hour, morning+7*hour)...)
+	n.Set(morning)
+	n.judge(clocks(morning + 7*hour)...)
+	n.work(2 * day)
+	for _, shown := range [][]Reading{clocks(now, now), clocks(wrong, now), clocks(wrong), clocks(wrong, wrong)} {
+		others := voters(shown...)
+		for i := range others {
+			others[i].Machine = wrong
+		}
+		n.judgeVoters(others)
+		n.want(now, "")
+	}
+
+	n = n.successor(wrong, clocks(wrong, wrong)...)
+	n.judge(clocks(wrong, wrong)...)
+	n.wantDisputed(now)
+}
+
+func TestSettingOneClockDoesNotLetOtherWrongClocksWin(t *testing.T) {
+	const wrong = morning + 7*hour
+	n := start(t, wrong, Reading{morning, BySource}, Reading{Time: wrong})
+	n.judge(clocks(in2010, wrong)...)
+	n.want(morning, Split)
+
+	next := n.successor(wrong, clocks(in2010, wrong)...)
+	next.judge(clocks(in2010, wrong)...)
+	next.want(morning, Split)
+	next.judge(clocks(morning, wrong)...)
+	next.wantDisputed(morning)
 }
