@@ -81,6 +81,9 @@ type Freshness struct {
 	AsOf  time.Time     // everything acknowledged before this time is included; zero when never proven
 	Age   time.Duration // since AsOf; negative when never proven
 	Stale bool          // no proof of freshness for two seconds
+
+	// HasNewLeader reports that this node has just learned of a leader, so that a proof may be about to arrive.
+	HasNewLeader bool
 }
 
 // Role is a node's role in the Raft group.

@@ -545,7 +545,7 @@ func TestReadShowsAllEntriesBeforeItsAsOf(t *testing.T) {
 func TestReadsAreStaleAfterSleep(t *testing.T) {
 	t.Parallel()
 	f := faults.New()
-	n := &Node{clock: faults.Clock{Faults: f}, replica: &replica{}}
+	n := &Node{clock: faults.Clock{Faults: f}, replica: &replica{}, membership: &membership{}}
 	n.fresh.prove(n.clock.Now())
 	if got := n.Freshness(); got.Stale {
 		t.Errorf("before the sleep: %+v", got)

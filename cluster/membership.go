@@ -185,9 +185,10 @@ func (m *membership) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
 
 // leader is another node that leads.
 type leader struct {
-	to   transport.Target
-	life context.Context // ends when another node leads, or none
-	end  context.CancelFunc
+	to    transport.Target
+	life  context.Context // ends when another node leads, or none
+	end   context.CancelFunc
+	since time.Time // when this node learned that it leads
 }
 
 // follow notes which other node leads now, and ends the calls to the one before.
@@ -201,13 +202,13 @@ func (m *membership) follow(ctx context.Context) {
 	old := m.following.Load()
 	switch {
 	case old != nil && old.to.ID == now.ID:
-		m.following.Store(&leader{now, old.life, old.end}) // its address may be new
+		m.following.Store(&leader{now, old.life, old.end, old.since}) // its address may be new
 		return
 	case now.ID == "":
 		m.following.Store(nil)
 	default:
 		life, end := context.WithCancel(ctx)
-		m.following.Store(&leader{now, life, end})
+		m.following.Store(&leader{now, life, end, m.clock.Now()})
 	}
 	if old != nil {
 		old.end()

@@ -13,7 +13,7 @@ import (
 func TestStateIsStaleTwoSecondsAfterItsLastProof(t *testing.T) {
 	t.Parallel()
 	clock := clocktest.New()
-	n := &Node{clock: clock, replica: &replica{}}
+	n := &Node{clock: clock, replica: &replica{}, membership: &membership{}}
 	if !n.Freshness().Stale {
 		t.Error("fresh without a proof")
 	}

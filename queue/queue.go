@@ -216,7 +216,7 @@ func (q *Queue) degraded() bool {
 	if f.Age < 0 {
 		return q.cfg.Clock.Now().Sub(q.started) > freshAtStart
 	}
-	return f.Stale
+	return f.Stale && !f.HasNewLeader
 }
 
 // record writes a check-in to the outbox and optionally waits for its decision.

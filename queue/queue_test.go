@@ -207,6 +207,20 @@ type unprovenNode struct{ *proc }
 
 func (unprovenNode) Freshness() cluster.Freshness { return cluster.Freshness{Age: -1, Stale: true} }
 
+type nodeWithNewLeader struct{ *proc }
+
+func (nodeWithNewLeader) Freshness() cluster.Freshness {
+	return cluster.Freshness{Age: time.Minute, Stale: true, HasNewLeader: true}
+}
+
+func TestStaleNodeProposesToANewLeader(t *testing.T) {
+	simulate(t, func(t *testing.T, s *testCluster) {
+		n := s.node("n1", func(c *Config) { c.Node = nodeWithNewLeader{procOf(c)} })
+		defer n.stop()
+		n.wantDecided(1, in, "k", accepted)
+	})
+}
+
 // While an entry of a user waits, the user's next check-in waits behind it, even on a fresh node.
 func TestCheckInsOfOneUserKeepTheirOrder(t *testing.T) {
 	simulate(t, func(t *testing.T, s *testCluster) {
