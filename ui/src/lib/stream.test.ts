@@ -28,9 +28,9 @@ let readyNode: string | undefined;
 let now = 0;
 let seen: Array<number | string>;
 
-function open(position?: Position, more: Watcher = {}): Stream {
+function open(position?: Position, more: Watcher = {}, topic = "attendance"): Stream {
   const stream = new Stream(
-    ["attendance"],
+    [topic],
     position,
     {
       event: (frame) => seen.push(frame.seq ?? -1),
@@ -231,4 +231,12 @@ test("a late answer about a ready node does not drop the next connection", async
   elapse();
   await Promise.resolve();
   expect(last().closed).toBe(false);
+});
+
+test("a stream without events reconnects without a position", () => {
+  open(undefined, {}, "queue");
+  last().receive(hello);
+  last().drop(1006);
+  elapse();
+  expect([sockets.length, last().url.search]).toEqual([2, "?topics=queue"]);
 });

@@ -85,7 +85,7 @@ export class Stream {
     this.cancelRetry?.();
     this.cancelRetry = undefined;
     const query = new URLSearchParams({ topics: this.topics.join(",") });
-    if (this.position) {
+    if (this.position && this.topics.includes("attendance")) { // A node refuses a position for other topics.
       query.set("epoch", this.position.epoch);
       query.set("after", String(this.position.seq));
     }
