@@ -61,7 +61,7 @@ var exceptions = []exception{
 	{"0.4.0", programs, sampleDay + `cards of half .*: \.value was HHTAAA, is HHTHAA$`, lessonsGaveNoLetter},
 	{"0.4.0", programs, sampleDay + `one card and a lesson: \.value was H\?{5}, is HHHHAA$`, lessonsGaveNoLetter},
 	{"0.4.0", programs, `^(\w+ month: lesson of day 6|list lessons): \S+\.unsure is gone$`, lessonsGaveNoLetter},
-	{"0.4.0", programs, `^recap of the classroom: \S+\.not_taken had 2[23] items, has 2[12]$`, lessonsGaveNoLetter},
+	{"0.4.0", programs, `^recap of the classroom: \S+\.not_taken ` + oneDayFewer, lessonsGaveNoLetter},
 	{"0.4.0", programs, `^read /at-risk\?\S+: \.items\[\]\.(name|user_id|reasons) `, lessonsGaveNoLetter},
 	{"0.4.0", programs, `^letters under a wrong clock: \.value was TTTTAA, is TTTT\?\?$`, absentWithoutAGate},
 	{"0.4.0", programs, `^letters of 1: \S+\.flags had 0 items, has 1$`, absentWithoutAGate},
@@ -69,6 +69,9 @@ var exceptions = []exception{
 	{"0.4.0", storage, `: open month: letters of cards of half .* were HHTAAA, are HHT\?{3}$`, absentWithoutAGate},
 	{"0.4.0", storage, `table attendance_days: absent\.not_taken was 0, is 1$`, absentWithoutAGate},
 }
+
+// oneDayFewer has one alternative for each length of a month.
+const oneDayFewer = `had (21 items, has 20|22 items, has 21|23 items, has 22|24 items, has 23)$`
 
 // The one rule of letters. sampleDay begins a finding about a day that each program has entered for itself.
 const (
