@@ -154,8 +154,11 @@ func (m *membership) withBlocked(refused recentRefusals, servers []server) recen
 	all := make(recentRefusals)
 	maps.Copy(all, refused)
 	for _, s := range servers {
-		switch id := s.target.ID; {
-		case refused.of(id) != "":
+		id := s.target.ID
+		if refused.of(id) != "" {
+			continue
+		}
+		switch {
 		case m.blockedTo(id):
 			all[link{id, transport.ProtocolRPC}] = refusedAt{cause: BlockedTo}
 		case m.blockedFrom(id):
