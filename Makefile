@@ -399,6 +399,10 @@ bench-morning: build ## Benchmark: measure a school morning with open pages, on 
 bench-records: build ## Benchmark: measure the live records page (RECORDS: arguments; needs Chromium)
 	go run ./tests/bench/records $(RECORDS)
 
+.PHONY: bench-faults
+bench-faults: build ## Benchmark: measure what users see during faults, through nginx (FAULTS: arguments; needs root)
+	go run ./tests/bench/faults $(FAULTS)
+
 .PHONY: bench-peers
 bench-peers: build ## Benchmark: compare hadir with etcd and a bare WebSocket server (PEERS: arguments)
 	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream)

@@ -38,14 +38,15 @@ func StudentEmail(n int) string { return fmt.Sprintf("student%d@system.example",
 
 // Options configure a cluster.
 type Options struct {
-	Bin      string
-	Dir      string   // contains the data directories of the nodes
-	Nodes    int      // 3 when 0
-	Students int      // 40 when 0
-	Args     []string // additional flags of every node
-	Seeds    []string // additional gossip addresses to join
-	Machines bool     // the nodes listen for attendance machines
-	Prefix   string   // of the names of the nodes; "n" when empty
+	Bin       string
+	Dir       string   // contains the data directories of the nodes
+	Nodes     int      // 3 when 0
+	Students  int      // 40 when 0
+	ClassSize int      // 500 when 0
+	Args      []string // additional flags of every node
+	Seeds     []string // additional gossip addresses to join
+	Machines  bool     // the nodes listen for attendance machines
+	Prefix    string   // of the names of the nodes; "n" when empty
 	// Hosts are the addresses of the nodes, 127.0.0.1 when empty. Wrap returns a command that runs
 	// another command on the host of a node.
 	Hosts []string
@@ -89,7 +90,7 @@ func New(opts Options) (*Cluster, error) {
 	people := filepath.Join(opts.Dir, peopleFile)
 	secret := filepath.Join(opts.Dir, "admin.password")
 	if err := errors.Join(
-		os.MkdirAll(opts.Dir, 0o700), NewKey(opts.Bin, c.KeyFile), writePeople(people, opts.Students),
+		os.MkdirAll(opts.Dir, 0o700), NewKey(opts.Bin, c.KeyFile), writePeople(people, opts),
 		os.WriteFile(secret, []byte(AdminPassword+"\n"), 0o600),
 	); err != nil {
 		return nil, err
@@ -152,14 +153,11 @@ func NewKey(bin, path string) error {
 	return os.WriteFile(path, []byte(p.Stdout.String()), 0o600)
 }
 
-const (
-	peopleFile = "people.json"
-	classSize  = 500
-)
+const peopleFile = "people.json"
 
 // writePeople writes the file from which a new cluster reads its users. The administrator comes
 // from the flags of hadir serve, which are tested in this way.
-func writePeople(path string, students int) error {
+func writePeople(path string, opts Options) error {
 	hash, err := password.Hash(rand.Reader, StudentPassword)
 	if err != nil {
 		return err
@@ -177,7 +175,8 @@ func writePeople(path string, students int) error {
 	}
 	users := []user{{"Teacher", TeacherEmail, "teacher", hash}}
 	var classes []group
-	for i := range students {
+	classSize := cmp.Or(opts.ClassSize, 500)
+	for i := range opts.Students {
 		if i%classSize == 0 {
 			classes = append(classes, group{Name: fmt.Sprintf("Class %d", i/classSize+1), Teachers: []uint64{1}})
 		}

@@ -116,6 +116,9 @@ func (m *MySQL) Start(ctx context.Context) error {
 	})
 }
 
+// Proc returns the latest process of the server.
+func (m *MySQL) Proc() *Proc { return m.proc }
+
 // Kill ends the server with SIGKILL, as a power failure would.
 func (m *MySQL) Kill() { m.proc.Kill() }
 

@@ -1,6 +1,7 @@
 package harness
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,8 @@ type NginxOptions struct {
 	Demo string
 	// Prefix begins the names of the nodes in /n/{name}/. It is "node-" when empty, as in Compose.
 	Prefix string
+	// Source is the directory of the configuration. It is deploy/nginx when empty.
+	Source string
 }
 
 // Nginx is a running nginx with the configuration of deploy/nginx. Its addresses and paths are local ones.
@@ -95,7 +98,8 @@ func (o NginxOptions) writeConfig(ctx context.Context, adapt *strings.Replacer) 
 	if err != nil {
 		return err
 	}
-	paths, err := filepath.Glob(filepath.Join(root, "deploy/nginx/*.conf"))
+	source := cmp.Or(o.Source, filepath.Join(root, "deploy/nginx"))
+	paths, err := filepath.Glob(filepath.Join(source, "*.conf"))
 	if err != nil {
 		return err
 	}

@@ -47,5 +47,8 @@ func (r *Redis) Start(ctx context.Context) error {
 	return nil
 }
 
+// Proc returns the latest process of the server.
+func (r *Redis) Proc() *Proc { return r.proc }
+
 // Kill ends the server with SIGKILL, as a power failure would.
 func (r *Redis) Kill() { r.proc.Kill() }
