@@ -105,7 +105,10 @@ func (s *Set) start(name string) (Info, error) {
 
 func (s *Set) wait(c *child, cmd *exec.Cmd) {
 	err := cmd.Wait()
+	s.mu.Lock() // The end is reported after all signals of a call, so its time must follow theirs.
 	at := time.Now()
+	s.mu.Unlock()
+
 	s.changing.Lock()
 	defer s.changing.Unlock()
 	s.mu.Lock()
