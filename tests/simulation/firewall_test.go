@@ -12,7 +12,7 @@ import (
 const (
 	// replacedWithin bounds the time until the others decide without an unreachable leader. It allows a split vote.
 	replacedWithin = 7 * time.Second
-	// calmFor is longer than a node needs to resign, to abstain in vain, and to be elected again.
+	// calmFor is longer than a node needs to resign, to stop abstaining, and to be elected again.
 	calmFor = 15 * time.Second
 )
 

@@ -95,7 +95,7 @@ func (s *site) startNodes(ctx context.Context) error {
 	return s.Up(ctx)
 }
 
-// mountDisk gives a directory a file system of its own, which a fault can freeze.
+// mountDisk mounts a separate file system at dir, which a fault can freeze.
 func (s *site) mountDisk(dir string) error {
 	image := dir + ".ext4"
 	if err := command("mkfs.ext4", "-q", image, "4G"); err != nil {
