@@ -150,14 +150,17 @@ func (c *Clock) Judge(e Evidence) {
 // vote returns the next time of the site, or the reason why it is unknown.
 //
 // Unconfirmed clocks overrule an agreed time only if one of them was set. Otherwise their median has changed because a
-// voter, a source or a person's time came or went, which is no evidence against the time.
+// voter, a source or a person's time came or went, which is no evidence against the time. Neither is a clock that has
+// jumped away from that median, as that of a virtual machine does after a pause.
 func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	to, doubt := s.median(now, all, e)
 	if !s.Agreed || greatestTrust(all) != ByMachine || doubt == "" && (to.Time-now).Abs() <= Tolerance {
 		return to, doubt
 	}
 
-	set := slices.DeleteFunc(slices.Clone(all), func(v Voter) bool { return !c.wasSet(s, v, now) })
+	set := slices.DeleteFunc(slices.Clone(all), func(v Voter) bool {
+		return !c.wasSet(s, v, now) || doubt == "" && c.hasLeft(s, v, to.Time)
+	})
 	mayContinue := now >= e.Stored-Tolerance && (s.Doubt == "" || countNear(all, now, Tolerance) > 0)
 	switch {
 	case len(set) == 0 && mayContinue:
@@ -222,6 +225,12 @@ func (c *Clock) wasSet(s *state, v Voter, now attendance.Millis) bool {
 		return !s.Checked
 	}
 	return (v.Machine - attendance.MillisOf(c.timeBy(recorded, c.machine.Now()))).Abs() > Tolerance
+}
+
+// hasLeft reports whether a voter's machine clock is further from a time than its record is.
+func (c *Clock) hasLeft(s *state, v Voter, t attendance.Millis) bool {
+	recorded, ok := s.machines[v.ID]
+	return ok && (v.Machine-t).Abs() > (attendance.MillisOf(c.timeBy(recorded, c.machine.Now()))-t).Abs()
 }
 
 // mostShow reports whether more than half of the readings are within MaxSplit of t.

@@ -187,11 +187,20 @@ func TestSettingOneClockDoesNotLetOtherWrongClocksWin(t *testing.T) {
 	const wrong = morning + 7*hour
 	n := start(t, wrong, Reading{morning, BySource}, Reading{Time: wrong})
 	n.judge(clocks(in2010, wrong)...)
-	n.want(morning, Split)
+	n.wantDisputed(morning)
 
 	next := n.successor(wrong, clocks(in2010, wrong)...)
 	next.judge(clocks(in2010, wrong)...)
-	next.want(morning, Split)
+	next.wantDisputed(morning)
 	next.judge(clocks(morning, wrong)...)
 	next.wantDisputed(morning)
+}
+
+func TestPauseOfOneWrongClockDoesNotLetTheWrongClocksWin(t *testing.T) {
+	const wrong = morning - hour
+	n := start(t, wrong, Reading{morning, BySource}, Reading{Time: wrong}, Reading{Time: wrong})
+	n.judge(clocks(absent, wrong, wrong)...)
+	n.judge(clocks(absent, wrong, wrong-20*minute)...)
+	n.wantDisputed(morning)
+	n.wantNoStep()
 }
