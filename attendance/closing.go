@@ -39,6 +39,10 @@ const NotTakenLevel = 15
 // MinutesLevel is the lowest command level at which a closing has an edition, and may have minutes.
 const MinutesLevel = 16
 
+// Edition names the rules by which attendance codes follow from stored facts. It is the command level of the last
+// release that has changed a result of facts which were stored before it.
+const Edition uint32 = 16
+
 // Closing is one revision of a group's month: its figures as they were signed. It never changes. It has no names of
 // people, so an erasure need not touch it.
 //
@@ -52,7 +56,7 @@ type Closing struct {
 	Reason   string
 	Lines    []Line // ascending by user
 
-	Edition    uint32 // of the rules: the command level of the cluster; 0 below MinutesLevel
+	Edition    uint32 // see [Edition]; 0 below MinutesLevel
 	HasMinutes bool   // it needs an edition
 }
 

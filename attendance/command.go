@@ -9,7 +9,7 @@ import (
 
 // Level is the highest command level that this program supports. The cluster uses it after a
 // SetLevel command. A released level never changes: everything new until the next release shares the one after it.
-const Level uint32 = 16
+const Level uint32 = 17
 
 // PeopleLevel is the lowest command level with identifiers and dated memberships.
 const PeopleLevel = 3

@@ -72,6 +72,14 @@ type layout3 interface {
 	canonLayout3(c codec) Content
 }
 
+// layout4 is content with fields that follow those of layout 3, from SavedAtLevel on.
+type layout4 interface {
+	// hasLayout4 reports whether one of them is set.
+	hasLayout4() bool
+	// canonLayout4 is canon for them.
+	canonLayout4(c codec) Content
+}
+
 // completed is content to which the receiving node adds something.
 type completed interface {
 	// chosen returns the content without it, so that a retry has the same hash.
@@ -86,6 +94,11 @@ func hasAppended(c Content) bool {
 func hasLayout3(c Content) bool {
 	l, ok := c.(layout3)
 	return ok && l.hasLayout3()
+}
+
+func hasLayout4(c Content) bool {
+	l, ok := c.(layout4)
+	return ok && l.hasLayout4()
 }
 
 // FactKind is the type of a fact. The values are append-only.
@@ -213,7 +226,7 @@ func (f Fact) canon(c codec) Detail {
 	if c.r == nil {
 		kind = f.Kind()
 	}
-	version := c.layout(hasAppended(f.Content), hasLayout3(f.Content))
+	version := c.layout(hasAppended(f.Content), hasLayout3(f.Content), hasLayout4(f.Content))
 	c.fields(&f.ID, &f.Seq, (*uint8)(&kind))
 	if c.r != nil {
 		f.Content = kind.Empty()
@@ -226,8 +239,11 @@ func (f Fact) canon(c codec) Detail {
 	if a, ok := f.Content.(appended); ok && version >= 2 {
 		f.Content = a.canonAppended(c)
 	}
-	if l, ok := f.Content.(layout3); ok && version == 3 {
+	if l, ok := f.Content.(layout3); ok && version >= 3 {
 		f.Content = l.canonLayout3(c)
+	}
+	if l, ok := f.Content.(layout4); ok && version == 4 {
+		f.Content = l.canonLayout4(c)
 	}
 
 	switch version {
@@ -235,6 +251,8 @@ func (f Fact) canon(c codec) Detail {
 		c.requireExtension(hasAppended(f.Content))
 	case 3:
 		c.requireExtension(hasLayout3(f.Content))
+	case 4:
+		c.requireExtension(hasLayout4(f.Content))
 	}
 	return f
 }

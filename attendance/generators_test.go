@@ -506,6 +506,7 @@ func validBody(t *rapid.T, op Op) Body {
 		if anyBool(t) {
 			roll.Call.IsObserved, roll.Observations = true, validObservations(t)
 			roll.Call.Present = validIDs(t)
+			roll.Call.SavedAt = rapid.SampledFrom([]Millis{0, 1e12}).Draw(t, "saved at")
 		}
 		return roll
 	case OpPutClockRun:
@@ -613,5 +614,8 @@ func validCommand(t *rapid.T, op Op) Command {
 
 func validObservations(t *rapid.T) ObservationChanges {
 	o := Observation{UserID: validID(t), Day: validDay(t), Session: 1, Saw: Late, At: 1e12, Afterwards: anyBool(t)}
+	if anyBool(t) {
+		o.Origin = Origin{Yields: YieldsToAll, From: 420, Until: 465}
+	}
 	return ObservationChanges{Deleted: validIDs(t), Added: []Observation{o}}
 }

@@ -64,7 +64,7 @@ type Lesson struct {
 	Topic       string
 	State       LessonState
 	ForID       uint64 // the teacher who was replaced; 0 for none
-	At          Millis // time of the first decision; 0 in a command
+	At          Millis // when the teacher first saved it; 0 in a command means the time of the decision
 
 	// The lists are ascending and disjoint. A pupil in none of them is not part of the lesson.
 	Present, Late, Missing []uint64
@@ -131,6 +131,26 @@ func (l Lesson) Periods() string {
 // Pupils returns the users of all three lists, ascending.
 func (l Lesson) Pupils() []uint64 { return Union(l.Present, Union(l.Late, l.Missing)) }
 
+// Without returns the lesson without some pupils and their reports.
+func (l Lesson) Without(users []uint64) Lesson {
+	l.Present, l.Late = Minus(l.Present, users), Minus(l.Late, users)
+	l.Missing = Minus(l.Missing, users)
+	l.Reports = slices.DeleteFunc(slices.Clone(l.Reports), func(r LeaveReport) bool {
+		return slices.Contains(users, r.UserID)
+	})
+	return l
+}
+
+// Observation returns what the lesson has seen of a pupil at a look.
+func (l Lesson) Observation(user uint64, look Look) Observation {
+	o := look.Observation(user, l.GroupID, l.Listed(user))
+	if o.Saw == Absent {
+		hours := l.within(look.Session.Day)
+		o.From, o.Until = hours.from, hours.until
+	}
+	return o
+}
+
 // Listed returns Present, Late or Absent for the list that has a user, and 0 for none.
 func (l Lesson) Listed(user uint64) Code {
 	switch {
@@ -189,10 +209,7 @@ func (l Lesson) Check() error {
 }
 
 func (l Lesson) check() error {
-	if l.At != 0 {
-		return errors.New("the state machine sets the time of a lesson")
-	}
-	return cmp.Or(l.Check(), l.Observations.check())
+	return cmp.Or(l.Check(), checkRange("taken_at", l.At, 0, MaxMillis), l.Observations.check())
 }
 
 func (l Lesson) checkPeriods() error {
@@ -261,7 +278,17 @@ func (l Lesson) canonLayout3(c codec) Content {
 	return l
 }
 
+func (l Lesson) hasLayout4() bool { return l.Observations.hasOrigins() }
+
+func (l Lesson) canonLayout4(c codec) Content {
+	l.Observations.origins(c)
+	return l
+}
+
 func (l Lesson) level() uint32 {
+	if l.At != 0 || l.hasLayout4() {
+		return SavedAtLevel
+	}
 	if l.hasLayout3() {
 		return ObservationLevel
 	}
@@ -269,7 +296,7 @@ func (l Lesson) level() uint32 {
 }
 
 func (l Lesson) chosen() Content {
-	l.Observations = ObservationChanges{}
+	l.At, l.Observations = 0, ObservationChanges{}
 	l.Reports = slices.Clone(l.Reports)
 	for i, r := range l.Reports {
 		l.Reports[i] = LeaveReport{UserID: r.UserID, Code: r.Code}

@@ -129,12 +129,7 @@ func (x missedLesson) excuse(f *JudgeInput, s DatedSession, state NoteState) Cod
 		return 0
 	}
 
-	var leave Leave
-	for _, n := range notes {
-		leave.parts = append(leave.parts, n.hours)
-	}
-	leave.parts = merged(leave.parts)
-	if x.hours.isHalfCovered(leave.Between(x.hours.from, x.hours.until)) {
+	if coversHalf(notes, x.hours) {
 		return covering(notes, x.hours).Code
 	}
 
@@ -144,6 +139,16 @@ func (x missedLesson) excuse(f *JudgeInput, s DatedSession, state NoteState) Cod
 		return n.Code
 	}
 	return 0
+}
+
+// coversHalf reports whether some notes together cover at least half of a lesson's hours.
+func coversHalf(notes []excusal, hours interval) bool {
+	var leave Leave
+	for _, n := range notes {
+		leave.parts = append(leave.parts, n.hours)
+	}
+	leave.parts = merged(leave.parts)
+	return hours.isHalfCovered(leave.Between(hours.from, hours.until))
 }
 
 // covering returns the first note that has some of these minutes, or nil.

@@ -90,12 +90,18 @@ func (f *JudgeInput) Expect(l Look) Expectation {
 // Confirms reports whether a miss at a look matters although the person was missed before: it is the first from
 // "absent from" on, and so ends the doubts about check-ins that are on their way.
 func (f *JudgeInput) Confirms(l Look) bool {
-	s, leave := l.Session, f.Leave(l.Session)
-	if l.At < f.Zone.At(s.Day, leave.AbsentFrom()) || Judge(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
+	s := l.Session
+	if !f.IsOverdue(l) || Judge(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
 		return false
 	}
 	a := f.Absence(s.Day, s.Number)
 	return a.IsStated && !a.IsConfirmed
+}
+
+// IsOverdue reports whether a person who has not come by a look is absent.
+func (f *JudgeInput) IsOverdue(l Look) bool {
+	leave := f.Leave(l.Session)
+	return l.At >= f.Zone.At(l.Session.Day, leave.AbsentFrom())
 }
 
 // until returns the facts without the check-ins and the observations after a time.

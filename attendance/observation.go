@@ -9,6 +9,10 @@ import (
 // ObservationLevel is the lowest command level with observations.
 const ObservationLevel = 16
 
+// SavedAtLevel is the lowest command level at which a roll call or a lesson has the time at which its teacher saved it,
+// and an observation has an [Origin].
+const SavedAtLevel = 17
+
 // NewRulesItem names the item of a school that has letters from below ObservationLevel. It exists from the upgrade
 // until an administrator has confirmed that the open months are judged by new rules.
 const NewRulesItem = "new-rules"
@@ -31,6 +35,32 @@ type Observation struct {
 	LessonID uint64 // 0 for a roll, and in a command
 
 	SavedFor uint64 // the group whose roll or lesson such a teacher has saved; 0 for any other person
+
+	Origin
+}
+
+// Origin describes the answer from which an observation comes. It is zero below SavedAtLevel.
+type Origin struct {
+	Yields Yielding // in a roll call
+
+	// From and Until are the hours of a lesson that has marked the person absent, counted from the midnight that
+	// begins the day of the session.
+	From, Until Minute
+}
+
+// Yielding names the earlier answers that an answer in a roll call leaves in force. It is stored because an earlier
+// answer may reach the server later. The values are append-only.
+type Yielding uint8
+
+// The kinds of yielding.
+const (
+	YieldsToNothing Yielding = 0 // The teacher has answered for this person.
+	YieldsToReasons Yielding = 1 // The answer replaces present and absent, but neither sick, excused nor late.
+	YieldsToAll     Yielding = 2 // The answer is "all are present", "not in class", or an untouched row.
+)
+
+func (o *Origin) originFields(c codec) {
+	c.fields((*uint8)(&o.Yields), (*int32)(&o.From), (*int32)(&o.Until))
 }
 
 // IsTick reports whether the teacher has found the person.
@@ -68,11 +98,20 @@ func (o Observation) check() error {
 	}
 	return cmp.Or(
 		CheckDay("date", o.Day), checkRange("session", o.Session, 1, MaxSessions), checkRange("at", o.At, 1, MaxMillis),
+		checkRange("yields", o.Yields, 0, YieldsToAll),
+		checkRange("from", o.From, 0, 2*DayMinutes), checkRange("until", o.Until, o.From, 2*DayMinutes),
 	)
 }
 
 func (o Observation) canon(c codec) Content {
 	o.fields(c)
+	return o
+}
+
+func (o Observation) hasAppended() bool { return o.Origin != Origin{} }
+
+func (o Observation) canonAppended(c codec) Content {
+	o.originFields(c)
 	return o
 }
 
@@ -151,6 +190,18 @@ func (x ObservationChanges) Apply(user uint64, all Observations) Observations {
 	return all
 }
 
+// AtLevel returns the changes without the fields that a command level lacks.
+func (x ObservationChanges) AtLevel(level uint32) ObservationChanges {
+	if level >= SavedAtLevel {
+		return x
+	}
+	x.Added = slices.Clone(x.Added)
+	for i := range x.Added {
+		x.Added[i].Origin = Origin{}
+	}
+	return x
+}
+
 func (x ObservationChanges) check() error {
 	if len(x.Deleted) > maxObservationChanges || len(x.Added) > maxObservationChanges {
 		return errors.New("too many observations change")
@@ -166,4 +217,15 @@ func (x ObservationChanges) check() error {
 func (x *ObservationChanges) fields(c codec) {
 	c.fields(&x.Deleted)
 	items(c, &x.Added, maxObservationChanges, (*Observation).fields)
+}
+
+func (x ObservationChanges) hasOrigins() bool {
+	return slices.ContainsFunc(x.Added, Observation.hasAppended)
+}
+
+// origins writes or reads the origin of each added observation. It must follow fields.
+func (x *ObservationChanges) origins(c codec) {
+	for i := range x.Added {
+		x.Added[i].originFields(c)
+	}
 }

@@ -73,11 +73,16 @@ func (b PutRoll) People() []uint64 {
 }
 
 func (b PutRoll) level() uint32 {
+	if b.needsSavedAtLevel() {
+		return SavedAtLevel
+	}
 	if b.Call.IsObserved {
 		return ObservationLevel
 	}
 	return RollLevel
 }
+
+func (b PutRoll) needsSavedAtLevel() bool { return b.Call.SavedAt != 0 || b.Observations.hasOrigins() }
 
 func (b PutRoll) lettered() (users []uint64) {
 	for _, l := range b.Letters {
@@ -125,6 +130,12 @@ func (b *PutRoll) fields(c codec) {
 	if b.Call.IsObserved {
 		b.Observations.fields(c)
 		c.fields(&b.Call.Present)
+	}
+
+	if b.needsSavedAtLevel() || (c.r != nil && len(c.r.b) > 0) {
+		c.fields(&b.Call.SavedAt)
+		b.Observations.origins(c)
+		c.requireExtension(b.needsSavedAtLevel())
 	}
 }
 

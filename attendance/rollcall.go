@@ -33,6 +33,9 @@ type RollCall struct {
 	// Present lists the members whom the form of an observed roll call has found in the room, ascending. It stores no
 	// tick for one who is known to be inside, so a shift to another day needs the list.
 	Present []uint64
+
+	// SavedAt is when the teacher saved the form of an observed roll call on her phone; 0 if that is unknown.
+	SavedAt Millis
 }
 
 // Observation returns the one about a member that follows from a roll call without stored ones. It is a miss for
@@ -83,12 +86,14 @@ func (r RollCall) check() error {
 		return invalid.New("missing", invalid.TooMany, MaxMissing)
 	case len(r.Present) > MaxMissing || len(r.Present) > 0 && !r.IsObserved:
 		return errors.New("the list of those present is too long, or the roll call is not observed")
+	case r.SavedAt != 0 && !r.IsObserved:
+		return errors.New("only an observed roll call has a time of saving")
 	case r.At != 0:
 		return errors.New("the state machine sets the time of a roll call")
 	}
 	return cmp.Or(
 		CheckDay("date", r.Day), checkRange("session", r.Session, 1, MaxSessions), checkIDs(r.Missing),
-		checkIDs(r.Present),
+		checkIDs(r.Present), checkRange("taken_at", r.SavedAt, 0, MaxMillis),
 	)
 }
 
@@ -108,5 +113,12 @@ func (r RollCall) hasLayout3() bool { return r.IsObserved }
 
 func (r RollCall) canonLayout3(c codec) Content {
 	c.fields(&r.IsObserved, &r.Present)
+	return r
+}
+
+func (r RollCall) hasLayout4() bool { return r.SavedAt != 0 }
+
+func (r RollCall) canonLayout4(c codec) Content {
+	c.fields(&r.SavedAt)
 	return r
 }

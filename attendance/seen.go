@@ -43,14 +43,27 @@ func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
 	return min(cmp.Or(tick, arrived), cmp.Or(arrived, tick))
 }
 
-// isMiss reports whether an observation misses the person outside leave. An entry from paper has the time of its end,
-// so leave until then covers it.
+// isMiss reports whether an observation marks the person absent outside leave. An entry from paper has the time of its
+// end, so leave until then covers it. Leave that excuses a lesson covers that lesson's observation, too: leave until
+// 10:00 excuses a lesson from 08:45 to 10:15, whenever the teacher has looked.
 func (j *judge) isMiss(o Observed, leave *Leave) bool {
 	if o.Saw != Absent {
 		return false
 	}
 	at := j.minute(o.At)
-	return !leave.covers(at) && !(o.Afterwards && leave.covers(at-1))
+	if leave.covers(at) || (o.Afterwards && leave.covers(at-1)) {
+		return false
+	}
+	if o.Until == 0 || len(leave.parts) == 0 {
+		return true
+	}
+	return !coversHalf(j.notesOf(DatedSession{Day: o.Day, Number: o.Session}, Approved), interval{o.From, o.Until})
+}
+
+// IsMiss reports whether an observation marks the person absent from a session, outside leave.
+func (f *JudgeInput) IsMiss(s DatedSession, o Observation) bool {
+	j, _ := newSessionJudge(f, s)
+	return j.isMiss(Observed{Observation: o}, new(f.Leave(s)))
 }
 
 // minutesLate returns the minutes from the start of a session until a time, without those of leave.

@@ -1,6 +1,7 @@
 package fsm
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -11,7 +12,7 @@ import (
 func (a *applier) putLesson(b attendance.PutFact, l attendance.Lesson) (attendance.Outcome, error) {
 	var before attendance.Lesson
 	typ := attendance.FactCreated
-	l.At = a.Meta().Clock
+	l.At = min(cmp.Or(l.At, a.Meta().Clock), a.Meta().Clock)
 	if b.ID != 0 {
 		old, reason, err := a.changeableFact(attendance.LessonFact, b.ID, b.Seq)
 		if err != nil || reason != attendance.NoReason {

@@ -99,8 +99,12 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 		note.State = attendance.Withdrawn
 		facts = append(facts, attendance.Fact{ID: id, Content: a.storedNote(old, note)})
 	}
+	known, err := a.lastEventBefore(b.Call)
+	if err != nil {
+		return nil, attendance.NoReason, err
+	}
 	for _, l := range b.Letters {
-		for _, content := range b.Facts(l, a.Meta().Seq) {
+		for _, content := range b.Facts(l, known) {
 			facts = append(facts, attendance.Fact{Content: content})
 		}
 	}
@@ -111,6 +115,20 @@ func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ atte
 		}
 	}
 	return facts, attendance.NoReason, nil
+}
+
+// lastEventBefore returns the newest event that the teacher of a roll call could know. Her corrections take their place
+// after it. So a pupil who is corrected to absent at 07:19 and checks in at 09:00 is on the evacuation list, also if
+// the roll call arrives at 11:00.
+func (a *applier) lastEventBefore(call attendance.RollCall) (uint64, error) {
+	if call.SavedAt == 0 {
+		return a.Meta().Seq, nil
+	}
+	first, err := a.FirstSince(call.SavedAt + 1)
+	if err != nil {
+		return 0, err
+	}
+	return max(first-1, 1), nil // A correction after the event 0 would be a whole one.
 }
 
 // isOutdated reports whether the roll call, or a note or a correction about one of its people on its day, is newer than

@@ -17,7 +17,7 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	if i < 0 {
 		return nil
 	}
-	from.saves[i].right = store.Dating{At: x.at, Day: x.right}
+	from.saves[i].right = store.Dating{At: x.rightTimeOf(from.saves[i]), Day: x.right}
 	moved := append([]save{from.saves[i]}, a.leftOver(from, from.saves[i])...)
 
 	l.Day = x.right
@@ -83,6 +83,9 @@ func (a *applier) deriveLesson(h history) (err error) {
 			continue
 		}
 		l, _ := s.Content.(attendance.Lesson)
+		if s.replacedBy == 0 {
+			first = cmp.Or(first, s.takenAt())
+		}
 		first = cmp.Or(first, s.right.At)
 		l.Day, l.At = s.right.Day, first
 		f.Content = l
@@ -124,6 +127,9 @@ func (x lessons) observe(
 	}
 	look, isDuring := f.LookAtLesson(l.Slot, at)
 	o := look.Observation(user, l.GroupID, saw)
+	if x.level >= attendance.SavedAtLevel {
+		o.Origin = l.Observation(user, look).Origin
+	}
 	return o, isDuring && (o.IsTick() || l.HasPeriods), nil
 }
 

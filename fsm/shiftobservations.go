@@ -214,6 +214,7 @@ func (r *replay) retime(
 	}
 	right, ok, err := r.observe(s, o.UserID, o.Saw, at)
 	if err != nil || ok || s.hasMoved() {
+		right.Origin = o.Origin
 		return right, ok, err
 	}
 	o.At = at

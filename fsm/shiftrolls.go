@@ -20,7 +20,9 @@ func (a *applier) shiftRoll(x misdated, call attendance.RollCall) error {
 	if err != nil || !ok {
 		return err
 	}
-	s.right = store.Dating{At: x.at, Day: look.Session.Day, Session: look.Session.Number, Afterwards: look.Afterwards}
+	s.right = store.Dating{
+		At: x.rightTimeOf(s), Day: look.Session.Day, Session: look.Session.Number, Afterwards: look.Afterwards,
+	}
 
 	other, _, err := found(a.RollCall(call.GroupID, s.right.Day, s.right.Session))
 	if err != nil {
@@ -57,6 +59,9 @@ func (a *applier) deriveRoll(h history) error {
 		if s.replacedBy != 0 {
 			call.Day, call.Session = s.right.Day, s.right.Session
 			call.At, call.Afterwards = s.right.At, s.right.Afterwards
+			if call.SavedAt != 0 {
+				call.SavedAt = s.right.At
+			}
 		}
 		if h.counts(s) {
 			f.Content = call

@@ -26,6 +26,36 @@ func isSameSession(a, b store.Dating) bool { return a.Day == b.Day && a.Session 
 
 func (s save) hasMoved() bool { return !isSameSession(s.dated, s.right) }
 
+// takenAt returns the time of a form that has waited on a phone for at least a minute, and 0 for any other save.
+func (s save) takenAt() (at attendance.Millis) {
+	if call, ok := s.Content.(attendance.RollCall); ok {
+		at = call.SavedAt
+	}
+	if l, ok := s.Content.(attendance.Lesson); ok && s.event.Type == attendance.FactCreated {
+		at = l.At
+	}
+	if s.event.At-at < attendance.MinuteMillis {
+		return 0
+	}
+	return at
+}
+
+// rightTimeOf returns when a teacher has really saved a form. A phone follows the clock of the site, so a form that has
+// waited there moves as far as its event does, unless it is from before the clock went wrong.
+func (x misdated) rightTimeOf(s save) attendance.Millis {
+	takenAt := s.takenAt()
+	if takenAt == 0 || s.Seq != x.event.Seq {
+		return x.at
+	}
+	if takenAt >= x.shift.From {
+		return min(takenAt+x.shift.By, x.at)
+	}
+	if x.wrong == x.right {
+		return min(takenAt, x.at)
+	}
+	return x.at
+}
+
 // sessionOf returns the day and the session that a fact is stored for.
 func sessionOf(f attendance.Fact) store.Dating {
 	call, _ := f.Content.(attendance.RollCall)

@@ -99,11 +99,11 @@ func deskPages() map[string]any {
 		"filtered class": ui.Class{Count: count, Name: bad, Show: "leave"},
 		"empty class":    ui.Class{Name: bad},
 		"roll call": ui.RollCall{
-			Inputs: inputs, Name: bad, Session: 1, Kept: []string{bad}, Sessions: []ui.SessionLink{{Number: 1}},
+			Inputs: inputs, Name: bad, Session: 1, Sessions: []ui.SessionLink{{Number: 1}},
 			RollForm: ui.RollForm{MissesMany: true, AgainstLeave: []string{bad}, Seats: []ui.Seat{{
 				Member: ui.Member{Name: bad, Code: ui.Sick}, HasEvidence: true, Whys: []string{"sick", "away", "never"},
 				Seen: seen,
-			}}},
+			}}, Kept: []string{bad}, Skipped: ui.SkippedRows{Names: []string{bad}, HasOthers: true}},
 		},
 		"class lists":      ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
 		"no roll call":     ui.RollCall{},

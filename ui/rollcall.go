@@ -25,7 +25,6 @@ type RollCall struct {
 	DaysBack int    // how many days before today a teacher may save
 
 	RollForm
-	Kept []string // the members for whom the last save has kept another person's change
 }
 
 // RollForm has the rows and the guards that the forms of a roll call and of a lesson share.
@@ -38,12 +37,21 @@ type RollForm struct {
 
 	RecordsUser bool // saving makes the teacher present
 
+	Kept    []string // the members for whom the last save has kept another person's change
+	Skipped SkippedRows
+
 	// The form has come back for one of these reasons, and the next save stores it.
 	DeviceDay    time.Time // the form is for today, and the browser has this other day
 	MissesMany   bool
 	HasMoved     bool     // the ticks of a lesson have changed with its periods
 	Outside      *Outside // the periods of a lesson are not during school
 	AgainstLeave []string // the names of the members with leave who have a tick
+}
+
+// SkippedRows are the people whose rows the last save has left out, because they are no longer in the group.
+type SkippedRows struct {
+	Names     []string
+	HasOthers bool // some cannot be named, such as an erased person
 }
 
 // Asks reports whether the form has come back with a question.
@@ -79,6 +87,7 @@ type Seat struct {
 	Member
 	ID        uint64
 	Was       string // the stored answer when the form was read
+	Evidence  string // what showed then that the member had come; "" in a row without an answer
 	IsTicked  bool
 	IsUnknown bool     // "all are present" ticks the row
 	Seen      Seen     // by another teacher

@@ -53,6 +53,13 @@ func (all idRanges) has(id uint64) bool {
 	return slices.ContainsFunc(all, func(r idRange) bool { return r.first <= id && id <= r.last })
 }
 
+func (all idRanges) count() (n uint64) {
+	for _, r := range all {
+		n += r.last + 1 - r.first
+	}
+	return n
+}
+
 // String returns the text that parseRanges reads.
 func (all idRanges) String() string {
 	parts := make([]string, len(all))

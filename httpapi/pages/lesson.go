@@ -91,6 +91,8 @@ func queryMinute(q *input.Query, name string) attendance.Minute {
 // readLesson reads the form of a lesson. A form that was sent keeps its input. If it has met a stored lesson that it
 // had not shown, it becomes the form of that one: see mergeLesson.
 func readLesson(r *request, d *ui.Lesson) error {
+	r.readRanges("kept") // Only the phone's JavaScript needs it.
+	left := r.readRanges("left")
 	id, asked, err := askedLesson(r)
 	if err != nil {
 		return err
@@ -119,6 +121,9 @@ func readLesson(r *request, d *ui.Lesson) error {
 		describeLesson(draft, d)
 		d.IsToday = isForToday(d.Values, draft.Day == tx.Today())
 		addLessonSeats(tx, draft, d)
+		if d.Skipped, err = readSkippedRows(tx, draft.GroupID, draft.Day, left); err != nil {
+			return err
+		}
 		return readLessonTeachers(tx, draft, d)
 	})
 }

@@ -63,6 +63,10 @@ func withSentTimes(l attendance.Lesson, v url.Values) attendance.Lesson {
 		l.Last = max(l.First, uint8(last))
 	}
 
+	if at, err := strconv.ParseUint(v.Get("taken_at"), 10, deviceTimeBits); err == nil {
+		l.At = attendance.Millis(at)
+	}
+
 	from, hasFrom := attendance.ParseTypedMinute(v.Get("lesson_from"))
 	until, hasUntil := attendance.ParseTypedMinute(v.Get("lesson_until"))
 	until = cmp.Or(until, attendance.DayMinutes) // A field for times has 00:00 for the end of the day.
@@ -155,8 +159,8 @@ func sentLesson(r *request, in *form) (e lessons.Entry, _ error) {
 		ID: id, Seq: seq, GroupID: asked.GroupID, TeacherID: teacher, ForID: replaced, Date: in.text("date"),
 		First: in.text("first_period"), From: in.text("lesson_from"), Until: in.text("lesson_until"),
 		Subject: in.text("subject"), Topic: in.text("topic"), State: in.text("state"),
-		TakenAt: attendance.Millis(takenAt),
 	}
+	e.TakenAt = attendance.Millis(takenAt)
 	if e.First != "" {
 		e.Last = in.text("last_period")
 	}
@@ -234,11 +238,40 @@ func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 		return stay(http.StatusOK), nil
 	}
 
+	if err := describeRows(d.Values, &e); err != nil {
+		return nil, err
+	}
 	saved, err := lessons.Save(r.Context(), r.Caller, in.key, e)
 	if err != nil {
 		return nil, explainLesson(err, d)
 	}
+	if skipped := e.Skipped(saved.Lesson); len(skipped) > 0 {
+		return done(lessonPath(saved.ID), "lesson_saved", keptParams(nil, skipped)...), nil
+	}
 	return afterLesson(saved.Day, "lesson_saved"), nil
+}
+
+// shownExpectations has what was known about a pupil, by the answer with which the row of a new lesson began.
+var shownExpectations = map[string]attendance.Expectation{
+	"": attendance.ExpectUnknown, string(ui.Present): attendance.ExpectInside, string(ui.Absent): attendance.ExpectAway,
+}
+
+// describeRows adds to an entry how its rows began. A row that the teacher has changed while the form waited on her
+// phone has the time of that in the field changed_ID.
+func describeRows(v url.Values, e *lessons.Entry) error {
+	e.Shown, e.ChangedAt = make(map[uint64]attendance.Expectation), make(map[uint64]attendance.Millis)
+	for user := range e.Answers {
+		id := strconv.FormatUint(user, 10)
+		at, err := strconv.ParseUint(cmp.Or(v.Get("changed_"+id), "0"), 10, deviceTimeBits)
+		if err != nil {
+			return invalid.New("marks", invalid.BadItem)
+		}
+		e.ChangedAt[user] = attendance.Millis(at)
+		if shown, ok := shownExpectations[v.Get("was."+id)]; ok && e.ID == 0 {
+			e.Shown[user] = shown
+		}
+	}
+	return nil
 }
 
 // otherDayOfLesson returns the day of the browser if the form of today's lesson is about another day, and otherwise

@@ -21,7 +21,7 @@ import (
 
 const (
 	rollCallRoute = "/groups/{id}/roll-call"
-	maxRollForm   = 256 << 10 // bytes; holds four fields for each of attendance.MaxMissing members
+	maxRollForm   = 256 << 10 // bytes; holds five fields for each of attendance.MaxMissing members
 )
 
 // rollCallPath returns the URL of the roll call of a group in a session.
@@ -40,7 +40,7 @@ func (s *Site) rollCallRoutes() []auth.Route {
 }
 
 // readRollCall reads the form of a session. A form that was sent keeps what the teacher has changed, and its other rows
-// show what is stored now.
+// show what is stored about the time at which she saved it.
 func readRollCall(r *request, d *ui.RollCall) (err error) {
 	if d.ID, err = r.PathID(); err != nil {
 		return err
@@ -48,15 +48,15 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	day, _ := r.query.Day("date")
 	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
 	ticksAll := r.query.Flag("all") || d.Values.Has("all")
-	kept := r.readRanges("kept")
+	kept, left := r.readRanges("kept"), r.readRanges("left")
 
 	sent, err := sentAnswers(d.Values)
-	if err == nil { // Otherwise the action has reported the error, or no form was sent.
-		day, session = sent.Day, sent.Session
+	if err != nil { // The action has reported the error, or no form was sent.
+		sent = register.Answers{Day: day, Session: session}
 	}
-	r.days = day.Only()
+	sent.GroupID, r.days = d.ID, sent.Day.Only()
 	return r.readState(func(tx *access.Scope) error {
-		call, err := register.ReadRollCall(tx, d.ID, day, session)
+		call, err := sent.Read(tx)
 		if err != nil {
 			return err
 		}
@@ -64,6 +64,9 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 			if kept.has(seat.ID) {
 				d.Kept = append(d.Kept, seat.Name)
 			}
+		}
+		if d.Skipped, err = readSkippedRows(tx, d.ID, call.Session.Day, left); err != nil {
+			return err
 		}
 		return fillRollCall(tx, call, sent, ticksAll, d)
 	})
@@ -81,6 +84,11 @@ func fillRollCall(
 	d.OffersAll = call.OffersAll()
 	for _, seat := range call.Rows {
 		row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll && d.OffersAll, call.IsOver)
+		if sent.Changes[seat.ID].Shown {
+			row.Evidence = string(sent.Opened[seat.ID].Evidence)
+		} else if row.Was != "" {
+			row.Evidence = string(seat.Evidence())
+		}
 		if seat.Report.Seq != 0 && (sent.Shown == nil || sent.Reports[seat.ID] == seat.Report.Seq) {
 			row.Report = new(plainNote(seat.Report))
 			row.Why = string(row.Report.Code)
@@ -196,6 +204,7 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 	t := register.Answers{
 		Day: day, Session: uint8(session), TakenAt: attendance.Millis(takenAt), Reason: v.Get("reason"),
 		Rest: register.Away, Changes: make(map[uint64]register.Change), Reports: make(map[uint64]uint64),
+		Opened: make(map[uint64]register.OpenedRow),
 	}
 	for name := range v {
 		field, id, isOfRow := strings.Cut(name, ".")
@@ -208,6 +217,7 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 		}
 		if field == "was" {
 			t.Rest, t.Shown = register.Unknown, append(t.Shown, user)
+			t.Opened[user] = openedRow(v, id)
 		}
 		if seq := sentReport(v, id); seq != 0 {
 			t.Reports[user] = seq
@@ -223,6 +233,15 @@ func sentAnswers(v url.Values) (register.Answers, error) {
 	}
 	slices.Sort(t.Shown)
 	return t, nil
+}
+
+// openedRow returns a row as the form has shown it. The name of the field evidence_ID has no dot, so that older
+// versions ignore it. Without a signal, the row of a stored roll call is blank.
+func openedRow(v url.Values, id string) register.OpenedRow {
+	return register.OpenedRow{
+		Answer: register.Answer(v.Get("was." + id)), Evidence: register.Evidence(v.Get("evidence_" + id)),
+		IsBlank: !v.Has("pick."+id) && !v.Has("why."+id),
+	}
 }
 
 // sentReport returns the seq of the report that a row accepts, or 0. The field report_ID has its letter and its seq, as
@@ -250,10 +269,9 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 	if v.Has("pick." + id) {
 		name, c.ByAll = string(register.Present), wasTickedByAll
 	}
-	// A row without evidence has "absent" chosen. Without a signal, that of a stored roll has nothing chosen.
-	isBlank := !v.Has("pick."+id) && !v.Has("why."+id)
+	// A row without evidence has "absent" chosen.
 	isAsShown := !wasTickedByAll && !isChanged && name == string(cmp.Or(c.Was, register.Absent))
-	if c.Shown && (isBlank || isAsShown) {
+	if c.Shown && (openedRow(v, id).IsBlank || isAsShown) {
 		return register.Change{}, true
 	}
 
@@ -316,7 +334,7 @@ func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) err
 }
 
 // afterRollCall leads to the class, which lists the days that still wait. If other changes have overruled some answers,
-// it leads back to the form, which names those members.
+// or members have left, it leads back to the form, which names those members.
 func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error) {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := register.ReadRollCall(tx, t.GroupID, t.Day, t.Session)
@@ -328,10 +346,10 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 			return err
 		}
 
-		switch kept := t.Overruled(call); {
-		case len(kept) > 0:
-			ids := rangesOf(kept).String()
-			then = done(rollCallRoute, "called", "date", t.Day.String(), "session", fmt.Sprint(t.Session), "kept", ids)
+		switch overruled, skipped := t.Overruled(call), t.Skipped(call); {
+		case len(overruled)+len(skipped) > 0:
+			params := append(keptParams(overruled, skipped), "date", t.Day.String(), "session", fmt.Sprint(t.Session))
+			then = done(rollCallRoute, "called", params...)
 		case call.IsOver && t.Day < tx.Today():
 			then = in.orReturn("called", done("/groups/{id}", "called_earlier"))
 		default:

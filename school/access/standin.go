@@ -160,27 +160,28 @@ func (s *Scope) covers(g grant, user uint64) bool {
 	return slices.ContainsFunc(s.duties.classesOn(g.covered), isMember)
 }
 
-// AdmitLateRoll restores the duty of a former stand-in for one recent day, in s and for as long as s is valid. It does
-// nothing for any other caller. Only the use case that saves the form of a roll call may use it, and must show nothing
-// that it reads.
+// AdmitLateRoll restores the duty of a former stand-in for one recent day, in s and for as long as s is valid, and
+// reports whether that duty has ended. It does nothing for any other caller. Only the use case that saves the form of a
+// roll call may use it, and must show nothing that it reads.
 //
 // A stand-in saves Friday's roll without a signal, and the phone sends it on Monday. The roll is stored, although the
 // stand-in can no longer open it.
-func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) error {
+func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) (hasEnded bool, _ error) {
 	if !s.capacities[homeroomTeacher] || day >= s.duties.today || day < s.duties.today-attendance.NoteDaysBack {
-		return nil
+		return false, nil
 	}
 	all, err := s.StandIns(day)
 	if err != nil {
-		return err
+		return false, err
 	}
 
 	for _, x := range all {
 		if x.GroupID == group {
+			hasEnded = x.Last < s.duties.today
 			x.Dates = attendance.Dates{First: day, Last: day}
 			s.duties.standIns = append(slices.Clip(s.duties.standIns), x.Duty)
 			s.capacities[standIn] = true
 		}
 	}
-	return nil
+	return hasEnded, nil
 }

@@ -21,7 +21,6 @@ var lessons = Kind{
 	Of:           attendance.LessonFact,
 	read:         readLesson,
 	check:        checkLesson,
-	complete:     completeLesson,
 	checksAdmins: true,
 }
 
@@ -31,10 +30,9 @@ const LessonLead attendance.Minute = 15
 var lessonStates = []attendance.LessonState{attendance.LessonHeld, attendance.LessonTask, attendance.LessonCancelled}
 
 // PutLesson creates or changes a lesson from a body. If the body of a change has the field seq, the change is refused
-// unless the lesson still has that seq. A lesson with pupils also speaks for the caller, who has saved it at takenAt;
-// see [ObserveCaller].
+// unless the lesson still has that seq. A lesson with pupils also speaks for the caller; see [ObserveCaller].
 func PutLesson(
-	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, takenAt attendance.Millis,
+	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, form LessonForm,
 ) (attendance.Fact, error) {
 	old, err := base(ctx, c, key, Ref{attendance.LessonFact, id})
 	if err != nil {
@@ -45,23 +43,28 @@ func PutLesson(
 	if id != 0 { // A higher seq could name a later version than the one whose rights are checked.
 		seq = min(cmp.Or(in.ID("seq"), seq), seq)
 	}
-	l, err := lessons.readBody(in, old.Content, c.User.ID)
+	content, err := lessons.readBody(in, old.Content, c.User.ID)
 	if err != nil {
 		return attendance.Fact{}, err
 	}
-	if err := as[attendance.Lesson](l).Check(); err != nil {
+	l := as[attendance.Lesson](content)
+	if err := l.Check(); err != nil {
 		return attendance.Fact{}, problem.Of(err)
+	}
+	if form.SkipsLeavers {
+		if l, err = skipLeavers(ctx, c, key, as[attendance.Lesson](old.Content), l); err != nil {
+			return attendance.Fact{}, err
+		}
 	}
 
 	put := attendance.PutFact{ID: id, Seq: seq, Content: l}
 	return decideWith(ctx, c, key, old, put, func(s *access.Scope) (attendance.Body, error) {
-		completed, err := completeLesson(s, old, l)
+		lesson, err := completeLesson(s, old, l, form)
 		if err != nil {
 			return nil, err
 		}
-		lesson := as[attendance.Lesson](completed)
 		if len(lesson.Pupils()) > 0 {
-			err = ObserveCaller(s, &lesson.Observations, lesson.Slot, takenAt)
+			err = ObserveCaller(s, &lesson.Observations, lesson.Slot, form.TakenAt)
 		}
 		return attendance.PutFact{ID: id, Seq: seq, Content: lesson}, err
 	})
@@ -157,46 +160,55 @@ func checkLesson(s *access.Scope, c attendance.Content) error {
 	return s.NeedToEnterLesson(l)
 }
 
-// completeLesson checks the time and the people of a lesson, and completes its reports and observations.
-func completeLesson(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
-	l, isPut := changed.(attendance.Lesson)
-	if !isPut {
-		return nil, nil
-	}
-
+// completeLesson checks the time and the people of a lesson, and adds its time, reports and observations.
+func completeLesson(
+	s *access.Scope, old attendance.Fact, l attendance.Lesson, form LessonForm,
+) (attendance.Lesson, error) {
 	before := as[attendance.Lesson](old.Content)
 	err := cmp.Or(
 		checkBegun(s, l), checkPupils(s, before, l),
 		checkTeacher(s, "teacher_id", before.TeacherID, l.TeacherID), checkTeacher(s, "for_id", before.ForID, l.ForID),
 	)
 	if err != nil {
-		return nil, err
+		return l, err
+	}
+	if l.Reports, err = completeReports(s, l, form); err != nil {
+		return l, err
 	}
 
+	if form.TakenAt != 0 && s.Meta().Level >= attendance.SavedAtLevel {
+		l.At = form.savedAt(s, l.Slot, 0)
+	}
+	if s.Meta().Level >= attendance.ObservationLevel {
+		l.Observations, err = observeLesson(s, old, l, form)
+	}
+	return l, err
+}
+
+// completeReports returns the reports of a lesson with their sessions, and with whether each pupil had come.
+func completeReports(s *access.Scope, l attendance.Lesson, form LessonForm) ([]attendance.LeaveReport, error) {
 	register, err := s.Register(l.Days())
 	if err != nil {
 		return nil, err
 	}
-	l.Reports = slices.Clone(l.Reports)
-	for i := range l.Reports {
-		report := &l.Reports[i]
+
+	reports := slices.Clone(l.Reports)
+	for i := range reports {
+		report := &reports[i]
 		_, f, err := register.Read(report.UserID)
 		if err != nil {
+			return nil, err
+		}
+		if f, err = form.rewind(s, l.Slot, report.UserID, f); err != nil {
 			return nil, err
 		}
 
 		session, _ := f.SessionOf(l.Slot)
 		report.Session, report.InNight = session.Number, session.Day < l.Day
-		report.AtSchool = slices.ContainsFunc(attendance.Judge(f, session.Day, s.Now()).Marks, hasCome)
+		report.AtSchool = form.Shown[report.UserID] == attendance.ExpectInside ||
+			slices.ContainsFunc(attendance.Judge(f, session.Day, s.Now()).Marks, hasCome)
 	}
-
-	if s.Meta().Level < attendance.ObservationLevel {
-		return l, nil
-	}
-	if l.Observations, err = observeLesson(s, old, l); err != nil {
-		return nil, err
-	}
-	return l, nil
+	return reports, nil
 }
 
 func hasCome(m attendance.Mark) bool {
@@ -231,19 +243,22 @@ func checkTeacher(s *access.Scope, field string, before, id uint64) error {
 	return err
 }
 
-// checkPupils returns a problem unless each user of a lesson is a pupil of its group on its day. Those that the lesson
-// had may stay, whatever has become of them.
+// addedPupils returns the pupils whom a lesson did not have before. The others may stay, whatever has become of them.
+func addedPupils(before, l attendance.Lesson) []uint64 {
+	if before.GroupID != l.GroupID || before.Day != l.Day {
+		return l.Pupils()
+	}
+	return attendance.Minus(l.Pupils(), before.Pupils())
+}
+
+// checkPupils returns a problem unless each added user of a lesson is a pupil of its group on its day.
 func checkPupils(s *access.Scope, before, l attendance.Lesson) error {
 	members, err := s.MembersDuring(l.GroupID, l.Days())
 	if err != nil {
 		return err
 	}
 
-	added := l.Pupils()
-	if before.GroupID == l.GroupID && before.Day == l.Day {
-		added = attendance.Minus(added, before.Pupils())
-	}
-	for _, id := range added {
+	for _, id := range addedPupils(before, l) {
 		var u attendance.User
 		if slices.Contains(members, id) {
 			if u, err = s.User(id); err != nil {

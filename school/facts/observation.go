@@ -15,16 +15,22 @@ var observations = Kind{Of: attendance.ObservationFact}
 // observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
 // lesson.
 //
-// What is known already is not stored: a tick for a pupil who is inside, and a new lesson that is saved as its form
-// began, unless that form has asked. So a form that repeats the gate adds nothing, and discarding a lent card
-// leaves A. A change replaces only the changed rows.
-func observeLesson(s *access.Scope, old attendance.Fact, l attendance.Lesson) (attendance.ObservationChanges, error) {
+// What the form has shown is not stored: a pupil who began as present, and a new lesson that is saved as its form
+// began, unless that form has asked. So a form that repeats the gate adds nothing, and discarding a lent card leaves A.
+// A change replaces only the changed rows.
+//
+// The form decides what is news, and the server's state only stands in for the form of an API client. So the result is
+// the same if other forms and cards overtake this one.
+func observeLesson(
+	s *access.Scope, old attendance.Fact, l attendance.Lesson, form LessonForm,
+) (attendance.ObservationChanges, error) {
 	register, err := s.Register(l.Days())
 	if err != nil {
 		return attendance.ObservationChanges{}, err
 	}
 
 	x := lessonObserver{s: s, register: register, id: old.ID, before: as[attendance.Lesson](old.Content), lesson: l}
+	x.form = form
 	for _, user := range attendance.Union(x.before.Pupils(), l.Pupils()) {
 		if err := x.observe(user); err != nil {
 			return attendance.ObservationChanges{}, err
@@ -33,7 +39,7 @@ func observeLesson(s *access.Scope, old attendance.Fact, l attendance.Lesson) (a
 	if !x.mustStore && !x.rows.MissesMany() {
 		x.changes.Added = x.confirmed
 	}
-	return x.changes, nil
+	return x.changes.AtLevel(s.Meta().Level), nil
 }
 
 // lessonObserver collects the result of observeLesson.
@@ -42,6 +48,7 @@ type lessonObserver struct {
 	register       *store.Register
 	id             uint64
 	before, lesson attendance.Lesson
+	form           LessonForm
 
 	changes   attendance.ObservationChanges
 	rows      attendance.Rows
@@ -68,7 +75,7 @@ func (x *lessonObserver) observe(user uint64) error {
 	if earlier.ID != 0 {
 		x.changes.Deleted = attendance.Union(x.changes.Deleted, []uint64{earlier.ID})
 	}
-	savedAt := x.s.Now()
+	savedAt := x.form.savedAt(x.s, l.Slot, user)
 	if isSameRow {
 		savedAt = max(before.At, earlier.At)
 	}
@@ -88,27 +95,61 @@ func (x *lessonObserver) add(user uint64, savedAt attendance.Millis) error {
 		return nil
 	}
 
-	expected, o := f.Expect(look), look.Observation(user, l.GroupID, saw)
-	x.rows.Add(expected, !o.IsTick())
-	if !o.IsTick() {
-		x.mustStore = x.mustStore || expected == attendance.ExpectInside
-		if l.HasPeriods {
-			x.changes.Added = append(x.changes.Added, o)
-		}
-		if l.HasPeriods && f.Confirms(look) {
-			x.confirmed = append(x.confirmed, o)
-		}
-		return nil
+	then, err := x.form.rewind(x.s, l.Slot, user, f)
+	if err != nil {
+		return err
+	}
+
+	o := l.Observation(user, look)
+	if o.IsTick() {
+		x.addTick(o, then, look)
+	} else {
+		x.addMiss(o, then, look)
+	}
+	return nil
+}
+
+// addMiss adds the observation of an absent pupil. f has the facts up to the time of saving.
+func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
+	known := f.Expect(look)
+	shown, isOnForm := x.form.Shown[o.UserID]
+	if !isOnForm {
+		shown = known
+	}
+	x.rows.Add(shown, true)
+	x.mustStore = x.mustStore || shown == attendance.ExpectInside
+	if !x.lesson.HasPeriods {
+		return
+	}
+
+	x.changes.Added = append(x.changes.Added, o)
+	// After a restore, the absence that the form has shown may still be on another phone.
+	mayConfirm := f.Confirms(look) || (known == attendance.ExpectUnknown && f.IsOverdue(look))
+	if shown == attendance.ExpectAway && mayConfirm {
+		x.confirmed = append(x.confirmed, o)
+	}
+}
+
+// addTick adds the observation of a pupil who is present or late. f has the facts up to the time of saving.
+func (x *lessonObserver) addTick(o attendance.Observation, f attendance.JudgeInput, look attendance.Look) {
+	shown, isOnForm := x.form.Shown[o.UserID]
+	if isOnForm && shown == attendance.ExpectUnknown { // Another teacher may take back what this form has not shown.
+		f.Observations = nil
 	}
 
 	// The form may have been open since the start. Its tick does not bring back a pupil who has gone home since.
-	start, _ := f.LookAtLesson(l.Slot, 0)
-	wasInside := expected == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
-	x.mustStore = x.mustStore || !wasInside || saw == attendance.Late
-	if !wasInside {
+	start, _ := f.LookAtLesson(x.lesson.Slot, 0)
+	wasInside := f.Expect(look) == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
+	isNews := !wasInside
+	if isOnForm {
+		isNews = shown != attendance.ExpectInside
+	}
+
+	x.rows.Add(shown, false)
+	x.mustStore = x.mustStore || isNews || o.Saw == attendance.Late
+	if isNews && !wasInside {
 		x.changes.Added = append(x.changes.Added, o)
 	}
-	return nil
 }
 
 // earlier returns the stored lesson's observation of a user, or zero.

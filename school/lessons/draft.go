@@ -74,7 +74,8 @@ type Row struct {
 // teacher's last lesson with the group: in that weekly slot, or else at any time.
 //
 // The lesson continues the course of its teacher, or of the one whom it replaces. The members whom that leaves out are
-// NotPart. Those at school are Present. No absence is copied from another lesson.
+// NotPart. Those at school are Present. No absence is copied from another lesson. If l.At is set, the rows are about
+// that time.
 func NewDraft(s *access.Scope, l attendance.Lesson) (Draft, error) {
 	l.TeacherID, l.Day = cmp.Or(l.TeacherID, s.Viewer.ID), cmp.Or(l.Day, s.Today())
 	l.State = cmp.Or(l.State, attendance.LessonHeld)
@@ -258,7 +259,11 @@ func (row *Row) AsPart() Answer { return expectedAnswers[row.Expected] }
 
 // expect sets what is known about the pupil. Outside a session, as for a prayer at 18:00, that is only leave.
 func (row *Row) expect(s *access.Scope, f attendance.JudgeInput, slot attendance.Slot, stored Marked) (err error) {
-	look, isDuring := f.LookAtLesson(slot, s.Now())
+	at := s.Now()
+	if stored.ID == 0 && stored.At != 0 {
+		at = min(at, stored.At)
+	}
+	look, isDuring := f.LookAtLesson(slot, at)
 	if !isDuring {
 		if attendance.Sick <= row.Mark.Code && row.Mark.Code <= attendance.OnDuty {
 			row.Expected = attendance.ExpectAway

@@ -28,15 +28,14 @@ type Saved struct {
 //
 // If the teacher has a lesson with the group at that time, the problem is CodeLessonExists, and names that lesson.
 func Put(ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body) (Saved, error) {
-	return putTakenAt(ctx, c, key, id, in, 0)
+	return put(ctx, c, key, id, in, facts.LessonForm{})
 }
 
-// putTakenAt creates or changes a lesson that may have waited on a phone since takenAt; see [Put] and [Entry.TakenAt].
-func putTakenAt(
-	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, takenAt attendance.Millis,
+func put(
+	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body, form facts.LessonForm,
 ) (Saved, error) {
 	asRoll := in.Flag("as_roll")
-	f, err := facts.PutLesson(ctx, c, key, id, in, takenAt)
+	f, err := facts.PutLesson(ctx, c, key, id, in, form)
 	if err != nil {
 		return Saved{}, err
 	}
@@ -79,15 +78,14 @@ type Entry struct {
 	Topic       string
 	State       string // empty for held
 
-	// TakenAt is when the teacher saved her form, by the clock of the site; 0 for now. It dates her own attendance.
-	TakenAt attendance.Millis
+	facts.LessonForm
 
 	// Answers has the pupils by id. A cancelled lesson ignores them.
 	Answers map[uint64]Answer
 }
 
 // Save creates or changes a lesson from its form. A change is refused as fact_changed unless the lesson still has the
-// Seq of the entry.
+// Seq of the entry. Pupils who have left the group are skipped; see [Entry.Skipped].
 func Save(ctx context.Context, c *access.Caller, key string, e Entry) (Saved, error) {
 	if e.ID != 0 && e.Seq == 0 {
 		return Saved{}, problem.InvalidField("seq", invalid.Missing)
@@ -112,7 +110,18 @@ func Save(ctx context.Context, c *access.Caller, key string, e Entry) (Saved, er
 	if err != nil {
 		return Saved{}, err
 	}
-	return putTakenAt(ctx, c, key, e.ID, in, e.TakenAt)
+	e.SkipsLeavers = true
+	return put(ctx, c, key, e.ID, in, e.LessonForm)
+}
+
+// Skipped returns the pupils of the entry whom its stored lesson lacks, because they have left the group.
+func (e Entry) Skipped(stored attendance.Lesson) (users []uint64) {
+	for user, answer := range e.Answers {
+		if answer != NotPart && stored.Listed(user) == 0 {
+			users = append(users, user)
+		}
+	}
+	return users
 }
 
 // fillTimes takes the times that the entry lacks from its periods. It leaves fields that it cannot read to Put.

@@ -144,9 +144,12 @@ func TestErasedPeopleStayInLessonsAndJoinNone(t *testing.T) {
 	s.teach(e)
 
 	e = maths(monday + 1)
-	s.wantRefused(e, "present")
-	e.ForID, e.Answers[budi] = coach, NotPart
+	e.ForID = coach
 	s.wantRefused(e, "for_id")
+	e.ForID = 0
+	if skipped := e.Skipped(s.teach(e).Lesson); !slices.Equal(skipped, []uint64{budi}) {
+		t.Errorf("the lesson has skipped %v, want Budi", skipped)
+	}
 }
 
 // wantLetters checks the letters of Ani, Budi and Citra on Monday.

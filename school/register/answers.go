@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -13,8 +12,6 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/store"
 )
 
 // Answers are a teacher's entries for a group in one session.
@@ -35,6 +32,17 @@ type Answers struct {
 
 	// Reports has the seq of each [Row.Report] that the teacher has accepted, by user.
 	Reports map[uint64]uint64 `json:",omitempty"`
+
+	// Opened has the rows as the form has shown them, by user. It is no part of the request's hash, so that a retry
+	// across an upgrade from 0.5.0 has the same hash.
+	Opened map[uint64]OpenedRow `json:"-"`
+}
+
+// OpenedRow is a row as its form has shown it.
+type OpenedRow struct {
+	Answer   Answer
+	Evidence Evidence
+	IsBlank  bool // a phone without the stored answer has sent the row without any
 }
 
 // Change is a teacher's answer about one member.
@@ -49,21 +57,23 @@ type Change struct {
 	At attendance.Millis `json:",omitzero"`
 }
 
-// answerFor returns the answer to store for a row, or Unknown to leave the row as it is. The teacher overrules all
-// that her form has shown. If something was entered after the form was read, the more definite entry wins:
+// isFirstAnswer reports whether the form has shown neither an answer nor evidence in the row.
+func (c Change) isFirstAnswer() bool { return c.Shown && c.Was == Unknown }
+
+// answerFor returns the answer to store for a row of [Answers.Read], or Unknown to leave the row as it is. The teacher
+// overrules all that her form has shown. If something was entered after the form was read, the more definite entry
+// wins:
 //
-//   - The tick of "all are present" gives way to anything.
-//   - Absent gives way to leave and to lateness. It replaces a tick of this roll. After a lesson's tick it is Away.
-//   - Absent, sick and excused give way to a check-in, but not to a remote one.
+//   - "All are present" yields to an answer in this roll call, leave and a check-in.
+//   - Absent yields to leave, lateness and a check-in. It replaces present in this roll call.
+//   - Sick and excused become a note, so a check-in at school takes precedence.
 //
 // A form is read at 07:15. Ani checks in at 07:18, and the front desk enters Budi's sick note. If the teacher saves
 // both as absent at 07:20, Ani stays late and Budi stays sick.
-func (c Change) answerFor(s Row) Answer {
+func (c Change) answerFor(known Row) Answer {
+	s := known.shown
 	if c.Answer == Came {
 		return s.answerOnArrival()
-	}
-	if c.isOutdated(s) {
-		return Unknown
 	}
 
 	isUnseen := c.Shown && c.Was != s.Answer
@@ -71,13 +81,14 @@ func (c Change) answerFor(s Row) Answer {
 	applies := true
 	switch {
 	case c.ByAll && c.Shown:
-		applies = s.Expected == attendance.ExpectUnknown
+		applies = s.Expected == attendance.ExpectUnknown && known.checkedInAt == 0
 	case c.ByAll:
 		applies = s.isTickedByAll()
 	case c.Answer == Absent && c.Shown && s.Arrived() && s.IsVouchedFor && !hasCome:
 		return Away
 	case c.Answer == Absent || c.Answer == Never:
-		applies = !hasCome && !(isUnseen && (s.Excused() || s.IsLate()))
+		hasUnseenCheckIn := known.checkedInAt != s.checkedInAt && !s.Arrived()
+		applies = !hasCome && !hasUnseenCheckIn && !(isUnseen && (s.Excused() || s.Answer == Late))
 	case c.Answer == Sick || c.Answer == Excused:
 		applies = !hasCome
 	}
@@ -85,6 +96,18 @@ func (c Change) answerFor(s Row) Answer {
 		return Unknown
 	}
 	return c.Answer
+}
+
+// yielding returns the earlier answers to which answerFor lets the change yield.
+func (c Change) yielding() attendance.Yielding {
+	if c.Answer == Unknown || c.Answer == Away || (c.ByAll && c.Shown) {
+		return attendance.YieldsToAll
+	}
+	isAbsent := c.Answer == Absent || c.Answer == Never
+	if c.ByAll || (isAbsent && c.Shown && !c.Was.hasReason()) {
+		return attendance.YieldsToReasons
+	}
+	return attendance.YieldsToNothing
 }
 
 // answerOnArrival returns the answer for a member who comes now. If 07:16 is late, it is Present at 07:15 and Late at
@@ -100,10 +123,14 @@ func (s Row) answerOnArrival() Answer {
 	return Late
 }
 
-// changeOf returns the change of a row. ok is false for a member who has joined since the form was read.
+// changeOf returns the change of a row. ok is false for a blank row, and for a member who has joined since the form
+// was read.
 func (t Answers) changeOf(s Row) (c Change, ok bool) {
 	if c, isNamed := t.Changes[s.ID]; isNamed {
 		return c, true
+	}
+	if opened, isShown := t.Opened[s.ID]; isShown {
+		return Change{Shown: true, Was: opened.Answer}, !opened.IsBlank
 	}
 	return Change{Answer: t.Rest, ByAll: t.Rest == Present}, t.Shown == nil || slices.Contains(t.Shown, s.ID)
 }
@@ -114,7 +141,7 @@ type Questions struct {
 	AgainstLeave []string // the names of the members who get a tick although they are sick, excused or on duty
 }
 
-// Questions returns the reasons to ask about the answers.
+// Questions returns the reasons to ask about the answers. r comes from [Answers.Read].
 func (t Answers) Questions(r RollCall) (q Questions) {
 	var rows attendance.Rows
 	for _, s := range r.Rows {
@@ -122,12 +149,12 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 		if !ok {
 			continue
 		}
-		answer := c.answerFor(s)
-		expected := s.Expected
-		if c.Shown && c.Was == Unknown && answer == Absent { // The form did not show the tick that this replaces.
+		answer, expected := c.answerFor(s), s.Expected
+		if c.isFirstAnswer() && answer == Absent && !s.IsVouchedFor { // The form did not show what this replaces.
 			expected = attendance.ExpectUnknown
 		}
-		rows.Add(expected, !c.isOutdated(s) && (answer == Unknown || answer == Absent || answer == Away))
+		isMissed := answer == Unknown || answer == Absent || answer == Away
+		rows.Add(expected, isMissed && !s.lacksWhatWasShown(c))
 		if answer.isThere() && s.Excused() {
 			q.AgainstLeave = append(q.AgainstLeave, s.Name)
 		}
@@ -141,14 +168,37 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 func (t Answers) Overruled(r RollCall) (users []uint64) {
 	for _, s := range r.Rows {
 		c := t.Changes[s.ID]
-		agrees := c.Answer == s.Answer || (c.Answer == Never && s.Answer == Absent) ||
-			(c.Answer == Present && s.Answer == Away && !s.Skipping())
 		isReportOpen := t.Reports[s.ID] != 0 && !s.Excused()
-		if isReportOpen || (c.Shown && c.Was != s.Answer && !agrees) {
+		if isReportOpen || (c.Shown && !s.agreesWith(c.Answer)) {
 			users = append(users, s.ID)
 		}
 	}
 	return users
+}
+
+// agreesWith reports whether the row is what a teacher expects after giving an answer.
+func (s Row) agreesWith(a Answer) bool {
+	switch a {
+	case Never:
+		return s.Answer == Absent
+	case Present:
+		return s.Answer == Present || (s.Answer == Away && !s.Skipping())
+	case Late:
+		return s.IsLate()
+	case Away:
+		return s.Arrived()
+	default:
+		return s.Answer == a
+	}
+}
+
+// Skipped returns the users on the teacher's form who have no row in a roll call, because they have left the group.
+func (t Answers) Skipped(r RollCall) []uint64 {
+	return slices.DeleteFunc(slices.Clone(t.Shown), r.hasRow)
+}
+
+func (r RollCall) hasRow(user uint64) bool {
+	return slices.ContainsFunc(r.Rows, func(s Row) bool { return s.ID == user })
 }
 
 // TakeRollCall saves a teacher's answers, all of them or none, and returns the stored roll call. It changes only the
@@ -166,72 +216,6 @@ func TakeRollCall(ctx context.Context, c *access.Caller, key string, t Answers) 
 		return attendance.Fact{}, err
 	}
 	return call, t.approveReports(ctx, c, key)
-}
-
-// Derive returns the command that stores the answers, given the state that s reads.
-func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
-	// A phone may have kept the form beyond the last day of a stand-in.
-	if savedOn, _ := s.Params().Zone.Day(t.TakenAt); savedOn == t.Day {
-		if err := s.AdmitLateRoll(t.GroupID, t.Day); err != nil {
-			return attendance.PutRoll{}, err
-		}
-	}
-	r, err := t.Read(s)
-	if errors.Is(err, store.ErrNotFound) {
-		err = access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownGroup})
-	}
-	if err := cmp.Or(err, obstacleProblems[r.Obstacle], t.checkMembers(r)); err != nil {
-		return attendance.PutRoll{}, err
-	}
-
-	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
-	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
-	roll.Call.ByName, roll.Call.IsObserved = true, s.Meta().Level >= attendance.ObservationLevel
-	slices.SortFunc(r.Rows, func(a, b Row) int { return cmp.Compare(a.ID, b.ID) })
-
-	var seated []uint64
-	for _, row := range r.Rows {
-		change, ok := t.changeOf(row)
-		if !ok {
-			continue
-		}
-
-		isMissing := !row.Answer.isThere() || row.Skipping()
-		if t.Shown == nil && row.IsUnconfirmed() { // No form has shown the row without its tick.
-			isMissing = row.Skipping() || row.Expected == attendance.ExpectAway
-		}
-		if answer := change.answerFor(row); answer != Unknown {
-			isMissing = !answer.isThere()
-			row.enter(&roll, answer)
-		} else if isMissing && row.lacksMiss() {
-			row.enter(&roll, Away)
-		}
-		if !isMissing && roll.Call.IsObserved && row.oldTick.IsTick() {
-			roll.Observations.Added = append(roll.Observations.Added, row.oldTick)
-		}
-		if isMissing {
-			roll.Call.Missing = append(roll.Call.Missing, row.ID)
-		} else if roll.Call.IsObserved && len(roll.Call.Present) < attendance.MaxMissing {
-			roll.Call.Present = append(roll.Call.Present, row.ID)
-		}
-		seated = append(seated, row.ID)
-	}
-
-	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, seated))
-	slices.Sort(roll.Withdrawn)
-	slices.Sort(roll.Observations.Deleted)
-	err = facts.ObserveCaller(s, &roll.Observations, r.Session.Slot(t.GroupID), t.TakenAt)
-	return roll, err
-}
-
-// checkMembers returns a problem if the teacher has answered for a person who has no row.
-func (t Answers) checkMembers(r RollCall) error {
-	for user, c := range t.Changes {
-		if !c.ByAll && !slices.ContainsFunc(r.Rows, func(s Row) bool { return s.ID == user }) {
-			return problem.InvalidField("marks", invalid.BadItem)
-		}
-	}
-	return nil
 }
 
 // ParseAnswer returns the answer with a name, if a teacher can give it.

@@ -11,15 +11,15 @@ import (
 // enter adds to a roll the least that gives the member the letter of an answer: an observation, then a note, and only
 // then a correction. It first withdraws what was entered by mistake. So a pupil who did not come after all has no
 // corrected letter, and still becomes late with a check-in at 07:30, or sick with a note on the next day.
-func (s Row) enter(roll *attendance.PutRoll, answer Answer) {
+func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	if answer == Never {
 		answer = Absent
 	}
 	want, hasLetter := attendance.ParseCode(string(answer))
 	if roll.Call.IsObserved && answer.isThere() {
-		s.tick(roll, want)
+		s.tick(roll, want, c)
 	} else if roll.Call.IsObserved {
-		s.miss(roll, answer == Away)
+		s.miss(roll, answer == Away, c)
 	}
 
 	letter := attendance.RollLetter{UserID: s.ID}
@@ -43,19 +43,26 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer) {
 	if !s.gets(want, *roll, letter) {
 		letter = attendance.RollLetter{UserID: s.ID, Corrected: want}
 	}
-	roll.Letters = append(roll.Letters, letter)
+	letter = s.withoutOutdated(letter)
+	if letter != (attendance.RollLetter{UserID: s.ID}) {
+		roll.Letters = append(roll.Letters, letter)
+	}
 }
 
 // tick records that the member is there, in place of this roll's earlier observations. If it replaces a tick, it keeps
 // that time. It stores nothing for a member who is known to be inside. A miss from before the member came was right,
 // and stays.
-func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code) {
+func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
+	tick.Yields = c.yielding()
 	mustStore := s.Expected != attendance.ExpectInside
-	for _, o := range s.own {
+	for _, o := range slices.Backward(s.own) {
 		if o.IsTick() {
+			// An answer confirms "all are present", which a delayed absence would otherwise take back.
+			mustStore = o.Saw != saw || (c.isFirstAnswer() && tick.Yields < o.Yields)
+		}
+		if o.IsTick() && o.Saw != saw {
 			tick.At, tick.Afterwards = o.At, o.Afterwards
-			mustStore = o.Saw != saw
 		}
 		if (o.IsTick() && o.Saw != saw) || (!o.IsTick() && (!s.Arrived() || o.At == s.NotInClassAt)) {
 			x.Deleted = append(x.Deleted, o.ID)
@@ -68,9 +75,10 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code) {
 
 // miss records that the member is missing, unless the roll has an equal observation. "Not in class" keeps the roll's
 // tick, which was right at its time.
-func (s Row) miss(roll *attendance.PutRoll, keepsTick bool) {
-	x := &roll.Observations
-	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss()
+func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
+	x, miss := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent)
+	miss.Yields = c.yielding()
+	mustStore := !s.hasOwn(attendance.Absent) || s.Answer.isThere() || s.lacksMiss() || c.isFirstAnswer()
 	for _, o := range s.own {
 		if o.IsTick() && !keepsTick {
 			x.Deleted = append(x.Deleted, o.ID)
@@ -78,7 +86,7 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool) {
 		mustStore = mustStore && (o.IsTick() || o.At != s.look.At)
 	}
 	if mustStore {
-		x.Added = append(x.Added, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent))
+		x.Added = append(x.Added, miss)
 	}
 }
 
@@ -109,6 +117,10 @@ func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.
 // gets reports whether the member would have the letter want after the roll is stored with the facts of l. Late also
 // counts as Present, unless a correction has set it.
 func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
+	if s.overrulesMissingEvidence(want) {
+		return false
+	}
+
 	f := s.person.Facts
 	f.Observations = roll.Observations.Apply(s.ID, f.Observations)
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {

@@ -2,104 +2,224 @@ package register
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/store"
 )
 
-// A roll that has waited on a phone is evaluated at the time at which it was taken. Newer answers take precedence.
+// A roll call may wait on a phone, and other forms and cards may overtake it. Three rules make the attendance codes
+// independent of the order of arrival:
 //
-// A teacher misses Ani at 07:12, without a signal. The principal ticks Ani at 08:00. When the first roll arrives at
-// 13:00, Ani stays present.
+//  1. An answer is evaluated against the facts up to the time at which the teacher saved it.
+//  2. An answer overrules only the evidence that its form has shown. Other evidence may still be on its way.
+//  3. An answer yields to a later one exactly if the later one would have replaced it.
+//
+// A teacher marks Ani absent at 07:19, and her phone sends that at 13:00. If a lesson has marked Ani present at 08:49,
+// Ani is late. If the principal has marked her present in the same roll call, she is present. If he has only pressed
+// "all are present", she is absent.
 
-// Read returns the roll call that the answers are about.
+// Evidence is what shows that a member has come, apart from the roll call itself. The values are those of the form.
+type Evidence string
+
+// The kinds of evidence. A form from 0.5.0 names none of them.
+const (
+	NoEvidence     Evidence = "none"
+	SeenByTeacher  Evidence = "teacher"
+	CheckedInThere Evidence = "check_in"
+)
+
+// Evidence returns the strongest evidence that the member has come.
+func (s Row) Evidence() Evidence {
+	if s.checkedInAt != 0 {
+		return CheckedInThere
+	}
+	if s.IsVouchedFor {
+		return SeenByTeacher
+	}
+	return NoEvidence
+}
+
+// Read returns the roll call that the answers are about. Each row is as of the time at which the teacher answered it.
 func (t Answers) Read(s *access.Scope) (RollCall, error) {
 	r, err := ReadRollCall(s, t.GroupID, t.Day, t.Session)
-	if err != nil || t.TakenAt == 0 || r.Obstacle != "" {
+	if err != nil || r.Obstacle != "" {
 		return r, err
 	}
 
-	for i := range r.Rows {
-		row := &r.Rows[i]
-		if err := row.rewind(s.ReadTx, cmp.Or(t.Changes[row.ID].At, t.TakenAt)); err != nil {
+	for i, row := range r.Rows {
+		c, _ := t.changeOf(row)
+		if row, err = r.rewind(s, row, cmp.Or(c.At, t.TakenAt)); err != nil {
 			return RollCall{}, err
 		}
+		shown, err := r.withEvidence(s, row, t.evidenceOf(row, c))
+		if err != nil {
+			return RollCall{}, err
+		}
+		row.shown = &shown
+		r.Rows[i] = row
 	}
 	return r, nil
 }
 
-// rewind makes a row speak about an earlier time, and records what was entered since. The time comes from a phone, so
-// it is kept between the opening of the session and the present.
-func (s *Row) rewind(tx *store.ReadTx, at attendance.Millis) (err error) {
-	f := &s.person.Facts
-	at = min(max(at, f.Zone.At(s.Session.Day, s.Session.Start+s.Session.Opens)), s.person.now)
-	s.look = f.LookAtRoll(s.Session, at)
-	s.Expected = f.Expect(s.look)
-
-	isLaterTick := func(o attendance.Observed) bool { return o.IsTick() && !o.Afterwards && o.At > at }
-	observed := f.Observations.In(s.Session.Day, s.Session.Number)
-	s.hasComeSince = s.checkedInAt > at || slices.ContainsFunc(observed, isLaterTick)
-
-	s.isAnsweredSince, err = isAfter(tx, s.lastAnswer(), at)
-	if err != nil {
-		return err
+// evidenceOf returns the evidence that the form has shown in a row, or "" if that is unknown.
+func (t Answers) evidenceOf(s Row, c Change) Evidence {
+	shown := t.Opened[s.ID].Evidence
+	if c.isFirstAnswer() || (c.At != 0 && shown == "") {
+		return NoEvidence
 	}
-	s.isRefusedSince, err = isAfter(tx, s.lastNote(attendance.Refused, attendance.Withdrawn), at)
-	return err
+	return shown
 }
 
-// isAfter reports whether an event is later than a time. The event 0 is not, and neither is one that was pruned.
-func isAfter(tx *store.ReadTx, seq uint64, t attendance.Millis) (bool, error) {
-	e, err := tx.Event(seq)
-	if errors.Is(err, store.ErrNotFound) {
-		return false, nil
+// rewind returns a row as of an earlier time; 0 means now. The time comes from a phone, so it is kept between the
+// opening of the session and the present.
+func (r RollCall) rewind(s *access.Scope, row Row, to attendance.Millis) (Row, error) {
+	p := row.person
+	p.now = max(to, p.Facts.Zone.At(row.Session.Day, row.Session.Start+row.Session.Opens))
+	if to == 0 || p.now >= row.person.now {
+		return row, nil
 	}
+
+	then, later, err := s.Rewind(p.Facts, p.now)
 	if err != nil {
-		return false, err
+		return Row{}, err
 	}
-	return e.At > t, nil
+	p.Facts = then
+	row.later = later
+	return r.reread(s, row, p)
 }
 
-// lastAnswer returns the last event that has entered a row of the roll, or the note or the correction that decides the
-// letter; 0 for none.
-func (s *Row) lastAnswer() (seq uint64) {
-	if s.Excused() {
-		seq = s.lastNote(attendance.Approved)
+// withEvidence returns a row without the cards and the lessons that its form has not shown. An API client and a form
+// from 0.5.0 are taken to know all of them.
+func (r RollCall) withEvidence(s *access.Scope, row Row, shown Evidence) (_ Row, err error) {
+	row.shownEvidence = shown
+	if shown != NoEvidence && shown != SeenByTeacher {
+		return row, nil
 	}
-	for _, f := range s.person.Facts.Entered {
+
+	p := row.person
+	if row.checkedInAt != 0 || row.Remote.In == 0 { // A teacher overrules a remote check-in, shown or not.
+		p.Facts.Records = nil
+	}
+	p.Facts.Observations = slices.DeleteFunc(slices.Clone(p.Facts.Observations), func(o attendance.Observed) bool {
+		return shown == NoEvidence && !r.isOwn(o)
+	})
+	if p.Facts.Entered, err = s.WithoutLessonReports(p.Facts.Entered); err != nil {
+		return Row{}, err
+	}
+	return r.reread(s, row, p)
+}
+
+// reread returns a row that is computed from other facts, or at another time.
+func (r RollCall) reread(s *access.Scope, old Row, p Person) (Row, error) {
+	a := Attendee{Person: p, Session: old.Session}
+	r.IsOver = r.IsOver && a.isOver()
+	row, err := r.readRow(newAttendees(s, p.now), a)
+	if err != nil {
+		return Row{}, err
+	}
+	row.later, row.shownEvidence = old.later, old.shownEvidence
+	row.oldTick = old.oldTick
+	return row, nil
+}
+
+// lacksWhatWasShown reports whether the form has shown an answer of which the server knows nothing, as after a restore.
+// An untouched row only repeats that answer, so it stores nothing, unless it confirms an absence.
+func (s Row) lacksWhatWasShown(c Change) bool {
+	if c.Was == Absent {
+		return len(s.own) == 0 && s.shown.Expected == attendance.ExpectUnknown && !s.person.Facts.IsOverdue(s.look)
+	}
+	if c.Was == Unknown || !s.Missing() {
+		return false
+	}
+	return c.Was.isThere() || len(s.Notes)+len(s.laterNotes()) == 0
+}
+
+// overrulesMissingEvidence reports whether an attendance code contradicts evidence that the form has shown and the
+// server lacks. After a restore, a roll call may arrive before the kiosk has resent the card that it overrules.
+func (s Row) overrulesMissingEvidence(want attendance.Code) bool {
+	switch s.shownEvidence {
+	case CheckedInThere:
+		return s.checkedInAt == 0 && want != attendance.Present
+	case SeenByTeacher:
+		return !s.IsVouchedFor && (want == attendance.Absent || want == attendance.Late)
+	default:
+		return false
+	}
+}
+
+// laterAnswers returns the observations that later saves of a group's roll call have stored.
+func (s Row) laterAnswers(group uint64) attendance.Observations {
+	all := slices.Clone(s.later.Observations.In(s.Session.Day, s.Session.Number))
+	return slices.DeleteFunc(all, func(o attendance.Observed) bool { return !o.IsOfRoll() || o.GroupID != group })
+}
+
+// replacement returns the last of the later answers that would have replaced an answer, and reports whether there is
+// one.
+func (s Row) replacement(group uint64, answer Answer) (attendance.Observed, bool) {
+	for _, o := range slices.Backward(s.laterAnswers(group)) {
+		if o.Yields == attendance.YieldsToNothing || (o.Yields == attendance.YieldsToReasons && !answer.hasReason()) {
+			return o, true
+		}
+	}
+	return attendance.Observed{}, false
+}
+
+// yieldingTo returns the ids of the later observations that would have yielded to an answer which none has replaced.
+func (s Row) yieldingTo(group uint64, answer Answer) (ids []uint64) {
+	counts := answer.isThere() || s.person.Facts.IsMiss(s.Session, s.look.Observation(s.ID, group, attendance.Absent))
+	for _, o := range s.laterAnswers(group) {
+		if o.Yields == attendance.YieldsToReasons || (o.IsTick() && counts) {
+			ids = append(ids, o.ID)
+		}
+	}
+	return ids
+}
+
+// remainder returns what is left of an answer that a later observation has replaced. A member who is marked present at
+// 07:19 and late at 08:00 is late, and was at school by 07:19.
+func remainder(answer Answer, later attendance.Observed) Answer {
+	if answer.isThere() != later.IsTick() {
+		return Unknown
+	}
+	if !later.IsTick() {
+		return Away
+	}
+	return Answer(later.Saw.String())
+}
+
+// laterNotes returns the notes about leave in the session that were entered or decided after the teacher's answer.
+func (s Row) laterNotes() (all []attendance.Note) {
+	for _, f := range s.later.Entered {
+		n, isNote := f.Content.(attendance.Note)
+		if part, covers := n.In(s.Session); isNote && covers && n.Code != attendance.Late {
+			all = append(all, part)
+		}
+	}
+	return all
+}
+
+// hasLaterDecision reports whether a later note for the whole session takes the place of one with a code: the later
+// note is approved, or has that code and is refused.
+func (s Row) hasLaterDecision(code attendance.Code) bool {
+	return slices.ContainsFunc(s.laterNotes(), func(n attendance.Note) bool {
+		isDecided := n.State == attendance.Approved || (n.State == attendance.Refused && n.Code == code)
+		return isDecided && !n.HasHours() && !n.Yields
+	})
+}
+
+// withoutOutdated returns the parts of a roll call's entry that no later note or correction replaces. Of several, the
+// one that is stored last counts, so a delayed entry must not follow a later one.
+func (s Row) withoutOutdated(l attendance.RollLetter) attendance.RollLetter {
+	isCorrected := slices.ContainsFunc(s.later.Entered, func(f attendance.Fact) bool {
 		c, ok := f.Content.(attendance.Correction)
-		if ok && s.HasCorrectedLetter && s.Session.Is(c.Day, c.Session) {
-			seq = max(seq, f.Seq)
-		}
+		return ok && s.Session.Is(c.Day, c.Session) && (c.Code != 0 || c.In.Set || c.Clears&attendance.CodePart != 0)
+	})
+	if isCorrected {
+		l.Corrected, l.Clears = 0, false
 	}
-	for _, o := range s.own {
-		seq = max(seq, o.Seq)
+	if s.hasLaterDecision(l.Note) {
+		l.Note = 0
 	}
-	return seq
-}
-
-// lastNote returns the last event that has left a note in one of some states; 0 for none.
-func (s *Row) lastNote(states ...attendance.NoteState) (seq uint64) {
-	for _, f := range s.Notes {
-		if n, _ := f.Content.(attendance.Note); slices.Contains(states, n.State) {
-			seq = max(seq, f.Seq)
-		}
-	}
-	return seq
-}
-
-// isOutdated reports whether something newer takes precedence over a change in a delayed roll call. A newer answer
-// that equals c.Was is the exception, because the teacher has seen it. That happens when she changes her own roll call
-// after its response was lost.
-func (c Change) isOutdated(s Row) bool {
-	if s.isAnsweredSince && (c.Was != s.Answer || s.HasCorrectedLetter) {
-		return true
-	}
-	if s.isRefusedSince && (c.Answer == Sick || c.Answer == Excused) {
-		return true
-	}
-	return s.hasComeSince && (c.ByAll || !c.Answer.isThere())
+	return l
 }

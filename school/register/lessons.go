@@ -109,7 +109,8 @@ func (all attendees) forgetIfFound(m *Member) error {
 		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return err
 		}
-		if call, _ := f.Content.(attendance.RollCall); call.At > m.lostSince && !slices.Contains(call.Missing, m.ID) {
+		call, _ := f.Content.(attendance.RollCall)
+		if cmp.Or(call.SavedAt, call.At) > m.lostSince && !slices.Contains(call.Missing, m.ID) {
 			m.lostSince = 0
 		}
 	}

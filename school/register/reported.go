@@ -12,13 +12,15 @@ import (
 )
 
 // This file is about the guardians' reports on the roll of a school without a gate. Saving the roll approves those that
-// its form has shown.
+// its form has shown. A stand-in for Monday may not approve a report for Monday and Tuesday. Her roll call then enters
+// a note for Monday, and the report waits for the homeroom teacher.
 
 // guardianReport returns the request of a guardian that explains why a member is missing in the whole session. It is
-// zero in a school with a gate, and if the caller may not approve it.
-func guardianReport(s *access.Scope, m Member) attendance.Fact {
+// zero in a school with a gate. It prefers a request that the caller may approve. Of any other request, it returns
+// only the code and this day.
+func guardianReport(s *access.Scope, m Member) (report attendance.Fact, mayApprove bool) {
 	if !m.Missing() || m.HasCorrectedLetter || settings.Gate.IsOn(s.ReadTx) {
-		return attendance.Fact{}
+		return report, false
 	}
 
 	for _, f := range m.Notes {
@@ -31,34 +33,48 @@ func guardianReport(s *access.Scope, m Member) attendance.Fact {
 		approved := n
 		approved.State = attendance.Approved
 		if facts.MayChange(s, n, approved) {
-			return f
+			return f, true
 		}
+		n.Dates, n.Text = attendance.Dates{First: m.Session.Day, Last: m.Session.Day}, ""
+		report = attendance.Fact{ID: f.ID, Seq: f.Seq, Content: n}
 	}
-	return attendance.Fact{}
+	return report, false
+}
+
+// acceptedReport returns the answer that a guardian has reported, if the teacher has accepted the report and it has not
+// changed since. Otherwise it returns Unknown.
+func (t Answers) acceptedReport(s Row) Answer {
+	n, ok := s.shown.Report.Content.(attendance.Note)
+	if !ok || s.shown.Report.Seq != t.Reports[s.ID] {
+		return Unknown
+	}
+	return Answer(n.Code.String())
 }
 
 // approveReports approves the reports that the teacher has accepted. It leaves one that has changed since her form
-// showed it, and that of a pupil who has come.
+// showed it, and that of a pupil for whom a later save of the roll call has another answer.
 func (t Answers) approveReports(ctx context.Context, c *access.Caller, key string) error {
 	if len(t.Reports) == 0 {
 		return nil
 	}
 	var r RollCall
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		r, err = ReadRollCall(s, t.GroupID, t.Day, t.Session)
+		r, err = t.Read(s)
 		return err
 	})
 	if problem.IsCode(err, problem.CodeForbidden) { // The requests wait, because the days of a stand-in are over.
 		return nil
 	}
-	if err != nil {
+	if err != nil || r.Obstacle != "" {
 		return err
 	}
 
 	approved := facts.Form{"state": attendance.Approved.String()}
 	for _, row := range r.Rows {
-		report := row.Report
-		if report.Seq == 0 || report.Seq != t.Reports[row.ID] {
+		answer, report := t.acceptedReport(row), row.shown.Report
+		note, _ := report.Content.(attendance.Note)
+		_, isReplaced := row.replacement(t.GroupID, answer)
+		if answer == Unknown || !row.shown.mayApprove || isReplaced || row.hasLaterDecision(note.Code) {
 			continue
 		}
 		err := facts.ChangeNote(ctx, c, fmt.Sprint(key, ".", report.ID), report.ID, report.Seq, approved)

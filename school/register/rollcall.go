@@ -34,6 +34,9 @@ const (
 // isThere reports whether the answer finds a member in the room.
 func (a Answer) isThere() bool { return a == Present || a == Late }
 
+// hasReason reports whether the answer says more than whether a member is in the room.
+func (a Answer) hasReason() bool { return a == Late || a == Sick || a == Excused || a == OnDuty }
+
 // RollCall is the state of a group in one session, as the form of its roll call shows it.
 type RollCall struct {
 	Group    attendance.Group
@@ -56,13 +59,16 @@ func (r RollCall) OffersAll() bool {
 	return rows.IsMostlyUnknown()
 }
 
+// isOwn reports whether a roll call of the group is the source of an observation.
+func (r RollCall) isOwn(o attendance.Observed) bool { return o.IsOfRoll() && o.GroupID == r.Group.ID }
+
 // Row is one member on the form of a roll call.
 type Row struct {
 	Member
 	Answer   Answer
 	Expected attendance.Expectation
 	Seen     Seen            // by another teacher
-	Report   attendance.Fact // a guardian's request that saving can approve; zero for none
+	Report   attendance.Fact // a guardian's request that saving can accept; zero for none
 
 	IsVouchedFor bool // a check-in at school or another teacher's tick shows that the member has come
 
@@ -74,10 +80,12 @@ type Row struct {
 	checkedInAt attendance.Millis      // the first check-in that is not remote; 0 for none
 	oldTick     attendance.Observation // see [RollCall.impliesTick]; zero for none
 
-	// What has happened since the roll call was taken. These are set only for a delayed one; see [Answers.Read].
-	hasComeSince    bool // by a check-in or a tick
-	isAnsweredSince bool // by another save of the roll, a note or a correction
-	isRefusedSince  bool // a note was refused or withdrawn
+	mayApprove bool // the caller may approve Report, on all of its days
+
+	// [Answers.Read] sets these.
+	later         store.Later // what was entered after the teacher's answer
+	shown         *Row        // the row without the evidence that its form has not shown
+	shownEvidence Evidence
 }
 
 // isTickedByAll reports whether all_present of the API ticks the row. It leaves out a member who has leave or has
@@ -242,14 +250,13 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 
 	s.look, s.checkedInAt = a.Facts.LookAtRoll(a.Session, a.now), a.checkedInAt(s.Mark)
 	s.Expected, s.IsVouchedFor = a.Facts.Expect(s.look), s.checkedInAt != 0
-	isOwn := func(o attendance.Observed) bool { return o.IsOfRoll() && o.GroupID == r.Group.ID }
 	for _, o := range a.Facts.Observations.In(a.Session.Day, a.Session.Number) {
-		if isOwn(o) && o.ID != 0 {
+		if r.isOwn(o) && o.ID != 0 {
 			s.own = append(s.own, o)
 		}
-		s.IsVouchedFor = s.IsVouchedFor || (o.IsTick() && !isOwn(o))
+		s.IsVouchedFor = s.IsVouchedFor || (o.IsTick() && !r.isOwn(o))
 	}
-	if s.Seen, err = SeenByOthers(all.s.ReadTx, a.Facts, s.look, isOwn); err != nil {
+	if s.Seen, err = SeenByOthers(all.s.ReadTx, a.Facts, s.look, r.isOwn); err != nil {
 		return s, err
 	}
 
@@ -261,7 +268,7 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 		s.onLeave = s.IsOnLeave() || (s.Missing() && leave.Between(at, at+1) > 0)
 	}
 	s.Answer = r.answerOf(s)
-	s.Report = guardianReport(all.s, s.Member)
+	s.Report, s.mayApprove = guardianReport(all.s, s.Member)
 	return s, nil
 }
 

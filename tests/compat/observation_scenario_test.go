@@ -65,6 +65,33 @@ func (w *writer) observations() {
 	w.observed(pupils[0], day, 1)
 }
 
+// delayedForms covers a roll call and a lesson that have waited on a phone, and the origins of their observations.
+func (w *writer) delayedForms() {
+	w.mustDo(system, "", attendance.SetLevel{Level: attendance.SavedAtLevel})
+	w.level = attendance.SavedAtLevel
+	pupil := w.mustDo(admin, "", attendance.PutUser{Name: "Mira", Role: attendance.Student, Active: new(true)}).ID
+	pupils := []uint64{pupil}
+	class := w.mustDo(admin, "", attendance.PutGroup{Name: "Tunda", Kind: attendance.Class, AddMembers: pupils}).ID
+	day, _ := berlin.Day(w.now)
+	savedAt := w.now - attendance.HourMillis
+	o := attendance.Observation{UserID: pupil, Day: day, Session: 1, At: savedAt, GroupID: class}
+
+	call := attendance.RollCall{GroupID: class, Day: day, Session: 1, ByName: true, IsObserved: true, SavedAt: savedAt}
+	roll := attendance.PutRoll{Request: [32]byte{2}, Seq: w.meta().Seq, Call: call, Reason: "Cek kelas"}
+	o.Saw, o.Yields = attendance.Present, attendance.YieldsToAll
+	roll.Observations.Added = []attendance.Observation{o}
+	roll.Letters = []attendance.RollLetter{{UserID: pupil, Corrected: attendance.Late}}
+	w.mustDo(admin, "delayed", roll)
+
+	l := attendance.Lesson{HasPeriods: true, First: 1, Last: 1, Title: "IPA", State: attendance.LessonHeld}
+	l.Slot = attendance.Slot{GroupID: class, TeacherID: admin.ID, Day: day, From: 420, Until: 465}
+	l.Missing, l.At = pupils, savedAt
+	o.Saw, o.Origin = attendance.Absent, attendance.Origin{From: l.From, Until: l.Until}
+	l.Observations.Added = []attendance.Observation{o}
+	w.mustDo(admin, "", attendance.PutFact{Content: l})
+	w.observed(pupil, day, 2)
+}
+
 // staffPause ends the attendance of the staff, and begins it again on the next day.
 func (w *writer) staffPause() {
 	w.mustDo(admin, "", attendance.PutItem{Name: attendance.NoStaffItem, Value: []byte("true")})

@@ -251,6 +251,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.DoubtLevel {
 		w.doubtfulReceipts()
 	}
+	if level >= attendance.SavedAtLevel {
+		w.delayedForms()
+	}
 	return w.log
 }
 

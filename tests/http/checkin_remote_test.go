@@ -114,7 +114,8 @@ func TestRemotePupilIsMarkedUntilSheIsSeen(t *testing.T) {
 
 func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
 	t.Parallel()
-	for _, hasWaited := range []bool{false, true} {
+	// A form that was saved before the check-ins has the result that it would have had if it had been sent at once.
+	for hasWaited, want := range map[bool]string{false: "sick away ticked", true: "away away ticked"} {
 		s := newRollSchool(t)
 		out := school{s.outside(forMembers)}
 		form := s.openRoll(teacherID, rollOfClass).set(aniID, "sick").set(citraID, "sick")
@@ -127,7 +128,7 @@ func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
 		}
 		s.checkInAt("07:40", citraID, "in")
 		form.sure().save()
-		s.openRoll(teacherID, rollOfClass).wantAnswers("sick away ticked")
+		s.openRoll(teacherID, rollOfClass).wantAnswers(want)
 
 		// Budi's row was not touched. It stores a miss and no correction, so he can still come.
 		wantNone(t, string(s.must(teacherID, "GET /days?user_id=4", "").body), "corrected")

@@ -48,6 +48,11 @@ func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 	roll := func(answer string) func(school) {
 		return func(s school) { s.openRoll(adminID, rollOfClass).all().set(budiID, answer).sure().save() }
 	}
+	ticksBudi := func(s school) {
+		form := s.openRoll(adminID, rollOfClass).all()
+		form.values.Del("all.4")
+		form.save()
+	}
 	api := func(request, body string) func(school) { return func(s school) { s.must(adminID, request, body) } }
 	note := api("POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	permit := api("POST /notes", `{"user_id":4,"first":"2026-11-23","code":"excused","from":"09:00","until":"10:00"}`)
@@ -66,15 +71,17 @@ func TestLateRollKeepsItsDayAndGivesWayToNewerAnswers(t *testing.T) {
 		isKept    bool
 	}{
 		"nothing":                  {"absent", func(school) {}, "absent", false},
-		"a tick after a miss":      {"absent", roll("present"), "present", true},
-		"a tick after sick":        {"sick", roll("present"), "present", true},
-		"a miss after late":        {"late", roll("absent"), "absent", true},
+		"a tick after a miss":      {"absent", ticksBudi, "present", true},
+		"a tick after sick":        {"sick", ticksBudi, "present", true},
+		"a miss after late":        {"late", roll("absent"), "late", false},
+		"all present after a miss": {"absent", roll("present"), "absent", false},
+		"all present after sick":   {"sick", roll("present"), "sick", false},
 		"a miss after all present": {"", roll("absent"), "absent", true},
 		"a note after excused":     {"excused", note, "sick", true},
 		"a note after late":        {"late", note, "sick", true},
 		"a correction after sick":  {"sick", correction, "excused corrected", true},
 		"a check-in after a miss":  {"absent", checkIn, "late", true},
-		"a check-in after all":     {"", checkIn, "late", false},
+		"a check-in after all":     {"", checkIn, "present", false},
 		"a refusal after sick":     {"sick", refused, "absent", true},
 		"a permit after all":       {"", permit, "present", false},
 	} {

@@ -51,8 +51,8 @@ var All = []Suite{
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices"),
 	long("weeks", "./tests/presence", "TestWeeksAgreeWithTheTruth", "TestNoEntryChangesTheLetterOfAClassmate",
-		"TestSecondSavesAndDeletedLessonsLeaveNoTrace").
-		checks("attendance/*.go school/register school/lessons school/parents/notices tests/presence"),
+		"TestSecondSavesAndDeletedLessonsLeaveNoTrace", "TestDeliveryTimeChangesNoCodeAndNoMark").
+		checks("attendance/*.go school/register school/facts school/lessons school/parents/notices tests/presence"),
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),

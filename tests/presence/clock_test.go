@@ -1,6 +1,7 @@
 package presence_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -133,6 +134,33 @@ func TestShiftTimesARollThatSeemedToBeFromPaper(t *testing.T) {
 	p.Must(err)
 	if len(all) != 1 || all[0].Afterwards || all[0].At != p.zone.At(p.day, 7*60+5) {
 		t.Errorf("the miss is %+v, want one at 07:05", all)
+	}
+}
+
+func TestShiftKeepsTheTimeOfFormsThatHaveWaited(t *testing.T) {
+	t.Parallel()
+	p := newPlay(t, of(8), "06:40")
+	shift := attendance.Shift{First: p.Meta().Seq + 1, State: attendance.ShiftRunning}
+	shift.From, shift.By = p.Now(), 15*attendance.MinuteMillis
+
+	e := entry{by: p.homeroom, ticksAll: true}
+	p.jumpTo(7*60 + 19)
+	roll := p.keep(p.begin(fmt.Sprintf("/groups/%d/roll-call", p.id), nil, e), e.by)
+	p.jumpTo(8*60 + 49)
+	lesson := p.keep(p.begin(fmt.Sprintf("/lessons/new?group_id=%d&first=3&last=4&subject=L2", p.id), nil, e), e.by)
+	p.jumpTo(11 * 60)
+	p.send(roll)
+	p.send(lesson)
+
+	shift.Last, shift.Until = p.Meta().Seq, p.Now()+1
+	p.jumpTo(12 * 60)
+	p.Do(attendance.PutShift{Shift: shift})
+	all, err := schooltest.Read(p.School, p.admin, func(s *access.Scope) (attendance.Observations, error) {
+		return s.Observations(p.ids["a"], p.day.Only())
+	})
+	p.Must(err)
+	if len(all) != 2 || all[0].At != p.zone.At(p.day, 7*60+34) || all[1].At != p.zone.At(p.day, 9*60+4) {
+		t.Errorf("the observations are %+v, want them at 07:34 and 09:04", all)
 	}
 }
 

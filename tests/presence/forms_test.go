@@ -3,6 +3,8 @@ package presence_test
 import (
 	"fmt"
 	"net/http"
+	"net/http/httptest"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -73,7 +75,8 @@ func (s *school) deleteLesson(c class, subject string, by uint64) {
 	s.wantStatus(s.press(b, s.form(page, "delete"), "delete"), http.StatusSeeOther)
 }
 
-func (s *school) fill(path string, fields map[string]string, e entry) (hasAsked bool) {
+// begin opens a form, sets some fields, and presses "All present" if the entry does.
+func (s *school) begin(path string, fields map[string]string, e entry) presstest.Form {
 	s.T.Helper()
 	b := s.browser(e.by, e.fromHome)
 	f := s.form(s.open(b, path), "date")
@@ -83,6 +86,12 @@ func (s *school) fill(path string, fields map[string]string, e entry) (hasAsked 
 	if e.ticksAll && f.Has("all") {
 		f = s.form(s.press(b, f, "all"), "date")
 	}
+	return f
+}
+
+func (s *school) fill(path string, fields map[string]string, e entry) (hasAsked bool) {
+	s.T.Helper()
+	b, f := s.browser(e.by, e.fromHome), s.begin(path, fields, e)
 	save := func(f presstest.Form) presstest.Page {
 		for pupil, a := range e.answers {
 			s.Must(setAnswer(f, pupil, a))
@@ -102,6 +111,31 @@ func (s *school) fill(path string, fields map[string]string, e entry) (hasAsked 
 	return hasAsked
 }
 
+// keptForm is a form that waits on a phone.
+type keptForm struct {
+	by     uint64
+	path   string
+	fields url.Values
+}
+
+// keep saves a form on the phone of a teacher who would confirm any question.
+func (s *school) keep(f presstest.Form, by uint64) keptForm {
+	path, fields := f.Request()
+	fields.Set("anyway", "on")
+	fields.Set("taken_at", fmt.Sprint(s.Clock.Now().UnixMilli()))
+	return keptForm{by, path, fields}
+}
+
+func (s *school) send(f keptForm) {
+	s.T.Helper()
+	r := httptest.NewRequestWithContext(s.T.Context(), "POST", f.path, strings.NewReader(f.fields.Encode()))
+	r.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	r.AddCookie(&http.Cookie{Name: "hadir_session", Value: s.Token(f.by)})
+	if response := s.serve(r); !strings.Contains(response.Header().Get("Location"), "did=") {
+		s.T.Fatalf("%s: %s is not stored: status %d", s.now(), f.path, response.Code)
+	}
+}
+
 func setAnswer(f presstest.Form, pupil uint64, a answer) error {
 	pick, why := fmt.Sprint("pick.", pupil), fmt.Sprint("why.", pupil)
 	if a == ticked {
@@ -118,9 +152,11 @@ func setAnswer(f presstest.Form, pupil uint64, a answer) error {
 	case a == missing && f.Offers(why, "away"):
 		return f.Set(why, "away")
 	}
-	values := map[answer]string{missing: "absent", late: "late", sick: "sick", never: "never", notPart: "not_part"}
-	return f.Set(why, values[a])
+	return f.Set(why, reasons[a])
 }
+
+// reasons has the answers without a tick as the form spells them.
+var reasons = map[answer]string{missing: "absent", late: "late", sick: "sick", never: "never", notPart: "not_part"}
 
 // browser returns the browser of a user who has signed in, and reads English.
 func (s *school) browser(user uint64, fromHome bool) presstest.Browser {

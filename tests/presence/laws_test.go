@@ -132,7 +132,16 @@ func (s *term) enterAndDeleteLesson(a act, random *rand.Rand) {
 }
 
 // outcomes returns the letter, the marks and the messages of each seat.
-func (s *term) outcomes(class int) (all []string) {
+func (s *term) outcomes(class int) []string {
+	all := s.results(class)
+	for seat, id := range s.classes[class].members {
+		all[seat] += fmt.Sprintf(" and the messages %q", s.messages(id))
+	}
+	return all
+}
+
+// results returns the attendance code and the marks of each seat.
+func (s *term) results(class int) (all []string) {
 	c := s.classes[class]
 	letters, lessons := s.letters(c), s.lessons(c)
 	for _, id := range c.members {
@@ -140,7 +149,7 @@ func (s *term) outcomes(class int) (all []string) {
 		for _, slot := range slotsOfDay {
 			marks = append(marks, lessons[slot.subject].marks[id])
 		}
-		all = append(all, fmt.Sprintf("%s with the marks %q and the messages %q", letters[id], marks, s.messages(id)))
+		all = append(all, fmt.Sprintf("%s with the marks %q", letters[id], marks))
 	}
 	return all
 }

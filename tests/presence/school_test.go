@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/school/settings"
 )
 
 // minute is a time of the school's current day. 30:30 is 06:30 of the next morning.
@@ -74,6 +75,8 @@ func newSchool(t *testing.T, sessions []attendance.Hours, hasGate bool) *school 
 
 	if hasGate {
 		s.gate = s.pairGate()
+	} else {
+		s.Do(settings.Gate.Put(false))
 	}
 	return s
 }
@@ -192,9 +195,8 @@ func (s *school) pairGate() *gate {
 	return &gate{cookie: cookie}
 }
 
-func (s *school) callFromGate(method, path string, body object) {
+func (s *school) serveFromGate(r *http.Request) {
 	s.T.Helper()
-	r := s.newRequest(method, path, body)
 	r.AddCookie(s.gate.cookie)
 	s.serve(r)
 }
@@ -202,7 +204,11 @@ func (s *school) callFromGate(method, path string, body object) {
 // tap delivers a card that the gate has read at some time. The direction is "in" or "out".
 func (s *school) tap(person uint64, direction string, at minute) {
 	s.T.Helper()
-	s.callFromGate("POST", "/kiosk/cards", object{
+	s.serveFromGate(s.cardRequest(person, direction, at))
+}
+
+func (s *school) cardRequest(person uint64, direction string, at minute) *http.Request {
+	return s.newRequest("POST", "/kiosk/cards", object{
 		"card": cardOf(person), "card_format": "decimal", "type": direction, "client_time": s.timeOf(at).UTC(),
 	})
 }
@@ -236,7 +242,7 @@ func (s *school) sendMessages() {
 	for _, pause := range []time.Duration{0, 15 * time.Second, 30 * time.Second} {
 		s.Clock.Advance(pause)
 		if s.gate != nil && !s.gate.isSilent {
-			s.callFromGate("GET", "/kiosk/state", nil)
+			s.serveFromGate(s.newRequest("GET", "/kiosk/state", nil))
 		}
 		s.runSender()
 	}

@@ -223,7 +223,7 @@ func (s *term) checkTruth(w *world, class int, sum *tally) {
 				s.fail(w, class, seat, "%s in lesson %d, and the letter %s", mark, i, letter)
 			}
 		}
-		sum.add(c, letter, falseSkips)
+		sum.add(c, letter, falseSkips, slices.Contains(s.messages(id), "told"))
 	}
 }
 
@@ -232,9 +232,11 @@ type tally struct {
 	mu                   sync.Mutex
 	all, atSchool        int
 	falseAbsences, skips int
+	falseLates           int // T for a pupil who came on time
+	falseMessages        int // "absent" about a pupil who had come by 08:00
 }
 
-func (x *tally) add(c child, letter string, falseSkips int) {
+func (x *tally) add(c child, letter string, falseSkips int, isTold bool) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 
@@ -247,15 +249,26 @@ func (x *tally) add(c child, letter string, falseSkips int) {
 	if letter == "A" {
 		x.falseAbsences++
 	}
+	if letter == "T" && c.right == "H" {
+		x.falseLates++
+	}
+	if isTold && c.came <= 8*60 {
+		x.falseMessages++
+	}
 }
 
 // checkBounds compares with release 0.4.0. On 6,080 such pupil-days it had 128 B without skipping, and 299 A among the
 // 5,480 pupils at school. At most a third and a fifth of those rates may remain.
+//
+// The rules of 0.5.0 give 66 false T and 349 false messages on these 12,160 pupil-days. Those rates must not rise.
 func (x *tally) checkBounds(t *testing.T) {
 	maxAbsences, maxSkips := x.atSchool*299/5480/5, x.all*128/6080/3
 	t.Logf("%d pupil-days: %d A for pupils at school (at most %d), %d B without skipping (at most %d)",
 		x.all, x.falseAbsences, maxAbsences, x.skips, maxSkips)
-	if x.falseAbsences > maxAbsences || x.skips > maxSkips {
+	maxLates, maxMessages := x.all*66/12160, x.all*349/12160
+	t.Logf("%d T for punctual pupils (at most %d), %d messages about pupils at school (at most %d)",
+		x.falseLates, maxLates, x.falseMessages, maxMessages)
+	if x.falseAbsences > maxAbsences || x.skips > maxSkips || x.falseLates > maxLates || x.falseMessages > maxMessages {
 		t.Error("too many wrong results")
 	}
 }

@@ -215,18 +215,23 @@ func (w *world) addRoll(class int) {
 		return
 	}
 
-	looked := min(a.at, 11*60+40)
+	a.saw = w.rollAt(class, min(a.at, 11*60+40))
+	w.acts = append(w.acts, a)
+}
+
+// rollAt returns what a careful teacher enters in a roll call, by seat.
+func (w *world) rollAt(class int, looked minute) (saw []answer) {
 	for _, c := range w.children[class] {
 		switch {
 		case !c.isInRoom(looked):
-			a.saw = append(a.saw, missing)
+			saw = append(saw, missing)
 		case c.right == "T" && looked < c.came+30:
-			a.saw = append(a.saw, late)
+			saw = append(saw, late)
 		default:
-			a.saw = append(a.saw, ticked)
+			saw = append(saw, ticked)
 		}
 	}
-	w.acts = append(w.acts, a)
+	return saw
 }
 
 // addLessons adds seven of ten lessons. A teacher saves hers at its start, near its end, or from paper.

@@ -33,7 +33,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	t := sheet.Table{
 		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, Period: PeriodName(s.Days, l),
 		School: s.School, Columns: s.columns(l), Len: len(s.Rows), Layout: sheet.Paper, ID: s.GroupID,
-		Edition: attendance.Level,
+		Edition: attendance.Edition,
 	}
 	if x, ok := s.Closing(); ok {
 		t.Edition = x.Edition

@@ -56,7 +56,7 @@ func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "
 // edition returns that of the rules which have decided the letters.
 func (s Status) edition() uint32 {
 	if s.Fingerprint == "" {
-		return attendance.Level
+		return attendance.Edition
 	}
 	return s.Edition
 }

@@ -96,6 +96,12 @@ func (f Form) Value(name string) string {
 	return c.value
 }
 
+// Request returns the address and the fields that the usual button sends.
+func (f Form) Request() (action string, fields url.Values) {
+	s := submission{form: f.node, button: f.button(""), controls: f.controls}
+	return s.attr("action"), s.values()
+}
+
 // Offers reports whether a list or some radio buttons have a choice.
 func (f Form) Offers(name, choice string) bool {
 	c := f.control(name)

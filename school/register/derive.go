@@ -1,0 +1,145 @@
+package register
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Derive returns the command that stores the answers, given the state that s reads.
+func (t Answers) Derive(s *access.Scope) (attendance.PutRoll, error) {
+	isFormerStandIn, err := t.admitStandIn(s)
+	if err != nil {
+		return attendance.PutRoll{}, err
+	}
+	r, err := t.Read(s)
+	if errors.Is(err, store.ErrNotFound) {
+		err = access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownGroup})
+	}
+	if err := cmp.Or(err, obstacleProblems[r.Obstacle], t.checkMembers(r)); err != nil {
+		return attendance.PutRoll{}, err
+	}
+
+	level := s.Meta().Level
+	roll := attendance.PutRoll{Seq: s.Meta().Seq, Reason: cmp.Or(t.Reason, "roll call")}
+	roll.Call = attendance.RollCall{GroupID: t.GroupID, Day: t.Day, Session: r.Session.Number, Afterwards: r.IsOver}
+	roll.Call.ByName, roll.Call.IsObserved = true, level >= attendance.ObservationLevel
+	slices.SortFunc(r.Rows, func(a, b Row) int { return cmp.Compare(a.ID, b.ID) })
+
+	var seated []uint64
+	for _, row := range r.Rows {
+		c, ok := t.changeOf(row)
+		if !ok {
+			continue
+		}
+		if isFormerStandIn || !row.shown.mayApprove {
+			c.Answer = cmp.Or(c.Answer, t.acceptedReport(row))
+		}
+		if t.TakenAt != 0 && level >= attendance.SavedAtLevel {
+			roll.Call.SavedAt = min(cmp.Or(roll.Call.SavedAt, row.person.now), row.person.now)
+		}
+
+		isMissing, isDecided := t.deriveRow(&roll, row, c)
+		if !isDecided {
+			isMissing = slices.Contains(r.stored.Missing, row.ID)
+		}
+		row.list(&roll, isMissing)
+		seated = append(seated, row.ID)
+	}
+
+	roll.Call.Missing = attendance.Union(roll.Call.Missing, attendance.Minus(r.stored.Missing, seated))
+	slices.Sort(roll.Withdrawn)
+	roll.Observations.Deleted = attendance.Union(roll.Observations.Deleted, nil)
+	roll.Observations = roll.Observations.AtLevel(level)
+	err = facts.ObserveCaller(s, &roll.Observations, r.Session.Slot(t.GroupID), t.TakenAt)
+	return roll, err
+}
+
+// admitStandIn lets a form be stored that a phone has kept beyond the last day of a stand-in, and reports whether it
+// is such a form.
+func (t Answers) admitStandIn(s *access.Scope) (bool, error) {
+	if savedOn, _ := s.Params().Zone.Day(t.TakenAt); savedOn != t.Day {
+		return false, nil
+	}
+	return s.AdmitLateRoll(t.GroupID, t.Day)
+}
+
+// checkMembers returns a problem if an API client or a button has answered for a person who has no row. A form skips
+// such a person, unless that leaves nothing of it.
+func (t Answers) checkMembers(r RollCall) error {
+	isEmpty := t.Shown != nil && !slices.ContainsFunc(t.Shown, r.hasRow)
+	for user, c := range t.Changes {
+		if isEmpty || (!c.Shown && !c.ByAll && !r.hasRow(user)) {
+			return problem.InvalidField("marks", invalid.BadItem)
+		}
+	}
+	return nil
+}
+
+// deriveRow adds the facts of one row to a roll call, and reports whether the member is missing. isDecided is false if
+// the row leaves that as it is stored.
+func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing, isDecided bool) {
+	answer := c.answerFor(s)
+	isMissing = !answer.isThere()
+	if answer == Unknown {
+		if s.lacksWhatWasShown(c) {
+			return false, false
+		}
+		isMissing = t.isMissing(s)
+		if !isMissing || !s.needsMiss(c) {
+			return isMissing, len(s.laterAnswers(t.GroupID)) == 0
+		}
+		answer, c.Answer = Away, Unknown
+	}
+
+	if later, isReplaced := s.replacement(t.GroupID, answer); isReplaced {
+		if rest := remainder(answer, later); rest != Unknown {
+			s.shown.enter(roll, rest, c)
+		}
+		return false, false
+	}
+	s.shown.enter(roll, answer, c)
+	roll.Observations.Deleted = append(roll.Observations.Deleted, s.yieldingTo(t.GroupID, answer)...)
+	return isMissing, true
+}
+
+// isMissing reports whether a member is missing for whom the teacher has given no answer.
+func (t Answers) isMissing(s Row) bool {
+	if t.Shown == nil && s.IsUnconfirmed() { // No form has shown the row without its tick.
+		return s.Skipping() || s.Expected == attendance.ExpectAway
+	}
+	return !s.Answer.isThere() || s.Skipping()
+}
+
+// needsMiss reports whether a row without an answer that counts must store that its member is missing.
+func (s Row) needsMiss(c Change) bool {
+	if c.ByAll && c.Shown {
+		return len(s.own) == 0
+	}
+	return s.lacksMiss() || (c.isFirstAnswer() && s.Missing())
+}
+
+// list adds the member to one of the lists of a roll call.
+func (s Row) list(roll *attendance.PutRoll, isMissing bool) {
+	if isMissing {
+		roll.Call.Missing = append(roll.Call.Missing, s.ID)
+		return
+	}
+	if !roll.Call.IsObserved {
+		return
+	}
+
+	if s.oldTick.IsTick() {
+		roll.Observations.Added = append(roll.Observations.Added, s.oldTick)
+	}
+	if len(roll.Call.Present) < attendance.MaxMissing {
+		roll.Call.Present = append(roll.Call.Present, s.ID)
+	}
+}

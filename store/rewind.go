@@ -1,0 +1,119 @@
+package store
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// Later contains the facts about a person that were saved after some time.
+type Later struct {
+	Entered      []attendance.Fact
+	Observations attendance.Observations
+}
+
+// Rewind splits the facts of a person at a time. It goes by when a card was read and when a teacher saved a form,
+// and never by when they reached the server. Schedules and memberships stay as they are now.
+//
+// A roll call is saved at 07:19 and delivered at 11:00. Rewound to 08:49, its sick note is part of then. A correction
+// from 09:00 is part of later, and so is a note that was approved at 09:00. A new text or last day leaves the time
+// of a note as it was.
+func (r *ReadTx) Rewind(
+	f attendance.JudgeInput, to attendance.Millis,
+) (then attendance.JudgeInput, later Later, _ error) {
+	first, err := r.FirstSince(to + 1)
+	if err != nil {
+		return then, later, err
+	}
+	isLater := func(fact attendance.Fact) (bool, error) {
+		if n, ok := fact.Content.(attendance.Note); ok {
+			fact.Seq = cmp.Or(n.Rank, fact.Seq)
+		}
+		if fact.Seq < first || !fact.Kind().IsPersonal() {
+			return false, nil
+		}
+		at, err := r.savedAt(fact)
+		return at > to, err
+	}
+
+	then = f
+	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x attendance.Sighting) bool { return x.At > to })
+	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c attendance.Claim) bool { return c.At > to })
+	if then.Entered, later.Entered, err = partition(f.Entered, isLater); err != nil {
+		return then, later, err
+	}
+	then.Observations, later.Observations, err = partition(f.Observations, func(o attendance.Observed) (bool, error) {
+		return isLater(attendance.Fact{Seq: o.Seq, Content: o.Observation})
+	})
+	return then, later, err
+}
+
+// savedAt returns when a person saved a version of a fact. A roll call or a lesson has the time of its form, and an
+// observation has a later time if the teacher has changed its row since.
+func (r *ReadTx) savedAt(f attendance.Fact) (attendance.Millis, error) {
+	e, err := r.decisionOf(f.Seq)
+	if err != nil {
+		return 0, err
+	}
+
+	o, isObservation := f.Content.(attendance.Observation)
+	source, _ := e.Detail.(attendance.Fact)
+	if call, ok := source.Content.(attendance.RollCall); ok && call.SavedAt != 0 {
+		return max(call.SavedAt, o.At), nil
+	}
+	if l, ok := source.Content.(attendance.Lesson); ok && (isObservation || e.Type == attendance.FactCreated) {
+		return max(l.At, o.At), nil
+	}
+	return e.At, nil
+}
+
+// decisionOf returns the last event of the command that has stored an event. The events of a command are adjacent and
+// have one time, and only the last one has the key.
+func (r *ReadTx) decisionOf(seq uint64) (attendance.Event, error) {
+	e, err := r.Event(seq)
+	if err != nil {
+		return e, err
+	}
+	for e.Key == "" && e.Seq < r.meta.Seq {
+		next, err := r.Event(e.Seq + 1)
+		if err != nil || next.At != e.At {
+			return e, err
+		}
+		e = next
+	}
+	return e, nil
+}
+
+// WithoutLessonReports returns some facts without the waiting requests for leave that lessons have stored.
+func (r *ReadTx) WithoutLessonReports(all []attendance.Fact) ([]attendance.Fact, error) {
+	rest, _, err := partition(all, func(f attendance.Fact) (bool, error) {
+		if n, _ := f.Content.(attendance.Note); n.State != attendance.Requested || f.Seq < r.meta.FirstSeq {
+			return false, nil
+		}
+		e, err := r.decisionOf(f.Seq)
+		if err != nil {
+			return false, err
+		}
+		source, _ := e.Detail.(attendance.Fact)
+		_, isLesson := source.Content.(attendance.Lesson)
+		return isLesson, nil
+	})
+	return rest, err
+}
+
+// partition returns the items that fail a test, and those that pass it.
+func partition[S ~[]E, E any](all S, test func(E) (bool, error)) (failed, passed S, _ error) {
+	for _, item := range all {
+		ok, err := test(item)
+		if err != nil {
+			return nil, nil, err
+		}
+		if ok {
+			passed = append(passed, item)
+		} else {
+			failed = append(failed, item)
+		}
+	}
+	return failed, passed, nil
+}
