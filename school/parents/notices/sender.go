@@ -96,7 +96,6 @@ func New(c Config) *Sender {
 	})
 	c.Peers.Answer(questionReport, s.answerReport)
 	c.Peers.Answer(questionKey, s.answerKeyRequest)
-	c.Peers.Answer(questionAdopts, func(context.Context, []byte) ([]byte, error) { return json.Marshal(true) })
 	return s
 }
 
@@ -153,7 +152,7 @@ func (s *Sender) step(ctx context.Context) (wait time.Duration, err error) {
 		return s.adopt(ctx)
 	case len(changed) > 0:
 		return s.store(ctx, changed)
-	case s.canFinishUpgrade(ctx):
+	case s.leading.isUpgrading && level == attendance.Level:
 		return 0, s.finishUpgrade(ctx)
 	}
 

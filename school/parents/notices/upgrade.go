@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
@@ -21,9 +20,6 @@ import (
 //   - A message that the older release did not retract stands until the pupil's attendance code changes again.
 //   - A retraction that the older release delayed for a time correction waits for the answer to that correction.
 
-// questionAdopts fails on nodes up to 0.5.0. The command level does not distinguish 0.5.0 from its successor.
-const questionAdopts = "notices.adopts"
-
 // handoverTime is how long the previous sender may have needed to act. A newer message or check-in is handled as usual.
 const handoverTime = 2 * minute
 
@@ -33,7 +29,7 @@ var baselineItem = items.Plain[baseline]("notice_baseline")
 // baseline records the decisions of an older release that the notices themselves do not show.
 type baseline struct {
 	Level uint32 `json:"level"` // the command level at the adoption
-	// IsUpgrading means that an older release may lead again, so each new leader repeats the adoption.
+	// IsUpgrading means that the adoption is unfinished or an older release may lead again, so a new leader repeats it.
 	IsUpgrading bool `json:"upgrading,omitempty"`
 	// Held lists the ids of the waiting retractions, and of the waiting messages that the adoption made overdue.
 	Held     []uint64            `json:"held,omitempty"`
@@ -82,19 +78,8 @@ func (s *Sender) adopt(ctx context.Context) (wait time.Duration, _ error) {
 	return 0, nil
 }
 
-// canFinishUpgrade reports whether the baseline shows an upgrade that every node has completed.
-func (s *Sender) canFinishUpgrade(ctx context.Context) bool {
-	if !s.leading.isUpgrading || s.leading.adopted != attendance.Level {
-		return false
-	}
-	ctx, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	status := s.cfg.Node.Status()
-	answers, err := cluster.Gather[bool](ctx, status, s.cfg.Peers.Ask, questionAdopts, nil)
-	return err == nil && len(answers) == len(status.Nodes)-1
-}
-
-// finishUpgrade stores that later leaders have nothing to adopt.
+// finishUpgrade stores that later leaders have nothing to adopt. It requires the command level of this release, which
+// shows that every node is upgraded.
 func (s *Sender) finishUpgrade(ctx context.Context) error {
 	var a adoption
 	err := s.cfg.View(ctx, access.Strong, func(tx *store.ReadTx) (err error) {

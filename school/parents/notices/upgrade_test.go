@@ -1,8 +1,6 @@
 package notices
 
 import (
-	"context"
-	"errors"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -130,42 +128,17 @@ func TestRollingUpgradeAdoptsTheMessagesOfEachOlderLeader(t *testing.T) {
 	s.wantStates("1 absent sent", "2 absent sent")
 }
 
-func TestUpgradeWithinALevelLastsUntilEveryNodeIsUpgraded(t *testing.T) {
-	keepOld := func(n *node) {
-		n.Answer(questionAdopts, func(context.Context, []byte) ([]byte, error) { return nil, errors.ErrUnsupported })
-	}
-	for name, tt := range map[string]struct {
-		prepare func(*node)
-		want    string
-	}{
-		"older node":    {keepOld, "overdue"},
-		"stopped node":  {func(n *node) { n.isDown = true }, "overdue"},
-		"upgraded node": {func(*node) {}, "sent"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := newOldSchool(t, 1)
-			s.jump("07:00")
-			tt.prepare(s.nodes[1])
-			s.runUntil("07:01")
+func TestNewLeaderAdoptsNothingAfterAFinishedUpgrade(t *testing.T) {
+	s := newOldSchool(t, 1)
+	s.jump("07:00")
+	s.runUntil("07:01")
 
-			s.elect(1)
-			s.jump("08:00")
-			s.storeAsBefore(1)
-			s.jump("11:00")
-			s.nodes[1].restart()
-			s.elect(0)
-			s.runUntil("11:02")
-			s.wantStates("1 absent " + tt.want)
-
-			s.jump("30:50")
-			s.arrive(allBut(2)...)
-			s.jump("32:20")
-			s.taken = nil
-			s.elect(1)
-			s.runUntil("32:22")
-			s.wantTaken("p2 absent")
-		})
-	}
+	s.jump("08:00")
+	s.storeAsBefore(1)
+	s.jump("11:00")
+	s.elect(1)
+	s.runUntil("11:02")
+	s.wantStates("1 absent sent")
 }
 
 func TestUpgradeKeepsARetractionWaitingForATimeCorrection(t *testing.T) {
