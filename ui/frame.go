@@ -65,6 +65,7 @@ type User struct {
 // Pulse is the state of the cluster, which every page shows in one line.
 type Pulse struct {
 	Node   string   // node that serves the page
+	Epoch  string   // changes with each restore, after which phones resend their forms
 	Leader string   // "" if there is none
 	Worst  *Warning // of the verdict, for an administrator; nil if all is well
 	// Time is the server's. A script compares it with the browser's, unless TimeIsChecked is set.

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
@@ -191,6 +192,9 @@ func problemKey(p *problem.Problem) string {
 	}
 	if errors.Is(p, home.ErrOwnPassword) {
 		return "own_password"
+	}
+	if errors.Is(p, resend.ErrLost) {
+		return "lost_in_restore"
 	}
 	return string(p.Code)
 }

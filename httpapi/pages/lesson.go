@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -51,10 +52,10 @@ func (s *Site) lessonRoutes() []auth.Route {
 	self, class := access.Staff.About(access.Self), access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get(newLessonRoute, self, fresh.show).FromHome(),
-		post(newLessonRoute, self, fresh.form(saveLesson)).WithBody(maxRollForm).FromHome(),
+		post(newLessonRoute, self, fresh.form(resendable(newLessonKind, saveLesson))).WithBody(maxRollForm).FromHome(),
 		get(lessonRoute, class, stored.show).FromHome(),
-		post(lessonRoute, class, stored.form(saveLesson)).WithBody(maxRollForm).FromHome(),
-		post(lessonRoute+"/delete", class, stored.form(deleteLesson)).FromHome(),
+		post(lessonRoute, class, stored.form(resendable(changedLessonKind, saveLesson))).WithBody(maxRollForm).FromHome(),
+		post(lessonRoute+"/delete", class, stored.form(resendable(deletedLessonKind, deleteLesson))).FromHome(),
 	}
 }
 
@@ -109,8 +110,14 @@ func readLesson(r *request, d *ui.Lesson) error {
 			return err
 		}
 
+		version, err := resend.LessonVersion(tx.ReadTx, draft.Seq)
+		if err != nil {
+			return err
+		}
+
 		r.days = draft.Day.Only()
 		stored := lessonValues(draft)
+		stored.Set("version", version)
 		switch {
 		case d.Values == nil:
 			d.Values, d.Existing = stored, draft.Existing
@@ -166,6 +173,7 @@ func lessonValues(draft lessons.Draft) url.Values {
 // empty topic or substitution, and a row that was left as shown, take what is stored.
 func mergeLesson(sent, stored url.Values) {
 	sent.Set("seq", stored.Get("seq"))
+	sent.Set("version", stored.Get("version"))
 	for _, field := range []string{"topic", "for_id"} {
 		sent.Set(field, cmp.Or(sent.Get(field), stored.Get(field)))
 	}

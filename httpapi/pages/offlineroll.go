@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -27,6 +28,7 @@ func (s *Site) offlineRoll(r *auth.Request) error {
 // keptClassesJSON has all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.
 type keptClassesJSON struct {
 	User    string            `json:"user"`
+	Epoch   string            `json:"epoch"`
 	Now     attendance.Millis `json:"now"`
 	IsFirst bool              `json:"is_first"`
 	Pupils  []keptPupilJSON   `json:"pupils,omitempty"`
@@ -58,6 +60,7 @@ func sendKeptClasses(r *auth.Request) error {
 	var kept keptClassesJSON
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		kept = keptClassesJSON{User: fmt.Sprint(tx.Viewer.ID), Now: tx.Now(), IsFirst: !settings.Gate.IsOn(tx.ReadTx)}
+		kept.Epoch = resend.Epoch(tx.Meta().History())
 		plan, err := register.PlanRolls(tx, attendance.DayRange{Since: tx.Today(), Until: tx.Today() + keptDays})
 		if err != nil {
 			return err

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -45,6 +46,7 @@ type request struct {
 	inputs   *ui.Inputs // within the data of the page; nil if that has none
 	status   int        // with which the page will be sent
 	nav      string
+	receipt  []string // pairs of parameters for the confirmation of a form that the phone keeps
 
 	// days is set by a page that shows the attendance of other days than today. The frame then warns if a pending time
 	// correction affects one of them.
@@ -237,7 +239,7 @@ func done(path, what string, params ...string) next {
 	return func(r *request) error {
 		to := strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path)
 		index := strconv.FormatUint(r.Trace().Index, 10)
-		return r.Redirect(address(to, append([]string{"did", what, "min_index", index}, params...)...))
+		return r.Redirect(address(to, slices.Concat([]string{"did", what, "min_index", index}, params, r.receipt)...))
 	}
 }
 

@@ -29,6 +29,7 @@ import (
 	"github.com/hadir-school/hadir/school/register/past"
 	"github.com/hadir-school/hadir/school/register/untaken"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/backups"
@@ -152,7 +153,7 @@ func hasOneServer(status cluster.Status) bool { return len(status.Nodes) < 2 }
 func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 	reasons := s.Doubts().Today()
 	p := ui.Pulse{
-		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
+		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(), Epoch: resend.Epoch(status.History()),
 		Time: now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
 	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 { // it explains the other reasons

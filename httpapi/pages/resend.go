@@ -1,0 +1,118 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/resend"
+)
+
+// keptForm is a form that a phone keeps, and sends again after a restore; see ui/src/lib/resend.ts.
+type keptForm struct {
+	*form
+	origin  resend.Origin
+	receipt uint64   // of its last confirmation; 0 for none
+	skipped []string // the ids of the rows that were removed
+}
+
+// formKind describes the forms of one route.
+type formKind struct {
+	act string // what the action passes to form.keyFor; "" if it uses the key itself
+
+	// adapt rewrites a form from another history for the state, or returns resend.ErrLost.
+	adapt func(r *request, tx *access.Scope, f *keptForm) error
+}
+
+// resendable returns an action that also takes forms from before a restore, and that confirms each form with a receipt.
+// A form without an origin comes from a browser without JavaScript, and goes straight to save.
+func resendable[T any](kind formKind, save action[T]) action[T] {
+	return func(r *request, in *form, d *T) (next, error) {
+		if !in.values.Has("origin_epoch") {
+			return save(r, in, d)
+		}
+		f, err := readKeptForm(in)
+		if err != nil {
+			return nil, err
+		}
+		if f.origin.User != r.User.ID { // Another user has signed in while an open tab retried.
+			return nil, access.ErrNoSession
+		}
+
+		isStored, err := kind.prepare(r, f)
+		if err != nil {
+			return errorPage(err), nil
+		}
+		then := done(firstPath, "changed")
+		if !isStored {
+			if then, err = save(r, in, d); err != nil {
+				return nil, err
+			}
+		}
+		return then, kind.confirm(r, f)
+	}
+}
+
+func readKeptForm(in *form) (*keptForm, error) {
+	user, errUser := in.number("origin_user", 63)
+	readAt, errTime := in.number("origin_time", deviceTimeBits)
+	receipt, err := in.number("receipt", 63)
+	if err := cmp.Or(errUser, errTime, err); err != nil {
+		return nil, err
+	}
+
+	origin := resend.Origin{User: user, Epoch: in.text("origin_epoch"), ReadAt: attendance.Millis(readAt)}
+	return &keptForm{form: in, origin: origin, receipt: receipt}, nil
+}
+
+// prepare adapts a form from another history, unless the state contains it already.
+func (k formKind) prepare(r *request, f *keptForm) (isStored bool, _ error) {
+	_, err := r.Read(access.Strong, func(tx *access.Scope) error {
+		if f.receipt == 0 && f.origin.IsCurrent(tx.ReadTx) {
+			return nil
+		}
+		if err := f.skipLostPupils(tx); err != nil {
+			return err
+		}
+
+		seq, err := k.findDecision(r, tx, f)
+		if err != nil {
+			return err
+		}
+		if seq != 0 {
+			tx.MarkChecked() // Callers may see their own earlier decision.
+			isStored = true
+			return nil
+		}
+
+		if err := f.origin.CheckUsers(tx.ReadTx, r.User.ID); err != nil {
+			return err
+		}
+		return k.adapt(r, tx, f)
+	})
+	return isStored, err
+}
+
+// confirm sets the receipt of the response, if the form is stored.
+func (k formKind) confirm(r *request, f *keptForm) error {
+	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
+		seq, err := k.findDecision(r, tx, f)
+		if err != nil || seq == 0 {
+			return err
+		}
+		r.receipt = []string{"receipt", fmt.Sprint(seq), "lost_rows", strings.Join(f.skipped, ",")}
+		r.Header().Set("X-Hadir-Receipt", fmt.Sprint(seq)) // A button gets no redirect.
+		return nil
+	})
+	return err
+}
+
+func (k formKind) findDecision(r *request, tx *access.Scope, f *keptForm) (uint64, error) {
+	key := f.key
+	if k.act != "" {
+		key = f.keyFor(k.act)
+	}
+	return resend.FindDecision(tx.ReadTx, r.Principal(), key, f.receipt)
+}

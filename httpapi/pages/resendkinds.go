@@ -1,0 +1,140 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/resend"
+)
+
+// The kinds of forms that phones keep.
+var (
+	rollCallKind      = formKind{adapt: adaptRollCall}
+	arrivalKind       = formKind{adapt: adaptArrival}
+	newLessonKind     = formKind{adapt: adaptNewLesson}
+	changedLessonKind = formKind{adapt: adaptStoredLesson}
+	deletedLessonKind = formKind{adapt: adaptStoredLesson, act: "delete"}
+)
+
+// skipLostPupils removes the rows of the pupils whom the restore has lost. It returns resend.ErrLost if that leaves no
+// row, because a roll call without rows would mark the whole class absent.
+func (f *keptForm) skipLostPupils(tx *access.Scope) error {
+	rows := rowsOf(f.values)
+	slices.Sort(rows)
+	for _, row := range rows {
+		id, err := strconv.ParseUint(row, 10, 63)
+		if err != nil {
+			return invalid.New("marks", invalid.BadItem)
+		}
+		isSame, err := f.origin.HasUser(tx.ReadTx, id)
+		if err != nil {
+			return err
+		}
+		if isSame {
+			continue
+		}
+
+		f.skipped = append(f.skipped, row)
+		for _, prefix := range []string{"was.", "pick.", "why.", "all.", "report_"} {
+			f.values.Del(prefix + row)
+		}
+	}
+
+	if len(rows) > 0 && len(f.skipped) == len(rows) {
+		return resend.ErrLost
+	}
+	return nil
+}
+
+// checkUsers returns resend.ErrLost unless some fields still name the same users.
+func (f *keptForm) checkUsers(tx *access.Scope, fields ...string) error {
+	for _, field := range fields {
+		id, err := f.number(field, 63)
+		if err != nil {
+			return err
+		}
+		if err := f.origin.CheckUsers(tx.ReadTx, id); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
+	group, errGroup := r.PathID()
+	day, errDay := readDay(f.values, "date")
+	session, err := f.session()
+	if err := cmp.Or(errGroup, errDay, err, f.origin.CheckGroup(tx.ReadTx, group)); err != nil {
+		return err
+	}
+
+	call, err := register.ReadRollCall(tx, group, day, session)
+	if problem.IsCode(err, problem.CodeForbidden) { // A former stand-in may save what she can no longer read.
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	for _, row := range call.Rows {
+		if err := f.restateRow(tx, row); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// restateRow turns a row that the teacher has left as shown into her own answer, if the restore has lost its evidence.
+//
+// Ani passes the gate at 07:00, so the form of 07:20 opens with her tick, and stores nothing about her. If the phone
+// resends it before the kiosk resends the card, that row must not mark her absent.
+func (f *keptForm) restateRow(tx *access.Scope, row register.Row) error {
+	id := fmt.Sprint(row.ID)
+	hasReport, err := f.origin.HasRequest(tx.ReadTx, sentReport(f.values, id), row.ID)
+	if err != nil {
+		return err
+	}
+	if !hasReport {
+		f.values.Del("report_" + id)
+	}
+
+	shown, isAnswer := register.ParseAnswer(f.values.Get("was." + id))
+	lacksEvidence := row.Answer == register.Unknown || row.Answer == register.Absent
+	if isAnswer && lacksEvidence && shown != row.Answer && isAsShown(f.values, id) {
+		f.values.Set("was."+id, string(register.Unknown))
+	}
+	return nil
+}
+
+func adaptArrival(r *request, tx *access.Scope, f *keptForm) error {
+	group, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	return cmp.Or(f.origin.CheckGroup(tx.ReadTx, group), f.checkUsers(tx, "user_id"))
+}
+
+func adaptNewLesson(r *request, tx *access.Scope, f *keptForm) error {
+	return cmp.Or(f.origin.CheckGroup(tx.ReadTx, r.query.ID("group_id")), f.checkUsers(tx, "teacher_id", "for_id"))
+}
+
+// adaptStoredLesson directs a change or a deletion to the id and the seq that its lesson has now.
+func adaptStoredLesson(r *request, tx *access.Scope, f *keptForm) error {
+	day, err := readDay(f.values, "date")
+	if err != nil {
+		return err
+	}
+	lesson, err := resend.FindLesson(tx.ReadTx, day, f.text("version"))
+	if err != nil {
+		return err
+	}
+
+	r.SetVar("id", fmt.Sprint(lesson.ID))
+	f.values.Set("seq", fmt.Sprint(lesson.Seq))
+	return f.checkUsers(tx, "teacher_id", "for_id")
+}
