@@ -361,7 +361,7 @@ func (p *tab) signIn(user person) {
 func (p *tab) signOut() {
 	p.t.Helper()
 	p.open("/me")
-	p.click("form[action='/sign-out'] button")
+	p.clickWhenLoaded("form[action='/sign-out'] button")
 	p.await("document.querySelector('#login')")
 }
 

@@ -1,7 +1,11 @@
 // The script of the desks. It sends the buttons of the rows without leaving the page, and keeps the rows in their
 // places while the user works on them.
+import { pageOf, reasonIn } from "./lib/deliver";
+import { encode, type Fields, read } from "./lib/fields";
+import { noteConfirmed } from "./lib/resend";
 import { seek } from "./lib/seek";
 import { send } from "./lib/send";
+import { originOf, readSender } from "./lib/sender";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 import { ulid } from "./lib/ulid";
@@ -13,6 +17,7 @@ const timeout = 10_000; // of one attempt
 const part = document.querySelector("[data-live]") as HTMLElement;
 const toast = document.querySelector(".toast") as HTMLElement;
 const texts = new Texts(toast.dataset["texts"] ?? "{}");
+const sender = readSender();
 
 const busy = new Set<string>(); // ids of the rows whose change is being sent
 const unanswered = new Set<string>(); // those without a decision
@@ -46,13 +51,18 @@ function shown(index: number): Promise<void> {
   });
 }
 
-/** submit sends the form of a row. */
+/** stamp returns the fields with which a form that is pressed now can be resent. The rows are fresh. */
+function stamp(): Fields {
+  const now = Date.now() + sender.ahead;
+  return { ...originOf({ ...sender, now }), taken_at: String(now) };
+}
+
+/** submit sends the form of a row. This phone keeps one with data-resend after its confirmation. */
 async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Element): Promise<void> {
-  const body = new URLSearchParams([...new FormData(form)] as string[][]);
-  body.delete("back");
-  body.set(button.name, button.value);
-  body.set("key", ulid(Date.now()));
-  const { action } = form; // a refresh may reuse the form for another one
+  const isKept = form.matches("[data-resend]");
+  const fields = { ...read(form), ...(isKept && stamp()), back: null, [button.name]: button.value, key: ulid(Date.now()) };
+  const title = [button.getAttribute("aria-label"), read(form)["date"]].join(" · ");
+  const action = form.getAttribute("action") ?? ""; // a refresh may reuse the form for another one
   const { id } = row;
   const name = row.querySelector("strong")?.textContent ?? "";
   const rested = sleep(minBusyTime);
@@ -61,7 +71,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   refusals.delete(id);
   show();
   const response = await send({
-    post: () => fetch(action, { method: "POST", body, signal: abortAfter(timeout) }),
+    post: () => fetch(action, { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
     waiting: () => {
       waiting.add(id);
       show();
@@ -72,11 +82,8 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   unanswered.delete(id);
   waiting.delete(id);
   if (response.redirected) return location.assign("/"); // the session has ended
-  if (!response.ok) {
-    const page = new DOMParser().parseFromString(await response.text(), "text/html");
-    const reason = page.querySelector("[data-reason]") ?? page.querySelector("h1");
-    refusals.set(id, texts.get("send.refused", name, reason?.textContent ?? ""));
-  }
+  if (!response.ok) refusals.set(id, texts.get("send.refused", name, reasonIn(await pageOf(response))));
+  else if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender.epoch, response);
   const index = Number(response.headers.get("X-Hadir-Index"));
   show();
   refresh(index);

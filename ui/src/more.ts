@@ -1,16 +1,17 @@
 // What the check-in page does not need, because it has to load on a weak signal. It follows app.ts.
-import { forgetClasses, keptClasses } from "./lib/classes";
+import { keptClasses } from "./lib/classes";
 import { clockOf } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
+import { confirmed } from "./lib/confirmedforms";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { keepCutOff } from "./lib/hours";
 import { optional } from "./lib/optional";
-import { forget, recall, remember } from "./lib/profile";
+import { recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
-import { forgetUnsent, unsent, unsentTitles } from "./lib/unsent";
+import { unsent } from "./lib/unsent";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
@@ -42,30 +43,19 @@ document.querySelectorAll<HTMLInputElement>('form:not(.roll) [name="device"]').f
 
 keptClasses(); // It removes those that are too old.
 
-// An overview loads the script of the rolls only if this phone has one that is not sent.
+// Most pages load the script of the roll calls only if this phone keeps a form.
 const list = document.querySelector<HTMLElement>("#unsent[data-script]")?.dataset;
-if (list && unsent(list["user"] ?? "").size > 0) {
-  document.head.append(Object.assign(document.createElement("script"), { type: "module", src: list["script"] }));
+const owner = list?.["user"] ?? "";
+if (confirmed(owner).length + unsent(owner).size > 0) {
+  document.head.append(Object.assign(document.createElement("script"), { type: "module", src: list?.["script"] }));
 }
 
 // Without a signal, the button "I'm here" opens the shell of the check-in page, which needs to know the user.
-const user = Number(document.querySelector<HTMLElement>("#unsent")?.dataset["user"]);
+const user = Number(owner);
 if (now && user && document.querySelector('form[action="/check-in"]')) {
   const ahead = Number(now.dataset["now"]) - Date.now();
   if (recall()?.user !== user) remember({ user, offset: Number(now.dataset["offset"]), ahead });
   optional(() => navigator.serviceWorker?.register("/sw.js"));
-}
-
-// Signing out removes the profile, the classes and the unsent forms from this phone. Waiting check-ins stay, under their
-// owner. The attribute data-sign-out has the question for a phone with unsent forms.
-for (const button of document.querySelectorAll<HTMLElement>("[data-sign-out]")) {
-  button.addEventListener("click", (event) => {
-    const titles = unsentTitles();
-    if (titles.length > 0 && !confirm([button.dataset["signOut"], ...titles].join("\n"))) return event.preventDefault();
-    forgetUnsent();
-    forgetClasses();
-    forget();
-  });
 }
 
 const refreshSoon = throttled("hadir:refresh", 500);

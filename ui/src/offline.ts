@@ -1,7 +1,8 @@
 // The roll without a signal. It fills the form of the shell with a class that this phone has kept.
 import { type Classes, keptClasses, openRolls, type Pupil, type Roll } from "./lib/classes";
-import { start } from "./lib/rollform";
+import { takeOverForm } from "./lib/rollform";
 import { ulid } from "./lib/ulid";
+import { UnsentList } from "./lib/unsentlist";
 
 const find = <T extends HTMLElement>(selector: string, parent: ParentNode = document): T => parent.querySelector(selector) as T;
 
@@ -75,5 +76,9 @@ if (classes) {
   const roll = askedRoll(classes.rolls.filter(({ opens }) => opens <= now), open);
   if (roll) showForm(classes, roll);
   showTabs(classes.rolls.filter((other) => open.includes(other)), roll);
-  start(classes);
+
+  // The shell knows no newer epoch than that of the classes, so it resends nothing. The next page of a server does.
+  const list = new UnsentList({ ...classes, epoch: classes.epoch ?? "" }); // Version 0.5.0 has stored no epoch.
+  takeOverForm(list);
+  void list.sendDue().then((confirmation) => confirmation && !roll && location.replace(confirmation));
 }

@@ -1,13 +1,48 @@
-// The script of the pages with a roll or a lesson, and of those that list the ones that are not sent.
+// The script of the pages with a roll call or a lesson. The staff's other pages load it if this phone keeps a form.
 import { refreshClasses } from "./lib/classes";
-import { start } from "./lib/rollform";
+import { confirmed, needsAttention } from "./lib/confirmedforms";
+import { optional } from "./lib/optional";
+import { outdated } from "./lib/resend";
+import { takeOverForm } from "./lib/rollform";
+import { currentEpoch, readSender } from "./lib/sender";
+import { UnsentList } from "./lib/unsentlist";
 
-const user = document.querySelector<HTMLElement>("#unsent")?.dataset["user"] ?? "";
-const now = document.querySelector<HTMLElement>(".printed time")?.dataset["now"];
+const sender = readSender();
+const list = new UnsentList(sender);
+const isAboutRolls = document.querySelector("#rolls-page") !== null; // No other page is left for a confirmation.
 
-// The time of the page is from its response, and this script may have come seconds later.
-const [response] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
-const receivedAt = Date.now() - Math.round(performance.now() - (response?.responseStart ?? 0));
+let hasInput = false;
+for (const type of ["input", "submit"]) document.addEventListener(type, () => (hasInput = true));
 
-start({ user, ahead: now ? Number(now) - receivedAt : 0 });
-refreshClasses().catch((error: unknown) => console.warn("cannot keep the classes on this phone", error));
+let { epoch } = sender;
+document.querySelector(".pulse")?.addEventListener("hadir:shown", () => {
+  if ([epoch, ""].includes(currentEpoch())) return;
+  epoch = currentEpoch();
+  list.resend(epoch);
+});
+
+/** reloadAfterResend replaces a page that was read without the resent forms, and may ask for their roll call again. */
+function reloadAfterResend(): void {
+  const url = new URL(location.pathname + location.search, location.href);
+  if (!confirmed(sender.user).some(needsAttention)) url.searchParams.set("did", "resent");
+  location.replace(url.href);
+}
+
+async function sendAll(): Promise<void> {
+  const isOutdated = (): boolean => outdated(sender.user, sender.epoch).length > 0;
+  const wasOutdated = isOutdated();
+  list.resend(sender.epoch);
+  takeOverForm(list);
+
+  const confirmation = await list.sendDue();
+  if (!isAboutRolls || hasInput) return;
+  if (confirmation && list.shown === undefined) location.replace(confirmation);
+  else if (wasOutdated && !isOutdated()) reloadAfterResend();
+}
+
+list.noteSeen(location.href);
+void sendAll();
+if (isAboutRolls) {
+  optional(() => navigator.storage?.persist());
+  refreshClasses().catch((error: unknown) => console.warn("cannot keep the classes on this phone", error));
+}

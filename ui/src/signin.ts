@@ -1,4 +1,13 @@
-// The sign-in page. The names of a class leave the phone with the session, also if another device has ended that.
+// The sign-in page. The classes leave the phone with the session, also if another device has ended that. The forms stay,
+// and the page says that they wait, without naming them.
 import { forgetClasses } from "./lib/classes";
+import { currentEpoch } from "./lib/sender";
+import { onlyOnThisPhone } from "./lib/unsent";
+
+function showWaiting(): void {
+  (document.querySelector("#form-waits") as HTMLElement).hidden = onlyOnThisPhone(currentEpoch()).length === 0;
+}
 
 forgetClasses();
+showWaiting();
+document.querySelector(".pulse")?.addEventListener("hadir:shown", showWaiting);

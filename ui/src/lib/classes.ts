@@ -1,5 +1,6 @@
 // The teacher's own classes, which this phone keeps for a roll without a signal: names, ids and the times of sessions.
 import { optional } from "./optional";
+import type { Sender } from "./sender";
 import { cacheShell, firstPath, rollCache, rollShell } from "./shell";
 import { recall, remember } from "./storage";
 import { abortAfter } from "./timeout";
@@ -25,10 +26,7 @@ export interface Roll {
   pupils: number[];
 }
 
-export interface Classes {
-  user: string;
-  now: number; // of the site, when they were read
-  ahead: number; // the site's clock minus this phone's
+export interface Classes extends Sender {
   is_first: boolean; // the roll is the first page
   pupils: Pupil[];
   rolls: Roll[]; // in the order of time

@@ -13,14 +13,43 @@ export function deliver(url: string, fields: () => Fields, waiting: () => void):
   return send({ post, waiting, sleep: (ms) => new Promise((done) => setTimeout(done, ms)), random: Math.random }, isUndecided);
 }
 
-const leadsTo = (response: Response, parameter: string): boolean =>
-  response.redirected && new URL(response.url).searchParams.has(parameter);
+/** deliverWhile returns the decision, or undefined as soon as the form is no longer wanted. */
+export async function deliverWhile(isWanted: () => boolean, url: string, fields: Fields): Promise<Response | undefined> {
+  const unwanted = new Error("the form is no longer wanted");
+  const check = (): Fields => {
+    if (!isWanted()) throw unwanted;
+    return fields;
+  };
+  try {
+    return await deliver(url, check, check);
+  } catch (error) {
+    if (error !== unwanted) throw error;
+    return undefined;
+  }
+}
 
-/** isStored reports whether a response is the confirmation. */
-export const isStored = (response: Response): boolean => leadsTo(response, "did");
+const parameter = (response: Response, name: string): string | null =>
+  response.redirected ? new URL(response.url).searchParams.get(name) : null;
+
+/** isStored reports whether a response is the confirmation. That of a button in a row has no content. */
+export const isStored = (response: Response): boolean => response.status === 204 || parameter(response, "did") !== null;
+
+/** receiptOf returns the receipt in a confirmation. A server of version 0.5.0 sends none. */
+export const receiptOf = (response: Response): string => parameter(response, "receipt") ?? response.headers.get("X-Hadir-Receipt") ?? "";
+
+/** lostRowsOf returns the ids of the pupils whom the server has skipped, because a restore has lost them. */
+export const lostRowsOf = (response: Response): string[] | undefined => parameter(response, "lost_rows")?.split(",");
 
 /** isOverruled reports whether the confirmation names answers that gave way to others. */
-export const isOverruled = (response: Response): boolean => leadsTo(response, "kept");
+export const isOverruled = (response: Response): boolean => parameter(response, "kept") !== null;
 
 /** isSignedOut reports whether a form has led to the sign-in page. It can go again after signing in. */
 export const isSignedOut = (response: Response): boolean => response.redirected && !isStored(response);
+
+/** pageOf returns the page of a refusal. It is empty if the connection breaks first. */
+export const pageOf = async (response: Response): Promise<Document> =>
+  new DOMParser().parseFromString(await response.text().catch(() => ""), "text/html");
+
+/** reasonIn returns why a page refuses a form, or what it asks. */
+export const reasonIn = (page: Document): string =>
+  (page.querySelector("[data-reason], .problem, #asks") ?? page.querySelector("h1"))?.textContent?.trim() ?? "";

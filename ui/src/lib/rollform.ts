@@ -1,29 +1,25 @@
 // A classroom may have no signal. This module keeps the form of a roll or a lesson on the phone until a server has stored
 // it, and sends it when the network is back. Each attempt has the key of the form, so it is stored once.
-import { deliver, isSignedOut, isStored } from "./deliver";
+import { type Answer, readAnswers } from "./answers";
+import type { SavedForm } from "./confirmedforms";
+import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
 import { type Fields, read, restore } from "./fields";
-import { Texts } from "./texts";
+import { noteConfirmed } from "./resend";
+import { originOf, type Sender } from "./sender";
+import type { Texts } from "./texts";
 import { watchTicks } from "./ticks";
 import { ulid } from "./ulid";
 import { keep, unsent } from "./unsent";
-import { listUnsent, noteStored } from "./unsentlist";
-
-/** Sender is the user of a page. */
-export interface Sender {
-  user: string;
-  ahead: number; // the site's clock minus this phone's, in milliseconds
-}
+import type { UnsentList } from "./unsentlist";
 
 const urlOf = (form: HTMLFormElement): string => form.getAttribute("action") ?? "";
 
-/** start takes over the form of the page, if it has one, and lists the other forms that are not sent. */
-export function start(sender: Sender): void {
-  const list = document.querySelector("#unsent") as HTMLElement;
-  const texts = new Texts(list.dataset["texts"] ?? "{}");
-  const form = document.querySelector<HTMLFormElement>(".roll");
-  if (form) new OutboxForm(form, sender, texts).resume();
-  if (form && !location.search.includes("date=")) reloadTomorrow(form);
-  void listUnsent(list, texts, sender.user, form ? urlOf(form) : undefined);
+/** takeOverForm takes over the form of the page, if it has one. */
+export function takeOverForm(list: UnsentList): void {
+  const form = document.querySelector<HTMLFormElement>(".roll[data-group]");
+  if (!form) return;
+  new OutboxForm(form, list).resume();
+  if (!location.search.includes("date=")) reloadTomorrow(form);
 }
 
 /** reloadTomorrow keeps a tab that was left open from offering yesterday's roll as today's. */
@@ -43,17 +39,24 @@ function answerIn(fields: Fields, id: string): string {
 
 /** OutboxForm is the form on the page. */
 class OutboxForm {
+  private readonly sender: Sender;
+  private readonly texts: Texts;
   private readonly url: string;
   private readonly isRoll: boolean;
   private readonly status = document.createElement("div");
   private fields: Fields = {}; // as the teacher has left them. A form that is opened again may have further rows.
+  private answers: Answer[] = [];
+  private refusal: string | undefined; // of the last attempt
   private isDue = false;
   private isInStorage = false;
   private isSending = false;
   private isPaused = false; // the teacher changes a roll that is due, and has yet to save that
 
-  constructor(private readonly form: HTMLFormElement, private readonly sender: Sender, private readonly texts: Texts) {
+  constructor(private readonly form: HTMLFormElement, private readonly list: UnsentList) {
+    this.sender = list.sender;
+    this.texts = list.texts;
     this.url = urlOf(form);
+    list.shown = this.url;
     this.isRoll = !form.matches(".lesson");
     this.status.className = "alert unsent";
     this.status.setAttribute("role", "status");
@@ -68,13 +71,15 @@ class OutboxForm {
       this.save();
     });
     form.querySelector("[data-change]")?.addEventListener("click", () => this.pause());
-    document.querySelector('form[action$="/delete"]')?.addEventListener("submit", () => keep(this.url, undefined));
+    document.querySelector('form[action$="/delete"]')?.addEventListener("submit", (event) => {
+      event.preventDefault();
+      void this.delete(event.target as HTMLFormElement);
+    });
   }
 
   /** resume brings back what the teacher has entered before, and sends it if it is due. */
   resume(): void {
     const stored = unsent(this.sender.user).get(this.url);
-    if (stored?.overruledURL && document.querySelector("#kept")) keep(this.url, undefined);
     if (!stored || stored.overruledURL) return;
 
     const isToday = Boolean(this.field("is_today").value);
@@ -84,7 +89,9 @@ class OutboxForm {
     if (isToday && !stored.isDue) this.field("device").value = ""; // A server whose clock stood still opens yesterday's draft as today's.
     this.status.textContent = this.texts.get("unsent.restored");
 
-    this.fields = stored.fields;
+    this.fields = { ...originOf(this.sender), ...stored.fields }; // Version 0.5.0 has no origin.
+    this.answers = stored.answers ?? readAnswers(this.form);
+    this.refusal = stored.refusal;
     this.isDue = stored.isDue;
     this.isInStorage = true;
     if (stored.isDue) void this.send();
@@ -98,7 +105,8 @@ class OutboxForm {
     // The server compares the day of a lesson with the time of the first input, so one that has waited a night agrees.
     if (!this.isRoll) this.field("device").value ||= String(Date.now());
     if (this.isDue) this.supersede();
-    this.fields = read(this.form);
+    this.fields = { ...read(this.form), ...originOf(this.sender, this.fields) };
+    this.answers = readAnswers(this.form);
     this.store();
   }
 
@@ -116,11 +124,20 @@ class OutboxForm {
     }
   }
 
-  private store(): void {
+  private saved(): SavedForm {
     const { group, day } = this.form.dataset;
-    const title = [this.fields["subject"], group, day].filter(Boolean).join(" · ");
-    keep(this.url, { user: this.sender.user, title, fields: this.fields, isDue: this.isDue });
-    this.isInStorage = unsent(this.sender.user).has(this.url);
+    const subject = this.isRoll ? "" : this.field("subject").value;
+    const title = [subject, group, day].filter(Boolean).join(" · ");
+    return { user: this.sender.user, title, fields: this.fields, answers: this.answers, refusal: this.refusal };
+  }
+
+  private store(): void {
+    const form = { ...this.saved(), isDue: this.isDue, isRefused: this.refusal !== undefined };
+    this.isInStorage = keep(form.user, this.url, form);
+  }
+
+  private discard(): void {
+    keep(this.sender.user, this.url, undefined);
   }
 
   private save(): void {
@@ -129,6 +146,7 @@ class OutboxForm {
     if (!this.isDue || this.isPaused) this.takeFields();
     this.isDue = true;
     this.isPaused = false;
+    this.refusal = undefined;
     this.store();
     if (this.isSending) this.showUnsent();
     else void this.send();
@@ -157,17 +175,37 @@ class OutboxForm {
   private async send(): Promise<void> {
     this.isSending = true;
     this.status.textContent = this.texts.get("unsent.sending");
+    await this.list.resent;
     let sent = this.fields;
     const response = await deliver(this.url, () => (sent = this.fieldsToSend()), () => this.isPaused || this.showUnsent());
 
-    const latest = unsent(this.sender.user).get(this.url)?.fields ?? this.fields;
-    if (this.isPaused || latest["key"] !== sent["key"]) return this.send(); // It has changed meanwhile.
+    const latest = (this.isInStorage && unsent(this.sender.user).get(this.url)?.fields) || this.fields;
+    if (this.isPaused || latest["key"] !== sent["key"]) { // It has changed meanwhile.
+      if (isStored(response)) noteConfirmed(this.url, { ...this.saved(), fields: sent }, this.sender.epoch, response);
+      return this.send();
+    }
     if (isStored(response)) {
-      noteStored(this.sender.user, this.url, response);
+      this.list.noteStored(this.url, this.saved(), response);
       return location.replace(response.url);
     }
     await this.showRefusal(response);
     this.isSending = false;
+  }
+
+  /** delete sends the form that deletes the lesson. The phone keeps it too, or a resend would bring the lesson back. */
+  private async delete(form: HTMLFormElement): Promise<void> {
+    const fields = { ...read(form), ...originOf(this.sender), delete: "on" };
+    await this.list.resent;
+    const response = await deliver(urlOf(form), () => fields, () => (this.status.textContent = this.texts.get("unsent.unkept")));
+    if (!isStored(response)) {
+      this.status.textContent = isSignedOut(response) ? this.texts.get("unsent.signed_out") : reasonIn(await pageOf(response));
+      return;
+    }
+
+    const { user, title } = this.saved();
+    this.discard();
+    noteConfirmed(urlOf(form), { user, title: this.texts.get("unsent.deletion", title), fields }, this.sender.epoch, response);
+    location.replace(response.url);
   }
 
   /** showRefusal replaces the form by the one that the server has sent back, or else shows the reason. */
@@ -178,19 +216,23 @@ class OutboxForm {
       return;
     }
 
+    const page = await pageOf(response);
     this.isDue = false;
+    this.refusal = reasonIn(page);
     this.store();
-    const page = new DOMParser().parseFromString(await response.text().catch(() => ""), "text/html");
     const answer = page.querySelector("[name=device]")?.closest<HTMLFormElement>(".roll");
     if (!answer) {
-      const reason = page.querySelector("[data-reason], .problem, #asks") ?? page.querySelector("h1");
-      this.status.textContent = this.texts.get("unsent.refused", reason?.textContent ?? "");
+      this.status.textContent = this.texts.get("unsent.refused", this.refusal);
       return;
     }
 
-    keep(this.url, undefined);
+    this.discard();
+    page.querySelector("#unsent")?.replaceWith(this.list.element);
     document.querySelector("main")?.replaceWith(answer.closest("main") as HTMLElement);
-    new OutboxForm(answer, this.sender, this.texts).takeFields();
+    const returned = new OutboxForm(answer, this.list);
+    returned.fields = this.fields; // It keeps their origin.
+    returned.refusal = this.refusal;
+    returned.takeFields();
     document.querySelector<HTMLElement>("[data-focus]")?.focus();
     document.querySelector<HTMLElement>("[aria-invalid]")?.focus();
   }

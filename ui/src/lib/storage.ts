@@ -5,6 +5,11 @@ export function recall<T extends object>(name: string): Partial<T> {
   return optional(() => JSON.parse(localStorage.getItem(`hadir-${name}`) ?? "{}") as Partial<T>) ?? {};
 }
 
-export function remember(name: string, value: object): void {
-  optional(() => localStorage.setItem(`hadir-${name}`, JSON.stringify(value)));
+/** remember reports whether the value is stored. */
+export function remember(name: string, value: object): boolean {
+  const write = (): boolean => {
+    localStorage.setItem(`hadir-${name}`, JSON.stringify(value));
+    return true;
+  };
+  return optional(write) ?? false;
 }

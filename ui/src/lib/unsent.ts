@@ -1,32 +1,34 @@
-// The forms of rolls and lessons that are only on this phone. They have ids of pupils and no names. Signing out removes
-// them.
-import type { Fields } from "./fields";
+// The forms of roll calls and lessons that are only on this phone. Each user has at most one for a URL.
+import { allConfirmed, type SavedForm, withRoom } from "./confirmedforms";
 import { recall, remember } from "./storage";
 
-export interface Unsent {
-  user: string;
-  title: string;
-  fields: Fields;
+export interface Unsent extends SavedForm {
   isDue: boolean; // the teacher has pressed the button, and no server has decided
-  isRefused?: boolean; // a server has refused it in the background, or has a question
-  overruledURL?: string; // it is stored, and this page names the answers that were overruled
+  isRefused?: boolean; // a server has refused it, or has a question
 }
 
 const name = "lessons";
 
+// A key is the URL with the user as its fragment. Version 0.5.0 uses the bare URL, and can send to either.
 const entries = (): Array<[string, Unsent]> => Object.entries(recall<Record<string, Unsent>>(name)) as Array<[string, Unsent]>;
+const entriesOf = (user: string): Array<[string, Unsent]> => entries().filter(([, form]) => form.user === user);
+const urlOf = (key: string): string => key.replace(/#.*/, "");
 
-/** unsent returns the forms of a user by their URLs. */
-export const unsent = (user: string): Map<string, Unsent> => new Map(entries().filter(([, form]) => form.user === user));
-
-/** unsentTitles returns the titles of the forms that signing out would lose. */
-export const unsentTitles = (): string[] => entries().flatMap(([, form]) => (form.overruledURL ? [] : form.title));
-
-/** keep stores the form of a URL, or removes it. */
-export function keep(url: string, form: Unsent | undefined): void {
-  remember(name, { ...recall(name), [url]: form });
+/** onlyOnThisPhone returns the forms of all users that a server may lack in an epoch. */
+export function onlyOnThisPhone(epoch: string): SavedForm[] {
+  const lost = allConfirmed().filter((form) => form.epoch !== epoch || (form.refusal ?? form.lostRows) !== undefined);
+  return [...lost, ...entries().flatMap(([, form]) => (form.overruledURL ? [] : form))];
 }
 
-export function forgetUnsent(): void {
-  remember(name, {});
+/** unsent returns the forms of a user by their URLs. */
+export const unsent = (user: string): Map<string, Unsent> => new Map(entriesOf(user).map(([key, form]) => [urlOf(key), form]));
+
+/** keep stores a user's form for a URL, or removes it, and reports whether it could. Confirmed forms make room. */
+export function keep(user: string, url: string, form: Unsent | undefined): boolean {
+  const [key] = entriesOf(user).reverse().find(([key]) => urlOf(key) === url) ?? [`${url}#${user}`];
+  return withRoom(() => remember(name, { ...recall(name), [key]: form }));
+}
+
+export function forgetUnsent(user: string): void {
+  remember(name, Object.fromEntries(entries().filter(([, form]) => form.user !== user)));
 }

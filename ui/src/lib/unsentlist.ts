@@ -1,71 +1,151 @@
-// Lists the rolls and lessons that are only on this phone, and sends those that are due.
+// Lists the roll calls and lessons that the server lacks, and sends those that are due.
+import { readAnswers } from "./answers";
 import { markTaken } from "./classes";
-import { deliver, isOverruled, isSignedOut, isStored } from "./deliver";
-import type { Fields } from "./fields";
-import type { Texts } from "./texts";
+import { type Confirmed, confirmed, needsAttention, removeConfirmed, type SavedForm, updateConfirmed } from "./confirmedforms";
+import { deliverWhile, isOverruled, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
+import { noteConfirmed, outdated, resend } from "./resend";
+import { originOf, type Sender } from "./sender";
+import { Texts } from "./texts";
 import { ulid } from "./ulid";
 import { keep, type Unsent, unsent } from "./unsent";
+import { button, element, link, notice, refusal } from "./unsentrow";
 
-function element<K extends keyof HTMLElementTagNameMap>(tag: K, className: string, text = ""): HTMLElementTagNameMap[K] {
-  return Object.assign(document.createElement(tag), { className, textContent: text });
-}
+export class UnsentList {
+  readonly element = document.querySelector("#unsent") as HTMLElement;
+  readonly texts = new Texts(this.element.dataset["texts"] ?? "{}");
+  /** resent settles after the confirmed forms. A newer form waits for it, because it may build on them. */
+  resent = Promise.resolve();
+  /** shown is the URL of the form on the page, which sends itself. */
+  shown: string | undefined;
+  private epoch: string;
+  private status: HTMLElement[] = [];
 
-/**
- * listUnsent fills the list. shown is the URL of the form on the page, which the list leaves out. A page without a form
- * navigates to the confirmation, once all forms are stored as they were entered.
- */
-export async function listUnsent(list: HTMLElement, texts: Texts, user: string, shown?: string): Promise<void> {
-  const others = (): Array<[string, Unsent]> => [...unsent(user)].filter(([url, form]) => url !== shown || form.overruledURL);
-  const sent: string[] = [];
-
-  const rowOf = ([url, form]: [string, Unsent]): HTMLElement => {
-    const row = element("p", "alert health");
-    let text = form.isRefused ? texts.get("unsent.needs_you", form.title) : texts.get("unsent.listed", form.title);
-    if (form.overruledURL) text = texts.get("unsent.overruled", form.title);
-    const open = Object.assign(element("a", "button", texts.get("unsent.open")), { href: form.overruledURL ?? url });
-    row.append(element("span", "", text), open);
-    if (form.isDue) return row; // A server may have it already.
-
-    row.appendChild(element("button", "danger", texts.get("unsent.discard"))).addEventListener("click", () => {
-      keep(url, undefined);
-      show();
-    });
-    return row;
-  };
-  const show = (): void => {
-    list.textContent = "";
-    list.append(...sent.map((title) => element("p", "done", texts.get("unsent.sent", title))), ...others().map(rowOf));
-    list.hidden = list.children.length === 0;
-  };
-  show();
-
-  let confirmation = "";
-  for (const [url, form] of others().filter(([, { isDue }]) => isDue)) {
-    const isCurrent = (): boolean => unsent(user).get(url)?.fields["key"] === form.fields["key"];
-    const fields = (): Fields => {
-      if (isCurrent()) return form.fields;
-      location.reload();
-      throw new Error("another tab has the form");
-    };
-    const response = await deliver(url, fields, () => undefined);
-    if (isSignedOut(response)) return; // It stays due.
-    if (!isCurrent()) return location.reload();
-
-    // The old key is bound to a refusal.
-    if (isStored(response)) noteStored(user, url, response);
-    else keep(url, { ...form, fields: { ...form.fields, key: ulid(Date.now()) }, isDue: false, isRefused: true });
-    if (isStored(response) && !isOverruled(response)) {
-      sent.push(form.title);
-      confirmation = response.url;
-    }
-    show();
+  constructor(readonly sender: Sender) {
+    this.epoch = sender.epoch;
   }
-  if (confirmation && shown === undefined && !others().some(([, form]) => form.overruledURL)) location.replace(confirmation);
+
+  /** resend sends the confirmed forms of other epochs again. */
+  resend(epoch: string): void {
+    this.epoch = epoch;
+    this.resent = this.resent.then(async () => {
+      if (outdated(this.sender.user, epoch).length === 0) return;
+      this.report(notice(this.texts.get("unsent.resending")));
+      if (!(await resend(this.sender.user, epoch))) return this.askToSignIn();
+
+      const isComplete = !confirmed(this.sender.user).some(needsAttention);
+      this.report(...(isComplete ? [element("p", "done", this.texts.get("did.resent"))] : []));
+      document.dispatchEvent(new Event("hadir:refresh"));
+    });
+  }
+
+  /** sendDue sends the forms that wait. It returns the URL of the last confirmation, unless answers were overruled. */
+  async sendDue(): Promise<string | undefined> {
+    const { user } = this.sender;
+    let confirmation: string | undefined;
+    this.show();
+    await this.resent;
+
+    for (const [url, stored] of this.others().filter(([, { isDue }]) => isDue)) {
+      const form = { ...stored, fields: { ...originOf(this.sender), ...stored.fields } }; // Version 0.5.0 has no origin.
+      const isCurrent = (): boolean => unsent(user).get(url)?.fields["key"] === form.fields["key"];
+      const response = await deliverWhile(isCurrent, url, form.fields);
+      if (!response || !isCurrent()) continue; // Another tab has sent or changed it.
+      if (isSignedOut(response)) return void this.askToSignIn(); // It stays due.
+
+      if (isStored(response)) this.noteStored(url, form, response);
+      else await noteRefused(url, form, response);
+      if (isStored(response) && !isOverruled(response)) {
+        this.status.push(element("p", "done", this.texts.get("unsent.sent", form.title)));
+        confirmation = response.url;
+      }
+      this.show();
+    }
+    this.show();
+    return this.others().some(([, form]) => form.overruledURL) ? undefined : confirmation;
+  }
+
+  /** noteStored moves a form to the confirmed ones. Overruled answers stay listed until the teacher has seen them. */
+  noteStored(url: string, form: SavedForm, response: Response): void {
+    const { user, title } = form;
+    keep(user, url, isOverruled(response) ? { user, title, fields: {}, isDue: false, overruledURL: response.url } : undefined);
+    noteConfirmed(url, form, this.sender.epoch, response);
+    markTaken(url);
+  }
+
+  /** noteSeen removes the notices about overruled answers that lead to a page. */
+  noteSeen(page: string): void {
+    const { user } = this.sender;
+    for (const [url, form] of unsent(user)) {
+      if (form.overruledURL === page) keep(user, url, undefined);
+    }
+    for (const form of confirmed(user)) {
+      if (form.overruledURL === page) updateConfirmed({ ...form, overruledURL: undefined });
+    }
+  }
+
+  private others(): Array<[string, Unsent]> {
+    return [...unsent(this.sender.user)].filter(([url, form]) => url !== this.shown || form.overruledURL);
+  }
+
+  private askToSignIn(): void {
+    this.report(notice(this.texts.get("unsent.sign_in"), link(this.texts.get("unsent.open"), "/")));
+  }
+
+  private report(...status: HTMLElement[]): void {
+    this.status = status;
+    this.show();
+  }
+
+  private show(): void {
+    const resent = confirmed(this.sender.user).filter(needsAttention).map((form) => this.confirmedRow(form));
+    this.element.textContent = "";
+    this.element.append(...this.status, ...resent, ...this.others().map(([url, form]) => this.unsentRow(url, form)));
+    this.element.hidden = this.element.children.length === 0;
+  }
+
+  /** action returns a button that changes the stored forms. */
+  private action(text: string, change: () => void, className?: string): HTMLElement {
+    const press = (): void => {
+      change();
+      this.show();
+    };
+    return button(text, press, className);
+  }
+
+  private unsentRow(url: string, form: Unsent): HTMLElement {
+    const { texts } = this;
+    const open = link(texts.get("unsent.open"), form.overruledURL ?? url);
+    if (form.isDue) return notice(texts.get("unsent.listed", form.title), open); // A server may have it already.
+
+    const discard = this.action(texts.get("unsent.discard"), () => keep(form.user, url, undefined), "danger");
+    if (form.overruledURL) return notice(texts.get("unsent.overruled", form.title), open, discard);
+    if (form.isRefused) return refusal(texts, texts.get("unsent.needs_you", form.title), form, open, discard);
+    return notice(texts.get("unsent.listed", form.title), open, discard);
+  }
+
+  private confirmedRow(form: Confirmed): HTMLElement {
+    const { texts } = this;
+    const heading = texts.get("unsent.lost", form.title);
+    if (form.refusal !== undefined) {
+      const retry = this.action(texts.get("unsent.retry"), () => {
+        updateConfirmed({ ...form, epoch: "" });
+        this.resend(this.epoch);
+      });
+      return refusal(texts, heading, form, retry, this.action(texts.get("unsent.discard"), () => removeConfirmed(form), "danger"));
+    }
+
+    if (form.overruledURL) return notice(texts.get("unsent.overruled", form.title), link(texts.get("unsent.open"), form.overruledURL));
+
+    const answers = form.answers?.filter(([id]) => form.lostRows?.includes(id));
+    const discard = this.action(texts.get("unsent.discard"), () => updateConfirmed({ ...form, lostRows: undefined }), "danger");
+    return refusal(texts, heading, { ...form, fields: {}, answers, refusal: texts.get("unsent.lost_rows") }, discard);
+  }
 }
 
-/** noteStored removes a form that a server has stored. One with overruled answers stays listed until the teacher has seen them. */
-export function noteStored(user: string, url: string, response: Response): void {
-  const title = unsent(user).get(url)?.title ?? "";
-  keep(url, isOverruled(response) ? { user, title, fields: {}, isDue: false, overruledURL: response.url } : undefined);
-  markTaken(url);
+/** noteRefused keeps a form with its reason. It gets a new key, because the old one may be bound to the refusal. */
+async function noteRefused(url: string, form: Unsent, response: Response): Promise<void> {
+  const page = await pageOf(response);
+  const fields = { ...form.fields, key: ulid(Date.now()) };
+  const answers = form.answers ?? readAnswers(page);
+  keep(form.user, url, { ...form, fields, answers, isDue: false, isRefused: true, refusal: reasonIn(page) });
 }
