@@ -34,8 +34,8 @@ func (s *Site) rollCallRoutes() []auth.Route {
 	class := access.Staff.About(access.OneGroup)
 	return []auth.Route{
 		get(rollCallRoute, class, p.show).FromHome(),
-		post(rollCallRoute, class, p.form(takeRollCall)).WithBody(maxRollForm).FromHome(),
-		post("/groups/{id}/arrivals", class, s.noPage().form(cameButton)).FromHome(),
+		post(rollCallRoute, class, p.form(resendable(rollCallKind, takeRollCall))).WithBody(maxRollForm).FromHome(),
+		post("/groups/{id}/arrivals", class, s.noPage().form(resendable(arrivalKind, cameButton))).FromHome(),
 	}
 }
 
@@ -360,20 +360,21 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 	return then, err
 }
 
-// cameButton enters that a member whom the roll has missed has come just now.
+// cameButton enters that a member whom the roll has missed has come, at the time of the press.
 func cameButton(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
 	group, errGroup := r.PathID()
 	user, errUser := in.number("user_id", 63)
 	day, errDay := readDay(in.values, "date")
+	takenAt, errTaken := in.number("taken_at", deviceTimeBits)
 	session, err := in.session()
-	if err := cmp.Or(errBack, errGroup, errUser, errDay, err); err != nil {
+	if err := cmp.Or(errBack, errGroup, errUser, errDay, errTaken, err); err != nil {
 		return nil, err
 	}
 
 	t := register.Answers{
 		GroupID: group, Day: day, Session: max(session, 1), Shown: []uint64{user},
-		Changes: map[uint64]register.Change{user: {Answer: register.Came}},
+		Changes: map[uint64]register.Change{user: {Answer: register.Came}}, TakenAt: attendance.Millis(takenAt),
 	}
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
 	return afterButton(back, "called"), err
