@@ -34,6 +34,10 @@ func (e Event) Effect(zone Zone) Effect {
 		return Effect{}
 	case AuditNoted:
 		note, _ := e.Detail.(AuditNote)
+		if _, isRestore := note.RestoredAt(e.At); isRestore { // The lost interval begins at the time of the event.
+			everything.Days = around(today.Onwards())
+			return everything
+		}
 		if note.Action != ShiftedAction && note.Subject != NoStaffItem { // Both change the days that count.
 			return Effect{}
 		}

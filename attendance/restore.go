@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -45,4 +46,18 @@ func (n AuditNote) RestoredAt(now Millis) (at Millis, isRestore bool) {
 		return now, true
 	}
 	return MillisOf(written), true
+}
+
+// LostIntervals are the times from which a state may lack decisions: from each restored backup to its restore.
+type LostIntervals []Span
+
+// Overlap reports whether one of the intervals overlaps a span.
+func (all LostIntervals) Overlap(s Span) bool { return slices.ContainsFunc(all, s.Overlaps) }
+
+// Overlaps reports whether two spans share an instant.
+func (s Span) Overlaps(other Span) bool { return s.overlap(other) > 0 }
+
+// Arrivals returns the time in which people arrive for a session, on time or late: from its opening to its end.
+func (s DatedSession) Arrivals(z Zone) Span {
+	return Span{From: z.At(s.Day, s.Start+s.Opens), Until: z.At(s.Day, s.End)}
 }

@@ -72,3 +72,17 @@ func TestOtherAuditEventIsNoRestore(t *testing.T) {
 		t.Error("the event counts as a restore")
 	}
 }
+
+func TestRestoreAffectsEveryoneFromTheDayOfItsBackup(t *testing.T) {
+	zone, err := SiteZone(time.UTC, restoreTime)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, action := range []string{RestoredAction, RecoveredAction} {
+		e := Event{Type: AuditNoted, At: MillisOf(restoreTime), Detail: AuditNote{Action: action}}
+		x, day := e.Effect(zone), UTCDay(e.At)
+		if !x.Everyone || !x.Letters || !x.Days.Has(day) || !x.Days.Has(day+3) || x.Days.Has(day-2) {
+			t.Errorf("%s: %+v", action, x)
+		}
+	}
+}

@@ -3,7 +3,8 @@ package attendance
 import "slices"
 
 // Absence is what is known about a person who has the code Absent in a session. It is A if a person has stated it. If
-// not, it is A if the gate has worked and has no trace of the person. Any other absence is [Unknown].
+// not, it is A if the gate has worked and has no trace of the person, and the session overlaps none of the
+// [LostIntervals]. Any other absence is [Unknown].
 type Absence struct {
 	Session DatedSession
 	Groups  []uint64 // whose gate counts: see [JudgeInput.MainGroups]

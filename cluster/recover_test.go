@@ -95,6 +95,11 @@ func TestLastSurvivorIsRecovered(t *testing.T) {
 		t.Errorf("status: %+v", s)
 	}
 	if err := n.state.View(func(tx *store.ReadTx) error {
+		losses, err := tx.Losses()
+		history := tx.Meta().Cluster.History(done.OldEpoch)
+		if err != nil || len(losses) != 1 || losses[0].Seq >= done.Seq || losses[0].History != history {
+			t.Errorf("the loss of the recovery: %+v, %v", losses, err)
+		}
 		e, err := tx.Event(done.Seq)
 		note, _ := e.Detail.(attendance.AuditNote)
 		if at, _ := note.RestoredAt(0); note.Action != "cluster.recovered" || at == 0 {

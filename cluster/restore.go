@@ -24,8 +24,8 @@ import (
 //
 //  1. The leader receives the backup into a file of its own and proves it.
 //  2. In that file it makes the state one of this cluster: with its id, a new epoch, a raft index
-//     above all that this cluster and the old one have used, new session keys, and the event that
-//     reports the restore.
+//     above all that this cluster and the old one have used, new session keys, a [store.Loss], and
+//     the event that reports the restore.
 //  3. It stops accepting commands and checks again that the cluster is empty.
 //  4. It makes the others non-voters. hashicorp/raft applies a user's snapshot to the leader
 //     before any other server has it: a leader that died then would come back with another history
@@ -232,6 +232,9 @@ func (r *restorer) renew(state *store.State, p *prepared, by string) error {
 	p.term = r.raft.CurrentTerm()
 	var before store.Meta
 	err = state.Update(func(tx *store.Tx) error {
+		if err := tx.AddLoss(store.LossAfter(tx.Meta(), attendance.MillisOf(r.clock.Now()))); err != nil {
+			return err
+		}
 		tx.SetMeta(func(m *store.Meta) {
 			m.Cluster, m.Epoch = r.clusterID(), p.epoch
 			m.Applied, m.Term = p.index-1, p.term

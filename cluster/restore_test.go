@@ -152,6 +152,11 @@ func TestBackupIsRestoredIntoAnotherCluster(t *testing.T) {
 		if err != nil || secret.Value[0] != 9 || len(secret.Previous) > 0 || tx.Meta().SessionEpoch != 1 {
 			t.Errorf("sessions of the backup: %+v, %v", secret, err)
 		}
+		losses, err := tx.Losses()
+		history := done.Backup.Cluster.History(1)
+		if err != nil || len(losses) != 1 || losses[0].Seq != seq || losses[0].History != history {
+			t.Errorf("the loss of the restore: %+v, %v", losses, err)
+		}
 		event, err := tx.Event(done.Seq)
 		note, _ := event.Detail.(attendance.AuditNote)
 		if at, _ := note.RestoredAt(0); note.Action != "cluster.restored" || at == 0 {

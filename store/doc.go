@@ -5,7 +5,7 @@
 // # state.db
 //
 //	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day,
-//	             progress and hold of deletions, raft configuration
+//	             progress and hold of deletions, raft configuration, one Loss for each restore
 //	events       seq → event, with personal data in a part of its own; an attendance record is the event that accepted it
 //	chain        seq → chain hash, every 1 000 events, never deleted
 //	recent       seq → chain hash, at the end of each entry, for the last 10 000 events

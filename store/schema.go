@@ -113,6 +113,7 @@ var (
 	rowRetention     = []byte("retention")
 	rowLocations     = []byte("locations")
 	rowHold          = []byte("hold")
+	rowLossPrefix    = []byte("loss/") // followed by Loss.History
 )
 
 // appendFill is the fill percentage of buckets that grow only at the end: a split then leaves the

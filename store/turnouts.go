@@ -30,6 +30,7 @@ type Turnouts struct {
 	inAny     map[attendance.Day]bool       // see workedInAnyClass
 	closings  map[during]attendance.Closing // the last one, by group and month; zero for an open month
 	waiting   map[uint64][]attendance.Tap   // see Waiting; nil until they are read
+	lost      attendance.LostIntervals      // nil until they are read
 }
 
 // Judged is a user with the letters of each day of a period.
@@ -130,7 +131,8 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 }
 
 // IsUnknown reports whether the absence of a user is unknown. The first that applies decides: a correction, the last
-// revision of a closed month, a teacher's miss, a trace of the user at the gate, and whether the gate has worked.
+// revision of a closed month, a teacher's miss, a trace of the user at the gate, a restore, and whether the gate has
+// worked. After a restore at 09:00 from a backup of 06:45, a missing card proves nothing about that morning.
 func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 	if a.IsCorrected {
 		return false, nil
@@ -147,6 +149,14 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 		return !a.IsStated, nil
 	}
 
+	lost, err := t.LostIntervals()
+	if err != nil {
+		return false, err
+	}
+	if lost.Overlap(a.Session.Arrivals(t.tx.params.Zone)) {
+		return true, nil
+	}
+
 	worked, err := t.GateWorked(a)
 	if err != nil {
 		return false, err
@@ -155,6 +165,14 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 		return true, nil
 	}
 	return t.IsWaitingFor(user, a.Session)
+}
+
+// LostIntervals returns the result of [ReadTx.LostIntervals], which it reads at most once.
+func (t *Turnouts) LostIntervals() (_ attendance.LostIntervals, err error) {
+	if t.lost == nil {
+		t.lost, err = t.tx.LostIntervals()
+	}
+	return t.lost, err
 }
 
 // GateWorked reports whether the gate has worked for the session of an absence.

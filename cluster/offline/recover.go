@@ -170,6 +170,13 @@ func (s *survivor) recover() error {
 	} else if !member || s.cluster.IsZero() {
 		return s.notMember()
 	}
+	var committed uint64 // The replay also applies entries that a later leader may have replaced.
+	if err := s.state.View(func(tx *store.ReadTx) error {
+		committed = tx.Meta().Seq
+		return nil
+	}); err != nil {
+		return err
+	}
 	last, err := s.replay()
 	if err != nil {
 		return err
@@ -205,9 +212,11 @@ func (s *survivor) recover() error {
 	index := max(last, m.Applied) + fsm.IndexGap
 	term = max(term, m.Term) + 1
 	configuration := raft.Configuration{Servers: []raft.Server{s.self}}
+	loss := store.LossAfter(m, attendance.MillisOf(s.cfg.Clock.Now()))
+	loss.Seq = min(loss.Seq, committed)
 	if err := s.state.Update(func(tx *store.Tx) error {
 		tx.SetMeta(func(m *store.Meta) { m.Cluster, m.Epoch = s.cluster, epoch })
-		return tx.PutConfiguration(raft.EncodeConfiguration(configuration))
+		return errors.Join(tx.AddLoss(loss), tx.PutConfiguration(raft.EncodeConfiguration(configuration)))
 	}); err != nil {
 		return err
 	}

@@ -67,14 +67,26 @@ func (s *School) Entries() int {
 func (s *School) Restore(entries int) {
 	s.T.Helper()
 	epoch := s.Meta().Epoch + 1
+	var earlier []store.Loss // No entry contains them.
+	s.Must(s.State.View(func(tx *store.ReadTx) (err error) {
+		earlier, err = tx.Losses()
+		return err
+	}))
 	s.log = slices.Clone(s.log[:entries])
 	s.open()
 	_, err := s.machine.Apply(s.log)
 	s.Must(err)
 
 	s.Must(s.State.Update(func(tx *store.Tx) error {
+		for _, loss := range earlier {
+			if loss.Seq < tx.Meta().Seq {
+				s.Must(tx.AddLoss(loss))
+			}
+		}
+		tx.SetMeta(func(m *store.Meta) { m.Epoch = epoch - 1 })
+		loss := store.LossAfter(tx.Meta(), s.Now())
 		tx.SetMeta(func(m *store.Meta) { m.Epoch = epoch })
-		return nil
+		return tx.AddLoss(loss)
 	}))
 }
 
