@@ -96,7 +96,9 @@ type Notice struct {
 	Expires Millis
 	At      Millis // time of the last decision; 0 in a command
 
-	Overdue  bool // it was created long after Due, or the pupil joined after it; it needs a person
+	// Overdue notices need a person: they were created long after Due, the pupil joined after it, or they may repeat
+	// a retraction from before a restore.
+	Overdue  bool
 	Released bool // a person has lifted its hold
 
 	Tries  uint32 // attempts that have ended without a success

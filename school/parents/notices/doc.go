@@ -74,8 +74,9 @@
 //     at once, for up to seven days.
 //   - An unknown absence has no notice: a teacher is asked for the roll. If an A becomes unknown, its message is
 //     retracted only until the session closes.
-//   - A retraction follows only a message that may have arrived. It has no hold, waits 15 seconds, and then goes first.
+//   - A retraction follows only a message that may have arrived. It waits 15 seconds, and then goes first.
 //     It waits longer only for the morning, and for a clock that may have stood still.
+//   - A restore alone causes no retraction. A retraction that the old server may have sent is held for a person.
 //   - A request from the link prevents a notice only for a phone that was sent its confirmation.
 //   - No message reports an arrival or a departure from a remote check-in; see [attendance.Remoteness].
 //   - A passage waits while another notice is ready. The school's pause after a passage delays only the next passage.

@@ -1,6 +1,7 @@
 package notices
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -47,9 +48,10 @@ type Hold struct {
 	Count, Of int
 }
 
-// canBeHeld reports whether holds apply to a notice: it waits, is no retraction, and has not been released by a person.
+// canBeHeld reports whether holds apply to a notice: it waits, and has not been released by a person. They apply to a
+// retraction only if it is overdue; see [plan.mayRepeatRetraction].
 func canBeHeld(n attendance.Notice) bool {
-	return n.State == attendance.NoticeWaiting && !n.Retracts && !n.Released
+	return n.State == attendance.NoticeWaiting && !n.Released && (!n.Retracts || n.Overdue)
 }
 
 // holdChecker finds the holds of notices, from one state and one round of answers by the nodes.
@@ -64,6 +66,10 @@ type holdChecker struct {
 
 // holds returns all reasons to hold a notice.
 func (in holdChecker) holds(n store.Notice) (holds []Hold, err error) {
+	if n.Retracts {
+		return []Hold{{Reason: Restored, Since: cmp.Or(in.watcher.restored, n.Due)}}, nil
+	}
+
 	t, err := in.countsOf(classSession{n.GroupID, n.Day, n.Session})
 	if err != nil {
 		return nil, err

@@ -234,6 +234,7 @@ type plan struct {
 	bulletins []store.Notice // of all days
 	confirmed uint64         // as in view
 	baseline  baseline
+	lost      attendance.LostIntervals
 }
 
 func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
@@ -252,6 +253,9 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 		return plan{}, err
 	}
 	if p.baseline, err = v.readBaseline(); err != nil {
+		return plan{}, err
+	}
+	if p.lost, err = v.turnouts.LostIntervals(); err != nil {
 		return plan{}, err
 	}
 	return p, nil
@@ -312,6 +316,9 @@ func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 		return false
 	}
 	if p.isUnknown(key.Session) && p.now > p.closes(key.Session) { // Days later, "we do not know" helps no one.
+		return false
+	}
+	if p.isUnknownAfterRestore(key.Session) { // A restore is no news about the pupil.
 		return false
 	}
 
@@ -459,6 +466,7 @@ func (p plan) opened(n store.Notice) store.Notice {
 
 	if n.Retracts {
 		n.Due, n.GroupID = p.now, p.find(n.Original()).GroupID
+		n.Overdue = p.mayRepeatRetraction(n.NoticeKey)
 		return n
 	}
 	n.Due = min(max(p.due(n.NoticeKey), p.lastChange(n.Session)), p.now)

@@ -252,7 +252,7 @@ func (s *Sender) inspect(ctx context.Context) (ready []store.Notice, err error) 
 		if n.Retracts {
 			isCalm = max(now.Sub(n.Due.Time()), now.Sub(lastHeld[n.ID])) >= undoTime
 		}
-		if n.State == attendance.NoticeWaiting && isCalm && t.isRested(n, now) {
+		if n.State == attendance.NoticeWaiting && len(holds[n.ID]) == 0 && isCalm && t.isRested(n, now) {
 			ready = append(ready, n)
 		}
 	}
