@@ -30,6 +30,10 @@ type kioskStateJSON struct {
 	// BySchedule reports that every node takes a card without a type. Else the kiosk chooses one by Departures.
 	BySchedule bool `json:"by_schedule,omitempty"`
 	Barcodes   bool `json:"barcodes,omitempty"` // a NIS or a NISN counts as a card
+
+	// A kiosk compares its receipts with these. FormerEpochs has the last surviving event of each earlier epoch.
+	Epoch        string            `json:"epoch"`
+	FormerEpochs map[string]uint64 `json:"former_epochs,omitempty"`
 }
 
 // kioskDays is for how many days a kiosk knows the directions.
@@ -57,8 +61,20 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	if err != nil {
 		return nil, err
 	}
-	bySchedule := tx.Meta().Level >= attendance.DirectionLevel
-	return kioskStateJSON{common, keepReader(r), f.Departures(days, classes...), bySchedule, barcodes}, nil
+	losses, err := tx.Losses()
+	if err != nil {
+		return nil, err
+	}
+
+	former := make(map[string]uint64)
+	for _, loss := range losses {
+		former[loss.History] = loss.Seq
+	}
+	return kioskStateJSON{
+		pairedJSON: common, Format: keepReader(r), Departures: f.Departures(days, classes...),
+		BySchedule: tx.Meta().Level >= attendance.DirectionLevel, Barcodes: barcodes,
+		Epoch: tx.Meta().History(), FormerEpochs: former,
+	}, nil
 }
 
 // classesWithHours returns the classes of a kiosk that have pupils and a schedule of their own.
@@ -88,6 +104,17 @@ type cardResultJSON struct {
 	At     attendance.Millis `json:"at,omitempty"`
 	Late   attendance.Minute `json:"late,omitempty"`
 	Person string            `json:"person,omitempty"`
+
+	Receipt *cardReceiptJSON `json:"receipt,omitempty"`
+}
+
+// cardReceiptJSON is a [checkin.Receipt].
+type cardReceiptJSON struct {
+	Epoch  string            `json:"epoch"`
+	Seq    uint64            `json:"seq"`
+	At     attendance.Millis `json:"at"`
+	Type   string            `json:"type,omitempty"`
+	Holder uint64            `json:"holder_id,omitempty"`
 }
 
 // checkInCard responds with 201 for every decision, and with 202 for a check-in that waits on this node.
@@ -109,27 +136,44 @@ func (s *Site) checkInCard(r *auth.Request) error {
 	if answer.Queued != nil {
 		return r.SendJSON(http.StatusAccepted, cardResultJSON{Look: "stored"})
 	}
-	out := answer.Result.Outcome
-	result := cardResultJSON{Look: "desk", At: out.At}
-	if out.Reason == attendance.UnknownCard {
-		result.Look = "unknown"
-	}
-	if out.Record != nil {
-		// After an error the kiosk sends the card again, and gets the same decision.
-		if _, err := r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *access.Scope) (err error) {
-			result, err = judgeCard(tx, out)
-			return err
-		}); err != nil {
+
+	// After an error the kiosk sends the card again, and gets the same decision.
+	var result cardResultJSON
+	if _, err := r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *access.Scope) (err error) {
+		if result, err = judgeCard(tx, answer.Result.Outcome); err != nil {
 			return err
 		}
-		result.Type = out.Record.Kind.String()
+		result.Receipt, err = readCardReceipt(tx, answer.Result.Outcome)
+		return err
+	}); err != nil {
+		return err
 	}
 	return r.SendJSON(http.StatusCreated, result)
 }
 
-// judgeCard returns the result of a check-in that has a record. A second try never turns a late arrival into a tick.
+// readCardReceipt returns the receipt for a decision, or nil if the kiosk must not keep the card.
+func readCardReceipt(tx *access.Scope, out attendance.Outcome) (body *cardReceiptJSON, _ error) {
+	receipt, ok, err := checkin.ReadReceipt(tx.ReadTx, out)
+	if err != nil || !ok {
+		return nil, err
+	}
+	body = &cardReceiptJSON{Epoch: receipt.History, Seq: receipt.Seq, At: receipt.At, Holder: receipt.Holder}
+	if receipt.Kind != 0 {
+		body.Type = receipt.Kind.String()
+	}
+	return body, nil
+}
+
+// judgeCard returns what a kiosk shows for a decision. A second try never turns a late arrival into a tick.
 func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
+	if out.Reason == attendance.UnknownCard {
+		return cardResultJSON{Look: "unknown", At: out.At}, nil
+	}
 	record := out.Record
+	if record == nil {
+		return cardResultJSON{Look: "desk", At: out.At}, nil
+	}
+
 	p, err := register.ReadAttendee(tx, record.UserID, record.At)
 	if err != nil {
 		return result, err
@@ -138,7 +182,7 @@ func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON,
 	if err != nil {
 		return result, err
 	}
-	result = cardResultJSON{Look: record.Kind.String(), At: record.FirstSeenAt}
+	result = cardResultJSON{Look: record.Kind.String(), Type: record.Kind.String(), At: record.FirstSeenAt}
 	if tx.Sees(p.User.ID) {
 		result.Person = strings.Join(append([]string{shortName(p.User.Name)}, classes...), " · ")
 	}

@@ -45,6 +45,9 @@ func readCheckIn(in *input.Body, isKiosk bool) (req Request, err error) {
 		in.Require("client_time", b.ClientTime != 0)
 	}
 	b.Location = readLocation(in)
+	if isKiosk {
+		req.IsResent, req.Holder = in.Flag("resent"), in.ID("holder_id")
+	}
 	return req, in.Done()
 }
 

@@ -58,6 +58,9 @@ type Request struct {
 	Key      string
 	Received time.Time
 	Proofs   Proofs
+
+	IsResent bool   // a kiosk repeats a card that a restore has lost
+	Holder   uint64 // from the Receipt of that card
 }
 
 // CheckIn adds the evidence to a check-in, and decides or queues it. Errors name the key.
@@ -68,6 +71,11 @@ func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) 
 		svc.Devices.NoteBacklog(c.Device.ID, received)
 	default:
 		svc.Devices.NoteFresh(c.Device.ID, received)
+	}
+	if req.IsResent {
+		if answer, ok, err := answerResent(ctx, c, req); ok || err != nil {
+			return answer, err
+		}
 	}
 	if req.Scan != "" {
 		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {

@@ -2,6 +2,7 @@
 import { browser } from "./lib/browser";
 import { onCamera } from "./lib/camera";
 import { warn } from "./lib/compare";
+import { cardStore, ConfirmedCards, type History } from "./lib/confirmed";
 import { type Body, type CheckIn, type Deps, type Direction, Outbox } from "./lib/outbox";
 import { element, onResume, Paired, refreshInterval, responseTimeout, type State, write } from "./lib/paired";
 import { inDigits } from "./lib/printed";
@@ -12,10 +13,11 @@ import { play, type Tone } from "./lib/tones";
 
 const patience = 800; // after it, a card without a response is shown as stored
 const flipTime = 10_000; // for which a chosen direction waits for its card
+const resendPause = 100; // A server accepts ten cards a second, so this leaves its burst limit to new cards.
 const owner = -1; // of all cards: a tablet that is paired again still delivers them
 
 /** KioskState is the response to /kiosk/state. */
-interface KioskState extends State {
+interface KioskState extends State, History {
   format: string;
   departures?: Array<[number, number]>; // when most cards are departures
   by_schedule?: boolean; // every node takes a card without a type
@@ -102,12 +104,17 @@ function hideResult(): void {
   for (const id of ["heading", "person", "advice"]) write(id, "");
 }
 
+async function waitingCards(): Promise<CheckIn[]> {
+  return (await outbox.undecided()).filter((c) => c.state === "waiting");
+}
+
 async function countUnsent(): Promise<void> {
-  const unsent = (await outbox.undecided()).filter((c) => c.state === "waiting" && c.body.client_time !== current?.client_time);
+  const unsent = (await waitingCards()).filter((c) => c.body.client_time !== current?.client_time);
   write("unsent", unsent.length > 0 ? texts.get("kiosk.unsent", unsent.length) : "");
 }
 
-function changed({ body, state, answer }: CheckIn): void {
+function changed({ key, body, state, answer }: CheckIn): void {
+  if (state === "decided") confirmed.keep(key, body, answer).catch(console.error);
   if (state === "waiting" || body.client_time !== current?.client_time || body.card !== current.card) return;
   const result: Result = state === "refused" ? { look: "unreadable" } : (answer as Result);
   if (result.look !== element("result").dataset["look"]) showResult({ at: Date.parse(body.client_time), ...result });
@@ -132,6 +139,16 @@ async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
 
 // The cards of a kiosk always count at their own time, so a delay needs no mark.
 const outbox = new Outbox({ ...deps, store, send, changed, failed }, owner, { maxDelay: Infinity, maxWait: 3000 });
+
+/** resend sends a confirmed card once no new card waits. It bypasses the outbox, so it shows no result. */
+async function resend(key: string, body: Body): ReturnType<Deps["send"]> {
+  do {
+    await new Promise((done) => setTimeout(done, resendPause));
+  } while ((await waitingCards()).length > 0);
+  return deps.send({ key, owner, body, madeAt: deps.now(), tries: 0, state: "waiting", status: 0 });
+}
+
+const confirmed = new ConfirmedCards({ store: cardStore(), send: resend, now: () => kiosk.now() });
 
 /** scanned checks in the text of a whole scan, from any source. The server decides what the text means. */
 async function scanned(text: string): Promise<void> {
@@ -165,8 +182,9 @@ async function scanned(text: string): Promise<void> {
 /** resume sends the waiting cards and reads the state. It reports their number, so that messages to parents wait. */
 async function resume(): Promise<void> {
   void outbox.drain();
-  const unsent = (await outbox.undecided().catch(() => [])).filter((c) => c.state === "waiting");
+  const unsent = await waitingCards();
   const state = await kiosk.refresh(unsent.length > 0 ? `?unsent=${unsent.length}` : "");
+  if (state) confirmed.reconcile(state).catch(console.error);
   if (state || kiosk.isTimeUnknown) warn(kiosk.clock(), state?.time_is_checked ? undefined : state?.now);
   element("clock-unknown").hidden = !kiosk.isTimeUnknown;
   showWaiting();

@@ -1,0 +1,71 @@
+package checkin
+
+import (
+	"context"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Receipt is the decision about a card, as a kiosk keeps it. If a restore loses the event, the kiosk resends the card
+// with these values. So a departure at 10:00 stays a departure, although the backup lacks the short hours of that day.
+type Receipt struct {
+	History string
+	Seq     uint64
+	At      attendance.Millis
+	Holder  uint64          // 0 for an unknown card
+	Kind    attendance.Kind // 0 for an unknown card, whose direction depends on its future holder
+}
+
+// ReadReceipt returns the receipt for an outcome. ok is false if the card must not be resent: it was rejected, or its
+// time was in the future, and would look valid by the time of a restore.
+func ReadReceipt(tx *store.ReadTx, out attendance.Outcome) (_ Receipt, ok bool, _ error) {
+	if out.Status == attendance.RejectedStatus || out.Reason == attendance.ClockSuspect {
+		return Receipt{}, false, nil
+	}
+	e, err := tx.Event(out.Seq)
+	if err != nil {
+		return Receipt{}, false, err
+	}
+
+	tap, ok := e.Detail.(attendance.Tap)
+	receipt := Receipt{History: tx.Meta().History(), Seq: e.Seq, At: tap.At, Holder: tap.UserID}
+	if tap.UserID != 0 {
+		receipt.Kind = tap.Kind
+	}
+	return receipt, ok, nil
+}
+
+// answerResent answers a resent card that needs no command. ok is false for any other card.
+//
+// If the state contains the key, that decision stands; a command would be refused, because the receipt has changed the
+// body. If the holder was erased, the card is dropped; a command would store its number again, as an unknown card.
+func answerResent(ctx context.Context, c *access.Caller, req Request) (answer queue.Answer, ok bool, err error) {
+	_, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		s.MarkChecked() // The key is the caller's own.
+		isErased, err := s.IsErased(req.Holder)
+		if err != nil {
+			return err
+		}
+		if isErased {
+			rejected := attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.UnknownUser}
+			answer.Result.Outcome, ok = rejected, true
+			return nil
+		}
+
+		row, isKnown, err := s.Key(c.Principal(), req.Key)
+		if err != nil || !isKnown {
+			return err
+		}
+		out, err := s.Outcome(row.Seq)
+		if err != nil {
+			return err
+		}
+		answer.Result.Outcome, ok = shownTo(c, c.Principal(), out), true
+		return nil
+	})
+	return answer, ok, err
+}

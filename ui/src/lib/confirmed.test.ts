@@ -1,0 +1,87 @@
+import { beforeEach, expect, test } from "vitest";
+import { type Card, ConfirmedCards, type Deps } from "./confirmed";
+import type { Reply } from "./outbox";
+
+const day = 24 * 3_600_000;
+const restored = { epoch: "new", former_epochs: { old: 1 } };
+const rows = new Map<string, Card>();
+let sent: Array<Parameters<Deps["send"]>>;
+let replies: Array<Reply | undefined>; // the next ones; after them, the server accepts
+let now: number;
+
+const reply = (status: number, answer?: object): Reply => ({ status, retryAfter: 0, answer });
+const takeSent = (): string => sent.splice(0).map(([key]) => key).join("");
+
+/** load returns the cards as a page finds them after a reload. */
+function load(): ConfirmedCards {
+  return new ConfirmedCards({
+    store: {
+      after: async (last) => [...rows.values()].filter(({ key }) => key > last).slice(0, 2),
+      put: async (card) => rows.set(card.key, card),
+      remove: async (key) => rows.delete(key),
+    },
+    send: async (...request) => {
+      sent.push(request);
+      return replies.length > 0 ? replies.shift() : reply(201, { receipt: { epoch: "new", seq: 9, at: 0 } });
+    },
+    now: () => now,
+  });
+}
+
+beforeEach(async () => {
+  rows.clear();
+  sent = [];
+  replies = [];
+  now = 0;
+  for (const [i, key] of ["a", "b", "c"].entries()) {
+    const receipt = { epoch: "old", seq: i + 1, at: 0, type: "out", holder_id: 7 };
+    await load().keep(key, { card: key, client_time: "1970-01-01T00:02:00.000Z" }, { receipt, person: "Ani" });
+  }
+});
+
+test("only the lost cards are resent, once, with their decided time and direction", async () => {
+  const cards = load();
+  await cards.reconcile({});
+  await cards.reconcile({ epoch: "old" });
+  expect(takeSent()).toBe("");
+  expect(JSON.stringify([...rows.values()])).not.toContain("Ani");
+
+  await Promise.all([cards.reconcile(restored), cards.reconcile(restored)]);
+  await load().reconcile(restored);
+  expect(sent[0]).toEqual(["b", { card: "b", client_time: "1970-01-01T00:00:00.000Z", type: "out", holder_id: 7, resent: true }]);
+  expect(takeSent()).toBe("bc");
+});
+
+test("a second restore from an older backup gets all cards", async () => {
+  const cards = load();
+  await cards.reconcile(restored);
+  await cards.reconcile({ epoch: "third", former_epochs: { old: 0 } });
+  expect(takeSent()).toBe("bcabc");
+});
+
+test.each([undefined, reply(201), reply(202, {}), reply(401, {}), reply(503, {})])("a card is sent again after %j", async (failure) => {
+  const cards = load();
+  now = 4 * day;
+  replies = [failure];
+  await cards.reconcile(restored);
+  await cards.reconcile(restored);
+  expect(takeSent()).toBe("bbc");
+});
+
+test("a refused card delays no other and stays, and a card without a new receipt is deleted", async () => {
+  replies = [reply(400, {}), reply(201, {})];
+  await load().reconcile(restored);
+  await load().reconcile(restored);
+  expect(takeSent()).toBe("bcb");
+  expect([...rows.keys()]).toEqual(["a", "b"]);
+});
+
+test("cards expire three days after their first confirmation", async () => {
+  const cards = load();
+  now = 3 * day;
+  await cards.reconcile(restored);
+  expect(rows.size).toBe(3);
+  now += day / 24;
+  await cards.reconcile(restored);
+  expect(rows.size).toBe(0);
+});

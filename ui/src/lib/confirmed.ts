@@ -1,0 +1,119 @@
+// The cards that a server has confirmed to a kiosk. The kiosk keeps them for three days, and resends those that a
+// restore has lost. They have a database of their own, so their number does not affect the outbox.
+//
+// Each card has a receipt, which names its event. Only the receipt for the resent card replaces it. So a reload, a lost
+// response or a second restore needs no further state.
+import { openStore } from "./disk";
+import type { Body, Direction, Reply } from "./outbox";
+
+const keepTime = 3 * 24 * 3_600_000;
+const scanInterval = 10 * 60_000;
+const pageSize = 100; // Reading all cards at once would delay the key events of a reader.
+
+/** Receipt is the server's decision about a card. */
+export interface Receipt {
+  epoch: string;
+  seq: number;
+  at: number;
+  type?: Direction;
+  holder_id?: number;
+}
+
+/** Card is the record on the kiosk's disk: its fields must stay readable. It contains no name. */
+export interface Card {
+  key: string;
+  body: Body;
+  receipt: Receipt;
+  confirmedAt: number; // first confirmation, by the server's clock
+}
+
+/** History describes which events the server has. */
+export interface History {
+  epoch?: string; // A node of 0.5.0 sends none.
+  former_epochs?: Record<string, number>; // the last event that has survived, by epoch
+}
+
+export interface CardStore {
+  after(key: string): Promise<Card[]>; // the next page, in the order of the keys
+  put(card: Card): Promise<unknown>;
+  remove(key: string): Promise<unknown>;
+}
+
+export interface Deps {
+  store: CardStore;
+  send(key: string, body: Body & { resent: true; holder_id?: number }): Promise<Reply | undefined>;
+  now(): number; // the server's time
+}
+
+export function cardStore(): CardStore {
+  const cards = openStore("hadir-confirmed-cards", "cards", { keyPath: "key" });
+  return {
+    after: (key) => cards<Card[]>("readonly", (store) => store.getAll(IDBKeyRange.lowerBound(key, true), pageSize)),
+    put: (card) => cards("readwrite", (store) => store.put(card), "strict"),
+    remove: (key) => cards("readwrite", (store) => store.delete(key)),
+  };
+}
+
+const receiptOf = (answer: unknown): Receipt | undefined => (answer as { receipt?: Receipt } | undefined)?.receipt;
+
+function isLost({ epoch, seq }: Receipt, history: History): boolean {
+  return epoch !== history.epoch && seq > (history.former_epochs?.[epoch] ?? 0);
+}
+
+export class ConfirmedCards {
+  private isScanning = false;
+  private lastScan: { epoch: string; at: number } | undefined; // the last complete one
+
+  constructor(private readonly deps: Deps) {}
+
+  /** keep stores a card if the server's answer contains a receipt. */
+  async keep(key: string, body: Body, answer: unknown): Promise<void> {
+    const receipt = receiptOf(answer);
+    if (receipt) await this.deps.store.put({ key, body, receipt, confirmedAt: this.deps.now() });
+  }
+
+  /**
+   * reconcile resends the cards that a history lacks, oldest first, and deletes the expired ones. So no card expires
+   * while the server is down. If the server stops deciding, the next call continues.
+   */
+  async reconcile(history: History): Promise<void> {
+    const { epoch } = history;
+    if (!epoch || this.isScanning) return;
+    if (this.lastScan?.epoch === epoch && Math.abs(this.deps.now() - this.lastScan.at) < scanInterval) return;
+
+    this.isScanning = true;
+    try {
+      this.lastScan = undefined;
+      if (await this.scan(history)) this.lastScan = { epoch, at: this.deps.now() };
+    } finally {
+      this.isScanning = false;
+    }
+  }
+
+  /** scan reports whether it has reached the last card. */
+  private async scan(history: History): Promise<boolean> {
+    let last = "";
+    for (;;) {
+      const page = await this.deps.store.after(last);
+      if (page.length === 0) return true;
+      for (const card of page) {
+        if (isLost(card.receipt, history) && !(await this.resend(card))) return false;
+        if (this.deps.now() - card.confirmedAt > keepTime) await this.deps.store.remove(card.key);
+        last = card.key;
+      }
+    }
+  }
+
+  /** resend sends a card as it was decided, and reports whether the scan can continue. */
+  private async resend(card: Card): Promise<boolean> {
+    const { at, type, holder_id } = card.receipt;
+    const decided = { client_time: new Date(at).toISOString(), ...(type && { type }), ...(holder_id && { holder_id }) };
+    const reply = await this.deps.send(card.key, { ...card.body, ...decided, resent: true });
+    if (reply?.status === 400) return true; // The backup may lack a setting, such as barcodes. The next scan tries again.
+    if (reply?.status !== 201 || !reply.answer) return false;
+
+    const receipt = receiptOf(reply.answer);
+    await (receipt ? this.deps.store.put({ ...card, receipt }) : this.deps.store.remove(card.key));
+    return true;
+  }
+}
