@@ -26,8 +26,9 @@ type Class struct {
 	MayExcuse     bool
 	IsClass       bool // false for a department
 
-	Untaken  []Untaken // the latest first
-	Doubtful []Link    // see AgendaBoard
+	Lost     []LostInterval // those that explain an unknown absence
+	Untaken  []Untaken      // the latest first
+	Doubtful []Link         // see AgendaBoard
 	Untold   Untold
 	HasLinks bool // the user may print the links of guardians
 

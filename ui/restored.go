@@ -16,6 +16,9 @@ type Restored struct {
 	Until        time.Time // of the backup's last change; zero unless the setup has restored it
 }
 
+// LostInterval is the time from a backup to its restore.
+type LostInterval struct{ From, Until time.Time }
+
 // RestoredTask is a line of that page. Its key selects the texts redo.KEY and hub.PAGE.
 type RestoredTask struct{ Key, Page, Href string }
 

@@ -64,6 +64,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		if d.Untaken, err = s.readClassUntaken(tx, roll.Group); err != nil {
 			return err
 		}
+		if d.Lost, err = readLostIntervals(tx, roll, d.Untaken); err != nil {
+			return err
+		}
 		told, err := s.Notices.ContactStatusesOf(tx, roll)
 		if err != nil {
 			return err
