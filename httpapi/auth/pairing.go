@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -47,6 +48,16 @@ const (
 
 // PathOf returns the page of a device that needs pairing.
 func PathOf(scope attendance.TokenScope) string { return pairedPaths[scope] }
+
+// IsPairedPath reports whether a path is the page of a paired browser, or lies below it.
+func IsPairedPath(path string) bool {
+	for _, page := range pairedPaths {
+		if path == page || strings.HasPrefix(path, page+"/") {
+			return true
+		}
+	}
+	return false
+}
 
 var pairedPaths = map[attendance.TokenScope]string{
 	attendance.DisplayScope: DisplayPath, attendance.KioskScope: KioskPath, attendance.GateScope: GatePath,

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/problem"
@@ -46,7 +47,8 @@ func (s *Server) route(r *web.Request) error {
 		return r.SendText(http.StatusOK, "ok\n")
 	case strings.HasSuffix(path, "/readyz"):
 		return r.SendText(http.StatusServiceUnavailable, "[-]node waits for its setup: run hadir setup-link\n")
-	case strings.HasPrefix(path, web.Prefix+"/"), path == "/metrics":
+	case strings.HasPrefix(path, web.Prefix+"/"), path == "/metrics", auth.IsPairedPath(path):
+		// A kiosk treats this as an outage, and keeps taking cards until the backup is restored.
 		p := problem.New(problem.CodeNotReady, "This node waits for its setup. Run hadir setup-link on its machine.")
 		r.Fail(p, p)
 		r.SendProblem(p)

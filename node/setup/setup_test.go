@@ -119,6 +119,9 @@ func TestOtherPathsSayThatTheSetupWaits(t *testing.T) {
 	expect(t, exchange(s, "/healthz", nil), http.StatusOK, "ok")
 	expect(t, exchange(s, "/readyz", nil), http.StatusServiceUnavailable, "hadir setup-link")
 	expect(t, exchange(s, "/api/v1/me", nil), http.StatusServiceUnavailable, `"code":"not_ready"`)
+	for _, path := range []string{"/kiosk", "/kiosk/state", "/gate/state"} {
+		expect(t, exchange(s, path, nil), http.StatusServiceUnavailable, `"code":"not_ready"`)
+	}
 	expect(t, exchange(s, "/admin", nil), http.StatusSeeOther, "/setup")
 	expect(t, exchange(s, "/assets/icon.0.svg", nil), http.StatusOK, "<svg")
 }

@@ -1,0 +1,19 @@
+// The pairing form. An empty server shows it to every device until a backup is restored. The old pairing is then valid
+// again, so the device returns to its page unattended.
+import { isFromNode } from "./lib/node";
+import { refreshInterval, responseTimeout } from "./lib/paired";
+import { abortAfter } from "./lib/timeout";
+
+async function leaveIfPaired(): Promise<void> {
+  const response = await fetch(location.pathname, { signal: abortAfter(responseTimeout) });
+  if (!response.ok || response.redirected || !isFromNode(response)) return;
+  const page = new DOMParser().parseFromString(await response.text(), "text/html");
+  if (!page.getElementById("pairing")) location.replace(location.pathname);
+}
+
+function check(): void {
+  leaveIfPaired().catch((error: unknown) => console.warn("cannot check the pairing", error));
+}
+
+addEventListener("online", check);
+setInterval(check, refreshInterval);
