@@ -20,26 +20,37 @@ func typed(pupil person) string {
 // pair pairs a device with a scope at an address.
 func pair(t *testing.T, demo *demo, b *chromium.Browser, base, scope string) *tab {
 	t.Helper()
+	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 1280, Height: 800}), base)
+	p.open("/" + scope + "?lang=en")
+	p.enterPairingCode(demo, scope)
+	return p
+}
+
+// enterPairingCode adds a device with a scope, and submits its code in the pairing form.
+func (p *tab) enterPairingCode(demo *demo, scope string) {
+	p.t.Helper()
 	var token struct {
 		Code string `json:"pairing_code"`
 	}
-	body := map[string]string{"name": "Gate", "scope": scope}
-	must(t, demo.admin.Call(within(t, 20*time.Second), http.MethodPost, "/api/v1/tokens", api.NewKey(), body, &token))
-	p := newTab(t, newDevice(t, b, chromium.Spec{Width: 1280, Height: 800}), base)
-	p.open("/" + scope + "?lang=en")
-	must(t, p.Type("#code", token.Code))
+	demo.call(p.t, http.MethodPost, "/tokens", map[string]string{"name": "Gate", "scope": scope}, &token)
+	must(p.t, p.Type("#code", token.Code))
 	p.click("button.main")
-	return p
 }
 
 // newKiosk pairs a kiosk at an address, and tests its reader.
 func newKiosk(t *testing.T, demo *demo, b *chromium.Browser, base string) *tab {
 	t.Helper()
 	p := pair(t, demo, b, base, "kiosk")
-	p.await("document.querySelector('#card') && document.readyState === 'complete'")
-	must(t, p.ReadCard(typed(demo.students[0])))
-	p.await("document.querySelector('#name')?.innerText.includes('Gate')")
+	p.testReader(demo.students[0])
 	return p
+}
+
+// testReader completes the reader test that follows the pairing of a kiosk.
+func (p *tab) testReader(pupil person) {
+	p.t.Helper()
+	p.await("document.querySelector('#card') && document.readyState === 'complete'")
+	must(p.t, p.ReadCard(typed(pupil)))
+	p.await("document.querySelector('#name')?.innerText.includes('Gate')")
 }
 
 // watchResults lists the looks of a kiosk's results in window.looks. It also drops the timer that hides a result,

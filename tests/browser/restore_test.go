@@ -1,0 +1,216 @@
+package browser_test
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
+	"github.com/hadir-school/hadir/tests/system/harness"
+)
+
+// singleServer is a school with one server and one class. Its session is running, and past "absent from".
+type singleServer struct {
+	demo
+	cluster *harness.Cluster
+	url     string
+	today   string
+}
+
+func startSingleServer(t *testing.T, pupils int) *singleServer {
+	t.Helper()
+	c, err := harness.New(harness.Options{Bin: bin, Dir: t.TempDir(), Nodes: 1, Students: pupils})
+	must(t, err)
+	t.Cleanup(c.Close)
+	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.
+	c.Nodes[0].SetProgram(bin, env...)
+	must(t, c.Up(within(t, time.Minute)))
+	s := &singleServer{demo{admin: c.Admin}, c, c.Nodes[0].URL, time.Now().In(zone).Format(time.DateOnly)}
+
+	type object = map[string]any
+	hours := []object{{"start": "00:15", "absent_from": "00:25", "tolerance": 0, "end": "06:00"}}
+	day := object{"name": "Early", "first": s.today, "kind": "hours", "sessions": hours}
+	s.call(t, http.MethodPatch, "/settings", object{"counts_from": s.today}, nil)
+	s.call(t, http.MethodPost, "/special-days", day, nil)
+	for i := range pupils {
+		id := uint64(harness.FirstStudent + i)
+		card := object{"value": fmt.Sprint(1_000_000_000 + id)}
+		s.call(t, http.MethodPut, fmt.Sprintf("/users/%d/identifiers/card", id), card, nil)
+		s.students = append(s.students, person{ID: id})
+	}
+	return s
+}
+
+func (s *singleServer) backUp(t *testing.T) []byte {
+	t.Helper()
+	download, err := s.admin.Backup(within(t, time.Minute), false)
+	must(t, err)
+	backup, err := io.ReadAll(download)
+	must(t, errors.Join(err, download.Close()))
+	return backup
+}
+
+// loseDisk deletes the data directory, and starts an empty server at the same address.
+func (s *singleServer) loseDisk(t *testing.T) {
+	t.Helper()
+	s.cluster.Nodes[0].Kill()
+	must(t, os.RemoveAll(s.cluster.Nodes[0].Dir))
+	s.signInAgain(t)
+}
+
+func (s *singleServer) restore(t *testing.T, backup []byte) {
+	t.Helper()
+	_, err := s.admin.Restore(within(t, time.Minute), bytes.NewReader(backup), int64(len(backup)))
+	must(t, err)
+	s.signInAgain(t)
+}
+
+func (s *singleServer) signInAgain(t *testing.T) {
+	t.Helper()
+	s.cluster.Admin.Token = ""
+	must(t, s.cluster.Up(within(t, time.Minute)))
+	s.admin = s.cluster.Admin
+}
+
+// arrival is a pupil's attendance code, with "?" for an unknown absence, and the time of the check-in.
+type arrival struct{ code, at string }
+
+func (s *singleServer) arrivals(t *testing.T) map[uint64]arrival {
+	t.Helper()
+	var days struct {
+		Items []struct {
+			UserID   uint64 `json:"user_id"`
+			Sessions []struct {
+				Code      string
+				Flags     []string
+				ArrivedAt string `json:"arrived_at"`
+			}
+		}
+	}
+	s.call(t, http.MethodGet, "/days?consistency=strong&group_id=1&date="+s.today, nil, &days)
+
+	all := make(map[uint64]arrival)
+	for _, day := range days.Items {
+		session := day.Sessions[0]
+		if slices.Contains(session.Flags, "not_taken") {
+			session.Code = "?"
+		}
+		all[day.UserID] = arrival{session.Code, session.ArrivedAt}
+	}
+	return all
+}
+
+func (s *singleServer) awaitArrivals(t *testing.T, want map[uint64]arrival) {
+	t.Helper()
+	must(t, api.Await(within(t, time.Minute), func() error {
+		got := s.arrivals(t)
+		for pupil := range want {
+			if got[pupil] != want[pupil] {
+				return fmt.Errorf("got %v, want %v", got, want)
+			}
+		}
+		return nil
+	}))
+}
+
+// admit shows the cards of late pupils to a kiosk.
+func (p *tab) admit(pupils []person) {
+	p.t.Helper()
+	for _, pupil := range pupils {
+		p.show(typed(pupil), "late")
+	}
+}
+
+func TestKioskAndPhoneBringBackEveryCodeAfterARestore(t *testing.T) {
+	t.Parallel()
+	t.Run("kiosk first", func(t *testing.T) { testRestoreDuringArrivals(t, true) })
+	t.Run("phone first", func(t *testing.T) { testRestoreDuringArrivals(t, false) })
+}
+
+func testRestoreDuringArrivals(t *testing.T, isKioskFirst bool) {
+	b := requireBrowser(t)
+	s := startSingleServer(t, 9)
+	kiosk := newKiosk(t, &s.demo, b, s.url)
+	kiosk.admit(s.students[:3])
+	backup := s.backUp(t)
+	kiosk.admit(s.students[3:6])
+
+	teacher := person{Email: harness.TeacherEmail, Password: harness.StudentPassword}
+	withoutCard := s.students[6].ID
+	sick, absent := s.students[7].ID, s.students[8].ID
+	phone := newTab(t, newDevice(t, b, chromium.Phone), s.url)
+	phone.signIn(teacher)
+	phone.open("/groups/1/roll-call")
+	phone.clickWhenLoaded(fmt.Sprintf("[name='pick.%d']", withoutCard))
+	phone.clickWhenLoaded(fmt.Sprintf("[name='why.%d'][value=sick]", sick))
+	phone.clickWhenLoaded(".roll .save")
+	phone.awaitText(".done", "is saved")
+	phone.open("/me") // A live page would navigate by itself when the session ends.
+	want := s.arrivals(t)
+	if want[sick].code != "sick" || want[absent].code != "absent" {
+		t.Fatalf("before the loss: %v", want)
+	}
+
+	must(t, kiosk.SetOffline(true))
+	s.loseDisk(t)
+	s.restore(t, backup)
+	restored := s.arrivals(t)
+	for _, pupil := range s.students[3:] {
+		if got := restored[pupil.ID].code; got != "?" {
+			t.Errorf("user %d has %s before the devices reconnect, want ?", pupil.ID, got)
+		}
+	}
+
+	value[bool](kiosk, fmt.Sprintf(watchResults, ""))
+	if isKioskFirst {
+		must(t, kiosk.SetOffline(false))
+		s.awaitRecord(t, s.students[5])
+		phone.signIn(teacher)
+	} else {
+		phone.signIn(teacher)
+		s.awaitArrivals(t, map[uint64]arrival{sick: want[sick]})
+		must(t, kiosk.SetOffline(false))
+	}
+	s.awaitArrivals(t, want)
+	for _, pupil := range s.students[:6] {
+		s.awaitRecord(t, pupil)
+	}
+	if value[bool](kiosk, "looks.some(Boolean)") {
+		t.Error("the kiosk has shown a result for a resent card")
+	}
+}
+
+func TestKioskResendsAfterThePairingFormAndAfterASecondRestore(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	s := startSingleServer(t, 4)
+	beforePairing := s.backUp(t)
+	kiosk := newKiosk(t, &s.demo, b, s.url)
+	kiosk.admit(s.students[:1])
+	backup := s.backUp(t)
+	kiosk.admit(s.students[1:3])
+	want := s.arrivals(t)
+	showPairingForm := func() {
+		must(t, kiosk.SetOffline(true))
+		s.loseDisk(t)
+		must(t, kiosk.SetOffline(false))
+		kiosk.await("document.querySelector('#pairing') && document.readyState === 'complete'")
+	}
+
+	showPairingForm()
+	s.restore(t, backup)
+	s.awaitArrivals(t, want)
+
+	showPairingForm()
+	s.restore(t, beforePairing)
+	kiosk.enterPairingCode(&s.demo, "kiosk")
+	kiosk.testReader(s.students[0])
+	s.awaitArrivals(t, want)
+}
