@@ -24,8 +24,7 @@ async function signOut(url: string): Promise<void> {
   location.replace("/");
 }
 
-// The attribute data-sign-out has the URL.
-for (const button of document.querySelectorAll<HTMLElement>("[data-sign-out]")) {
+for (const button of document.querySelectorAll<HTMLButtonElement>("[data-sign-out]")) {
   button.addEventListener("click", (event) => {
     event.preventDefault();
     const titles = onlyOnThisPhone(currentEpoch()).flatMap((form) => (form.user === user ? form.title : []));
@@ -33,7 +32,7 @@ for (const button of document.querySelectorAll<HTMLElement>("[data-sign-out]")) 
 
     failure.hidden = true;
     button.setAttribute("aria-busy", "true");
-    signOut(button.dataset["signOut"] ?? "").catch((error: unknown) => {
+    signOut(button.getAttribute("formaction") ?? button.form?.action ?? "").catch((error: unknown) => {
       console.warn("cannot sign out", error);
       button.removeAttribute("aria-busy");
       failure.hidden = false;

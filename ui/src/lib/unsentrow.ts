@@ -26,7 +26,7 @@ export function refusal(texts: Texts, heading: string, form: SavedForm, ...actio
     "div",
     "alert stack",
     element("strong", "", heading),
-    element("p", "", `${form.refusal ?? ""} ${texts.get("unsent.ask")}`),
+    element("p", "", form.refusal ?? "", " ", texts.get("unsent.ask")),
     ...(input.length > 0 ? [element("div", "card", ...input)] : []),
     element("p", "acts", ...actions),
   );
