@@ -126,6 +126,15 @@ func (a *Authenticator) Guardians(r *Request) (known []*access.Caller, err error
 	return known, nil
 }
 
+// DropFamilyCookies deletes the cookie of each child, whether a link or a key has set it.
+func (r *Request) DropFamilyCookies() {
+	for _, cookie := range r.HTTP.Cookies() {
+		if strings.HasPrefix(cookie.Name, familyCookiePrefix) {
+			r.SetCookie(http.Cookie{Name: cookie.Name, Path: FamilyPath, MaxAge: -1})
+		}
+	}
+}
+
 // AdmitKeyRequest counts a request for a key against its address.
 func (a *Authenticator) AdmitKeyRequest(r *Request) error {
 	if wait := a.keyRequests.take(r.Began, visitorOf(r.Request), keysPerAddress); wait > 0 {

@@ -30,6 +30,7 @@ func (s *Site) familyRoutes() []auth.Route {
 	child := newPage(s, "", s.readChildPage, "date", "code")
 	return slices.Concat(s.familyKeyRoutes(), s.familyHomeRoutes(), []auth.Route{
 		post(auth.FamilyPath, linkHolders, newPage[ui.FamilyEntry](s, "", nil).form(s.openLink)).FromAnywhere(),
+		post(familySignOutPath, linkHolders, signOutGuardian).FromAnywhere(),
 		get(childPath, access.Guardians, child.show).FromAnywhere(),
 		post(childPath, access.Guardians, child.form(requestChildsLeave)).FromAnywhere(),
 		post(childPath+"/withdraw", access.Guardians, child.form(withdrawRequest)).FromAnywhere(),

@@ -320,6 +320,7 @@ var probes = map[string]probe{
 	"GET /family/key":  {want: []int{http.StatusNotFound, http.StatusSeeOther, http.StatusTooManyRequests}},
 	"POST /family/key": {body: "k=1-a", media: formMedia, want: []int{http.StatusNotFound, http.StatusSeeOther}},
 
+	"POST /family/sign-out":   {media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /family/{id}/report": {path: "/family/{user}/report"},
 	"POST /family/{id}/report": {
 		path: "/family/{user}/report", body: "code=sick&when=" + monday, media: formMedia,

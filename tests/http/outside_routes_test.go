@@ -23,7 +23,7 @@ var (
 	openToAll = routeList(`
 		GET /family, POST /family, GET /family/{id}, POST /family/{id}, POST /family/{id}/withdraw,
 		GET /family/ask, POST /family/ask, GET /family/key, POST /family/key,
-		GET /family/{id}/report, POST /family/{id}/report,
+		GET /family/{id}/report, POST /family/{id}/report, POST /family/sign-out,
 		POST /family/{id}/arrivals, GET /assets/{name}, GET /manifest.webmanifest, GET /pulse, GET /whose-school`)
 
 	openToMembers = routeList(`

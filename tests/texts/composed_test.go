@@ -68,10 +68,11 @@ func ofOutcomes(s *source) map[string]values {
 	// These are no direct argument of the function done.
 	const indirect = "checked_in received received_without_slip " +
 		"retried dismissed export_empty export_kept export_retired " +
-		"notices_discarded notices_released notices_told notices_unchanged"
+		"notices_discarded notices_released notices_told notices_unchanged " +
+		"family_signed_out"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
-		"time_unknown unclear"
+		"lost_in_restore time_unknown unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
