@@ -94,9 +94,10 @@ var All = []Suite{
 	long("prints", "./tests/browser", "TestEveryPrintIsWholeInEachBrowser").with(otherBrowsers...).
 		checks("ui/css ui/templates tests/browser/webdriver"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
-		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime").
+		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
+		"TestPhoneResendsLessonsInOrderAndShowsARefusal").
 		checks("school/lessons ui/lesson.go ui/css ui/templates ui/src httpapi/pages/lesson*.go " +
-			"httpapi/pages/deviceday.go"),
+			"httpapi/pages/deviceday.go httpapi/pages/resend*.go school/resend"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
 		checks("ui/src/stage ui/src/cluster.ts ui/templates/stage.html ui/css/cluster.css demo/*.go demo/front " +
