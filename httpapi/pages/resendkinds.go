@@ -89,10 +89,11 @@ func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 	return nil
 }
 
-// restateRow turns a row that the teacher has left as shown into her own answer, if the restore has lost its evidence.
+// restateRow turns a row that the teacher has left as shown into her own answer, if the restore has lost the check-in
+// or the note behind it. Those may never come back, whereas other teachers resend their forms.
 //
-// Ani passes the gate at 07:00, so the form of 07:20 opens with her tick, and stores nothing about her. If the phone
-// resends it before the kiosk resends the card, that row must not mark her absent.
+// Ani checks in with her phone at 07:00, so the form of 07:20 opens with her as present, and stores nothing about her.
+// After a restore, that row is the only evidence that she came.
 func (f *keptForm) restateRow(tx *access.Scope, row register.Row) error {
 	id := fmt.Sprint(row.ID)
 	hasReport, err := f.origin.HasRequest(tx.ReadTx, sentReport(f.values, id), row.ID)
@@ -103,9 +104,12 @@ func (f *keptForm) restateRow(tx *access.Scope, row register.Row) error {
 		f.values.Del("report_" + id)
 	}
 
-	shown, isAnswer := register.ParseAnswer(f.values.Get("was." + id))
-	lacksEvidence := row.Answer == register.Unknown || row.Answer == register.Absent
-	if isAnswer && lacksEvidence && shown != row.Answer && isAsShown(f.values, id) {
+	shown, restatable := openedRow(f.values, id), []register.Answer{register.Sick, register.Excused}
+	if shown.Evidence == register.CheckedInThere {
+		restatable = []register.Answer{register.Present}
+	}
+	isLost := row.Missing() && !row.HasCorrectedLetter
+	if isLost && slices.Contains(restatable, shown.Answer) && isAsShown(f.values, id) {
 		f.values.Set("was."+id, string(register.Unknown))
 	}
 	return nil
