@@ -1,4 +1,4 @@
-// Reads the fields of a form, and fills them in again.
+// Reads the fields of a form, compares them, and fills them in again.
 
 /** Fields has the values of a form by name. A box without a tick has null. */
 export type Fields = Record<string, string | null>;
@@ -24,6 +24,23 @@ export function restore(form: HTMLFormElement, fields: Fields): void {
       control.closest("details")?.setAttribute("open", "");
     }
   }
+}
+
+/** answerIn returns the answer in the row of a pupil. */
+export function answerIn(fields: Fields, id: string): string {
+  const [tick, reason] = ["pick", "why"].map((field) => fields[`${field}.${id}`]);
+  return tick ? "present" : (reason ?? "");
+}
+
+/** changeTimes returns the fields changed_ID of a waiting lesson: now for each row that differs, or else its earlier time. */
+export function changeTimes(before: Fields, after: Fields, now: number): Fields {
+  const times: Fields = {};
+  for (const name of Object.keys(after).filter((name) => name.startsWith("was."))) {
+    const id = name.slice("was.".length);
+    const time = answerIn(after, id) === answerIn(before, id) ? before[`changed_${id}`] : String(now);
+    if (time) times[`changed_${id}`] = time;
+  }
+  return times;
 }
 
 export const encode = (fields: Fields): URLSearchParams =>

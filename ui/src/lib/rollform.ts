@@ -3,7 +3,7 @@
 import { type Answer, readAnswers } from "./answers";
 import type { SavedForm } from "./confirmedforms";
 import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
-import { type Fields, read, restore } from "./fields";
+import { answerIn, changeTimes, type Fields, read, restore } from "./fields";
 import { noteConfirmed } from "./resend";
 import { originOf, type Sender } from "./sender";
 import type { Texts } from "./texts";
@@ -29,12 +29,6 @@ function reloadTomorrow(form: HTMLFormElement): void {
   document.addEventListener("visibilitychange", () => {
     if (!document.hidden && form.matches(".untouched") && today() !== opened) location.reload();
   });
-}
-
-/** answerIn returns the answer in the row of a pupil. */
-function answerIn(fields: Fields, id: string): string {
-  const [tick, reason] = ["pick", "why"].map((field) => fields[`${field}.${id}`]);
-  return tick ? "present" : (reason ?? "");
 }
 
 /** OutboxForm is the form on the page. */
@@ -105,7 +99,9 @@ class OutboxForm {
     // The server compares the day of a lesson with the time of the first input, so one that has waited a night agrees.
     if (!this.isRoll) this.field("device").value ||= String(Date.now());
     if (this.isDue) this.supersede();
-    this.fields = { ...read(this.form), ...originOf(this.sender, this.fields) };
+    const fields = read(this.form);
+    const times = this.isDue && !this.isRoll ? changeTimes(this.fields, fields, Date.now() + this.sender.ahead) : {};
+    this.fields = { ...fields, ...times, ...originOf(this.sender, this.fields) };
     this.answers = readAnswers(this.form);
     this.store();
   }
