@@ -50,11 +50,12 @@ func (s *Site) lessonRoutes() []auth.Route {
 	params := []string{"group_id", "teacher_id", "for_id", "date", "first", "last", "from", "until", "subject"}
 	fresh, stored := newPage(s, todayTab.Key, readLesson, params...), newPage(s, todayTab.Key, readLesson)
 	self, class := access.Staff.About(access.Self), access.Staff.About(access.OneGroup)
+	create, change := resendable(newLessonKind, saveLesson), resendable(changedLessonKind, saveLesson)
 	return []auth.Route{
 		get(newLessonRoute, self, fresh.show).FromHome(),
-		post(newLessonRoute, self, fresh.form(resendable(newLessonKind, saveLesson))).WithBody(maxRollForm).FromHome(),
+		post(newLessonRoute, self, fresh.form(create)).WithBody(maxRollForm).FromHome(),
 		get(lessonRoute, class, stored.show).FromHome(),
-		post(lessonRoute, class, stored.form(resendable(changedLessonKind, saveLesson))).WithBody(maxRollForm).FromHome(),
+		post(lessonRoute, class, stored.form(change)).WithBody(maxRollForm).FromHome(),
 		post(lessonRoute+"/delete", class, stored.form(resendable(deletedLessonKind, deleteLesson))).FromHome(),
 	}
 }

@@ -153,8 +153,9 @@ func hasOneServer(status cluster.Status) bool { return len(status.Nodes) < 2 }
 func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 	reasons := s.Doubts().Today()
 	p := ui.Pulse{
-		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(), Epoch: resend.Epoch(status.History()),
-		Time: now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
+		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
+		Epoch: resend.Epoch(status.History()),
+		Time:  now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
 	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 { // it explains the other reasons
 		p.Incomplete = "starting"

@@ -70,7 +70,10 @@ func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 	group, errGroup := r.PathID()
 	day, errDay := readDay(f.values, "date")
 	session, err := f.session()
-	if err := cmp.Or(errGroup, errDay, err, f.origin.CheckGroup(tx.ReadTx, group)); err != nil {
+	if err := cmp.Or(errGroup, errDay, err); err != nil {
+		return err
+	}
+	if err := f.origin.CheckGroup(tx.ReadTx, group); err != nil {
 		return err
 	}
 
