@@ -218,6 +218,7 @@ func (d lessonDay) signOutWithAnUnsentLesson(t *testing.T) {
 	d.p.awaitText("#unsent", "Not sent yet: IPA · IV A")
 
 	d.p.open("/me")
+	d.p.awaitText("#unsent", "Not sent yet") // The list moves the button.
 	d.p.await(`document.readyState === "complete"`)
 	value[any](d.p, "window.confirm = (question) => !(window.asked = question), null")
 	d.p.click("[data-sign-out]")

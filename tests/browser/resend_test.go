@@ -74,6 +74,7 @@ func TestPhoneResendsLessonsInOrderAndShowsARefusal(t *testing.T) {
 	lost.saveTopic(t, stored, "Cahaya")
 	p.takeStorage(lost.p)
 	p.open("/me")
+	p.clickWhenLoaded("#unsent summary")
 	for _, text := range []string{"Missing since the restore: IPA", "Cahaya", lost.truant.Name, "administrator"} {
 		p.awaitText("#unsent", text)
 	}
@@ -154,6 +155,8 @@ func TestFormOfAClosedMonthStaysReadableUntilItsOwnUserSignsOut(t *testing.T) {
 	sick := s.students[3]
 
 	p.signIn(s.account(t, "admin"))
+	p.open("/month-end/" + lastMonth.Format("2006-01"))
+	p.awaitText("main", "may be waiting on a teacher")
 	d.saveRollOffline(t, date, sick)
 	closing := map[string]any{"group_id": d.class, "month": lastMonth.Format("2006-01")}
 	s.call(t, http.MethodPost, "/closings", closing, nil)
@@ -188,6 +191,28 @@ func TestFormOfAClosedMonthStaysReadableUntilItsOwnUserSignsOut(t *testing.T) {
 	if stored := p.storage(); strings.Contains(stored, sick.Name) {
 		t.Errorf("after signing out, the phone keeps %s", stored)
 	}
+}
+
+func TestRollCallFromTheOfflinePageIsKeptInItsEpoch(t *testing.T) {
+	t.Parallel()
+	requireBrowser(t)
+	zone, env := zoneAtHalfPastMidnight(t) // The date cannot change during the test.
+	d := startLessonDay(t, zone, env)
+	d.p.signIn(d.account(t, "teacher"))
+	d.p.open("/me")
+	teachers := value[[]uint64](d.p, "[Number(unsent.dataset.user)]")
+	d.call(t, http.MethodPatch, fmt.Sprint("/groups/", d.class), map[string]any{"teachers": teachers}, nil)
+	d.p.open("/teaching")
+	d.p.await(`localStorage["hadir-classes"]?.includes("IV A")`)
+
+	// The service worker shows the page under the address of the roll call.
+	const move = `if (location.pathname === "/offline/roll") history.replaceState(null, "", "/groups/%d/roll-call")`
+	must(t, d.p.BeforeScripts(fmt.Sprintf(move, d.class)))
+	d.p.open("/offline/roll")
+	d.p.clickWhenLoaded(".roll [name=all]")
+	d.p.clickWhenLoaded(".roll .save")
+	d.p.await(`location.search.includes("did=called") && JSON.parse(localStorage["hadir-confirmed-forms"]).forms
+		.some((form) => form.fields.origin_epoch === document.querySelector("[data-history]")?.dataset.history)`)
 }
 
 func TestFormThatVersion050HasStoredIsSent(t *testing.T) {

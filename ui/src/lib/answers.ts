@@ -14,11 +14,12 @@ export function readAnswers(form: ParentNode): Answer[] {
   });
 }
 
-/** summarize returns a line of names for each reason. The pupils who are present come last. */
-export function summarize(answers: Answer[], present: string): string[] {
-  const reasons = [...new Set(answers.map(([, , reason]) => reason))].sort();
-  return reasons.map((reason) => {
-    const names = answers.filter((answer) => answer[2] === reason).map(([, name]) => name);
-    return `${reason ?? present}: ${names.join(", ")}`;
-  });
+/** namesWith returns the pupils who have a reason, or without one those who are present. */
+export const namesWith = (answers: Answer[], reason?: string): string[] =>
+  answers.filter((answer) => answer[2] === reason).map(([, name]) => name);
+
+/** summarize returns a line of names for each reason. */
+export function summarize(answers: Answer[]): string[] {
+  const reasons = new Set(answers.flatMap(([, , reason]) => reason ?? []));
+  return [...reasons].map((reason) => `${reason}: ${namesWith(answers, reason).join(", ")}`);
 }

@@ -120,6 +120,6 @@ test("a draft from before a restore keeps its origin", () => {
   expect(originOf({ user: "1", epoch: "b", now: 9, ahead: 0 }, earlier)).toEqual(earlier);
 });
 
-test("the readable copy lists those who are present last", () => {
-  expect(summarize([["1", "Ani"], ["2", "Budi", "Sick"], ["3", "Citra"]], "Present")).toEqual(["Sick: Budi", "Present: Ani, Citra"]);
+test("the readable copy groups the names by their reason", () => {
+  expect(summarize([["1", "Ani"], ["2", "Budi", "Sick"], ["3", "Citra", "Sick"]])).toEqual(["Sick: Budi, Citra"]);
 });

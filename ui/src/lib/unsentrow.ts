@@ -1,5 +1,5 @@
 // One row in the list of the forms that need the teacher's attention.
-import { summarize } from "./answers";
+import { namesWith, summarize } from "./answers";
 import type { SavedForm } from "./confirmedforms";
 import type { Texts } from "./texts";
 
@@ -18,10 +18,18 @@ export const button = (text: string, onclick: () => void, className = ""): HTMLE
 export const notice = (text: string, ...actions: HTMLElement[]): HTMLElement =>
   element("p", "alert health", element("span", "", text), ...actions);
 
+/** inputOf returns the topic and the answers. Those who are present are folded, because they would fill the screen. */
+function inputOf(texts: Texts, { fields, answers = [] }: SavedForm): HTMLElement[] {
+  const lines = [fields["topic"], ...summarize(answers)].flatMap((line) => (line ? element("p", "", line) : []));
+  const present = namesWith(answers);
+  if (present.length === 0) return lines;
+  const summary = element("summary", "", texts.get("unsent.present", present.length));
+  return [...lines, element("details", "", summary, present.join(", "))];
+}
+
 /** refusal returns a row with the reason, whom to ask, and all that the teacher has entered. */
 export function refusal(texts: Texts, heading: string, form: SavedForm, ...actions: HTMLElement[]): HTMLElement {
-  const lines = [form.fields["topic"], ...summarize(form.answers ?? [], texts.get("unsent.present"))];
-  const input = lines.flatMap((line) => (line ? element("p", "", line) : []));
+  const input = inputOf(texts, form);
   return element(
     "div",
     "alert stack",
