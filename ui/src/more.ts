@@ -2,8 +2,8 @@
 import { keptClasses } from "./lib/classes";
 import { clockOf } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
-import { confirmed } from "./lib/confirmedforms";
 import { aboutGroup, type Facts } from "./lib/facts";
+import { loadFormsIfAny } from "./lib/formloader";
 import { keepCutOff } from "./lib/hours";
 import { optional } from "./lib/optional";
 import { recall, remember } from "./lib/profile";
@@ -11,7 +11,6 @@ import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
 import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
-import { unsent } from "./lib/unsent";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
@@ -42,16 +41,10 @@ document.querySelectorAll<HTMLInputElement>('form:not(.roll) [name="device"]').f
 });
 
 keptClasses(); // It removes those that are too old.
-
-// Most pages load the script of the roll calls only if this phone keeps a form.
-const list = document.querySelector<HTMLElement>("#unsent[data-script]")?.dataset;
-const owner = list?.["user"] ?? "";
-if (confirmed(owner).length + unsent(owner).size > 0) {
-  document.head.append(Object.assign(document.createElement("script"), { type: "module", src: list?.["script"] }));
-}
+loadFormsIfAny();
 
 // Without a signal, the button "I'm here" opens the shell of the check-in page, which needs to know the user.
-const user = Number(owner);
+const user = Number(document.querySelector<HTMLElement>("#unsent")?.dataset["user"]);
 if (now && user && document.querySelector('form[action="/check-in"]')) {
   const ahead = Number(now.dataset["now"]) - Date.now();
   if (recall()?.user !== user) remember({ user, offset: Number(now.dataset["offset"]), ahead });

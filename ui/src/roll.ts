@@ -1,5 +1,4 @@
 // The script of the pages with a roll call or a lesson. The staff's other pages load it if this phone keeps a form.
-import { refreshClasses } from "./lib/classes";
 import { confirmed, needsAttention } from "./lib/confirmedforms";
 import { optional } from "./lib/optional";
 import { outdated } from "./lib/resend";
@@ -42,7 +41,4 @@ async function sendAll(): Promise<void> {
 
 list.noteSeen(location.href);
 void sendAll();
-if (isAboutRolls) {
-  optional(() => navigator.storage?.persist());
-  refreshClasses().catch((error: unknown) => console.warn("cannot keep the classes on this phone", error));
-}
+if (isAboutRolls) optional(() => navigator.storage?.persist());
