@@ -129,14 +129,17 @@ func TestResentFormThatTheBackupContainsIsIgnoredAfterItsKeyExpired(t *testing.T
 	s.wantNoProposal(func() { s.resend(form) })
 }
 
-func TestResentRollCallKeepsALaterCorrection(t *testing.T) {
+func TestResentFormsKeepALaterCorrection(t *testing.T) {
 	t.Parallel()
 	lost, s := newSchoolByRoll(t), newSchoolByRoll(t)
 	roll := lost.openRoll(teacherID, rollOfClass).all().set(budiID, "absent").kept()
+	lost.setClock(monday, "07:40")
+	arrival := lost.keptArrival(budiID)
 
 	s.setClock(monday, "09:00")
 	s.must(adminID, "POST /corrections", `{"user_id":4,"date":"2026-11-23","code":"excused","reason":"trip"}`)
 	wantParts(t, s.resend(roll), "kept=")
+	s.resend(arrival)
 	wantParts(t, s.letters("user_id=4&date="+monday), "excused corrected")
 }
 
