@@ -124,10 +124,11 @@ func (r RollCall) reread(s *access.Scope, old Row, p Person) (Row, error) {
 }
 
 // lacksWhatWasShown reports whether the form has shown an answer of which the server knows nothing, as after a restore.
-// An untouched row only repeats that answer, so it stores nothing, unless it confirms an absence.
+// An untouched row only repeats that answer, so it stores nothing, unless it states or confirms an absence.
 func (s Row) lacksWhatWasShown(c Change) bool {
 	if c.Was == Absent {
-		return len(s.own) == 0 && s.shown.Expected == attendance.ExpectUnknown && !s.person.Facts.IsOverdue(s.look)
+		mayBeNews := s.person.Facts.IsOverdue(s.look) || s.Leave != 0 // See lacksMiss.
+		return len(s.own) == 0 && s.shown.Expected == attendance.ExpectUnknown && !mayBeNews
 	}
 	if c.Was == Unknown || !s.Missing() {
 		return false
