@@ -1,5 +1,5 @@
 // The script of the pages with a roll call or a lesson. The staff's other pages load it if this phone keeps a form.
-import { confirmed, needsAttention } from "./lib/confirmedforms";
+import { confirmed, expireConfirmed, needsAttention } from "./lib/confirmedforms";
 import { optional } from "./lib/optional";
 import { outdated } from "./lib/resend";
 import { takeOverForm } from "./lib/rollform";
@@ -39,6 +39,7 @@ async function sendAll(): Promise<void> {
   else if (wasOutdated && !isOutdated()) reloadAfterResend();
 }
 
+expireConfirmed(sender.epoch);
 list.noteSeen(location.href);
 void sendAll();
 if (isAboutRolls) optional(() => navigator.storage?.persist());

@@ -31,12 +31,17 @@ const isSame = (a: Confirmed, b: Confirmed): boolean => a.url === b.url && a.fie
 /** needsAttention reports whether the teacher has yet to read why a form was not stored as she entered it. */
 export const needsAttention = (form: Confirmed): boolean => (form.refusal ?? form.overruledURL ?? form.lostRows) !== undefined;
 
-/** allConfirmed returns the forms of all users. It removes those that are too old, unless they need attention. */
-export function allConfirmed(): Confirmed[] {
-  const { forms = [] } = recall<{ forms: Confirmed[] }>(name);
-  const kept = forms.filter((form) => needsAttention(form) || Math.abs(Date.now() - form.confirmedAt) < maxAge);
+/** allConfirmed returns the forms of all users. */
+export const allConfirmed = (): Confirmed[] => recall<{ forms: Confirmed[] }>(name).forms ?? [];
+
+/**
+ * expireConfirmed removes the old forms that the server has in its current epoch, unless they need attention. So a form
+ * from Friday outlasts a server that is restored on Tuesday.
+ */
+export function expireConfirmed(epoch: string): void {
+  const forms = allConfirmed();
+  const kept = forms.filter((form) => form.epoch !== epoch || needsAttention(form) || Math.abs(Date.now() - form.confirmedAt) < maxAge);
   if (kept.length < forms.length) write(kept);
-  return kept;
 }
 
 export const confirmed = (user: string): Confirmed[] => allConfirmed().filter((form) => form.user === user);

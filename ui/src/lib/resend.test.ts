@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { summarize } from "./answers";
-import { addConfirmed, type Confirmed, confirmed, forgetConfirmed } from "./confirmedforms";
+import { addConfirmed, type Confirmed, confirmed, expireConfirmed, forgetConfirmed } from "./confirmedforms";
 import { deliverWhile } from "./deliver";
 import { outdated, resend } from "./resend";
 import { originOf } from "./sender";
@@ -80,12 +80,16 @@ test("a form that another tab has taken is not sent", async () => {
   expect(bodies).toEqual([]);
 });
 
-test("confirmed forms leave after three days, and refused ones stay", () => {
+test("confirmed forms leave after three days, unless they are refused or a restore may have lost them", () => {
   confirm("stored");
   confirm("refused", { refusal: "" });
   vi.setSystemTime(3 * 86_400_000 - 1);
+  expireConfirmed("a");
   expect(titles("1")).toEqual(["stored", "refused"]);
   vi.setSystemTime(3 * 86_400_000);
+  expireConfirmed("restored");
+  expect(titles("1")).toEqual(["stored", "refused"]);
+  expireConfirmed("a");
   expect(titles("1")).toEqual(["refused"]);
   expect(JSON.stringify(items)).not.toContain("stored");
 });

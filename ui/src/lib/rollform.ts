@@ -171,6 +171,7 @@ class OutboxForm {
   private async send(): Promise<void> {
     this.isSending = true;
     this.status.textContent = this.texts.get("unsent.sending");
+    if (this.list.isResending()) this.showUnsent();
     await this.list.resent;
     let sent = this.fields;
     const response = await deliver(this.url, () => (sent = this.fieldsToSend()), () => this.isPaused || this.showUnsent());

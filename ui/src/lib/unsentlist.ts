@@ -38,6 +38,11 @@ export class UnsentList {
     });
   }
 
+  /** isResending reports whether a newer form has to wait for confirmed ones. */
+  isResending(): boolean {
+    return outdated(this.sender.user, this.epoch).length > 0;
+  }
+
   /** sendDue sends the forms that wait. It returns the URL of the last confirmation, unless answers were overruled. */
   async sendDue(): Promise<string | undefined> {
     const { user } = this.sender;
