@@ -96,3 +96,19 @@ func TestResentCardRepeatsARetractionOnlyIfAPersonReleasesIt(t *testing.T) {
 	s.runUntil("08:30")
 	s.wantTaken("p1 is recorded as late, and arrived at 08:20")
 }
+
+func TestCorrectionThatIsEnteredAgainRepeatsNoRetraction(t *testing.T) {
+	s := newSchool(t)
+	s.morning(1)
+	s.runUntil("08:02")
+	backup := s.Entries()
+	s.correct(1, attendance.Sick)
+	s.runUntil("08:04")
+	s.wantStates("1 absent sent", "1 retraction sent")
+
+	s.restore(backup)
+	s.runUntil("08:06")
+	s.correct(1, attendance.Sick)
+	s.runUntil("08:08")
+	s.wantStates("1 absent sent", "1 retraction restored")
+}
