@@ -68,16 +68,16 @@ func (f *keptForm) checkUsers(tx *access.Scope, fields ...string) error {
 
 func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 	group, errGroup := r.PathID()
-	day, errDay := readDay(f.values, "date")
-	session, err := f.session()
-	if err := cmp.Or(errGroup, errDay, err); err != nil {
+	sent, err := sentAnswers(f.values)
+	if err := cmp.Or(errGroup, err); err != nil {
 		return err
 	}
 	if err := f.origin.CheckGroup(tx.ReadTx, group); err != nil {
 		return err
 	}
 
-	call, err := register.ReadRollCall(tx, group, day, session)
+	sent.GroupID = group
+	call, err := sent.Read(tx)
 	if problem.IsCode(err, problem.CodeForbidden) { // A former stand-in may save what she can no longer read.
 		return nil
 	}

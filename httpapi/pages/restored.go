@@ -58,9 +58,11 @@ func readLostIntervals(tx *access.Scope, roll register.Roll, untaken []ui.Untake
 	}
 
 	zone := tx.Params().Zone
+	takenAt := roll.TakenAt() // A pupil may have checked in after a roll call from before the restore.
+	followsRollCall := func(lost attendance.Span) bool { return takenAt < lost.Until }
 	var open []attendance.Span
 	for _, m := range roll.Members {
-		if m.IsUnknown() || (m.Code == attendance.NotYet && roll.CalledAt == 0) {
+		if m.IsUnknown() || (m.Missing() && !m.HasCorrectedLetter && slices.ContainsFunc(all, followsRollCall)) {
 			open = append(open, m.Session.Arrivals(zone))
 		}
 	}

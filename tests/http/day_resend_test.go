@@ -153,7 +153,7 @@ func TestResentRollCallKeepsRowsWhoseEvidenceIsLost(t *testing.T) {
 	form := lost.openRoll(teacherID, rollOfClass).kept()
 	lost.wantClass(monday, "present, excused, sick")
 
-	s.setClock(monday, "09:00")
+	s.checkInAt("09:00", aniID, "in") // She checks in again after the restore, which must not make her late.
 	s.resend(form)
 	s.wantClass(monday, "present, excused, sick")
 }
