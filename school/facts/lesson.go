@@ -166,7 +166,7 @@ func completeLesson(
 ) (attendance.Lesson, error) {
 	before := as[attendance.Lesson](old.Content)
 	err := cmp.Or(
-		checkBegun(s, l), checkPupils(s, before, l),
+		checkBegun(s, l), form.checkMonth(s, l), checkPupils(s, before, l),
 		checkTeacher(s, "teacher_id", before.TeacherID, l.TeacherID), checkTeacher(s, "for_id", before.ForID, l.ForID),
 	)
 	if err != nil {

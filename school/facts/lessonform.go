@@ -31,6 +31,22 @@ func (f LessonForm) savedAt(s *access.Scope, slot attendance.Slot, user uint64) 
 	return min(max(cmp.Or(f.ChangedAt[user], f.TakenAt, now), earliest), now)
 }
 
+// checkMonth returns a problem if the month of a lesson was closed while its form waited. The journal was printed
+// without that lesson, and no person has chosen to change it.
+func (f LessonForm) checkMonth(s *access.Scope, l attendance.Lesson) error {
+	if f.TakenAt == 0 {
+		return nil
+	}
+	closings, err := s.Closings(l.GroupID, l.Days())
+	if err != nil || len(closings) == 0 {
+		return err
+	}
+	if closings[0].At <= f.TakenAt {
+		return nil
+	}
+	return problem.New(problem.CodeMonthClosed, "The month was closed while this lesson waited. Ask an administrator.")
+}
+
 // rewind returns the facts of a user up to the time at which the teacher saved that user's row.
 func (f LessonForm) rewind(
 	s *access.Scope, slot attendance.Slot, user uint64, all attendance.JudgeInput,

@@ -207,3 +207,18 @@ func TestLessonLeavesTheLettersOfAClosedMonth(t *testing.T) {
 	s.Must(Delete(t.Context(), s.Caller(teacher), "delete", first.ID))
 	s.wantLetters("present absent not_taken")
 }
+
+func TestLessonThatWaitedBeyondTheClosingOfItsMonthIsRefused(t *testing.T) {
+	s := newSchool(t)
+	s.At(monday, "08:49")
+	e := maths(monday)
+	e.TakenAt = s.Now()
+
+	s.At(monday+1, "09:00")
+	s.Put(attendance.Closing{GroupID: class7A, Month: monday.Month().Since, Revision: 1, Name: "7A"})
+	if _, err := Save(t.Context(), s.Caller(teacher), "waited", e); !problem.IsCode(err, problem.CodeMonthClosed) {
+		t.Errorf("the error is %v, want month_closed", err)
+	}
+	e.TakenAt = s.Now()
+	s.teach(e)
+}
