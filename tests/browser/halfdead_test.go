@@ -48,6 +48,7 @@ func TestServersPageNamesALeaderBehindAFirewall(t *testing.T) {
 	p := d.adminPage(t, d.nginx.URL, "/cluster")
 	d.setFaults(t, leader, faults.State{Firewall: true})
 	p.await(shows(".outcome", "cannot connect to "+leader, "firewalls"))
+	p.await(`!document.querySelector('.machine[data-role="down"]')`)
 	d.arrive(t, d.nginx.URL)
 
 	d.setFaults(t, leader, faults.State{})

@@ -55,7 +55,7 @@ export function roleOf(scene: Scene, member: Member): Role {
   const isOpen = fault?.until === Infinity;
   if (isOpen && fault.kind !== "silent") return fault.kind === "frozen" ? "frozen" : "down";
   if (!member.up && fault?.caughtUp === Infinity) return "starting";
-  if (!member.up) return verdict === "unreachable" ? "unknown" : "down";
+  if (!member.up) return verdict === "unreachable" || scene.summary.blocked?.includes(member.id) ? "unknown" : "down";
   if (member.stall || member.damaged) return "stuck";
   if (member.id === leader) return "leader";
   if (verdict === "stopped" || member.isCutOff) return "alone";
