@@ -68,7 +68,14 @@ var exceptions = []exception{
 	{"0.4.0", storage, newFlagInStoredDay, absentWithoutAGate},
 	{"0.4.0", storage, `: open month: letters of cards of half .* were HHTAAA, are HHT\?{3}$`, absentWithoutAGate},
 	{"0.4.0", storage, `table attendance_days: absent\.not_taken was 0, is 1$`, absentWithoutAGate},
+	{"0.4.0", storage, unsureAfterRestore, "a pupil whose check-in a restore may have lost was absent"},
 }
+
+// unsureAfterRestore matches the cells of the journal that change when two marks of today's lesson become unsure. A
+// lesson of 0.4.0 has no observations, so only the gate has shown those absences.
+const unsureAfterRestore = `^restore: GET /lessons\?\S+format=csv\S*: \[\]\.(6 was A, is A\?|` +
+	`13 was (2, is 1|3, is 2)|14 was 1, is 2|16 was 2, is 0|17 was 0, is 2|` +
+	`18 was .*, Student 24 \(A\?\), Student 25 \(A\?\))$`
 
 // oneDayFewer has one alternative for each length of a month.
 const oneDayFewer = `had (21 items, has 20|22 items, has 21|23 items, has 22|24 items, has 23)$`
