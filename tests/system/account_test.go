@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -43,6 +44,7 @@ func TestSignOutReachesEveryNode(t *testing.T) {
 }
 
 func TestForgottenPasswordIsSetOnTheMachineOfANode(t *testing.T) {
+	needs.Programs(t, "shell", "sh")
 	t.Parallel()
 	c := startCluster(t, harness.Options{Prefix: "p", Students: 1})
 	const login, secret = "head@school.example", "kopi susu dingin"

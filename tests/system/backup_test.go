@@ -20,6 +20,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/judge"
 	"github.com/hadir-school/hadir/client/chaos/load"
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -57,6 +58,7 @@ type clusterEpoch struct {
 // TestBackupTakenUnderLoadIsRestored restores a backup into another cluster. Every node of it must
 // have every check-in up to the last event of the backup.
 func TestBackupTakenUnderLoadIsRestored(t *testing.T) {
+	needs.Programs(t, "shell", "sh")
 	t.Parallel()
 	c := cluster(t)
 	_, others, err := c.Leader(within(t, 10*time.Second), "")
@@ -185,6 +187,7 @@ func fileDigests(t *testing.T, dir string) map[string][32]byte {
 // TestLastSurvivorOfThreeIsRecovered recovers a cluster from one node after the loss of the other
 // two.
 func TestLastSurvivorOfThreeIsRecovered(t *testing.T) {
+	needs.Programs(t, "shell", "sh")
 	t.Parallel()
 	c := startCluster(t, harness.Options{Prefix: "v", Students: 100})
 	running := c.Load(load.Config{Rate: rate})

@@ -57,6 +57,7 @@ func wantText(t *testing.T, text string, parts ...string) {
 }
 
 func TestNothingIsHandedOutWithoutScripts(t *testing.T) {
+	needs.Programs(t, "make", "make")
 	t.Parallel()
 	for _, goal := range []string{"dist", "install"} {
 		dir := t.TempDir()

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/client/chaos/load"
 	"github.com/hadir-school/hadir/tests/longtest"
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -125,6 +126,7 @@ func checkRetired(t *testing.T, n *harness.Node, reason string) {
 // server of the founders remains. Each node must become a voter again by itself. Then it starts a
 // node on an old copy of its data, which must be refused.
 func TestEveryDiskCanBeReplaced(t *testing.T) {
+	needs.Programs(t, "shell", "sh")
 	t.Parallel()
 	c := newMembershipCluster(t, harness.Options{Args: []string{"--snapshot-kib", "16", "--trailing-logs", "64"}})
 	must(t, c.Up(within(t, longTimeout)))

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -212,6 +213,7 @@ func addToOutbox(t *testing.T, n *harness.Node, user uint64, ago time.Duration) 
 // TestImportedOutboxIsDecidedOnce exports the outbox of a dead node and imports it into the cluster
 // repeatedly.
 func TestImportedOutboxIsDecidedOnce(t *testing.T) {
+	needs.Programs(t, "shell", "sh")
 	t.Parallel()
 	c := newCluster(t, harness.Options{Students: 10, Prefix: "d"})
 	must(t, c.Up(within(t, 60*time.Second)))
