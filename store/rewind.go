@@ -16,9 +16,9 @@ type Later struct {
 // Rewind splits the facts of a person at a time. It goes by when a card was read and when a teacher saved a form,
 // and never by when they reached the server. Schedules and memberships stay as they are now.
 //
-// A roll call is saved at 07:19 and delivered at 11:00. Rewound to 08:49, its sick note is part of then. A correction
-// from 09:00 is part of later, and so is a note that was approved at 09:00. A new text or last day leaves the time
-// of a note as it was.
+// For example, a roll call is saved at 07:19 and delivered at 11:00. At a split time of 08:49, the first result
+// contains its sick note. The second result contains a correction from 09:00, and a note that was approved at 09:00.
+// Changing the text or the last day of a note does not change its time.
 func (r *ReadTx) Rewind(
 	f attendance.JudgeInput, to attendance.Millis,
 ) (then attendance.JudgeInput, later Later, _ error) {
