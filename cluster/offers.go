@@ -104,11 +104,47 @@ func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shif
 		if err != nil {
 			return nil, err
 		}
-		if ok {
-			shifts = append(shifts, s)
+		if !ok {
+			continue
 		}
+		parts, err := splitQueued(tx, s)
+		if err != nil {
+			return nil, err
+		}
+		shifts = append(shifts, parts...)
 	}
 	return shifts, nil
+}
+
+// splitQueued returns a separate offer for the cards at the beginning of a shift that were queued before a restart,
+// followed by the rest of the shift. Their device had its time before the restart, so their error may differ.
+//
+// A card of Tuesday 15:20 is queued. On Wednesday the server starts with Tuesday 15:20, and decides it. That card is
+// right, and the cards of Wednesday morning show the same time.
+func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, error) {
+	queued := s
+	queued.Last, queued.State = 0, attendance.ShiftOffered
+	for e, err := range tx.Shifted(s) {
+		if err != nil {
+			return nil, err
+		}
+		tap, _ := e.Detail.(attendance.Tap)
+		if tap.WallClock && tap.OwnTime {
+			queued.Last = min(e.Seq, s.Last)
+		}
+		if tap.WallClock {
+			continue
+		}
+		if queued.Last == 0 || queued.Last == s.Last {
+			break
+		}
+		s.First = queued.Last + 1
+		return []attendance.Shift{queued, s}, nil
+	}
+	if queued.Last != 0 {
+		s.State = attendance.ShiftOffered
+	}
+	return []attendance.Shift{s}, nil
 }
 
 // withKeptCards adds an offer for each restart between two runs. A kiosk has kept the time of the first while the

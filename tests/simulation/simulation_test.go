@@ -57,6 +57,12 @@ func TestSimulation(t *testing.T) {
 	}
 }
 
+// TestRareClockErrors repeats plans that random seeds rarely produce.
+func TestRareClockErrors(t *testing.T) {
+	runPlan(t, "an error shrinks to drift", newErringPlans(179930498)[0], newCoverage())
+	runPlan(t, "a slow clock starts at the time of queued cards", newErringPlans(7102)[2], newCoverage())
+}
+
 func runSeed(t *testing.T, seed uint64, c *coverage) {
 	runPlan(t, fmt.Sprint(seed), newPlan(seed), c)
 	runPlan(t, fmt.Sprint(seed, " alone"), newPlanAlone(seed), c)

@@ -30,6 +30,10 @@ func (h *siteHistory) note(now, ahead attendance.Millis) {
 		if h.isUpgraded { // An old level has not stored the starts and steps of the clock.
 			h.unnoticed = append(h.unnoticed, attendance.Span{Until: now + 1})
 		}
+		// A clock is 12 minutes fast, and loses two of them in power cuts. Its correction then counts as drift.
+		if !isRight(before) && (before-ahead).Abs() < attendance.MaxDrift+1000 { // to the second
+			h.unnoticed = append(h.unnoticed, attendance.Span{From: h.lastRight, Until: now + 1})
+		}
 		h.lastRight = now
 		h.isWrongTwice, h.isUpgraded = false, false
 	case isRight(before):
