@@ -76,6 +76,7 @@ type GroupPage struct {
 	Planned, PlannedTeachers []Person // who join on a later day
 	Staff                    []string // names of the teachers who would become pupils
 	Who, As, Since           string   // values in the form that adds people
+	Today                    string
 	Matches                  []Match
 	Offers                   []ReplaceOffer
 	HasGate                  bool

@@ -40,6 +40,7 @@ type Report struct {
 	NewGroups, IgnoredColumns, IgnoredSheets []string
 	Refused, Changes                         [][]ImportRow // by kind of refusal, and by status
 
+	Past              PastChanges
 	Warnings, Skipped [][]ImportRow    // by kind
 	Many              *ManyDeactivated // nil unless that needs a confirmation
 	Reading           *ImportReading   // nil unless the file can be checked again

@@ -57,7 +57,6 @@ type SkippedPerson struct {
 // ClassFields are the fields that put pupils into a class.
 type ClassFields struct {
 	Classes []Choice
-	Today   string // the earliest first day
 }
 
 // MovePage asks for the class of some pupils, and then shows the result.
@@ -151,6 +150,7 @@ type PersonPage struct {
 	Class, On        string // values in the form that moves a pupil
 	Month            string // URL of the person's present month
 
+	Leaving   Leaving
 	Cancelled *Plans // by the move that was just made; nil for none
 }
 

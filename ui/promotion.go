@@ -16,6 +16,8 @@ type Promotion struct {
 	Matches    []Match
 	Recent     []Promoted
 	Strays     []Stray
+	Repeaters  []Stray
+	IsDone     bool // no class waits for its promotion, so the form is folded
 
 	Graduates int // number of those who have left, and are still active
 }

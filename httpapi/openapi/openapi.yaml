@@ -2987,6 +2987,7 @@ paths:
         Moves the members of a class to another one from a day on, which may be in the past. Lists of earlier days stay
         as they are. Members who enter the old class on that day stay, so classes can be promoted in any order.
         So do members who move up on another day within 180 days, unless again is true.
+        Members who are deactivated on that day do not enter the new class.
       x-access: {admin: allowed}
       x-problems: [group_full, no_members, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -3009,6 +3010,7 @@ paths:
       responses:
         '200':
           description: The promotion.
+          headers: {X-Hadir-Closed-Months: {$ref: '#/components/headers/X-Hadir-Closed-Months'}}
           content:
             application/json: {schema: {$ref: '#/components/schemas/Promotion'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -3024,7 +3026,9 @@ paths:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
-        '204': {description: Undone.}
+        '204':
+          description: Undone.
+          headers: {X-Hadir-Closed-Months: {$ref: '#/components/headers/X-Hadir-Closed-Months'}}
         default: {$ref: '#/components/responses/Problem'}
   '/api/v1/groups/{id}/join':
     post:
@@ -3054,7 +3058,9 @@ paths:
                 until: {type: string, description: First day on which they no longer belong to it; none by default.}
             example: {users: [7], since: '2026-11-16'}
       responses:
-        '204': {description: The membership is set.}
+        '204':
+          description: The membership is set.
+          headers: {X-Hadir-Closed-Months: {$ref: '#/components/headers/X-Hadir-Closed-Months'}}
         default: {$ref: '#/components/responses/Problem'}
   '/api/v1/groups/{id}':
     get:
@@ -4602,6 +4608,9 @@ components:
     Location: {description: URL of the created resource., schema: {type: string}}
     Set-Cookie: {description: Session cookie for browsers., schema: {type: string}}
     X-Hadir-As-Of: {description: Like the field as_of., schema: {type: string}}
+    X-Hadir-Closed-Months:
+      description: 'Closed months whose reports the request has changed, such as "2027-01, 2027-02"; absent for none.'
+      schema: {type: string}
     X-Hadir-Seq: {description: Newest event that the report reflects., schema: {type: string}}
     X-Hadir-Stale: {description: Like the field stale., schema: {type: string}}
   responses:
@@ -6149,6 +6158,42 @@ components:
           description: Doubts and invalid cells that refuse no line.
         guardians: {type: integer, description: Number of guardians created or changed; absent for none.}
         phone_columns: {type: array, items: {type: string}, description: Titles of the columns that phone_owner is about.}
+        past_days:
+          type: array
+          items: {$ref: '#/components/schemas/PastDays'}
+          description: People whose school days before today change; absent for none.
+        closed_months:
+          type: array
+          items: {$ref: '#/components/schemas/ClosedMonth'}
+          description: Closed months whose reports change; absent for none.
+    PastDays:
+      type: object
+      required: [name, first, last, added, removed, moved]
+      properties:
+        id: {type: integer, description: Id of the user; absent for a new user.}
+        name: {type: string, description: Name of the user.}
+        login: {type: string, description: Sign-in name of an existing user.}
+        first: {type: string, description: First day that changes., examples: ['2027-01-18']}
+        last: {type: string, description: Last day that changes., examples: ['2027-01-29']}
+        added: {type: integer, description: Number of school days on which the user only joins groups.}
+        removed: {type: integer, description: Number of school days on which the user only leaves groups.}
+        moved: {type: integer, description: Number of school days on which the user changes groups.}
+        leaves: {type: array, items: {type: string}, description: Names of the groups that lose past days.}
+        joins: {type: array, items: {type: string}, description: Names of the groups that gain past days.}
+    ClosedMonth:
+      type: object
+      required: [month, groups]
+      properties:
+        month: {type: string, description: The month., examples: ['2027-01']}
+        groups:
+          type: array
+          description: Groups whose closed reports change.
+          items:
+            type: object
+            required: [id, name]
+            properties:
+              id: {type: integer, description: Id of the group.}
+              name: {type: string, description: Name of the group in its last revision.}
     ImportTable:
       type: object
       required: [row, rows]

@@ -60,7 +60,7 @@ func parseForm(r *auth.Request) (*form, error) {
 	}
 	fields := make(map[string]any)
 	for name := range values {
-		if text := f.text(name); name != "key" && text != "" {
+		if text := f.text(name); name != "key" && !isConfirmation(name) && text != "" {
 			fields[name] = text
 		}
 	}

@@ -51,9 +51,13 @@ func readGroupList(r *request, d *ui.GroupList) error {
 			return 0, err
 		}
 		for _, g := range groups {
-			if g.Kind != attendance.Class {
-				d.Rows = append(d.Rows, uiGroup(g))
+			if g.Kind == attendance.Class {
+				continue
 			}
+			if g.Members, err = people.CountMembers(tx.ReadTx, g.ID, tx.Today()); err != nil {
+				return 0, err
+			}
+			d.Rows = append(d.Rows, uiGroup(g))
 		}
 		if d.Offers, err = offersAmong(tx, former); err != nil {
 			return 0, err
@@ -120,6 +124,9 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		} else if group, err = people.ReadGroupOn(tx, g, day); err != nil {
 			return 0, err
 		}
+		if group.Members, err = people.CountMembers(tx.ReadTx, id, cmp.Or(day, tx.Today())); err != nil {
+			return 0, err
+		}
 		d.Group, d.HasGate = uiGroup(group.Group), settings.Gate.IsOn(tx.ReadTx)
 		if d.Form.Act != "edit" {
 			d.Edit = d.Group
@@ -137,7 +144,8 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.Offers, err = offersAmong(tx, former); err != nil {
 			return 0, err
 		}
-		if d.Strays, err = comingStrays(tx, func(s people.Stray) bool { return s.From.ID == id }); err != nil {
+		isPlanned := func(s people.Stray) bool { return s.From.ID == id && s.Promotion.On > tx.Today() }
+		if d.Strays, err = straysWhere(tx, isPlanned); err != nil {
 			return 0, err
 		}
 		return next, readPlanned(tx, g, d)
@@ -152,6 +160,7 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 	}
 
 	d.Since = cmp.Or(d.Values.Get("since"), coming.First.String())
+	d.Today = tx.Today().String()
 	for _, u := range coming.People {
 		if !tx.Belongs(g.ID, store.Member, u.ID) {
 			d.Planned = append(d.Planned, uiPerson(u))
@@ -199,14 +208,14 @@ func deleteGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	return done(groupsPath, "deleted"), people.DeleteGroup(r.Context(), r.Caller, in.keyFor("delete"), id)
 }
 
-// leaveGroup removes the checked people from a group: from today on, or members also from the start of their stay.
+// leaveGroup removes the checked people from a group, from today on unless the form has a date.
 func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	d.Form.Act = "remove"
 	ids := in.pickedIDs()
 	if len(ids) == 0 {
 		return nil, problem.InvalidField("pick", invalid.Missing)
 	}
-	if in.text("from") != "start" {
+	if in.text("out_since") == "" {
 		return changePeople(r, in, in.keyFor("remove"), people.Edit{Remove: ids})
 	}
 
@@ -214,14 +223,15 @@ func leaveGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	kept, err := people.RemoveFromStart(r.Context(), r.Caller, in.keyFor("undo"), id, ids)
+	since, err := readDay(in.values, "out_since")
 	if err != nil {
 		return nil, err
 	}
-	if kept {
-		return done(groupPath(id), "removed_after_closing"), nil
+	removal := people.Removal{Group: id, Users: ids, Since: since}
+	if question, err := askAboutPast(r, in, groupPath(id), removal); err != nil || question != nil {
+		return question, err
 	}
-	return done(groupPath(id), "changed"), nil
+	return done(groupPath(id), "changed"), people.Remove(r.Context(), r.Caller, in.keyFor("remove"), removal)
 }
 
 var errNoPart = invalid.New("as", invalid.Choice, "member, teacher")
@@ -306,6 +316,9 @@ func joinFromDay(r *request, in *form, group uint64, users []uint64) (next, erro
 	}
 
 	b := attendance.Join{GroupID: group, Users: users, AsTeachers: as == people.TeacherRole, DayRange: since.Onwards()}
+	if question, err := askAboutPast(r, in, groupPath(group), people.Commands{b}); err != nil || question != nil {
+		return question, err
+	}
 	return done(groupPath(group), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
 }
 

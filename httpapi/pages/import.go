@@ -206,7 +206,7 @@ func (s *Site) confirmImport(r *request, in *form, _ *ui.ImportJob) (next, error
 	if mapping, changed := readMapping(in.values, checked); changed || in.values.Has("check") {
 		job, err = s.Importer.Recheck(r.Context(), r.Caller, dryRun, mapping)
 	} else {
-		job, err = s.Importer.Confirm(r.Context(), r.Caller, dryRun, in.values.Get("confirm") != "")
+		job, err = s.Importer.Confirm(r.Context(), r.Caller, dryRun, in.text("confirm") != "", in.confirmation().Months)
 	}
 	if err != nil {
 		return nil, err
@@ -300,7 +300,8 @@ func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 		out.Whose = &ui.WhosePhone{Columns: r.PhoneColumns, Owner: r.Mapping.PhoneOwner, Owners: roster.PhoneOwners()}
 	}
 	out.Guardians = r.Guardians
-	return out, nil
+	out.Past, err = uiPastChanges(r.Impact)
+	return out, err
 }
 
 func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {

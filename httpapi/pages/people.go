@@ -54,7 +54,7 @@ func readNewPerson(r *request, d *ui.NewPerson) error {
 		d.Edit = personFields(attendance.User{Role: cmp.Or(role, attendance.Student)})
 	}
 	return r.readState(func(tx *access.Scope) (err error) {
-		d.HasGate, d.Today = settings.Gate.IsOn(tx.ReadTx), tx.Today().String()
+		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
 		if d.Classes, err = classChoices(tx, d.Values.Get("class")); err != nil {
 			return err
 		}
@@ -90,6 +90,9 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	}
 	if err := refuseGuessable(r, password, b); err != nil {
 		return nil, err
+	}
+	if question, err := askAboutPast(r, in, peoplePath, admission); err != nil || question != nil {
+		return question, err
 	}
 
 	got, err := s.People.Admit(r.Context(), r.Caller, in.key, admission)
@@ -213,7 +216,7 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		if d.Offers, err = offersAfter(tx, u); err != nil {
 			return err
 		}
-		if d.Strays, err = comingStrays(tx, func(s people.Stray) bool { return s.ID == id }); err != nil {
+		if d.Strays, err = straysWhere(tx, func(s people.Stray) bool { return s.ID == id }); err != nil {
 			return err
 		}
 		groups, err := people.Memberships(tx.ReadTx, id)
@@ -223,7 +226,7 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		for _, g := range groups {
 			d.Groups = append(d.Groups, uiMembership(g))
 		}
-		return nil
+		return readLeaving(tx, u, d)
 	})
 }
 
@@ -251,22 +254,6 @@ func editUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 		_, err = people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
 	}
 	return done(userPath(id), "changed"), err
-}
-
-// activateUser activates or deactivates a user.
-func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
-	d.Form.Act = "active"
-	id, err := r.PathID()
-	if err != nil {
-		return nil, err
-	}
-	switch in.text("active") {
-	case "true":
-		return done(userPath(id), "changed"), people.ActivateUser(r.Context(), r.Caller, in.keyFor("activate"), id)
-	case "false":
-		return done(userPath(id), "changed"), people.DeactivateUser(r.Context(), r.Caller, in.keyFor("deactivate"), id)
-	}
-	return nil, problem.InvalidField("active", invalid.NotBoolean)
 }
 
 func eraseUser(r *request, in *form, d *ui.PersonPage) (next, error) {
@@ -328,6 +315,10 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	id, err := r.PathID()
 	if err := cmp.Or(err, in.Done()); err != nil {
 		return nil, err
+	}
+	join := attendance.Join{GroupID: class, Users: []uint64{id}, DayRange: on.Onwards()}
+	if question, err := askAboutPast(r, in, userPath(id), people.Commands{join}); err != nil || question != nil {
+		return question, err
 	}
 
 	cancelled, err := people.MoveToClass(r.Context(), r.Caller, in.keyFor("class"), id, class, on)

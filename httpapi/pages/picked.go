@@ -92,7 +92,6 @@ func readMove(r *request, d *ui.MovePage) error {
 	}
 	d.Action = filtered(r, movePath)
 	return r.readState(func(tx *access.Scope) (err error) {
-		d.Today = tx.Today().String()
 		d.Classes, err = classChoices(tx, d.Values.Get("class"))
 		return err
 	})
@@ -111,6 +110,9 @@ func movePicked(r *request, in *form, d *ui.MovePage) (next, error) {
 	}
 
 	move.Users = ids
+	if question, err := askAboutPast(r, in, filtered(r, peoplePath), move); err != nil || question != nil {
+		return question, err
+	}
 	moved, err := people.MovePupils(r.Context(), r.Caller, in.keyFor("move"), move)
 	if err != nil {
 		return nil, err

@@ -66,8 +66,17 @@ func readPromotion(r *request, d *ui.Promotion) error {
 		}
 		grade.Sort(d.Recent, func(p ui.Promoted) string { return p.From })
 		d.Strays = uiStrays(change.Strays)
+		for _, s := range change.Strays {
+			if s.Repeats {
+				d.Repeaters = append(d.Repeaters, ui.Stray{ID: s.ID, Name: s.Name, From: s.From.Name})
+			}
+		}
 
 		if d.Targets == nil {
+			d.IsDone = len(change.Recent) > 0 && !slices.ContainsFunc(change.Classes, func(g attendance.Group) bool {
+				_, isDue := change.Suggested[g.ID]
+				return isDue && g.Members > 0
+			})
 			d.Targets = make(map[uint64]string)
 			for from, to := range change.Suggested {
 				d.Targets[from] = fmt.Sprint(to)
@@ -106,6 +115,9 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 	if err := errors.Join(findErr, in.Done()); err != nil {
 		return nil, err
 	}
+	if question, err := askAboutPast(r, in, promotionPath, all); err != nil || question != nil {
+		return question, err
+	}
 
 	// Valid with an error: the page that reports it also shows that some pupils stay.
 	stayed, err := people.PromoteClasses(r.Context(), r.Caller, in.key, all)
@@ -121,29 +133,47 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 
 // undoPromotion undoes the checked promotions.
 func undoPromotion(r *request, in *form, _ *ui.Promotion) (next, error) {
+	var undos people.Commands
+	for _, class := range in.pickedIDs() {
+		undos = append(undos, attendance.UndoPromotion{From: class})
+	}
+	if question, err := askAboutPast(r, in, promotionPath, undos); err != nil || question != nil {
+		return question, err
+	}
 	err := people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
 	return done(promotionPath, "promotion_undone"), err
 }
 
+// settleStrays makes the checked pupils follow their class, or records that they repeat the year.
 func settleStrays(r *request, in *form, _ *ui.Promotion) (next, error) {
-	users := in.pickedIDs()
+	users := people.Settlement(in.pickedIDs())
 	if len(users) == 0 {
 		return nil, invalid.New("", invalid.NoChange)
+	}
+	if in.text("repeat") != "" {
+		return done(promotionPath, "changed"), people.MarkRepeaters(r.Context(), r.Caller, users)
+	}
+	if question, err := askAboutPast(r, in, promotionPath, users); err != nil || question != nil {
+		return question, err
 	}
 	return done(promotionPath, "changed"), people.SettleStrays(r.Context(), r.Caller, in.keyFor("strays"), users)
 }
 
-// comingStrays returns those strays of the planned promotions that keep selects.
-func comingStrays(tx *access.Scope, keep func(people.Stray) bool) ([]ui.Stray, error) {
-	all, err := people.Strays(tx.ReadTx, tx.Today()+1)
+// straysWhere returns those strays of the recent and planned promotions that keep selects.
+func straysWhere(tx *access.Scope, keep func(people.Stray) bool) ([]ui.Stray, error) {
+	all, err := people.RecentStrays(tx)
 	if err != nil {
 		return nil, err
 	}
 	return uiStrays(slices.DeleteFunc(all, func(s people.Stray) bool { return !keep(s) })), nil
 }
 
+// uiStrays returns the strays who need a decision.
 func uiStrays(strays []people.Stray) (all []ui.Stray) {
 	for _, s := range strays {
+		if s.Repeats {
+			continue
+		}
 		on := s.Promotion.On.Time()
 		all = append(all, ui.Stray{ID: s.ID, Name: s.Name, From: s.From.Name, On: on, HasLeft: s.HasLeft})
 	}

@@ -67,7 +67,7 @@ func readRecap(r *request, d *ui.Recap) error {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
 		mayClose = tx.MayCloseMonth()
 		view := tx.ToSeeRecaps(sel.Days)
-		own, err := view.OwnGroupsDuring(sel.Days)
+		own, err := view.OfferedGroups(sel.Days, sel.GroupID)
 		if err != nil {
 			return err
 		}
@@ -116,6 +116,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	d.TooLarge = list.IsTooLarge
 	single := len(list.Sheets) == 1 && !list.IsTooLarge
 	for _, group := range list.Sheets {
+		markLeavers(group, lang)
 		if all || single {
 			d.Sheets = append(d.Sheets, recapPaper(group, lang))
 		} else {
@@ -141,6 +142,20 @@ func readRecap(r *request, d *ui.Recap) error {
 		d.MonthEnd = monthEndOf(sel.Days)
 	}
 	return nil
+}
+
+// markLeavers adds the last day to the names of those who have left the group. A month shows that day in its cells.
+func markLeavers(s recap.Sheet, lang ui.Lang) {
+	if s.Days == s.Days.Since.Month() {
+		return
+	}
+	for i, row := range s.Rows {
+		if row.HasMoved {
+			s.Rows[i].Name = lang.Text("sheet.moved", row.Name, lang.Date((row.LastDay + 1).Time()))
+		} else if row.LastDay != 0 {
+			s.Rows[i].Name = lang.Text("sheet.left", row.Name, lang.Date(row.LastDay.Time()))
+		}
+	}
 }
 
 // indexOf returns the URL of the list of all groups, or "" on that page.

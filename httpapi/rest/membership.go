@@ -2,10 +2,12 @@ package rest
 
 import (
 	"net/http"
+	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 type membershipJSON struct {
@@ -34,7 +36,26 @@ func (a *API) postJoin(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	return act(r, func(key string) error { return people.Join(r.Context(), r.Caller, key, b) })
+	return act(r, func(key string) error {
+		return changeLists(r, key, people.Commands{b}, func() error {
+			return people.Join(r.Context(), r.Caller, key, b)
+		})
+	})
+}
+
+// changeLists calls save, which stores the change. If that alters closed months, it names them in a response header.
+func changeLists(r *auth.Request, key string, change people.ListChange, save func() error) error {
+	impact, err := people.Preview(r.Context(), r.Caller, change)
+	if err != nil {
+		return problem.NotDone(key, err)
+	}
+	if err := save(); err != nil {
+		return err
+	}
+	if len(impact.Closed) > 0 {
+		r.Header().Set("X-Hadir-Closed-Months", strings.Join(impact.Months(), ", "))
+	}
+	return nil
 }
 
 type promotionJSON struct {
@@ -50,11 +71,24 @@ func (a *API) postPromote(r *auth.Request) error {
 	if err != nil {
 		return err
 	}
-	p, err := people.Promote(r.Context(), r.Caller, key, b)
-	if err != nil {
+	var p people.Promoted
+	if err := changeLists(r, key, b, func() (err error) {
+		p, err = people.Promote(r.Context(), r.Caller, key, b)
+		return err
+	}); err != nil {
 		return err
 	}
 	return r.SendJSON(http.StatusOK, promotionJSON{p.From, p.To, p.On.String(), p.Users, p.Stayed})
 }
 
-func (a *API) deletePromotion(r *auth.Request) error { return actByID(r, people.UndoPromotion) }
+func (a *API) deletePromotion(r *auth.Request) error {
+	id, err := r.PathID()
+	if err != nil {
+		return err
+	}
+	return act(r, func(key string) error {
+		return changeLists(r, key, people.Commands{attendance.UndoPromotion{From: id}}, func() error {
+			return people.UndoPromotion(r.Context(), r.Caller, key, id)
+		})
+	})
+}

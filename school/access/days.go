@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -141,6 +142,30 @@ func (s *Scope) OwnGroupsDuring(p attendance.DayRange) ([]uint64, error) {
 	if err != nil {
 		return nil, err
 	}
+	return s.groupsDuring(p, taught)
+}
+
+// OfferedGroups returns the groups among which the caller chooses for a report: those of OwnGroupsDuring, without the
+// former groups to which the caller does not belong in the period. It keeps the group that is already chosen.
+func (s *Scope) OfferedGroups(p attendance.DayRange, chosen uint64) ([]uint64, error) {
+	taught, err := s.readTaught()
+	if err != nil {
+		return nil, err
+	}
+	var offered []taughtPeriod
+	for _, t := range taught {
+		calendar, err := classlist.GroupCalendar(s.ReadTx, t.group, p)
+		if err != nil {
+			return nil, err
+		}
+		if t.group == chosen || classlist.Belongs(attendance.DaySet{t.withEarlierDays()}, p, calendar) {
+			offered = append(offered, t)
+		}
+	}
+	return s.groupsDuring(p, offered)
+}
+
+func (s *Scope) groupsDuring(p attendance.DayRange, taught []taughtPeriod) ([]uint64, error) {
 	var ids []uint64
 	if !s.grant.covered.Within(p).IsEmpty() {
 		ids = s.duties.classesOn(s.grant.covered)

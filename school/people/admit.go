@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/attendance/phonenumber"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -45,7 +47,7 @@ type Admission struct {
 	Move     Move                // without users; its Class is 0 for none
 	Guardian attendance.Guardian // without the pupil; its Phone is "" for none
 
-	Department uint64 // from today on; 0 for none
+	Department uint64 // from Move.On; 0 for none
 }
 
 // ReadAdmission reads the fields of [ReadMove], relation, phone and department. The caller ends with in.Done.
@@ -88,7 +90,19 @@ func (a Admission) group(s *access.Scope) (attendance.Group, attendance.Day, err
 	if err != nil || g.Kind != attendance.Department {
 		return g, 0, problem.InvalidField("department", invalid.Unknown)
 	}
-	return g, s.Today(), nil
+	return g, cmp.Or(a.Move.On, s.Today()), nil
+}
+
+func (a Admission) draft(s *access.Scope, d *classlist.Draft) error {
+	if a.Move.Class == 0 && a.Department == 0 {
+		return nil
+	}
+	g, firstDay, err := a.group(s)
+	if err != nil {
+		return err
+	}
+	d.Newcomer(a.User.Name).Join(g, store.Member, firstDay.Onwards())
+	return nil
 }
 
 // Admit checks the group, and then stores the user, the membership and the guardian, each in one decision. After an

@@ -2,6 +2,7 @@ package people
 
 import (
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -21,4 +22,10 @@ func CountActive(tx *store.ReadTx) (n Headcount, _ error) {
 		}
 	})
 	return n, err
+}
+
+// CountMembers returns the number of members who belong to a group on a day.
+func CountMembers(tx *store.ReadTx, group uint64, day attendance.Day) (uint64, error) {
+	members, err := classlist.Members(tx, group, day.Only())
+	return uint64(len(members)), err
 }

@@ -92,10 +92,10 @@ func leaving(group, user uint64, part store.Part, day attendance.Day) attendance
 	}
 }
 
-// joinAll decides commands about one user each, under keys derived from the request's.
+// joinAll decides commands that differ in group, first user or part, under keys derived from key.
 func joinAll(ctx context.Context, c *access.Caller, key string, joins []attendance.Join) error {
 	for i, b := range joins {
-		err := Join(ctx, c, fmt.Sprint(key, ".", b.GroupID, ".", b.Users[0]), b)
+		err := Join(ctx, c, fmt.Sprint(key, ".", b.GroupID, ".", b.Users[0], ".", b.AsTeachers), b)
 		switch {
 		case err != nil && i > 0:
 			return partly(key, err)

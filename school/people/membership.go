@@ -8,7 +8,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
-	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -103,54 +102,4 @@ func ReadJoin(in *input.Body, group uint64) (attendance.Join, error) {
 func Join(ctx context.Context, c *access.Caller, key string, b attendance.Join) error {
 	_, err := c.Change(ctx, key, b)
 	return err
-}
-
-// RemoveFromStart removes members from a group as if their present or planned stay had never begun. Closed months keep
-// their members: a stay from 4 January ends on 31 January if January is closed. kept reports such a stay.
-func RemoveFromStart(ctx context.Context, c *access.Caller, key string, group uint64, users []uint64) (bool, error) {
-	var joins []attendance.Join
-	kept := false
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		if _, err := s.Group(group); err != nil {
-			return err
-		}
-		for _, user := range users {
-			m, err := s.Membership(group, store.Member, user)
-			if err != nil {
-				return err
-			}
-			stay, ok := m.Days.Find(s.Today().Onwards())
-			if !ok {
-				continue
-			}
-
-			day, err := firstOpenDay(s, group, stay.Since)
-			if err != nil {
-				return err
-			}
-			kept = kept || day > stay.Since
-			joins = append(joins, leaving(group, user, store.Member, day))
-		}
-		return nil
-	})
-	if err != nil {
-		return false, problem.NotDone(key, err)
-	}
-	return kept, joinAll(ctx, c, key, joins)
-}
-
-// firstOpenDay returns the first day from one on that follows all closed months of a group.
-func firstOpenDay(s *access.Scope, group uint64, day attendance.Day) (attendance.Day, error) {
-	if day > s.Today() {
-		return day, nil
-	}
-
-	closings, err := s.Closings(group, attendance.DayRange{Since: day, Until: s.Today() + 1})
-	if err != nil {
-		return 0, err
-	}
-	for _, closing := range closings {
-		day = max(day, closing.Days().Until)
-	}
-	return day, nil
 }

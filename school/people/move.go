@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -9,15 +10,16 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
 
-// Move takes pupils to a class for good. Earlier days and closed months stay as they are.
+// Move takes pupils to a class from a day on.
 type Move struct {
 	Users []uint64 // ascending, and at most MaxCommandIDs
 	Class uint64
-	On    attendance.Day // today or later; 0 for today
+	On    attendance.Day // 0 for today
 }
 
 // check returns the class and the day of the move, or a problem that names the invalid field.
@@ -28,16 +30,14 @@ func (m Move) check(s *access.Scope) (attendance.Group, attendance.Day, error) {
 		return g, 0, err
 	case err != nil || g.Kind != attendance.Class:
 		return g, 0, problem.InvalidField("class", invalid.Unknown)
-	case m.On != 0 && m.On < s.Today():
-		return g, 0, problem.InvalidField("first_day", invalid.OutOfRange)
 	}
-	return g, max(m.On, s.Today()), nil
+	return g, cmp.Or(m.On, s.Today()), nil
 }
 
 // Moved is the result of a [Move].
 type Moved struct {
 	Class attendance.Group
-	On    attendance.Day // later than the day of the move if that is in a closed month
+	On    attendance.Day
 	Picked
 	Unplanned []attendance.User // those of the Users who lose a later class or a last day by the move
 }
@@ -52,25 +52,27 @@ func (m Move) plan(s *access.Scope) (will Moved, err error) {
 		return will, err
 	}
 
-	groups := []uint64{m.Class}
-	for _, u := range picked.Users {
-		groups = attendance.Union(groups, s.GroupsOf(u.ID, store.Member))
-	}
-	for _, group := range groups {
-		if will.On, err = firstOpenDay(s, group, will.On); err != nil {
-			return will, err
-		}
-	}
-
 	will.Skipped = picked.Skipped
 	for _, u := range picked.Users {
 		stays, err := staysOf(s.ReadTx, u.ID)
 		if err != nil {
 			return will, err
 		}
-		will.add(u, stays)
+		will.add(u, stays, s.Today())
 	}
 	return will, nil
+}
+
+func (m Move) draft(s *access.Scope, d *classlist.Draft) error {
+	moved, err := m.plan(s)
+	if err != nil {
+		return err
+	}
+	return d.Apply(moved.join())
+}
+
+func (m *Moved) join() attendance.Join {
+	return attendance.Join{GroupID: m.Class.ID, Users: m.IDs(), DayRange: m.On.Onwards()}
 }
 
 // staysOf returns the classes of a pupil, the latest first.
@@ -105,8 +107,10 @@ func plansAfter(stays []Membership, class uint64, day attendance.Day) (p Plans) 
 }
 
 // add records what the move does to a pupil. stays are from staysOf.
-func (m *Moved) add(u attendance.User, stays []Membership) {
-	if slices.ContainsFunc(stays, func(s Membership) bool { return s.ID == m.Class.ID && s.Has(m.On) }) {
+func (m *Moved) add(u attendance.User, stays []Membership, today attendance.Day) {
+	until := max(m.On, today)
+	isThere := func(s Membership) bool { return s.ID == m.Class.ID && s.Has(m.On) && s.Has(until) }
+	if slices.ContainsFunc(stays, isThere) {
 		m.Skipped = append(m.Skipped, Skipped{u, IsInClass})
 		return
 	}
@@ -129,8 +133,7 @@ func MovePupils(ctx context.Context, c *access.Caller, key string, m Move) (move
 		return moved, nil
 	}
 
-	join := attendance.Join{GroupID: m.Class, Users: moved.IDs(), DayRange: moved.On.Onwards()}
-	result, err := c.Change(ctx, fmt.Sprint(key, ".", m.Class), join)
+	result, err := c.Change(ctx, fmt.Sprint(key, ".", m.Class), moved.join())
 	if err != nil || !result.Outcome.Replayed {
 		return moved, err
 	}

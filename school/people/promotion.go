@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -21,7 +22,7 @@ const recentDays = 180
 // YearChange is the state of the present change of the school year.
 type YearChange struct {
 	Classes []attendance.Group // in the order of a school
-	// Recent are the promotions of this change, which can be undone.
+	// Recent are the promotions of this change, which can be undone. They omit pupils who left earlier.
 	Recent []attendance.Promotion
 	// Strays are those of the recent promotions.
 	Strays []Stray
@@ -40,15 +41,38 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 		return YearChange{}, err
 	}
 
-	change := YearChange{Classes: classes, Suggested: suggestTargets(classes)}
-	for _, p := range all {
-		if p.On > s.Today()-recentDays {
-			delete(change.Suggested, p.From)
-			change.Recent = append(change.Recent, p)
+	for i := range classes {
+		if classes[i].Members, err = CountMembers(s.ReadTx, classes[i].ID, s.Today()); err != nil {
+			return YearChange{}, err
 		}
 	}
-	change.Strays, err = Strays(s.ReadTx, s.Today()-recentDays+1)
+
+	change := YearChange{Classes: classes, Suggested: suggestTargets(classes)}
+	for _, p := range all {
+		if p.On <= s.Today()-recentDays {
+			continue
+		}
+		if p.Users, err = stillPromoted(s.ReadTx, p); err != nil {
+			return YearChange{}, err
+		}
+		delete(change.Suggested, p.From)
+		change.Recent = append(change.Recent, p)
+	}
+	change.Strays, err = RecentStrays(s)
 	return change, err
+}
+
+// stillPromoted returns the users of a promotion who enter the next class, or who stay until their class graduates.
+func stillPromoted(tx *store.ReadTx, p attendance.Promotion) ([]uint64, error) {
+	class, day := p.To, p.On
+	if p.To == 0 {
+		class, day = p.From, p.On-1
+	}
+	members, err := classlist.Members(tx, class, day.Only())
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(members, func(id uint64) bool { return !slices.Contains(p.Users, id) }), nil
 }
 
 // Classes returns all classes in the order of a school.
@@ -113,7 +137,7 @@ type Promoted struct {
 
 // Promote promotes the only class of p, and returns the result.
 func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (Promoted, error) {
-	commands, stayed, err := p.plan(ctx, c)
+	commands, stayed, err := p.readPlan(ctx, c)
 	if err != nil {
 		return Promoted{}, problem.NotDone(key, err)
 	}
@@ -126,9 +150,9 @@ func Promote(ctx context.Context, c *access.Caller, key string, p Promotions) (P
 }
 
 // PromoteClasses promotes several classes, and returns the pupils who stay because they move up on another day. A class
-// without members is an error only if all are.
+// without members is an error only if all are. It marks the exceptions as repeaters.
 func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promotions) (stayed []uint64, err error) {
-	commands, stayed, err := p.plan(ctx, c)
+	commands, stayed, err := p.readPlan(ctx, c)
 	if err != nil {
 		return nil, problem.NotDone(key, err)
 	}
@@ -136,33 +160,74 @@ func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promoti
 	for _, b := range commands {
 		byClass[b.From] = b
 	}
-	return stayed, changeClasses(ctx, c, key, byClass)
+	if err := changeClasses(ctx, c, key, byClass); err != nil {
+		return stayed, err
+	}
+	if err := MarkRepeaters(ctx, c, p.Except); err != nil {
+		return stayed, partly(key, err)
+	}
+	return stayed, nil
 }
 
-// plan returns the command for each class, and the pupils whom it adds to their exceptions. The result is the same
-// after some of the commands, so a request can be repeated under its key.
-func (p Promotions) plan(ctx context.Context, c *access.Caller) ([]attendance.Promote, []uint64, error) {
-	var commands []attendance.Promote
-	var stayed []uint64
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		if err := checkPeople(s.ReadTx, "except", p.Except, false); err != nil {
-			return err
-		}
-		for from, to := range p.Targets {
-			b := attendance.Promote{From: from, To: to, On: p.On, Except: p.Except}
-			if !p.Again {
-				pupils, err := movedUp(s.ReadTx, b)
-				if err != nil {
-					return err
-				}
-				b.Except, stayed = attendance.Union(b.Except, pupils), attendance.Union(stayed, pupils)
-				b.Once = s.Meta().Level >= attendance.OnceLevel
-			}
-			commands = append(commands, b)
-		}
-		return nil
+// readPlan returns the result of plan after all earlier decisions.
+func (p Promotions) readPlan(
+	ctx context.Context, c *access.Caller,
+) (commands []attendance.Promote, stayed []uint64, err error) {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		commands, stayed, err = p.plan(s.ReadTx)
+		return err
 	})
 	return commands, stayed, err
+}
+
+func (p Promotions) draft(s *access.Scope, d *classlist.Draft) error {
+	commands, _, err := p.plan(s.ReadTx)
+	if err != nil {
+		return err
+	}
+	return draftAll(d, commands)
+}
+
+// plan returns the command for each class, and the pupils who stay because they move up on another day. The result is
+// the same after some of the commands, so a request can be repeated under its key.
+func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, stayed []uint64, _ error) {
+	if err := checkPeople(tx, "except", p.Except, false); err != nil {
+		return nil, nil, err
+	}
+	for from, to := range p.Targets {
+		b := attendance.Promote{From: from, To: to, On: p.On, Except: p.Except}
+		if to != 0 { // A graduation ends the memberships of deactivated pupils, too.
+			gone, err := deactivatedMembers(tx, from, p.On)
+			if err != nil {
+				return nil, nil, err
+			}
+			b.Except = attendance.Union(b.Except, gone)
+		}
+		if !p.Again {
+			pupils, err := movedUp(tx, b)
+			if err != nil {
+				return nil, nil, err
+			}
+			b.Except, stayed = attendance.Union(b.Except, pupils), attendance.Union(stayed, pupils)
+			b.Once = tx.Meta().Level >= attendance.OnceLevel
+		}
+		commands = append(commands, b)
+	}
+	return commands, stayed, nil
+}
+
+// deactivatedMembers returns the users who are stored as members of a class on a day, but do not belong to it.
+// It returns nil if that applies to all members, because a promotion that moves no pupil is refused.
+func deactivatedMembers(tx *store.ReadTx, class uint64, day attendance.Day) ([]uint64, error) {
+	stored, err := tx.PeopleDuring(class, day.Only())
+	if err != nil {
+		return nil, err
+	}
+	members, err := classlist.Members(tx, class, day.Only())
+	if err != nil || len(members) == 0 {
+		return nil, err
+	}
+	return attendance.Minus(stored[store.Member], members), nil
 }
 
 // movedUp returns the pupils whom a promotion would move up a second time.

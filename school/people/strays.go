@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
 )
@@ -19,11 +20,16 @@ type Stray struct {
 	Promotion attendance.Promotion
 	From      attendance.Group // the class of the promotion
 	HasLeft   bool             // the pupil is in no class on the day before the promotion
+	Repeats   bool             // the pupil stays behind on purpose
 }
 
 // Strays returns the active strays of the promotions on a day or later, by name. It checks no rights.
 func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 	promotions, err := tx.Promotions()
+	if err != nil {
+		return nil, err
+	}
+	repeats, _, err := repeaters.Get(tx)
 	if err != nil {
 		return nil, err
 	}
@@ -42,6 +48,7 @@ func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 				return nil, err
 			}
 			if is {
+				stray.Repeats = !stray.HasLeft && repeats[id] == p.On
 				all = append(all, stray)
 			}
 		}
@@ -49,6 +56,9 @@ func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 	names.Sort(all, func(s Stray) string { return s.Name })
 	return all, nil
 }
+
+// RecentStrays returns the strays of the present change of the school year.
+func RecentStrays(s *access.Scope) ([]Stray, error) { return Strays(s.ReadTx, s.Today()-recentDays+1) }
 
 func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, is bool, _ error) {
 	u, err := tx.User(id)
@@ -75,17 +85,32 @@ func strayOf(tx *store.ReadTx, p attendance.Promotion, id uint64) (stray Stray, 
 	return Stray{User: u, Promotion: p, From: from, HasLeft: hasLeft}, isBehind || hasLeft, nil
 }
 
-// SettleStrays makes some strays follow their class: those who stay behind move up with it, and those who have left it
-// lose the next one. It skips all other users, so after an error the same call continues.
-func SettleStrays(ctx context.Context, c *access.Caller, key string, users []uint64) error {
+// Settlement contains the ids of strays who are to follow their class. Those who stay behind move up with it, and those
+// who have left it lose the next class. Other users are skipped.
+type Settlement []uint64
+
+func (users Settlement) plan(s *access.Scope) ([]attendance.Body, error) {
+	all, err := RecentStrays(s)
+	if err != nil {
+		return nil, err
+	}
+	all = slices.DeleteFunc(all, func(stray Stray) bool { return !slices.Contains(users, stray.ID) })
+	return settle(s.ReadTx, all)
+}
+
+func (users Settlement) draft(s *access.Scope, d *classlist.Draft) error {
+	commands, err := users.plan(s)
+	if err != nil {
+		return err
+	}
+	return d.Apply(commands...)
+}
+
+// SettleStrays stores a settlement. After an error, the same call continues.
+func SettleStrays(ctx context.Context, c *access.Caller, key string, users Settlement) error {
 	var commands []attendance.Body
-	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		all, err := Strays(s.ReadTx, s.Today()-recentDays+1)
-		if err != nil {
-			return err
-		}
-		all = slices.DeleteFunc(all, func(stray Stray) bool { return !slices.Contains(users, stray.ID) })
-		commands, err = settle(s.ReadTx, all)
+	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		commands, err = users.plan(s)
 		return err
 	})
 	if err != nil {

@@ -253,12 +253,6 @@ func ChangeUser(ctx context.Context, c *access.Caller, key string, b attendance.
 	return change.User, nil
 }
 
-// ActivateUser undoes DeactivateUser.
-func ActivateUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
-	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: id, Active: new(true)})
-	return err
-}
-
 // DeactivateUser keeps a user from signing in and checking in.
 func DeactivateUser(ctx context.Context, c *access.Caller, key string, id uint64) error {
 	return actOnUser(ctx, c, key, id, attendance.DeactivateUser{UserID: id})

@@ -137,12 +137,13 @@ func TestWrongMemberIsRemovedFromTheStartExceptInClosedMonths(t *testing.T) {
 	s.must(adminID, "POST /closings", `{"group_id":1,"month":"2026-11"}`)
 	wantParts(t, s.page(adminID, "/admin/groups/2?date=2026-11-30"), "Citra")
 
-	r := s.form(adminID, "/admin/groups/1/leave", "from=start&pick.3=on", http.StatusSeeOther)
-	wantParts(t, s.page(adminID, r.Header.Get("Location")), "Closed months keep their sheets.")
+	const confirmed = "past_since=2026-11-01&out_since="
+	wantParts(t, s.posted("/admin/groups/1/leave", confirmed+"2026-11-01&pick.3=on", http.StatusOK), "1 Dec 2026")
+	s.form(adminID, "/admin/groups/1/leave", confirmed+"2026-12-01&pick.3=on", http.StatusSeeOther)
 	wantParts(t, s.page(adminID, "/admin/groups/1?date=2026-11-30"), "Ani")
 	wantNone(t, s.page(adminID, "/admin/groups/1?date=2026-12-01"), "Ani")
 
-	s.form(adminID, "/admin/groups/2/leave", "from=start&pick.5=on", http.StatusSeeOther)
+	s.form(adminID, "/admin/groups/2/leave", confirmed+"2026-11-01&pick.5=on", http.StatusSeeOther)
 	wantNone(t, s.page(adminID, "/admin/groups/2?date=2026-11-30"), "Citra")
 }
 

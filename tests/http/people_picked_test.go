@@ -138,7 +138,7 @@ func TestInvalidSelectionsChangeNothing(t *testing.T) {
 		{movePath, "pick.3=on", "class"},
 		{movePath, "pick.3=on&class=3", "class"},
 		{movePath, "pick.3=on&class=99", "class"},
-		{movePath, "pick.3=on&class=2&first_day=" + s.dateIn(-1), "first_day"},
+		{movePath, "pick.3=on&class=2&first_day=2026-02-30", "first_day"},
 	} {
 		wantParts(t, s.posted(tt.path, tt.body, http.StatusBadRequest), `id="wrong-`+tt.field+`"`)
 	}
@@ -196,7 +196,7 @@ func TestNewPupilGetsClassAndParent(t *testing.T) {
 		"phone":     strings.Replace(newPupilForm, "0812-3456-7890", "0812", 1),
 		"class":     strings.Replace(newPupilForm, "class=2", "class=99", 1),
 		"role":      strings.Replace(newPupilForm, "student", "teacher", 1),
-		"first_day": newPupilForm + "&first_day=" + s.dateIn(-1),
+		"first_day": newPupilForm + "&first_day=2026-02-30",
 	} {
 		wantParts(t, s.posted("/admin/people", form, http.StatusBadRequest), `id="wrong-`+field+`"`, `value="Dewi"`)
 	}

@@ -39,6 +39,8 @@ var All = []Suite{
 			"httpapi/pages/address.go httpapi/web/proxy.go"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
+	long("class-lists", "./tests/http", "TestClassListsOfGeneratedYears").
+		checks("school/classlist school/people school/imports/roster school/reports/recap"),
 	long("month", "./tests/system", "TestSchoolWithoutAGateLivesAMonthByTheGuide").
 		checks("ui/src school/register school/reports/monthend httpapi/pages ui/templates"),
 	long("messages", "./tests/system", "TestMessagesOfAMorningWithAnOutage").

@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -38,6 +39,9 @@ type run struct {
 	hashing  chan struct{} // semaphore
 	until    time.Time     // no command begins after it; zero for never
 	changed  atomic.Bool   // a command has taken effect
+
+	ignoresSheets bool             // the file has sheets that are not read
+	impact        classlist.Impact // of the plan
 }
 
 func (m *Importer) newRun(c *access.Caller, progress func(done, of int)) *run {
@@ -49,7 +53,10 @@ func (r *run) makePlan(ctx context.Context, entries []entry) error {
 	_, err := r.caller.Read(ctx, r.consistency(), func(tx *access.Scope) (err error) {
 		today := r.today(tx)
 		r.On = cmp.Or(r.On, today)
-		r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, entries)
+		if r.plan, err = newPlan(tx.ReadTx, r.caller.User.ID, today, r.Options, entries); err != nil {
+			return err
+		}
+		r.impact, err = r.readImpact(tx.ReadTx, today)
 		return err
 	})
 	return err
@@ -94,7 +101,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 			report.Warnings = append(report.Warnings, note)
 		}
 	}
-	if report.Errors > 0 || len(report.IgnoredSheets) > 0 {
+	if report.Errors > 0 || r.ignoresSheets {
 		report.KeptActive = len(r.missing)
 		return nil
 	}
@@ -256,13 +263,17 @@ func (m move) command(users []uint64, on attendance.Day) attendance.Body {
 	if m.second {
 		return attendance.PutGroup{GroupID: m.group.ID, AddMembers: users}
 	}
-	b := attendance.Join{
-		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, DayRange: on.Onwards(),
+	return attendance.Join{
+		GroupID: m.group.ID, Users: users, AsTeachers: m.part == store.Responsible, DayRange: m.stay(on),
 	}
+}
+
+// stay returns the days in the group from the day of the move on.
+func (m move) stay(on attendance.Day) attendance.DayRange {
 	if m.leave {
-		b.Until = b.Since
+		return attendance.DayRange{Since: on, Until: on}
 	}
-	return b
+	return on.Onwards()
 }
 
 // createGroup creates a group, unless another import has just done that, and returns its id.

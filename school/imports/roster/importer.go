@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/admin"
 )
@@ -59,6 +60,8 @@ type spec struct {
 	Began  attendance.Millis // replicated clock before the first run
 	// Previewed is the number of deactivations that a person has seen and confirmed; nil without a preview.
 	Previewed *int `json:",omitempty"`
+	// Confirmed contains the changes of past days that a person has accepted; nil without a preview.
+	Confirmed *classlist.Confirmation `json:",omitempty"`
 }
 
 // Result is the result of a job.
@@ -115,8 +118,10 @@ func (m *Importer) Recheck(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 
 // Confirm starts the import that a dry run with KeepFile has checked. A second call returns the same job, unless that
 // has failed. If the dry run deactivates more than a fifth of the school, it returns ErrUnconfirmed unless many is set.
-// The import deactivates that many only if the dry run did.
-func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Job, many bool) (jobs.Job, error) {
+// The import deactivates that many only if the dry run did. months must name each closed month that changes.
+func (m *Importer) Confirm(
+	ctx context.Context, c *access.Caller, dryRun jobs.Job, many bool, months []string,
+) (jobs.Job, error) {
 	result, s, err := m.kept(ctx, c, dryRun)
 	if err != nil {
 		return jobs.Job{}, err
@@ -126,6 +131,10 @@ func (m *Importer) Confirm(ctx context.Context, c *access.Caller, dryRun jobs.Jo
 	}
 	if result.DeactivatesMany() && !many {
 		return jobs.Job{}, ErrUnconfirmed
+	}
+	s.Confirmed = &classlist.Confirmation{Since: result.Since(), Months: months}
+	if !s.Confirmed.Covers(result.Impact) {
+		return jobs.Job{}, problem.InvalidField("closed", invalid.Missing)
 	}
 	for _, job := range m.Recent(ctx) {
 		var other spec
@@ -208,12 +217,16 @@ func (m *Importer) Run(ctx context.Context, c *access.Caller, t jobs.Task, progr
 	if err != nil {
 		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
+	r.ignoresSheets = len(file.ignoredSheets) > 0
 	if err := r.makePlan(ctx, file.entries); err != nil {
 		return out, err
 	}
+	if r.Confirmed != nil && !r.Confirmed.Covers(r.impact) {
+		return out, fmt.Errorf("%w: %w", jobs.ErrPermanent, errImpactGrew)
+	}
 	file.entries = nil
 	result := Result{Report: Report{
-		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{},
+		DryRun: r.DryRun, On: r.On.String(), Rows: len(r.rows), Active: r.active, Items: []Row{}, Impact: r.impact,
 		Tables: file.tables, Columns: file.columns, IgnoredColumns: file.ignoredColumns(),
 		IgnoredSheets: file.ignoredSheets, SkippedRows: slices.Concat(file.skipped, r.leavers),
 		Warnings: slices.Concat(file.question(), file.unread, r.warnings), PhoneColumns: file.phoneColumns,

@@ -303,6 +303,10 @@ func (p *planner) planMoves(w *work, e *entry, role attendance.Role) error {
 		return err
 	}
 	have, later := p.during(all, p.On.Only()), p.during(all, p.On.Onwards())
+	if !w.old.Active { // A person who returns must rejoin the groups that the departure has ended.
+		lasting := p.during(all, (p.today + 1).Onwards())
+		have = slices.DeleteFunc(have, func(m move) bool { return !slices.Contains(lasting, m) })
+	}
 	if e.isHeadingClass && (role != attendance.Student || e.isCoveredBy(have)) {
 		e.classes = nil
 	}

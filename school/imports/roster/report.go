@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/classlist"
 )
 
 // Status is the outcome of a row.
@@ -22,6 +23,8 @@ const (
 
 // Report is the outcome of an import. The schema Import of openapi.yaml describes its fields.
 type Report struct {
+	classlist.Impact
+
 	DryRun         bool     `json:"dry_run"`
 	On             string   `json:"on"`
 	Rows           int      `json:"rows"`

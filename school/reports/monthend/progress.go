@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -46,7 +47,7 @@ func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err 
 
 // canBeClosed reports whether a group had school in a month, and is small enough for a revision.
 func canBeClosed(tx *store.ReadTx, group uint64, month attendance.DayRange) (bool, error) {
-	members, err := tx.MembersDuring(group, month)
+	members, err := classlist.Members(tx, group, month)
 	if err != nil || len(members) > attendance.MaxLines {
 		return false, err
 	}

@@ -35,7 +35,7 @@ func (s Sheet) IsTooLong() bool { return len(s.Rows) > attendance.MaxLines }
 func (s Sheet) IsUnfinished() bool {
 	past := min(attendance.DayRange{Since: s.Days.Since, Until: s.today}.Len(), s.Days.Len())
 	return slices.ContainsFunc(s.Rows, func(r Row) bool {
-		return slices.ContainsFunc(r.Days[past:], func(l attendance.Letters) bool { return l[0] != 0 && l[0] != attendance.NoSchool })
+		return slices.ContainsFunc(r.Days[past:], IsSchoolDay)
 	})
 }
 

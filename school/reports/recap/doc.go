@@ -6,6 +6,8 @@
 //
 // # Invariants
 //
+//   - A sheet lists the pupils for whom [classlist.Belongs] holds. In a closed month, a change of membership on days
+//     off changes neither rows nor cells.
 //   - A day is on the sheet of a group if the person was a member on that day. A report card adds the earlier days.
 //   - A teacher's sheet has only the days that the teacher may see. If that leaves a letter out, it says so, and has
 //     neither revisions nor signatures.

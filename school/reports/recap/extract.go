@@ -9,7 +9,7 @@ var errPartOnly = problem.Forbidden("A revision is for those who may see all day
 
 // taughtGroups returns the groups of a teacher in the selected days.
 func (r reader) taughtGroups() (groups []attendance.Group, err error) {
-	own, err := r.OwnGroupsDuring(r.Days)
+	own, err := r.OfferedGroups(r.Days, r.GroupID)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +56,7 @@ func (r reader) limit(s *Sheet) error {
 			}
 			if !visible.Overlaps(days) {
 				row.Days[i] = attendance.Letters{}
-				s.IsPartial = s.IsPartial || (letters[0] != 0 && letters[0] != attendance.NoSchool)
+				s.IsPartial = s.IsPartial || IsSchoolDay(letters)
 			}
 		}
 		if sees {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 )
 
 // List has the sheets of all groups, however large the school is.
@@ -36,6 +37,6 @@ func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64)
 func (r reader) outline(g attendance.Group) (s Sheet, ok bool, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, IsOutline: true}
 	s.GroupID = g.ID
-	members, err := r.MembersDuring(g.ID, r.Days)
+	members, err := classlist.Members(r.ReadTx, g.ID, r.Days)
 	return s, len(members) > 0 || g.Kind == 0, err
 }

@@ -30,7 +30,7 @@ func SchoolOf(sheets []Sheet) (school School) {
 			school.Totals.Add(row.Days...)
 			school.NotTaken.Add(s.Days.Since, row.Days...)
 			for i, letters := range row.Days {
-				if letters[0] != 0 && letters[0] != attendance.NoSchool && letters[0] != attendance.NotYet {
+				if IsSchoolDay(letters) && letters[0] != attendance.NotYet {
 					days[i] = true
 				}
 			}

@@ -48,6 +48,9 @@ type Row struct {
 	Totals   attendance.Totals
 	NotTaken NotTaken
 	Minutes  attendance.WorkMinutes // only for a sheet with HasMinutes
+
+	LastDay  attendance.Day // in the group, if school days of the period follow it; else 0
+	HasMoved bool           // the person is in another class after LastDay
 }
 
 // Closing returns the revision of the sheet; ok is false for a draft.
@@ -313,58 +316,6 @@ func (r reader) readSignatures(s *Sheet) (err error) {
 	return nil
 }
 
-func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
-	for _, l := range x.Lines {
-		u, err := r.User(l.UserID)
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, Row{User: u, Days: l.Days, Minutes: l.Minutes})
-	}
-	return rows, nil
-}
-
-// judgedRows returns the people who have a letter in a group, by id.
-func (r reader) judgedRows(group uint64) (rows []Row, err error) {
-	members, err := r.MembersDuring(group, r.Days)
-	if err != nil {
-		return nil, err
-	}
-	if r.isPupil() {
-		members = slices.DeleteFunc(members, func(id uint64) bool { return id != r.Viewer.ID })
-	}
-	for range members {
-		if err := r.before(); err != nil {
-			return nil, err
-		}
-	}
-
-	r.turnouts.Sheet = group
-	all, err := r.turnouts.Letters(members)
-	if err != nil {
-		return nil, err
-	}
-	today := r.Today()
-	for _, judged := range all {
-		facts := &judged.Facts
-		if !facts.Groups[group].Overlaps(r.Days) { // deactivated all the time
-			continue
-		}
-		row := Row{User: judged.User, Days: judged.Letters}
-		for i, letters := range row.Days {
-			day := r.Days.Since + attendance.Day(i)
-			// A report card has the days in earlier groups, too. Those after leaving are not for this group's teachers.
-			if facts.InAny(day, group) || (r.View == ReportCard && facts.Groups[group].Overlaps(day.Onwards())) {
-				row.Days[i] = counted(letters, day > today)
-			} else {
-				row.Days[i] = attendance.Letters{}
-			}
-		}
-		rows = append(rows, row)
-	}
-	return rows, err
-}
-
 // LettersOf returns the letters of a day. Leave that is yet to come does not count.
 func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
 	return counted(v.Letters(), future)
@@ -379,8 +330,21 @@ func counted(l attendance.Letters, future bool) attendance.Letters {
 	return l
 }
 
+// earlySignerEdition is the first edition in which a month that is closed early keeps the teachers of that day.
+const earlySignerEdition = 17
+
+// teachers returns the teachers who sign the sheet of a group.
 func (r reader) teachers(group uint64) (all []attendance.User, err error) {
-	people, err := r.PeopleDuring(group, min(r.Days.Until-1, r.Today()).Only())
+	closed, err := r.lastRevision(group)
+	if err != nil {
+		return nil, err
+	}
+	day := min(r.Days.Until-1, r.Today())
+	if closed.Edition >= earlySignerEdition {
+		closedOn, _ := r.Params().Zone.Day(closed.At)
+		day = min(day, closedOn)
+	}
+	people, err := r.PeopleDuring(group, day.Only())
 	if err != nil {
 		return nil, err
 	}

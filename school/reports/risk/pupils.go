@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
@@ -83,13 +84,17 @@ func (l *List) add(m *member) {
 	if m.Role != attendance.Student || len(classes) == 0 || !m.visible.Overlaps(last.Only()) {
 		return
 	}
+	days := attendance.DayRange{Since: l.Judged.Since, Until: last + 1}
+	isSchoolDay := func(day attendance.Day) bool { return recap.IsSchoolDay(m.letters(day.Only())[0]) }
+	if !classlist.Belongs(attendance.DaySet{days}, l.Judged, isSchoolDay) {
+		return
+	}
 
 	rank := l.classRanks[classes[0]]
 	p := &Pupil{
 		ID: m.ID, Name: m.Name, NIS: m.NIS, NISN: m.NISN, Class: l.selected[rank], LastDay: last, classRank: rank,
 		Left: !m.Active || last < l.Judged.Until-1,
 	}
-	days := attendance.DayRange{Since: l.Judged.Since, Until: last + 1}
 	p.Figures = l.rule.figuresOf(m.letters(days))
 	p.Reasons, p.severity = l.Limits.reasons(p.Figures)
 	if p.Totals[attendance.Unknown] > 0 {

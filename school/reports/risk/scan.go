@@ -67,7 +67,7 @@ func (v *Survey) begin(s *access.Scope, q *input.Query) (err error) {
 	v.Today, _ = v.Params.Zone.Day(v.now)
 	v.Selection = readSelection(q, v.Today)
 	v.Judged = v.Days.Within(attendance.DayRange{Until: v.Today + 1})
-	if v.Classes, err = visibleClasses(view, v.Days); err != nil {
+	if v.Classes, err = visibleClasses(view, v.Selection); err != nil {
 		return err
 	}
 	if err := q.Done(); err != nil {

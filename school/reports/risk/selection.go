@@ -32,12 +32,12 @@ func readSelection(q *input.Query, today attendance.Day) Selection {
 func viewOf(s *access.Scope) *access.Scope { return s.ToView(attendance.Always()) }
 
 // visibleClasses returns the classes of a period that the caller may see, in the order of a school.
-func visibleClasses(view *access.Scope, days attendance.DayRange) ([]attendance.Group, error) {
-	groups, err := view.GroupsDuring(days)
+func visibleClasses(view *access.Scope, sel Selection) ([]attendance.Group, error) {
+	groups, err := view.GroupsDuring(sel.Days)
 	if err != nil {
 		return nil, err
 	}
-	own, err := view.OwnGroupsDuring(days)
+	own, err := view.OfferedGroups(sel.Days, sel.GroupID)
 	if err != nil {
 		return nil, err
 	}

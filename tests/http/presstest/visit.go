@@ -48,14 +48,15 @@ func (b Browser) load(ctx context.Context, o offer) (Page, error) {
 		return Page{}, err
 	}
 	doc, err := html.Parse(response.Body)
-	return Page{Status: response.Code, url: o.url, doc: doc}, err
+	return Page{Status: response.Code, Location: response.Header().Get("Location"), url: o.url, doc: doc}, err
 }
 
 // Page is a response.
 type Page struct {
-	Status int
-	url    *url.URL
-	doc    *html.Node
+	Status   int
+	Location string // of a redirect
+	url      *url.URL
+	doc      *html.Node
 }
 
 // Texts returns the text of each element with a tag, such as "section", or with that id.

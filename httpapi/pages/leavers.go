@@ -1,0 +1,94 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// readLeaving reads the form that deactivates a user, or activates the user again.
+func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonPage) error {
+	d.Leaving.Day = cmp.Or(d.Values.Get("last_day"), d.Values.Get("since"), tx.Today().String())
+	if u.Active {
+		since, err := people.AbsentSince(tx, u.ID)
+		if err != nil || since == 0 {
+			return err
+		}
+		d.Leaving.AbsentSince = since.Time()
+		return nil
+	}
+
+	groups, err := people.FormerGroups(tx, u.ID)
+	if err != nil {
+		return err
+	}
+	for _, g := range groups {
+		isPicked := d.Form.Act != "active" || d.Values.Has(fmt.Sprint("pick.", g.ID))
+		d.Leaving.Former = append(d.Leaving.Former, ui.Choice{ID: g.ID, Name: g.Name, Picked: isPicked})
+	}
+	return nil
+}
+
+// activateUser activates or deactivates a user.
+func activateUser(r *request, in *form, d *ui.PersonPage) (next, error) {
+	d.Form.Act = "active"
+	id, err := r.PathID()
+	if err != nil {
+		return nil, err
+	}
+	if err := r.Need(r.Context(), id); err != nil {
+		return nil, err
+	}
+	switch in.text("active") {
+	case "true":
+		return readmit(r, in, id)
+	case "false":
+		return deactivate(r, in, id)
+	}
+	return nil, problem.InvalidField("active", invalid.NotBoolean)
+}
+
+// deactivate ends a user's memberships after the last day. Without that day, it only locks the account.
+func deactivate(r *request, in *form, id uint64) (next, error) {
+	key := in.keyFor("deactivate")
+	if in.text("last_day") == "" {
+		return done(userPath(id), "changed"), people.DeactivateUser(r.Context(), r.Caller, key, id)
+	}
+	lastDay, err := readDay(in.values, "last_day")
+	if err != nil {
+		return nil, err
+	}
+	departure := people.Departure{User: id, LastDay: lastDay}
+	if question, err := askAboutPast(r, in, userPath(id), departure); err != nil || question != nil {
+		return question, err
+	}
+
+	isDeactivated, err := people.Depart(r.Context(), r.Caller, key, departure)
+	if err != nil {
+		return nil, err
+	}
+	if !isDeactivated {
+		return done(userPath(id), "leaves_later"), nil
+	}
+	return done(userPath(id), "changed"), nil
+}
+
+// readmit activates a user, who rejoins the ticked groups.
+func readmit(r *request, in *form, id uint64) (_ next, err error) {
+	back := people.Return{User: id, Groups: in.pickedIDs()}
+	if len(back.Groups) > 0 {
+		if back.Since, err = readDay(in.values, "since"); err != nil {
+			return nil, err
+		}
+	}
+	if question, err := askAboutPast(r, in, userPath(id), back); err != nil || question != nil {
+		return question, err
+	}
+	return done(userPath(id), "changed"), people.Readmit(r.Context(), r.Caller, in.keyFor("activate"), back)
+}

@@ -1,0 +1,238 @@
+package classlist
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Draft holds memberships as they would be after some changes. It is valid as long as its transaction.
+type Draft struct {
+	tx          *store.ReadTx
+	past        attendance.DayRange // the days before today on which attendance counts
+	departments []uint64
+	people      []*Person
+	byID        map[uint64]*Person
+}
+
+// daysByGroup contains a person's days in each group.
+type daysByGroup = map[uint64]attendance.DaySet
+
+// Person is one person in a [Draft].
+type Person struct {
+	user          attendance.User
+	departments   []uint64 // of the school
+	newGroups     []string // names of the groups with the id 0
+	before, after map[store.Part]daysByGroup
+}
+
+// NewDraft returns a draft without changes.
+func NewDraft(tx *store.ReadTx, today attendance.Day) (*Draft, error) {
+	departments, err := tx.Departments()
+	if err != nil {
+		return nil, err
+	}
+	past := attendance.DayRange{Since: tx.Params().CountsFrom, Until: today}
+	return &Draft{tx: tx, past: past, departments: departments, byID: make(map[uint64]*Person)}, nil
+}
+
+// Newcomer adds a person who is not stored yet.
+func (d *Draft) Newcomer(name string) *Person {
+	return d.add(attendance.User{Name: name, Active: true}, daysByGroup{}, daysByGroup{})
+}
+
+// Person returns a stored user, or [store.ErrNotFound].
+func (d *Draft) Person(id uint64) (*Person, error) {
+	if p := d.byID[id]; p != nil {
+		return p, nil
+	}
+	u, err := d.tx.User(id)
+	if err != nil {
+		return nil, err
+	}
+	asMember, err := d.tx.DaysIn(id, attendance.Always())
+	if err != nil {
+		return nil, err
+	}
+	all, err := d.tx.MembershipsOf(id)
+	if err != nil {
+		return nil, err
+	}
+
+	asTeacher := make(daysByGroup)
+	for _, m := range all {
+		if m.Part == store.Responsible {
+			asTeacher[m.Group] = m.Days
+		}
+	}
+	d.byID[id] = d.add(u, asMember, asTeacher)
+	return d.byID[id], nil
+}
+
+func (d *Draft) add(u attendance.User, asMember, asTeacher daysByGroup) *Person {
+	p := &Person{
+		user: u, departments: d.departments,
+		before: map[store.Part]daysByGroup{store.Member: asMember, store.Responsible: asTeacher},
+		after: map[store.Part]daysByGroup{
+			store.Member: maps.Clone(asMember), store.Responsible: maps.Clone(asTeacher),
+		},
+	}
+	d.people = append(d.people, p)
+	return p
+}
+
+// Join sets the person's days in a group from stay.Since on, as [attendance.Join] does. A group that is not stored yet
+// has the id 0.
+func (p *Person) Join(g attendance.Group, part store.Part, stay attendance.DayRange) {
+	if g.ID == 0 && part == store.Member {
+		p.newGroups = append(p.newGroups, g.Name)
+	}
+	groups := p.after[part]
+	if g.Kind == attendance.Class && part == store.Member {
+		for id, days := range groups {
+			if p.isClass(id) {
+				groups[id] = days.Without(stay)
+			}
+		}
+	}
+	groups[g.ID] = groups[g.ID].Without(stay.Since.Onwards()).With(stay)
+}
+
+func (p *Person) isClass(group uint64) bool { return !slices.Contains(p.departments, group) }
+
+// Apply adds commands of the types Join, Promote and UndoPromotion. It skips a command that names an unknown user or
+// group, because the state machine refuses such a command.
+func (d *Draft) Apply(commands ...attendance.Body) error {
+	for _, b := range commands {
+		if err := d.apply(b); err != nil && !errors.Is(err, store.ErrNotFound) {
+			return err
+		}
+	}
+	return nil
+}
+
+func (d *Draft) apply(command attendance.Body) error {
+	switch b := command.(type) {
+	case attendance.Join:
+		return d.join(b)
+	case attendance.Promote:
+		return d.promote(b)
+	case attendance.UndoPromotion:
+		return d.undoPromotion(b.From)
+	default:
+		return fmt.Errorf("cannot draft a command of type %T", b)
+	}
+}
+
+func (d *Draft) join(b attendance.Join) error {
+	g, err := d.tx.Group(b.GroupID)
+	if err != nil {
+		return err
+	}
+	part := store.Member
+	if b.AsTeachers {
+		part = store.Responsible
+	}
+	for _, id := range b.Users {
+		p, err := d.Person(id)
+		if err != nil {
+			return err
+		}
+		p.Join(g, part, b.DayRange)
+	}
+	return nil
+}
+
+// promote moves the stored members of a class. Pupils who enter it on that day stay, unless the class is new, too.
+func (d *Draft) promote(b attendance.Promote) error {
+	g, err := d.tx.Group(b.From)
+	if err != nil {
+		return err
+	}
+	if _, err := d.tx.Group(b.To); err != nil && b.To != 0 {
+		return err
+	}
+	all, err := d.tx.MembershipsIn(b.From)
+	if err != nil {
+		return err
+	}
+
+	created, _ := d.tx.Params().Zone.Day(g.CreatedAt)
+	var users []uint64
+	for _, m := range all {
+		stay, ok := m.Days.Find(b.On.Only())
+		if ok && m.Part == store.Member && (stay.Since < b.On || b.On == created) {
+			users = append(users, m.User)
+		}
+	}
+	return d.transfer(attendance.Minus(users, b.Except), b.From, b.To, b.On)
+}
+
+func (d *Draft) undoPromotion(class uint64) error {
+	all, err := d.tx.Promotions()
+	if err != nil {
+		return err
+	}
+	for _, p := range all {
+		if p.From == class {
+			return d.transfer(p.Users, p.To, p.From, p.On)
+		}
+	}
+	return nil
+}
+
+// transfer moves users between two classes from a day on, until the day on which another class follows. The id 0 stands
+// for no class.
+func (d *Draft) transfer(users []uint64, from, to uint64, on attendance.Day) error {
+	for _, id := range users {
+		p, err := d.Person(id)
+		if err != nil {
+			return err
+		}
+		days, err := d.transferable(id, from)
+		if err != nil {
+			return err
+		}
+		stay, ok := days.Find(on.Only())
+		if !ok {
+			continue
+		}
+
+		stay.Since = on
+		groups := p.after[store.Member]
+		groups[from] = groups[from].Without(stay)
+		if to != 0 {
+			groups[to] = groups[to].With(stay)
+		}
+	}
+	return nil
+}
+
+// transferable returns a user's stored days in a class. If the class does not exist, it returns the days that no other
+// class has.
+func (d *Draft) transferable(user, class uint64) (attendance.DaySet, error) {
+	_, err := d.tx.Group(class)
+	if err == nil {
+		m, err := d.tx.Membership(class, store.Member, user)
+		return m.Days, err
+	}
+	if !errors.Is(err, store.ErrNotFound) {
+		return nil, err
+	}
+
+	all, err := d.tx.MembershipsOf(user)
+	if err != nil {
+		return nil, err
+	}
+	days := attendance.DaySet{attendance.Always()}
+	for _, m := range all {
+		if m.Part == store.Member && m.Group != class && !slices.Contains(d.departments, m.Group) {
+			days = minus(days, m.Days)
+		}
+	}
+	return days, nil
+}

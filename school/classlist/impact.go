@@ -1,0 +1,266 @@
+package classlist
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Impact is what a [Draft] changes before today. A pupil's days off are ignored, because they change no closed report.
+type Impact struct {
+	People []PastDays    `json:"past_days,omitempty"`     // by name
+	Closed []ClosedMonth `json:"closed_months,omitempty"` // ascending
+}
+
+// PastDays describes the past school days of one person that change. A day is added if the person only joins groups on
+// it, removed if the person only leaves groups, and moved if both apply.
+type PastDays struct {
+	ID      uint64 `json:"id,omitempty"` // 0 for a newcomer
+	Name    string `json:"name"`
+	Login   string `json:"login,omitempty"`
+	First   string `json:"first"` // a date, like Last
+	Last    string `json:"last"`
+	Added   int    `json:"added"`
+	Removed int    `json:"removed"`
+	Moved   int    `json:"moved"`
+
+	Leaves []string `json:"leaves,omitempty"` // names of groups
+	Joins  []string `json:"joins,omitempty"`
+}
+
+// ClosedMonth is a month with the groups whose closed reports change.
+type ClosedMonth struct {
+	Month  string        `json:"month"` // in attendance.MonthLayout
+	Groups []ClosedGroup `json:"groups"`
+}
+
+// ClosedGroup is a group in a [ClosedMonth].
+type ClosedGroup struct {
+	ID   uint64 `json:"id"`
+	Name string `json:"name"`
+}
+
+// Since returns the date of the first day that changes, or "" if no day changes.
+func (i Impact) Since() (first string) {
+	for _, p := range i.People {
+		first = min(cmp.Or(first, p.First), p.First)
+	}
+	return first
+}
+
+// Months returns the names of the closed months, such as 2027-01.
+func (i Impact) Months() (months []string) {
+	for _, m := range i.Closed {
+		months = append(months, m.Month)
+	}
+	return months
+}
+
+// Confirmation is what an administrator has accepted. The zero value accepts no change of the past.
+type Confirmation struct {
+	Since  string   // the page has announced changes from this date on
+	Months []string // the closed months that were confirmed by name
+}
+
+// Covers reports whether a change with an impact may be saved.
+func (c Confirmation) Covers(i Impact) bool {
+	if len(i.People) > 0 && (c.Since == "" || i.Since() < c.Since) {
+		return false
+	}
+	return !slices.ContainsFunc(i.Closed, func(m ClosedMonth) bool { return !slices.Contains(c.Months, m.Month) })
+}
+
+// report identifies the monthly report of a group.
+type report struct {
+	group uint64
+	month attendance.DayRange
+}
+
+// Impact returns what the draft changes before today.
+func (d *Draft) Impact() (Impact, error) {
+	var people []PastDays
+	changed := make(map[report]bool)
+	for _, p := range d.people {
+		days, err := d.compareDays(p, changed)
+		if err != nil {
+			return Impact{}, err
+		}
+		d.compareSigners(p, changed)
+		if days.First == "" {
+			continue
+		}
+		before, after := p.before[store.Member], p.after[store.Member]
+		if days.Leaves, err = d.namesOfSurplus(p, before, after); err != nil {
+			return Impact{}, err
+		}
+		if days.Joins, err = d.namesOfSurplus(p, after, before); err != nil {
+			return Impact{}, err
+		}
+		people = append(people, days)
+	}
+	names.Sort(people, func(p PastDays) string { return p.Name })
+
+	closed, err := d.closedAmong(changed)
+	if err != nil {
+		return Impact{}, err
+	}
+	return Impact{People: people, Closed: closed}, nil
+}
+
+// namesOfSurplus returns the names of the groups in which a has past days that b lacks.
+func (d *Draft) namesOfSurplus(p *Person, a, b daysByGroup) (all []string, _ error) {
+	for id, days := range a {
+		if !minus(days, b[id]).Overlaps(d.past) {
+			continue
+		}
+		if id == 0 {
+			all = append(all, p.newGroups...)
+			continue
+		}
+		g, err := d.tx.AnyGroup(id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, g.Name)
+	}
+	grade.Sort(all, func(name string) string { return name })
+	return all, nil
+}
+
+// changedDays returns the past days on which a person joins or leaves a part of a group.
+func (d *Draft) changedDays(p *Person, part store.Part, group uint64) attendance.DaySet {
+	before, after := p.before[part][group], p.after[part][group]
+	days := minus(before, after)
+	for _, joined := range minus(after, before) {
+		days = days.With(joined)
+	}
+	return days.Within(d.past)
+}
+
+// compareSigners marks the reports that may get another signer, because the teachers of a group change.
+func (d *Draft) compareSigners(p *Person, changed map[report]bool) {
+	for group := range p.after[store.Responsible] {
+		for _, days := range d.changedDays(p, store.Responsible, group) {
+			for month := days.Since.Month(); month.Since < days.Until; month = month.Until.Month() {
+				changed[report{group, month}] = true
+			}
+		}
+	}
+}
+
+// compareDays counts the school days of a person that change, and marks the reports that contain them.
+func (d *Draft) compareDays(p *Person, changed map[report]bool) (PastDays, error) {
+	result := PastDays{ID: p.user.ID, Name: p.user.Name, Login: p.user.SignInName()}
+	inactive, err := d.tx.InactiveDays(p.user)
+	if err != nil {
+		return PastDays{}, err
+	}
+	var all attendance.DaySet
+	for group := range p.after[store.Member] {
+		for _, days := range minus(d.changedDays(p, store.Member, group), inactive) {
+			all = all.With(days)
+			// The report of a department also contains the hours that staff have worked on days off.
+			for day := days.Since; day < days.Until && p.user.Role > attendance.Student; day = day.Month().Until {
+				changed[report{group, day.Month()}] = true
+			}
+		}
+	}
+
+	for _, days := range all {
+		before, after, err := d.schedules(p, days)
+		if err != nil {
+			return PastDays{}, err
+		}
+		for day := days.Since; day < days.Until; day++ {
+			for _, group := range result.add(&before, &after, day) {
+				changed[report{group, day.Month()}] = true
+			}
+		}
+	}
+	return result, nil
+}
+
+// add counts a day on which the groups differ, if it is a school day. It returns the groups whose reports change.
+func (p *PastDays) add(before, after *attendance.JudgeInput, day attendance.Day) []uint64 {
+	from, oldHours := groupsAtSchool(before, day)
+	to, newHours := groupsAtSchool(after, day)
+	left, joined := attendance.Minus(from, to), attendance.Minus(to, from)
+	switch {
+	case len(left) > 0 && len(joined) > 0:
+		p.Moved++
+	case len(left) > 0:
+		p.Removed++
+	case len(joined) > 0:
+		p.Added++
+	default:
+		return nil
+	}
+	p.Last = day.String()
+	p.First = cmp.Or(p.First, p.Last)
+
+	// Other hours or another group's roll call can change the attendance code, which a club's report also shows.
+	if !slices.Equal(oldHours, newHours) || !slices.Equal(before.MainGroups(day), after.MainGroups(day)) {
+		return attendance.Union(from, to)
+	}
+	return attendance.Union(left, joined)
+}
+
+// groupsAtSchool returns the groups and the hours of a person on a day. Both are empty on a day off.
+func groupsAtSchool(f *attendance.JudgeInput, day attendance.Day) ([]uint64, []attendance.Hours) {
+	hours := f.Sessions(day)
+	if len(hours) == 0 {
+		return nil, nil
+	}
+	return f.GroupsOn(day), hours
+}
+
+// schedules returns the facts that determine a person's hours on some days, with the old and with the new groups.
+func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after attendance.JudgeInput, err error) {
+	if before, err = d.tx.ScheduleOf(p.user, days); err != nil {
+		return before, after, err
+	}
+	site, err := d.tx.SiteFacts(days.Widen(1))
+	if err != nil {
+		return before, after, err
+	}
+
+	before.Groups = p.before[store.Member]
+	after = before
+	after.Groups, after.Classless = p.after[store.Member], nil
+	after.Entered = slices.Clone(before.Entered)
+	isOwn := func(group uint64) bool { return len(after.Groups[group]) > 0 }
+	bySeq := func(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
+	for _, fact := range site.Entered {
+		i, found := slices.BinarySearchFunc(after.Entered, fact, bySeq)
+		if !found && slices.ContainsFunc(fact.NamedGroups(), isOwn) {
+			after.Entered = slices.Insert(after.Entered, i, fact)
+		}
+	}
+	return before, after, nil
+}
+
+// closedAmong returns those of the reports that are closed, by month.
+func (d *Draft) closedAmong(reports map[report]bool) (closed []ClosedMonth, _ error) {
+	byMonth := make(map[string][]ClosedGroup)
+	for r := range reports {
+		revisions, err := d.tx.Closings(r.group, r.month)
+		if err != nil {
+			return nil, err
+		}
+		if n := len(revisions); n > 0 {
+			month := r.month.Since.Time().Format(attendance.MonthLayout)
+			byMonth[month] = append(byMonth[month], ClosedGroup{ID: r.group, Name: revisions[n-1].Name})
+		}
+	}
+
+	for _, month := range slices.Sorted(maps.Keys(byMonth)) {
+		grade.Sort(byMonth[month], func(g ClosedGroup) string { return g.Name })
+		closed = append(closed, ClosedMonth{Month: month, Groups: byMonth[month]})
+	}
+	return closed, nil
+}

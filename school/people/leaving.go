@@ -1,0 +1,188 @@
+package people
+
+import (
+	"context"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Removal takes members out of a group from a day on.
+type Removal struct {
+	Group uint64
+	Users []uint64 // ascending
+	Since attendance.Day
+}
+
+func (r Removal) joins() (all []attendance.Join) {
+	never := attendance.DayRange{Since: r.Since, Until: r.Since}
+	for users := range slices.Chunk(r.Users, MaxCommandIDs) {
+		all = append(all, attendance.Join{GroupID: r.Group, Users: users, DayRange: never})
+	}
+	return all
+}
+
+func (r Removal) draft(_ *access.Scope, d *classlist.Draft) error { return draftAll(d, r.joins()) }
+
+// Remove stores a removal. After an error, a call with the same key continues.
+func Remove(ctx context.Context, c *access.Caller, key string, r Removal) error {
+	return joinAll(ctx, c, key, r.joins())
+}
+
+// Departure is a person who leaves the school, and is neither member nor teacher of any group after LastDay.
+type Departure struct {
+	User    uint64
+	LastDay attendance.Day
+}
+
+func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
+	all, err := s.MembershipsOf(x.User)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range all {
+		if m.Days.Overlaps((x.LastDay + 1).Onwards()) && !s.IsArchived(m.Group) {
+			joins = append(joins, leaving(m.Group, x.User, m.Part, x.LastDay+1))
+		}
+	}
+	return joins, nil
+}
+
+func (x Departure) draft(s *access.Scope, d *classlist.Draft) error {
+	joins, err := x.joins(s)
+	if err != nil {
+		return err
+	}
+	return draftAll(d, joins)
+}
+
+// Depart stores a departure, and deactivates the user unless the last day is after today. After an error, a call with
+// the same key continues.
+func Depart(ctx context.Context, c *access.Caller, key string, x Departure) (isDeactivated bool, _ error) {
+	var joins []attendance.Join
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		isDeactivated = x.LastDay <= s.Today()
+		if err := s.Need(x.User); err != nil {
+			return err
+		}
+		if isDeactivated {
+			if err := checkNotLastAdmin(s.ReadTx, x.User); err != nil {
+				return err
+			}
+		}
+		joins, err = x.joins(s)
+		return err
+	}); err != nil {
+		return false, problem.NotDone(key, err)
+	}
+
+	// The groups come first, because callers who deactivate themselves can change nothing afterwards.
+	if err := joinAll(ctx, c, key, joins); err != nil || !isDeactivated {
+		return false, err
+	}
+	err := DeactivateUser(ctx, c, key, x.User)
+	if err != nil && len(joins) > 0 {
+		return false, partly(key, err)
+	}
+	return err == nil, err
+}
+
+// checkNotLastAdmin returns the refusal that the deactivation of a user would get, if no other administrator is active.
+func checkNotLastAdmin(tx *store.ReadTx, user uint64) error {
+	staff, err := ActiveStaff(tx)
+	if err != nil {
+		return err
+	}
+	if slices.ContainsFunc(staff, func(u attendance.User) bool { return u.Role == attendance.Admin && u.ID != user }) {
+		return nil
+	}
+	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.LastAdmin})
+}
+
+// AbsentSince returns the first day of the unexplained absence that lasts until yesterday, or 0 if there is none. Days
+// without a roll call count as absences. It looks back at most a month.
+func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
+	const maxDays = 31
+	days := attendance.DayRange{Since: s.Today() - maxDays, Until: s.Today()}
+	register, err := s.Register(days)
+	if err != nil {
+		return 0, err
+	}
+	_, facts, err := register.Read(user)
+	if err != nil {
+		return 0, err
+	}
+
+	all, _ := attendance.JudgeDays(facts, days, s.Now())
+	for i, letters := range slices.Backward(all) {
+		if slices.ContainsFunc(letters.Codes(), func(c attendance.Code) bool {
+			return c != attendance.Absent && c != attendance.NoSchool
+		}) {
+			break
+		}
+		if letters[0] == attendance.Absent {
+			since = days.Since + attendance.Day(i)
+		}
+	}
+	return since, nil
+}
+
+// Return is a deactivated person who comes back, and rejoins some groups from a day on.
+type Return struct {
+	User   uint64
+	Groups []uint64
+	Since  attendance.Day
+}
+
+func (r Return) joins() (all []attendance.Join) {
+	for _, group := range r.Groups {
+		all = append(all, attendance.Join{GroupID: group, Users: []uint64{r.User}, DayRange: r.Since.Onwards()})
+	}
+	return all
+}
+
+func (r Return) draft(_ *access.Scope, d *classlist.Draft) error { return draftAll(d, r.joins()) }
+
+// Readmit stores a return, and activates the user. After an error, a call with the same key continues.
+func Readmit(ctx context.Context, c *access.Caller, key string, r Return) error {
+	if err := joinAll(ctx, c, key, r.joins()); err != nil {
+		return err
+	}
+	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: r.User, Active: new(true)})
+	if err != nil && len(r.Groups) > 0 {
+		return partly(key, err)
+	}
+	return err
+}
+
+// FormerGroups returns the groups that a user left last, if all memberships of the user have an end. It omits a class
+// that has moved up since, because that class now consists of other pupils.
+func FormerGroups(s *access.Scope, user uint64) (groups []attendance.Group, _ error) {
+	all, err := Memberships(s.ReadTx, user)
+	if err != nil {
+		return nil, err
+	}
+	promotions, err := s.Promotions()
+	if err != nil {
+		return nil, err
+	}
+
+	all = slices.DeleteFunc(all, func(m Membership) bool { return m.As != MemberRole })
+	var end attendance.Day
+	for _, m := range all {
+		end = max(end, m.Until)
+	}
+	for _, m := range all {
+		hasMovedUp := slices.ContainsFunc(promotions, func(p attendance.Promotion) bool {
+			return p.From == m.ID && end <= p.On && p.On <= s.Today()
+		})
+		if m.Until == end && end <= s.Today()+1 && !m.Archived && !hasMovedUp {
+			groups = append(groups, m.Group)
+		}
+	}
+	return groups, nil
+}

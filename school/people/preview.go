@@ -1,0 +1,46 @@
+package people
+
+import (
+	"context"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
+)
+
+// ListChange is a change of memberships that may take effect before today.
+type ListChange interface {
+	// draft adds the change to d.
+	draft(s *access.Scope, d *classlist.Draft) error
+}
+
+// Preview returns what a change would alter before today.
+func Preview(ctx context.Context, c *access.Caller, change ListChange) (impact classlist.Impact, err error) {
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		d, err := classlist.NewDraft(s.ReadTx, s.Today())
+		if err != nil {
+			return err
+		}
+		if err := change.draft(s, d); err != nil {
+			return err
+		}
+		impact, err = d.Impact()
+		return err
+	})
+	return impact, err
+}
+
+// Commands is a [ListChange] that consists of commands; see [classlist.Draft.Apply].
+type Commands []attendance.Body
+
+func (all Commands) draft(_ *access.Scope, d *classlist.Draft) error { return d.Apply(all...) }
+
+// draftAll adds commands of one type to a draft.
+func draftAll[B attendance.Body](d *classlist.Draft, commands []B) error {
+	for _, b := range commands {
+		if err := d.Apply(b); err != nil {
+			return err
+		}
+	}
+	return nil
+}

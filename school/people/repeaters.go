@@ -1,0 +1,45 @@
+package people
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+)
+
+// repeaters stores the pupils who stay behind on purpose, each with the day of the promotion. A stored promotion cannot
+// distinguish them from pupils who joined the class after it was decided.
+var repeaters = items.Plain[map[uint64]attendance.Day]("repeaters")
+
+// MarkRepeaters records that some strays repeat the year. It skips all other users.
+func MarkRepeaters(ctx context.Context, c *access.Caller, users []uint64) error {
+	marks := make(map[uint64]attendance.Day)
+	var oldest attendance.Day
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		oldest = s.Today() - recentDays + 1
+		all, err := Strays(s.ReadTx, oldest)
+		if err != nil || s.Meta().Level < attendance.ItemLevel {
+			return err
+		}
+		for _, stray := range all {
+			if !stray.HasLeft && !stray.Repeats && slices.Contains(users, stray.ID) {
+				marks[stray.ID] = stray.Promotion.On
+			}
+		}
+		return nil
+	}); err != nil || len(marks) == 0 {
+		return err
+	}
+
+	return repeaters.Update(ctx, items.For(c), func(stored *map[uint64]attendance.Day) error {
+		if *stored == nil {
+			*stored = make(map[uint64]attendance.Day)
+		}
+		maps.DeleteFunc(*stored, func(_ uint64, on attendance.Day) bool { return on < oldest })
+		maps.Copy(*stored, marks)
+		return nil
+	})
+}

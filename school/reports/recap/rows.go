@@ -1,0 +1,131 @@
+package recap
+
+import (
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/classlist"
+	"github.com/hadir-school/hadir/store"
+)
+
+// storedRows returns the rows of a revision.
+func (r reader) storedRows(x attendance.Closing) (rows []Row, err error) {
+	for _, l := range x.Lines {
+		u, err := r.User(l.UserID)
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, Row{User: u, Days: l.Days, Minutes: l.Minutes})
+	}
+	return rows, nil
+}
+
+// judgedRows computes the rows of the people who belong to a group, by id.
+func (r reader) judgedRows(group uint64) (rows []Row, err error) {
+	closed, err := r.lastRevision(group)
+	if err != nil {
+		return nil, err
+	}
+	candidates, err := r.candidates(group, closed)
+	if err != nil {
+		return nil, err
+	}
+	for range candidates {
+		if err := r.before(); err != nil {
+			return nil, err
+		}
+	}
+
+	r.turnouts.Sheet = group
+	all, err := r.turnouts.Letters(candidates)
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		if r.lists(&all[i], group, closed) {
+			row := r.rowOf(&all[i], group)
+			row.keepDaysOff(closed)
+			rows = append(rows, row)
+		}
+	}
+	return rows, nil
+}
+
+// lastRevision returns the last revision of a group if the selected days are a closed month, and else the zero value.
+func (r reader) lastRevision(group uint64) (attendance.Closing, error) {
+	if r.Days != r.Days.Since.Month() {
+		return attendance.Closing{}, nil
+	}
+	all, err := r.Closings(group, r.Days)
+	if err != nil || len(all) == 0 {
+		return attendance.Closing{}, err
+	}
+	return all[len(all)-1], nil
+}
+
+// candidates returns the ids of the people who may have a row, ascending.
+func (r reader) candidates(group uint64, closed attendance.Closing) ([]uint64, error) {
+	ids, err := r.MembersDuring(group, r.Days)
+	if err != nil {
+		return nil, err
+	}
+	for _, line := range closed.Lines {
+		ids = append(ids, line.UserID)
+	}
+	if r.isPupil() {
+		ids = slices.DeleteFunc(ids, func(id uint64) bool { return id != r.Viewer.ID })
+	}
+	return attendance.Union(ids, nil), nil
+}
+
+// lists reports whether a person has a row. In a closed month, only a school day can add or remove a row.
+func (r reader) lists(person *store.Judged, group uint64, closed attendance.Closing) bool {
+	stay, calendar := person.Facts.Groups[group], classlist.CalendarOf(&person.Facts)
+	line, isSigned := closed.Line(person.User.ID)
+	switch {
+	case isSigned && !slices.ContainsFunc(line.Days, IsSchoolDay):
+		return true
+	case !isSigned && closed.Revision != 0:
+		return calendar.HasSchool(stay.Within(r.Days)...)
+	case person.User.Role != attendance.Student: // Staff may have working hours on days off.
+		return stay.Overlaps(r.Days)
+	default:
+		return classlist.Belongs(stay, r.Days, calendar)
+	}
+}
+
+// IsSchoolDay reports whether a person had or will have school on a day with these attendance codes.
+func IsSchoolDay(l attendance.Letters) bool { return l[0] != 0 && l[0] != attendance.NoSchool }
+
+// rowOf returns a person's days in a group. A report card also includes the days in earlier groups.
+func (r reader) rowOf(person *store.Judged, group uint64) Row {
+	facts, today := &person.Facts, r.Today()
+	row := Row{User: person.User, Days: person.Letters}
+	for i, letters := range row.Days {
+		day := r.Days.Since + attendance.Day(i)
+		if facts.InAny(day, group) || (r.View == ReportCard && facts.Groups[group].Overlaps(day.Onwards())) {
+			row.Days[i] = counted(letters, day > today)
+		} else {
+			row.Days[i] = attendance.Letters{}
+		}
+	}
+
+	if stays := facts.Groups[group].Within(r.Days); len(stays) > 0 {
+		rest := attendance.DayRange{Since: stays[len(stays)-1].Until, Until: r.Days.Until}
+		if classlist.CalendarOf(facts).HasSchool(rest) {
+			row.LastDay, row.HasMoved = rest.Since-1, len(facts.Classes(rest.Since)) > 0
+		}
+	}
+	return row
+}
+
+// keepDaysOff restores the days off of a closed month. June therefore stays closed if it is closed on its last school
+// day, and a pupil leaves during the holidays that follow.
+func (row Row) keepDaysOff(closed attendance.Closing) {
+	line, _ := closed.Line(row.ID)
+	for i, signed := range line.Days {
+		if !IsSchoolDay(signed) && !IsSchoolDay(row.Days[i]) {
+			row.Days[i] = signed
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package ui
+
+import (
+	"net/url"
+	"time"
+)
+
+// PastQuestion is the page that asks before a change of membership alters past days.
+type PastQuestion struct {
+	Past          PastChanges
+	Action, Back  string
+	Fields        url.Values // of the form that was sent, without its password
+	NeedsPassword bool       // the form contained a password, which must be typed again
+}
+
+// PastChanges lists what a change of membership alters before today.
+type PastChanges struct {
+	People    []PastDays
+	Since     string // date of the first day that changes
+	Closed    []ChangedMonth
+	FirstOpen time.Time // the day after the last of the closed months
+}
+
+// PastDays counts the school days of one person that change.
+type PastDays struct {
+	Dates
+	Name, Login           string
+	Added, Removed, Moved int
+	Leaves, Joins         []string // names of groups
+}
+
+// ChangedMonth is a closed month whose reports would change.
+type ChangedMonth struct {
+	Field  string // name of its checkbox
+	Month  time.Time
+	Groups []string
+}
+
+// Leaving is the form that deactivates a person, or activates the person again.
+type Leaving struct {
+	Day         string    // value of its date field
+	AbsentSince time.Time // first day of the person's present absence; zero for none
+	Former      []Choice  // groups that a deactivated person can rejoin
+}
