@@ -217,8 +217,11 @@ const (
 	Hash           Code = "hash"
 	Renamed        Code = "renamed" // stored name
 	Shared         Code = "shared"
-	Similar        Code = "similar"       // name, value
-	Namesake       Code = "namesake"      // sign-in name
+	Similar        Code = "similar"  // name, value
+	Namesake       Code = "namesake" // sign-in name
+	ByName         Code = "by_name"  // name
+	ManyNamesakes  Code = "many_namesakes"
+	NoNumberYet    Code = "no_number_yet"
 	GroupList      Code = "group_list"    // text
 	SimilarClass   Code = "similar_class" // new name, existing name
 	NoClassName    Code = "no_class_name"
@@ -418,6 +421,9 @@ var texts = map[Code]string{
 	Fraction:       "is the decimal number %v, which loses zeros at its end: format the column as text, and check it",
 	Shared:         "is the same for several people: give each their own, or leave it empty",
 	Similar:        "resembles that of %q, %v: format the column as text, and correct the number or the name",
+	ByName:         "is matched with %q by the name alone: check that both are one person",
+	ManyNamesakes:  "fits several people or lines: enter a number on each person's page, and the same in the file",
+	NoNumberYet:    "is also that of a person without a number: if both are one, enter the number on their page first",
 	Namesake:       "is also that of the person with %v: if both are one person, add that to the line",
 	GroupList:      "is %q, which may be several: put | between them, or remove the comma",
 	SimilarClass:   "%q is created beside %q: if both are one class, spell it the same",

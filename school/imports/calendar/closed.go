@@ -116,13 +116,15 @@ func closureDoubt(name string, remarks []string, isListed bool) Note {
 	if slices.ContainsFunc(texts, says(someClasses)) {
 		return note(NoSign)
 	}
-	if slices.ContainsFunc(texts, says(closed)) {
+	if says(closed)(texts[0]) {
 		return Note{}
 	}
+
+	// Some feeds file every event under "Holidays", and state its real kind in the description.
 	if i := slices.IndexFunc(texts[1:], says(observance)); i >= 0 {
 		return note(Observance, texts[1+i])
 	}
-	if isListed || isPublicHoliday(texts[0]) {
+	if isListed || isPublicHoliday(texts[0]) || slices.ContainsFunc(texts[1:], says(closed)) {
 		return Note{}
 	}
 	return note(NoSign)

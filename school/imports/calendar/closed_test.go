@@ -62,6 +62,9 @@ func TestCategoriesAndTitlesAreSignsOfClosure(t *testing.T) {
 		{ics(event), unticked},
 		{ics(event, "DESCRIPTION:Public holiday"), ticked},
 		{ics(event, "CATEGORIES:Bali,Holidays"), ticked},
+		{ics(event, "CATEGORIES:Holidays", "DESCRIPTION:Season - contoh"), ticked + " observance?"},
+		{ics(event, "CATEGORIES:Observance", "DESCRIPTION:Holidays"), ticked + " observance?"},
+		{ics("SUMMARY:Libur Galungan", "DTSTART:20320505", "DESCRIPTION:Observance"), "Libur " + ticked},
 		{ics(natal, "DESCRIPTION:Peringatan kelahiran Yesus"), "Natal 2032-12-25"},
 	})
 }

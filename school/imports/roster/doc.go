@@ -23,6 +23,8 @@
 //   - Users are deactivated only if every sheet was read and every row accepted: the others may be about them.
 //   - A number that a spreadsheet has changed never makes a second user (match.go). With the same name it finds the
 //     user, and with another it refuses the row.
+//   - A row whose numbers match no user is matched by a name that is unique in its class (byname.go). A row without
+//     a number creates no user, because a second run could not recognise that user.
 //   - A row renames a user only if enough else shows that both are one person (identity.go).
 //   - A user whose stored identifier has an invalid shape is still matched by it, and keeps it.
 //   - A number is taken only if its title or the Mapping says whose it is. An import removes no number, and replaces
@@ -36,7 +38,7 @@
 //
 //   - Each row is refused on its own, so that one wrong number keeps no school out.
 //   - An invalid optional cell is a warning. Role, password and class refuse the row, because they decide what the user
-//     may do and where the user is counted.
+//     may do and where the user is counted. A hash or a short password is only left out.
 //   - The NUPTK is stored as the login of a user without one. It needs no kind of its own in the log.
 //   - An identifier that one row frees is available to another row only in the next import.
 //   - The result of the job has the generated passwords, for as long as package jobs keeps it.

@@ -252,7 +252,7 @@ func (e *entry) readRole(c cells) error {
 	return nil
 }
 
-// readPassword takes a password as it is. It leaves out a hash, and never quotes it.
+// readPassword takes a password as it is. It leaves out a hash and a short password, and quotes neither.
 func (e *entry) readPassword(c cells) error {
 	if e.password = strings.TrimSpace(c[passwordField].Text); e.password == "" || e.password == "-" {
 		e.password = ""
@@ -265,11 +265,16 @@ func (e *entry) readPassword(c cells) error {
 	}
 
 	err := password.Check(e.password)
-	if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.Common {
+	switch why, _ := errors.AsType[invalid.Field](err); why.Code {
+	case invalid.Common:
 		e.weak = err
-		return nil
+	case invalid.TooShort:
+		e.password = ""
+		e.warn(passwordField, why.Code, why.Args...)
+	default:
+		return err
 	}
-	return err
+	return nil
 }
 
 // readClass reads the class of a line from the best column that its table has.

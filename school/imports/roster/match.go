@@ -156,7 +156,7 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 			return *u, nil
 		}
 	}
-	return attendance.User{}, nil
+	return p.matchByName(e)
 }
 
 // mayRename reports whether the numbers and the role of a row allow another name for the user whom one identifier
@@ -205,8 +205,12 @@ func (d directory) checkNew(e *entry) error {
 	}
 
 	for _, u := range d.byName[nameKey(e.user.Name)] {
-		if e.differsFrom(u) || u.SignInName() == "" {
+		if e.differsFrom(u) {
 			continue
+		}
+		if u.SignInName() == "" {
+			e.warn(nameField, invalid.NoNumberYet)
+			break
 		}
 		if err := e.lostIdentifier(); err != nil {
 			return err

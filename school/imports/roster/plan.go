@@ -65,6 +65,7 @@ type planner struct {
 	checked map[*attendance.Group]bool // by checkNewGroup
 	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
 
+	unmatched  unmatched
 	promotions []attendance.Promotion // the last one of each class
 
 	classless string // place of the last header that checkClass has warned of
@@ -88,6 +89,9 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 		return nil, err
 	}
 	if err := p.readGroups(entries); err != nil {
+		return nil, err
+	}
+	if err := p.findUnmatched(entries); err != nil {
 		return nil, err
 	}
 	for i := range entries {

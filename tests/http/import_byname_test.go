@@ -1,0 +1,71 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/roster"
+)
+
+func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	w.importFile(families+"Eko,106,,,siswa,XI-1,L,,\nEko,107,,,siswa,XI-1,L,,\n", "")
+	w.node.setUp(t, attendance.PutUser{Name: "Penjaga", Role: attendance.Teacher, Active: new(true)})
+
+	const pupils, staff = "nama,kelas,nisn,nis,jk,nama ayah\n", "nama guru,nip,email\n"
+	const rizki, unclear = pupils + "Muhammad Rizki,XI-1,0099002001", "name many_namesakes"
+	for name, c := range map[string]struct {
+		file, want string
+		isByName   bool
+	}{
+		"no number":         {pupils + "Wulan Sari,XI-2", "unchanged", true},
+		"capitals":          {pupils + "WULAN SARI,XI-2", "updated name", true},
+		"first NISN":        {rizki, "updated nisn", true},
+		"other class":       {pupils + "Wulan Sari,XI-1", "no_identifier", false},
+		"other NIS":         {rizki + ",999", "created", false},
+		"other sex":         {rizki + ",,P", "created", false},
+		"other father":      {rizki + ",,L,Slamet", "created", false},
+		"two pupils":        {pupils + "Eko,XI-1,0099002001", unclear, false},
+		"two lines":         {rizki + "\nMuhammad Rizki,XI-1,0099002002", unclear + ", " + unclear, false},
+		"own line follows":  {rizki + "\nMuhammad Rizki,XI-1,,103", "created, unchanged", false},
+		"the other of two":  {pupils + "Eko,XI-1\nEko,XI-1,,106", "unchanged, unchanged", true},
+		"staff without NIP": {staff + "Siti Rahayu,,", "unchanged", true},
+		"first NIP":         {staff + "Penjaga,78", "updated nip groups", true},
+		"account in use":    {staff + "Siti Rahayu,,lain@sekolah.test", "created", false},
+	} {
+		r := w.finish(w.send(c.file, "dry_run=true"))
+		isByName := slices.ContainsFunc(r.Warnings, func(n roster.Note) bool { return n.Code == invalid.ByName })
+		if got := outcomes(r); got != c.want || isByName != c.isByName {
+			t.Errorf("%s: %s, want %s; warnings %+v", name, got, c.want, r.Warnings)
+		}
+	}
+
+	w.wantPage(w.get(adminID, w.preview(rizki)), http.StatusOK, "dicocokkan dengan “Muhammad Rizki”")
+	if u := w.storedUser(w.importFile(rizki, "").Items[0].ID); u.NIS != "103" || u.NISN != "0099002001" {
+		t.Errorf("the NISN went to %+v", u)
+	}
+}
+
+func TestImportWarnsOfANamesakeWithoutANumberOutsideTheClass(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	w.node.setUp(t, attendance.PutUser{Name: "Eko", Role: attendance.Student, Active: new(true)})
+	w.wantWarnings(w.importFile("nama,nis,kelas\nEko,106,XI-1", ""), "2 name is also that of a person without a number")
+}
+
+func TestPreviewExplainsTheEffectOfItsWarnings(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	w.addPupil("Eko", attendance.MachinePIN, "3")
+	file := "nama,nis,kelas,hp ibu,pin mesin,kata sandi\nTanpa Nomor,,XI-1\n"
+	for i := range 20 {
+		file += fmt.Sprintf("Siswa %d,%d,XI-1,080011110001,%d,pendek\n", i, 100+i, i+1)
+	}
+	w.wantPage(w.get(adminID, w.preview(file)), http.StatusOK, "tertulis di 20 baris", "dapat membuka halaman mereka",
+		"PIN harus berbeda di semua mesin", "diimpor tanpa kata sandi ini", "mengenalinya dari nama")
+}
