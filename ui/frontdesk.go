@@ -32,9 +32,10 @@ type DeskBoard struct {
 
 	LateList, AbsentList, NotYetList, LeaveList, EarlyList, TeacherList DeskList
 
-	NotesList  DeskList // leave for some hours, and refused requests
-	OtherList  DeskList // people outside the classes who are late or have leave
-	AbsentTold int      // the absent pupils whose parents were told
+	NotesList      DeskList // leave for some hours, and refused requests
+	OtherList      DeskList // people outside the classes who are late or have leave
+	AbsentTold     int      // the absent pupils whose parents were told
+	AbsentAccepted int      // those whose message the Cloud API has accepted
 
 	IsOutside bool // the page has come through a tunnel, where cards cannot be linked
 	IsWhole   bool // the lists have all rows

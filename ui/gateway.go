@@ -10,6 +10,8 @@ type Gateway struct {
 	Sealed     bool   // the settings belong to another cluster key
 	DemoURL    string // of the page with the messages, if the gateway is that of a demo
 
+	HasGate        bool
+	IsCloudAPI     bool
 	SendsPlainText bool // to the Cloud API, which usually drops it
 
 	Presets       []string // keys

@@ -7,6 +7,8 @@ type NoticeCounts struct {
 	Held, Waiting, Sent, Expired int
 
 	Fault string // why the gateway takes none; selects the text gatewayfault.FAULT
+
+	IsCloudAPI bool // a sent message is only known to be accepted
 }
 
 // NoticeLine is the line of the front desk about those messages.

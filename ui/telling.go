@@ -8,7 +8,8 @@ type Told struct {
 	At     time.Time // when the parents were told; zero if they were not
 	IsOpen bool      // it needs a person
 
-	IsUnsure bool // the message has failed, but may have arrived
+	IsUnsure       bool // the message has failed, but may have arrived
+	IsOnlyAccepted bool // At is when the Cloud API accepted the message; its delivery is unknown
 }
 
 // Untold are the open items about parents who have not been told.

@@ -9,6 +9,10 @@ import (
 // 200, too, but drops that unless the guardian has written in the last 24 hours.
 var cloudTemplate = words(`(?s)"messaging_product".*"template"\s*:|"template"\s*:.*"messaging_product"`)
 
+// IsCloudAPI reports whether the endpoint is WhatsApp's Cloud API. That reports many failures only to a webhook, so
+// its success means only that it has accepted the message.
+func (e Endpoint) IsCloudAPI() bool { return strings.Contains(e.Body, `"messaging_product"`) }
+
 // SendsPlainText reports whether the Cloud API gets no template. Then no answer and no trial proves a delivery.
 func (e Endpoint) SendsPlainText() bool {
 	return strings.Contains(e.Body, "messaging_product") && !strings.Contains(e.Body, "template")
@@ -46,7 +50,7 @@ var cloudError = words(`^error\.code=\d+$`)
 
 // cloudFault returns the fault in an error of the Cloud API; "" for any other answer.
 func (e Endpoint) cloudFault(a answer) Fault {
-	if !strings.Contains(e.Body, `"messaging_product"`) || !a.has(cloudError) {
+	if !e.IsCloudAPI() || !a.has(cloudError) {
 		return ""
 	}
 	for _, r := range cloudErrors {

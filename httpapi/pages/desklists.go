@@ -272,7 +272,10 @@ func (t *contactStatuses) addToDesk(l deskLists, d *ui.DeskBoard) {
 		absent[m.ID] = m.Session
 	}
 	for _, one := range t.all {
-		d.AbsentTold += oneIf(one.ToldAt != 0 && !one.Status.IsOpen() && absent[one.UserID].Is(one.Day, one.Session))
+		if one.ToldAt != 0 && !one.Status.IsOpen() && absent[one.UserID].Is(one.Day, one.Session) {
+			d.AbsentTold += oneIf(!one.IsOnlyAccepted)
+			d.AbsentAccepted += oneIf(one.IsOnlyAccepted)
+		}
 	}
 
 	places := make(map[uint64]int, len(d.Actions))

@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -150,7 +151,8 @@ func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
 		if err != nil {
 			return err
 		}
-		d.OffersArrivals, d.GetsArrivals = offer.IsOpen, offer.IsChosen
+		d.OffersArrivals = offer.IsOpen && (offer.IsChosen || settings.Gate.IsOn(tx.ReadTx))
+		d.GetsArrivals = offer.IsChosen
 		if !child.Days.Has(day) {
 			day = tx.Today()
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
@@ -37,44 +38,45 @@ func (s *Site) gatewayRoutes() []auth.Route {
 
 func (s *Site) readGateway(r *request, d *ui.Gateway) error {
 	d.Preset = r.query.Text("preset")
-	var settings notices.Settings
+	var stored notices.Settings
 	var load notices.Load
 	err := r.readState(func(tx *access.Scope) (err error) {
+		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
 		if load, err = notices.ReadLoad(tx.ReadTx); err != nil {
 			return err
 		}
-		settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+		stored, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
 		if err != nil {
 			return err
 		}
-		d.NeedsTrial = settings.NeedsTrial(tx.ReadTx)
+		d.NeedsTrial = stored.NeedsTrial(tx.ReadTx)
 		return nil
 	})
 	d.Sealed = errors.Is(err, items.ErrSealed)
 	if err != nil && !d.Sealed {
 		return err
 	}
-	d.Enabled, d.Origin = settings.Enabled, settings.Gateway.Origin()
-	d.HasToken, d.SendsPlainText = settings.Gateway.Token != "", settings.Gateway.SendsPlainText()
-	if s.Operator.Demo != nil && strings.HasSuffix(settings.Gateway.URL, demoGatewayPath) {
-		d.DemoURL = settings.Gateway.URL
+	d.Enabled, d.Origin = stored.Enabled, stored.Gateway.Origin()
+	d.HasToken, d.SendsPlainText = stored.Gateway.Token != "", stored.Gateway.SendsPlainText()
+	if s.Operator.Demo != nil && strings.HasSuffix(stored.Gateway.URL, demoGatewayPath) {
+		d.DemoURL = stored.Gateway.URL
 		if r.IsProxied() { // In containers, only the nodes can resolve the gateway's host.
 			d.DemoURL = demoGatewayPath
 		}
 	}
 	d.Placeholders = notices.Placeholders()
-	d.Chosen = ui.Messages{Count: load.Chosen, Minutes: settings.MinutesFor(load.Chosen)}
-	d.All = ui.Messages{Count: load.All, Minutes: settings.MinutesFor(load.All)}
+	d.Chosen = ui.Messages{Count: load.Chosen, Minutes: stored.MinutesFor(load.Chosen)}
+	d.All = ui.Messages{Count: load.All, Minutes: stored.MinutesFor(load.All)}
 	for _, p := range gateway.Presets() {
 		d.Presets = append(d.Presets, p.Key)
 	}
 
 	if d.Preset != "" { // a key without a preset yields the empty form
-		settings.Gateway, _ = gateway.PresetOf(d.Preset)
+		stored.Gateway, _ = gateway.PresetOf(d.Preset)
 	}
-	d.SendsTemplate = settings.Gateway.SendsTemplate()
+	d.SendsTemplate, d.IsCloudAPI = stored.Gateway.SendsTemplate(), stored.Gateway.IsCloudAPI()
 	if d.Values == nil {
-		d.Values = gatewayValues(settings)
+		d.Values = gatewayValues(stored)
 	}
 	return nil
 }

@@ -54,9 +54,14 @@ func decideNotices(discard bool, what string) action[ui.Notices] {
 // readNoticeLine returns the line of the front desk about messages. It asks the leader only while some wait.
 func (s *Site) readNoticeLine(r *request, t *contactStatuses) (line ui.NoticeLine, err error) {
 	var all []notices.Item
+	var settings notices.Settings
 	read := func(report *notices.Report) error {
 		_, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 			line.HasGateway = s.hasGateway(tx)
+			settings, err = notices.StoredSettings(tx.ReadTx, s.ItemKeys)
+			if err != nil && !errors.Is(err, items.ErrSealed) {
+				return err
+			}
 			all, err = notices.List(tx, notices.Filter{}, report)
 			return err
 		})
@@ -68,6 +73,7 @@ func (s *Site) readNoticeLine(r *request, t *contactStatuses) (line ui.NoticeLin
 		err = read(t.report())
 	}
 	line.NoticeCounts = countNotices(all)
+	line.IsCloudAPI = settings.Gateway.IsCloudAPI()
 	return line, err
 }
 
@@ -109,6 +115,7 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 			return err
 		}
 		d.NoticeCounts, d.Now = countNotices(all), site(tx.Params().Zone).local(tx.Now())
+		d.IsCloudAPI = settings.Gateway.IsCloudAPI()
 		d.Enabled, d.MaySet = settings.Enabled, tx.Everyone()
 		if !tx.IsFrontDesk() {
 			d.Class, r.nav = classPath(tx.OwnGroups()[0]), "class"

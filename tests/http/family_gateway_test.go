@@ -213,3 +213,32 @@ func TestLinkToTheDemosGatewayStaysAtTheLoadBalancer(t *testing.T) {
 	proxied := s.do(adminID, "GET", "/admin/gateway", "", "X-Forwarded-For", "192.0.2.7")
 	wantParts(t, string(proxied.body), `href="/demo/gateway"`)
 }
+
+func TestMessageToTheCloudAPIIsShownAsAccepted(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "08:05")
+	s.callRolls(1, monday, monday, aniID)
+	s.addGuardian(aniID, anisPhone)
+	s.addNotice(monday, aniID, attendance.NoticeSent, "")
+	s.wantWords(teacherID, "/groups/1", "Told at")
+
+	s.must(adminID, "PUT /gateway", fmt.Sprintf(`{"url":%q,"body":%q}`, gatewaytest.New(t).Endpoint.URL,
+		`{"messaging_product":"whatsapp","to":"{phone}","template":{parameters}}`))
+	s.wantWords(teacherID, "/groups/1", "Accepted by WhatsApp at", "!Told at")
+	s.wantWords(teacherID, "/desk/messages", "Accepted by WhatsApp at", "1 accepted by WhatsApp", "!1 sent")
+	s.wantWords(adminID, "/desk", "1 accepted by WhatsApp", "!has been told", "!1 sent")
+	s.wantWords(adminID, "/admin/gateway", "The Cloud API is experimental")
+}
+
+func TestArrivalMessagesAreOfferedWithAGateOrWhileTheyAreOn(t *testing.T) {
+	t.Parallel()
+	s, server := newSchool(t), gatewaytest.New(t)
+	const page, box = "/admin/gateway?preset=other", `name="arrivals"`
+	wantParts(t, s.page(adminID, page), box)
+	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
+	wantAbsent(t, s.page(adminID, page), box)
+	s.must(adminID, "PUT /gateway",
+		fmt.Sprintf(`{"url":%q,"body":%q,"arrivals":true}`, server.Endpoint.URL, server.Endpoint.Body))
+	wantParts(t, s.page(adminID, page), box)
+}

@@ -20,6 +20,9 @@ var frames = map[Language]string{
 	English:    "About your child's attendance.\n%s\nThe school has sent this message automatically.",
 }
 
+// senders precede the school's name, because WhatsApp may refuse a template with a line that is only a parameter.
+var senders = map[Language]string{Indonesian: "Pengirim: ", English: "Sent by: "}
+
 // Schools have submitted the texts of the guide, so a message must have exactly their parameters.
 func TestGuideHasTheTemplateOfEachKind(t *testing.T) {
 	var want []string
@@ -28,6 +31,7 @@ func TestGuideHasTheTemplateOfEachKind(t *testing.T) {
 		language, p := Language(l.Tag), phrasebook{l}
 		for _, kind := range gateway.Kinds() {
 			text := placeholder.ReplaceAllString(p.standard(kind), "{$0}")
+			text = strings.ReplaceAll(text, "\n{{school}}", "\n"+senders[language]+"{{school}}")
 			if frame, isInGuide := frames[language]; isInGuide {
 				want = append(want, fmt.Sprintf("`hadir_%s`\n\n```text\n"+frame+"\n```", kind, text))
 			}

@@ -50,7 +50,7 @@ type Config struct {
 	ChildPath func(pupil uint64) string
 	// KeyPath returns the path that a key with a code opens.
 	KeyPath func(code string) string
-	// Send makes one attempt. Optional: gateway.Endpoint.Send.
+	// Send makes one attempt. Optional: gateway.AccountGuard.Send.
 	Send func(context.Context, gateway.Endpoint, gateway.Message) error
 }
 
@@ -88,7 +88,10 @@ type leaderState struct {
 // New returns a sender that answers the other nodes, and sends nothing before Run is called.
 func New(c Config) *Sender {
 	if c.Send == nil {
-		c.Send = func(ctx context.Context, e gateway.Endpoint, m gateway.Message) error { return e.Send(ctx, m) }
+		var guard gateway.AccountGuard
+		c.Send = func(ctx context.Context, e gateway.Endpoint, m gateway.Message) error {
+			return guard.Send(ctx, e, m, c.Clock.Now())
+		}
 	}
 	s := &Sender{cfg: c}
 	c.Peers.Answer(questionGates, func(context.Context, []byte) ([]byte, error) {

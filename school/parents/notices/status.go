@@ -65,6 +65,8 @@ type ContactStatus struct {
 	// ToldAt is when the gateway took a message about the absence, or a person told the parents; 0 for neither. It may
 	// be set in an open item: the father's message left at 08:05, and the mother's number is wrong.
 	ToldAt attendance.Millis
+	// IsOnlyAccepted reports that ToldAt is the time of a message, and that the present gateway is the Cloud API.
+	IsOnlyAccepted bool
 	// Unsent are the messages that the letter requires and that are not sent yet. The most urgent one is first.
 	Unsent []store.Notice
 	Holds  []Hold // set by [ContactStatuses.ApplyHolds]
@@ -141,6 +143,10 @@ func (v *view) contactStatuses(p plan) (all ContactStatuses, err error) {
 			continue
 		}
 
+		if t.ToldAt != 0 && v.settings.Gateway.IsCloudAPI() {
+			last, _ := p.lastTold(session)
+			t.IsOnlyAccepted = last == StatusSent
+		}
 		if t.Class, err = className(v.ReadTx, t.GroupID); err != nil {
 			return nil, err
 		}

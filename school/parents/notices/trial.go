@@ -75,7 +75,12 @@ func TryGateway(
 	sample.Name = s.phrases().samplePupil()
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
-	t.Shape, err = s.endpoint(c.Hosting()).Try(ctx, m)
+	endpoint := s.endpoint(c.Hosting())
+	if failure := endpoint.CheckAccount(ctx, m); failure != nil {
+		t.Failure = failure
+		return t, nil
+	}
+	t.Shape, err = endpoint.Try(ctx, m)
 	if !canConfirm {
 		t.Shape = ""
 	}
