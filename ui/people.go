@@ -77,6 +77,8 @@ type PersonForm struct {
 	Edit    map[string]string // their values
 	Was     map[string]string // the values that the form showed first; nil for a new person
 	HasGate bool
+
+	HasNamesake bool // so the form offers a nickname for a pupil, too
 }
 
 // IsStaff reports whether the form is about a teacher or an administrator.

@@ -49,6 +49,7 @@ type RiskPupil struct {
 // SickPupil is a pupil who is often ill. Its link leads to the pupil's month.
 type SickPupil struct {
 	Link
+	ID       uint64
 	Class    string
 	Sick, Of string // the sick days, and all school days
 }

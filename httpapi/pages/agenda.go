@@ -197,7 +197,11 @@ func readFirstAtRisk(r *request, d *ui.Agenda) error {
 	for _, p := range first {
 		d.AtRisk = append(d.AtRisk, uiRiskPupil(list, p, langOf(r.Request)))
 	}
-	return nil
+	_, err = r.Read(r.latest(), func(tx *access.Scope) error {
+		labelRiskPupils(tx, d.AtRisk)
+		return nil
+	})
+	return err
 }
 
 // readAgendaBoard reads what waits for a teacher, her classes, and what her duties are about.

@@ -193,7 +193,7 @@ func (s *Site) readJournal(r *request, d *ui.Journal) error {
 	}
 
 	return r.readState(func(tx *access.Scope) error {
-		names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
+		names, zone := listNamesOf(tx), site(tx.Params().Zone)
 		for _, entry := range rows {
 			row := ui.JournalRow{
 				First: zone.local(entry.First), Last: zone.local(entry.Last), Count: entry.Count, Why: entry.Why, Status: entry.Status,

@@ -66,7 +66,7 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 			if !mayExcuse(tx, m.ID, day) {
 				continue
 			}
-			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), m.Name)
+			seat := boxOf(d.Inputs, fmt.Sprint(m.ID), tx.NameInClass(m.ID, m.Name))
 			seat.Picked = seat.Picked || (ticksAll && (d.MayYield || !m.Excused()))
 			if m.Excused() { // The form asks whether the new note replaces that letter.
 				seat.Code = codeOf(m.Mark)
@@ -113,7 +113,8 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 			}
 			group := ui.BatchGroup{BatchBox: boxOf(d.Inputs, fmt.Sprint(groupBox, g.ID), g.Name)}
 			for _, u := range members {
-				box := boxOf(d.Inputs, fmt.Sprintf("%d.%d", u.ID, g.ID), u.Name) // a person may be in two groups
+				// A person may be in two groups.
+				box := boxOf(d.Inputs, fmt.Sprintf("%d.%d", u.ID, g.ID), tx.NameInClass(u.ID, u.Name))
 				group.Members, group.Open = append(group.Members, box), group.Open || box.Picked
 			}
 			if len(members) > 0 {
@@ -252,7 +253,8 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		if err != nil {
 			return err
 		}
-		d.People = append(d.People, ui.BatchPerson{Name: u.Name, Class: class, Href: href, Note: note, Others: others})
+		name := tx.NameInClass(u.ID, u.Name)
+		d.People = append(d.People, ui.BatchPerson{Name: name, Class: class, Href: href, Note: note, Others: others})
 	}
 	names.Sort(d.People, func(p ui.BatchPerson) string { return p.Name })
 	slices.SortStableFunc(d.People, func(a, b ui.BatchPerson) int { return cmp.Compare(a.Class, b.Class) })

@@ -140,7 +140,7 @@ func readEnrolment(r *request, d *ui.Enrolment) error {
 		}
 		d.CardGroup = cardGroup(lists[0])
 		for _, u := range lists[0].People {
-			d.Members = append(d.Members, holderOf(u, attendance.Card))
+			d.Members = append(d.Members, holderOf(labelled(tx, u), attendance.Card))
 		}
 		if picked != 0 || after != 0 {
 			return nil
@@ -294,9 +294,9 @@ func readCardOwner(r *request, d *ui.CardOwner) error {
 				return err
 			}
 
-			holder := ui.CardHolder{ID: u.ID, Name: u.Name}
+			holder := ui.CardHolder{ID: u.ID, Name: tx.NameInClass(u.ID, u.Name)}
 			if !badge.Kind.IsScanned() {
-				holder = holderOf(u, badge.Kind)
+				holder = holderOf(labelled(tx, u), badge.Kind)
 			}
 			holder.Class = class
 			d.Found = append(d.Found, holder)

@@ -153,7 +153,7 @@ func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 	for _, m := range roll.Members {
 		if m.IsDoubtful() && mayCall(tx, roll) {
 			href := rollCallPath(roll.Group.ID, m.Session.Day, m.Session.Number)
-			all = append(all, ui.Link{Name: m.Name, Href: fmt.Sprint(href, "#seat-", m.ID)})
+			all = append(all, ui.Link{Name: tx.NameInClass(m.ID, m.Name), Href: fmt.Sprint(href, "#seat-", m.ID)})
 		}
 	}
 	return all

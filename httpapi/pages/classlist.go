@@ -63,7 +63,7 @@ func (s *Site) readClassLists(r *request, d *ui.ClassLists) error {
 // listedNames returns the names of the members of a group or, before it has any, of its planned pupils.
 func listedNames(tx *access.Scope, roll register.Roll) (names []string, _ error) {
 	for _, m := range roll.Members {
-		names = append(names, m.Name)
+		names = append(names, tx.NameInClass(m.ID, m.Name))
 	}
 	if len(names) > 0 {
 		return names, nil

@@ -65,9 +65,9 @@ func (b rows) anyContact(m register.Member, text string) (*ui.ContactButton, err
 		return nil, err
 	}
 	if b.tooMany {
-		return &ui.ContactButton{User: m.ID, Name: m.Name, Unread: true}, nil
+		return &ui.ContactButton{User: m.ID, Name: b.tx.NameInClass(m.ID, m.Name), Unread: true}, nil
 	}
-	return readContact(b.tx, m.ID, m.Name, text)
+	return readContact(b.tx, m.ID, b.tx.NameInClass(m.ID, m.Name), text)
 }
 
 // readContact returns the button that opens a chat with a text. The caller must see the guardians of the pupil.
@@ -102,7 +102,7 @@ func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 	for _, roll := range all {
 		list := ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name}
 		for _, m := range roll.Members {
-			row := uiMember(b.tx, m.Name, m.Mark)
+			row := uiMember(b.tx, b.tx.NameInClass(m.ID, m.Name), m.Mark)
 			row.Code = partOf(m)
 			if row.Contact, err = b.contact(m, roll.Group.Name); err != nil {
 				return nil, err

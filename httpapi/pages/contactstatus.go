@@ -40,10 +40,11 @@ func (s *Site) newContactStatuses(r *request) *contactStatuses {
 
 // keep takes the result of a reader.
 func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (err error) {
-	t.all, t.mayFix = all, make(map[uint64]bool)
+	t.all, t.mayFix = slices.Clone(all), make(map[uint64]bool)
 	t.zone, t.today = site(tx.Params().Zone), tx.Today()
 	t.days = make(map[pupilDay]string)
-	for _, one := range all {
+	for i, one := range all {
+		t.all[i].Pupil = tx.NameInClass(one.UserID, one.Pupil)
 		if t.days[pupilDay{one.UserID, one.Day}], err = openDayOf(tx, one.UserID, one.Day); err != nil {
 			return err
 		}

@@ -222,7 +222,7 @@ func latestRows(tx *access.Scope, since attendance.Millis, day attendance.Day) (
 	if err != nil {
 		return nil, err
 	}
-	return uiRows(tx.ReadTx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < since }))
+	return uiRows(tx, slices.DeleteFunc(page, func(r attendance.Record) bool { return r.At < since }))
 }
 
 // peoplePerPage is the number of people after whom a list of classes continues on the next page.
@@ -294,7 +294,7 @@ func byUrgency(a, b ui.Member) int {
 
 // uiToday returns a member of today's lists, with the code under which the figures count them.
 func uiToday(tx *access.Scope, m register.Member) ui.Member {
-	member := uiMember(tx, m.Name, m.Lessons.Flag(m.Mark))
+	member := uiMember(tx, tx.NameInClass(m.ID, m.Name), m.Lessons.Flag(m.Mark))
 	if partOf(m) == ui.Later {
 		member.Code = ui.Later
 	}

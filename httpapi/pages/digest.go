@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -24,7 +25,7 @@ func readsByName(q *input.Query) bool {
 }
 
 // uiDigest returns the totals of a sheet, and of each person.
-func uiDigest(s recap.Sheet, byName bool, lang ui.Lang) *ui.Digest {
+func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.Digest {
 	rows, otherOrder := slices.Clone(s.Rows), ""
 	if !byName {
 		const per = 1_000_000
@@ -36,7 +37,8 @@ func uiDigest(s recap.Sheet, byName bool, lang ui.Lang) *ui.Digest {
 	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
 	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder}
 	for _, row := range rows {
-		d.Rows = append(d.Rows, uiAttendance(ui.Link{Name: row.Name, Href: dayOf(row.ID, row.First)}, row.Totals, lang))
+		link := ui.Link{Name: cmp.Or(labels[row.ID], row.Name), Href: dayOf(row.ID, row.First)}
+		d.Rows = append(d.Rows, uiAttendance(link, row.Totals, lang))
 	}
 	return d
 }

@@ -69,8 +69,8 @@ func evidenceAt(tx *store.ReadTx, seq uint64) (ui.Evidence, error) {
 }
 
 // uiRows returns records with the names of their people and their evidence.
-func uiRows(tx *store.ReadTx, page []attendance.Record) (rows []ui.Row, err error) {
-	names, zone := namesOf(tx), site(tx.Params().Zone)
+func uiRows(tx *access.Scope, page []attendance.Record) (rows []ui.Row, err error) {
+	names, zone := listNamesOf(tx), site(tx.Params().Zone)
 	for _, r := range page {
 		name, errName := names(r.UserID)
 		evidence, err := uiEvidence(names, r.UserID, r.Evidence)
@@ -142,11 +142,11 @@ const remoteLabel ui.Label = "remote"
 
 // flaggedPeople returns each person with a check-in that has a label, in the order of found.
 func flaggedPeople(tx *access.Scope, found []attendance.Record, label ui.Label) (people []ui.Doubt, err error) {
-	rows, err := uiRows(tx.ReadTx, found)
+	rows, err := uiRows(tx, found)
 	if err != nil {
 		return nil, err
 	}
-	position, names := make(map[uint64]int), namesOf(tx.ReadTx)
+	position, names := make(map[uint64]int), listNamesOf(tx)
 	for i, row := range rows {
 		if label != earlyLabel && !slices.Contains(row.Evidence.Labels, label) {
 			continue
@@ -187,7 +187,7 @@ func (s *Site) readSkipping(tx *access.Scope) (atRollCall, lost []ui.Doubt, err 
 			return nil, nil, err
 		}
 
-		doubt := ui.Doubt{User: m.ID, Name: m.Name, Class: group.Name, Date: m.Session.Day.String(), Mark: &member}
+		doubt := ui.Doubt{User: m.ID, Name: member.Name, Class: group.Name, Date: m.Session.Day.String(), Mark: &member}
 		if m.IsDoubtful() {
 			lost = append(lost, doubt)
 		} else {

@@ -236,7 +236,8 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 					return err
 				}
 				missedAt := site(tx.Params().Zone).local(m.Lessons.Flag(m.Mark).NotInClassAt)
-				person := ui.Sought{Name: m.Name, Class: room.Name, LastTick: uiSeen(tx, seen), NotInClass: missedAt}
+				name := tx.NameInClass(m.ID, m.Name)
+				person := ui.Sought{Name: name, Class: room.Name, LastTick: uiSeen(tx, seen), NotInClass: missedAt}
 				person.Remote = uiRemote(tx, remote)
 				switch {
 				case mayHaveStayed || m.MayHaveLeft(b.queued[m.ID]):

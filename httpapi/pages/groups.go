@@ -135,10 +135,10 @@ func readGroupPage(r *request, d *ui.GroupPage) error {
 		if d.HasHistory, err = tx.HasHistory(id, tx.Today()); err != nil {
 			return 0, err
 		}
-		if d.Members, next, err = personRows(tx.ReadTx, group.MemberIDs, after); err != nil {
+		if d.Members, next, err = personRows(tx, group.MemberIDs, after); err != nil {
 			return 0, err
 		}
-		if d.Teachers, _, err = personRows(tx.ReadTx, group.TeacherIDs, 0); err != nil {
+		if d.Teachers, _, err = personRows(tx, group.TeacherIDs, 0); err != nil {
 			return 0, err
 		}
 		if d.Offers, err = offersAmong(tx, former); err != nil {
@@ -163,7 +163,7 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 	d.Today = tx.Today().String()
 	for _, u := range coming.People {
 		if !tx.Belongs(g.ID, store.Member, u.ID) {
-			d.Planned = append(d.Planned, uiPerson(u))
+			d.Planned = append(d.Planned, uiPerson(labelledIfNumberless(tx, u)))
 		}
 	}
 	for _, u := range coming.Heads {
@@ -175,13 +175,13 @@ func readPlanned(tx *access.Scope, g attendance.Group, d *ui.GroupPage) error {
 }
 
 // personRows returns a page of some users by name, and the id after which the next one starts, or 0.
-func personRows(tx *store.ReadTx, ids []uint64, after uint64) (rows []ui.Person, next uint64, err error) {
-	users, next, err := people.ByName(tx, ids, after, store.MaxPage)
+func personRows(tx *access.Scope, ids []uint64, after uint64) (rows []ui.Person, next uint64, err error) {
+	users, next, err := people.ByName(tx.ReadTx, ids, after, store.MaxPage)
 	if err != nil {
 		return nil, 0, err
 	}
 	for _, u := range users {
-		rows = append(rows, uiPerson(u))
+		rows = append(rows, uiPerson(labelledIfNumberless(tx, u)))
 	}
 	return rows, next, nil
 }
@@ -379,7 +379,7 @@ func matchPeople(tx *access.Scope, picked []uint64, lines []string) (m matches, 
 		}
 		match := ui.Match{Line: line, More: more}
 		for _, u := range found {
-			match.People = append(match.People, uiPerson(u))
+			match.People = append(match.People, uiPerson(labelledIfNumberless(tx, u)))
 		}
 		m.unclear = append(m.unclear, match)
 		if len(found) == 0 {

@@ -71,7 +71,7 @@ func (s *Site) readGuardians(tx *access.Scope, d *ui.GuardiansPage) (err error) 
 	if d.MayChange, err = tx.ChangesGuardians(u.ID); err != nil {
 		return err
 	}
-	d.Name = u.Name
+	d.Name = tx.NameInClass(u.ID, u.Name)
 	d.MayAdd = d.MayChange && isPupil && len(d.Guardians) < attendance.MaxGuardians
 
 	for _, id := range tx.GroupsOf(u.ID, store.Member) {
@@ -138,7 +138,7 @@ func listGuardians(tx *access.Scope, d *ui.ClassGuardians) error {
 		if err != nil {
 			return err
 		}
-		d.Pupils = append(d.Pupils, ui.ContactButton{User: u.ID, Name: u.Name, Guardians: all})
+		d.Pupils = append(d.Pupils, ui.ContactButton{User: u.ID, Name: tx.NameInClass(u.ID, u.Name), Guardians: all})
 		d.Reached += oneIf(slices.ContainsFunc(all, func(g ui.Guardian) bool { return g.Digits != "" }))
 	}
 	return nil

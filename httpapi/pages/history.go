@@ -158,7 +158,7 @@ func readOwnRecords(tx *access.Scope, before store.Cursor, d *ui.History) error 
 	if !next.IsZero() {
 		d.Older = next.String()
 	}
-	rows, err := uiRows(tx.ReadTx, page)
+	rows, err := uiRows(tx, page)
 	if err != nil {
 		return err
 	}

@@ -237,7 +237,7 @@ func ownToday(r *request, how cluster.Read) (d ui.Today, err error) {
 		if !checksOut(tx, me.User) {
 			d.Next, d.NoCheckOut = attendance.In.String(), true
 		}
-		d.Rows, err = uiRows(tx.ReadTx, page)
+		d.Rows, err = uiRows(tx, page)
 		return err
 	})
 	return d, err

@@ -217,6 +217,7 @@ func addLessonSeats(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) {
 	ticksAll := d.Values.Has("all") && d.OffersAll
 	for _, seat := range draft.Rows {
 		id := fmt.Sprint(seat.ID)
+		seat.Name = tx.NameInClass(seat.ID, seat.Name)
 		row := lessonSeat(seat)
 		row.Seen = uiSeen(tx, seat.Seen)
 		if seat.Session.Remote.IsUnconfirmed {

@@ -94,7 +94,7 @@ func readTruants(tx *access.Scope) (rows []ui.Truant, _ error) {
 		if err := cmp.Or(errUser, err); err != nil {
 			return nil, err
 		}
-		link := ui.Link{Name: u.Name, Href: dayOf(u.ID, t.Last.Day)}
+		link := ui.Link{Name: tx.NameInClass(u.ID, u.Name), Href: dayOf(u.ID, t.Last.Day)}
 		rows = append(rows, ui.Truant{Link: link, Skipped: t.Skipped, Last: lessonLine(t.Last, group.Name)})
 	}
 	return rows, nil

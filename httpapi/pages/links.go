@@ -114,6 +114,7 @@ func selectedSlips(tx *access.Scope, sel people.Selection) ([]people.Coming, map
 			if err != nil {
 				return nil, nil, err
 			}
+			slip.Pupil = labelled(tx, slip.Pupil)
 			slips[g.ID] = append(slips[g.ID], slip)
 		}
 	}

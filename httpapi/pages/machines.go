@@ -205,7 +205,7 @@ func readBundle(tx *access.Scope, d *ui.Bundle) error {
 	for _, l := range latestLines(unreadable) {
 		d.Garbled = append(d.Garbled, zone.wrongLine(l))
 	}
-	names := namesOf(tx.ReadTx)
+	names := listNamesOf(tx)
 	for _, l := range latestLines(wrong) {
 		row := zone.wrongLine(l)
 		name, errName := names(l.UserID)

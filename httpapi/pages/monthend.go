@@ -171,7 +171,7 @@ func readOpenThings(tx *access.Scope, open monthend.Open, lang ui.Lang, d *ui.Mo
 		d.Rolls = append(d.Rolls, row)
 	}
 
-	names := namesOf(tx.ReadTx)
+	names := listNamesOf(tx)
 	for _, f := range open.Requests {
 		row, err := uiRequest(tx, f, d.Path)
 		if err != nil {

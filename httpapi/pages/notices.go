@@ -163,6 +163,7 @@ func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
 	names.Sort(all, func(n notices.Item) string { return n.Pupil })
 	var held []notices.Item
 	for _, n := range all {
+		n.Pupil = tx.NameInClass(n.UserID, n.Pupil)
 		if n.Shown == notices.Held {
 			held = append(held, n)
 			continue
@@ -254,7 +255,7 @@ func readUnreachable(tx *access.Scope, classes []register.Roll, d *ui.Notices) e
 				return err
 			}
 			if !has && tells && m.Role == attendance.Student {
-				class.Pupils = append(class.Pupils, m.Name)
+				class.Pupils = append(class.Pupils, tx.NameInClass(m.ID, m.Name))
 			}
 		}
 		if len(class.Pupils) > 0 {

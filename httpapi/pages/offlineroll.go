@@ -13,7 +13,6 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/settings"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -66,7 +65,7 @@ func sendKeptClasses(r *auth.Request) error {
 			return err
 		}
 		for _, roll := range plan {
-			kept.add(tx.ReadTx, roll, langOf(r))
+			kept.add(tx, roll, langOf(r))
 		}
 		return nil
 	}); err != nil {
@@ -77,7 +76,7 @@ func sendKeptClasses(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, kept)
 }
 
-func (k *keptClassesJSON) add(tx *store.ReadTx, planned register.PlannedRoll, lang ui.Lang) {
+func (k *keptClassesJSON) add(tx *access.Scope, planned register.PlannedRoll, lang ui.Lang) {
 	zone, s := tx.Params().Zone, planned.Session
 	roll := keptRollJSON{
 		URL: rollCallPath(planned.Class.ID, s.Day, s.Number), Group: planned.Class.Name, IsTaken: planned.IsTaken,
@@ -92,8 +91,9 @@ func (k *keptClassesJSON) add(tx *store.ReadTx, planned register.PlannedRoll, la
 	for _, u := range planned.Members {
 		roll.Pupils = append(roll.Pupils, u.ID)
 		if !slices.ContainsFunc(k.Pupils, func(p keptPupilJSON) bool { return p.ID == u.ID }) {
-			avatar := ui.AvatarOf(u.Name)
-			k.Pupils = append(k.Pupils, keptPupilJSON{u.ID, u.Name, avatar.Initials, avatar.Hue})
+			name := tx.NameInClass(u.ID, u.Name)
+			avatar := ui.AvatarOf(name)
+			k.Pupils = append(k.Pupils, keptPupilJSON{u.ID, name, avatar.Initials, avatar.Hue})
 		}
 	}
 	k.Rolls = append(k.Rolls, roll)

@@ -120,7 +120,7 @@ func findOwners(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours) er
 		if err != nil {
 			return err
 		}
-		link := ui.Link{Name: u.Name, Href: ownHoursOf(facts.Owner{UserID: u.ID})}
+		link := ui.Link{Name: tx.NameInClass(u.ID, u.Name), Href: ownHoursOf(facts.Owner{UserID: u.ID})}
 		d.Found = append(d.Found, ui.FoundOwner{Link: link, Role: u.Role.String(), Class: class})
 	}
 	return nil

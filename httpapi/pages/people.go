@@ -199,6 +199,7 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		}
 		d.Person, d.HasPassword = uiPerson(u), tx.PasswordHash(id) != ""
 		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
+		d.HasNamesake = tx.NameInClass(u.ID, u.Name) != u.Name
 		if d.Form.Act != "edit" {
 			d.Edit, d.Was = personFields(u), personFields(u)
 		}

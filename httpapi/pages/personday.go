@@ -142,7 +142,8 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		}
 		user := p.user.ID
 		d.NoCheckOut = !checksOut(tx, p.user)
-		d.Subject, d.Name, d.Class, d.Day = p.subject(), p.user.Name, p.class, p.day.Time()
+		d.Subject, d.Name = p.subject(), tx.NameInClass(user, p.user.Name)
+		d.Class, d.Day = p.class, p.day.Time()
 		for i, m := range p.marks {
 			mark := uiMember(tx, fmt.Sprint(i+1), m)
 			if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {

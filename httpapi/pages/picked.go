@@ -64,6 +64,7 @@ func readTicked(r *request, pick func(*store.ReadTx, []uint64) (people.Picked, e
 		if err != nil {
 			return err
 		}
+		labelNumberless(tx, picked.Users)
 		setPicked(r, picked, d)
 		return nil
 	})

@@ -50,13 +50,13 @@ func readPractice(r *request, d *ui.Practice) error {
 			return problem.Forbidden("The roll is practised by those who will take it.")
 		}
 
-		d.Class, d.OffersAll = uiComing(class), true
+		d.Class, d.OffersAll = uiComing(tx, class), true
 		d.Class.ID = id
 		whys := []string{string(ui.Sick), string(ui.Excused), string(ui.Absent), string(ui.Late)}
 		for _, u := range class.Pupils() {
 			row := fmt.Sprint(u.ID)
 			seat := ui.Seat{ID: u.ID, IsUnknown: true, Whys: whys, Why: string(ui.Absent)}
-			seat.Name = u.Name
+			seat.Name = tx.NameInClass(u.ID, u.Name)
 			if why := d.Values.Get("why." + row); slices.Contains(whys, why) {
 				seat.Why = why
 			}
@@ -87,7 +87,7 @@ func addComingClasses(tx *access.Scope, d *ui.AgendaBoard) error {
 		return err
 	}
 	for _, class := range classes {
-		d.Coming = append(d.Coming, uiComing(class))
+		d.Coming = append(d.Coming, uiComing(tx, class))
 		d.Classes = slices.DeleteFunc(d.Classes, func(c ui.OwnClass) bool { return c.ID == class.ID && c.People == 0 })
 	}
 	return nil
@@ -99,18 +99,18 @@ func readComingClass(tx *access.Scope, id uint64) (ui.ComingClass, error) {
 	if err != nil {
 		return ui.ComingClass{}, err
 	}
-	coming := uiComing(class)
+	coming := uiComing(tx, class)
 	coming.MayPractise, err = mayPractise(tx, id)
 	return coming, err
 }
 
-func uiComing(c people.Coming) ui.ComingClass {
+func uiComing(tx *access.Scope, c people.Coming) ui.ComingClass {
 	class := ui.ComingClass{ID: c.ID, Name: c.Name}
 	if c.First != attendance.Undecided {
 		class.First = c.First.Time()
 	}
 	for _, u := range c.Pupils() {
-		class.Pupils = append(class.Pupils, u.Name)
+		class.Pupils = append(class.Pupils, tx.NameInClass(u.ID, u.Name))
 	}
 	return class
 }

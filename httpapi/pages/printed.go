@@ -54,7 +54,13 @@ func fillCards(r *request, sel people.Selection, d *ui.PrintedCards) error {
 	var groups []people.Coming
 	err := r.readState(func(tx *access.Scope) (err error) {
 		groups, err = sel.Read(tx)
-		return err
+		if err != nil {
+			return err
+		}
+		for _, g := range groups {
+			labelNumberless(tx, g.People)
+		}
+		return nil
 	})
 	if err != nil {
 		return err

@@ -65,10 +65,11 @@ func readPromotion(r *request, d *ui.Promotion) error {
 			})
 		}
 		grade.Sort(d.Recent, func(p ui.Promoted) string { return p.From })
-		d.Strays = uiStrays(change.Strays)
+		d.Strays = uiStrays(tx, change.Strays)
 		for _, s := range change.Strays {
 			if s.Repeats {
-				d.Repeaters = append(d.Repeaters, ui.Stray{ID: s.ID, Name: s.Name, From: s.From.Name})
+				name := tx.NameInClass(s.ID, s.Name)
+				d.Repeaters = append(d.Repeaters, ui.Stray{ID: s.ID, Name: name, From: s.From.Name})
 			}
 		}
 
@@ -165,17 +166,17 @@ func straysWhere(tx *access.Scope, keep func(people.Stray) bool) ([]ui.Stray, er
 	if err != nil {
 		return nil, err
 	}
-	return uiStrays(slices.DeleteFunc(all, func(s people.Stray) bool { return !keep(s) })), nil
+	return uiStrays(tx, slices.DeleteFunc(all, func(s people.Stray) bool { return !keep(s) })), nil
 }
 
 // uiStrays returns the strays who need a decision.
-func uiStrays(strays []people.Stray) (all []ui.Stray) {
+func uiStrays(tx *access.Scope, strays []people.Stray) (all []ui.Stray) {
 	for _, s := range strays {
 		if s.Repeats {
 			continue
 		}
-		on := s.Promotion.On.Time()
-		all = append(all, ui.Stray{ID: s.ID, Name: s.Name, From: s.From.Name, On: on, HasLeft: s.HasLeft})
+		name, on := tx.NameInClass(s.ID, s.Name), s.Promotion.On.Time()
+		all = append(all, ui.Stray{ID: s.ID, Name: name, From: s.From.Name, On: on, HasLeft: s.HasLeft})
 	}
 	return all
 }

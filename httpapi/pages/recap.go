@@ -61,6 +61,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	var sel recap.Selection
 	var list recap.List
 	var zone site
+	var labels sheetNames
 	var seesSchool, mayClose bool
 	missing := r.Incomplete()
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
@@ -87,6 +88,7 @@ func readRecap(r *request, d *ui.Recap) error {
 		if err == nil && !all && !letters && r.status == http.StatusOK {
 			instead, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
+		labels = readSheetNames(tx, list.Sheets)
 		if err == nil && len(list.Sheets) == 1 {
 			roll, err = openRollOf(tx, list.Sheets[0])
 		}
@@ -118,7 +120,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	for _, group := range list.Sheets {
 		markLeavers(group, lang)
 		if all || single {
-			d.Sheets = append(d.Sheets, recapPaper(group, lang))
+			d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(group), lang))
 		} else {
 			d.List = append(d.List, uiSummary(group, lang))
 		}
@@ -128,7 +130,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	if single {
 		linkRevisions(list.Sheets[0], sel.Revision != 0, zone, d)
-		d.Digest = uiDigest(list.Sheets[0], byName, lang)
+		d.Digest = uiDigest(list.Sheets[0], labels, byName, lang)
 		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, roll
 	}
 	if !mayClose || sel.View != recap.Days {

@@ -62,7 +62,7 @@ func appendKnown(rows []ui.CheckInRow, id uint64) []ui.CheckInRow {
 
 // row returns the row of a record or a duplicate.
 func (b checkInRows) row(a register.Attempt) (ui.CheckInRow, error) {
-	plain, err := uiRows(b.tx.ReadTx, []attendance.Record{a.Record})
+	plain, err := uiRows(b.tx, []attendance.Record{a.Record})
 	if err != nil {
 		return ui.CheckInRow{}, err
 	}

@@ -65,7 +65,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 			return err
 		}
 		if l.UserID != 0 {
-			if d.Person, err = namesOf(tx.ReadTx)(l.UserID); err != nil {
+			if d.Person, err = listNamesOf(tx)(l.UserID); err != nil {
 				return err
 			}
 		}

@@ -50,7 +50,7 @@ func (x replacer) read(r *request, d *ui.ReplaceAll) error {
 		}
 		d.Group, d.Names = holders.Name, nil
 		for _, u := range holders.People {
-			d.Names = append(d.Names, u.Name)
+			d.Names = append(d.Names, tx.NameInClass(u.ID, u.Name))
 		}
 		return nil
 	})

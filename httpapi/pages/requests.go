@@ -23,7 +23,7 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 		if err != nil {
 			return nil, err
 		}
-		row.Name, row.Href = x.User.Name, dayOf(x.User.ID, x.Note.First)
+		row.Name, row.Href = tx.NameInClass(x.User.ID, x.User.Name), dayOf(x.User.ID, x.Note.First)
 		if x.User.Role == attendance.Student {
 			row.Class, err = classOf(tx.ReadTx, x.User.ID)
 			if err != nil {

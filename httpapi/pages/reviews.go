@@ -57,7 +57,7 @@ func (s *Site) readReviews(r *request, d *ui.Reviews) error {
 }
 
 func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err error) {
-	names, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
+	names, zone := listNamesOf(tx), site(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
 		row.TakesTime = review.Tap.TakesTime() && tx.Meta().Level >= attendance.DoubtLevel
@@ -112,7 +112,7 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 	if err != nil {
 		return nil, err
 	}
-	nameOf, zone := namesOf(tx.ReadTx), site(tx.Params().Zone)
+	nameOf, zone := listNamesOf(tx), site(tx.Params().Zone)
 	for _, o := range outages {
 		out := ui.Outage{
 			First: zone.local(o.First), Last: zone.local(o.Last), Delivered: zone.local(o.Delivered), Others: o.Others, Seqs: o.Seqs(),

@@ -121,7 +121,16 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 		d.OftenSick = uiOftenSick(l.OftenSick, lang)
 	}
 	if err == nil {
-		_, err = r.Read(r.latest(), func(tx *access.Scope) error { return s.addContacts(tx, d.Pupils) })
+		_, err = r.Read(r.latest(), func(tx *access.Scope) error {
+			if err := s.addContacts(tx, d.Pupils); err != nil { // The chats have the plain names.
+				return err
+			}
+			labelRiskPupils(tx, d.Pupils)
+			for i, p := range d.OftenSick {
+				d.OftenSick[i].Name = tx.NameInClass(p.ID, p.Name)
+			}
+			return nil
+		})
 	}
 	return r.refuseQuery(err)
 }
@@ -129,7 +138,7 @@ func (s *Site) readAtRisk(r *request, d *ui.AtRisk) error {
 func uiOftenSick(pupils []*risk.Pupil, lang ui.Lang) (rows []ui.SickPupil) {
 	for _, p := range pupils {
 		rows = append(rows, ui.SickPupil{
-			Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, Class: p.Class.Name,
+			Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name,
 			Sick: lang.Decimal(p.Totals[attendance.Sick].Days()), Of: lang.Decimal(p.Totals.SchoolDays().Days()),
 		})
 	}
@@ -270,7 +279,7 @@ func readFoundPupils(r *request, d *ui.FindPupil) error {
 			if err != nil {
 				return err
 			}
-			link := ui.Link{Name: u.Name, Href: dayOf(u.ID, tx.Today())}
+			link := ui.Link{Name: tx.NameInClass(u.ID, u.Name), Href: dayOf(u.ID, tx.Today())}
 			d.Pupils = append(d.Pupils, ui.RiskPupil{Link: link, ID: u.ID, Class: class, Summons: summonsOf(u.ID)})
 		}
 		return nil

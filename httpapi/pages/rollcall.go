@@ -62,7 +62,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		}
 		for _, seat := range call.Rows {
 			if kept.has(seat.ID) {
-				d.Kept = append(d.Kept, seat.Name)
+				d.Kept = append(d.Kept, tx.NameInClass(seat.ID, seat.Name))
 			}
 		}
 		if d.Skipped, err = readSkippedRows(tx, d.ID, call.Session.Day, left); err != nil {
@@ -140,7 +140,7 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 	}
 
 	row := ui.Seat{
-		ID: seat.ID, Member: uiMember(tx, seat.Name, seat.Mark), Was: string(c.Was),
+		ID: seat.ID, Member: uiMember(tx, tx.NameInClass(seat.ID, seat.Name), seat.Mark), Was: string(c.Was),
 		ByAll:    c.ByAll || (c.Answer == register.Absent && c.Was == register.Unknown),
 		IsTicked: answer == register.Present, Why: string(answer), HasRequest: hasRequest(seat.Member),
 		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),

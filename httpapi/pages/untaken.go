@@ -89,7 +89,7 @@ func (s *Site) readAsks(r *request, tx *access.Scope) (asks ui.Asks, err error) 
 	}
 	asks.Classless = len(classless)
 	for _, u := range classless[:min(len(classless), maxClasslessNames)] {
-		asks.ClasslessNames = append(asks.ClasslessNames, u.Name)
+		asks.ClasslessNames = append(asks.ClasslessNames, tx.NameInSchool(u.ID, u.Name))
 	}
 
 	latest, err := uiQuestions(r, school.Questions[:min(1, len(school.Questions))])

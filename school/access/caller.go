@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/access/namesakes"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/hosting"
@@ -86,6 +87,8 @@ type Caller struct {
 	route   string
 	request string // id
 	scoped  bool   // the handler has consulted the scope
+
+	namesakes *namesakes.Index // nil unless the caller is from [Callers.ByToken]
 
 	isOutside bool
 	checksIn  bool      // the caller's reads never wait for earlier writes
@@ -196,7 +199,10 @@ func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) erro
 		if err != nil {
 			return err
 		}
-		return f(s)
+		if err := f(s); err != nil {
+			return err
+		}
+		return s.nameErr
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/school/access/namesakes"
 	"github.com/hadir-school/hadir/school/site/hosting"
 	"github.com/hadir-school/hadir/store"
 )
@@ -62,6 +63,7 @@ func (i *identities) add(hash [sha256.Size]byte, who identity) {
 type Callers struct {
 	Cluster
 	identities identities
+	namesakes  namesakes.Index
 }
 
 // Purpose is what a caller asks for.
@@ -82,7 +84,7 @@ type Purpose struct {
 func (all *Callers) ByToken(ctx context.Context, token string, p Purpose, now attendance.Millis) (*Caller, error) {
 	c := &Caller{
 		token: token, cluster: &all.Cluster, access: p.Access, route: p.Name, request: p.Request, checksIn: p.CheckIn,
-		isOutside: p.IsOutside,
+		isOutside: p.IsOutside, namesakes: &all.namesakes,
 	}
 	if p.ReadOnly {
 		c.awaitOwnWrites(ctx) // the response also shows who the caller is, and that may have changed

@@ -34,12 +34,16 @@ type Scope struct {
 	taught     []taughtPeriod // nil until readTaught
 
 	grant grant // whom the scope reaches
+
+	root    *Scope // of which this scope is a copy, or the scope itself
+	nameErr error  // the first error of NameInClass and NameInSchool; set only in root
 }
 
 // scope reads the caller's rights again: the state may be newer than when the request was
 // admitted.
 func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 	s := &Scope{ReadTx: tx, caller: c}
+	s.root = s
 	var err error
 	switch {
 	case c.Device != nil:

@@ -169,7 +169,7 @@ func TestEveryKindOfFactHasItsOwnSentences(t *testing.T) {
 	}
 	for _, lang := range []string{"id", "en"} {
 		_, err := schooltest.Read(s.School, ratna, func(tx *access.Scope) (bool, error) {
-			w, kinds := &writer{tx: tx.ReadTx, lang: readTexts(t, lang)}, make(map[string]attendance.FactKind)
+			w, kinds := &writer{tx: tx, lang: readTexts(t, lang)}, make(map[string]attendance.FactKind)
 			for _, kind := range attendance.FactKinds() {
 				f := attendance.Fact{Content: kind.Empty()}
 				if sample, ok := samples[kind]; ok {

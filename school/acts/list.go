@@ -42,7 +42,7 @@ func Read(s *access.Scope, q Query, lang Language) (Page, error) {
 	if err != nil {
 		return Page{}, err
 	}
-	w := &writer{tx: s.ReadTx, lang: lang}
+	w := &writer{tx: s, lang: lang}
 	if w.earlier, err = earlierVersions(s.ReadTx, found); err != nil {
 		return Page{}, err
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -84,7 +85,7 @@ func actorOf(e attendance.Event) attendance.Principal {
 
 // writer words acts. It keeps the first error of the state in err.
 type writer struct {
-	tx      *store.ReadTx
+	tx      *access.Scope
 	lang    Language
 	earlier map[uint64]attendance.Detail // see earlierVersions
 	err     error
@@ -128,7 +129,7 @@ func (w *writer) nameOf(id uint64) string {
 	if !w.ok(err) || u.Erased {
 		return ""
 	}
-	return u.Name
+	return w.tx.NameInClass(u.ID, u.Name)
 }
 
 // named returns a name, or the text with a key if it is empty.

@@ -1,0 +1,61 @@
+package http_test
+
+import (
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// newSchoolWithNamesakes returns a school in which the pupils 3 and 4 of one class are both called Ani, and absent.
+func newSchoolWithNamesakes(t *testing.T) school {
+	t.Helper()
+	s := newSchool(t)
+	s.setClock(monday, "08:05")
+	s.callRolls(1, monday, monday, aniID, budiID)
+	s.wantWords(teacherID, "/groups/1/roll-call", "!Ani (")
+	s.node.setUp(t, attendance.PutUser{UserID: budiID, Name: "ANI"})
+	return s
+}
+
+func TestNamesakesWithoutNumbersDifferInEveryList(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithNamesakes(t)
+	for _, pupil := range []uint64{aniID, budiID} {
+		s.addGuardian(pupil, anisPhone)
+		s.addNotice(monday, pupil, attendance.NoticeFailed, "number")
+	}
+	for _, path := range []string{
+		"/groups/1", "/groups/1/roll-call", "/groups/1/guardians", "/desk", "/desk/messages", "/recap?group_id=1",
+		"/recap?view=report_card&all=true", "/admin/people", "/admin/groups/1", "/admin/cards/1",
+	} {
+		s.wantWords(adminID, path, "Ani (#3)", "ANI (#4)")
+	}
+	wantAbsent(t, s.page(adminID, "/api/v1/recap")+s.page(adminID, "/api/v1/notices/pupils"), "(#")
+	wantAbsent(t, s.contacts(teacherID, "/groups/1"), "(#")
+	wantParts(t, s.page(adminID, "/admin/people/3"), `name="nickname"`)
+}
+
+func TestNamesakeHasTheClearestLabelThatTheViewerMaySee(t *testing.T) {
+	t.Parallel()
+	s := newSchoolWithNamesakes(t)
+	const roll = "/groups/1/roll-call"
+	setNIS := func(pupil uint64, nis string) {
+		ids := []attendance.Identifier{{Kind: attendance.NIS, Value: nis}}
+		s.node.setUp(t, attendance.PutUser{UserID: pupil, Identifiers: ids})
+	}
+	setNIS(aniID, "4711")
+	s.wantWords(teacherID, roll, "Ani (4711)", "ANI (#4)")
+	s.node.setUp(t, attendance.PutUser{UserID: budiID, Nickname: new("Nia")})
+	s.wantWords(teacherID, roll, "Ani (4711)", "ANI (Nia)")
+	s.node.setUp(t, attendance.PutUser{UserID: aniID, Nickname: new("nia")})
+	s.wantWords(teacherID, roll, "Ani (4711)", "ANI (#4)")
+
+	// Neither a former name nor a pupil of another class counts.
+	s.node.setUp(t, attendance.PutUser{UserID: budiID, Name: "Citra"})
+	s.wantWords(teacherID, roll, "!Ani (", "!Citra (")
+
+	s.must(adminID, "POST /groups/2/join", `{"since":"2026-11-01","users":`+s.addPupils(true, "Citra")+`}`)
+	setNIS(citraID, "4826")
+	s.assignDuty("front_desk")
+	s.wantWords(teacherID, "/groups/2", "Citra (…26)", "!4826")
+}
