@@ -3,6 +3,7 @@ package ui
 import (
 	"fmt"
 	"net/url"
+	"slices"
 	"strings"
 )
 
@@ -45,8 +46,23 @@ type GuardiansPage struct {
 	Name      string
 	Classes   []Link
 	Guardians []Guardian
+	Siblings  map[uint64]Siblings // by guardian
 	MayChange bool
 	MayAdd    bool
+}
+
+// Siblings are the other pupils who have a guardian's number.
+type Siblings struct {
+	Rows []Sibling
+	More int // that are not listed
+}
+
+// Sibling is one of those pupils.
+type Sibling struct {
+	ID                    uint64 // of the sibling's guardian
+	Name, Class, Relation string
+	Teachers              []string // who may change the number
+	MayChange, IsPicked   bool
 }
 
 // GuardianForm is the form about one guardian; ID is 0 for a new one.
@@ -55,14 +71,20 @@ type GuardianForm struct {
 	Form Form // has errors only if this form was sent
 	User uint64
 	Open bool
+
+	Siblings Siblings
 }
 
 // FormOf returns the form about a guardian, with the values that were sent if it was refused.
 func (p GuardiansPage) FormOf(g Guardian) GuardianForm {
-	f := GuardianForm{Guardian: g, Form: Form{Key: p.Form.Key}, User: p.User}
+	f := GuardianForm{Guardian: g, Form: Form{Key: p.Form.Key}, User: p.User, Siblings: p.Siblings[g.ID]}
 	if p.Values.Get("id") == fmt.Sprint(g.ID) {
 		f.Form, f.Open = p.Form, true
 		f.Relation, f.Name, f.Phone = p.Values.Get("relation"), p.Values.Get("name"), p.Values.Get("phone")
+		f.Siblings.Rows = slices.Clone(f.Siblings.Rows)
+		for i, row := range f.Siblings.Rows {
+			f.Siblings.Rows[i].IsPicked = p.Values.Has(fmt.Sprint("pick.", row.ID))
+		}
 	}
 	return f
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
@@ -83,7 +84,73 @@ func (s *Site) readGuardians(tx *access.Scope, d *ui.GuardiansPage) (err error) 
 			d.Classes = append(d.Classes, ui.Link{Name: g.Name, Href: classPath(id)})
 		}
 	}
+	if err := addSiblings(tx, d); err != nil {
+		return err
+	}
 	return s.addQuestion(tx, d)
+}
+
+const (
+	// maxShownSiblings bounds the pupils that a form names for one number.
+	maxShownSiblings = 20
+	// maxTickedSiblings is the number of other pupils above which a shared number is probably not a family's.
+	maxTickedSiblings = 4
+)
+
+// addSiblings lists the other pupils with each guardian's number, for a caller who may change that number.
+func addSiblings(tx *access.Scope, d *ui.GuardiansPage) error {
+	if !d.MayChange {
+		return nil
+	}
+
+	d.Siblings = make(map[uint64]ui.Siblings)
+	for _, g := range d.Guardians {
+		shared, err := facts.SharedNumbers(tx, g.ID)
+		if err != nil {
+			return err
+		}
+		list := ui.Siblings{More: max(0, len(shared)-maxShownSiblings)}
+		for _, other := range shared[:len(shared)-list.More] {
+			row, err := uiSibling(tx, other)
+			if err != nil {
+				return err
+			}
+			// A mistyped number may be that of another family.
+			isSamePerson := names.Key(other.Guardian.Name) == names.Key(g.Name) && row.Relation == g.Relation
+			row.IsPicked = isSamePerson && len(shared) <= maxTickedSiblings
+			list.Rows = append(list.Rows, row)
+		}
+		d.Siblings[g.ID] = list
+	}
+	return nil
+}
+
+func uiSibling(tx *access.Scope, other facts.SharedNumber) (ui.Sibling, error) {
+	row := ui.Sibling{
+		ID: other.ID, Name: tx.NameInClass(other.Pupil.ID, other.Pupil.Name),
+		Relation: other.Guardian.Relation.String(), MayChange: other.MayChange,
+	}
+	for _, id := range tx.GroupsOf(other.Pupil.ID, store.Member) {
+		g, err := tx.Group(id)
+		if err != nil {
+			return row, err
+		}
+		if g.Kind != attendance.Class {
+			continue
+		}
+
+		row.Class = g.Name
+		for _, teacher := range tx.PeopleOf(id, store.Responsible) {
+			u, err := tx.User(teacher)
+			if err != nil {
+				return row, err
+			}
+			if u.Active {
+				row.Teachers = append(row.Teachers, u.Name)
+			}
+		}
+	}
+	return row, nil
 }
 
 // addQuestion sets the text of the chats if the pupil is missing.
@@ -100,7 +167,8 @@ func (s *Site) addQuestion(tx *access.Scope, d *ui.GuardiansPage) error {
 	return nil
 }
 
-// saveGuardian creates a guardian of the pupil in the path, or replaces the one in the field id.
+// saveGuardian creates a guardian of the pupil in the path, or replaces the one in the field id. The ticked
+// siblings get a changed number, too.
 func saveGuardian(r *request, in *form, _ *ui.GuardiansPage) (next, error) {
 	pupil, errPupil := r.PathID()
 	id, errID := in.number("id", 63)
@@ -110,8 +178,7 @@ func saveGuardian(r *request, in *form, _ *ui.GuardiansPage) (next, error) {
 	guardian := facts.Form{
 		"user_id": pupil, "relation": in.text("relation"), "name": in.text("name"), "phone": in.text("phone"),
 	}
-	ref := facts.Ref{Kind: attendance.GuardianFact, ID: id}
-	_, err := facts.PutForm(r.Context(), r.Caller, in.keyFor("guardian"), ref, guardian)
+	err := facts.PutGuardian(r.Context(), r.Caller, in.keyFor("guardian"), id, guardian, in.pickedIDs())
 	return done(guardiansPath, "guardian_saved"), err
 }
 

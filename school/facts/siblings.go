@@ -1,0 +1,114 @@
+package facts
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+)
+
+// SharedNumber is another entry with a guardian's phone number, usually that of a sibling. The number opens the page of
+// each pupil who has it, so a new number must replace it everywhere.
+type SharedNumber struct {
+	ID        uint64 // of the guardian's fact
+	Guardian  attendance.Guardian
+	Pupil     attendance.User
+	MayChange bool // by the caller
+}
+
+// SharedNumbers returns the other guardians of active pupils who have the number of the guardian with an id. It returns
+// a problem unless the caller may change that guardian.
+func SharedNumbers(s *access.Scope, id uint64) (all []SharedNumber, err error) {
+	own, err := storedGuardian(s, id)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.NeedToChangeGuardians(own.UserID); err != nil || own.Phone == "" {
+		return nil, err
+	}
+
+	for row := range s.FactRows(attendance.GuardianFact, 0) {
+		other, err := storedGuardian(s, row.ID)
+		if err != nil {
+			return nil, err
+		}
+		if row.ID == id || other.Phone != own.Phone {
+			continue
+		}
+		pupil, err := s.User(other.UserID)
+		if err != nil {
+			return nil, err
+		}
+		mayChange, err := s.ChangesGuardians(pupil.ID)
+		if err != nil {
+			return nil, err
+		}
+		if pupil.Active && pupil.Role == attendance.Student {
+			all = append(all, SharedNumber{ID: row.ID, Guardian: other, Pupil: pupil, MayChange: mayChange})
+		}
+	}
+	return all, nil
+}
+
+func storedGuardian(s *access.Scope, id uint64) (attendance.Guardian, error) {
+	f, err := s.Fact(attendance.GuardianFact, id)
+	if err != nil {
+		return attendance.Guardian{}, err
+	}
+	return as[attendance.Guardian](f.Content), nil
+}
+
+// PutGuardian creates a guardian from a form, or changes the one with an id. A changed number also goes to those of the
+// guardians in also who still have the old one.
+//
+// They are changed first. After an error in between, the guardian still has the old number, so the same form finds and
+// changes the rest.
+func PutGuardian(ctx context.Context, c *access.Caller, key string, id uint64, f Form, also []uint64) error {
+	var followers []uint64
+	if id != 0 && len(also) > 0 {
+		if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+			followers, err = followersOf(s, id, f, also)
+			return err
+		}); err != nil {
+			return err
+		}
+	}
+
+	for _, other := range followers {
+		ref := Ref{Kind: attendance.GuardianFact, ID: other}
+		if _, err := PutForm(ctx, c, fmt.Sprint(key, ".", other), ref, Form{"phone": f["phone"]}); err != nil {
+			return err
+		}
+	}
+	_, err := PutForm(ctx, c, key, Ref{Kind: attendance.GuardianFact, ID: id}, f)
+	return err
+}
+
+// followersOf validates the form of a guardian, and returns the picked guardians whose number changes with it.
+func followersOf(s *access.Scope, id uint64, f Form, picked []uint64) (ids []uint64, err error) {
+	shared, err := SharedNumbers(s, id)
+	if err != nil {
+		return nil, err
+	}
+	old, err := storedGuardian(s, id)
+	if err != nil {
+		return nil, err
+	}
+	changed, err := f.content(guardians, old, s.Viewer.ID)
+	if err != nil || changed.Subject() != old.UserID || as[attendance.Guardian](changed).Phone == old.Phone {
+		return nil, err
+	}
+
+	for _, other := range shared {
+		if !slices.Contains(picked, other.ID) {
+			continue
+		}
+		if err := s.NeedToChangeGuardians(other.Pupil.ID); err != nil {
+			return nil, err
+		}
+		ids = append(ids, other.ID)
+	}
+	return ids, nil
+}

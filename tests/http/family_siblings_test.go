@@ -1,0 +1,36 @@
+package http_test
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+)
+
+func TestChangedNumberIsOfferedForSiblings(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	const page, mother = "/people/3/guardians", "relation=mother&name=Wagiyem&phone=0800111122"
+	for _, pupil := range []int{aniID, budiID, citraID} {
+		s.form(adminID, fmt.Sprintf("/people/%d/guardians", pupil), mother+"33&id=0", http.StatusSeeOther)
+	}
+	wantEndings := func(endings ...string) {
+		t.Helper()
+		for i, ending := range endings {
+			s.wantWords(adminID, fmt.Sprintf("/people/%d/guardians", aniID+i), "Wagiyem Mother · 0800-1111-22"+ending)
+		}
+	}
+	s.wantWords(teacherID, page, "also change it for Budi", "!also change it for Citra", "Citra (", "Ask an admin")
+	wantParts(t, s.page(teacherID, page), `name="pick.2" value="on" checked`)
+
+	// A refused form changes no sibling.
+	s.form(teacherID, page, mother+"44&id=1&pick.2=on&pick.3=on", http.StatusForbidden)
+	s.form(teacherID, page, "id=1&relation=uncle&phone=080011112244&pick.2=on", http.StatusBadRequest)
+	wantEndings("33", "33", "33")
+
+	s.form(teacherID, page, mother+"44&id=1&pick.2=on", http.StatusSeeOther)
+	wantEndings("44", "44", "33")
+
+	// Budi is not ticked, and Citra has another number by now.
+	s.form(adminID, page, mother+"55&id=1&pick.3=on", http.StatusSeeOther)
+	wantEndings("55", "44", "33")
+}
