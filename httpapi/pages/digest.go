@@ -15,22 +15,26 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// readsByName reports whether the parameter sort asks for the order of names.
-func readsByName(q *input.Query) bool {
+// The values of the parameter sort.
+const sortByName, sortByMissed = "name", "missed"
+
+// readsByName reports whether the rows of a view are in the order of names. That is the default for report cards,
+// which teachers copy by name.
+func readsByName(q *input.Query, view recap.View) bool {
 	order := q.Text("sort")
-	if order != "" && order != "name" {
-		q.Wrong("sort", invalid.Choice, "name")
+	if order != "" && order != sortByName && order != sortByMissed {
+		q.Wrong("sort", invalid.Choice, sortByName+", "+sortByMissed)
 	}
-	return order == "name"
+	return order == sortByName || (order == "" && view == recap.ReportCard)
 }
 
 // uiDigest returns the totals of a sheet, and of each person.
 func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.Digest {
-	rows, otherOrder := slices.Clone(s.Rows), ""
+	rows, otherOrder := slices.Clone(s.Rows), sortByMissed
 	if !byName {
 		const per = 1_000_000
 		slices.SortStableFunc(rows, func(a, b recap.Row) int { return b.Totals.Rate(per) - a.Totals.Rate(per) })
-		otherOrder = "name"
+		otherOrder = sortByName
 	}
 
 	// Without the parameter letters, the month of a department leads to its timesheet.
@@ -43,11 +47,11 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 	return d
 }
 
-// uiAttendance returns totals as the sheet has them: D counts as H, and the share is 100 less its column %.
+// uiAttendance returns totals as the sheet has them: D counts as H.
 func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
 	a := ui.Attendance{Link: link}
 	if t.SchoolDays() > 0 {
-		a.Percent = strconv.Itoa(100 - t.Rate(100))
+		a.Percent = strconv.Itoa(attendedShare(t, 100))
 	}
 
 	t[attendance.Present] += t[attendance.OnDuty]
@@ -57,6 +61,16 @@ func uiAttendance(link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance
 		a.Totals = append(a.Totals, uiMiss(t, code, lang))
 	}
 	return a
+}
+
+// attendedShare returns the share of the school days that were not missed, in parts of per. It complements the sheet's
+// share of absences, except that rounding never yields all or nothing: 1 absence in 500 days is 99%.
+func attendedShare(t attendance.Totals, per int) int {
+	share := per - t.Rate(per)
+	if t.Absences() == 0 || t.Absences() == t.SchoolDays() {
+		return share
+	}
+	return min(max(share, 1), per-1)
 }
 
 // openRollOf returns the URL of the latest roll of a draft that is not taken, or "" unless the caller may enter it.

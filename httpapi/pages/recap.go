@@ -56,17 +56,16 @@ func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
 	all := q.Flag("all")
 	start, letters := q.ID("start"), q.Flag("letters")
-	byName := readsByName(q)
 	var instead, roll string
 	var sel recap.Selection
 	var list recap.List
 	var zone site
 	var labels sheetNames
-	var seesSchool, mayClose bool
+	var seesSchool, mayClose, byName bool
 	missing := r.Incomplete()
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
-		mayClose = tx.MayCloseMonth()
+		mayClose, byName = tx.MayCloseMonth(), readsByName(q, sel.View)
 		view := tx.ToSeeRecaps(sel.Days)
 		own, err := view.OfferedGroups(sel.Days, sel.GroupID)
 		if err != nil {
@@ -84,6 +83,9 @@ func readRecap(r *request, d *ui.Recap) error {
 			list, err = recap.ReadList(r.Context(), tx, sel, start)
 		default:
 			list.Sheets, err = recap.Read(r.Context(), tx, sel)
+		}
+		if sel.View == recap.ReportCard && sel.GroupID == 0 { // Staff get no report card.
+			list.Sheets = slices.DeleteFunc(list.Sheets, recap.Sheet.IsOfStaff)
 		}
 		if err == nil && !all && !letters && r.status == http.StatusOK {
 			instead, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
@@ -133,6 +135,9 @@ func readRecap(r *request, d *ui.Recap) error {
 		d.Digest = uiDigest(list.Sheets[0], labels, byName, lang)
 		d.Digest.Status, d.Digest.Roll = d.Sheets[0].Status, roll
 	}
+	if single && list.Sheets[0].IsOfStaff() && sel.View != recap.ReportCard {
+		d.Views = slices.DeleteFunc(d.Views, func(l ui.Link) bool { return l.Name == string(recap.ReportCard) })
+	}
 	if !mayClose || sel.View != recap.Days {
 		return nil
 	}
@@ -168,17 +173,19 @@ func indexOf(sel recap.Selection, all bool) string {
 	return recapOf(recap.Selection{Days: sel.Days, View: sel.View})
 }
 
-// linkPeriods links the other views and the adjacent months.
+// linkPeriods links the other views and the adjacent months or semesters.
 func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	link := func(view recap.View, days attendance.DayRange) string {
 		return recapOf(recap.Selection{GroupID: sel.GroupID, Days: days, View: view})
 	}
 	month, semester := min(max(today, sel.Days.Since), sel.Days.Until-1).Month(), sel.Days
+	periodOf := recap.Semester
 	if sel.View == recap.Days {
-		semester = recap.Semester(sel.Days.Since)
+		semester, periodOf = recap.Semester(sel.Days.Since), attendance.Day.Month
 	}
 	d.View, d.GroupID = string(sel.View), sel.GroupID
-	d.Previous, d.Next = link(recap.Days, (month.Since-1).Month()), link(recap.Days, month.Until.Month())
+	shown := periodOf(sel.Days.Since)
+	d.Previous, d.Next = link(sel.View, periodOf(shown.Since-1)), link(sel.View, periodOf(shown.Until))
 	d.Views = []ui.Link{
 		{Name: string(recap.Days), Href: link(recap.Days, month)}, {Name: string(recap.Totals), Href: link(recap.Totals, semester)},
 		{Name: string(recap.ReportCard), Href: link(recap.ReportCard, semester)},

@@ -201,7 +201,7 @@ func attended(t attendance.Totals, lang ui.Lang) string {
 	if t.SchoolDays() == 0 {
 		return ""
 	}
-	return lang.Decimal(input.Decimal(int64(1000-t.Rate(1000)), 1))
+	return lang.Decimal(input.Decimal(int64(attendedShare(t, 1000)), 1))
 }
 
 // firstWithSchool returns the index of the first week with a school day, or the number of weeks.
@@ -219,7 +219,7 @@ func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.We
 		t := risk.Sum(w)
 		all[i] = ui.Week{
 			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
-			PerMille: 1000 - t.Rate(1000),
+			PerMille: attendedShare(t, 1000),
 		}
 		if len(v.NotTaken) > 0 {
 			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))

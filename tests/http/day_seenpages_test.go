@@ -96,7 +96,7 @@ func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {
 
 	s.wantSarisRow(monday, "?||||||Not taken")
 	s.wantWords(adminID, "/timesheets?user_id=7&"+day, "Work days 0", "Absent 0 · Not taken 1",
-		"left out of the figures: 23 November 2026", "Rules of edition 16")
+		"left out of the figures: 23 November 2026", "!edition")
 	wantParts(t, s.page(teacherID, "/timesheets?"+day), roll)
 	wantAbsent(t, s.page(sariID, "/timesheets?"+day), roll)
 

@@ -28,15 +28,26 @@ func PeriodName(days attendance.DayRange, l sheet.Language) string {
 	return l.Date(days.Since.Time()) + " – " + l.Date((days.Until - 1).Time())
 }
 
+// RulesNote names an edition of the rules, or returns "" for the present one. It explains why a closed sheet may differ
+// from the figures that the same data gives today.
+func RulesNote(edition uint32, l sheet.Language) string {
+	switch edition {
+	case attendance.Edition:
+		return ""
+	case 0:
+		return l.Text("recap.edition.earlier")
+	}
+	return l.Text("recap.edition", edition)
+}
+
 // Table returns the sheet in a language.
 func (s Sheet) Table(l sheet.Language) sheet.Table {
 	t := sheet.Table{
 		Title: l.Text("sheet.title." + string(s.View)), Name: s.Name, Period: PeriodName(s.Days, l),
 		School: s.School, Columns: s.columns(l), Len: len(s.Rows), Layout: sheet.Paper, ID: s.GroupID,
-		Edition: attendance.Edition,
 	}
 	if x, ok := s.Closing(); ok {
-		t.Edition = x.Edition
+		t.Rules = RulesNote(x.Edition, l)
 	}
 	if s.IsPartial {
 		t.Status = l.Text("sheet.partial")

@@ -25,7 +25,7 @@ type Table struct {
 	About   string // a line below the heading of a page, such as the NIP of a person
 	Status  string // revision and fingerprint, or that it is a draft
 	Warning string // that check-ins may be missing
-	Edition uint32 // of the rules of its letters, which a page prints; 0 for those before the first edition
+	Rules   string // names the rules under which it was closed; "" for the present ones
 
 	Columns []Column
 	Len     int // the number of rows

@@ -43,7 +43,7 @@ func (j Journal) Table(form sheet.Form, missing incomplete.Reasons, lang sheet.L
 	l := layout{j, lang, form != sheet.XLSX}
 	t := sheet.Table{
 		Title: l.Text("teachingsheet.title"), Name: j.Name(), Period: recap.PeriodName(j.Days, lang), School: j.School,
-		Warning: recap.Warning(missing, lang), Layout: sheet.Paper, ID: j.GroupID, Edition: attendance.Edition,
+		Warning: recap.Warning(missing, lang), Layout: sheet.Paper, ID: j.GroupID,
 	}
 	if j.ByPupil {
 		l.addPupils(&t)

@@ -263,7 +263,8 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	l := r.layoutOf([]Sheet{s}, s.Totals, DaysView, lang)
 	t := sheet.Table{
 		Title: l.Text("sheet.staff.title"), Name: s.Name, Period: r.Period(lang), School: r.School,
-		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows), Edition: s.edition(),
+		Status: l.status(s.Status), About: strings.Join(s.Groups, ", "), Len: len(l.rows),
+		Rules: recap.RulesNote(s.edition(), l),
 		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
 	}
 	if s.NIP != "" {
@@ -373,7 +374,7 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 	t := sheet.Table{
 		Title: l.Text("sheet.staff.summary"), Name: r.Name, Period: r.Period(lang), School: r.School,
 		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums(r.Totals.lastKind())),
-		Len:     len(l.rows), Edition: r.edition(),
+		Len:     len(l.rows), Rules: recap.RulesNote(r.edition(), l),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
 	}
 	if r.Totals.Doubtful > 0 {
