@@ -1,10 +1,14 @@
 package access
 
 import (
+	"context"
 	"encoding/binary"
 	"fmt"
+	"strings"
 
 	"github.com/google/uuid"
+
+	"github.com/hadir-school/hadir/attendance"
 )
 
 // The key of a step is a UUID of version 8. Its first bytes are the same for all steps of a caller, and the others
@@ -35,10 +39,30 @@ func (c *Caller) nextStepKey() (string, error) {
 	return c.step.String(), nil
 }
 
+// cardSuffix ends the key of a step that issues a printed card. Its event contains the whole user, and so does not show
+// what has changed.
+const cardSuffix = ".card"
+
+// CardStep is a [Caller.Step] that issues a printed card to a user.
+func (c *Caller) CardStep(ctx context.Context, user uint64, card attendance.Identifier) error {
+	key, err := c.nextStepKey()
+	if err != nil {
+		return err
+	}
+	put := attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{card}}
+	_, err = c.StepUnder(ctx, key+cardSuffix, put)
+	return err
+}
+
+// IsCardStep reports whether an event is from [Caller.CardStep].
+func IsCardStep(e attendance.Event) bool {
+	return e.Type == attendance.UserUpdated && strings.HasSuffix(e.Key, cardSuffix) && StepsOf(e.Key) != ""
+}
+
 // StepsOf returns what the key of a [Caller.Step] shares with the other steps of its caller. It returns "" for any
 // other key, and for the steps of the releases up to 0.4.0.
 func StepsOf(key string) string {
-	id, err := uuid.Parse(key)
+	id, err := uuid.Parse(strings.TrimSuffix(key, cardSuffix))
 	if err != nil || id.Version() != stepVersion {
 		return ""
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
@@ -14,6 +15,9 @@ func (w *writer) userChange(e attendance.Event, u attendance.User) Line {
 	}
 
 	earlier, isKnown := w.earlier[e.Seq].(attendance.UserChange)
+	if access.IsCardStep(e) || (isKnown && earlier.User.PrintedCard != u.PrintedCard && !u.Erased) {
+		l.add(w.lang.Text("log.card"))
+	}
 	if !isKnown || w.nameOf(u.ID) == "" {
 		return l
 	}

@@ -167,7 +167,7 @@ func (a *act) isAboutOne(users int) bool {
 func (w *writer) tally(a *act) []string {
 	types, facts := make(map[attendance.EventType]int), make(map[attendance.FactKind]int)
 	var placed, handedOver []uint64 // users, and groups
-	var settings, others int
+	var settings, cards, others int
 	for _, c := range a.commands {
 		content := contentOf(c.Event)
 		m, isMembership := c.Detail.(attendance.MembershipChange)
@@ -180,6 +180,8 @@ func (w *writer) tally(a *act) []string {
 			placed = attendance.Union(placed, m.Users)
 		case isOfItem(noteOf(c.Event)):
 			settings++
+		case access.IsCardStep(c.Event):
+			cards++
 		default:
 			types[c.Type]++
 		}
@@ -189,6 +191,7 @@ func (w *writer) tally(a *act) []string {
 	var l Line
 	l.add(
 		w.count("log.added", take(types, attendance.UserCreated)),
+		w.count("log.cards", cards),
 		w.count("log.changed", take(types, attendance.UserUpdated)),
 		w.count("log.deactivated", take(types, attendance.UserDeactivated)),
 		w.count("log.groups", take(types, attendance.GroupCreated)),

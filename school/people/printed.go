@@ -61,8 +61,7 @@ func issueCard(ctx context.Context, c *access.Caller, random io.Reader, user uin
 	if err != nil {
 		return err
 	}
-	_, err = c.Step(ctx, attendance.PutUser{UserID: user, Identifiers: []attendance.Identifier{card}})
-	return err
+	return c.CardStep(ctx, user, card)
 }
 
 var barcodes = items.Plain[bool]("barcodes")

@@ -149,3 +149,12 @@ func TestOnlyTheWorkerOfTheCameraMayCompileCode(t *testing.T) {
 	w.want(r, http.StatusNotFound, "not_found")
 	wantAbsent(t, r.Header.Get("Content-Security-Policy"), "unsafe")
 }
+
+func TestActivityLogNamesPrintedCards(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.form(adminID, "/admin/cards/1/print", "", http.StatusSeeOther)
+	s.wantWords(adminID, "/admin/audit", "made 2 printed cards", "!changed 2 people")
+	s.form(adminID, "/admin/cards/2/print", "", http.StatusSeeOther)
+	s.wantWords(adminID, "/admin/audit", "Citra Printed card")
+}
