@@ -268,10 +268,15 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	}
 	var month attendance.DayRange
 	var p monthend.Papers
+	var labels sheetNames
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		d.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
 		month, p, err = readPapers(r, tx)
-		return err
+		if err != nil {
+			return err
+		}
+		labels = readSheetNames(tx, p.Classes)
+		return nil
 	})
 	if err != nil {
 		return err
@@ -285,7 +290,7 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 		d.Sheets = append(d.Sheets, ui.Paper{Table: p.Table(lang), Class: "of-school"})
 	}
 	for _, class := range p.Classes {
-		d.Sheets = append(d.Sheets, recapPaper(class, lang))
+		d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(class), lang))
 		d.HasDrafts = d.HasDrafts || class.Revision == 0
 	}
 	for _, report := range p.Timesheets {

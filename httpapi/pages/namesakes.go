@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/teaching"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -37,6 +38,18 @@ func labelRiskPupils(tx *access.Scope, pupils []ui.RiskPupil) {
 	for i, p := range pupils {
 		pupils[i].Name = tx.NameInClass(p.ID, p.Name)
 	}
+}
+
+// readLabelledJournal is teaching.Read for a page.
+func readLabelledJournal(tx *access.Scope, sel teaching.Selection) (teaching.Journal, error) {
+	j, err := teaching.Read(tx, sel)
+	if err != nil {
+		return j, err
+	}
+	for id, u := range j.Users {
+		j.Users[id] = labelled(tx, u)
+	}
+	return j, nil
 }
 
 // listNamesOf is like namesOf, for a list that mixes classes.

@@ -18,7 +18,7 @@ func readSkippedRows(tx *access.Scope, group uint64, day attendance.Day, left id
 	if left == nil {
 		return ui.SkippedRows{}, nil
 	}
-	names, err := register.NamesOfLeavers(tx.ReadTx, group, day, left.has)
+	names, err := register.NamesOfLeavers(tx, group, day, left.has)
 	if err != nil {
 		return ui.SkippedRows{}, err
 	}

@@ -76,7 +76,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 			return readJournalEntries(r, tx, sel, d)
 		}
 
-		j, err := teaching.Read(tx, sel)
+		j, err := readLabelledJournal(tx, sel)
 		if err == nil {
 			d.Table, d.ByPupil = j.Table(sheet.XLSX, r.Incomplete().On(j.Days), lang), true
 		}
@@ -187,7 +187,7 @@ func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.Teaching
 // readJournalEntries reads the table of lessons, its rows for a phone, the lessons of substitutes, and the links to the
 // sheets of the subjects.
 func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d *ui.TeachingJournal) error {
-	j, err := teaching.Read(tx, sel)
+	j, err := readLabelledJournal(tx, sel)
 	if err != nil {
 		return err
 	}

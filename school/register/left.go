@@ -2,7 +2,7 @@ package register
 
 import (
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/school/access"
 )
 
 // leftWithin is for how many days a former member can be on a form. A phone keeps its class lists for a week, and the
@@ -12,7 +12,7 @@ const leftWithin = 31
 // NamesOfLeavers returns the names of some users whom a form has skipped, because they were no longer members of its
 // group on its day. It names only recent members who are not erased. The caller checks the right to open that form.
 func NamesOfLeavers(
-	tx *store.ReadTx, group uint64, day attendance.Day, isSkipped func(user uint64) bool,
+	tx *access.Scope, group uint64, day attendance.Day, isSkipped func(user uint64) bool,
 ) (all []string, _ error) {
 	recent, err := tx.MembersDuring(group, attendance.DayRange{Since: day - leftWithin, Until: day + 1})
 	if err != nil {
@@ -32,7 +32,7 @@ func NamesOfLeavers(
 			return nil, err
 		}
 		if !u.Erased && !f.InAny(day, group) {
-			all = append(all, u.Name)
+			all = append(all, tx.NameInClass(u.ID, u.Name))
 		}
 	}
 	return all, nil

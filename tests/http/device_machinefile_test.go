@@ -31,7 +31,7 @@ func TestLineOfAFileCountsOnceByAnyWay(t *testing.T) {
 		return w.do(adminID, "POST", bundlePath+"/files", onlyFile(file),
 			"Content-Type", uploadMedia, "Accept-Language", "en")
 	}
-	wantParts(t, wordsOf(string(post("name\nAni\n").body)), "has no line with a PIN and a time")
+	wantParts(t, wordsOf(string(post("name\nAni\n").body)), "has no line with a PIN and a time", "reports do not work")
 	preview := post(w.AGL()).Header.Get("Location")
 	w.wantChange(w.work, counts{})
 	wantParts(t, wordsOf(w.page(adminID, preview)), "Nothing is stored yet", "Count 1", "Already known 1", "Wait 3")

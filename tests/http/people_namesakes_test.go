@@ -59,3 +59,12 @@ func TestNamesakeHasTheClearestLabelThatTheViewerMaySee(t *testing.T) {
 	s.assignDuty("front_desk")
 	s.wantWords(teacherID, "/groups/2", "Citra (…26)", "!4826")
 }
+
+func TestNamesakesDifferInTheJournalOfLessons(t *testing.T) {
+	t.Parallel()
+	s := newJournalSchool(t)
+	s.node.setUp(t, attendance.PutUser{UserID: budiID, Name: "Ani"})
+	for _, query := range []string{"?group_id=1", "?group_id=1&view=pupils&subject=Matematika"} {
+		s.wantWords(teacherID, journalPath+query, "Ani (#3)", "Ani (#4)")
+	}
+}
