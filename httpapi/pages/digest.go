@@ -41,7 +41,8 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
 	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder}
 	for _, row := range rows {
-		link := ui.Link{Name: cmp.Or(labels[row.ID], row.Name), Href: dayOf(row.ID, row.First)}
+		row.Name = cmp.Or(labels[row.ID], row.Name)
+		link := ui.Link{Name: rowName(s, row, lang), Href: dayOf(row.ID, row.First)}
 		d.Rows = append(d.Rows, uiAttendance(link, row.Totals, lang))
 	}
 	return d

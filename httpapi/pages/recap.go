@@ -120,7 +120,6 @@ func readRecap(r *request, d *ui.Recap) error {
 	d.TooLarge = list.IsTooLarge
 	single := len(list.Sheets) == 1 && !list.IsTooLarge
 	for _, group := range list.Sheets {
-		markLeavers(group, lang)
 		if all || single {
 			d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(group), lang))
 		} else {
@@ -151,17 +150,15 @@ func readRecap(r *request, d *ui.Recap) error {
 	return nil
 }
 
-// markLeavers adds the last day to the names of those who have left the group. A month shows that day in its cells.
-func markLeavers(s recap.Sheet, lang ui.Lang) {
-	if s.Days == s.Days.Since.Month() {
-		return
-	}
-	for i, row := range s.Rows {
-		if row.HasMoved {
-			s.Rows[i].Name = lang.Text("sheet.moved", row.Name, lang.Date((row.LastDay + 1).Time()))
-		} else if row.LastDay != 0 {
-			s.Rows[i].Name = lang.Text("sheet.left", row.Name, lang.Date(row.LastDay.Time()))
-		}
+// rowName returns the name in a row, with the date on which the person left the group. A month shows that in its cells.
+func rowName(s recap.Sheet, row recap.Row, lang ui.Lang) string {
+	switch {
+	case row.LastDay == 0 || s.Days == s.Days.Since.Month():
+		return row.Name
+	case row.HasMoved:
+		return lang.Text("sheet.moved", row.Name, lang.Date((row.LastDay + 1).Time()))
+	default:
+		return lang.Text("sheet.left", row.Name, lang.Date(row.LastDay.Time()))
 	}
 }
 
@@ -223,6 +220,10 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 
 // recapPaper returns the table of a sheet. A name links to the person's month.
 func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
+	s.Rows = slices.Clone(s.Rows)
+	for i, row := range s.Rows {
+		s.Rows[i].Name = rowName(s, row, lang)
+	}
 	table := s.Table
 	if s.IsOfStaff() {
 		table = s.StaffTable
