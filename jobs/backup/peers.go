@@ -262,11 +262,20 @@ func (k *Keeper) report(ctx context.Context) Report {
 	}
 	slices.SortStableFunc(r.Files, byTrust)
 
-	for _, dir := range mountedDisks() {
-		free, _ := k.cfg.Free(dir) // a disk that cannot be entered is offered too: choosing it shows why
-		r.Disks = append(r.Disks, Disk{Dir: dir, Free: free})
-	}
+	r.Disks = k.disksWithRoom(mountedDisks())
 	return r
+}
+
+// disksWithRoom returns the disks at some directories, except those that choose would refuse as full.
+func (k *Keeper) disksWithRoom(dirs []string) (disks []Disk) {
+	for _, dir := range dirs {
+		if errors.Is(k.checkRoom(dir), ErrFull) {
+			continue
+		}
+		free, _ := k.cfg.Free(dir) // a disk that cannot be entered is offered too: choosing it shows why
+		disks = append(disks, Disk{Dir: dir, Free: free})
+	}
+	return disks
 }
 
 func (k *Keeper) readPart(ctx context.Context, name string, offset int64) (response, error) {

@@ -2,6 +2,7 @@ package backup
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -186,4 +187,18 @@ func TestRoomIsMadeOnlyFromOwnGoodFilesOfAKnownAge(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	})
+}
+
+func TestDiskWithoutRoomForABackupIsNotOffered(t *testing.T) {
+	k := &Keeper{record: record{Result: Result{Size: 50e6}}}
+	k.cfg.Free = func(dir string) (uint64, error) {
+		if dir == "locked" {
+			return 0, fs.ErrPermission
+		}
+		return map[string]uint64{"full": 0, "tiny": 5e3, "small": 40e6, "large": 16e9}[dir], nil
+	}
+	got := k.disksWithRoom([]string{"full", "tiny", "small", "large", "locked"})
+	if want := []Disk{{Dir: "large", Free: 16e9}, {Dir: "locked"}}; !slices.Equal(got, want) {
+		t.Errorf("offered %v, want %v", got, want)
+	}
 }
