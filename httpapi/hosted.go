@@ -14,3 +14,24 @@ type OperatorFinding = pages.OperatorFinding
 func (a *API) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
 	return a.pages.OperatorFindings(ctx)
 }
+
+// ConcealJobError returns the error of a job as administrators may read it. The text can contain paths and addresses
+// of the machine, so a hosted school gets the operator's name instead, and the log gets the text.
+func (a *API) ConcealJobError(id string, err error) error {
+	if err == nil || !a.Hosting.IsOn() {
+		return err
+	}
+	a.Log.Warn("cannot run a job", "job", id, "error", err)
+	return concealedError{cause: err, operator: a.Hosting.Operator}
+}
+
+type concealedError struct {
+	cause    error
+	operator string
+}
+
+func (e concealedError) Error() string {
+	return "the server could not finish the job: try again, or call the operator: " + e.operator
+}
+
+func (e concealedError) Unwrap() error { return e.cause }

@@ -20,6 +20,14 @@ var errRightsEnded = fmt.Errorf(
 // RunJob implements jobs.Runner for reports, recaps, imports and bundles, with the rights that the owner has now. It
 // reports the progress to the stream.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
+	result, err := a.runJob(ctx, id, t)
+	if errors.Is(err, jobs.ErrPermanent) { // Such an error is about the request, so its owner needs the text.
+		return result, err
+	}
+	return result, a.ConcealJobError(id, err)
+}
+
+func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	running := a.live.StartJob(id, t.Owner)
 	defer running.End()
 	owner, err := a.auth.Owner(ctx, t.Owner, t.APIToken, t.Sender)

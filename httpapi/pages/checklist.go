@@ -59,7 +59,7 @@ func (s *Site) setupSteps() []step {
 		{key: "address", path: addressPath, progress: s.domainProgress},
 		{key: "counting", path: paramsPath + "#" + countsField, required: true, progress: checklist.Counting},
 		{key: health.BackupStep, path: backupsPath, progress: s.backupProgress},
-		{key: "sheet", path: sheetPath, progress: s.sheetProgress},
+		{key: health.SheetStep, path: sheetPath, progress: s.sheetProgress},
 		{key: "phone", path: letterheadPath + "#school_phone", isExtra: true, progress: phoneProgress},
 		{key: "messages", path: gatewayPath, isExtra: true, progress: s.messagesProgress},
 		{key: "home", path: fromHomePath, isExtra: true, progress: homeProgress},

@@ -47,21 +47,24 @@ func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) 
 		if v[i].IsOfTheSchool() {
 			text = w.HostedText(ui.English)
 		}
-		text += " " + operatorRemedy(v[i], s.Hosting.Name())
+		text += " " + operatorRemedy(v[i])
 		all = append(all, OperatorFinding{Key: w.Key, Level: v[i].Level, Text: text})
 	}
 	return all, err
 }
 
-// operatorRemedy returns what the operator does about a finding of the school with a name.
-func operatorRemedy(f health.Finding, school string) string {
+// operatorRemedy returns what the operator does about a finding. The text is the same for all schools, so that
+// hadir host list prints a fault of the machine once.
+func operatorRemedy(f health.Finding) string {
 	switch {
 	case f.IsOfTheSchool():
 		return "The school's administrator sees this, and can remedy it."
 	case remedies[f.Key] == clockPath:
-		return "Run: hadir host clock " + school
+		return "Run: hadir host clock"
+	case f.Key == "damaged" || f.Key == "unreadable":
+		return "Read journalctl -u hadir@NAME. If the damage stays, run: hadir host restore --school NAME"
 	case f.Key == "old_program":
 		return "Install it, then run: hadir host upgrade"
 	}
-	return "Read: journalctl -u hadir@" + school
+	return "Read: journalctl -u hadir@NAME"
 }

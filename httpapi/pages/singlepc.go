@@ -21,7 +21,7 @@ import (
 var pcFindings = map[string]string{
 	"stalled": "pc_stuck", "no_quorum": "pc_stuck", "no_leader": "pc_stuck", "server_out": "pc_stuck",
 	"damaged": "pc_damaged", "unreadable": "pc_unreadable", "disk_full": "pc_disk_full", "disk_low": "pc_disk_low",
-	"backup": "pc_backup", "server_clock": "pc_clock",
+	"backup": "pc_backup", "backup_failed": "pc_backup_failed", "server_clock": "pc_clock",
 }
 
 // isSinglePC reports whether the school has one server, and is no demo.
@@ -137,7 +137,7 @@ func checkOfClock(t siteclock.Status) ui.Check {
 
 // fillBackup describes the backups. They are good if the last one is recent and on another disk, and more will follow.
 func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
-	if len(d.Findings) > 0 && d.Findings[0].Key == "pc_backup" {
+	if len(d.Findings) > 0 && (d.Findings[0].Key == "pc_backup" || d.Findings[0].Key == "pc_backup_failed") {
 		d.Fault = b.Fault
 	}
 	if b.Silent {

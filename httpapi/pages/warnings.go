@@ -25,6 +25,7 @@ var remedies = map[string]string{
 	"disk_full": diskHelp, "disk_low": diskHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
+	"backup_failed": backupsPath, "pc_backup_failed": backupsPath, "no_backup": backupsPath, "no_sheet": sheetPath,
 	"certificate_ends": addressPath, "certificate_ended": addressPath, "no_certificate": addressPath,
 	"port_lost": addressPath, "port_denied": addressPath, "port_renewal": addressPath, "old_program": ageHelp,
 	"home_down": fromHomePath, "home_unchecked": fromHomePath, "home_exposed": fromHomePath,

@@ -40,7 +40,9 @@ func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 
 // newBackups creates the keeper of this node's backups, and returns the actions on them.
 func (n *running) newBackups(keys [][]byte, measure *metrics.Metrics) (*backups.Backups, error) {
-	b := &backups.Backups{Log: n.log, ByDefault: n.Chosen != nil, IsAlwaysOn: n.Hosted != ""}
+	b := &backups.Backups{
+		Log: n.log, ByDefault: n.Chosen != nil, IsAlwaysOn: n.Hosted != "", IsSample: n.Demo || n.sample != nil,
+	}
 	if !n.keys.Insecure() {
 		for i, groups := range n.keys.Paper() {
 			key := backups.Key{ID: store.FingerprintOf(keys[i]), Groups: func() []string { return groups }}

@@ -40,7 +40,7 @@ func (n *running) runJobs() {
 // RunJob implements jobs.Runner: webhook deliveries run here, all others in the HTTP API.
 func (n *running) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	if t.Kind == webhook.JobKind {
-		return jobs.Result{}, n.deliver(ctx, t.Spec)
+		return jobs.Result{}, n.api.ConcealJobError(id, n.deliver(ctx, t.Spec))
 	}
 	return n.api.RunJob(ctx, id, t)
 }

@@ -112,10 +112,10 @@ func TestMenuDescribesTheBackups(t *testing.T) {
 	last := "The last one today at " + pc.clock.Now().Add(-4*time.Hour).In(time.FixedZone("", 7*3600)).Format("15:04")
 	for want, change := range map[string]func(*backup.Report){
 		"good: " + last: nil,
-		"warn: " + last + " · on the same disk as the data": func(r *backup.Report) { r.SameDisk = true },
+		"warn: The backups are only on the same disk as the data": func(r *backup.Report) { r.SameDisk = true },
 
 		"warn: No backup yet":          func(r *backup.Report) { r.Result, r.Files = backup.Result{}, nil },
-		"warn: Backups need attention": func(r *backup.Report) { r.Fault = backup.ErrFolder },
+		"warn: The last backup failed": func(r *backup.Report) { r.Fault = backup.ErrFolder },
 	} {
 		pc.set(nil, change)
 		pc.wantMenuRow("/admin/settings", "/admin/backups", want)

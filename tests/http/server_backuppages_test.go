@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock/clocktest"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/site/backups"
+	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -210,21 +211,16 @@ func TestServerThatWasOffGetsTimeForItsBackup(t *testing.T) {
 	w.englishPage("/admin", warning)
 }
 
-func TestSchoolInUseIsWarnedOfBackupsBesideItsData(t *testing.T) {
+func TestSkippedStepEndsItsWarning(t *testing.T) {
 	t.Parallel()
 	w, k := withKeeper(t)
 	const warning = "Choose a USB disk, or add a server."
 	k.set(nil, backup.Report{Node: "n1", Result: backup.Result{Good: clocktest.Start, SameDisk: true}})
-	wantAbsent(t, w.englishPage("/admin"), warning) // the checklist asks for it
-
-	for _, user := range []int{adminID, teacherID, aniID} {
-		for _, body := range []string{`{"type":"in"}`, `{"type":"out"}`} {
-			w.want(w.do(user, "POST", "/api/v1/checkins", body), http.StatusCreated, "")
-		}
-	}
 	w.englishPage("/admin", warning)
 	w.wantDone(w.englishForm("/admin/checklist", "aside=backup"), "/admin/checklist", "changed")
-	wantAbsent(t, w.englishPage("/admin"), warning)
+	wantAbsent(t, w.englishPage("/admin", "no_sheet"), warning)
+	w.wantDone(w.englishForm("/admin/checklist", "aside=sheet"), "/admin/checklist", "changed")
+	wantAbsent(t, w.englishPage("/admin"), "no_sheet")
 }
 
 func TestActionsOnBackupsAreAudited(t *testing.T) {
@@ -283,4 +279,48 @@ func TestRecoverySheetNeedsThePasswordAndIsAudited(t *testing.T) {
 
 	w.config.Backups.Keys[0].ID = store.Fingerprint{2}
 	w.englishPage("/admin/checklist", `id="step-sheet" data-state="open"`, "The key was changed")
+}
+
+// markSheetPrinted stores that the recovery sheet was shown with the key of newBackups.
+func (w *world) markSheetPrinted() {
+	w.t.Helper()
+	put, err := items.Plain[[]store.Fingerprint]("backups.sheet").Put([]store.Fingerprint{{1}})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	w.node.setUp(w.t, put)
+}
+
+func TestHomeIsWellOnlyIfTheSchoolCouldBeRestored(t *testing.T) {
+	t.Parallel()
+	w, k := withKeeper(t)
+	w.config.Backups.ByDefault = true
+	wantWarning := func(key string, r backup.Result) {
+		t.Helper()
+		k.set(nil, backup.Report{Node: "n1", Result: r})
+		wantAbsent(t, w.englishPage("/admin", `data-warning="`+key+`"`), "All is well")
+	}
+
+	wantWarning("no_sheet", backup.Result{Good: clocktest.Start})
+	w.markSheetPrinted()
+	wantAbsent(t, w.englishPage("/admin"), "no_sheet", "same_disk", "backup_failed", "no_backup")
+	wantWarning("same_disk", backup.Result{Good: clocktest.Start, SameDisk: true})
+	wantWarning("backup_failed", backup.Result{Good: clocktest.Start, Fault: backup.ErrMissing})
+	w.wantDone(w.englishForm(backupsPage+"/nightly", "nightly=off"), backupsPage, "changed")
+	wantWarning("no_backup", backup.Result{})
+}
+
+func TestClusterWithoutBackupsIsWarnedOnceItIsInUse(t *testing.T) {
+	t.Parallel()
+	w, _ := withKeeper(t)
+	wantAbsent(t, w.englishPage("/admin"), "no_backup", "no_sheet")
+
+	for _, user := range []int{adminID, teacherID, aniID} {
+		for _, body := range []string{`{"type":"in"}`, `{"type":"out"}`} {
+			w.want(w.do(user, "POST", "/api/v1/checkins", body), http.StatusCreated, "")
+		}
+	}
+	w.englishPage("/admin", "no_backup", "no_sheet")
+	w.config.Backups.IsSample = true
+	wantAbsent(t, w.englishPage("/admin"), "no_backup", "no_sheet")
 }

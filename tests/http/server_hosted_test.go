@@ -3,6 +3,7 @@ package http_test
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -19,6 +20,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/stream"
 	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/notices"
@@ -266,6 +268,9 @@ func TestCookieOfAHostedScreenCountsOnlyOnItsPage(t *testing.T) {
 func TestFaultOfTheMachineGoesToTheOperator(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t).hosted(smp1)
+	w.englishPage("/admin", `data-warning="operator"`, `data-warning="no_sheet"`)
+	w.config.Backups.Keeper.(*fakeKeeper).set(nil)
+	w.markSheetPrinted()
 	wantNone(t, w.englishPage("/admin", "All is well"), "data-warning")
 
 	for _, c := range []struct {
@@ -273,10 +278,10 @@ func TestFaultOfTheMachineGoesToTheOperator(t *testing.T) {
 		key, seen, remedy string
 		level             health.Level
 	}{
-		{withFullDisk, "disk_full", "operator_stopping", "journalctl -u hadir@smp1", health.Stopping},
+		{withFullDisk, "disk_full", "operator_stopping", "journalctl -u hadir@NAME", health.Stopping},
 		{func(s *cluster.Status) { s.Time.Doubt = "behind" }, "time_behind", "operator_stopping",
-			"hadir host clock smp1", health.Stopping},
-		{func(s *cluster.Status) { s.Nodes[0].Damaged = true }, "damaged", "operator_grave", "journalctl",
+			"hadir host clock", health.Stopping},
+		{func(s *cluster.Status) { s.Nodes[0].Damaged = true }, "damaged", "operator_grave", "restore --school",
 			health.Grave},
 		{func(s *cluster.Status) { s.Nodes[0].DiskFree, s.MinFree = 2, 1 }, "disk_low", "operator", "journalctl",
 			health.Warning},
@@ -406,6 +411,21 @@ func TestHostedStreamHasNoFrameAboutTheMachine(t *testing.T) {
 	for _, topic := range []stream.Topic{stream.Facts, stream.Cluster, stream.Queue, stream.Presence} {
 		if isUnused := w.api.Hub().DropUnused(topic); isUnused == (topic == stream.Facts) {
 			t.Errorf("%s is unused: %v", topic, isUnused)
+		}
+	}
+}
+
+func TestHostedJobErrorNamesOnlyTheOperator(t *testing.T) {
+	t.Parallel()
+	own := newWorld(t)
+	for w, isConcealed := range map[*world]bool{own: false, own.hosted(smp1): true} {
+		_, err := w.api.RunJob(t.Context(), jobID, jobs.Task{Kind: "report", Owner: 999})
+		if !errors.Is(err, cluster.ErrBehind) {
+			t.Fatalf("error: %v", err)
+		}
+		hasCause := strings.Contains(err.Error(), cluster.ErrBehind.Error())
+		if hasCause == isConcealed || strings.Contains(err.Error(), smp1.Operator) != isConcealed {
+			t.Errorf("hosted %v: %v", isConcealed, err)
 		}
 	}
 }

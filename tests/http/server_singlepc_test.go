@@ -29,6 +29,7 @@ func newSinglePC(t *testing.T) singlePC {
 	pc := singlePC{newWorld(t, func(c *httpapi.Config) { c.Demo, c.Backups = nil, newBackups(k) }), k}
 	pc.config.Backups.ByDefault = true
 	pc.set(nil, nil)
+	pc.markSheetPrinted()
 	return pc
 }
 
@@ -198,6 +199,8 @@ var pcStates = []struct {
 	},
 	{
 		name: "backup beside the data", ofBackups: func(r *backup.Report) { r.SameDisk = true },
+		verdict: "warn: The backups are only on the same disk as the data Check-ins go on. " +
+			"Choose a USB disk, or add a server. Choose a folder",
 		row: "backup", want: "warn: Backed up Latest: today at 02:58, to the same disk as the data.",
 	},
 	{

@@ -197,7 +197,8 @@ func ofAdmins(s *source) map[string]values {
 	const lists = "school/imports/roster"
 	roles, groups := s.from(rules, "roleNames"), s.from(rules, "groupNames")
 	menu := s.from(pages, "HubItem.Key")
-	steps := s.from(pages, "step.key").and(s.from("school/site/health", "BackupStep"))
+	steps := s.from(pages, "step.key").and(s.from("school/site/health", "BackupStep")).
+		and(s.from("school/site/health", "SheetStep"))
 	// A mistake in one of these refuses the whole file, and the page shows it without the name of its field.
 	const ofRequest = "header columns phone_owner on deactivate_missing"
 	fields := s.from(lists, "New()", "change()", "guardiansField").but(ofRequest)

@@ -59,6 +59,8 @@ type Backups struct {
 	ByDefault bool
 	// IsAlwaysOn means that they are on, whatever the state has. A hosted school has no other copy of its data.
 	IsAlwaysOn bool
+	// IsSample means that the school is that of a demo, and needs no backups.
+	IsSample bool
 }
 
 // Nightly reports whether this node makes nightly backups.
@@ -71,7 +73,8 @@ func (b *Backups) Nightly(tx *store.ReadTx) (bool, error) {
 type Summary struct {
 	Nightly bool
 	Overdue []string // nodes without a backup for backup.MaxAge, unless the next one is pending
-	Recent  int      // the other nodes that have a backup
+	Failed  []string // the other nodes whose last backup failed while nightly backups are on
+	Recent  int      // nodes that have a backup and are not overdue
 	// Apart reports whether a recent backup would outlast the disk of any one node.
 	Apart bool
 	// Sheet reports whether the recovery sheet was shown with the key in use, and OldSheet whether only without it.
@@ -95,6 +98,8 @@ func (b *Backups) Summary(tx *store.ReadTx, now time.Time, fresh ...backup.Repor
 		pending := s.Nightly && r.IsPending(now)
 		if s.Nightly && r.Age(now) >= backup.MaxAge && !pending {
 			s.Overdue = append(s.Overdue, node)
+		} else if s.Nightly && r.Fault != "" {
+			s.Failed = append(s.Failed, node)
 		}
 		if now.Sub(r.Good) < backup.MaxAge || pending && !r.Good.IsZero() {
 			s.Recent++

@@ -125,7 +125,9 @@ var (
 	// neverHosted has the findings about choices that a hosted school may have brought in its backup, and cannot use.
 	neverHosted = []string{"same_disk", "home_down", "home_unchecked", "home_exposed"}
 	// ofTheSchool has the findings that a hosted school remedies itself. All others are its operator's.
-	ofTheSchool = []string{"copy", "gate_silent", "gateway", "held", "queued", "restored", "set_aside", "sheet"}
+	ofTheSchool = []string{
+		"copy", "gate_silent", "gateway", "held", "no_sheet", "queued", "restored", "set_aside", "sheet",
+	}
 )
 
 // IsOfTheSchool reports whether a hosted school remedies the finding itself.

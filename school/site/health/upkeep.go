@@ -18,8 +18,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// BackupStep is the name of the checklist's line for backups. A school that has put it aside gets no advice on them.
-const BackupStep = "backup"
+// The names of the checklist's steps for the backups and the recovery sheet. A school that has skipped a step gets no
+// reminder of it.
+const (
+	BackupStep = "backup"
+	SheetStep  = "sheet"
+)
 
 // addShifts reports an unanswered time correction. It is grave only if there are affected days.
 func (v *Verdict) addShifts(tx *store.ReadTx, affected attendance.DaySet) error {
@@ -53,14 +57,33 @@ func (v *Verdict) addBackups(tx *store.ReadTx, b *backups.Backups, now time.Time
 	if sum.Overdue != nil {
 		v.add("backup", Grave, strings.Join(sum.Overdue, ", "))
 	}
-	// A restored school has lost its folder with the old PC, and sees no checklist.
-	if sum.Recent > 0 && !sum.Apart && checklist.InUse(tx) && !slices.Contains(aside, BackupStep) {
+	if sum.Failed != nil {
+		v.add("backup_failed", Warning, strings.Join(sum.Failed, ", "))
+	}
+
+	wantsBackups := !slices.Contains(aside, BackupStep)
+	hasBackups := sum.Nightly || sum.Recent > 0
+	needsBackups := b.ByDefault || hasBackups || !b.IsSample && isCounting(tx, now)
+	if wantsBackups && needsBackups && !hasBackups {
+		v.add("no_backup", Warning)
+	}
+	if wantsBackups && sum.Recent > 0 && !sum.Apart {
 		v.add("same_disk", Warning)
 	}
+
 	if sum.OldSheet {
 		v.add("sheet", Warning)
+	} else if needsBackups && len(b.Keys) > 0 && !sum.Sheet && !slices.Contains(aside, SheetStep) {
+		v.add("no_sheet", Warning)
 	}
 	return nil
+}
+
+// isCounting reports whether the school has reached its first day that counts, or is in use without such a day.
+func isCounting(tx *store.ReadTx, now time.Time) bool {
+	from := tx.Params().CountsFrom
+	isReached := from != 0 && from != attendance.Undecided && from <= tx.DayAt(attendance.MillisOf(now))
+	return isReached || checklist.InUse(tx)
 }
 
 func (v *Verdict) addRestore(tx *store.ReadTx) error {
