@@ -18,7 +18,8 @@ type hostCmd struct {
 	Upgrade hostUpgradeCmd `cmd:"" help:"Restart the schools with this program, each after a backup."`
 	Remove  hostRemoveCmd  `cmd:"" help:"Copy a last backup of a school, stop it, and set its data aside."`
 	Copy    hostCopyCmd    `cmd:"" help:"Back up each changed school, and copy that away. A timer does so hourly."`
-	Restore hostRestoreCmd `cmd:"" help:"Bring back the schools that have copies, and no data on this machine."`
+	Restore hostRestoreCmd `cmd:"" help:"Restore the schools that have no data on this machine, or one school."`
+	Guard   hostGuardCmd   `cmd:"" help:"Stop the schools if another host has replaced this one. Runs at boot."`
 	Clock   hostClockCmd   `cmd:"" help:"Show the time of the schools, and answer their offers after a wrong clock."`
 }
 
@@ -35,11 +36,12 @@ func onHost(proc *process, f func(context.Context, *host.Host) error) error {
 }
 
 type hostInitCmd struct {
-	Domain   string `arg:"" help:"Each school gets the address NAME.DOMAIN."`
-	Operator string `help:"Whom a school calls: a name and a number." required:"" placeholder:"TEXT"`
-	CopyTo   string `help:"Folder for the copies, as rclone names it." required:"" placeholder:"REMOTE"`
-	Cert     string `help:"Certificate for *.DOMAIN. Default: that of certbot." placeholder:"FILE"`
-	CertKey  string `help:"Key of the certificate. Default: that of certbot." placeholder:"FILE"`
+	Domain    string `arg:"" help:"Each school gets the address NAME.DOMAIN."`
+	Operator  string `help:"Whom a school calls: a name and a number." required:"" placeholder:"TEXT"`
+	CopyTo    string `help:"Folder for the copies, as rclone names it." required:"" placeholder:"REMOTE"`
+	Cert      string `help:"Certificate for *.DOMAIN. Default: that of certbot." placeholder:"FILE"`
+	CertKey   string `help:"Key of the certificate. Default: that of certbot." placeholder:"FILE"`
+	Heartbeat string `help:"URL of a monitor, which a healthy host requests after each copy." placeholder:"URL"`
 }
 
 // Run implements the command.
@@ -86,7 +88,7 @@ func (c *hostUpgradeCmd) Run(proc *process) error {
 
 type hostRemoveCmd struct {
 	Name  string `arg:"" help:"School to remove."`
-	Force bool   `help:"Skip the last backup, for a school that does not start."`
+	Force bool   `help:"Skip the last backup. To repair a school, use restore --school instead."`
 }
 
 // Run implements the command.
@@ -106,18 +108,32 @@ type hostRestoreCmd struct {
 	KeyFile string `help:"The operator's key. Default: that of this host." placeholder:"FILE"`
 	Cert    string `help:"Certificate on a new machine. Default: the former path." placeholder:"FILE"`
 	CertKey string `help:"Key of that certificate. Default: the former path." placeholder:"FILE"`
+	School  string `help:"Restore only this school, and set its present data aside." placeholder:"NAME"`
+	Backup  string `help:"With --school: a copy's name, or a local file. Default: the newest." placeholder:"FILE"`
 	Check   bool   `help:"Only read and check the newest copy of each school."`
 }
 
 // Run implements the command.
 func (c *hostRestoreCmd) Run(proc *process) error {
-	source := host.Source{From: c.Remote, KeyFile: c.KeyFile, Cert: c.Cert, CertKey: c.CertKey}
+	if c.Backup != "" && c.School == "" {
+		return &serve.UsageError{Text: "--backup needs --school"}
+	}
+	source := host.Source{
+		From: c.Remote, KeyFile: c.KeyFile, Cert: c.Cert, CertKey: c.CertKey, School: c.School, Backup: c.Backup,
+	}
 	return onHost(proc, func(ctx context.Context, h *host.Host) error {
 		if c.Check {
 			return h.Check(ctx, source)
 		}
 		return h.Restore(ctx, source)
 	})
+}
+
+type hostGuardCmd struct{}
+
+// Run implements the command.
+func (*hostGuardCmd) Run(proc *process) error {
+	return onHost(proc, func(ctx context.Context, h *host.Host) error { return h.Guard(ctx) })
 }
 
 type hostClockCmd struct {

@@ -29,6 +29,7 @@ contents:
   - {src: host/hadir@.service, dst: /lib/systemd/system/hadir@.service, file_info: {mode: 0644}}
   - {src: host/hadir-copy.service, dst: /lib/systemd/system/hadir-copy.service, file_info: {mode: 0644}}
   - {src: host/hadir-copy.timer, dst: /lib/systemd/system/hadir-copy.timer, file_info: {mode: 0644}}
+  - {src: host/hadir-guard.service, dst: /lib/systemd/system/hadir-guard.service, file_info: {mode: 0644}}
   - {src: host/tmpfiles.conf, dst: /usr/lib/tmpfiles.d/hadir-host.conf, file_info: {mode: 0644}}
   - {src: host/nginx.conf, dst: /usr/share/hadir/deploy/host/nginx.conf, file_info: {mode: 0644}}
   - {src: host/down.html, dst: /usr/share/hadir/deploy/host/down.html, file_info: {mode: 0644}}

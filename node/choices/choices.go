@@ -101,7 +101,7 @@ func Create(dir string, c Choices, key string) error {
 	if err := makeDir(dir); err != nil {
 		return err
 	}
-	if err := writeKey(dir, strings.TrimSpace(key)+"\n"); err != nil {
+	if err := SaveKey(dir, key); err != nil {
 		return err
 	}
 	if err := Save(dir, c); err != nil {
@@ -125,8 +125,9 @@ func NeedsSetup(dir string) (bool, error) {
 	return err == nil && c.Founding == nil && len(c.Join) == 0, err
 }
 
-// writeKey stores the cluster key. An earlier key gets another name, because backups may need it.
-func writeKey(dir, key string) error {
+// SaveKey stores the cluster key. An earlier key gets another name, because backups may need it.
+func SaveKey(dir, key string) error {
+	key = strings.TrimSpace(key) + "\n"
 	path := KeyPath(dir)
 	earlier, err := os.ReadFile(path)
 	if err != nil && !isMissing(err) {

@@ -21,6 +21,9 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 	if err != nil {
 		return err
 	}
+	if err := h.checkNotReplaced(); err != nil {
+		return err
+	}
 	known, err := h.schools()
 	if err != nil {
 		return err
@@ -33,7 +36,7 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 			return fmt.Errorf("the data of %s is gone: run hadir host restore, or hadir host remove %s", name, name)
 		}
 	}
-	if err := h.checkRoomFor(ctx, s, fresh); err != nil {
+	if err := h.admit(ctx, s, fresh); err != nil {
 		return err
 	}
 	program, err := h.keepProgram()
@@ -58,11 +61,11 @@ func (h *Host) Add(ctx context.Context, given []string) error {
 			h.print("%s\t%s", name, found.link)
 		}
 	}
-	return nil
+	return reloadUnits(ctx)
 }
 
-// checkRoomFor returns an error unless this machine may take some new schools.
-func (h *Host) checkRoomFor(ctx context.Context, s Settings, names []string) error {
+// admit adds new schools to the remote's inventory, or returns an error if this machine may not take them.
+func (h *Host) admit(ctx context.Context, s Settings, names []string) error {
 	if len(names) == 0 {
 		return nil
 	}
@@ -73,22 +76,16 @@ func (h *Host) checkRoomFor(ctx context.Context, s Settings, names []string) err
 		return err
 	}
 
-	// The copies of a new school would displace those of a lost one.
-	r, err := h.remote(s)
-	if err != nil {
-		return err
-	}
-	copies, err := r.list(ctx)
-	if err != nil {
-		return err
-	}
-	for _, name := range names {
-		if len(copies[name]) > 0 {
-			return fmt.Errorf("%s has backups of a school %s: run hadir host restore, or hadir host remove %s",
-				s.CopyTo, name, name)
+	return h.withRemote(ctx, func(r *remote, copies map[string][]string) error {
+		for _, name := range names {
+			// The copies of a new school would displace those of a lost one.
+			if len(copies[name]) > 0 {
+				return fmt.Errorf("%s has backups of a school %s: run hadir host restore, or hadir host remove %s",
+					s.CopyTo, name, name)
+			}
 		}
-	}
-	return nil
+		return h.updateInventory(ctx, r, names...)
+	})
 }
 
 // enable starts a school now and at each boot. A school that has no program yet gets the given one.
@@ -103,7 +100,7 @@ func (h *Host) enable(ctx context.Context, school, program string) (state, error
 		}
 	}
 
-	// A reload costs more with each school, and only the next boot needs the change.
+	// A reload costs more with each school, so each command reloads once, at its end.
 	if err := systemctl(ctx, "enable", "--no-reload", unit(school)); err != nil {
 		return state{}, err
 	}

@@ -5,13 +5,16 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/fsync"
+	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/node/local"
@@ -20,8 +23,13 @@ import (
 const (
 	// copiedFile, in a school's folder, has the time up to which the remote has all of its events.
 	copiedFile = "copied"
+	// failureFile contains the error of the last copy, and is absent after a success. A school's folder has the error
+	// of that school, and stateDir that of the whole run.
+	failureFile = "copy-failure"
 	// maxKeyFile bounds the key file of a school, in bytes.
 	maxKeyFile = 64 << 10
+
+	seeList = ": see hadir host list"
 )
 
 // secrets is the content of the sealed file beside a backup.
@@ -33,11 +41,67 @@ type secrets struct {
 
 // Copy backs up each school that has changed, and copies that backup to the remote. The schools take turns, so only
 // one backup needs room at a time. The failure of one school does not stop the others.
+//
+// Copy stores its errors for List, and sends the heartbeat after a success.
 func (h *Host) Copy(ctx context.Context) error {
-	return h.withRemote(ctx, func(r remote, copies map[string][]string) error { return h.copyAll(ctx, r, copies) })
+	s, err := h.settings()
+	if err != nil {
+		return err
+	}
+	var isReached bool
+	err = h.withRemote(ctx, func(r *remote, copies map[string][]string) error {
+		isReached = true
+		listed := h.updateInventory(ctx, r)
+		if isOutranked(listed) {
+			return listed
+		}
+		return errors.Join(listed, h.copyAll(ctx, r, copies))
+	})
+	if !isReached {
+		err = errors.Join(err, h.failAll())
+	}
+	if err := errors.Join(err, storeFailure(h.path(stateDir), err)); err != nil {
+		return err
+	}
+	return h.sendHeartbeat(ctx, s)
 }
 
-func (h *Host) copyAll(ctx context.Context, r remote, copies map[string][]string) error {
+// failAll stores a failed copy for each school that has data.
+func (h *Host) failAll() error {
+	schools, err := h.schools()
+	if err != nil {
+		return err
+	}
+	for _, school := range schools {
+		if !h.hasData(school) {
+			continue
+		}
+		if err := storeFailure(h.path(schoolsDir, school), errors.New("this host cannot use the remote")); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// storeFailure writes the outcome of a copy to the failureFile of a directory.
+func storeFailure(dir string, outcome error) error {
+	path := filepath.Join(dir, failureFile)
+	if outcome == nil {
+		return ignoreMissing(os.Remove(path))
+	}
+	return fsync.WriteFile(path, []byte(strings.TrimSuffix(logs.OneLine(outcome.Error()), seeList)))
+}
+
+// readFailure returns what storeFailure has written, or "" after a success. An unreadable file counts as a failure.
+func readFailure(dir string) string {
+	text, err := os.ReadFile(filepath.Join(dir, failureFile))
+	if ignoreMissing(err) != nil {
+		return err.Error()
+	}
+	return string(text)
+}
+
+func (h *Host) copyAll(ctx context.Context, r *remote, copies map[string][]string) error {
 	schools, err := h.schools()
 	if err != nil {
 		return err
@@ -46,12 +110,17 @@ func (h *Host) copyAll(ctx context.Context, r remote, copies map[string][]string
 	var failed []string
 	var copied int
 	for i, school := range schools {
-		if isNew, err := choices.NeedsSetup(h.dataDir(school)); err == nil && isNew && len(copies[school]) == 0 {
+		if !h.hasData(school) && len(copies[school]) == 0 {
 			continue
 		}
-		if _, err := h.copySchool(ctx, r, school, copies[school]); ctx.Err() != nil {
+		_, err := h.copySchool(ctx, r, school, copies[school])
+		if ctx.Err() != nil {
 			return ctx.Err()
-		} else if err != nil {
+		}
+		if isOutranked(err) {
+			return err
+		}
+		if err := errors.Join(err, storeFailure(h.path(schoolsDir, school), err)); err != nil {
 			h.note("%d of %d: cannot copy %s: %s", i+1, len(schools), school, err)
 			failed = append(failed, school)
 			continue
@@ -61,7 +130,14 @@ func (h *Host) copyAll(ctx context.Context, r remote, copies map[string][]string
 	}
 
 	if len(failed) > 0 {
-		return fmt.Errorf("cannot copy %s: see hadir host list", strings.Join(failed, ", "))
+		return fmt.Errorf("cannot copy %s%s", strings.Join(failed, ", "), seeList)
+	}
+	// An interrupted restore leaves such schools.
+	for _, school := range slices.Sorted(maps.Keys(copies)) {
+		if !slices.Contains(schools, school) && len(complete(copies[school])) > 0 {
+			return fmt.Errorf("%s has copies, but is missing here: run hadir host restore, or hadir host remove %[1]s",
+				school)
+		}
 	}
 	h.print("%s has the present state of %d schools.", r.place, copied)
 	return nil
@@ -69,7 +145,7 @@ func (h *Host) copyAll(ctx context.Context, r remote, copies map[string][]string
 
 // copySchool copies the present state of a school, whose files on the remote have some names, and deletes old copies.
 // It returns the name of the backup.
-func (h *Host) copySchool(ctx context.Context, r remote, school string, names []string) (string, error) {
+func (h *Host) copySchool(ctx context.Context, r *remote, school string, names []string) (string, error) {
 	began := h.Clock.Now()
 	b, err := local.BackUp(ctx, h.dataDir(school))
 	if err != nil {
@@ -80,12 +156,10 @@ func (h *Host) copySchool(ctx context.Context, r remote, school string, names []
 	if len(backup.Named([]string{name}, began)) == 0 {
 		return "", fmt.Errorf("%q is not the name of a backup", name)
 	}
-	if !slices.Contains(complete(names), name) {
-		if err := h.upload(ctx, r, school, name, b.IsCopy); err != nil {
-			return "", err
-		}
-		names = append(slices.Clone(names), name, name+sealedSuffix)
+	if err := h.upload(ctx, r, school, b, slices.Contains(complete(names), name)); err != nil {
+		return "", err
 	}
+	names = append(slices.Clone(names), name, name+sealedSuffix)
 	if err := h.setCopied(school, began); err != nil {
 		return "", err
 	}
@@ -93,22 +167,19 @@ func (h *Host) copySchool(ctx context.Context, r remote, school string, names []
 }
 
 // upload writes a backup of a school to the remote, names it as the newest, and completes it with its secrets.
-func (h *Host) upload(ctx context.Context, r remote, school, name string, isCopy bool) error {
+// If the remote lists the backup already, upload only repairs a copy that a restore could not use.
+func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Backup, isListed bool) error {
 	env, err := os.ReadFile(h.envPath(school))
 	if ignoreMissing(err) != nil {
 		return err
 	}
-	keyFile, err := os.OpenInRoot(h.dataDir(school), choices.KeyPath(""))
-	if err != nil {
-		return err
-	}
-	defer keyFile.Close()
-	key, err := io.ReadAll(io.LimitReader(keyFile, maxKeyFile))
+	key, err := h.readKey(school)
 	if err != nil {
 		return err
 	}
 
-	file, err := os.OpenInRoot(h.dataDir(school), filepath.Join(backup.DefaultFolder, name))
+	name := filepath.Base(b.Path)
+	file, err := os.OpenInRoot(h.dataDir(school), backupIn("", name))
 	if err != nil {
 		return err
 	}
@@ -117,14 +188,53 @@ func (h *Host) upload(ctx context.Context, r remote, school, name string, isCopy
 	if err != nil {
 		return err
 	}
+	if isListed {
+		if isIntact, err := r.isIntact(ctx, school, name, info.Size()); err != nil || isIntact {
+			return err
+		}
+	}
+
 	if err := r.write(ctx, schoolFile(school, name), file, info.Size()); err != nil {
 		return err
 	}
 	if err := r.writeSealed(ctx, schoolFile(school, newestFile), name); err != nil {
 		return err
 	}
-	sealed := secrets{Key: string(key), Env: string(env), IsCopy: isCopy}
+	sealed := secrets{Key: key, Env: string(env), IsCopy: b.IsCopy}
 	return r.writeSealed(ctx, schoolFile(school, name+sealedSuffix), sealed)
+}
+
+// isIntact reports whether a copy has its full size and readable secrets, and is named as the newest.
+func (r *remote) isIntact(ctx context.Context, school, name string, size int64) (bool, error) {
+	var newest string
+	for file, value := range map[string]any{newestFile: &newest, name + sealedSuffix: new(secrets)} {
+		if err := r.readSealed(ctx, schoolFile(school, file), value); isUnusable(err) {
+			return false, nil
+		} else if err != nil {
+			return false, err
+		}
+	}
+	if newest != name {
+		return false, nil
+	}
+	return r.hasSize(ctx, schoolFile(school, name), size)
+}
+
+// readKey returns the valid content of a school's key file.
+func (h *Host) readKey(school string) (string, error) {
+	file, err := os.OpenInRoot(h.dataDir(school), choices.KeyPath(""))
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	key, err := io.ReadAll(io.LimitReader(file, maxKeyFile))
+	if err != nil {
+		return "", err
+	}
+	if _, err := transport.ParseKeys(string(key)); err != nil {
+		return "", fmt.Errorf("cannot read %s: %w", file.Name(), err)
+	}
+	return string(key), nil
 }
 
 // complete returns the names that have their sealed file beside them.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"slices"
 	"time"
@@ -12,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/node/choices"
+	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -21,6 +23,9 @@ type download struct {
 	header  store.Header
 	skipped int // newer copies that are damaged
 }
+
+// fetchFunc puts a checked backup at choices.BackupPath of a directory.
+type fetchFunc func(dir string) (download, error)
 
 func (d download) describe() string {
 	text := "with the changes until " + d.header.Clock.Time().UTC().Format(time.DateTime) + " UTC"
@@ -32,18 +37,23 @@ func (d download) describe() string {
 
 // download puts the newest good copy of a school at choices.BackupPath of a directory. It passes over damaged copies,
 // but not over one that it cannot read now.
-func (h *Host) download(ctx context.Context, r remote, school string, names []string, dir string) (download, error) {
+func (h *Host) download(ctx context.Context, a *archive, school, dir string) (download, error) {
+	names := a.copies[school]
+	if len(complete(names)) == 0 {
+		return download{}, errors.New("it has no copy")
+	}
+
 	var newest string
-	err := r.readSealed(ctx, schoolFile(school, newestFile), &newest)
-	if errors.Is(err, errSealed) || errors.Is(err, errMissing) {
+	err := a.readSealed(ctx, schoolFile(school, newestFile), &newest)
+	if isUnusable(err) {
 		h.note("%s: going by the times in the names, because %s", school, err)
 	} else if err != nil {
 		return download{}, err
 	}
 
 	for skipped, f := range newestFirst(names, newest, h.Clock.Now()) {
-		d, err := r.download(ctx, schoolFile(school, f.Name), dir)
-		isDamaged := errors.Is(err, errSealed) || errors.Is(err, errMissing) || errors.Is(err, store.ErrBackupKey) ||
+		d, err := a.download(ctx, school, f.Name, dir)
+		isDamaged := isUnusable(err) || errors.Is(err, store.ErrBackupKey) ||
 			errors.Is(err, store.ErrBackup) && backup.FaultOf(err) != backup.ErrFull
 		if isDamaged {
 			h.note("%s: cannot use %s: %s", school, f.Name, err)
@@ -67,12 +77,22 @@ func newestFirst(names []string, newest string, now time.Time) []backup.File {
 	return files
 }
 
-func (r remote) download(ctx context.Context, path, dir string) (download, error) {
-	var d download
-	if err := r.readSealed(ctx, path+sealedSuffix, &d.secrets); err != nil {
+// download reads one copy. The inventory's NAME.env is newer than the one beside the copy, and replaces it.
+func (a *archive) download(ctx context.Context, school, name, dir string) (download, error) {
+	path := schoolFile(school, name)
+	var s secrets
+	if err := a.readSealed(ctx, path+sealedSuffix, &s); err != nil {
 		return download{}, err
 	}
-	keys, err := transport.ParseKeys(d.Key)
+	if p, ok := a.inventory[school]; ok {
+		s.Env = p.Env
+	}
+	return receive(ctx, dir, s, func(to io.Writer) error { return a.read(ctx, path, to) })
+}
+
+// receive stores the backup that fill writes at choices.BackupPath of a directory, and checks it.
+func receive(ctx context.Context, dir string, s secrets, fill func(io.Writer) error) (download, error) {
+	keys, err := transport.ParseKeys(s.Key)
 	if err != nil {
 		return download{}, err
 	}
@@ -86,17 +106,42 @@ func (r remote) download(ctx context.Context, path, dir string) (download, error
 		return download{}, err
 	}
 	defer file.Close()
-	if err := r.read(ctx, path, file); err != nil {
+	if err := fill(file); err != nil {
 		return download{}, err
 	}
 	if err := file.Sync(); err != nil {
 		return download{}, err
 	}
-	if _, err := file.Seek(0, io.SeekStart); err != nil {
-		return download{}, err
-	}
-	if d.header, err = backup.Check(ctx, file, backupKeys, dir); err != nil {
+
+	d := download{secrets: s}
+	if err := d.inspect(ctx, file, backupKeys, dir); err != nil {
 		return download{}, err
 	}
 	return d, nil
+}
+
+// inspect unpacks a backup in a directory, as a restore does, and sets header and IsCopy. An unencrypted backup could
+// belong to any school, so it is a store.ErrBackupKey.
+func (d *download) inspect(ctx context.Context, file io.ReaderAt, keys [][]byte, dir string) (err error) {
+	d.header, err = store.ReadHeader(io.NewSectionReader(file, 0, math.MaxInt64))
+	if err != nil {
+		return err
+	}
+	if !d.header.Encrypted() {
+		return store.ErrBackupKey
+	}
+	plain, err := store.Decrypt(ctx, io.NewSectionReader(file, 0, math.MaxInt64), keys)
+	if err != nil {
+		return err
+	}
+	state, _, err := store.Receive(ctx, plain, dir, store.Options{})
+	if err != nil {
+		return err
+	}
+
+	err = store.InspectSnapshot(state, func(tx *store.ReadTx, _ *store.Snapshot) (err error) {
+		d.IsCopy, err = backups.IsCopy(tx)
+		return err
+	})
+	return errors.Join(err, os.Remove(state))
 }

@@ -58,6 +58,7 @@ func TestSettingsCannotChangeTheSyntaxOfAFile(t *testing.T) {
 		func(s *Settings) { s.Domain = "203.0.113.7" },
 		func(s *Settings) { s.Operator = "Yayasan\nHADIR_PRIVATE_GATEWAY=true" },
 		func(s *Settings) { s.Operator = "" },
+		func(s *Settings) { s.Heartbeat = "monitor.example.org/ping" },
 		func(s *Settings) { s.Cert = "/a.pem; root /" },
 		func(s *Settings) { s.CopyTo = "/var/backups" },
 		func(s *Settings) { s.CopyTo = "--config=x:" },
@@ -152,5 +153,15 @@ func TestNewHarmFailsAnUpgrade(t *testing.T) {
 	}
 	if newHarm(before, append(after, local.Finding{Key: "damaged", Level: health.Grave})) == nil {
 		t.Error("new damage passes")
+	}
+}
+
+func TestOnlyTheOperatorsFindingsFailTheList(t *testing.T) {
+	for key, want := range map[string]bool{"copy": false, "gate_silent": false, "damaged": true} {
+		var r row
+		r.addReported([]local.Finding{{Key: key, Level: health.Grave}})
+		if got := (survey{rows: []row{r}}).hasHarm(); got != want || len(r.findings) != 1 {
+			t.Errorf("%s: harm is %v, with %v", key, got, r.findings)
+		}
 	}
 }

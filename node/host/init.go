@@ -20,6 +20,8 @@ const copyTimer = "hadir-copy.timer"
 
 // Init makes this machine a host, or changes its settings. Running schools restart if the domain or the operator has
 // changed. It checks the settings, the certificate and the remote before it changes anything on this machine.
+//
+// Init refuses the remote of another host. A replaced host that gets a new remote starts its schools again.
 func (h *Host) Init(ctx context.Context, s Settings) error {
 	s = s.withDefaults()
 	if err := h.checkMachine(s); err != nil {
@@ -33,23 +35,52 @@ func (h *Host) Init(ctx context.Context, s Settings) error {
 	if err != nil {
 		return err
 	}
-	r, err := newRemote(s.CopyTo, text)
+	r, err := h.newRemote(s.CopyTo, text)
 	if err != nil {
 		return err
 	}
-	copies, err := r.list(ctx)
-	if err != nil {
+	if err := h.checkAvailable(ctx, r); err != nil {
 		return err
 	}
-	if err := r.claim(ctx, s, copies); err != nil {
+	if err := r.storeSettings(ctx, s); err != nil {
+		return err
+	}
+
+	if err := h.configureNginx(ctx, s); err != nil {
 		return err
 	}
 	if err := h.install(ctx, s, text); err != nil {
 		return err
 	}
+	if err := h.resume(ctx); err != nil {
+		return err
+	}
+	// The claim follows the key: a repeated Init with a new key could not read an earlier claim.
+	err = h.withRemote(ctx, func(r *remote, _ map[string][]string) error { return h.updateInventory(ctx, r) })
+	if err != nil {
+		return err
+	}
 
 	h.print("This machine hosts *.%s. Add a school with: sudo hadir host add NAME", s.Domain)
 	h.print("Keep a copy of %s on another computer, and not in %s. A restore needs it.", keyFile, s.CopyTo)
+	if s.Heartbeat == "" {
+		h.print("Without --heartbeat, you get no alarm when the copies or this machine fail.")
+	}
+	return nil
+}
+
+// checkAvailable returns nil if this host owns a remote, or if no host does.
+func (h *Host) checkAvailable(ctx context.Context, r *remote) error {
+	if former, err := h.settings(); err == nil && former.CopyTo == r.place {
+		return h.stopIfReplaced(ctx, h.checkInCharge(ctx, r))
+	}
+	highest, err := r.highestClaim(ctx)
+	if err != nil {
+		return err
+	}
+	if highest.isAbove(r.claim) || highest.id != "" && highest.id != r.claim.id {
+		return r.refuseAsForeign()
+	}
 	return nil
 }
 
@@ -67,12 +98,9 @@ func (h *Host) checkMachine(s Settings) error {
 	return h.checkDisk()
 }
 
-// install writes the files of a host, and starts nginx and the copies. The settings come last, so a repeated run sees
+// install writes the files of a host, and starts the copies. The settings come last, so a repeated run sees
 // the same changes.
 func (h *Host) install(ctx context.Context, s Settings, key string) error {
-	if err := h.configureNginx(ctx, s); err != nil {
-		return err
-	}
 	if err := h.disableSingleServer(ctx); err != nil {
 		return err
 	}

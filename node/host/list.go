@@ -71,9 +71,33 @@ func (h *Host) List(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	schools, err := h.schools()
+	found, err := h.survey(ctx, s)
 	if err != nil {
 		return err
+	}
+	if err := h.printList(found.machine, found.rows); err != nil {
+		return err
+	}
+	if found.hasHarm() {
+		return ErrHarm
+	}
+	return nil
+}
+
+// survey contains the findings of a host.
+type survey struct {
+	machine findings
+	rows    []row // the worst first
+}
+
+func (s survey) hasHarm() bool {
+	return s.machine.level() > health.Warning || len(s.rows) > 0 && s.rows[0].findings.level() > health.Warning
+}
+
+func (h *Host) survey(ctx context.Context, s Settings) (survey, error) {
+	schools, err := h.schools()
+	if err != nil {
+		return survey{}, err
 	}
 
 	rows := make([]row, len(schools))
@@ -86,27 +110,24 @@ func (h *Host) List(ctx context.Context) error {
 		})
 	}
 	if err := group.Wait(); err != nil {
-		return err
+		return survey{}, err
 	}
 	slices.SortStableFunc(rows, func(a, b row) int { return cmp.Compare(b.findings.level(), a.findings.level()) })
 
-	machine := h.machineFindings(ctx, s, len(schools))
-	if err := h.printList(machine, rows); err != nil {
-		return err
-	}
-	if machine.level() > health.Warning || len(rows) > 0 && rows[0].findings.level() > health.Warning {
-		return ErrHarm
-	}
-	return nil
+	return survey{machine: h.machineFindings(ctx, s, len(schools)), rows: rows}, nil
 }
 
 func (h *Host) readRow(ctx context.Context, school string) row {
 	found, failure := h.probe(ctx, school)
-	r := row{name: school, version: found.Version, isNew: found.link != "", findings: found.Findings}
-	if isLost, _ := h.isLost(school); isLost { // The probe or the time of the copy has the same error.
+	r := row{name: school, version: found.Version, isNew: found.link != ""}
+	r.addReported(found.Findings)
+	if errors.Is(h.checkNotReplaced(), errReplaced) && failure != nil {
+		r.findings.add(health.Stopping, "It is stopped, because this host was replaced.")
+	} else if isLost, _ := h.isLost(school); isLost { // The probe or the time of the copy has the same error.
 		r.findings.add(health.Stopping, "Its data is gone. Run hadir host restore.")
 	} else if failure != nil {
-		r.findings.add(health.Stopping, "It does not answer. Read journalctl -u %s.", unit(school))
+		r.findings.add(health.Stopping, "It does not answer. Read journalctl -u %s. If its data is damaged, run %s.",
+			unit(school), restoreCommand(school))
 	}
 	if key, err := os.Stat(choices.KeyPath(h.dataDir(school))); err == nil {
 		r.founded = key.ModTime()
@@ -119,7 +140,20 @@ func (h *Host) readRow(ctx context.Context, school string) row {
 		r.findings.add(health.Warning, "Its files cannot be read: %s", err)
 	}
 	r.judgeCopy(h.Clock.Now())
+	if cause := readFailure(h.path(schoolsDir, school)); cause != "" {
+		r.findings.add(health.Grave, "Its last copy failed: %s.", cause)
+	}
 	return r
+}
+
+// addReported adds the findings of a school. Those that only its administrator can fix are warnings to the operator.
+func (r *row) addReported(reported []local.Finding) {
+	for _, f := range reported {
+		if (health.Finding{Key: f.Key}).IsOfTheSchool() {
+			f.Level = min(f.Level, health.Warning)
+		}
+		r.findings.add(f.Level, "%s", f.Text)
+	}
 }
 
 func (r *row) judgeCopy(now time.Time) {
@@ -156,6 +190,12 @@ func sizeOf(dir string) (int64, error) {
 }
 
 func (h *Host) machineFindings(ctx context.Context, s Settings, schools int) (f findings) {
+	if err := h.checkNotReplaced(); err != nil {
+		f.add(health.Stopping, "Nothing is copied, because %s; %s.", err, replacedAdvice)
+	} else if cause := readFailure(h.path(stateDir)); cause != "" {
+		f.add(health.Grave, "The last copy failed: %s. Fix that, and run hadir host copy.", cause)
+	}
+
 	now := h.Clock.Now()
 	if leaf, err := servedCertificate(ctx, s); err != nil {
 		f.add(health.Stopping, "No school can be reached: %s.", err)

@@ -42,8 +42,11 @@ func (h *Host) checkDisk() error {
 	return nil
 }
 
-// lock waits until no other command copies, upgrades, removes or restores. The end of the process also unlocks.
+// lock waits until no other command changes the schools or the remote. The end of the process also unlocks.
 func (h *Host) lock(ctx context.Context) (unlock func(), err error) {
+	if err := makeDir(h.path(stateDir), 0o755); err != nil {
+		return nil, err
+	}
 	dir, err := os.Open(h.path(stateDir))
 	if err != nil {
 		return nil, err

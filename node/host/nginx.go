@@ -44,7 +44,7 @@ func (h *Host) configureNginx(ctx context.Context, s Settings) error {
 	if err != nil {
 		return err
 	}
-	if _, err := exec.LookPath("nginx"); err != nil {
+	if _, err := exec.LookPath(nginxProgram()); err != nil {
 		return missingProgram("nginx")
 	}
 
@@ -55,7 +55,7 @@ func (h *Host) configureNginx(ctx context.Context, s Settings) error {
 	if err := render(h.path(nginxFile), conf.Execute, s); err != nil {
 		return err
 	}
-	if _, err := run(ctx, nil, "nginx", "-t", "-q"); err != nil {
+	if _, err := run(ctx, nil, nginxProgram(), "-t", "-q"); err != nil {
 		if former == nil {
 			return errors.Join(err, os.Remove(h.path(nginxFile)))
 		}
@@ -76,6 +76,14 @@ func (h *Host) configureNginx(ctx context.Context, s Settings) error {
 		_, err := servedCertificate(ctx, s)
 		return err
 	})
+}
+
+// nginxProgram returns the path of nginx. The PATH of cron lacks its directory.
+func nginxProgram() string {
+	if path, err := exec.LookPath("nginx"); err == nil {
+		return path
+	}
+	return "/usr/sbin/nginx"
 }
 
 func render(path string, execute func(io.Writer, any) error, s Settings) error {
@@ -125,7 +133,7 @@ var workerSetting = regexp.MustCompile(`(?m)^[^#\n]*\bworker_(processes|connecti
 
 // nginxConnections returns how many connections nginx takes by its files.
 func nginxConnections(ctx context.Context) (int, error) {
-	conf, err := run(ctx, nil, "nginx", "-T")
+	conf, err := run(ctx, nil, nginxProgram(), "-T")
 	if err != nil {
 		return 0, err
 	}

@@ -10,11 +10,11 @@ import (
 	"fmt"
 	"io"
 	"os/exec"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
@@ -36,45 +36,74 @@ var (
 	errMissing = errors.New("does not exist")
 )
 
-// remote is the folder on another machine that has the copies.
+// hardDelete has the flags that make rclone free the space of a deleted file. By default, these providers keep it.
+var hardDelete = []string{
+	"--drive-use-trash=false", "--b2-hard-delete", "--jottacloud-hard-delete", "--sugarsync-hard-delete",
+}
+
+// isUnusable reports whether the remote has answered, and a sealed file is missing or does not open.
+func isUnusable(err error) bool { return errors.Is(err, errSealed) || errors.Is(err, errMissing) }
+
+// remote is the folder on another machine that has the copies. Each change first checks that this host owns it.
 type remote struct {
 	place string // as rclone takes it
 	aead  cipher.AEAD
+	claim claim // of this host
+	clock clock.Clock
 }
 
 // newRemote returns a remote whose sealed files open with the text of an operator's key.
-func newRemote(place, key string) (remote, error) {
+func (h *Host) newRemote(place, key string) (*remote, error) {
 	keys, err := transport.ParseKeys(key)
 	if err != nil {
-		return remote{}, fmt.Errorf("cannot read the operator's key: %w", err)
+		return nil, fmt.Errorf("cannot read the operator's key: %w", err)
 	}
 	derived, err := keys.BackupKeys()
 	if err != nil {
-		return remote{}, err
+		return nil, err
 	}
 	block, err := aes.NewCipher(derived[0])
 	if err != nil {
-		return remote{}, err
+		return nil, err
 	}
 	aead, err := cipher.NewGCMWithRandomNonce(block)
 	if err != nil {
-		return remote{}, err
+		return nil, err
 	}
-	return remote{place: place, aead: aead}, nil
+	own, err := h.ownClaim()
+	if err != nil {
+		return nil, err
+	}
+	return &remote{place: place, aead: aead, claim: own, clock: h.Clock}, nil
 }
 
 // remote returns the remote of this host.
-func (h *Host) remote(s Settings) (remote, error) {
+func (h *Host) remote(s Settings) (*remote, error) {
 	key, err := textfile.ReadValues(h.path(keyFile))
 	if err != nil {
-		return remote{}, err
+		return nil, err
 	}
-	return newRemote(s.CopyTo, key)
+	return h.newRemote(s.CopyTo, key)
 }
 
-// withRemote takes the lock, and calls f with the remote of this host and the files of each school there. It stores
-// the settings again if the remote has lost them.
-func (h *Host) withRemote(ctx context.Context, f func(r remote, copies map[string][]string) error) error {
+// remoteFunc works with the remote of a host, and the names of each school's files there.
+type remoteFunc func(r *remote, copies map[string][]string) error
+
+// withRemote takes the lock, and calls f if this host owns its remote. It stops the schools of a replaced host.
+func (h *Host) withRemote(ctx context.Context, f remoteFunc) error {
+	if _, err := h.settings(); err != nil {
+		return err
+	}
+	unlock, err := h.lock(ctx)
+	if err != nil {
+		return err
+	}
+	defer unlock()
+	return h.stopIfReplaced(ctx, h.asOwner(ctx, f))
+}
+
+// asOwner calls f if this host owns its remote. It first stores the claim and the settings if the remote lacks them.
+func (h *Host) asOwner(ctx context.Context, f remoteFunc) error {
 	s, err := h.settings()
 	if err != nil {
 		return err
@@ -83,24 +112,25 @@ func (h *Host) withRemote(ctx context.Context, f func(r remote, copies map[strin
 	if err != nil {
 		return err
 	}
-	unlock, err := h.lock(ctx)
-	if err != nil {
+	if err := h.checkInCharge(ctx, r); err != nil {
 		return err
 	}
-	defer unlock()
 
+	if err := r.storeSettings(ctx, s); err != nil {
+		return err
+	}
+	if err := h.publishClaim(ctx, r); err != nil {
+		return err
+	}
 	copies, err := r.list(ctx)
 	if err != nil {
-		return err
-	}
-	if err := r.claim(ctx, s, copies); err != nil {
 		return err
 	}
 	return f(r, copies)
 }
 
 // at returns rclone's path of a file. A place that ends with its colon is relative, and takes no slash.
-func (r remote) at(path string) string {
+func (r *remote) at(path string) string {
 	if strings.HasSuffix(r.place, ":") || strings.HasSuffix(r.place, "/") {
 		return r.place + path
 	}
@@ -115,15 +145,24 @@ func isMissing(err error) bool {
 	return ok && (exit.ExitCode() == exitNoFolder || exit.ExitCode() == exitNoFile)
 }
 
-// list returns the names of the files of each school that has some.
-func (r remote) list(ctx context.Context) (map[string][]string, error) {
-	out, err := run(ctx, nil, "rclone", "lsf", "--recursive", "--files-only", r.at("schools"))
+// listFolder returns the paths of the files in a folder and below it. A missing folder has none.
+func (r *remote) listFolder(ctx context.Context, folder string) ([]string, error) {
+	out, err := run(ctx, nil, "rclone", "lsf", "--recursive", "--files-only", r.at(folder))
 	if err != nil && !isMissing(err) {
 		return nil, fmt.Errorf("cannot list the copies: %w", err)
 	}
+	return strings.FieldsFunc(out, func(c rune) bool { return c == '\n' }), nil
+}
+
+// list returns the names of the files of each school that has some.
+func (r *remote) list(ctx context.Context) (map[string][]string, error) {
+	paths, err := r.listFolder(ctx, "schools")
+	if err != nil {
+		return nil, err
+	}
 	files := make(map[string][]string)
-	for line := range strings.Lines(out) {
-		school, name, ok := strings.Cut(strings.TrimSpace(line), "/")
+	for _, path := range paths {
+		school, name, ok := strings.Cut(path, "/")
 		if ok && namePattern.MatchString(school) && !strings.Contains(name, "/") {
 			files[school] = append(files[school], name)
 		}
@@ -131,17 +170,40 @@ func (r remote) list(ctx context.Context) (map[string][]string, error) {
 	return files, nil
 }
 
-func (r remote) write(ctx context.Context, path string, content io.Reader, size int64) error {
-	_, err := run(ctx, content, "rclone", "rcat", "--size", strconv.FormatInt(size, 10), r.at(path))
-	return err
+// hasSize reports whether an existing file has a size, in bytes.
+func (r *remote) hasSize(ctx context.Context, path string, size int64) (bool, error) {
+	out, err := run(ctx, nil, "rclone", "lsf", "--format", "s", r.at(path))
+	if err != nil {
+		return false, err
+	}
+	return strings.TrimSpace(out) == strconv.FormatInt(size, 10), nil
 }
 
-func (r remote) read(ctx context.Context, path string, to io.Writer) error {
+// change runs a command of rclone that changes the remote, if this host still owns it.
+func (r *remote) change(ctx context.Context, in io.Reader, args ...string) error {
+	if err := r.checkOwner(ctx); err != nil {
+		return err
+	}
+	if _, err := run(ctx, in, "rclone", args...); err != nil {
+		return fmt.Errorf("cannot write to %s: %w", r.place, err)
+	}
+	return nil
+}
+
+// write uploads a file. It retries, because rclone rcat cannot read its input a second time.
+func (r *remote) write(ctx context.Context, path string, content io.ReaderAt, size int64) error {
+	return retry(ctx, r.clock, func() error {
+		whole := io.NewSectionReader(content, 0, size)
+		return r.change(ctx, whole, "rcat", "--size", strconv.FormatInt(size, 10), "--retries=1", r.at(path))
+	})
+}
+
+func (r *remote) read(ctx context.Context, path string, to io.Writer) error {
 	return runInto(ctx, nil, to, "rclone", "cat", r.at(path))
 }
 
 // writeSealed stores a value that only the operator's key opens, and only at this path.
-func (r remote) writeSealed(ctx context.Context, path string, value any) error {
+func (r *remote) writeSealed(ctx context.Context, path string, value any) error {
 	plain, err := json.Marshal(value)
 	if err != nil {
 		return err
@@ -151,7 +213,7 @@ func (r remote) writeSealed(ctx context.Context, path string, value any) error {
 }
 
 // readSealed reads what writeSealed has stored. The error may wrap errMissing or errSealed.
-func (r remote) readSealed(ctx context.Context, path string, value any) error {
+func (r *remote) readSealed(ctx context.Context, path string, value any) error {
 	var sealed bytes.Buffer
 	err := r.read(ctx, path, &sealed)
 	if isMissing(err) || err == nil && sealed.Len() == 0 { // In a bucket, a missing file reads as an empty folder.
@@ -166,58 +228,21 @@ func (r remote) readSealed(ctx context.Context, path string, value any) error {
 	return json.Unmarshal(plain, value)
 }
 
-// claim stores the settings unless the remote has them. It refuses a remote whose copies are those of another host.
-func (r remote) claim(ctx context.Context, s Settings, copies map[string][]string) error {
-	var stored Settings
-	err := r.readSealed(ctx, hostFile, &stored)
-	if err == nil && stored == s {
-		return nil
-	}
-	if errors.Is(err, errSealed) || errors.Is(err, errMissing) {
-		err = r.checkOwner(ctx, copies)
-	}
-	if err != nil {
-		return err
-	}
-
-	if err := r.writeSealed(ctx, hostFile, s); err != nil {
-		return fmt.Errorf("cannot write to %s: %w", r.place, err)
-	}
-	return nil
-}
-
-// checkOwner returns an error if the remote has complete copies, and the key opens none of each school's last.
-func (r remote) checkOwner(ctx context.Context, copies map[string][]string) error {
-	var refusal error
-	for school, names := range copies {
-		whole := complete(names)
-		if len(whole) == 0 {
-			continue
-		}
-		err := r.readSealed(ctx, schoolFile(school, slices.Max(whole)+sealedSuffix), new(secrets))
-		if !errors.Is(err, errSealed) {
-			return err
-		}
-		refusal = fmt.Errorf("%s has the schools of another host: run hadir host restore, or give another folder",
-			r.place)
-	}
-	return refusal
-}
-
 // remove deletes files of a school.
-func (r remote) remove(ctx context.Context, school string, names []string) error {
+func (r *remote) remove(ctx context.Context, school string, names []string) error {
 	if len(names) == 0 {
 		return nil
 	}
 	list := strings.NewReader(strings.Join(names, "\n"))
-	_, err := run(ctx, list, "rclone", "delete", "--files-from-raw", "-", r.at(schoolFile(school, "")))
-	return err
+	args := []string{"delete", "--files-from-raw", "-", r.at(schoolFile(school, ""))}
+	return r.change(ctx, list, append(args, hardDelete...)...)
 }
 
 // setAside moves the files of a school to where no restore looks, and returns that place.
-func (r remote) setAside(ctx context.Context, school, stamp string) (string, error) {
+func (r *remote) setAside(ctx context.Context, school, stamp string) (string, error) {
 	to := r.at("removed/" + school + "-" + stamp)
-	if _, err := run(ctx, nil, "rclone", "move", r.at(schoolFile(school, "")), to); err != nil {
+	args := []string{"move", r.at(schoolFile(school, "")), to}
+	if err := r.change(ctx, nil, append(args, hardDelete...)...); err != nil {
 		return "", fmt.Errorf("cannot set the copies aside: %w", err)
 	}
 	return to, nil

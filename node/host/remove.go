@@ -19,19 +19,18 @@ import (
 // dataLinks is where systemd links to the data directories.
 const dataLinks = "/var/lib/hadir-schools"
 
-// Remove closes a school, copies a last backup, and sets its data and its copies aside. With force it skips the backup,
-// for a school that does not start.
+// Remove closes a school, copies a last backup, and sets its data and its copies aside. With force it skips the backup.
 func (h *Host) Remove(ctx context.Context, given string, force bool) error {
 	names, err := checkNames([]string{given})
 	if err != nil {
 		return err
 	}
-	return h.withRemote(ctx, func(r remote, copies map[string][]string) error {
+	return h.withRemote(ctx, func(r *remote, copies map[string][]string) error {
 		return h.remove(ctx, r, names[0], copies[names[0]], force)
 	})
 }
 
-func (h *Host) remove(ctx context.Context, r remote, school string, copied []string, force bool) error {
+func (h *Host) remove(ctx context.Context, r *remote, school string, copied []string, force bool) error {
 	known, err := h.schools()
 	if err != nil {
 		return err
@@ -50,7 +49,9 @@ func (h *Host) remove(ctx context.Context, r remote, school string, copied []str
 
 	h.note("%s: copying a last backup", school)
 	last, err := h.copyLast(ctx, r, school, copied)
-	if err != nil {
+	if errors.Is(err, errReplaced) {
+		return err
+	} else if err != nil {
 		reopened := systemctl(context.WithoutCancel(ctx), "restart", unit(school))
 		return errors.Join(fmt.Errorf("cannot copy a last backup: %w: mend that, or add --force", err), reopened)
 	}
@@ -58,7 +59,7 @@ func (h *Host) remove(ctx context.Context, r remote, school string, copied []str
 }
 
 // copyLast cuts a school off from nginx, and copies a backup with all that it has acknowledged. It returns that name.
-func (h *Host) copyLast(ctx context.Context, r remote, school string, copied []string) (string, error) {
+func (h *Host) copyLast(ctx context.Context, r *remote, school string, copied []string) (string, error) {
 	if _, err := h.start(ctx, "start", school); err != nil {
 		return "", err
 	}
@@ -85,7 +86,7 @@ func (h *Host) copyLast(ctx context.Context, r remote, school string, copied []s
 }
 
 // retire stops a school, and sets its files aside. It leaves the list last, so that a repeated command finds it.
-func (h *Host) retire(ctx context.Context, r remote, school, lastBackup string, hasCopies bool) error {
+func (h *Host) retire(ctx context.Context, r *remote, school, lastBackup string, hasCopies bool) error {
 	if err := h.disable(ctx, school); err != nil {
 		return err
 	}
@@ -97,7 +98,7 @@ func (h *Host) retire(ctx context.Context, r remote, school, lastBackup string, 
 		h.print("The data of %s is in %s, with its key.", school, aside)
 	}
 	if lastBackup != "" {
-		h.print("Send the school its last backup: %s", filepath.Join(aside, backup.DefaultFolder, lastBackup))
+		h.print("Send the school its last backup: %s", backupIn(aside, lastBackup))
 	}
 	if hasCopies {
 		moved, err := r.setAside(ctx, school, h.stamp())
@@ -105,6 +106,9 @@ func (h *Host) retire(ctx context.Context, r remote, school, lastBackup string, 
 			return err
 		}
 		h.print("Its copies are in %s.", moved)
+	}
+	if err := r.dropFromInventory(ctx, school); err != nil {
+		return err
 	}
 
 	if err := ignoreMissing(os.Remove(h.envPath(school))); err != nil {
@@ -114,8 +118,11 @@ func (h *Host) retire(ctx context.Context, r remote, school, lastBackup string, 
 		return err
 	}
 	h.print("%s is removed.", school)
-	return nil
+	return reloadUnits(ctx)
 }
+
+// backupIn returns the path of a backup in a data directory.
+func backupIn(dataDir, name string) string { return filepath.Join(dataDir, backup.DefaultFolder, name) }
 
 func (h *Host) stamp() string { return h.Clock.Now().UTC().Format(stampLayout) }
 

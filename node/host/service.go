@@ -20,6 +20,10 @@ const (
 	// startTime bounds the start of a school, which may include a restore or the backup before an upgrade.
 	startTime = 15 * time.Minute
 	pollEvery = 200 * time.Millisecond
+
+	// A request to another machine gets maxTries tries. The pause between them starts at firstPause, and doubles.
+	maxTries   = 3
+	firstPause = time.Second
 )
 
 var (
@@ -62,6 +66,22 @@ func runInto(ctx context.Context, in io.Reader, out io.Writer, program string, a
 func systemctl(ctx context.Context, args ...string) error {
 	_, err := run(ctx, nil, "systemctl", args...)
 	return err
+}
+
+// reloadUnits ends a command that has enabled or disabled schools. Otherwise systemctl warns of changed units.
+func reloadUnits(ctx context.Context) error { return systemctl(ctx, "daemon-reload") }
+
+// retry calls try until it succeeds, at most maxTries times. The loss of the remote to another host is final.
+func retry(ctx context.Context, c clock.Clock, try func() error) error {
+	for tries := 1; ; tries++ {
+		err := try()
+		if err == nil || isOutranked(err) || tries == maxTries {
+			return err
+		}
+		if stopped := clock.Sleep(ctx, c, firstPause<<(tries-1), nil); stopped != nil {
+			return errors.Join(err, stopped)
+		}
+	}
 }
 
 // property returns a property of a unit, such as SubState.

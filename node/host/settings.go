@@ -28,6 +28,8 @@ type Settings struct {
 	// Cert and CertKey are the files of the certificate for *.Domain.
 	Cert    string `json:"cert"`
 	CertKey string `json:"cert_key"`
+	// Heartbeat is the URL that a healthy host requests after each copy. It is optional.
+	Heartbeat string `json:"heartbeat,omitempty"`
 }
 
 func (s Settings) url(school string) string { return "https://" + school + "." + s.Domain }
@@ -58,6 +60,9 @@ func (s Settings) validate() error {
 		if !pathPattern.MatchString(path) {
 			return fmt.Errorf("%q does not suit nginx: give a full path of letters, digits and . _ - /", path)
 		}
+	}
+	if err := checkHeartbeat(s.Heartbeat); err != nil {
+		return err
 	}
 	return checkRemote(s.CopyTo)
 }

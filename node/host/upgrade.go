@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -128,11 +129,14 @@ func (h *Host) runningProgram(ctx context.Context, school string) (string, error
 
 func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 	// A school that does not answer may need the new program. That makes a backup of the stopped state at its start.
+	name := "FILE"
 	before, err := h.probe(ctx, u.school)
 	if err == nil && before.link == "" {
-		if _, err := local.BackUp(ctx, h.dataDir(u.school)); err != nil {
+		b, err := local.BackUp(ctx, h.dataDir(u.school))
+		if err != nil {
 			return fmt.Errorf("cannot back up %s: %w", u.school, err)
 		}
+		name = filepath.Base(b.Path)
 	}
 
 	failure := h.restartWith(ctx, u.school, u.to)
@@ -152,8 +156,8 @@ func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 		return failure
 	}
 	if err := h.restartWith(ctx, u.school, u.from); err != nil {
-		return fmt.Errorf("%w; it is down with its former program, too: its backup from before is in %s/backups",
-			failure, h.dataDir(u.school))
+		return fmt.Errorf("%w; it is down with its former program, too: run %s --backup %s",
+			failure, restoreCommand(u.school), backupIn(h.dataDir(u.school), name))
 	}
 	return fmt.Errorf("%w; it runs its former program again", failure)
 }

@@ -34,11 +34,20 @@ var hints = []struct {
 // Explain returns an error as one line that ends with what to do.
 func Explain(err error) string {
 	line := logs.OneLine(err.Error())
+	if hint := hintFor(err); hint != "" {
+		return line + ": " + hint
+	}
+	return line
+}
+
+// hintFor returns the hint for an error, or "".
+func hintFor(err error) string {
+	line := logs.OneLine(err.Error())
 	for _, h := range hints {
 		// Compare the text, too: memberlist does not wrap errors.
 		if errors.Is(err, h.err) || strings.HasSuffix(line, ": "+h.err.Error()) {
-			return line + ": " + h.hint
+			return h.hint
 		}
 	}
-	return line
+	return ""
 }

@@ -43,13 +43,21 @@ func (o *Options) ifGiven(flag, value string) string {
 
 // namesCluster reports whether a flag is about founding or joining a cluster. The setup would contradict it.
 func (o *Options) namesCluster() bool {
-	return o.BootstrapExpect != 0 || o.isGiven("bootstrap-expect") || len(o.Join) > 0 || o.NonVoter ||
-		o.ClusterKey != "" || o.ClusterKeyFile != "" || o.AdminEmail != "" || o.AdminPasswordFile != "" || o.Demo
+	return o.foundsCluster() || len(o.Join) > 0 || o.NonVoter || o.ClusterKey != "" || o.ClusterKeyFile != ""
+}
+
+// foundsCluster reports whether a flag is about founding a cluster.
+func (o *Options) foundsCluster() bool {
+	return o.BootstrapExpect != 0 || o.isGiven("bootstrap-expect") ||
+		o.AdminEmail != "" || o.AdminPasswordFile != "" || o.Demo
 }
 
 // prepare runs the setup if the node needs one, and returns its settings. The error is errStopped after a signal.
 func (o Options) prepare(ctx context.Context, proc Process, hostname string) (*settings, error) {
 	if err := o.applyHosting(); err != nil {
+		return nil, err
+	}
+	if err := o.storeHostedJoin(); err != nil {
 		return nil, err
 	}
 	done, err := o.awaitSetup(ctx, proc, hostname)

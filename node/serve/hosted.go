@@ -1,21 +1,29 @@
 package serve
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"hash/crc32"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/advice"
 	"github.com/hadir-school/hadir/jobs/backup"
+	"github.com/hadir-school/hadir/node/choices"
 	"github.com/hadir-school/hadir/node/local"
 	"github.com/hadir-school/hadir/node/setup"
+	"github.com/hadir-school/hadir/node/textfile"
+	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/school/site/hosting"
 )
 
-// applyHosting validates --hosted, and sets the defaults that follow from it. A hosted node is alone, so raft and
-// gossip take any free ports on the loopback address. Its name does not reveal the machine's.
+// applyHosting validates --hosted, and sets the defaults that follow from it. By default, raft and gossip take
+// any free ports on the loopback address, and the node's name does not reveal the machine's.
 func (o *Options) applyHosting() error {
 	if o.Hosted == "" {
 		if setup.IsSocket(o.HTTPAddr) || setup.IsSocket(o.MachineAddr) || o.Operator != "" || o.PrivateGateway {
@@ -31,9 +39,12 @@ func (o *Options) applyHosting() error {
 	if strings.TrimSpace(o.Operator) == "" {
 		return &UsageError{"--hosted needs --operator: give the name and the number that the school calls"}
 	}
-	if o.namesCluster() || o.TLSCert != "" {
-		return &UsageError{"--hosted runs one server behind a proxy: remove the flags for a cluster, " +
-			"its first administrator and its certificate"}
+	if o.foundsCluster() || o.NonVoter || o.TLSCert != "" {
+		return &UsageError{"--hosted runs behind a proxy, and founds its school in the setup: remove the flags for " +
+			"a new cluster, a replica, the first administrator and the certificate"}
+	}
+	if o.namesCluster() && (len(o.Join) == 0 || !o.isGiven("peer-addr") || !o.isGiven("gossip-addr")) {
+		return &UsageError{"a hosted school on several machines needs --join, --peer-addr and --gossip-addr"}
 	}
 
 	o.Hosted = "https://" + strings.ToLower(u.Host)
@@ -48,6 +59,66 @@ func (o *Options) applyHosting() error {
 		o.MachineAddr = ""
 	}
 	return nil
+}
+
+// storeHostedJoin stores --join and the cluster key of a hosted node in its data directory, as hadir join does. The
+// copies of hadir host take the key from there.
+func (o *Options) storeHostedJoin() error {
+	if o.Hosted == "" || len(o.Join) == 0 {
+		return nil
+	}
+	c, err := choices.Load(o.DataDir)
+	if err != nil && !errors.Is(err, choices.ErrNone) {
+		return err
+	}
+	if c.Founding != nil { // A restore founds a cluster, with the key of its backup.
+		o.Join = nil
+		o.ClusterKey, o.ClusterKeyFile = "", ""
+		return nil
+	}
+
+	key := o.ClusterKey
+	if key == "" {
+		key, err = textfile.ReadValues(cmp.Or(o.ClusterKeyFile, choices.KeyPath(o.DataDir)))
+		if err != nil {
+			return fmt.Errorf("--join needs the school's key in --cluster-key or --cluster-key-file: %w", err)
+		}
+	}
+	if _, err := transport.ParseKeys(key); err != nil {
+		return &UsageError{fmt.Sprintf("cannot read the school's key: %s: copy it from the first host", err)}
+	}
+
+	err = choices.Create(o.DataDir, choices.Choices{Node: o.NodeID, Join: o.Join}, key)
+	if errors.Is(err, choices.ErrSetUp) {
+		return choices.SaveKey(o.DataDir, key)
+	}
+	return err
+}
+
+// advisedError is an error with another text.
+type advisedError struct {
+	error
+	text string
+}
+
+func (e advisedError) Error() string { return e.text }
+
+func (e advisedError) Unwrap() error { return e.error }
+
+// adviseOperator adds the command that restores a hosted school to an error that stops its node, unless the error has
+// another known cause. It replaces the advice to move the data directory, which is only a link on a host.
+func (o *Options) adviseOperator(err error) error {
+	if o.Hosted == "" || ExitCode(err) == ExitUsage {
+		return err
+	}
+	remedy := "run hadir host restore --school " + o.hosting().Name()
+	if text := err.Error(); strings.Contains(text, advice.NewNode) {
+		return advisedError{err, strings.ReplaceAll(text, advice.NewNode, remedy)}
+	}
+	if hintFor(err) != "" {
+		return err
+	}
+	return fmt.Errorf("%w; if the school's data stays unusable, %s", err, remedy)
 }
 
 // setDefault sets a flag that was not given, which then wins over the stored choices.
@@ -89,7 +160,23 @@ func (n *running) upkeep() local.Upkeep {
 			for i, f := range found {
 				all[i] = local.Finding(f)
 			}
-			return all
+			return slices.Concat(all, n.voteFindings(), n.refused.findings(time.Now()))
 		},
 	}
+}
+
+// voteFindings warns the operator while a school that should run on three hosts would not survive the loss of one.
+func (n *running) voteFindings() []local.Finding {
+	const minVoters = 3
+	var voters int
+	for _, node := range n.node.Status().Nodes {
+		if node.Voter {
+			voters++
+		}
+	}
+	if !n.isGiven("join") || voters >= minVoters {
+		return nil
+	}
+	const text = "Fewer than three of its nodes have a vote, so it would not survive the loss of a host."
+	return []local.Finding{{Key: "few_voters", Level: health.Warning, Text: text}}
 }

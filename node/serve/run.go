@@ -10,10 +10,8 @@ import (
 	"net"
 	"net/http"
 	"net/http/pprof"
-	"net/netip"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -29,7 +27,6 @@ import (
 	"github.com/hadir-school/hadir/httpapi/journal"
 	"github.com/hadir-school/hadir/httpapi/metrics"
 	"github.com/hadir-school/hadir/httpapi/stream"
-	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/internal/logs"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/jobs/backup"
@@ -92,7 +89,7 @@ func Run(ctx context.Context, o Options, proc Process) error {
 	if errors.Is(err, errStopped) {
 		return nil
 	} else if err != nil {
-		return err
+		return o.adviseOperator(err)
 	}
 	log, err := logs.New(proc.Stderr, o.LogFormat, o.LogLevel)
 	if err != nil {
@@ -114,7 +111,7 @@ func Run(ctx context.Context, o Options, proc Process) error {
 	}()
 	if err := n.start(ctx); err != nil {
 		n.abandon()
-		return err
+		return o.adviseOperator(err)
 	}
 	select {
 	case <-signalled:
@@ -156,6 +153,7 @@ type running struct {
 	server     *http.Server
 	starting   *setup.Starting // the handler of server
 	machines   *http.Server    // nil without --machine-addr
+	refused    refusedMachines
 	outside    *outside
 	draining   atomic.Bool
 	failed     chan error
@@ -212,6 +210,7 @@ func (n *running) start(ctx context.Context) error {
 	at := n.addresses(n.host)
 	measure := metrics.New(n.proc.Version)
 	n.backUpBeforeUpgrade(ctx)
+	halt := newHalt(n.proc.Stderr, n.proc.Exit)
 	n.node, err = cluster.Start(ctx, cluster.Config{
 		Name: n.NodeID, DataDir: n.DataDir, BoltLog: n.LogStore == "boltdb",
 		PeerAddr: n.PeerAddr, PeerAdvertise: at.Peer,
@@ -222,7 +221,7 @@ func (n *running) start(ctx context.Context) error {
 		Keys: n.keys, RaftMultiplier: n.RaftMultiplier, Version: n.proc.Version,
 		Genesis: g.commands, Founded: founded, Renew: g.renew, Mark: g.mark,
 		Clock: n.machine, Synchronized: n.machine.Synchronized, TrustClock: n.TrustClock,
-		Rand: rand.Reader, Halt: newHalt(n.proc.Stderr, n.proc.Exit), Log: n.log, Observe: measure,
+		Rand: rand.Reader, Halt: func(reason error) { halt(n.adviseOperator(reason)) }, Log: n.log, Observe: measure,
 		Faults: n.machine.Faults, OnRemoval: n.leave,
 	})
 	if wrong, ok := errors.AsType[*cluster.ConfigError](err); ok {
@@ -351,30 +350,6 @@ func (n *running) serve(name string, server *http.Server, l net.Listener) {
 	if !errors.Is(err, http.ErrServerClosed) {
 		n.failed <- fmt.Errorf("%s failed: %w", name, err)
 	}
-}
-
-// startMachines serves attendance machines at --machine-addr.
-func (n *running) startMachines() error {
-	if n.MachineAddr == "" {
-		return nil
-	}
-	l, err := n.open(n.MachineAddr)
-	if err != nil {
-		return fmt.Errorf("--machine-addr %s: %w", n.MachineAddr, err)
-	}
-	n.machines = httpapi.NewServer(http.HandlerFunc(n.serveMachine), n.log)
-	go n.serve("HTTP server for machines", n.machines, l)
-	return nil
-}
-
-// serveMachine serves an attendance machine, unless it calls from outside of --machines-from.
-func (n *running) serveMachine(w http.ResponseWriter, r *http.Request) {
-	from := web.Proxies(n.proxies).Client(r)
-	if len(n.gates) > 0 && !slices.ContainsFunc(n.gates, func(p netip.Prefix) bool { return p.Contains(from) }) {
-		http.Error(w, "machines may not call from "+from.String(), http.StatusForbidden)
-		return
-	}
-	n.api.ServeMachine(w, r)
 }
 
 // unlessDraining makes /readyz fail as soon as the shutdown starts.

@@ -93,7 +93,7 @@ func (s *Server) guard(r *web.Request) error {
 func (s *Server) admitted(r *web.Request) error {
 	first := ui.Setup{Lost: s.lost}
 	for _, w := range ways {
-		if w.name == "join" && s.Front.Hosting.IsOn() { // A hosted school has one server.
+		if w.name == "join" && s.Front.Hosting.IsOn() { // Only the operator adds servers.
 			continue
 		}
 		if r.HTTP.URL.Path == firstPath+"/"+w.name {

@@ -58,10 +58,12 @@ var All = []Suite{
 	long("package", "./tests/system", "TestPackageLeadsFromItsLinkToTheFirstCard",
 		"TestPackageKeepsTheDataFromUpgradeToPurge", "TestMakeInstallWorksInAClone").with("systemd").
 		checks("deploy/deb deploy/systemd deploy/dist.sh Makefile node/setup node/local"),
-	long("hosting", "./tests/system", "TestTwentyHostedSchoolsOutliveAKillAndTheirServer").
+	long("hosting", "./tests/system", "TestTwentyHostedSchoolsOutliveAKillAndTheirServer",
+		"TestHostRecoversItsRemoteASchoolAndItself", "TestSchoolOnThreeHostsOutlivesOne").
 		with("systemd", "systemd-container", "dbus", "e2fsprogs", "rclone").
 		checks("deploy/host deploy/deb node/host node/local node/serve/hosted.go node/setup/port.go " +
-			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md"),
+			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md " +
+			"docs/operate/three-hosts.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").
 		checks("go.mod cmd/hadir/version.go ui/ui.go ui/assets.go ui/dist docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",

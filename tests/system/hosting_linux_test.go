@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -21,7 +20,6 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
-	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -32,12 +30,11 @@ const hostedSchools, hostedPupils = 20, 40
 func TestTwentyHostedSchoolsOutliveAKillAndTheirServer(t *testing.T) {
 	longtest.Only(t)
 	requireBrowser(t)
-	needs.Programs(t, "systemd", "apt", "systemd-nspawn", "mkfs.ext4", "rclone", "nginx")
-	deb := isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")
+	deb := isolateHosts(t)
 	if deb == "" {
 		return
 	}
-	remote, first := startRemote(t), rentServer(t, deb)
+	remote, first := startRemote(t).dir, rentServer(t, deb, sharedAddress)
 	link := first.setUpHost()
 	if idle, err := time.ParseDuration(os.Getenv("HADIR_IDLE")); err == nil {
 		first.measureIdle(idle)
@@ -59,7 +56,7 @@ func TestTwentyHostedSchoolsOutliveAKillAndTheirServer(t *testing.T) {
 	key := first.run("cat /etc/hadir/operator.key")
 	first.powerOff()
 
-	second := rentServer(t, deb)
+	second := rentServer(t, deb, sharedAddress)
 	second.restoreHost(key, schools)
 	second.passOverADamagedCopy(remote, schools[4])
 }
@@ -153,7 +150,7 @@ func takeFirstRoll(t *testing.T, link string) {
 func (s server) addSchools(count int) []*hostedSchool {
 	s.run(fmt.Sprintf("(echo 'name;town'; seq -f 'sd%%02g;Bogor' %d) > schools.csv", count))
 	s.recipe("Add many schools", "")
-	schools := openLinks(s.t, s.run("cat links.txt"))
+	schools := s.openLinks(s.run("cat links.txt"))
 	if len(schools) != count {
 		s.t.Fatalf("%d links for %d schools", len(schools), count)
 	}
@@ -304,6 +301,7 @@ func (s server) wantMachinesOnlyFromTheirAddress() {
 	s.recipe("Settings of one school", "")
 	school.signIn()
 	wantText(s.t, handshake(), "403 machines may not call from 127.0.0.1")
+	wantText(s.t, s.run("hadir host list"), "machine at 127.0.0.1 was refused")
 
 	s.run("echo HADIR_MACHINES_FROM=127.0.0.1 > /etc/hadir/schools/smp1.env; systemctl restart hadir@smp1")
 	school.signIn()
@@ -348,7 +346,7 @@ func (s server) moveSchool(school *hostedSchool) {
 	file := filepath.Join(t.TempDir(), "school.backup")
 	must(t, os.WriteFile(file, []byte(s.run("cat "+last[1])), 0o600))
 
-	school.pc = openLinks(t, s.run("hadir host add "+school.name))[0].pc
+	school.pc = s.openLinks(s.run("hadir host add " + school.name))[0].pc
 	school.upload(key, file)
 	school.admin = school.signIn()
 	school.confirmCopy()
@@ -375,8 +373,7 @@ func (s server) restoreLostData(remote string, school *hostedSchool) {
 // restoreHost brings all schools back on an empty machine.
 func (s server) restoreHost(key string, schools []*hostedSchool) {
 	t := s.t
-	s.recipe("Set up a host", "sudo apt")
-	s.run(certificateScript + "\n" + remoteScript)
+	s.installHost()
 	initialize, _, _ := strings.Cut(recipe(t, "Set up a host", "sudo hadir"), "\n")
 	s.refuses(initialize, "has the schools of another host")
 	s.run("hadir keygen operator.key")

@@ -6,23 +6,37 @@ import (
 	"fmt"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"runtime"
+	"slices"
+	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/needs"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
 const (
 	hostDomain = "absen.example.org"
-	hostRemote = "127.0.0.1:8099"
+	hostRemote = schoolAddress + ":8099"
+	// hostMonitor takes the place of the monitor in the manual's heartbeat URL.
+	hostMonitor   = schoolAddress + ":8098"
+	sharedAddress = "127.0.0.1"
+
+	// plugScript gives the process $0 the address $1 on the bridge of isolateHosts, once it has its own network.
+	plugScript = `number=${1##*.}; ip link delete host$number 2>/dev/null || true
+ip link add host$number master hosts up type veth peer name eth0 address 02:00:00:00:00:0$number netns $0
+nsenter --net --target $0 sh -ec "ip link set lo up; ip link set eth0 up; ip addr add $1/24 dev eth0
+	ip route add default via 10.0.0.254"`
 
 	// certificateScript and remoteScript stand for certbot and rclone config.
 	certificateScript = `dir=/etc/letsencrypt/live/` + hostDomain + `
@@ -37,19 +51,46 @@ var hostedLink = regexp.MustCompile(`(?m)^([a-z0-9-]+)\t(https://\S+/setup\?key=
 // server is a rented machine with a real systemd, in the network of isolate.
 type server struct {
 	machine
-	powerOff func()
+	address  string // sharedAddress, or its own on the bridge
+	disk     string // the directory with all of its files
+	cutPower func() // only kills it
+	powerOff func() // also prepares the next boot
 }
 
-// rentServer boots an empty machine, with the package in the home of root.
-func rentServer(t *testing.T, deb string) server {
+// isolateHosts is isolateWithDist for the package, and adds a bridge for servers with their own addresses.
+func isolateHosts(t *testing.T) (deb string) {
 	t.Helper()
-	dir := t.TempDir()
-	must(t, call("install", "-D", "-t", filepath.Join(dir, "root/root"), deb))
+	needs.Programs(t, "systemd", "apt", "systemd-nspawn", "mkfs.ext4", "rclone", "nginx")
+	deb = isolateWithDist(t, "linux/"+runtime.GOARCH, "hadir_*_"+runtime.GOARCH+".deb")
+	if deb != "" {
+		must(t, call("sh", "-ec", `ip link add hosts address 02:00:00:00:00:fe type bridge
+			ip link set hosts addrgenmode none; ip addr add 10.0.0.254/24 dev hosts; ip link set hosts up`))
+	}
+	return deb
+}
+
+// rentServer boots an empty machine at an address, with the package in the home of root.
+func rentServer(t *testing.T, deb, address string) server {
+	t.Helper()
+	s := server{machine: machine{t: t, dir: "/root", patience: 10 * time.Minute}, address: address, disk: t.TempDir()}
+	must(t, call("install", "-D", "-t", filepath.Join(s.disk, "root/root"), deb))
+	return s.boot()
+}
+
+// boot starts a machine that is off.
+func (s server) boot() server {
+	t, dir := s.t, s.disk
+	t.Helper()
 	args := []string{"--pid", "--mount-proc", "--kill-child", "testdata/container.sh", dir}
+	if s.address != sharedAddress {
+		args = slices.Insert(args, 0, "--net", "sh", "-c", `echo unplugged >&2
+			until ip route | grep -q default; do sleep 0.05; done; exec unshare "$@"`, "sh")
+	}
 	container, err := harness.Start("server", "unshare", args, nil)
 	must(t, err)
+	outer := strconv.Itoa(container.PID())
 
-	s := server{machine: machine{t: t, dir: "/root", patience: 10 * time.Minute}}
+	s.cutPower = container.Kill
 	s.powerOff = sync.OnceFunc(func() {
 		if t.Failed() {
 			t.Log(s.try("journalctl --no-pager -n 30 -u 'hadir*'; tail /var/log/nginx/error.log"))
@@ -61,9 +102,13 @@ func rentServer(t *testing.T, deb string) server {
 		must(t, api.Await(ctx, func() error { return call("sh", "-ec", removeGroups, filepath.Join(dir, "cgroups")) }))
 	})
 	t.Cleanup(s.powerOff)
+	if s.address != sharedAddress {
+		awaitOutput(t, container.Stderr, "unplugged\n")
+		must(t, call("sh", "-ec", plugScript, outer, s.address))
+	}
 
 	must(t, api.Await(within(t, patience), func() error {
-		pid, err := exec.Command("pgrep", "-x", "systemd").Output()
+		pid, err := exec.Command("sh", "-c", `pgrep -x systemd -P "$(pgrep -P $0)"`, outer).Output()
 		if err != nil {
 			return fmt.Errorf("no systemd: %w: %s", err, container.Stderr)
 		}
@@ -74,35 +119,76 @@ func rentServer(t *testing.T, deb string) server {
 	return s
 }
 
-// startRemote serves a directory for rclone, and returns it.
-func startRemote(t *testing.T) (dir string) {
-	t.Helper()
-	dir = t.TempDir()
-	args := []string{"serve", "webdav", "--addr", hostRemote, "--dir-cache-time", "0", "--config", os.DevNull, dir}
-	remote, err := harness.Start("remote", "rclone", args, nil)
-	must(t, err)
-	t.Cleanup(remote.Kill)
-	awaitMatch(t, remote.Stderr, "started")
-	return dir
+// copyServer is the remote of rclone, and the monitor that receives the heartbeats.
+type copyServer struct {
+	t          *testing.T
+	dir        string
+	stop       func() // leaves the monitor running
+	heartbeats atomic.Int32
 }
 
-// recipe runs commands of the manual.
-func (s server) recipe(section, prefix string) string {
+func startRemote(t *testing.T) *copyServer {
+	t.Helper()
+	c := &copyServer{t: t, dir: t.TempDir()}
+	c.start()
+
+	l, err := net.Listen("tcp", hostMonitor)
+	must(t, err)
+	count := http.HandlerFunc(func(http.ResponseWriter, *http.Request) { c.heartbeats.Add(1) })
+	monitor := &httptest.Server{Listener: l, Config: &http.Server{Handler: count}}
+	monitor.Start()
+	t.Cleanup(monitor.Close)
+	return c
+}
+
+func (c *copyServer) start() {
+	c.t.Helper()
+	args := []string{"serve", "webdav", "--addr", hostRemote, "--dir-cache-time", "0", "--config", os.DevNull, c.dir}
+	remote, err := harness.Start("remote", "rclone", args, nil)
+	must(c.t, err)
+	c.stop = remote.Kill
+	c.t.Cleanup(c.stop)
+	awaitMatch(c.t, remote.Stderr, "started")
+}
+
+func (c *copyServer) wantHeartbeats(want int32) {
+	c.t.Helper()
+	if got := c.heartbeats.Load(); got != want {
+		c.t.Errorf("%d heartbeats, want %d", got, want)
+	}
+}
+
+// recipe runs commands of the manual. changes has pairs of an example's value and its replacement.
+func (s server) recipe(section, prefix string, changes ...string) string {
 	s.t.Helper()
-	return s.run(strings.ReplaceAll(recipe(s.t, section, prefix), "amd64", runtime.GOARCH))
+	changes = append(changes, "amd64", runtime.GOARCH, "https://monitor.example.org", "http://"+hostMonitor)
+	return s.run(strings.NewReplacer(changes...).Replace(recipe(s.t, section, prefix)))
+}
+
+// installHost does all that precedes hadir host init or restore.
+func (s server) installHost() {
+	s.t.Helper()
+	s.recipe("Set up a host", "sudo apt")
+	s.run(certificateScript + "\n" + remoteScript)
+}
+
+// fails runs a command that must fail with some words.
+func (s server) fails(command string, words ...string) {
+	s.t.Helper()
+	out, err := s.try(command)
+	if err == nil {
+		s.t.Fatalf("%s has succeeded:\n%s", command, out)
+	}
+	wantText(s.t, err.Error(), words...)
 }
 
 // refuses runs a command that must fail with some words, and must leave the schools and their files as they are.
 func (s server) refuses(command string, words ...string) {
 	s.t.Helper()
 	const state = `find /etc/hadir /etc/nginx/conf.d /etc/systemd/system /var/lib/hadir-host /var/lib/private \
-		-maxdepth 2 2>/dev/null | sort`
+		-maxdepth 2 ! -name copy-failure 2>/dev/null | sort`
 	before := s.run(state)
-	_, err := s.try(command)
-	if err == nil {
-		s.t.Fatalf("%s has succeeded", command)
-	}
-	wantText(s.t, err.Error(), words...)
+	s.fails(command, words...)
 	if after := s.run(state); after != before {
 		s.t.Errorf("%s has changed the files from\n%s\nto\n%s", command, before, after)
 	}
@@ -111,10 +197,17 @@ func (s server) refuses(command string, words ...string) {
 // hostedSchool is a school of a server, with the browser of its administrator.
 type hostedSchool struct {
 	*pc
-	name   string
-	admin  api.Client
-	gate   api.Client
-	pupils []uint64
+	name    string
+	admin   api.Client
+	gate    api.Client
+	pupils  []uint64
+	address *atomic.Value // of the server that its name resolves to
+}
+
+// moveTo points the school's name at a server.
+func (s *hostedSchool) moveTo(to server) {
+	s.address.Store(to.address)
+	s.browser.CloseIdleConnections()
 }
 
 // visitSchool returns a browser that reaches every host name at nginx.
@@ -122,21 +215,25 @@ func visitSchool(t *testing.T, name string) *hostedSchool {
 	t.Helper()
 	p := newPC(t, nil)
 	p.base = "https://" + name + "." + hostDomain
+	address := new(atomic.Value)
+	address.Store(sharedAddress)
 	p.browser.Transport = &http.Transport{
 		TLSClientConfig: &tls.Config{InsecureSkipVerify: true},
 		DialContext: func(ctx context.Context, network, addr string) (net.Conn, error) {
 			_, port, _ := strings.Cut(addr, ":")
-			return new(net.Dialer).DialContext(ctx, network, "127.0.0.1:"+port)
+			dialer := net.Dialer{Timeout: 5 * time.Second} // A server that is off does not answer.
+			return dialer.DialContext(ctx, network, fmt.Sprint(address.Load(), ":", port))
 		},
 	}
-	return &hostedSchool{pc: p, name: name}
+	return &hostedSchool{pc: p, name: name, address: address}
 }
 
 // openLinks opens the link of each school that hadir host add has printed.
-func openLinks(t *testing.T, output string) (schools []*hostedSchool) {
-	t.Helper()
+func (s server) openLinks(output string) (schools []*hostedSchool) {
+	s.t.Helper()
 	for _, m := range hostedLink.FindAllStringSubmatch(output, -1) {
-		school := visitSchool(t, m[1])
+		school := visitSchool(s.t, m[1])
+		school.moveTo(s)
 		school.want(school.open(strings.TrimPrefix(m[2], school.base)), "Yayasan Contoh")
 		schools = append(schools, school)
 	}
@@ -191,7 +288,7 @@ func (s server) measureIdle(idle time.Duration) {
 	var schools []*hostedSchool
 	for first := 1; first <= count; first += batch {
 		links := s.run(fmt.Sprintf("hadir host add $(seq -f sd%%g %d %d)", first, first+batch-1))
-		for _, school := range openLinks(s.t, links) {
+		for _, school := range s.openLinks(links) {
 			school.found(pupils)
 			schools = append(schools, school)
 		}

@@ -1,0 +1,64 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+)
+
+// Check reads the backups that Restore would use, and changes nothing. It needs no host. A founded school without a
+// good newest copy is an error.
+func (h *Host) Check(ctx context.Context, source Source) error {
+	if source.School != "" {
+		return h.checkSchool(ctx, source)
+	}
+	a, err := h.openSource(ctx, source)
+	if err != nil {
+		return err
+	}
+	if _, err := a.readSettings(ctx); err != nil {
+		return err
+	}
+
+	err = h.eachSchool(ctx, a, func(school string) (string, error) {
+		return h.check(func(dir string) (download, error) { return h.download(ctx, a, school, dir) })
+	})
+	return errors.Join(err, a.damage)
+}
+
+func (h *Host) checkSchool(ctx context.Context, source Source) error {
+	names, err := checkNames([]string{source.School})
+	if err != nil {
+		return err
+	}
+	source.School = names[0]
+
+	result, err := h.check(func(dir string) (download, error) { return h.fetchChosen(ctx, source, dir) })
+	if err != nil {
+		return fmt.Errorf("%s: %w", source.School, err)
+	}
+	h.print("%s\t%s", source.School, result)
+	return nil
+}
+
+func (h *Host) check(fetch fetchFunc) (string, error) {
+	d, err := h.tryFetch(fetch)
+	if err != nil {
+		return "", err
+	}
+	if d.skipped > 0 {
+		return "", errors.New("it can be restored only " + d.describe())
+	}
+	return "can be restored, " + d.describe(), nil
+}
+
+// tryFetch fetches a backup into a temporary directory, and deletes it.
+func (h *Host) tryFetch(fetch fetchFunc) (download, error) {
+	dir, err := os.MkdirTemp(h.path("/var/tmp"), "hadir-check-")
+	if err != nil {
+		return download{}, err
+	}
+	d, err := fetch(dir)
+	return d, errors.Join(err, os.RemoveAll(dir))
+}

@@ -1,0 +1,88 @@
+package host
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+)
+
+// storedSettings is the content of hostFile.
+//
+// Version 0.5.0 ignores claims, but it writes nothing to a remote whose settings it cannot decode. So a restored host
+// stores its settings inside a JSON array, which locks out a replaced host of that version.
+type storedSettings struct {
+	settings   Settings
+	isRestored bool
+}
+
+// MarshalJSON implements json.Marshaler.
+func (s *storedSettings) MarshalJSON() ([]byte, error) {
+	if s.isRestored {
+		return json.Marshal([]Settings{s.settings})
+	}
+	return json.Marshal(s.settings)
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (s *storedSettings) UnmarshalJSON(text []byte) error {
+	s.isRestored = bytes.HasPrefix(text, []byte("["))
+	if s.isRestored {
+		return json.Unmarshal(text, &[1]*Settings{&s.settings})
+	}
+	return json.Unmarshal(text, &s.settings)
+}
+
+func (r *remote) readSettings(ctx context.Context) (Settings, error) {
+	var s storedSettings
+	err := r.readSealed(ctx, hostFile, &s)
+	if errors.Is(err, errMissing) {
+		return Settings{}, fmt.Errorf("%s has no copies of a host: give the folder of hadir host init", r.place)
+	}
+	return s.settings, err
+}
+
+// storeSettings stores the settings unless the remote has them. It refuses a remote with another operator's copies.
+func (r *remote) storeSettings(ctx context.Context, s Settings) error {
+	next := storedSettings{settings: s, isRestored: r.claim.term > firstTerm}
+	var stored storedSettings
+	err := r.readSealed(ctx, hostFile, &stored)
+	if err == nil && stored == next {
+		return nil
+	}
+	if isUnusable(err) {
+		err = r.checkKey(ctx)
+	}
+	if err != nil {
+		return err
+	}
+	return r.writeSealed(ctx, hostFile, &next)
+}
+
+// checkKey returns an error if the remote has complete copies, and the key opens none of each school's last.
+func (r *remote) checkKey(ctx context.Context) error {
+	copies, err := r.list(ctx)
+	if err != nil {
+		return err
+	}
+
+	var refusal error
+	for school, names := range copies {
+		whole := complete(names)
+		if len(whole) == 0 {
+			continue
+		}
+		err := r.readSealed(ctx, schoolFile(school, slices.Max(whole)+sealedSuffix), new(secrets))
+		if !errors.Is(err, errSealed) {
+			return err
+		}
+		refusal = r.refuseAsForeign()
+	}
+	return refusal
+}
+
+func (r *remote) refuseAsForeign() error {
+	return fmt.Errorf("%s has the schools of another host: run hadir host restore, or give another folder", r.place)
+}

@@ -1,0 +1,78 @@
+package host
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/hadir-school/hadir/store"
+)
+
+// fetchChosen puts the backup that a source selects for its school into a directory. It never takes another backup in
+// the place of a named one.
+func (h *Host) fetchChosen(ctx context.Context, source Source, dir string) (download, error) {
+	if info, err := os.Stat(source.Backup); err == nil && info.Mode().IsRegular() {
+		return h.fetchFile(ctx, source, dir)
+	}
+	a, err := h.openSource(ctx, source)
+	if err != nil {
+		return download{}, err
+	}
+	if source.Backup == "" {
+		return h.download(ctx, a, source.School, dir)
+	}
+
+	name := strings.TrimPrefix(source.Backup, a.at(schoolFile(source.School, "")))
+	copies := slices.Sorted(slices.Values(complete(a.copies[source.School])))
+	if !slices.Contains(copies, name) {
+		return download{}, fmt.Errorf("%s is neither a file nor a copy of this school; its copies are: %s",
+			source.Backup, cmp.Or(strings.Join(copies, ", "), "none"))
+	}
+	return a.download(ctx, source.School, name, dir)
+}
+
+// fetchFile reads a backup on this machine. Only the school's key proves that the file belongs to the school.
+func (h *Host) fetchFile(ctx context.Context, source Source, dir string) (download, error) {
+	key, err := h.findKey(ctx, source, dir)
+	if err != nil {
+		return download{}, fmt.Errorf("cannot find the school's key: %w", err)
+	}
+	file, err := os.Open(source.Backup)
+	if err != nil {
+		return download{}, err
+	}
+	defer file.Close()
+
+	d, err := receive(ctx, dir, secrets{Key: key}, func(to io.Writer) error {
+		_, err := io.Copy(to, file)
+		return err
+	})
+	if errors.Is(err, store.ErrBackupKey) {
+		return download{}, fmt.Errorf("%s is not encrypted with this school's key: choose one of its own backups",
+			source.Backup)
+	} else if err != nil {
+		return download{}, fmt.Errorf("%s: %w", source.Backup, err)
+	}
+	return d, nil
+}
+
+// findKey returns the key in a school's data directory. If that is unusable, it takes the key of the newest copy.
+func (h *Host) findKey(ctx context.Context, source Source, dir string) (string, error) {
+	key, err := h.readKey(source.School)
+	if err == nil {
+		return key, nil
+	}
+	h.note("%s: taking the key from the copies: %s", source.School, err)
+
+	source.Backup = ""
+	d, err := h.fetchChosen(ctx, source, dir)
+	if err != nil {
+		return "", err
+	}
+	return d.Key, nil
+}
