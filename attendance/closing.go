@@ -39,9 +39,9 @@ const NotTakenLevel = 15
 // MinutesLevel is the lowest command level at which a closing has an edition, and may have minutes.
 const MinutesLevel = 16
 
-// Edition names the rules by which attendance codes follow from stored facts. It is the command level of the last
-// release that has changed a result of facts which were stored before it.
-const Edition uint32 = 16
+// Edition names the rules by which attendance codes and hours worked follow from stored facts. It is the command level
+// of the last release that has changed a result of facts which were stored before it.
+const Edition uint32 = 17
 
 // Closing is one revision of a group's month: its figures as they were signed. It never changes. It has no names of
 // people, so an erasure need not touch it.

@@ -39,7 +39,7 @@ func (j *judge) rereadDepartures(steps []step) {
 // endsStay reports whether step k, an arrival, is the end of the stay that began with came.
 func (j *judge) endsStay(came step, steps []step, k int) bool {
 	x := steps[k]
-	if came.of == 0 || x.corrected != 0 {
+	if came.of == 0 || x.corrected != 0 || j.isRollArrival(x.Sighting) {
 		return false
 	}
 	i := j.sessionEndedBy(came.of.last(), steps[k-1], x)

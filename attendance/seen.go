@@ -115,7 +115,7 @@ func (j *judge) lastTick() (step, Observed) {
 				continue
 			}
 			if leave := j.Leave(j.dated(i)); !leave.isWhole() {
-				return step{Sighting: Sighting{Seq: o.Seq, At: o.At, Kind: In}, minute: j.minute(o.At), of: only(i)}, o
+				return step{Sighting: o.asArrival(), minute: j.minute(o.At), of: only(i)}, o
 			}
 		}
 	}

@@ -53,10 +53,10 @@ func (w Work) Count(m Mark) WorkMinutes {
 }
 
 // MinutesOn returns the minutes of a person in all sessions of a day. It needs the same facts as Worked.
-func MinutesOn(f JudgeInput, day Day, asOf Millis) (sum WorkMinutes) {
+func MinutesOn(f JudgeInput, day Day, asOf Millis, edition uint32) (sum WorkMinutes) {
 	var marks [MaxSessions]Mark
 	copy(marks[:], Judge(f, day, asOf).Marks)
-	for i, w := range Worked(f, day, asOf) {
+	for i, w := range Worked(f, day, asOf, edition) {
 		sum.Add(w.Count(marks[i]))
 	}
 	return sum
@@ -64,7 +64,12 @@ func MinutesOn(f JudgeInput, day Day, asOf Millis) (sum WorkMinutes) {
 
 // Worked returns the work of a person for each session of a day, or one for a day without school. It counts the same
 // check-ins and corrections as Judge, and the stays that have ended by asOf. f must cover the two days before, too.
-func Worked(f JudgeInput, day Day, asOf Millis) []Work {
+//
+// From RollHoursEdition on, the result of [JudgeInput.ArrivalByRoll] counts as a check-in.
+func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
+	if edition >= RollHoursEdition {
+		f = withRollArrivals(f, day, asOf)
+	}
 	r := readDay(&f, day, asOf)
 
 	var all []Work

@@ -48,7 +48,11 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	if err != nil {
 		return err
 	}
-	o := me.Facts.SeenAtWork(me.Session.Day, me.Session.Number, me.Mark())
+	day, session := me.Session.Day, me.Session.Number
+	o := me.Facts.SeenAtWork(day, session, me.Mark())
+	if me.Mark().ArrivedAt != 0 { // The timesheet starts at a roll call that precedes the check-in.
+		o = me.Facts.ArrivalByRoll(day, session, me.Mark()).Observation
+	}
 	if !o.IsTick() {
 		d.WasElsewhere = o.Saw == attendance.Unknown
 		return nil
@@ -65,14 +69,16 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	return nil
 }
 
-// offerCheckIn sets the times and the offer. Until the caller has come, that is the check-in, unless she is free or on
-// leave. It is the check-out after a roll, or when the check-in page puts that first.
+// offerCheckIn sets the times and the offer. Until the caller has an arrival, that is the check-in, unless she is free
+// or on leave. The staff roll call gives her no arrival. The offer is the check-out after her own roll call, or when
+// the check-in page puts that first.
 func offerCheckIn(today ui.Today, d *ui.OwnDay) {
 	m := today.Mark
 	isDue := m == nil
 	if m != nil && len(today.Hours) > 0 {
 		d.In, d.Out = m.In, m.Out
-		isDue = slices.Contains([]ui.Code{ui.NotYet, ui.Absent, ui.Unknown}, m.Code)
+		isMarkedByOthers := (m.Code == ui.Present || m.Code == ui.Late) && d.Roll == nil && d.Out.IsZero()
+		isDue = isMarkedByOthers || slices.Contains([]ui.Code{ui.NotYet, ui.Absent, ui.Unknown}, m.Code)
 	} else {
 		d.In, d.Out = firstInAndLastOut(today.Rows)
 	}

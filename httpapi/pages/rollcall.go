@@ -83,7 +83,11 @@ func fillRollCall(
 
 	d.OffersAll = call.OffersAll()
 	for _, seat := range call.Rows {
-		row := uiSeat(tx, seat, sent.Changes[seat.ID], ticksAll && d.OffersAll, call.IsOver)
+		change := sent.Changes[seat.ID]
+		if _, isSent := sent.Opened[seat.ID]; !isSent && change.Answer == register.Unknown {
+			change = seat.Suggestion()
+		}
+		row := uiSeat(tx, seat, change, ticksAll && d.OffersAll, call.IsOver)
 		if sent.Changes[seat.ID].Shown {
 			row.Evidence = string(sent.Opened[seat.ID].Evidence)
 		} else if row.Was != "" {

@@ -80,6 +80,7 @@ type Row struct {
 	checkedInAt attendance.Millis      // the first check-in that is not remote; 0 for none
 	oldTick     attendance.Observation // see [RollCall.impliesTick]; zero for none
 
+	tookRoll   bool // the member has saved a roll call or a lesson on that day, at any place
 	mayApprove bool // the caller may approve Report, on all of its days
 
 	// [Answers.Read] sets these.
@@ -98,6 +99,15 @@ func (s Row) isTickedByAll() bool {
 		return !s.Left()
 	}
 	return s.Missing() && !s.HasCorrectedLetter
+}
+
+// Suggestion returns the change with which a new form opens the row, or zero. A teacher without an answer is marked
+// present if she has saved a roll call that day, even from an unknown place. Only saving the form stores that.
+func (s Row) Suggestion() Change {
+	if !s.tookRoll || s.Answer != Unknown {
+		return Change{}
+	}
+	return Change{Answer: Present, ByAll: s.Expected == attendance.ExpectUnknown}
 }
 
 // hasOwn reports whether this roll has stored an observation of one kind.
@@ -258,6 +268,13 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 	}
 	if s.Seen, err = SeenByOthers(all.s.ReadTx, a.Facts, s.look, r.isOwn); err != nil {
 		return s, err
+	}
+	saved, tookRoll := a.Facts.OwnObservation(a.Session.Day)
+	s.tookRoll = tookRoll
+	if tookRoll && s.Missing() && s.Seen.Code == 0 { // The member has saved it in another session.
+		if s.Seen, err = ReadSeen(all.s.ReadTx, saved); err != nil {
+			return s, err
+		}
 	}
 
 	if !r.IsOver {

@@ -24,6 +24,7 @@ func newHomeroom(t *testing.T) school {
 func TestRollSpeaksForItsTeacher(t *testing.T) {
 	t.Parallel()
 	const present, unknown = "H||||||took a roll at school", "?||||||Not taken · took a roll, place unknown"
+	const started = "H|07:20|||||no check-out · took a roll at school"
 	const absent, sick = "A||||||Absent", `{"user_id":7,"first":"2026-11-23","code":"sick"}`
 	take := func(s school) { s.openRoll(sariID, rollOfClass).all().save() }
 	fromHome := func(s school) { take(school{s.outside(forMembers)}) }
@@ -31,12 +32,12 @@ func TestRollSpeaksForItsTeacher(t *testing.T) {
 		act  func(school)
 		want string
 	}{
-		"at school":        {take, present},
+		"at school":        {take, started},
 		"after hours":      {func(s school) { s.setClock(monday, "15:00"); take(s) }, present},
 		"in the evening":   {func(s school) { s.setClock(monday, "19:00"); take(s) }, unknown},
 		"from outside":     {fromHome, unknown},
 		"hosted":           {func(s school) { take(school{s.hosted(smp1)}) }, unknown},
-		"outside, then in": {func(s school) { fromHome(s); take(s) }, present},
+		"outside, then in": {func(s school) { fromHome(s); take(s) }, started},
 		"ill in bed":       {func(s school) { s.must(adminID, "POST /notes", sick); fromHome(s) }, "S||||||Sick"},
 		"an earlier day":   {func(s school) { s.openRoll(sariID, rollOfFriday).all().save() }, absent},
 		"by a colleague":   {func(s school) { s.openRoll(teacherID, rollOfClass).all().save() }, absent},
@@ -147,7 +148,7 @@ func TestOwnDayNamesTheRoll(t *testing.T) {
 	s.tapOwnDay(sariID, "/agenda/own", "out")
 	s.wantWords(sariID, "/agenda/own", "You left at 14:20", "!I'm leaving")
 	s.setClock(tuesday, "06:00")
-	s.wantSarisRow(monday, "H||14:20||||took a roll at school")
+	s.wantSarisRow(monday, "H|07:25|14:20|6:55|||took a roll at school")
 }
 
 // tapOwnDay presses the button for a kind of check-in on a page.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/store"
 )
 
 // needsMinutes reports whether the minutes of a sheet must be computed: to compare them with its last revision, or to
@@ -37,13 +38,42 @@ func (r reader) addMinutes(s *Sheet) error {
 			return err
 		}
 		for day := r.Days.Since; day < min(r.Days.Until, s.today+1); day++ {
-			if facts.InAny(day, s.GroupID) {
-				s.Rows[i].Minutes.Add(attendance.MinutesOn(facts, day, now))
+			if !facts.InAny(day, s.GroupID) {
+				continue
 			}
+			edition, err := HoursEdition(r.ReadTx, &facts, day)
+			if err != nil {
+				return err
+			}
+			s.Rows[i].Minutes.Add(attendance.MinutesOn(facts, day, now, edition))
 		}
 	}
 	s.HasMinutes = true
 	return nil
+}
+
+// editionAt returns the newest edition that all nodes of a cluster at a command level know.
+func editionAt(level uint32) uint32 { return min(level, attendance.Edition) }
+
+// HoursEdition returns the edition of the rules for a person's hours worked on a day. A closed month keeps the edition
+// of its first revision, so that neither an upgrade nor a colleague's correction changes signed hours. For a person in
+// several groups, the oldest edition applies.
+func HoursEdition(tx *store.ReadTx, f *attendance.JudgeInput, day attendance.Day) (uint32, error) {
+	edition := editionAt(tx.Meta().Level)
+	if _, ok := f.OwnObservation(day); !ok { // All editions agree, so no revision needs to be decoded.
+		return edition, nil
+	}
+
+	for _, group := range f.GroupsOn(day) {
+		revisions, err := tx.Closings(group, day.Only())
+		if err != nil {
+			return 0, err
+		}
+		if len(revisions) > 0 {
+			edition = min(edition, revisions[0].Edition)
+		}
+	}
+	return edition, nil
 }
 
 // minutesNote lists the minutes of each row. A printed month has no room for more columns.

@@ -71,7 +71,7 @@ func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLev
 func (s Sheet) next() attendance.Closing {
 	x := attendance.Closing{GroupID: s.GroupID, Month: s.Days.Since, Revision: uint32(len(s.Revisions) + 1), Name: s.Name}
 	if s.level >= attendance.MinutesLevel {
-		x.Edition, x.HasMinutes = attendance.Edition, s.HasMinutes
+		x.Edition, x.HasMinutes = editionAt(s.level), s.HasMinutes
 	}
 	for _, row := range s.Rows {
 		line := attendance.Line{UserID: row.ID, Days: row.Days, Minutes: row.Minutes}

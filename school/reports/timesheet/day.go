@@ -148,16 +148,21 @@ func (t Totals) minutes() attendance.WorkMinutes {
 	return attendance.WorkMinutes{Worked: t.Worked, Late: t.Late, Early: t.Early}
 }
 
-// dayOf returns a day of a person as it stands at a time.
-func dayOf(f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis) Day {
+// dayOf returns a day of a person as it stands at a time. edition is the result of [recap.HoursEdition].
+func dayOf(
+	f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis, edition uint32,
+) Day {
 	today, _ := f.Zone.Day(now)
 	letters := recap.LettersOf(verdict, date > today)
 	d := Day{Date: date, Groups: f.GroupsOn(date)}
-	for i, work := range attendance.Worked(f, date, now) {
+	for i, work := range attendance.Worked(f, date, now, edition) {
 		var s Session
 		if i < len(verdict.Marks) && date <= today {
 			s.Mark = verdict.Marks[i]
 			s.Saved = f.SeenAtWork(date, uint8(i+1), s.Mark).Saw
+			if o := f.ArrivalByRoll(date, uint8(i+1), s.Mark); o.IsTick() && o.At == work.In {
+				s.Saved = o.Saw
+			}
 		}
 		s.Code = letters[i].Judged()
 		if s.Code != 0 && s.Code != attendance.NoSchool {

@@ -81,7 +81,42 @@ func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
 	}
 }
 
+func TestRollCallsOnADayWithTwoSessions(t *testing.T) {
+	date, _ := attendance.ParseDay("2026-11-23")
+	zone := attendance.DefaultParams().Zone
+	hours := attendance.SpecialDay{
+		Dates:    attendance.Dates{First: date, Last: date},
+		Sessions: []attendance.Hours{attendance.NewHours(7*60, 12*60), attendance.NewHours(13*60, 16*60)},
+	}
+	type minutes = []attendance.Minute
+	for name, c := range map[string]struct {
+		rolls, checkOuts minutes
+		want             attendance.Minute
+	}{
+		"one stay":     {minutes{8 * 60, 14 * 60}, minutes{16 * 60}, 8 * 60},
+		"two stays":    {minutes{8 * 60, 14 * 60}, minutes{12 * 60, 16 * 60}, 6 * 60},
+		"no check-out": {minutes{8 * 60, 15*60 + 50}, nil, 0},
+	} {
+		f := attendance.JudgeInput{Zone: zone, Groups: map[uint64]attendance.DaySet{1: {attendance.Always()}}}
+		f.Entered = []attendance.Fact{{Content: hours}}
+		for i, at := range c.rolls {
+			o := attendance.Observation{Day: date, Session: uint8(i + 1), Saw: attendance.Present, SavedFor: 2}
+			o.At = zone.At(date, at)
+			f.Observations = append(f.Observations, attendance.Observed{Seq: uint64(at), Observation: o})
+		}
+		for _, at := range c.checkOuts {
+			out := attendance.Sighting{Seq: uint64(at), Kind: attendance.Out, At: zone.At(date, at)}
+			f.Records = append(f.Records, out)
+		}
+
+		got := judgedDay(f, date, zone.Start(date+2)).Totals()
+		if got.Worked != c.want || got.Late != 0 || got.Doubtful != 0 {
+			t.Errorf("%s: %+v, want %d minutes worked, none late, and no doubt", name, got, c.want)
+		}
+	}
+}
+
 // judgedDay returns the day of a person without a class or a closed month.
 func judgedDay(f attendance.JudgeInput, date attendance.Day, now attendance.Millis) Day {
-	return dayOf(f, attendance.Judge(f, date, now), date, now)
+	return dayOf(f, attendance.Judge(f, date, now), date, now, attendance.Edition)
 }

@@ -6,8 +6,9 @@
 // # Invariants
 //
 //   - The letters are those of the recap: both come from [store.Turnouts], and a day after today has none.
-//   - Time is counted only between an arrival and a departure; see [attendance.Worked]. A teacher who has only saved a
-//     roll or a lesson is present without hours.
+//   - Time is counted only between an arrival and a departure; see [attendance.Worked]. A teacher's own roll call or
+//     lesson can be the arrival, but adds no minutes late.
+//   - A closed month keeps its rules for hours; see [recap.HoursEdition].
 //   - Each check-in that no correction discards is on a sheet, or lies within a stay.
 //   - A sheet names a revision only if its letters, and its minutes if that has any, equal the stored ones.
 //   - Only the principal's duty widens a teacher's rights. A sheet that lacks days for that reason has no signatures.

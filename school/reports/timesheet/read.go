@@ -178,12 +178,8 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 		belongs := r.GroupID == 0 || facts.InAny(date, r.GroupID)
 		switch {
 		case belongs && visible.Overlaps(date.Only()):
-			verdict, err := r.turnouts.Judge(u, facts, date)
+			day, err = r.day(u, facts, date, now)
 			if err != nil {
-				return s, err
-			}
-			day = dayOf(facts, verdict, date, now)
-			if day.InDoubt, err = r.isInDoubt(&facts, day); err != nil {
 				return s, err
 			}
 		case belongs && facts.IsMember(date) && len(facts.Sessions(date)) > 0:
@@ -194,6 +190,24 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 	}
 	err = r.describeGroups(&s, facts)
 	return s, err
+}
+
+// day returns one date of a person's sheet.
+func (r reader) day(
+	u attendance.User, f attendance.JudgeInput, date attendance.Day, now attendance.Millis,
+) (Day, error) {
+	verdict, err := r.turnouts.Judge(u, f, date)
+	if err != nil {
+		return Day{}, err
+	}
+	edition, err := recap.HoursEdition(r.ReadTx, &f, date)
+	if err != nil {
+		return Day{}, err
+	}
+
+	day := dayOf(f, verdict, date, now, edition)
+	day.InDoubt, err = r.isInDoubt(&f, day)
+	return day, err
 }
 
 // isInDoubt returns Day.InDoubt.

@@ -1,0 +1,62 @@
+package attendance
+
+import "slices"
+
+// RollHoursEdition is the first edition in which a teacher's own roll call or lesson starts her hours worked.
+const RollHoursEdition uint32 = 17
+
+// ArrivalByRoll returns the teacher's own observation that is her arrival for a session, or zero. m is the mark of that
+// session.
+//
+// A roll call that she saves at school at 07:31 is her arrival, even if she checks in at 09:00. An earlier check-in and
+// a corrected arrival take precedence. A roll call that she saves after the session has no time, and is no arrival.
+func (f *JudgeInput) ArrivalByRoll(day Day, session uint8, m Mark) Observed {
+	hasCome := m.Code == Present || m.Code == Late || m.Flags&WasSentHome != 0
+	if !hasCome || f.Corrections(day, session).in.Set {
+		return Observed{}
+	}
+
+	for _, o := range f.Observations.In(day, session) {
+		isFirst := m.ArrivedAt == 0 || o.At < m.ArrivedAt
+		if o.IsOwn() && o.IsTick() && !o.Afterwards && isFirst {
+			return o
+		}
+	}
+	return Observed{}
+}
+
+// OwnObservation returns the first observation of a day that comes from the person's own roll call or lesson, wherever
+// it was saved. ok is false if the day has none.
+func (f *JudgeInput) OwnObservation(day Day) (_ Observation, ok bool) {
+	for i := range uint8(MaxSessions) {
+		for _, o := range f.Observations.In(day, i+1) {
+			if o.IsOwn() {
+				return o.Observation, true
+			}
+		}
+	}
+	return Observation{}, false
+}
+
+// withRollArrivals returns the facts with a check-in for each result of ArrivalByRoll on a day. Each session is
+// evaluated with the arrivals before it, so a roll call at 13:05 does not interrupt a stay from 07:31 to 17:00.
+func withRollArrivals(f JudgeInput, day Day, asOf Millis) JudgeInput {
+	if _, ok := f.OwnObservation(day); !ok || !f.IsMember(day) {
+		return f
+	}
+
+	for i := range f.Sessions(day) {
+		o := f.ArrivalByRoll(day, uint8(i+1), Judge(f, day, asOf).Marks[i])
+		if o.At != 0 {
+			f.Records = append(slices.Clip(f.Records), o.asArrival())
+		}
+	}
+	return f
+}
+
+func (o Observed) asArrival() Sighting { return Sighting{Seq: o.Seq, At: o.At, Kind: In} }
+
+// isRollArrival reports whether withRollArrivals has added a check-in. Its direction is certain.
+func (f *JudgeInput) isRollArrival(x Sighting) bool {
+	return slices.ContainsFunc(f.Observations, func(o Observed) bool { return o.IsOwn() && o.asArrival() == x })
+}

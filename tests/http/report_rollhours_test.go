@@ -1,0 +1,107 @@
+package http_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// rollAt saves Sari's roll call of class 1 on Monday.
+func (s school) rollAt(clock string) {
+	s.t.Helper()
+	s.setClock(monday, clock)
+	s.openRoll(sariID, rollOfClass).all().save()
+}
+
+func TestTimesheetStartsAtTheRollCall(t *testing.T) {
+	t.Parallel()
+	const byRoll = "H|07:31|14:20|6:49|||took a roll at school"
+	correct := func(fields string) func(school) {
+		return func(s school) {
+			s.must(adminID, "POST /corrections", `{"user_id":7,"date":"`+monday+`","reason":"x",`+fields+`}`)
+		}
+	}
+	for name, c := range map[string]struct {
+		then        func(school)
+		page, sheet string
+	}{
+		"alone":          {func(school) {}, "Present at 07:31", byRoll},
+		"saved again":    {func(s school) { s.rollAt("09:00") }, "Present at 07:31", byRoll},
+		"later check-in": {func(s school) { s.checkInAt("09:00", sariID, "in") }, "Present at 07:31", byRoll},
+		"errand": {
+			func(s school) { s.checkInAt("10:00", sariID, "out"); s.checkInAt("11:00", sariID, "in") },
+			"Present at 07:31", "H|07:31|14:20|5:49|||out 10:00–11:00 · took a roll at school",
+		},
+		"corrected arrival": {correct(`"in":"08:00"`), "08:00", "T|08:00|14:20|6:20|60||corrected"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newHomeroom(t)
+			s.rollAt("07:31")
+			c.then(s)
+			s.wantWords(sariID, "/agenda/own", c.page)
+			s.checkInAt("14:20", sariID, "out")
+			s.setClock(tuesday, "06:00")
+			s.wantSarisRow(monday, c.sheet)
+		})
+	}
+}
+
+func TestClosedMonthKeepsItsRuleForRollCalls(t *testing.T) {
+	t.Parallel()
+	const withoutHours = "H||14:20||||took a roll at school"
+	for level, want := range map[uint32]string{
+		attendance.MinutesLevel - 1: withoutHours,
+		attendance.MinutesLevel:     withoutHours,
+		attendance.Level:            "H|07:31|14:20|6:49|||took a roll at school",
+	} {
+		s := newHomeroom(t)
+		s.rollAt("07:31")
+		s.checkInAt("14:20", sariID, "out")
+		s.setClock("2026-12-01", "09:00")
+		s.closeAt(level)
+		check := func(revision string) {
+			t.Helper()
+			s.wantSarisRow(monday, want)
+			s.wantWords(adminID, "/timesheets?"+sarisMonth, revision, "!Draft")
+			s.wantWords(adminID, "/timesheets?"+staffNovember, revision, "!Draft")
+		}
+		check("Revision 1")
+
+		s.must(adminID, "POST /corrections", `{"user_id":8,"date":"`+monday+`","code":"sick","reason":"surat"}`)
+		check("Revision 2")
+	}
+}
+
+func TestTeacherOnTheStaffRollCanStillStartHerHours(t *testing.T) {
+	t.Parallel()
+	s := newHomeroom(t)
+	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","all_present":true}`)
+	s.rollAt("07:31")
+	s.tapOwnDay(sariID, "/agenda/own", "in")
+	s.setClock(monday, "14:20")
+	s.tapOwnDay(sariID, "/agenda/own", "out")
+	s.wantSarisRow(monday, "H|07:31|14:20|6:49|||")
+}
+
+func TestStaffRollSuggestsPresentAfterALateRollCall(t *testing.T) {
+	t.Parallel()
+	const staffRoll = "/groups/3/roll-call?date=" + monday
+	for _, want := range []string{"present", "absent"} {
+		s := newHomeroom(t)
+		late := s.openRoll(sariID, rollOfClass).all().takenAt("07:20")
+		s.setClock(tuesday, "06:30")
+		late.save()
+
+		form := s.openRoll(adminID, staffRoll)
+		s.wantLetters(sariID, monday, "absent not_taken")
+		if want == "absent" {
+			form = form.set(sariID, want).sure()
+		}
+		s.form(adminID, staffRoll, form.values.Encode(), http.StatusSeeOther)
+		s.wantLetters(sariID, monday, want)
+		if isTicked := s.openRoll(adminID, staffRoll).values.Has("pick.7"); isTicked != (want == "present") {
+			t.Errorf("after saving %s, the row is ticked: %t", want, isTicked)
+		}
+	}
+}
