@@ -18,6 +18,7 @@ var sections = map[string]string{
 	"Result":      "phones",
 	"offline":     "phones#without-a-signal",
 	"History":     "letters",
+	"SickReport":  "staff#report-sick",
 
 	"UntakenDays": "trouble#a-day-without-power",
 

@@ -4,7 +4,7 @@ import "time"
 
 // OwnDay is the line about the teacher's own attendance.
 type OwnDay struct {
-	IsKept bool // the school keeps the attendance of its staff; if not, the line is empty
+	IsKept bool // the school keeps the attendance of its staff; if not, the line only offers the sick report
 
 	In, Out time.Time // zero for none
 

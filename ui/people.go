@@ -96,11 +96,24 @@ func (f PersonForm) Field(name string) Input {
 	return in
 }
 
-// Identifiers returns the fields of the identifiers, except some. Without a gate it leaves out an empty card or PIN.
+// needs reports whether a kind of identifier suits the person's role and the school.
+func (f PersonForm) needs(kind string) bool {
+	switch kind {
+	case "card", "machine_pin":
+		return f.HasGate
+	case "nis", "nisn":
+		return !f.IsStaff()
+	case "nip":
+		return f.IsStaff()
+	}
+	return true
+}
+
+// Identifiers returns the fields of the identifiers, except some. It leaves out the empty fields that the person
+// does not need.
 func (f PersonForm) Identifiers(except ...string) (all []Input) {
 	for _, kind := range []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"} {
-		needsGate := kind == "card" || kind == "machine_pin"
-		if !slices.Contains(except, kind) && (f.HasGate || !needsGate || f.Has(kind)) {
+		if !slices.Contains(except, kind) && (f.needs(kind) || f.Has(kind)) {
 			all = append(all, f.Field(kind))
 		}
 	}

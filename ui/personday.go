@@ -57,6 +57,7 @@ type PersonDay struct {
 
 	MayExcuse, MayCheckIn, IsLate bool
 	SeesGuardians, Reissues       bool
+	IsAtSchool                    bool // the person is a pupil who needs no further arrival
 	NoCheckOut                    bool // the person is a pupil, and pupils do not check out
 }
 

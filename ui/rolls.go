@@ -12,6 +12,8 @@ type Rolls struct {
 	Classes []RollMark // those whose session has opened, in the order of a school
 	Count              // of those that are taken
 
+	IsPartial bool // the user sees only some classes of the school
+
 	StartLater int       // classes
 	Start      time.Time // of the first of them
 }
@@ -64,16 +66,24 @@ type UntakenClass struct {
 	ID       uint64   // of the group
 	Teachers []string // those in charge who are not on leave
 	Leave    TeacherLeave
-	StandIns []string
+
+	StandIns     []string // those who are not on leave
+	StandInLeave TeacherLeave
 
 	MayTake     bool
 	MayRemind   bool   // another person is expected to take the roll
-	StandInHref string // "" unless the class needs or has a stand-in, and the user may name one
+	StandInHref string // "" unless the user may name a stand-in
 	IsMain      bool   // its first button is the filled one of the page
 }
 
 // OffersStandIn reports whether the class has no one for its roll, and the user may name someone.
-func (c UntakenClass) OffersStandIn() bool { return c.StandInHref != "" && len(c.StandIns) == 0 }
+func (c UntakenClass) OffersStandIn() bool {
+	isUncovered := len(c.Teachers) == 0 || c.StandInLeave.Name != ""
+	return c.StandInHref != "" && len(c.StandIns) == 0 && isUncovered
+}
+
+// HasLeave reports whether the teacher or a stand-in of the class is on leave.
+func (c UntakenClass) HasLeave() bool { return c.Leave.Name != "" || c.StandInLeave.Name != "" }
 
 // Label returns the short name of the class for a tile, or "?" if that is too long.
 func (c UntakenClass) Label() string {
@@ -83,7 +93,7 @@ func (c UntakenClass) Label() string {
 	return Unknown.Letter()
 }
 
-// TeacherLeave is why a class has none of its teachers. The zero value means that it has one.
+// TeacherLeave is why a teacher or a stand-in is away. The zero value means no leave.
 type TeacherLeave struct {
 	Name      string
 	IsSick    bool

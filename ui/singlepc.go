@@ -17,6 +17,7 @@ type SinglePC struct {
 
 	LastCheckIn, LastBackup time.Time // zero for none
 	IsBackupApart           bool      // it is on another disk than the data
+	NoGate                  bool      // roll calls record the attendance, so the last check-in says nothing about it
 	IsNightly               bool
 	Free                    Bytes     // on the disk; 0 if that is unknown
 	Machine                 time.Time // what the clock of the PC shows

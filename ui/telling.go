@@ -32,6 +32,8 @@ type UntoldRow struct {
 	Unsure      bool   // it may have arrived
 	Holds       []NoticeHold
 
+	Contact *ContactButton // nil unless the user may see the guardians
+
 	MaySend bool
 	Numbers string // path of the pupil's guardians; "" unless a number is missing or may be wrong
 	MayFix  bool   // the user may change them there

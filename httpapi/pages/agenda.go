@@ -61,10 +61,13 @@ func (s *Site) firstPage(r *auth.Request) error {
 
 // readAgenda reads the whole page. What takes long to read is no part of the live board.
 func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
-	if err := s.readFirstRoll(r, d); err != nil || d.Roll != nil {
+	if err := s.readFirstRoll(r, d); err != nil {
 		return err
 	}
-	if err := cmp.Or(s.readAgendaBoard(r, &d.Board), readOwnDay(r, &d.Own), readTodaysTeaching(r, d)); err != nil {
+	if err := readOwnDay(r, &d.Own); err != nil || d.Roll != nil {
+		return err
+	}
+	if err := cmp.Or(s.readAgendaBoard(r, &d.Board), readTodaysTeaching(r, d)); err != nil {
 		return err
 	}
 	if len(d.Board.Classes) == 0 && d.Board.School == nil {
@@ -274,6 +277,9 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	refreshAt(&d.Live, roll)
 	d.Doubtful = append(d.Doubtful, doubtfulIn(b.tx, roll)...)
 	class := ui.OwnClass{Card: cardsOf(r, []register.Roll{roll})[0], MayCall: mayCall(b.tx, roll), StandIn: g.standIn}
+	if d.Counting.NotYet && class.People > 0 && class.Expected() == 0 { // A day before the first day is no holiday.
+		return nil
+	}
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
 		class.ByRoll, class.IsWanted = true, roll.IsWanted()
 		class.TakenAt = site(b.tx.Params().Zone).local(roll.TakenAt())

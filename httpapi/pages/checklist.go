@@ -37,7 +37,6 @@ type step struct {
 
 // Both checklists have these steps.
 var (
-	homeroomsStep = step{key: "homerooms", path: groupsPath, progress: checklist.Homerooms}
 	guardiansStep = step{key: "guardians", path: groupsPath, progress: checklist.Guardians}
 	cardsStep     = step{key: "cards", path: cardsPath, forGate: true, progress: checklist.Cards}
 )
@@ -48,9 +47,9 @@ func (s *Site) setupSteps() []step {
 		{key: "hours", path: schedulePath, required: true, progress: checklist.Hours},
 		{key: "people", path: importPath, progress: checklist.Pupils},
 		{key: "teachers", path: importPath + "?list=teachers", progress: checklist.Teachers},
-		homeroomsStep,
+		{key: "homerooms", path: groupsPath, progress: checklist.Homerooms},
 		{key: "principal", path: dutiesPath, progress: checklist.Principal},
-		{key: "front_desk", path: dutiesPath, progress: checklist.FrontDesk},
+		{key: "front_desk", path: dutiesPath, forGate: true, progress: checklist.FrontDesk},
 		guardiansStep,
 		{key: "calendar", path: calendarImportPath, progress: checklist.Calendar},
 		cardsStep,
@@ -86,7 +85,7 @@ var yearSteps = []step{
 	{key: "promotion", path: promotionPath, progress: checklist.Promotion},
 	newPupilsStep,
 	cardsStep,
-	homeroomsStep,
+	{key: "homerooms", path: groupsPath, progress: checklist.NewHomerooms},
 	guardiansStep,
 	{key: "holidays", path: calendarImportPath, progress: checklist.Holidays},
 	{key: "duties", path: dutiesPath, progress: checklist.Duties},
@@ -252,7 +251,20 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 	return all, nil
 }
 
-// addNextStep names the next step of the checklist on a page on which an administrator has just finished something.
+// resultPaths maps the page of a step to the path at or below which its form shows the result.
+var resultPaths = map[string]string{
+	schedulePath: timePath, calendarImportPath: timePath, importPath: importsPath, cardsPath: cardsPath,
+}
+
+// endsOn reports whether the page with a path shows the result of a step.
+func endsOn(st ui.Step, path string) bool {
+	own, _, _ := strings.Cut(st.Href, "#")
+	own, _, _ = strings.Cut(own, "?")
+	result, hasResult := resultPaths[own]
+	return path == own || (hasResult && isBelow(path, result))
+}
+
+// addNextStep names the next step of the checklist on a page on which an administrator has just worked on a step.
 // The pages with a checklist have it already, and a page names no step of its own.
 func (s *Site) addNextStep(r *request) error {
 	here := r.HTTP.URL.Path
@@ -270,7 +282,8 @@ func (s *Site) addNextStep(r *request) error {
 			return err
 		}
 		st := list.Next()
-		if st != nil && st.Href != here {
+		isWorkedOn := func(x ui.Step) bool { return (x.Done || len(x.Figures) > 0) && endsOn(x, here) }
+		if st != nil && st.Href != here && slices.ContainsFunc(list.Steps, isWorkedOn) {
 			r.inputs.Form.NextStep = st
 		}
 		return nil

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -138,6 +139,9 @@ func saveHeads(r *request, in *form, _ *ui.GroupList) (next, error) {
 		}
 	}
 
-	err := people.HandOver(r.Context(), r.Caller, in.keyFor("heads"), all)
+	if err := people.HandOver(r.Context(), r.Caller, in.keyFor("heads"), all); err != nil {
+		return nil, err
+	}
+	err := checklist.ConfirmHomerooms(r.Context(), r.Caller)
 	return done(groupsPath, "changed", formerParam, rangesOf(former).String()), err
 }

@@ -24,6 +24,8 @@ type contactStatuses struct {
 	mayFix map[uint64]bool     // by pupil: the caller may correct a doubtful or missing number
 	days   map[pupilDay]string // by openDayOf
 
+	contacts map[uint64]*ui.ContactButton // by pupil with an open item
+
 	report func() *notices.Report // asks the leader at most once
 }
 
@@ -43,6 +45,9 @@ func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (e
 	t.all, t.mayFix = slices.Clone(all), make(map[uint64]bool)
 	t.zone, t.today = site(tx.Params().Zone), tx.Today()
 	t.days = make(map[pupilDay]string)
+	if err := t.readContacts(tx); err != nil {
+		return err
+	}
 	for i, one := range all {
 		t.all[i].Pupil = tx.NameInClass(one.UserID, one.Pupil)
 		if t.days[pupilDay{one.UserID, one.Day}], err = openDayOf(tx, one.UserID, one.Day); err != nil {
@@ -54,6 +59,23 @@ func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (e
 		if t.mayFix[one.UserID], err = tx.ChangesGuardians(one.UserID); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// readContacts reads the buttons that contact the guardians of the open items, as far as the caller may see them.
+func (t *contactStatuses) readContacts(tx *access.Scope) error {
+	open := t.all.Open()
+	b := rows{tx: tx, tooMany: len(open) > maxContacts}
+	t.contacts = make(map[uint64]*ui.ContactButton)
+	for _, one := range open {
+		var pupil register.Member
+		pupil.ID, pupil.Name = one.UserID, one.Pupil
+		contact, err := b.anyContact(pupil, "")
+		if err != nil {
+			return err
+		}
+		t.contacts[one.UserID] = contact
 	}
 	return nil
 }
@@ -137,7 +159,7 @@ func (t *contactStatuses) row(one notices.ContactStatus, back string) ui.UntoldR
 		Subject: ui.Subject{User: one.UserID, Date: one.Day.String(), Session: one.Session, Back: back},
 		Told:    t.told(one), Name: one.Pupil, Class: one.Class,
 		Type: message.Type(), Fault: message.Fault, Unsure: message.Unsure > 0, Holds: t.zone.holds(one.Holds),
-		MaySend: one.MaySend(), DayPath: t.days[pupilDay{one.UserID, one.Day}],
+		MaySend: one.MaySend(), DayPath: t.days[pupilDay{one.UserID, one.Day}], Contact: t.contacts[one.UserID],
 	}
 	if one.Day != t.today {
 		row.OtherDay = one.Day.Time()

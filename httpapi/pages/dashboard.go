@@ -64,6 +64,8 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		slices.SortStableFunc(d.Classes, func(a, b ui.Card) int { return cmp.Compare(b.Missing(), a.Missing()) })
 		if d.Rolls == nil {
 			d.Chart = ui.NewChart(arrivalsSince(tx, since, day))
+		} else {
+			d.Rolls.IsPartial = !tx.ToView(day.Only()).Everyone()
 		}
 		d.Rows, err = latestRows(tx.ToView(day.Only()), since, day)
 		return err
@@ -94,7 +96,7 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 		return err
 	}
 
-	needsStandIn := func(x ui.UntakenClass) bool { return x.Leave.Name != "" && x.OffersStandIn() }
+	needsStandIn := func(x ui.UntakenClass) bool { return x.HasLeave() && x.OffersStandIn() }
 	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() && !x.IsClosed }
 	if i := slices.IndexFunc(d.Untaken.Rows, needsStandIn); i >= 0 {
 		d.Untaken.Rows[i].IsMain = true

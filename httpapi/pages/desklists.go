@@ -287,7 +287,7 @@ func (t *contactStatuses) addToDesk(l deskLists, d *ui.DeskBoard) {
 		if !ok {
 			i = len(d.Actions)
 			places[row.User] = i
-			contact := contactIn(d.AbsentList.Rows, row.User)
+			contact := cmp.Or(contactIn(d.AbsentList.Rows, row.User), row.Contact)
 			d.Actions = append(d.Actions, ui.DeskAction{User: row.User, Contact: contact})
 		}
 		if d.Actions[i].Untold == nil {

@@ -19,9 +19,12 @@ const historyPath = "/history"
 
 func (s *Site) historyRoutes() []auth.Route {
 	p, self := newPage(s, "history", readHistory, "cursor", "date"), access.SignedIn.About(access.Self)
+	sick, staff := newPage(s, "history", readSickReport), access.Staff.About(access.Self)
 	return []auth.Route{
 		get(historyPath, self, p.show).FromHome(),
 		post(historyPath, self, p.form(requestLeave)).FromHome(),
+		get(sickReportPath, staff, sick.show).FromHome(),
+		post(sickReportPath, staff, sick.form(reportSick)).FromHome(),
 	}
 }
 

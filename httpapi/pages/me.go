@@ -7,6 +7,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 	"github.com/hadir-school/hadir/ui/guide"
 )
@@ -27,6 +29,7 @@ func readMe(r *request, d *ui.Me) error {
 		own := address(timesheetsPath, "user_id", strconv.FormatUint(r.User.ID, 10))
 		d.Groups = append(d.Groups, ui.MenuGroup{Key: "own", Items: []ui.HubItem{
 			{Key: "checkin", Href: checkInPath, Icon: "home"},
+			{Key: "sick", Href: sickReportPath, Icon: "fever"},
 			{Key: "history", Href: historyPath, Icon: "calendar"},
 			{Key: "timesheet", Href: own, Icon: "clock"},
 		}})
@@ -42,10 +45,17 @@ func readMe(r *request, d *ui.Me) error {
 			return err
 		}
 		items := workWithoutTab(work)
+		if !settings.Gate.IsOn(tx.ReadTx) {
+			if items, err = withoutGatePages(tx, items); err != nil {
+				return err
+			}
+		}
 		if tx.HasOwnLessons() && work[0] != todayTab {
 			items = slices.Insert(items, 0, ui.HubItem{Key: "teaching", Href: teachingPath, Icon: "book"})
 		}
-		d.Groups = append(d.Groups, ui.MenuGroup{Key: "work", Items: items})
+		if len(items) > 0 {
+			d.Groups = append(d.Groups, ui.MenuGroup{Key: "work", Items: items})
+		}
 		return nil
 	})
 
@@ -54,6 +64,28 @@ func readMe(r *request, d *ui.Me) error {
 		{Key: "guide", Href: guide.Path, Icon: "book"},
 	}})
 	return err
+}
+
+// withoutGatePages removes the pages that a teacher does not need in a school without a gate. The reviews stay while
+// one waits, and the overview stays for several groups. A teacher who sees the whole school also keeps the records.
+func withoutGatePages(tx *access.Scope, items []ui.HubItem) ([]ui.HubItem, error) {
+	reviews, _, err := checkin.Reviews(tx, 0, 1, false)
+	if err != nil {
+		return nil, err
+	}
+
+	var unused []ui.HubItem
+	seesSchool := tx.ToView(tx.Today().Only()).Everyone()
+	if !seesSchool {
+		unused = append(unused, recordsItem)
+	}
+	if len(reviews) == 0 {
+		unused = append(unused, reviewsItem)
+	}
+	if len(tx.OwnGroups()) <= 1 && !seesSchool {
+		unused = append(unused, dashboardItem)
+	}
+	return slices.DeleteFunc(items, func(x ui.HubItem) bool { return slices.Contains(unused, x) }), nil
 }
 
 // workWithoutTab returns the pages of a teacher that the tabs lack. The lists about other people would be empty for a

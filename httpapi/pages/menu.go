@@ -60,6 +60,7 @@ func (s *Site) readMenu(r *request, menu ui.NavItem, d *ui.AdminMenu) error {
 	for i, g := range d.Groups {
 		d.Groups[i].Items = slices.DeleteFunc(g.Items, func(x ui.HubItem) bool { return s.lacks(x.Href) })
 	}
+	d.Groups = slices.DeleteFunc(d.Groups, func(g ui.MenuGroup) bool { return len(g.Items) == 0 })
 	s.addConditions(r, d.Groups)
 	return nil
 }

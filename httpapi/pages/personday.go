@@ -131,6 +131,16 @@ func (p personDay) readSightings(tx *access.Scope, d *ui.PersonDay) error {
 	return nil
 }
 
+// isAtSchool reports whether a person has come to the last session of a day, and has neither left nor leave.
+func isAtSchool(marks []attendance.Mark) bool {
+	if len(marks) == 0 {
+		return false
+	}
+	m := marks[len(marks)-1]
+	hasCome := (m.Code == attendance.Present || m.Code == attendance.Late) && !m.IsUnconfirmed()
+	return hasCome && m.LeftAt == 0 && m.Leave == 0
+}
+
 func readDayPage(r *request, d *ui.PersonDay) error {
 	return r.readState(func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)
@@ -168,6 +178,7 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 			return err
 		}
 		d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
+		d.IsAtSchool = p.user.Role == attendance.Student && isAtSchool(p.marks)
 		if p.user.Role == attendance.Student && !p.user.Erased {
 			if d.Reissues, err = tx.Reissues(user); err != nil {
 				return err

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/health"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -68,6 +69,7 @@ func (s *Site) readPCState(r *request, d *ui.SinglePC) (site, error) {
 	zone := utc
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		zone = site(tx.Params().Zone)
+		d.NoGate = !settings.Gate.IsOn(tx)
 		last, _, err := tx.Attendances(store.Query{To: math.MaxInt32, Limit: 1})
 		if err != nil {
 			return err

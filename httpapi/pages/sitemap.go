@@ -71,8 +71,8 @@ var siteMap = []menuSection{
 	{menu: settingsTab, key: "server", pages: []menuPage{
 		{item: clusterItem, parts: []string{serversPath}, tabs: []pageTab{
 			{key: "live", path: clusterPath, isForTeachers: true},
-			{key: "queue", path: queuePath},
-			{key: "online", path: onlinePath, isForTeachers: true, isFromHome: true},
+			{key: "queue", path: queuePath, isForClusters: true},
+			{key: "online", path: onlinePath, isForTeachers: true, isFromHome: true, isForClusters: true},
 			{key: "clock", path: clockPath},
 		}},
 		{item: ui.HubItem{Key: "backups", Href: backupsPath, Icon: "download"}, parts: []string{restoredPath}},
@@ -80,6 +80,8 @@ var siteMap = []menuSection{
 			{key: "changes", path: auditPath},
 			{key: "refused", path: journalPath},
 		}},
+	}},
+	{menu: settingsTab, key: "diagnostics", pages: []menuPage{
 		{item: ui.HubItem{Key: "export", Href: exportPath, Icon: "database"}, parts: []string{"/api/docs"}},
 	}},
 }
@@ -102,6 +104,7 @@ type menuPage struct {
 type pageTab struct {
 	key, path                 string
 	isForTeachers, isFromHome bool
+	isForClusters             bool // a single PC links the page among its details for technicians
 }
 
 // isBelow reports whether a path is top, or lies below it.
@@ -155,7 +158,8 @@ func placeIn(f *ui.Frame, path string, hidden []string) {
 			tabs.Current = t.key
 		}
 		mayOpen := (t.isForTeachers || f.Admin()) && (t.isFromHome || !f.IsOutside)
-		if tabs.Current == t.key || mayOpen && !slices.Contains(hidden, t.path) {
+		isHidden := slices.Contains(hidden, t.path) || (t.isForClusters && f.IsSinglePC)
+		if tabs.Current == t.key || mayOpen && !isHidden {
 			tabs.Items = append(tabs.Items, ui.NavItem{Key: t.key, Href: t.path})
 		}
 	}

@@ -37,7 +37,7 @@ func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClass
 		if err != nil {
 			return ui.UntakenClasses{}, err
 		}
-		if row.Leave.Name != "" {
+		if row.HasLeave() {
 			onLeave = append(onLeave, row)
 		} else {
 			others = append(others, row)
@@ -63,10 +63,19 @@ func uiWantedRoll(
 		return row, err
 	}
 	for _, x := range standIns {
-		if x.GroupID == class.ID {
-			row.StandIns = append(row.StandIns, x.Teacher.Name)
-			expected = append(expected, x.Teacher.ID)
+		if x.GroupID != class.ID {
+			continue
 		}
+		leave, err := readLeaveNow(tx, x.Teacher, session)
+		if err != nil {
+			return row, err
+		}
+		if leave.Name != "" {
+			row.StandInLeave = leave
+			continue
+		}
+		row.StandIns = append(row.StandIns, x.Teacher.Name)
+		expected = append(expected, x.Teacher.ID)
 	}
 
 	row.MayTake, err = tx.MayTakeRoll(class.ID, session.Day)
@@ -76,7 +85,7 @@ func uiWantedRoll(
 	if row.MayTake {
 		row.Href = returning(rollCallPath(class.ID, session.Day, session.Number), dashboardTab.Href)
 	}
-	if (len(row.Teachers) == 0 || len(row.StandIns) > 0) && tx.MayNameStandIns() {
+	if class.Kind == attendance.Class && tx.MayNameStandIns() {
 		row.StandInHref = returning(standInPathOf(class.ID, session.Day), dashboardTab.Href)
 	}
 	row.MayRemind = len(expected) > 0 && !slices.Contains(expected, tx.Viewer.ID)

@@ -477,6 +477,7 @@ var probes = map[string]probe{
 	"POST /people/{id}/days/{date}/notes":              button(personDay+"/notes", "code=sick&first="+monday),
 	"POST /people/{id}/days/{date}/corrections":        button(personDay+"/corrections", "reason=x"),
 	"POST /people/{id}/days/{date}/corrections/delete": button(personDay+"/corrections/delete", "delete={user}"),
+	"POST /history/sick":                               button("", "code=sick&first="+monday),
 	"POST /history":                                    button("", "code=sick&first="+monday),
 	"POST /desk/hours":                                 {body: "name=A&session=1&start=07:00&tolerance=5&absent_from=08:00&end=12:00&date=" + monday, media: formMedia, want: []int{http.StatusBadRequest}}, // a day off
 	"POST /desk/hours/delete":                          button("", "delete=1"),

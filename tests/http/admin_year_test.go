@@ -129,3 +129,24 @@ func TestDutyOfATeacherWhoHasLeftIsAWarning(t *testing.T) {
 	s.node.setUp(t, attendance.DeactivateUser{UserID: teacherID})
 	s.wantWords(adminID, "/admin", "Counsellor: the duty needs a successor Guru is no longer an active teacher")
 }
+
+func TestHomeroomsOfANewYearStayOpenUntilSaved(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	s.form(adminID, "/admin/groups/heads", "head.2=2", http.StatusSeeOther)
+	for _, day := range []string{"2027-06-21", "2028-06-21"} {
+		s.travelTo(day)
+		wantParts(t, s.page(adminID, "/admin/checklist"), `id="year-homerooms" data-state="open"`)
+		saved := s.form(adminID, "/admin/groups/heads", "head.2=2&was.2=2", http.StatusSeeOther)
+		wantParts(t, s.page(adminID, "/admin/checklist"), `id="year-homerooms" data-state="done"`)
+		s.wantWords(adminID, saved.Header.Get("Location"), "Next: ")
+	}
+}
+
+func TestUnrelatedSaveNamesNoNextStep(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t, withoutDemo)
+	s.travelTo("2027-06-21")
+	saved := s.form(adminID, "/admin/people/3", "name=Anita&was.name=Ani", http.StatusSeeOther)
+	s.wantWords(adminID, saved.Header.Get("Location"), "Anita", "!Next: ")
+}

@@ -188,3 +188,27 @@ func TestOverviewFoldsManyClassesAndShowsTheStaffOnlyIfWanted(t *testing.T) {
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
 	s.wantWords(principalID, "/dashboard", "!staff came")
 }
+
+func TestOverviewOffersAStandInWithoutLeaveAndNamesASickOne(t *testing.T) {
+	t.Parallel()
+	for _, hasGate := range []bool{false, true} {
+		s := newRollMorning(t)
+		s.node.setUp(t, settings.Gate.Put(hasGate))
+		s.setClock(monday, "08:30")
+		wantParts(t, s.page(principalID, "/dashboard"), `aria-label="Choose a stand-in: X-1"`)
+
+		s.form(principalID, "/groups/1/stand-in", "user_id=7&first="+monday+"&last="+monday, http.StatusSeeOther)
+		s.wantWords(principalID, "/dashboard", "Stand-in: Sari Take Change the stand-in")
+
+		s.request(sariID, "code=sick&first="+monday)
+		s.wantWords(principalID, "/dashboard", "Stand-in: Sari reported sick today Choose a stand-in")
+	}
+}
+
+func TestTeachersOverviewSpeaksOnlyOfHerClasses(t *testing.T) {
+	t.Parallel()
+	s := newRollMorning(t)
+	s.openRoll(teacherID, rollOfClass).all().save()
+	s.wantWords(teacherID, "/dashboard", "only your classes", "!All classes")
+	s.wantWords(principalID, "/dashboard", "!only your classes")
+}

@@ -142,3 +142,14 @@ func TestMessageOfAnEarlierDayLinksToItOnlyForThoseWhoSeeThatDay(t *testing.T) {
 	wantAbsent(t, page, otherPupil)
 	wantParts(t, s.page(adminID, "/desk/messages"), ownPupil, otherPupil)
 }
+
+func TestOpenItemOfAnEarlierDayHasAContactButton(t *testing.T) {
+	t.Parallel()
+	s := newUntoldSchool(t, keepsOpenItems)
+	s.setClock(tuesday, "06:00")
+	for _, path := range []string{"/desk", "/desk/messages"} {
+		_, rest, _ := strings.Cut(s.page(adminID, path), "did not leave in time")
+		row, _, _ := strings.Cut(rest, "</li>")
+		wantParts(t, row, `href="https://wa.me/62`)
+	}
+}

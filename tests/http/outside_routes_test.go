@@ -33,6 +33,7 @@ var (
 		GET /api/v1/lessons,
 
 		GET /, POST /sign-in, POST /sign-out, POST /sign-out/everywhere, GET /check-in, POST /check-in, GET /today,
+		GET /history/sick, POST /history/sick,
 		GET /history, POST /history, GET /me, GET /more, GET /offline, GET /offline/roll,
 		GET /offline/classes, POST /groups/{id}/arrivals, GET /sw.js,
 		GET /account, POST /account/password, POST /account/sessions, POST /account/nickname,

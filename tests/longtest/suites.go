@@ -99,7 +99,7 @@ var All = []Suite{
 		checks("ui/css ui/templates tests/browser/webdriver"),
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
-		"TestPhoneResendsLessonsInOrderAndShowsARefusal").
+		"TestPhoneResendsLessonsInOrderAndShowsARefusal", "TestTeachersFirstPageWithoutAGate").
 		checks("school/lessons ui/lesson.go ui/css ui/templates ui/src httpapi/pages/lesson*.go " +
 			"httpapi/pages/deviceday.go httpapi/pages/resend*.go school/resend"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",

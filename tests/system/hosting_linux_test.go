@@ -110,6 +110,7 @@ func takeFirstRoll(t *testing.T, link string) {
 	v.onElement("#zone", fmt.Sprintf(`el.value = %q; el.dispatchEvent(new Event("change"))`, ui.OtherZone))
 	v.fill("#other_zone", noonZone().String())
 	v.click("#gate [value=no]")
+	v.click("#staff_attendance [value=yes]")
 	v.fill("#name", "Ibu Guru")
 	v.fill("#email", pcLogin)
 	v.fill("#password", pcPassword)

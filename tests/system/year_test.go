@@ -303,6 +303,8 @@ func (y *schoolYear) prepareYear(first time.Time) {
 	y.importPupils(3*gradeSize, "VII")
 	y.next("/admin/cards")
 	y.printCards()
+	y.next("/admin/groups")
+	v.follow("#save-heads")
 	y.next("/admin/calendar")
 	y.importHolidays(first.AddDate(0, 0, -14), first.AddDate(0, 0, -1), first.AddDate(0, 0, 36))
 }

@@ -23,15 +23,26 @@ const busy = new Set<string>(); // ids of the rows whose change is being sent
 const unanswered = new Set<string>(); // those without a decision
 const waiting = new Set<string>(); // those for which an attempt has failed
 const refusals = new Map<string, string>(); // texts by row, until it is sent again or the toast is touched
+const outcomes = new Map<string, string>(); // texts by row, from the data-done of its confirmed form
 const heights = new Map<string, number>(); // of the rows by id, in pixels, while they are held
 
 const rows = (): NodeListOf<HTMLElement> => part.querySelectorAll("li[id]");
 const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms));
 const refresh = (index?: number): boolean => document.dispatchEvent(new CustomEvent("hadir:refresh", { detail: index }));
 
+/** showOutcome corrects the inert copy of a row that has left its list, because no refresh updates that copy. */
+function showOutcome(row: HTMLElement): void {
+  const outcome = outcomes.get(row.id);
+  const state = row.querySelector(".grow > .small");
+  if (!outcome || !state || !row.hasAttribute("inert")) return;
+  state.textContent = outcome;
+  row.querySelector(".letter")?.remove();
+}
+
 function show(): void {
   for (const row of rows()) {
     row.classList.toggle("busy", busy.has(row.id));
+    showOutcome(row);
     row.style.minBlockSize = heights.has(row.id) ? `${heights.get(row.id)}px` : "";
   }
   const later = waiting.size > 0 ? [texts.count("send.waiting", waiting.size, waiting.size)] : [];
@@ -63,12 +74,14 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   const fields = { ...read(form), ...(isKept && stamp()), back: null, [button.name]: button.value, key: ulid(Date.now()) };
   const title = [button.getAttribute("aria-label"), read(form)["date"]].join(" · ");
   const action = form.getAttribute("action") ?? ""; // a refresh may reuse the form for another one
+  const done = form.dataset["done"];
   const { id } = row;
   const name = row.querySelector("strong")?.textContent ?? "";
   const rested = sleep(minBusyTime);
   busy.add(id);
   unanswered.add(id);
   refusals.delete(id);
+  outcomes.delete(id);
   show();
   const response = await send({
     post: () => fetch(action, { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
@@ -84,6 +97,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   if (response.redirected) return location.assign("/"); // the session has ended
   if (!response.ok) refusals.set(id, texts.get("send.refused", name, reasonIn(await pageOf(response))));
   else if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender.epoch, response);
+  if (response.ok && done) outcomes.set(id, done);
   const index = Number(response.headers.get("X-Hadir-Index"));
   show();
   refresh(index);
@@ -103,6 +117,7 @@ function hold(event: Event): void {
   release = setTimeout(() => {
     part.dataset["held"] = "false";
     heights.clear();
+    outcomes.clear();
     refresh();
   }, holdTime);
 }

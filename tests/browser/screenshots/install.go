@@ -74,6 +74,7 @@ func (s *camera) setUp(ctx context.Context, p *chromium.Page, lang, base string)
 		func() error { return errors.Join(p.Type("#school", "SMAN 1 Contoh"), p.Type("#name", "Sri Wahyuni")) },
 		func() error { return p.Click("#gate [value=yes]") },
 		func() (err error) { form, err = p.Screenshot(); return err },
+		func() error { return p.Click("#staff_attendance [value=yes]") },
 		func() error { return p.Type("#email", "sri@sekolah.example") },
 		func() error { return errors.Join(p.Type("#password", password), p.Type("#again", password)) },
 		func() error { return p.Click("button.main") },

@@ -1,0 +1,51 @@
+package http_test
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/hadir-school/hadir/school/settings"
+)
+
+const sickReport = "/history/sick"
+
+func (s school) wantSickDay(who int, day string) {
+	s.t.Helper()
+	wantParts(s.t, s.page(who, sickReport), `value="`+day+`" required checked`)
+}
+
+func TestStaffReportSickInTwoTaps(t *testing.T) {
+	t.Parallel()
+	for _, countsStaff := range []bool{true, false} {
+		s := newRollMorning(t)
+		s.node.setUp(t, settings.StaffAttendance.Put(countsStaff))
+		for who, first := range map[int]string{teacherID: "/", sariID: "/", principalID: "/dashboard", adminID: "/me"} {
+			wantParts(t, s.page(who, first), `href="`+sickReport+`"`)
+			s.wantSickDay(who, monday)
+			sent := s.form(who, sickReport, "code=sick&text=&first="+monday, http.StatusSeeOther)
+			s.wantWords(who, sent.Header.Get("Location"), "The request is sent.", "Sick leave awaits")
+
+			s.wantWords(who, sickReport, "already reported sick or requested leave for Monday")
+			s.wantSickDay(who, tuesday)
+		}
+		s.wantWords(principalID, "/dashboard", "reported sick today")
+	}
+}
+
+func TestSickReportSuggestsTheNextDayThatCanBeMissed(t *testing.T) {
+	t.Parallel()
+	s := newHomeroom(t)
+	s.wantSickDay(sariID, monday)
+	s.wantSickDay(tonoID, tuesday) // He has checked in.
+	s.setClock(monday, "20:00")
+	s.wantSickDay(sariID, tuesday)
+	s.setClock("2026-11-29", "09:00")
+	s.wantSickDay(sariID, "2026-11-30")
+}
+
+func TestSickReportWithoutADayKeepsItsRemark(t *testing.T) {
+	t.Parallel()
+	s := newHomeroom(t)
+	refused := s.form(sariID, sickReport, "code=sick&text=demam", http.StatusBadRequest)
+	wantParts(t, string(refused.body), `id="wrong-first"`, `value="demam"`)
+}
