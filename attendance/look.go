@@ -144,7 +144,8 @@ func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	o = f.LookAtRoll(s, x.At).Observation(x.UserID, 0, saw)
 	o.SavedFor = x.Of.GroupID
 
-	isKnown := func(old Observed) bool { return old.IsTick() || old.Saw == saw }
+	// The staff roll call does not start her hours, so her own roll call at school still adds her arrival.
+	isKnown := func(old Observed) bool { return (old.IsTick() || old.Saw == saw) && (old.IsOwn() || saw != Present) }
 	hasCome := Judge(*f, s.Day, now).Marks[s.Number-1].ArrivedAt != 0
 	return o, !hasCome && !slices.ContainsFunc(f.Observations.In(s.Day, s.Number), isKnown)
 }

@@ -56,6 +56,9 @@ func (j *judge) endsStay(came step, steps []step, k int) bool {
 	}
 
 	s := &j.near[i]
+	if j.isRollArrival(came.Sighting) && x.minute < s.ends()-MinStay { // She checks in after her first lesson.
+		return false
+	}
 	return !s.fix.out.Set && j.minute(j.asOf) >= s.ends() && x.minute >= max(came.minute, s.starts())+MinStay
 }
 

@@ -127,7 +127,8 @@ func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
 		{"out 05:00", "07:20", "07:20", 1, true, 0},
 		{"in 06:50", "07:20", "07:20", 0, true, 0},
 		{"in 07:40", "07:05", "08:00", 0, true, 0},
-		{"tick 1 07:10", "07:20", "07:20", 0, true, 0},
+		{"tick 1 07:10", "07:20", "07:20", 0, true, Present},
+		{"tick 1 07:10", "07:20", "07:20", 0, false, 0},
 	} {
 		f, saved := story(t, oneSession, c.events), storyTime(t, c.saved)
 		day, _ := f.Zone.Day(saved)

@@ -11,7 +11,7 @@ const RollHoursEdition uint32 = 17
 // A roll call that she saves at school at 07:31 is her arrival, even if she checks in at 09:00. An earlier check-in and
 // a corrected arrival take precedence. A roll call that she saves after the session has no time, and is no arrival.
 func (f *JudgeInput) ArrivalByRoll(day Day, session uint8, m Mark) Observed {
-	hasCome := m.Code == Present || m.Code == Late || m.Flags&WasSentHome != 0
+	hasCome := m.Code == Present || m.Code == Late || m.Flags&WasSentHome != 0 || m.LeftAt != 0
 	if !hasCome || f.Corrections(day, session).in.Set {
 		return Observed{}
 	}

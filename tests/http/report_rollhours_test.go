@@ -73,15 +73,33 @@ func TestClosedMonthKeepsItsRuleForRollCalls(t *testing.T) {
 	}
 }
 
-func TestTeacherOnTheStaffRollCanStillStartHerHours(t *testing.T) {
+func TestTeacherOnTheStaffRollStartsHerHoursByHerRollCall(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","all_present":true}`)
 	s.rollAt("07:31")
-	s.tapOwnDay(sariID, "/agenda/own", "in")
+	s.wantWords(sariID, "/agenda/own", "Present at 07:31")
 	s.setClock(monday, "14:20")
 	s.tapOwnDay(sariID, "/agenda/own", "out")
-	s.wantSarisRow(monday, "H|07:31|14:20|6:49|||")
+	s.wantSarisRow(monday, "H|07:31|14:20|6:49|||took a roll at school")
+}
+
+func TestMorningCheckInAfterTheRollCallIsNoDeparture(t *testing.T) {
+	t.Parallel()
+	s := newHomeroom(t)
+	s.rollAt("07:31")
+	s.checkInAt("09:00", sariID, "in")
+	s.setClock(tuesday, "06:00")
+	s.wantWords(adminID, "/timesheets?"+sarisMonth, "07:31", "!09:00", "!315")
+}
+
+func TestSickNoteKeepsTheHoursFromTheRollCall(t *testing.T) {
+	t.Parallel()
+	s := newHomeroom(t)
+	s.rollAt("07:31")
+	s.checkInAt("11:00", sariID, "out")
+	s.must(adminID, "POST /notes", `{"user_id":7,"first":"`+monday+`","code":"sick"}`)
+	s.wantWords(adminID, "/timesheets?"+sarisMonth, "07:31 11:00 3:29")
 }
 
 func TestStaffRollSuggestsPresentAfterALateRollCall(t *testing.T) {
