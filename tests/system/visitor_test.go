@@ -167,7 +167,10 @@ func (v visitor) setUpSchool(link, hasGate string) {
 	v.click(`a[href="/setup/new"]`)
 	v.fill("#school", "SMA Contoh")
 	v.click("#gate [value=" + hasGate + "]")
-	v.click("#staff_attendance [value=yes]")
+	if hasGate == "no" {
+		v.await("!document.querySelector('#staff_attendance :checked')")
+		v.click("#staff_attendance [value=yes]")
+	}
 	v.fill("#name", "Ibu Guru")
 	v.fill("#email", firstAdmin)
 	v.fill("#password", firstPassword)

@@ -1,4 +1,4 @@
-// The form for a new school suggests the time zone of the browser.
+// The form for a new school suggests the time zone of the browser, and staff attendance for a school with a gate.
 const zones = document.querySelector<HTMLSelectElement>("#zone[data-suggest]");
 const other = document.querySelector<HTMLInputElement>("#other_zone");
 const own = Intl.DateTimeFormat().resolvedOptions().timeZone;
@@ -19,5 +19,15 @@ if (zones && other && own.includes("/") && !own.startsWith("Etc/")) {
     other.value = own;
   }
 }
+
+// Staff can check in at a gate. Without a gate, their attendance is daily work for the principal, so the school must choose.
+const withStaff = document.querySelector<HTMLInputElement>("#staff_attendance [value=yes]");
+let isAnswered = document.querySelector("#staff_attendance :checked") !== null;
+document.querySelector("#staff_attendance")?.addEventListener("click", () => {
+  isAnswered = true;
+});
+document.querySelector("#gate")?.addEventListener("change", () => {
+  if (withStaff && !isAnswered) withStaff.checked = document.querySelector("#gate [value=yes]:checked") !== null;
+});
 
 export {};
