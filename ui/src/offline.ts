@@ -1,5 +1,6 @@
 // The roll without a signal. It fills the form of the shell with a class that this phone has kept.
 import { type Classes, keptClasses, openRolls, type Pupil, type Roll } from "./lib/classes";
+import { forgetOldNames } from "./lib/confirmedforms";
 import { takeOverForm } from "./lib/rollform";
 import { ulid } from "./lib/ulid";
 import { UnsentList } from "./lib/unsentlist";
@@ -69,6 +70,7 @@ function askedRoll(begun: Roll[], open: Roll[]): Roll | undefined {
 }
 
 find("#saved").hidden = !location.search.includes("did=called"); // The roll is stored, and its confirmation did not load.
+forgetOldNames();
 const classes = keptClasses();
 if (classes) {
   const now = Date.now() + classes.ahead;

@@ -24,6 +24,7 @@ export interface Confirmed extends SavedForm {
 
 const name = "confirmed-forms";
 const maxAge = 3 * 86_400_000;
+const maxNameAge = 7 * 86_400_000;
 
 const write = (forms: Confirmed[]): boolean => remember(name, { forms });
 const isSame = (a: Confirmed, b: Confirmed): boolean => a.url === b.url && a.fields["key"] === b.fields["key"];
@@ -42,6 +43,13 @@ export function expireConfirmed(epoch: string): void {
   const forms = allConfirmed();
   const kept = forms.filter((form) => form.epoch !== epoch || needsAttention(form) || Math.abs(Date.now() - form.confirmedAt) < maxAge);
   if (kept.length < forms.length) write(kept);
+}
+
+/** forgetOldNames removes the pupils' names from week-old forms while no server responds. The forms can still be resent. */
+export function forgetOldNames(): void {
+  const forms = allConfirmed();
+  const isOld = (form: Confirmed): boolean => form.answers !== undefined && !needsAttention(form) && Date.now() - form.confirmedAt >= maxNameAge;
+  if (forms.some(isOld)) write(forms.map((form) => (isOld(form) ? { ...form, answers: undefined } : form)));
 }
 
 export const confirmed = (user: string): Confirmed[] => allConfirmed().filter((form) => form.user === user);
