@@ -111,6 +111,8 @@ type hostRestoreCmd struct {
 	School  string `help:"Restore only this school, and set its present data aside." placeholder:"NAME"`
 	Backup  string `help:"With --school: a copy's name, or a local file. Default: the newest." placeholder:"FILE"`
 	Check   bool   `help:"Only read and check the newest copy of each school."`
+
+	MembersGone bool `help:"Confirm that a school of three hosts runs on no other host."`
 }
 
 // Run implements the command.
@@ -120,6 +122,7 @@ func (c *hostRestoreCmd) Run(proc *process) error {
 	}
 	source := host.Source{
 		From: c.Remote, KeyFile: c.KeyFile, Cert: c.Cert, CertKey: c.CertKey, School: c.School, Backup: c.Backup,
+		MembersGone: c.MembersGone,
 	}
 	return onHost(proc, func(ctx context.Context, h *host.Host) error {
 		if c.Check {

@@ -36,7 +36,7 @@ var (
 // so concurrent hosts cannot overwrite each other's claims, and agree on the owner. The zero claim is the lowest.
 type claim struct {
 	term int
-	id   string // random; identifies the host
+	id   string // random; new for each claim, because a clone of a disk shares the earlier claims
 }
 
 // claimant is the content of a claim's file on the remote.
@@ -81,7 +81,7 @@ func (h *Host) ownClaim() (claim, error) {
 // raiseClaim stores a claim for a term on this machine. It precedes publishClaim, so an interrupted host never takes
 // its own claim for that of another host.
 func (h *Host) raiseClaim(r *remote, term int) error {
-	next := claim{term: term, id: cmp.Or(r.claim.id, rand.Text())}
+	next := claim{term: term, id: rand.Text()}
 	if err := makeDir(h.path(envDir), 0o700); err != nil {
 		return err
 	}

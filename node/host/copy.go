@@ -21,7 +21,8 @@ import (
 )
 
 const (
-	// copiedFile, in a school's folder, has the time up to which the remote has all of its events.
+	// copiedFile, in a school's folder, has the time up to which the remote has all of its events. The zero
+	// time means that only a former remote has copies.
 	copiedFile = "copied"
 	// failureFile contains the error of the last copy, and is absent after a success. A school's folder has the error
 	// of that school, and stateDir that of the whole run.
@@ -34,9 +35,10 @@ const (
 
 // secrets is the content of the sealed file beside a backup.
 type secrets struct {
-	Key    string `json:"key"` // the school's key file
-	Env    string `json:"env,omitempty"`
-	IsCopy bool   `json:"is_copy,omitempty"` // as in local.Backup
+	Key    string    `json:"key"` // the school's key file
+	Env    string    `json:"env,omitempty"`
+	IsCopy bool      `json:"is_copy,omitempty"` // as in local.Backup
+	Copied time.Time `json:"copied,omitzero"`   // as in the copiedFile of the uploading host; zero for version 0.5.0
 }
 
 // Copy backs up each school that has changed, and copies that backup to the remote. The schools take turns, so only
@@ -110,7 +112,7 @@ func (h *Host) copyAll(ctx context.Context, r *remote, copies map[string][]strin
 	var failed []string
 	var copied int
 	for i, school := range schools {
-		if !h.hasData(school) && len(copies[school]) == 0 {
+		if !h.isFounded(school) && len(copies[school]) == 0 {
 			continue
 		}
 		_, err := h.copySchool(ctx, r, school, copies[school])
@@ -156,7 +158,11 @@ func (h *Host) copySchool(ctx context.Context, r *remote, school string, names [
 	if len(backup.Named([]string{name}, began)) == 0 {
 		return "", fmt.Errorf("%q is not the name of a backup", name)
 	}
-	if err := h.upload(ctx, r, school, b, slices.Contains(complete(names), name)); err != nil {
+	// The remains of failed uploads may be what fills the remote.
+	if err := r.remove(ctx, school, incomplete(names, began)); err != nil {
+		h.note("%s: cannot delete incomplete copies before the upload: %s", school, err)
+	}
+	if err := h.upload(ctx, r, school, b, names, began); err != nil {
 		return "", err
 	}
 	names = append(slices.Clone(names), name, name+sealedSuffix)
@@ -168,12 +174,14 @@ func (h *Host) copySchool(ctx context.Context, r *remote, school string, names [
 
 // upload writes a backup of a school to the remote, names it as the newest, and completes it with its secrets.
 // If the remote lists the backup already, upload only repairs a copy that a restore could not use.
-func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Backup, isListed bool) error {
+func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Backup, names []string,
+	began time.Time,
+) error {
 	env, err := os.ReadFile(h.envPath(school))
 	if ignoreMissing(err) != nil {
 		return err
 	}
-	key, err := h.readKey(school)
+	key, err := readKey(h.dataDir(school))
 	if err != nil {
 		return err
 	}
@@ -188,8 +196,15 @@ func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Bac
 	if err != nil {
 		return err
 	}
-	if isListed {
-		if isIntact, err := r.isIntact(ctx, school, name, info.Size()); err != nil || isIntact {
+	if slices.Contains(complete(names), name) {
+		if isIntact, err := r.isIntact(ctx, school, name, file); err != nil || isIntact {
+			return err
+		}
+		// The local file may be the damaged one.
+		own := Source{School: school, Backup: backupIn(h.dataDir(school), name)}
+		if err := h.checkFile(ctx, own); isDamaged(err) {
+			return fmt.Errorf("%w: delete that file, and the school makes a new backup", err)
+		} else if err != nil {
 			return err
 		}
 	}
@@ -200,12 +215,12 @@ func (h *Host) upload(ctx context.Context, r *remote, school string, b local.Bac
 	if err := r.writeSealed(ctx, schoolFile(school, newestFile), name); err != nil {
 		return err
 	}
-	sealed := secrets{Key: key, Env: string(env), IsCopy: b.IsCopy}
+	sealed := secrets{Key: key, Env: string(env), IsCopy: b.IsCopy, Copied: began.Truncate(time.Second)}
 	return r.writeSealed(ctx, schoolFile(school, name+sealedSuffix), sealed)
 }
 
-// isIntact reports whether a copy has its full size and readable secrets, and is named as the newest.
-func (r *remote) isIntact(ctx context.Context, school, name string, size int64) (bool, error) {
+// isIntact reports whether a copy has the right content and readable secrets, and is named as the newest.
+func (r *remote) isIntact(ctx context.Context, school, name string, content io.Reader) (bool, error) {
 	var newest string
 	for file, value := range map[string]any{newestFile: &newest, name + sealedSuffix: new(secrets)} {
 		if err := r.readSealed(ctx, schoolFile(school, file), value); isUnusable(err) {
@@ -217,12 +232,12 @@ func (r *remote) isIntact(ctx context.Context, school, name string, size int64) 
 	if newest != name {
 		return false, nil
 	}
-	return r.hasSize(ctx, schoolFile(school, name), size)
+	return r.hasContent(ctx, schoolFile(school, name), content)
 }
 
-// readKey returns the valid content of a school's key file.
-func (h *Host) readKey(school string) (string, error) {
-	file, err := os.OpenInRoot(h.dataDir(school), choices.KeyPath(""))
+// readKey returns the valid content of the key file in a data directory.
+func readKey(dataDir string) (string, error) {
+	file, err := os.OpenInRoot(dataDir, choices.KeyPath(""))
 	if err != nil {
 		return "", err
 	}
@@ -253,12 +268,17 @@ func surplus(names []string, current string, now time.Time) (old []string) {
 			old = append(old, f.Name+sealedSuffix, f.Name)
 		}
 	}
+	return append(old, incomplete(names, now)...)
+}
+
+// incomplete returns the backups of interrupted uploads.
+func incomplete(names []string, now time.Time) (parts []string) {
 	for _, f := range backup.Named(names, now) {
-		if !slices.Contains(whole, f.Name) {
-			old = append(old, f.Name)
+		if !slices.Contains(names, f.Name+sealedSuffix) {
+			parts = append(parts, f.Name)
 		}
 	}
-	return old
+	return parts
 }
 
 func (h *Host) setCopied(school string, at time.Time) error {
@@ -276,11 +296,16 @@ func (h *Host) copied(school string) (time.Time, error) {
 	return time.Parse(time.RFC3339, string(text))
 }
 
+// isFounded reports whether a school has data, or has had a copy on any remote.
+func (h *Host) isFounded(school string) bool {
+	_, err := os.Stat(h.path(schoolsDir, school, copiedFile))
+	return !errors.Is(err, os.ErrNotExist) || h.hasData(school)
+}
+
 // isLost reports whether a school had data, and has none on this machine now.
 func (h *Host) isLost(school string) (bool, error) {
-	copied, err := h.copied(school)
-	if err != nil || copied.IsZero() {
-		return false, err
+	if !h.isFounded(school) {
+		return false, nil
 	}
 	return choices.NeedsSetup(h.dataDir(school))
 }

@@ -53,9 +53,7 @@ func (h *Host) download(ctx context.Context, a *archive, school, dir string) (do
 
 	for skipped, f := range newestFirst(names, newest, h.Clock.Now()) {
 		d, err := a.download(ctx, school, f.Name, dir)
-		isDamaged := isUnusable(err) || errors.Is(err, store.ErrBackupKey) ||
-			errors.Is(err, store.ErrBackup) && backup.FaultOf(err) != backup.ErrFull
-		if isDamaged {
+		if isDamaged(err) {
 			h.note("%s: cannot use %s: %s", school, f.Name, err)
 			continue
 		} else if err != nil {
@@ -65,6 +63,12 @@ func (h *Host) download(ctx context.Context, a *archive, school, dir string) (do
 		return d, nil
 	}
 	return download{}, errors.New("it has no good copy")
+}
+
+// isDamaged reports whether an error means that a backup is unusable, so that a retry cannot help.
+func isDamaged(err error) bool {
+	return isUnusable(err) || errors.Is(err, store.ErrBackupKey) ||
+		errors.Is(err, store.ErrBackup) && backup.FaultOf(err) != backup.ErrFull
 }
 
 // newestFirst returns the complete copies among some names: the one that is known to be the newest, and then the others

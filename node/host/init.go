@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/internal/fsync"
@@ -139,11 +140,12 @@ func (h *Host) applyToSchools(ctx context.Context, s Settings) error {
 		return err
 	}
 
-	if former.CopyTo != s.CopyTo {
-		for _, school := range schools {
-			if err := ignoreMissing(os.Remove(h.path(schoolsDir, school, copiedFile))); err != nil {
-				return err
-			}
+	for _, school := range schools {
+		if former.CopyTo == s.CopyTo || !h.isFounded(school) {
+			continue
+		}
+		if err := h.setCopied(school, time.Time{}); err != nil {
+			return err
 		}
 	}
 	if former.env() == s.env() {

@@ -87,7 +87,7 @@ func (h *Host) readProfile(school string) (profile, error) {
 	if ignoreMissing(err) != nil {
 		return profile{}, err
 	}
-	p := profile{IsFounded: h.hasData(school), Env: string(env)}
+	p := profile{IsFounded: h.isFounded(school), Env: string(env)}
 
 	for _, parent := range dropInParents {
 		dir := filepath.Join(parent, unit(school)+".d")

@@ -123,7 +123,7 @@ func (h *Host) readRow(ctx context.Context, school string) row {
 	r.addReported(found.Findings)
 	if errors.Is(h.checkNotReplaced(), errReplaced) && failure != nil {
 		r.findings.add(health.Stopping, "It is stopped, because this host was replaced.")
-	} else if isLost, _ := h.isLost(school); isLost { // The probe or the time of the copy has the same error.
+	} else if isLost, _ := h.isLost(school); isLost { // The probe has the same error.
 		r.findings.add(health.Stopping, "Its data is gone. Run hadir host restore.")
 	} else if failure != nil {
 		r.findings.add(health.Stopping, "It does not answer. Read journalctl -u %s. If its data is damaged, run %s.",

@@ -9,7 +9,6 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 )
 
@@ -19,31 +18,33 @@ const (
 	memberTime  = 5 * time.Second
 )
 
-// errSilentMember means that a member's machine gives no answer. It may be lost, or run behind a firewall.
-var errSilentMember = errors.New("cannot tell whether the school still runs")
+// errSilentMembers means that no member answers. That proves nothing: a firewall may drop or reject the connections.
+var errSilentMembers = errors.New("cannot tell whether the school still runs on its other hosts")
 
-// checkNoMembers returns nil if a restore of a school would found its only cluster. It reads the members from NAME.env,
-// or from the copied content of that file if this machine lacks it. The error is errSilentMember only if no member is
-// known to run.
-func (h *Host) checkNoMembers(ctx context.Context, school, copiedEnv string) error {
-	env, err := os.ReadFile(h.envPath(school))
+// checkNoOwnMembers is checkNoMembers with this machine's NAME.env, or with its copy if this machine lacks the file.
+func (h *Host) checkNoOwnMembers(ctx context.Context, source Source, copiedEnv string) error {
+	env, err := os.ReadFile(h.envPath(source.School))
 	if errors.Is(err, fs.ErrNotExist) {
 		env = []byte(copiedEnv)
 	} else if err != nil {
 		return err
 	}
-	if envValue(string(env), "HADIR_PEER_ADDR") == "" {
+	return h.checkNoMembers(ctx, source, string(env))
+}
+
+// checkNoMembers returns nil if a restore would found the only cluster of a school, given the content of its NAME.env.
+func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) error {
+	if envValue(env, "HADIR_PEER_ADDR") == "" {
 		return nil
 	}
 
-	members := strings.Fields(strings.ReplaceAll(envValue(string(env), "HADIR_JOIN"), ",", " "))
+	members := strings.Fields(strings.ReplaceAll(envValue(env, "HADIR_JOIN"), ",", " "))
 	members = slices.Compact(slices.Sorted(slices.Values(members)))
 	if len(members) < clusterSize {
 		return fmt.Errorf("it may have members on other hosts, and a restore would found a second cluster: "+
-			"list all three hosts as HADIR_JOIN in %s", h.envPath(school))
+			"list all three hosts as HADIR_JOIN in %s", h.envPath(source.School))
 	}
 
-	var silence error
 	for _, addr := range members {
 		conn, err := (&net.Dialer{Timeout: memberTime}).DialContext(ctx, "tcp", addr)
 		if err == nil {
@@ -51,17 +52,18 @@ func (h *Host) checkNoMembers(ctx context.Context, school, copiedEnv string) err
 				"see docs/operate/three-hosts.md", addr), conn.Close())
 		}
 		if _, isMalformed := errors.AsType[*net.AddrError](err); isMalformed {
-			return fmt.Errorf("HADIR_JOIN in %s: %w", h.envPath(school), err)
-		}
-		if !errors.Is(err, syscall.ECONNREFUSED) {
-			silence = fmt.Errorf("%w at %s: if all of its hosts are lost, run %s",
-				errSilentMember, addr, restoreCommand(school))
+			return fmt.Errorf("HADIR_JOIN in %s: %w", h.envPath(source.School), err)
 		}
 	}
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
-	return silence
+	if !source.MembersGone {
+		return fmt.Errorf("%w, and a restore could found a second cluster: make sure that it stays off at %s, "+
+			"and then add --members-gone: see docs/operate/three-hosts.md",
+			errSilentMembers, strings.Join(members, ", "))
+	}
+	return nil
 }
 
 // envValue returns the last value of a variable in an EnvironmentFile of systemd, without its quotes.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/aes"
 	"crypto/cipher"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -170,13 +171,17 @@ func (r *remote) list(ctx context.Context) (map[string][]string, error) {
 	return files, nil
 }
 
-// hasSize reports whether an existing file has a size, in bytes.
-func (r *remote) hasSize(ctx context.Context, path string, size int64) (bool, error) {
-	out, err := run(ctx, nil, "rclone", "lsf", "--format", "s", r.at(path))
-	if err != nil {
+// hasContent reports whether an existing file has some content. It downloads the file, because a provider's checksum
+// may be absent, or date from the upload.
+func (r *remote) hasContent(ctx context.Context, path string, content io.Reader) (bool, error) {
+	want, got := sha256.New(), sha256.New()
+	if _, err := io.Copy(want, content); err != nil {
 		return false, err
 	}
-	return strings.TrimSpace(out) == strconv.FormatInt(size, 10), nil
+	if err := r.read(ctx, path, got); err != nil {
+		return false, err
+	}
+	return bytes.Equal(got.Sum(nil), want.Sum(nil)), nil
 }
 
 // change runs a command of rclone that changes the remote, if this host still owns it.

@@ -19,16 +19,19 @@ import (
 )
 
 // fakeProgram stands for rclone and systemctl, and logs its calls. It fails while the file "down" exists, and the file
-// "busy" fails one upload.
+// "busy" fails one upload. No school starts, and all uploads fail while the file "full" exists.
 const fakeProgram = `#!/bin/sh
 cd "${0%/*}"; echo "$*" >>calls
 for arg; do case $arg in copies:*) path=${arg#*:} ;; esac; done
+[ "$1" != start ] || exit 1
 [ -n "$path" ] || exit 0
 [ ! -e down ] || exit 1
 case $1 in
 lsf) [ -e "$path" ] || exit 3; cd "$path"; find . -type f | cut -c3- ;;
 cat) [ -e "$path" ] || exit 3; cat "$path" ;;
-rcat) mkdir -p "${path%/*}"; cat >"$path"; [ ! -e busy ] || { rm busy "$path"; exit 1; } ;;
+delete) cd "$path"; for name in $(cat); do rm -f "$name"; done ;;
+rcat) [ ! -e full ] || exit 1
+	mkdir -p "${path%/*}"; cat >"$path"; [ ! -e busy ] || { rm busy "$path"; exit 1; } ;;
 esac
 `
 
@@ -69,6 +72,7 @@ func newProvider(t *testing.T) provider {
 // newHost returns a host without a claim, as version 0.5.0 leaves it. Its school smp1 waits for its setup.
 func (p provider) newHost() *Host {
 	h := &Host{Root: p.t.TempDir(), Clock: instantClock{}, Out: io.Discard, Progress: io.Discard}
+	h.Program = filepath.Join(p.dir, "systemctl")
 	settings, err := json.Marshal(testSettings)
 	must(p.t, err)
 	must(p.t, writePublic(h.path(settingsFile), settings))
@@ -238,10 +242,15 @@ func TestRestoreRefusesLiveOrUnknownMembers(t *testing.T) {
 		join(""):                  "list all three",
 		join("third"):             "missing port",
 		join("127.0.0.1:" + port): "a member still runs",
-		join("127.0.0.4:" + port): "<nil>",
+		join("127.0.0.4:" + port): "add --members-gone",
 	} {
-		if got := fmt.Sprint(h.checkNoMembers(t.Context(), "smp1", env)); !strings.Contains(got, want) {
+		if got := fmt.Sprint(h.checkNoMembers(t.Context(), Source{School: "smp1"}, env)); !strings.Contains(got, want) {
 			t.Errorf("%q: %s, want %s", env, got, want)
+		}
+		want = strings.Replace(want, "add --members-gone", "<nil>", 1)
+		confirmed := Source{School: "smp1", MembersGone: true}
+		if got := fmt.Sprint(h.checkNoMembers(t.Context(), confirmed, env)); !strings.Contains(got, want) {
+			t.Errorf("%q, confirmed: %s, want %s", env, got, want)
 		}
 	}
 }

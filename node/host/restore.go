@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 
 	"github.com/hadir-school/hadir/node/textfile"
@@ -44,7 +43,7 @@ func (h *Host) Restore(ctx context.Context, source Source) error {
 	if err := h.becomeOwner(ctx, a, s, source); err != nil {
 		return err
 	}
-	return h.restoreMissing(ctx, a)
+	return h.restoreMissing(ctx, a, source)
 }
 
 // settingsFor returns the settings with which this machine would host an archive, or an error if it cannot.
@@ -79,28 +78,34 @@ var errOtherCopies = errors.New("this machine is a host with other copies: resto
 // routine command on the wrong machine cannot stop the host in use.
 func (h *Host) becomeOwner(ctx context.Context, a *archive, s Settings, source Source) error {
 	if _, err := h.settings(); errors.Is(err, ErrNoHost) {
-		return h.replaceHost(ctx, a, s)
+		return h.replaceHost(ctx, a, s, source)
 	}
 	err := h.checkInCharge(ctx, a.remote)
+	if err == nil && source.From != "" {
+		err = h.checkUpToDate(ctx, a)
+	}
 	if isOutranked(err) && source.From != "" {
-		return h.reclaim(ctx, a, s, err)
+		return h.reclaim(ctx, a, s, source, err)
 	} else if err != nil {
 		return h.stopIfReplaced(ctx, err)
 	}
 
-	if len(a.schools) == 0 || slices.ContainsFunc(a.schools, h.hasData) {
+	// This machine may be a clone, or have the /etc/hadir, of a host that still runs with the same claim.
+	hasData := slices.ContainsFunc(a.schools, h.hasData)
+	if len(a.schools) == 0 || hasData && source.From == "" {
 		return nil
 	}
-	// A host without any data may be a new machine with the /etc/hadir of a host that still runs.
-	if err := h.checkAnyRestorable(ctx, a); err != nil {
-		return err
+	if !hasData {
+		if err := h.checkAnyRestorable(ctx, a, source); err != nil {
+			return err
+		}
 	}
 	return h.takeOver(ctx, a.remote, s)
 }
 
 // replaceHost makes a new machine the host of an archive.
-func (h *Host) replaceHost(ctx context.Context, a *archive, s Settings) error {
-	if err := h.checkAnyRestorable(ctx, a); err != nil {
+func (h *Host) replaceHost(ctx context.Context, a *archive, s Settings, source Source) error {
+	if err := h.checkAnyRestorable(ctx, a, source); err != nil {
 		return err
 	}
 	if err := h.configureNginx(ctx, s); err != nil {
@@ -112,44 +117,15 @@ func (h *Host) replaceHost(ctx context.Context, a *archive, s Settings) error {
 	return h.install(ctx, s, a.key)
 }
 
-// reclaim makes a replaced host the owner again. Its data is stale, so it first sets aside each school with a copy.
-func (h *Host) reclaim(ctx context.Context, a *archive, s Settings, reason error) error {
-	if err := h.checkAnyRestorable(ctx, a); err != nil {
-		return err
-	}
-	if err := h.standDown(ctx, reason); err != nil {
-		return err
-	}
-
-	// A school that the other host has removed stays stopped.
-	a.schools = slices.DeleteFunc(a.schools, func(school string) bool {
-		_, isListed := a.inventory[school]
-		return !isListed && len(a.copies[school]) == 0
-	})
-	for _, school := range a.schools {
-		if len(complete(a.copies[school])) == 0 {
-			continue
-		}
-		if _, err := h.setFormerAside(school); err != nil {
-			return err
-		}
-	}
-
-	if err := h.takeOver(ctx, a.remote, s); err != nil {
-		return err
-	}
-	return os.Remove(h.path(replacedFile))
-}
-
 // checkAnyRestorable returns an error unless one school of an archive can be restored.
-func (h *Host) checkAnyRestorable(ctx context.Context, a *archive) error {
+func (h *Host) checkAnyRestorable(ctx context.Context, a *archive, source Source) error {
 	if len(a.schools) == 0 {
 		return fmt.Errorf("%s has no backup of a school", a.place)
 	}
 	var failures error
 	for _, school := range a.schools {
-		_, err := h.tryFetch(h.newestWithoutMembers(ctx, a, school))
-		if err == nil || errors.Is(err, errSilentMember) {
+		_, err := h.tryFetch(h.newestWithoutMembers(ctx, a, source, school))
+		if err == nil {
 			return nil
 		}
 		failures = errors.Join(failures, fmt.Errorf("%s: %w", school, err))
@@ -157,14 +133,21 @@ func (h *Host) checkAnyRestorable(ctx context.Context, a *archive) error {
 	return fmt.Errorf("no school can be restored, so nothing was changed: %w", failures)
 }
 
-// newestWithoutMembers returns a function that fetches a school's newest copy, unless the school may run elsewhere.
-func (h *Host) newestWithoutMembers(ctx context.Context, a *archive, school string) fetchFunc {
+// newestWithoutMembers returns a function that fetches a school's newest backup, unless it may run elsewhere.
+func (h *Host) newestWithoutMembers(ctx context.Context, a *archive, source Source, school string) fetchFunc {
+	source.School = school
 	return func(dir string) (download, error) {
 		d, err := h.download(ctx, a, school, dir)
 		if err != nil {
 			return download{}, err
 		}
-		return d, h.checkNoMembers(ctx, school, d.Env)
+		if a.isAhead {
+			return d, h.checkNoMembers(ctx, source, d.Env)
+		}
+		if err := h.checkNoOwnMembers(ctx, source, d.Env); err != nil {
+			return download{}, err
+		}
+		return h.preferLocal(ctx, source, d, dir)
 	}
 }
 
@@ -177,14 +160,20 @@ func (h *Host) takeOver(ctx context.Context, r *remote, s Settings) error {
 	if err := h.raiseClaim(r, max(highest.term, r.claim.term, firstTerm)+1); err != nil {
 		return err
 	}
-	if err := h.publishClaim(ctx, r); err != nil {
-		return fmt.Errorf("cannot take over %s: %w", r.place, err)
+
+	err = h.publishClaim(ctx, r)
+	if err == nil {
+		err = r.storeSettings(ctx, s)
 	}
-	return r.storeSettings(ctx, s)
+	if err == nil || isOutranked(err) {
+		return err
+	}
+	return fmt.Errorf("cannot take over %s: %w: if it is full or read-only, fix that, or restore from a copy of "+
+		"the folder: see docs/operate/host-recovery.md", r.place, err)
 }
 
 // restoreMissing restores the schools that have no data, and starts all schools.
-func (h *Host) restoreMissing(ctx context.Context, a *archive) error {
+func (h *Host) restoreMissing(ctx context.Context, a *archive, source Source) error {
 	program, err := h.keepProgram()
 	if err != nil {
 		return err
@@ -200,7 +189,7 @@ func (h *Host) restoreMissing(ctx context.Context, a *archive) error {
 
 	err = h.eachSchool(ctx, a, func(school string) (string, error) {
 		if !h.hasData(school) {
-			return h.replaceData(ctx, school, program, h.newestWithoutMembers(ctx, a, school))
+			return h.replaceData(ctx, school, program, h.newestWithoutMembers(ctx, a, source, school))
 		}
 		if _, err := h.enable(ctx, school, program); err != nil {
 			return "", fmt.Errorf("%w; if its data is damaged, run %s", err, restoreCommand(school))

@@ -13,10 +13,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
+var errForeign = errors.New("is not encrypted with this school's key")
+
 // fetchChosen puts the backup that a source selects for its school into a directory. It never takes another backup in
 // the place of a named one.
 func (h *Host) fetchChosen(ctx context.Context, source Source, dir string) (download, error) {
-	if info, err := os.Stat(source.Backup); err == nil && info.Mode().IsRegular() {
+	if path, ok := h.findFile(source.School, source.Backup); ok {
+		source.Backup = path
 		return h.fetchFile(ctx, source, dir)
 	}
 	a, err := h.openSource(ctx, source)
@@ -53,17 +56,17 @@ func (h *Host) fetchFile(ctx context.Context, source Source, dir string) (downlo
 		return err
 	})
 	if errors.Is(err, store.ErrBackupKey) {
-		return download{}, fmt.Errorf("%s is not encrypted with this school's key: choose one of its own backups",
-			source.Backup)
+		return download{}, fmt.Errorf("%s %w: choose one of its own backups", source.Backup, errForeign)
 	} else if err != nil {
 		return download{}, fmt.Errorf("%s: %w", source.Backup, err)
 	}
 	return d, nil
 }
 
-// findKey returns the key in a school's data directory. If that is unusable, it takes the key of the newest copy.
+// findKey returns the key in a school's data directory. If that is unusable, it takes the key of the newest copy, and
+// as a last resort the key that an interrupted restore has set aside.
 func (h *Host) findKey(ctx context.Context, source Source, dir string) (string, error) {
-	key, err := h.readKey(source.School)
+	key, err := readKey(h.dataDir(source.School))
 	if err == nil {
 		return key, nil
 	}
@@ -71,8 +74,13 @@ func (h *Host) findKey(ctx context.Context, source Source, dir string) (string, 
 
 	source.Backup = ""
 	d, err := h.fetchChosen(ctx, source, dir)
-	if err != nil {
+	if err == nil {
+		return d.Key, nil
+	}
+	former := h.formerDirs(source.School)
+	if len(former) == 0 {
 		return "", err
 	}
-	return d.Key, nil
+	h.note("%s: taking the key from %s: %s", source.School, former[0], err)
+	return readKey(former[0])
 }

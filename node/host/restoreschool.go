@@ -47,21 +47,31 @@ func (h *Host) restoreSchool(ctx context.Context, source Source) error {
 	}
 
 	result, err := h.replaceData(ctx, source.School, program, func(dir string) (download, error) {
-		d, err := h.fetchChosen(ctx, source, dir)
-		if err != nil {
-			return download{}, err
-		}
-		// By naming the school, the operator confirms that its silent machines are lost.
-		if err := h.checkNoMembers(ctx, source.School, d.Env); err != nil && !errors.Is(err, errSilentMember) {
-			return download{}, err
-		}
-		return d, nil
+		return h.fetchForSchool(ctx, source, dir)
 	})
 	if err != nil {
 		return fmt.Errorf("cannot restore %s: %w", source.School, err)
 	}
 	h.print("%s\t%s", source.School, result)
 	return reloadUnits(ctx)
+}
+
+// fetchForSchool fetches the named backup of a school, or its newest backup, unless the school may run elsewhere.
+func (h *Host) fetchForSchool(ctx context.Context, source Source, dir string) (download, error) {
+	d, err := h.fetchChosen(ctx, source, dir)
+	if err != nil && source.Backup == "" {
+		return download{}, fmt.Errorf("%w; --backup also takes a file from %s",
+			err, backupIn(h.dataDir(source.School), ""))
+	} else if err != nil {
+		return download{}, err
+	}
+	if err := h.checkNoOwnMembers(ctx, source, d.Env); err != nil {
+		return download{}, err
+	}
+	if source.Backup != "" {
+		return d, nil
+	}
+	return h.preferLocal(ctx, source, d, dir)
 }
 
 // replaceData restores a school as the setup does, starts it, and describes the result. The school keeps running until

@@ -23,6 +23,8 @@ type Source struct {
 	Cert, CertKey string
 	// School limits the command to one school. Backup then selects a copy by its name, or a local file by its path.
 	School, Backup string
+	// MembersGone confirms that a school of three hosts runs on no other host. A member that answers overrules it.
+	MembersGone bool
 }
 
 // archive is a remote with its content at the start of a command.
@@ -33,6 +35,7 @@ type archive struct {
 	inventory inventory           // empty for version 0.5.0
 	damage    error               // why the inventory is unusable
 	schools   []string            // those that have copies or must have some, in order
+	isAhead   bool                // it supersedes the schools' data and settings on this machine
 }
 
 // openSource lists the remote of a source. It changes nothing.
