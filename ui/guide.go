@@ -74,6 +74,8 @@ var sections = map[string]string{
 	"Slips":      "people#password-slips",
 	"Promotion":  "school-year#a-new-school-year",
 
+	"PastQuestion": "school-year#dates-in-the-past",
+
 	"SchoolTime":      "hours#school-time",
 	"Schedule":        "hours#school-hours",
 	"Calendar":        "hours#days-off-and-special-hours",

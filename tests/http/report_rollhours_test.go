@@ -90,7 +90,7 @@ func TestMorningCheckInAfterTheRollCallIsNoDeparture(t *testing.T) {
 	s.rollAt("07:31")
 	s.checkInAt("09:00", sariID, "in")
 	s.setClock(tuesday, "06:00")
-	s.wantWords(adminID, "/timesheets?"+sarisMonth, "07:31", "!09:00", "!315")
+	s.wantSarisRow(monday, "H|07:31|||||not counted: 09:00? · no check-out · took a roll at school")
 }
 
 func TestSickNoteKeepsTheHoursFromTheRollCall(t *testing.T) {

@@ -157,8 +157,10 @@ func (o *office) importList(changed *trueYear, file string, on attendance.Day, c
 	})
 }
 
-func (o *office) idOf(c *trueChild) any {
-	return o.must(adminID, "GET /users?identifier=nis:"+c.nis, "").at("items.0.id")
+func (o *office) idOf(c *trueChild) uint64 {
+	var found struct{ Items []struct{ ID uint64 } }
+	o.decode(adminID, "GET /users?identifier=nis:"+c.nis, &found)
+	return found.Items[0].ID
 }
 
 func (o *office) pageOf(c *trueChild) presstest.Page {

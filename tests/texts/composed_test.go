@@ -24,14 +24,16 @@ func composed(s *source) (required, optional map[string]values) {
 	}
 
 	problems := s.from("school/problem", "Code").and(s.from(rules, "reasonNames"))
+	hinted := s.among(templates, "row phone password").and(s.among("ui", "machine_pin"))
 	return required, map[string]values{
-		"deed.*":      required["deed.*"].joined(values{"own"}),
-		"errorpage.*": numbers(400, 599),
-		"hosted.*":    {}, // It may replace each key that is used.
-		"mistake.*":   s.from("attendance/invalid", "Code"),
-		"problem.*":   problems,
-		"reason.*":    s.from(rules, "reasonNames"),
-		"why.*":       problems.and(s.among("httpapi", "sign_in_failed replayed")),
+		"deed.*":         required["deed.*"].joined(values{"own"}),
+		"errorpage.*":    numbers(400, 599),
+		"hosted.*":       {}, // It may replace each key that is used.
+		"importhint.*.*": hinted.joined(s.from("attendance/invalid", "Code")),
+		"mistake.*":      s.from("attendance/invalid", "Code"),
+		"problem.*":      problems,
+		"reason.*":       s.from(rules, "reasonNames"),
+		"why.*":          problems.and(s.among("httpapi", "sign_in_failed replayed")),
 	}
 }
 
