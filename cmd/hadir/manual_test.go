@@ -142,7 +142,7 @@ func table(args []*kong.Positional, flags []*kong.Flag) string {
 		fmt.Fprintf(&rows, "| `%s` | %s | %s |\n", a.Summary(), defaultOf(a), cell(a.Help))
 	}
 	for _, f := range flags {
-		usage := strings.TrimSpace("--" + f.Name + " " + f.PlaceHolder)
+		usage := strings.TrimSpace("--" + f.Name + " " + strings.ReplaceAll(f.PlaceHolder, "|", `\|`))
 		fmt.Fprintf(&rows, "| `%s` | %s | %s |\n", usage, defaultOf(f.Value), cell(f.Help))
 	}
 	if rows.Len() == 0 {

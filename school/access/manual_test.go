@@ -27,7 +27,7 @@ var manualRows = map[string]struct {
 	what         action
 	needsAllDays bool
 }{
-	"see letters":                 {what: view},
+	"see attendance codes":        {what: view},
 	"see pupils at risk":          {what: view, needsAllDays: true},
 	"request sick leave":          {what: ordinary},
 	"enter, approve and refuse":   {what: change},

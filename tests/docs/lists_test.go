@@ -39,7 +39,7 @@ type list struct {
 func TestListsAreUpToDate(t *testing.T) {
 	packages := programPackages(t)
 	for _, l := range []list{
-		{"docs/integrate/facts.md", "| kind | route | decides letters |", factRows()},
+		{"docs/integrate/facts.md", "| kind | route | affects attendance codes |", factRows()},
 		{jobsPage, "| kind of job |", jobRows(t, packages)},
 		{dependenciesPage, "| module | in |", moduleRows(t, packages)},
 		{dependenciesPage, "| package | in |", npmRows(t)},

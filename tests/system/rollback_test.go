@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
-const recipeGoBack = "Go back"
+const recipeGoBack = "Roll back"
 
 // trial is a cluster of a release under load that tries this program.
 type trial struct {
