@@ -182,13 +182,10 @@ func (o *office) anyChild(y *trueYear, day attendance.Day) *trueChild {
 	}
 }
 
-func (o *office) anyClassBut(class string) string {
-	others := slices.DeleteFunc(slices.Clone(yearClasses), func(other string) bool { return other == class })
-	return others[o.IntN(len(others))]
-}
+func (o *office) anyClass() string { return yearClasses[o.IntN(len(yearClasses))] }
 
 func (o *office) addJoiner(changed *trueYear, day attendance.Day) {
-	class := o.anyClassBut("")
+	class := o.anyClass()
 	c := changed.admit(day, class)
 	o.t.Log(o.today, c.name, "joins", class, "on", day)
 	page := o.open("/admin/people/new")
@@ -196,9 +193,10 @@ func (o *office) addJoiner(changed *trueYear, day attendance.Day) {
 	o.decide(o.submit(form, ""), changed, true, nil)
 }
 
+// moveChild moves a child to the parallel class.
 func (o *office) moveChild(changed *trueYear, day attendance.Day) {
 	c := o.anyChild(changed, day)
-	class := o.anyClassBut(c.on(day))
+	class := strings.NewReplacer("A", "B", "B", "A").Replace(c.on(day))
 	c.set(day, class)
 	o.t.Log(o.today, c.name, "moves to", class, "on", day)
 
@@ -247,7 +245,7 @@ func (o *office) removeFromClass(changed *trueYear, day attendance.Day) {
 func (o *office) importAgain(changed *trueYear, day attendance.Day) {
 	o.t.Log(o.today, "the complete list is imported as of", day)
 	o.anyChild(changed, day).set(day, "")
-	changed.admit(day, o.anyClassBut(""))
+	changed.admit(day, o.anyClass())
 	file := listFile(changed.children, o.today)
 	for i := range o.truth.children {
 		c := &changed.children[i]
