@@ -177,11 +177,11 @@ SINCE   ?=
 RUNLONG := go run ./tests/tools/runlong -since '$(SINCE)'
 
 .PHONY: test-long
-test-long: ## Common: run the long tests of what has changed (LONG: names, or all; SINCE: a commit)
+test-long: ## Common: run the long tests for changed code (LONG: names, or all; SINCE: a commit)
 	@$(RUNLONG) $(or $(LONG),due)
 
 .PHONY: list-long
-list-long: ## Test: list the long tests and the folders that they check (LONG=due: those of what has changed)
+list-long: ## Test: list the long tests and the folders that they check (LONG=due: only for changed code)
 	@$(RUNLONG) -list $(or $(LONG),all)
 
 .PHONY: long-packages
@@ -195,7 +195,7 @@ slots: list-long
 slot-packages: long-packages
 
 .PHONY: test-full
-test-full: ## Test: run every test, for hours; a second run resumes with what has not passed
+test-full: ## Test: run all tests (takes hours; a second run skips those that passed)
 	@$(RUNLONG) -resume full
 
 .PHONY: test-go-alone
@@ -309,7 +309,7 @@ lint-scripts: linters
 	@if command -v ruff >/dev/null; then ruff check --quiet --no-cache; else $(call missing,ruff,the linter of Python); fi
 
 .PHONY: check-new
-check-new: $(GOLANGCI) ## Check: check the width and form of new and changed lines
+check-new: $(GOLANGCI) ## Check: check the length and style of new and changed lines
 	@if git cat-file -e $(LINT_BASELINE) 2>/dev/null; then \
 		$(GOLANGCI) run --enable-only lll --new-from-rev $(LINT_BASELINE) ./...; \
 		go run ./tests/tools/lintnew $(LINT_BASELINE); \
@@ -431,7 +431,7 @@ screenshots: assets ## Generator: capture every page into screenshots/ (needs Ch
 	go run ./tests/browser/screenshots
 
 .PHONY: pictures
-pictures: assets ## Generator: retake the pictures of the manual and the README (needs Chromium and the font Roboto)
+pictures: assets ## Generator: retake the screenshots in the manual and the README (needs Chromium and the font Roboto)
 	go run ./tests/browser/screenshots -manual -dir docs
 
 IMAGE   ?= hadir:dev

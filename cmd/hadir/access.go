@@ -22,7 +22,7 @@ type access struct {
 	Email        string `help:"Email address, NIP or login to sign in with. Default: the administrator of hadir demo." placeholder:"EMAIL"`
 	Password     string `help:"Password for --email. Other users of this machine can see it: prefer --password-file." placeholder:"PASSWORD"`
 	PasswordFile string `help:"File with the password for --email." placeholder:"FILE"`
-	CA           string `help:"Certificate of the authority to trust for HTTPS (PEM). Default: the authorities of this machine." placeholder:"FILE"`
+	CA           string `help:"CA certificate to trust for HTTPS (PEM). Default: the system's CAs." placeholder:"FILE"`
 
 	accepted string // the password that has signed in
 }

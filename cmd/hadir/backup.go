@@ -25,7 +25,7 @@ type backupCmd struct {
 	URL   string `help:"URL of any node or of the load balancer." default:"http://127.0.0.1:8080"`
 	Force bool   `help:"Overwrite the file if it exists."`
 
-	Unencrypted bool `help:"Skip the encryption with the cluster key. The file then lets its reader sign in as any user."`
+	Unencrypted bool `help:"Do not encrypt the backup. Anyone who can read the file can then sign in as any user."`
 }
 
 // Run implements the command.

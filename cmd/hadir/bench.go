@@ -21,7 +21,7 @@ import (
 // benchCmd measures a cluster.
 type benchCmd struct {
 	Checkin benchCheckinCmd `cmd:"" help:"Measure how many check-ins per second a cluster decides."`
-	Fanout  benchFanoutCmd  `cmd:"" help:"Measure how fast many clients of the stream receive events."`
+	Fanout  benchFanoutCmd  `cmd:"" help:"Measure how fast events reach many WebSocket clients."`
 }
 
 // benchTarget selects the cluster to measure.

@@ -7,10 +7,10 @@ import (
 
 // composeDemoCmd has the commands of the containers in deploy/hadir-demo. They work nowhere else, so they are hidden.
 type composeDemoCmd struct {
-	DemoControlToken string `help:"Token of the requests between the containers." required:""`
+	DemoControlToken string `help:"Token that authenticates requests between the containers." required:""`
 
-	School  composeSchoolCmd  `cmd:"" help:"Run the service demo of the Compose demo: its school and its morning."`
-	Buttons composeButtonsCmd `cmd:"" help:"Run the service buttons of the Compose demo, which acts on its nodes."`
+	School  composeSchoolCmd  `cmd:"" help:"Run the Compose service that creates and simulates the sample school."`
+	Buttons composeButtonsCmd `cmd:"" help:"Run the Compose service that injects faults into the demo's nodes."`
 }
 
 // composeSchoolCmd runs the demo service.

@@ -6,7 +6,7 @@ type openCmd struct{}
 // serviceCmd manages the service of Windows.
 type serviceCmd struct {
 	Install   serviceInstallCmd   `cmd:"" help:"Windows: install or upgrade the service, and open the firewall for it."`
-	Uninstall serviceUninstallCmd `cmd:"" help:"Windows: remove the service. The data stays."`
+	Uninstall serviceUninstallCmd `cmd:"" help:"Windows: remove the service, and keep its data."`
 	Log       serviceLogCmd       `cmd:"" help:"Windows: print the log of the service."`
 	Start     serviceRunCmd       `cmd:"" name:"run" hidden:"" help:"Windows runs this command as the service."`
 }

@@ -16,7 +16,7 @@ import (
 // exportCmd manages the exports to SQL databases.
 type exportCmd struct {
 	Verify exportVerifyCmd `cmd:"" help:"Compare an exported database with the events, day by day."`
-	Reset  exportResetCmd  `cmd:"" help:"Continue an export that has stopped because the database is ahead, of another epoch, or misses pruned events."`
+	Reset  exportResetCmd  `cmd:"" help:"Resume an export stopped by pruned events or a mismatched database."`
 }
 
 // exportVerifyCmd compares databases with the events.
@@ -115,7 +115,7 @@ func sum(equal bool, hash string) string {
 type exportResetCmd struct {
 	target
 	Name   string `arg:"" name:"target" help:"Name of the target, as listed on the page /admin/export."`
-	Empty  bool   `help:"Delete all exported data in the database, and export all events again that the cluster still has." xor:"how"`
+	Empty  bool   `help:"Delete all exported data, and export the cluster's retained events again." xor:"how"`
 	Retire bool   `help:"Forget a database or a webhook that no node uses, so that its events can be pruned." xor:"how"`
 }
 

@@ -12,15 +12,15 @@ import (
 
 // hostCmd runs many schools on this machine.
 type hostCmd struct {
-	Init    hostInitCmd    `cmd:"" help:"Make this machine a host of schools, or change its settings."`
-	Add     hostAddCmd     `cmd:"" help:"Add schools, and print the link to the setup of each."`
-	List    hostListCmd    `cmd:"" help:"Show each verdict, the worst first. Fails if one is worse than a warning."`
-	Upgrade hostUpgradeCmd `cmd:"" help:"Restart the schools with this program, each after a backup."`
-	Remove  hostRemoveCmd  `cmd:"" help:"Copy a last backup of a school, stop it, and set its data aside."`
-	Copy    hostCopyCmd    `cmd:"" help:"Back up each changed school, and copy that away. A timer does so hourly."`
+	Init    hostInitCmd    `cmd:"" help:"Set up this machine to host schools, or change its settings."`
+	Add     hostAddCmd     `cmd:"" help:"Add schools, and print their setup links."`
+	List    hostListCmd    `cmd:"" help:"List schools by health status. Fails if any is worse than a warning."`
+	Upgrade hostUpgradeCmd `cmd:"" help:"Back up each school, and restart it with this binary."`
+	Remove  hostRemoveCmd  `cmd:"" help:"Upload a final backup of a school, stop it, and move its data aside."`
+	Copy    hostCopyCmd    `cmd:"" help:"Back up changed schools to remote storage. A timer runs this hourly."`
 	Restore hostRestoreCmd `cmd:"" help:"Restore the schools that have no data on this machine, or one school."`
 	Guard   hostGuardCmd   `cmd:"" help:"Stop the schools if another host has replaced this one. Runs at boot."`
-	Clock   hostClockCmd   `cmd:"" help:"Show the time of the schools, and answer their offers after a wrong clock."`
+	Clock   hostClockCmd   `cmd:"" help:"Show each school's time, and accept or reject time corrections."`
 }
 
 // onHost calls f with this machine, until a signal ends the context.
@@ -36,12 +36,12 @@ func onHost(proc *process, f func(context.Context, *host.Host) error) error {
 }
 
 type hostInitCmd struct {
-	Domain    string `arg:"" help:"Each school gets the address NAME.DOMAIN."`
-	Operator  string `help:"Whom a school calls: a name and a number." required:"" placeholder:"TEXT"`
-	CopyTo    string `help:"Folder for the copies, as rclone names it." required:"" placeholder:"REMOTE"`
-	Cert      string `help:"Certificate for *.DOMAIN. Default: that of certbot." placeholder:"FILE"`
-	CertKey   string `help:"Key of the certificate. Default: that of certbot." placeholder:"FILE"`
-	Heartbeat string `help:"URL of a monitor, which a healthy host requests after each copy." placeholder:"URL"`
+	Domain    string `arg:"" help:"Base domain. Each school gets the address NAME.DOMAIN."`
+	Operator  string `help:"Support contact for the schools: a name and a phone number." required:"" placeholder:"TEXT"`
+	CopyTo    string `help:"Remote folder for backups, as an rclone path." required:"" placeholder:"REMOTE"`
+	Cert      string `help:"Certificate for *.DOMAIN. Default: certbot's certificate." placeholder:"FILE"`
+	CertKey   string `help:"Private key of the certificate. Default: certbot's key." placeholder:"FILE"`
+	Heartbeat string `help:"Monitoring URL that a healthy host requests after each backup upload." placeholder:"URL"`
 }
 
 // Run implements the command.
@@ -50,8 +50,8 @@ func (c *hostInitCmd) Run(proc *process) error {
 }
 
 type hostAddCmd struct {
-	Names []string `arg:"" optional:"" help:"First part of each school's address, such as smp1."`
-	File  string   `help:"CSV file of such names: one column, or one with the title name." placeholder:"FILE"`
+	Names []string `arg:"" optional:"" help:"Subdomain of each school, such as smp1."`
+	File  string   `help:"CSV file of subdomains, in its only column or the column titled name." placeholder:"FILE"`
 }
 
 // Run implements the command.
@@ -88,7 +88,7 @@ func (c *hostUpgradeCmd) Run(proc *process) error {
 
 type hostRemoveCmd struct {
 	Name  string `arg:"" help:"School to remove."`
-	Force bool   `help:"Skip the last backup. To repair a school, use restore --school instead."`
+	Force bool   `help:"Skip the final backup. To repair a school, use restore --school instead."`
 }
 
 // Run implements the command.
@@ -104,15 +104,15 @@ func (*hostCopyCmd) Run(proc *process) error {
 }
 
 type hostRestoreCmd struct {
-	Remote  string `arg:"" optional:"" help:"Folder with the copies, as rclone names it. Default: that of this host."`
-	KeyFile string `help:"The operator's key. Default: that of this host." placeholder:"FILE"`
-	Cert    string `help:"Certificate on a new machine. Default: the former path." placeholder:"FILE"`
-	CertKey string `help:"Key of that certificate. Default: the former path." placeholder:"FILE"`
-	School  string `help:"Restore only this school, and set its present data aside." placeholder:"NAME"`
-	Backup  string `help:"With --school: a copy's name, or a local file. Default: the newest." placeholder:"FILE"`
-	Check   bool   `help:"Only read and check the newest copy of each school."`
+	Remote  string `arg:"" optional:"" help:"Remote backup folder, as an rclone path. Default: this host's remote."`
+	KeyFile string `help:"File with the operator's key. Default: this host's key." placeholder:"FILE"`
+	Cert    string `help:"Certificate on a new machine. Default: the same path as on the old host." placeholder:"FILE"`
+	CertKey string `help:"Private key for --cert. Default: the same path as on the old host." placeholder:"FILE"`
+	School  string `help:"Restore only this school, and move its current data aside." placeholder:"NAME"`
+	Backup  string `help:"With --school: a remote backup's name or a local file. Default: newest." placeholder:"FILE"`
+	Check   bool   `help:"Verify the newest backup of each school without restoring it."`
 
-	MembersGone bool `help:"Confirm that a school of three hosts runs on no other host."`
+	MembersGone bool `help:"For a school on three hosts: confirm that no other host still runs it."`
 }
 
 // Run implements the command.
@@ -140,12 +140,12 @@ func (*hostGuardCmd) Run(proc *process) error {
 }
 
 type hostClockCmd struct {
-	Names   []string `arg:"" optional:"" help:"Schools to ask. Default: all."`
-	Confirm bool     `help:"The clock of this machine is right now."`
-	Accept  bool     `help:"Move the check-ins of each offer as it suggests." xor:"answer"`
-	Decline bool     `help:"Leave the check-ins of each offer as they are." xor:"answer"`
-	Offer   string   `help:"Answer only this offer of one school." placeholder:"ID"`
-	Really  string   `help:"True local time of its first entry: 2027-01-04T07:05." placeholder:"TIME" xor:"answer"`
+	Names   []string `arg:"" optional:"" help:"Schools to show or change. Default: all."`
+	Confirm bool     `help:"Confirm that this machine's clock is correct."`
+	Accept  bool     `help:"Accept each proposed time correction, and move its check-ins." xor:"answer"`
+	Decline bool     `help:"Reject each proposed time correction. Its check-ins keep their times." xor:"answer"`
+	Offer   string   `help:"Accept or reject only this time correction of one school." placeholder:"ID"`
+	Really  string   `help:"True local time of the first entry: 2027-01-04T07:05." placeholder:"TIME" xor:"answer"`
 }
 
 // Run implements the command.

@@ -28,16 +28,16 @@ type userImportCmd struct {
 	File              string `arg:"" name:"file" help:"CSV or XLSX file, such as an export of Dapodik. Columns: name, one of nis, nisn, nip, login and email, and optionally role, class, groups, sex, card, machine_pin and password."`
 	DryRun            bool   `help:"Only show what would change."`
 	On                string `help:"First day in the new classes, such as 2027-07-12. Default: today." placeholder:"DAY"`
-	DeactivateMissing bool   `help:"The file is complete: deactivate the students that it lacks, and the teachers if it has any."`
+	DeactivateMissing bool   `help:"Deactivate students who are not in the file; also teachers, if it lists any."`
 	GeneratePasswords bool   `help:"Generate a password for each person without one, and make a page of slips to print."`
-	ReplacePasswords  bool   `help:"Replace the passwords of people who have one: by those in the file, or else by generated ones, except for administrators."`
-	AllRows           bool   `help:"List all rows instead of the first of each outcome."`
+	ReplacePasswords  bool   `help:"Replace existing passwords from the file, or with generated ones for non-admins."`
+	AllRows           bool   `help:"List all rows instead of only the first rows of each outcome."`
 
 	Column         []string `help:"Meaning of a column: Kode=nis, Email=ignore." placeholder:"TITLE=FIELD" sep:"none"`
-	Role           string   `help:"Role of new people whose line has none: student or teacher." placeholder:"ROLE"`
-	IgnoreHeadings bool     `help:"Take no class, role or status from headings and names of sheets."`
+	Role           string   `help:"Role for new people whose row gives no role: student or teacher." placeholder:"ROLE"`
+	IgnoreHeadings bool     `help:"Do not infer a class, role or status from headings and sheet names."`
 
-	PhoneOwner string `help:"Whose the column HP is: parent, father, mother, guardian or pupil." placeholder:"WHO"`
+	PhoneOwner string `help:"Phone owner for column HP: parent, father, mother, guardian or pupil." placeholder:"WHO"`
 }
 
 // Run implements the command.

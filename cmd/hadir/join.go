@@ -18,7 +18,7 @@ import (
 
 // joinCmd adds this machine to a school.
 type joinCmd struct {
-	Token []string `arg:"" optional:"" help:"Token from the page Add a server. Default: read from standard input."`
+	Token []string `arg:"" optional:"" help:"Token from the 'Add a server' page. Default: read from standard input."`
 
 	DataDir    string `help:"Data directory of the node. If ./data does not exist: /var/lib/hadir." default:"./data"`
 	NodeID     string `help:"Name of the new node. Default: from the host name."`

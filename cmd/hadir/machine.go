@@ -14,16 +14,16 @@ import (
 
 // machineCmd manages attendance machines through any node of a cluster.
 type machineCmd struct {
-	Import machineImportCmd `cmd:"" help:"Upload the check-ins in a file from a machine's USB stick. Each counts once."`
+	Import machineImportCmd `cmd:"" help:"Import an attendance machine's USB export. It is safe to repeat."`
 }
 
 // machineImportCmd uploads a file of a machine.
 type machineImportCmd struct {
 	target
-	Serial       string `arg:"" name:"serial" help:"Serial number of a machine that was added."`
+	Serial       string `arg:"" name:"serial" help:"Serial number of a registered attendance machine."`
 	File         string `arg:"" name:"file" help:"File such as 1_attlog.dat or AGL_001.TXT."`
-	DryRun       bool   `help:"Only show what would count."`
-	Since        string `help:"First day that counts. Earlier lines wait. Default: seven days ago." placeholder:"DAY"`
+	DryRun       bool   `help:"Only show what would be imported."`
+	Since        string `help:"First day to record. Earlier lines are held. Default: seven days ago." placeholder:"DAY"`
 	ShiftMinutes int    `help:"Minutes to add for a wrong clock: --shift-minutes=-60 if it was an hour fast."`
 	Order        string `help:"What comes first in a date such as 03-11-2026: day or month." placeholder:"day|month"`
 }

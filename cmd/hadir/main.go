@@ -19,22 +19,22 @@ import (
 // cli is the command line.
 type cli struct {
 	Serve   serveCmd   `cmd:"" help:"Run one node."`
-	Join    joinCmd    `cmd:"" help:"Add this machine to a running school, with a token from its pages."`
+	Join    joinCmd    `cmd:"" help:"Add this machine to a running cluster, using a join token."`
 	Demo    demoCmd    `cmd:"" help:"Run a cluster with sample people on this machine."`
 	Keygen  keygenCmd  `cmd:"" help:"Create a cluster key."`
 	Cluster clusterCmd `cmd:"" help:"Show and manage the nodes of a running cluster."`
 	User    userCmd    `cmd:"" help:"Manage the people of a running cluster."`
-	Machine machineCmd `cmd:"" help:"Upload files of attendance machines to a running cluster."`
+	Machine machineCmd `cmd:"" help:"Upload files from attendance machines to a running cluster."`
 	Backup  backupCmd  `cmd:"" help:"Back up a running cluster."`
 	Restore restoreCmd `cmd:"" help:"Restore a backup into an empty cluster."`
-	Export  exportCmd  `cmd:"" help:"Check and continue exports to SQL databases."`
+	Export  exportCmd  `cmd:"" help:"Verify and resume exports to SQL databases."`
 	Outbox  outboxCmd  `cmd:"" help:"Rescue undecided check-ins from the disk of a node that will not run again."`
 	Inspect inspectCmd `cmd:"" help:"Show the data of a stopped node."`
-	Recover recoverCmd `cmd:"" help:"Continue with one node when the others are lost for good."`
+	Recover recoverCmd `cmd:"" help:"Recover a cluster from one node when the others are permanently lost."`
 
 	Host hostCmd `cmd:"" help:"Run many schools on this machine, each at its own address."`
 
-	SetupLink setupLinkCmd `cmd:"" help:"Show the link to the setup of the node on this machine again."`
+	SetupLink setupLinkCmd `cmd:"" help:"Print the setup link of the node on this machine again."`
 	SetAside  setAsideCmd  `cmd:"" help:"Empty the data directory of a removed node, and keep its data in a folder."`
 
 	Rollback rollbackCmd `cmd:"" help:"Prepare the data of a stopped node for an older version."`

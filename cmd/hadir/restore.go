@@ -20,7 +20,7 @@ type restoreCmd struct {
 	access
 	File    string `arg:"" help:"Backup file."`
 	URL     string `help:"URL of a node of the empty cluster." default:"http://127.0.0.1:8080"`
-	KeyFile string `help:"File with the cluster key of the backup, if the empty cluster has another one." placeholder:"FILE"`
+	KeyFile string `help:"File with the backup's cluster key, if the empty cluster's key differs." placeholder:"FILE"`
 }
 
 // Run implements the command.

@@ -16,7 +16,7 @@ import (
 // setAsideCmd empties the data directory of a stopped node, and deletes nothing.
 type setAsideCmd struct {
 	DataDir string `help:"Data directory of the node. If ./data does not exist: /var/lib/hadir." default:"./data"`
-	Force   bool   `help:"Also if the node does not know that it was removed."`
+	Force   bool   `help:"Proceed even if the node has no record of its removal."`
 }
 
 // Run implements the command.

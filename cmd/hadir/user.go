@@ -182,7 +182,7 @@ type userPasswdCmd struct {
 	User string `arg:"" optional:"" name:"login" help:"Email address, NIS, NISN, NIP or login of the user. Default: your own account."`
 
 	Local   bool   `help:"Use the node on this machine without signing in, for a forgotten password. Needs access to --data-dir."`
-	DataDir string `help:"Data directory of that node." default:"./data"`
+	DataDir string `help:"Data directory of the node, for --local." default:"./data"`
 }
 
 // Run implements the command.
