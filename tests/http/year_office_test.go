@@ -75,8 +75,8 @@ func (o *office) submit(form presstest.Form, button string) presstest.Page {
 
 var childName = regexp.MustCompile(`Anak \w+`)
 
-// decide compares the page that follows a form with the true effect of a change. It then confirms the change, or cancels
-// it. finish completes a confirmed change, and may be nil.
+// decide compares the page that follows a form with the true effect of a change. It then confirms or cancels the
+// change. finish completes a confirmed change, and may be nil.
 func (o *office) decide(page presstest.Page, changed *trueYear, mayCancel bool, finish func()) {
 	o.t.Helper()
 	question := strings.Join(page.Texts("past"), " ")
