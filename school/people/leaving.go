@@ -45,9 +45,14 @@ func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
 		return nil, err
 	}
 	for _, m := range all {
-		if m.Days.Overlaps((x.LastDay + 1).Onwards()) && !s.IsArchived(m.Group) {
-			joins = append(joins, leaving(m.Group, x.User, m.Part, x.LastDay+1))
+		if !m.Days.Overlaps((x.LastDay + 1).Onwards()) || s.IsArchived(m.Group) {
+			continue
 		}
+		b := leaving(m.Group, x.User, m.Part, x.LastDay+1)
+		if b.Since == s.Today() && m.Days.Overlaps(x.LastDay.Only()) {
+			b.Since = x.LastDay // A change as of today would keep the absence that today already has.
+		}
+		joins = append(joins, b)
 	}
 	return joins, nil
 }
@@ -103,11 +108,11 @@ func checkNotLastAdmin(tx *store.ReadTx, user uint64) error {
 	return access.Refusal(attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.LastAdmin})
 }
 
-// AbsentSince returns the first day of the unexplained absence that lasts until yesterday, or 0 if there is none. Days
+// AbsentSince returns the first day of the unexplained absence that lasts until now, or 0 if there is none. Days
 // without a roll call count as absences. It looks back at most a month.
 func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 	const maxDays = 31
-	days := attendance.DayRange{Since: s.Today() - maxDays, Until: s.Today()}
+	days := attendance.DayRange{Since: s.Today() - maxDays, Until: s.Today() + 1}
 	register, err := s.Register(days)
 	if err != nil {
 		return 0, err
@@ -120,7 +125,7 @@ func AbsentSince(s *access.Scope, user uint64) (since attendance.Day, _ error) {
 	all, _ := attendance.JudgeDays(facts, days, s.Now())
 	for i, letters := range slices.Backward(all) {
 		if slices.ContainsFunc(letters.Codes(), func(c attendance.Code) bool {
-			return c != attendance.Absent && c != attendance.NoSchool
+			return c != attendance.Absent && c != attendance.NoSchool && c != attendance.NotYet
 		}) {
 			break
 		}

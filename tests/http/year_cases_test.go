@@ -116,6 +116,17 @@ func TestLeaverGetsALastDayAndCanReturn(t *testing.T) {
 	s.wantPupilsOn(1, "2026-12-01", budiID)
 }
 
+func TestPupilWhoLeftYesterdayIsNotAbsentToday(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(tuesday, "10:00")
+	s.callRolls(1, tuesday, tuesday, aniID)
+	s.wantLetters(aniID, tuesday, "absent")
+	s.form(adminID, "/admin/people/3/active", "active=false&last_day="+monday, http.StatusSeeOther)
+	s.wantLetters(aniID, tuesday, "")
+	s.wantPupilsOn(1, monday, aniID, budiID)
+}
+
 func TestLastAdministratorKeepsTheDepartment(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
