@@ -21,11 +21,15 @@ func TestBlockedAccountOfTheCloudAPIGetsNoMessage(t *testing.T) {
 			t.Errorf("request %v with %v", r.URL, r.Header)
 		}
 		checks.Add(1)
-		fmt.Fprintf(w, `{"health_status":{"can_send_message":%s}}`, status.Load())
+		if _, err := fmt.Fprintf(w, `{"health_status":{"can_send_message":%s}}`, status.Load()); err != nil {
+			t.Error(err)
+		}
 	})
 	mux.HandleFunc("POST /v24.0/1/messages", func(w http.ResponseWriter, _ *http.Request) {
 		messages.Add(1)
-		fmt.Fprint(w, `{"messages":[{"id":"wamid.1"}]}`)
+		if _, err := fmt.Fprint(w, `{"messages":[{"id":"wamid.1"}]}`); err != nil {
+			t.Error(err)
+		}
 	})
 	server := httptest.NewServer(mux)
 	defer server.Close()

@@ -76,11 +76,9 @@ func TryGateway(
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
 	endpoint := s.endpoint(c.Hosting())
-	if failure := endpoint.CheckAccount(ctx, m); failure != nil {
-		t.Failure = failure
-		return t, nil
+	if t.Failure = endpoint.CheckAccount(ctx, m); t.Failure == nil {
+		t.Shape, err = endpoint.Try(ctx, m)
 	}
-	t.Shape, err = endpoint.Try(ctx, m)
 	if !canConfirm {
 		t.Shape = ""
 	}
