@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -301,7 +302,7 @@ func (w *world) takeRoll() error {
 		return fmt.Errorf("save the roll: %w", err)
 	}
 
-	today.roll = &roll{first: before + 1, last: call.Seq, at: w.millis(), ahead: ahead}
+	today.roll = &roll{first: before + 1, last: call.Seq, at: w.millis(), ahead: ahead, came: maps.Clone(today.came)}
 	w.log.Info("ROLL", "day", form.Session.Day, "seq", call.Seq)
 	if form.Session.Day != w.truth.dayAt(w.millis()) {
 		w.coverage.reach(rollMisdated)

@@ -41,6 +41,8 @@ type roll struct {
 	at           attendance.Millis
 	ahead        attendance.Millis // the nodes at that time
 	beyondRepair bool              // see request
+
+	came map[uint64]attendance.Millis // the pupils who had arrived
 }
 
 func newTruth() *truth {
@@ -247,7 +249,7 @@ func (t *truth) letters(pupil uint64, day attendance.Day) []attendance.Code {
 	}
 	came, lateFrom := d.came[pupil], zone.At(day, hours.LateFrom())
 	switch {
-	case d.noCard[pupil] && (d.roll == nil || d.roll.at < came):
+	case d.noCard[pupil] && (d.roll == nil || d.roll.came[pupil] == 0):
 		return []attendance.Code{attendance.Absent}
 	case d.noCard[pupil] || came < lateFrom-allowed:
 		return []attendance.Code{attendance.Present}
