@@ -35,7 +35,31 @@ func TestHostRecoversItsRemoteASchoolAndItself(t *testing.T) {
 	old.restoreDamagedSchool(school)
 	old.refuseBadBackups(school)
 	old.restoreOlderCopy(school)
-	old.returnAfterReplacement(remote, rentServer(t, deb, "10.0.0.2"), school)
+	next := rentServer(t, deb, "10.0.0.2")
+	old.returnAfterReplacement(remote, next, school)
+
+	// The disk of a host is its own newest snapshot.
+	next.recipe("Start from a disk snapshot", "", "copies:hadir", "copies:other")
+	next.run("hadir host copy")
+	next.restoreFromSpareFolder(rentServer(t, deb, "10.0.0.3"), school)
+}
+
+// restoreFromSpareFolder replaces a host that copies to copies:other, and checks that this folder is only read.
+func (s server) restoreFromSpareFolder(next server, school *hostedSchool) {
+	const listRemote = "rclone lsl copies:other | sort"
+	next.installHost()
+	next.run("echo " + strings.TrimSpace(s.run("cat /etc/hadir/operator.key")) + " > operator.key")
+	s.powerOff()
+	files := next.run(listRemote)
+
+	next.recipe("When the remote is full or read-only", "",
+		"copies:hadir", "copies:other", "spare:hadir", "copies:spare")
+	school.moveTo(next)
+	school.wantClass("Fresh", true)
+	wantText(s.t, next.run("hadir host copy"), "copies:spare has the present state of 2 schools")
+	if after := next.run(listRemote); after != files {
+		s.t.Errorf("the restore has changed the first folder from\n%s\nto\n%s", files, after)
+	}
 }
 
 func (s *hostedSchool) checkIn(pupils []uint64) {
