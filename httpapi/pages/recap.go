@@ -84,13 +84,16 @@ func readRecap(r *request, d *ui.Recap) error {
 		default:
 			list.Sheets, err = recap.Read(r.Context(), tx, sel)
 		}
+		if err != nil {
+			return err
+		}
 		if sel.View == recap.ReportCard && sel.GroupID == 0 { // Staff get no report card.
 			list.Sheets = slices.DeleteFunc(list.Sheets, recap.Sheet.IsOfStaff)
 		}
-		if err == nil && !all && !letters && r.status == http.StatusOK {
+		labels = readSheetNames(tx, list.Sheets)
+		if !all && !letters && r.status == http.StatusOK {
 			instead, err = timesheetInstead(tx, sel, list, "did", d.Form.Done, "min_index", q.Text("min_index"))
 		}
-		labels = readSheetNames(tx, list.Sheets)
 		if err == nil && len(list.Sheets) == 1 {
 			roll, err = openRollOf(tx, list.Sheets[0])
 		}

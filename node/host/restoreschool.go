@@ -154,6 +154,7 @@ func (h *Host) swapData(ctx context.Context, school, next string) (aside string,
 
 // setFormerAside is setAside, and prints where the data is.
 func (h *Host) setFormerAside(school string) (string, error) {
+	// Valid with an error: the data may have been moved before a later step failed.
 	aside, err := h.setAside(school)
 	if aside != "" {
 		h.print("The former data of %s is in %s.", school, aside)

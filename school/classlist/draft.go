@@ -218,7 +218,10 @@ func (d *Draft) transferable(user, class uint64) (attendance.DaySet, error) {
 	_, err := d.tx.Group(class)
 	if err == nil {
 		m, err := d.tx.Membership(class, store.Member, user)
-		return m.Days, err
+		if err != nil {
+			return nil, err
+		}
+		return m.Days, nil
 	}
 	if !errors.Is(err, store.ErrNotFound) {
 		return nil, err

@@ -76,7 +76,8 @@ func TryGateway(
 	m := s.Message(gateway.Trial, sample)
 	m.ID, m.Phone = "trial-"+key, string(to)
 	endpoint := s.endpoint(c.Hosting())
-	if t.Failure = endpoint.CheckAccount(ctx, m); t.Failure == nil {
+	t.Failure = endpoint.CheckAccount(ctx, m)
+	if t.Failure == nil {
 		t.Shape, err = endpoint.Try(ctx, m)
 	}
 	if !canConfirm {
