@@ -19,6 +19,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -26,6 +27,7 @@ import (
 type options struct {
 	pupils, pages, days, nodes, rounds int
 	dearest                            int
+	level                              uint
 	phase                              time.Duration
 	programs, parts                    []string
 }
@@ -39,8 +41,9 @@ func main() {
 	flag.IntVar(&o.rounds, "rounds", 3, "rounds")
 	flag.IntVar(&o.dearest, "dearest", 10, "how many of the dearest addresses are measured")
 	flag.DurationVar(&o.phase, "phase", 10*time.Second, "length of each phase of the rush")
+	flag.UintVar(&o.level, "level", uint(attendance.Level), "command level of the history; all binaries must know it")
 	programs := flag.String("hadir", "bin/hadir", "programs, separated by commas")
-	parts := flag.String("only", "addresses,rush,refreshes,recaps,lessons,flood", "parts, separated by commas")
+	parts := flag.String("only", "addresses,reports,rush,refreshes,recaps,lessons,flood", "parts, separated by commas")
 	flag.Parse()
 	o.programs, o.parts = strings.Split(*programs, ","), strings.Split(*parts, ",")
 
@@ -63,7 +66,7 @@ func run(ctx context.Context, dir string, o options) error {
 		}
 	}
 
-	s := &school{pupils: o.pupils, days: o.days}
+	s := &school{pupils: o.pupils, days: o.days, level: uint32(o.level)}
 	backup, err := s.build(ctx, dir)
 	if err != nil {
 		return err
@@ -93,7 +96,7 @@ type measurement func(*site, context.Context) error
 // measurements are the parts by name, but for that of the addresses.
 var measurements = map[string]measurement{
 	"rush": (*site).rush, "refreshes": (*site).refreshes, "recaps": (*site).recaps, "lessons": (*site).lessonRush,
-	"flood": (*site).floods,
+	"flood": (*site).floods, "reports": (*site).reports,
 }
 
 const addresses = "addresses"

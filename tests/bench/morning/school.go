@@ -24,6 +24,7 @@ const (
 // graduates. Its clock shows a time between six and seven, and a third of its pupils has come today.
 type school struct {
 	pupils, days int
+	level        uint32 // command level of the history
 	today        attendance.Day
 	zone         attendance.Zone
 	expected     []uint64        // the pupils who have yet to come, in their order
@@ -66,7 +67,7 @@ func (s *school) build(ctx context.Context, dir string) (path string, err error)
 	s.zone, params.KeepYears = params.Zone, attendance.MaxKeepYears
 
 	s.advance(s.firstDay(), 0)
-	s.do(attendance.SetLevel{Level: attendance.Level}, attendance.SetParams{Params: params})
+	s.do(attendance.SetLevel{Level: s.level}, attendance.SetParams{Params: params})
 	s.addPeople(s.firstDay())
 	for day := s.firstDay(); day < s.today; day++ {
 		s.addPastDay(day)
