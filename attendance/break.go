@@ -2,9 +2,6 @@ package attendance
 
 import "github.com/hadir-school/hadir/attendance/invalid"
 
-// BreakLevel is the lowest command level with Version.Breaks.
-const BreakLevel = 15
-
 // Break is a time of a day that is deducted from the hours worked. No letter depends on it. The zero value is none.
 type Break struct{ Start, End Minute }
 

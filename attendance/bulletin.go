@@ -5,15 +5,6 @@ import (
 	"errors"
 )
 
-// BulletinLevel is the lowest command level with bulletins, announced notes and a guardian's choice.
-const BulletinLevel = 15
-
-// Lowest command levels of the later topics.
-const (
-	SentHomeLevel = 16
-	KeyLevel      = 16 // also of NoticeUsed
-)
-
 // Topic is what a bulletin reports. A bulletin is a [Notice] that reports something other than a letter, and so has no
 // hold and no retraction. The values are append-only, and 0 stands for a notice about a letter.
 type Topic uint8

@@ -21,9 +21,6 @@ const (
 	longPrefix     = "0x"
 )
 
-// LongCardLevel is the lowest command level with cards of more than 32 bits.
-const LongCardLevel = 14
-
 // MaxCardBytes is the size of the longest card.
 const MaxCardBytes = 10
 

@@ -6,9 +6,6 @@ import (
 	"strconv"
 )
 
-// DoubtLevel is the lowest command level with CheckIn.InDoubt and Resolve.At.
-const DoubtLevel = 16
-
 // LostReceipt stands for a time of receipt that was in doubt below DoubtLevel. It is in the future, so it leads to a
 // review.
 const LostReceipt = MaxMillis

@@ -7,10 +7,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// ClockRunLevel is the lowest command level with PutStretch, and at which a shift moves rolls, lessons, notes and
-// corrections.
-const ClockRunLevel = 16
-
 // MaxClockRuns is the number of runs that the state keeps. A further one replaces the oldest.
 const MaxClockRuns = 8
 

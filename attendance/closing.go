@@ -33,12 +33,6 @@ func ParseMonth(s string) (DayRange, bool) {
 // MaxLines bounds the people of a closing, so that it fits in a command.
 const MaxLines = 100
 
-// NotTakenLevel is the lowest command level with the letter Unknown in a closing.
-const NotTakenLevel = 15
-
-// MinutesLevel is the lowest command level at which a closing has an edition, and may have minutes.
-const MinutesLevel = 16
-
 // Edition names the rules by which attendance codes and hours worked follow from stored facts. It is the command level
 // of the last release that has changed a result of facts which were stored before it.
 const Edition uint32 = 17

@@ -7,69 +7,6 @@ import (
 	"slices"
 )
 
-// Level is the highest command level that this program supports. The cluster uses it after a
-// SetLevel command. A released level never changes: everything new until the next release shares the one after it.
-const Level uint32 = 17
-
-// PeopleLevel is the lowest command level with identifiers and dated memberships.
-const PeopleLevel = 3
-
-// AccountsLevel is the lowest command level with stored sessions and temporary passwords.
-const AccountsLevel = 4
-
-// RetentionLevel is the lowest command level with erasure and the daily Prune.
-const RetentionLevel = 5
-
-// SchoolDayLevel is the lowest command level with facts, and at which offline check-ins have their own time.
-const SchoolDayLevel = 6
-
-// DeskLevel is the lowest command level with duties, roll calls, reasons for lateness and Params.NoRequests.
-const DeskLevel = 7
-
-// RecapLevel is the lowest command level with closed months.
-const RecapLevel = 8
-
-// CardLevel is the lowest command level with check-ins by card, and with kiosks.
-const CardLevel = 9
-
-// MachineLevel is the lowest command level with attendance machines.
-const MachineLevel = 10
-
-// PlaceLevel is the lowest command level with places, with evidence in outcomes, and at which coordinates expire.
-const PlaceLevel = 11
-
-// PhoneLevel is the lowest command level with gate codes and the keys of phones.
-const PhoneLevel = 12
-
-// ClaimLevel is the lowest command level at which claims expire, and a session has one open claim of each kind.
-const ClaimLevel = 13
-
-// APILevel is the lowest command level with API tokens.
-const APILevel = 14
-
-// SenderLevel is the lowest command level with Command.Sender.
-const SenderLevel = 14
-
-// ChoiceLevel is the lowest command level with Params.CoordinateDays, and at which data from below RetentionLevel is
-// held until an administrator has set them.
-const ChoiceLevel = 14
-
-// HoursLevel is the lowest command level with ClassWeek, SpecialDay.Except and Params.CountsFrom.
-const HoursLevel = 14
-
-// ZoneLevel is the lowest command level at which decisions use [Zone.Instant] and [Zone.Start] as they are.
-const ZoneLevel = 14
-
-// ListsLevel is the lowest command level at which a change of groups or accounts leaves the day its letters, and a
-// deleted group with a history is archived.
-const ListsLevel = 14
-
-// SequenceLevel is the lowest command level with partial corrections.
-const SequenceLevel = 14
-
-// DirectionLevel is the lowest command level with CheckIn.BySchedule.
-const DirectionLevel = 14
-
 // Limits of entries and commands. An entry stays far below the size at which raft's appends delay
 // heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem, a PutRoll or a fact of level 16 may
 // exceed MaxCommandBytes, and only a PutItem that is alone in its entry may make that exceed MaxEntryBytes.

@@ -17,15 +17,6 @@ const (
 	StandInDuty    DutyKind = 4 // in one class, for its teacher
 )
 
-// CounsellorLevel is the lowest command level with CounsellorDuty.
-const CounsellorLevel = 14
-
-// LongDutyLevel is the lowest command level with a duty of more than MaxDates days.
-const LongDutyLevel = 15
-
-// StandInLevel is the lowest command level with StandInDuty.
-const StandInLevel = 16
-
 // NoEnd is the last day of a duty without an end: 31 December 9999.
 const NoEnd = Forever - 1
 

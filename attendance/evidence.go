@@ -15,9 +15,6 @@ func (p Placement) String() string { return nameOf(placementNames, p) }
 
 var placementNames = map[Placement]string{0: "unknown", Inside: "inside", Outside: "outside", Uncertain: "uncertain"}
 
-// OutsideLevel is the lowest command level with CheckIn.FromOutside and Link.Visitor.
-const OutsideLevel = 15
-
 // Evidence is what shows that a person was present at a check-in. It changes no decision and no letter.
 type Evidence struct {
 	Place Placement

@@ -6,9 +6,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// GuardianLevel is the lowest command level with guardians.
-const GuardianLevel = 14
-
 // MaxGuardians bounds the guardians of one pupil.
 const MaxGuardians = 2
 

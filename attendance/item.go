@@ -8,21 +8,12 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// ItemLevel is the lowest command level with items.
-const ItemLevel = 14
-
-// SecretLevel is the lowest command level at which the nodes purge a replaced or deleted secret from their files.
-const SecretLevel = 15
-
 // SecretPrefix begins the names of the items whose values are sealed.
 const SecretPrefix = "secret/"
 
 // NoStaffItem names the item of a school that keeps no attendance of its staff. From StaffLevel on, the state machine
 // notes the days on which it exists, and they give the staff no letters.
 const NoStaffItem = "no-staff-attendance"
-
-// StaffLevel is the lowest command level with NoStaffItem.
-const StaffLevel = 16
 
 // Limits of items.
 const (

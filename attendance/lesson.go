@@ -10,9 +10,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// LessonLevel is the lowest command level with lessons.
-const LessonLevel = 15
-
 // Limits of lessons.
 const (
 	MaxLessons      = 40  // of a group on one day

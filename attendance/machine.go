@@ -13,10 +13,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// MemoryLevel is the lowest command level with Upload.Memory and DecideLines.Shift. From it on, PINs match without
-// their leading zeros, and a discarded line that came ahead of its time can still be checked in.
-const MemoryLevel = 14
-
 // FileUploadedAction is the action of the audit event that precedes the lines of a file. Its subject is the name of the
 // machine.
 const FileUploadedAction = "machine.file_uploaded"

@@ -118,9 +118,6 @@ type Promote struct {
 	Once bool
 }
 
-// OnceLevel is the lowest command level with Promote.Once.
-const OnceLevel = 15
-
 // NearDays is how far apart two moves of a pupil may be, and still belong to one change of the school year.
 const NearDays = 60
 

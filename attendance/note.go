@@ -7,12 +7,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// LeaveLevel is the lowest command level with the hours, reasons, batches and ranks of notes.
-const LeaveLevel = 14
-
-// SpanLevel is the lowest command level with Note.Continuous and Note.Yields.
-const SpanLevel = 15
-
 // MaxText bounds the texts of notes and corrections, in bytes.
 const MaxText = 300
 

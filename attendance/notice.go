@@ -6,12 +6,6 @@ import (
 	"math"
 )
 
-// NoticeLevel is the lowest command level with notices.
-const NoticeLevel = 14
-
-// ByHandLevel is the lowest command level with NoticeTold, and with notices without a number.
-const ByHandLevel = 15
-
 // NoticeState is the state of a notice. The values are append-only.
 type NoticeState uint8
 

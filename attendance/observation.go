@@ -6,13 +6,6 @@ import (
 	"slices"
 )
 
-// ObservationLevel is the lowest command level with observations.
-const ObservationLevel = 16
-
-// SavedAtLevel is the lowest command level at which a roll call or a lesson has the time at which its teacher saved it,
-// and an observation has an [Origin].
-const SavedAtLevel = 17
-
 // NewRulesItem names the item of a school that has letters from below ObservationLevel. It exists from the upgrade
 // until an administrator has confirmed that the open months are judged by new rules.
 const NewRulesItem = "new-rules"

@@ -9,12 +9,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// The lowest command levels with PutUser.NonTeaching and PutUser.Nickname.
-const (
-	NonTeachingLevel = 16
-	NicknameLevel    = 16
-)
-
 // CalledName returns the name to address the user by: the nickname, or else the name without the degrees after it.
 func (u User) CalledName() string {
 	name, _, _ := strings.Cut(u.Name, ",")

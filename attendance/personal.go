@@ -13,9 +13,6 @@ import (
 // hash. The zero value belongs to entries below saltLevel, whose events have a single part.
 type Salt [16]byte
 
-// saltLevel is the lowest command level at which entries have a salt.
-const saltLevel = 2
-
 // NewEntry returns an entry without commands. random must be cryptographic.
 func NewEntry(level uint32, cluster ClusterID, proposedAt Millis, random io.Reader) (Entry, error) {
 	e := Entry{Level: level, Cluster: cluster, ProposedAt: proposedAt}

@@ -7,9 +7,6 @@ import (
 	"strings"
 )
 
-// PrintedLevel is the lowest command level with the kinds PrintedCard, Barcode and Ambiguous.
-const PrintedLevel = 14
-
 // The code of a printed card has only digits, which a scanner types alike with any keyboard layout. It is longer than
 // the number of any other card, and just fits the smallest QR code that survives the loss of a quarter.
 const (

@@ -10,9 +10,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// RollLevel is the lowest command level with PutRoll, and with roll calls that are entered afterwards or by name.
-const RollLevel = 15
-
 // maxRollCommand holds the lists of a PutRoll with MaxMissing of the longest ids each, and their observations.
 const maxRollCommand = 96 << 10
 

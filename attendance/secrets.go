@@ -12,9 +12,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// ReplaceLevel is the lowest command level with ReplaceSecrets, and at which an API token erases no administrator.
-const ReplaceLevel = 15
-
 // PrintedSecret is a kind of secret that the school hands out on paper. The values are append-only.
 type PrintedSecret uint8
 

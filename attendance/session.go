@@ -46,9 +46,6 @@ func (s SignIn) check() error {
 	return errors.Join(need("user id", s.UserID), CheckText("device", s.Device, MaxName))
 }
 
-// ExtensionLevel is the lowest command level at which a session can be extended.
-const ExtensionLevel = 16
-
 // ListSession adds a session to the list of its user, unless it has ended. From ExtensionLevel on, a later expiry
 // extends a stored session, and an ended one stays ended for that long.
 type ListSession SignIn

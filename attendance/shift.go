@@ -7,9 +7,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// ClockLevel is the lowest command level with PutShift, and at which a clock that is set back changes no stored day.
-const ClockLevel = 15
-
 // MaxShifts is the number of shifts that the state keeps. A further one replaces the oldest offer.
 const MaxShifts = 8
 

@@ -7,9 +7,6 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// EndsLevel is the lowest command level with SpecialDay.Ends.
-const EndsLevel = 16
-
 // SpecialDay replaces the sessions of the week on some days.
 type SpecialDay struct {
 	Name string

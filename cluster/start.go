@@ -17,9 +17,6 @@ const (
 	// another node or the network is the likely cause. With one it may have a long log to replay or to fetch.
 	startAlone  = 10 * time.Second
 	startBehind = 10 * time.Minute
-
-	// boundedLevel is the first command level whose programs take snapshots by the number of entries.
-	boundedLevel = 16
 )
 
 // isStarting reports whether this node has just started, has not been up to date yet, and knows of no other cause.
@@ -55,7 +52,7 @@ func (n *Node) noteRest(stored attendance.Millis) {
 // A long log of this program is left to takeSnapshots. A power cut in a rush may leave one, and then a snapshot takes
 // far longer than reading the log.
 func (n *Node) coverOldLog() {
-	if n.migration != nil || n.level() >= boundedLevel {
+	if n.migration != nil || n.level() >= attendance.BoundedLogLevel {
 		return
 	}
 	entries := n.entriesSinceSnapshot()

@@ -102,7 +102,7 @@ func (g *group) stopAsOlder(entries uint64) {
 	for i := range g.nodes {
 		g.configs[i].Snapshots.Entries = entries
 		g.changeState(i, func(tx *store.Tx) error {
-			tx.SetMeta(func(m *store.Meta) { m.Level = boundedLevel - 1 })
+			tx.SetMeta(func(m *store.Meta) { m.Level = attendance.BoundedLogLevel - 1 })
 			return nil
 		})
 	}

@@ -11,13 +11,9 @@ import (
 	"github.com/hadir-school/hadir/attendance/eventjson"
 )
 
-// maskLevel is the lowest command level at which targets have masked cards and PINs. Below it, the nodes can go back to
-// version 0.3.0, whose verification expects them whole.
-const maskLevel = 15
-
 // payloadOf returns the payload of an event in a cluster with a command level.
 func payloadOf(e attendance.Event, level uint32) string {
-	if level < maskLevel {
+	if level < attendance.MaskLevel {
 		return string(eventjson.AppendUnmasked(nil, e))
 	}
 	return string(eventjson.AppendData(nil, e))
@@ -29,7 +25,8 @@ type payloadEdit struct {
 	path, value string
 }
 
-// maskBadges masks the cards and PINs that were exported below maskLevel. It reads only the events about users.
+// maskBadges masks the cards and PINs that were exported below [attendance.MaskLevel]. It reads only the events about
+// users.
 func maskBadges(ctx context.Context, db *sql.DB) error {
 	edits, err := wholeBadges(ctx, db)
 	if err != nil {

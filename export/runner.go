@@ -178,7 +178,7 @@ func (r *runner) export(ctx context.Context, term uint64) (full bool, err error)
 	if err != nil {
 		return false, err
 	}
-	if c.level >= maskLevel && !r.isMasked {
+	if c.level >= attendance.MaskLevel && !r.isMasked {
 		if err := maskBadges(ctx, r.db); err != nil {
 			return false, err
 		}

@@ -88,18 +88,18 @@ var releasedFeatures = map[uint32][]string{
 		"Notice", "Printed", "Sender", "Sequence", "Zone",
 	},
 	15: {
-		"Break", "Bulletin", "ByHand", "Clock", "Lesson", "LongDuty", "NotTaken", "Once", "Outside", "Replace", "Roll",
-		"Secret", "Span",
+		"Authority", "Break", "Bulletin", "ByHand", "Clock", "JoinGrant", "Lesson", "LongDuty", "Mask", "NotTaken",
+		"Once", "Outside", "Replace", "Roll", "Secret", "Span",
 	},
 	16: {
-		"ClockRun", "Doubt", "Ends", "Extension", "Key", "Minutes", "Nickname", "NonTeaching", "Observation",
-		"SentHome", "Staff", "StandIn",
+		"AtSchool", "BoundedLog", "ClockRun", "Doubt", "Ends", "Extension", "Gateway", "Key", "Minutes", "Nickname",
+		"NonTeaching", "Observation", "PasswordGuard", "SentHome", "Staff", "StandIn",
 	},
 }
 
 // featureLevel matches the declaration of the command level of a feature. In a block of constants it matches only
-// exported names, which leaves out the field numbers of the wire format.
-var featureLevel = regexp.MustCompile(`(?m)^(?:const (\w+)|\t([A-Z]\w*))Level(?: +uint32)? += (\d+)\b`)
+// exported names and saltLevel, which leaves out the field numbers of the wire format.
+var featureLevel = regexp.MustCompile(`(?m)^(?:const (\w+)|\t([A-Z]\w*|salt))Level(?: +uint32)? += (\d+)\b`)
 
 // featureLevels reads the command level of each feature from the source.
 func featureLevels(t *testing.T) map[string]uint32 {

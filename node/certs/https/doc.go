@@ -7,7 +7,7 @@
 // that in its data directory, because a browser remembers an exception for one certificate.
 //
 // An administrator can replace the authority. Each node finds the new one when it next reads the items. An authority
-// is created or replaced only from [domain.AuthorityLevel] on, when no node can go back to 0.3.0.
+// is created or replaced only from [attendance.AuthorityLevel] on, when no node can go back to 0.3.0.
 //
 // # A domain
 //

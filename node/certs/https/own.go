@@ -13,7 +13,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/node/certs/authority"
-	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -53,7 +52,7 @@ func (m *Manager) createAuthority(ctx context.Context) error {
 		found, err = m.findAuthority(tx)
 		return err
 	}
-	if err := m.Items.ViewLocal(ctx, read); err != nil || found.both != nil || level < domain.AuthorityLevel {
+	if err := m.Items.ViewLocal(ctx, read); err != nil || found.both != nil || level < attendance.AuthorityLevel {
 		return err
 	}
 

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/hadir-school/hadir/school/site/domain"
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
 )
@@ -57,7 +57,7 @@ func TestAddedKeyBringsNoReplacedAuthorityBack(t *testing.T) {
 func TestNoAuthorityIsCreatedForNodesOfAnOlderRelease(t *testing.T) {
 	s := newSchool(t)
 	s.check(s.state.Update(func(tx *store.Tx) error {
-		tx.SetMeta(func(m *store.Meta) { m.Level = domain.AuthorityLevel - 1 })
+		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.AuthorityLevel - 1 })
 		return nil
 	}))
 

@@ -161,15 +161,11 @@ func SetSettings(ctx context.Context, c *access.Caller, key string, keys items.K
 	return err
 }
 
-// gatewayLevel is the lowest command level at which each leader fills {kind}, {name} and the like in a request, and
-// recognises a success by the shape of a confirmed trial; see [Trial].
-const gatewayLevel = 16
-
 // checkLevel returns cluster.ErrUpgrading if a leader of an older release would misread the settings.
 func (s Settings) checkLevel(ctx context.Context, c *access.Caller) error {
 	switch {
 	case s.Gateway.HasNewPlaceholder():
-		return requireLevel(ctx, c, gatewayLevel)
+		return requireLevel(ctx, c, attendance.GatewayLevel)
 	case s.SentHome:
 		return requireLevel(ctx, c, attendance.SentHomeLevel)
 	case s.Arrivals || s.Texts.has(absencesPlaceholder) || s.Texts.has(pagePlaceholder):

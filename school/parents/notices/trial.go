@@ -58,7 +58,7 @@ func TryGateway(
 			Class: "7A", School: tx.Params().School, Day: tx.Today(), Zone: tx.Params().Zone, Now: tx.Now(),
 			Page: cmp.Or(way.Origin(), "https://example.org") + "/",
 		}
-		canConfirm = tx.Meta().Level >= gatewayLevel
+		canConfirm = tx.Meta().Level >= attendance.GatewayLevel
 		s, err = StoredSettings(tx.ReadTx, keys)
 		return err
 	}); err != nil && !errors.Is(err, items.ErrSealed) {
@@ -91,7 +91,7 @@ func TryGateway(
 
 // ConfirmTrial records that a trial has arrived. From then on, only an answer with its shape counts as a success.
 func ConfirmTrial(ctx context.Context, c *access.Caller, keys items.Keys, shape string) error {
-	if err := requireLevel(ctx, c, gatewayLevel); err != nil {
+	if err := requireLevel(ctx, c, attendance.GatewayLevel); err != nil {
 		return err
 	}
 
@@ -119,5 +119,5 @@ func NeedsTrial(tx *store.ReadTx, keys items.Keys) (bool, error) {
 
 // NeedsTrial reports whether the gateway's sign of a success is unknown, and a trial can be confirmed.
 func (s Settings) NeedsTrial(tx *store.ReadTx) bool {
-	return s.Gateway.NeedsTrial() && tx.Meta().Level >= gatewayLevel
+	return s.Gateway.NeedsTrial() && tx.Meta().Level >= attendance.GatewayLevel
 }

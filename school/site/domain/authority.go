@@ -12,10 +12,6 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// AuthorityLevel is the lowest command level with a new authority. A node of 0.3.0 would omit the intermediate from its
-// chain, and hand it to phones in place of the root.
-const AuthorityLevel = attendance.SecretLevel
-
 var errReplaced = problem.New(problem.Code(attendance.FactChanged.String()), "The authority has just been replaced.")
 
 // ReplaceAuthority replaces the authority that has a version, so a repeated request replaces it only once. The caller
@@ -26,7 +22,7 @@ func (s Service) ReplaceAuthority(ctx context.Context, c *access.Caller, version
 	}
 	w := items.For(c)
 	err := w.View(ctx, func(tx *store.ReadTx) error {
-		if tx.Meta().Level < AuthorityLevel {
+		if tx.Meta().Level < attendance.AuthorityLevel {
 			return cluster.ErrUpgrading
 		}
 		return nil

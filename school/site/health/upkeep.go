@@ -99,7 +99,7 @@ func (v *Verdict) addRestore(tx *store.ReadTx) error {
 
 func (v *Verdict) addCertificate(tx *store.ReadTx, address domain.Service, now time.Time) error {
 	served := address.Served()
-	if served.HasRootKey && tx.Meta().Level >= domain.AuthorityLevel {
+	if served.HasRootKey && tx.Meta().Level >= attendance.AuthorityLevel {
 		v.add("old_authority", Warning)
 	}
 

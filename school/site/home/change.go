@@ -25,11 +25,8 @@ type Choice struct {
 	CheckIns      CheckIns // "" keeps the choice of a tunnel that stays open to members, and is otherwise AtSchool
 }
 
-// checkInsLevel is the lowest command level with AtSchool. An older node admits every check-in.
-const checkInsLevel = 16
-
 // OffersCheckIns reports whether an administrator can choose where members may check in.
-func OffersCheckIns(tx *store.ReadTx) bool { return tx.Meta().Level >= checkInsLevel }
+func OffersCheckIns(tx *store.ReadTx) bool { return tx.Meta().Level >= attendance.AtSchoolLevel }
 
 // Choose stores a choice. Another way needs a new check.
 //

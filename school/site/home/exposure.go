@@ -3,6 +3,7 @@ package home
 import (
 	"context"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
@@ -51,14 +52,10 @@ func CheckSession(tx *store.ReadTx, c *access.Caller) error {
 var ErrOwnPassword = problem.New(problem.CodeNotNow,
 	"This could lock you out. Sign out and in again, and change your password if you are asked to.")
 
-// guardLevel is the lowest command level with settings.GuardPasswords. An older node accepts a guessable password, and
-// opens sessions that the others would end.
-const guardLevel = 16
-
 // CheckGuard returns ErrOwnPassword or cluster.ErrUpgrading if the caller may not turn settings.GuardPasswords on yet.
 func CheckGuard(ctx context.Context, c *access.Caller) error {
 	return items.For(c).View(ctx, func(tx *store.ReadTx) error {
-		if tx.Meta().Level < guardLevel {
+		if tx.Meta().Level < attendance.PasswordGuardLevel {
 			return cluster.ErrUpgrading
 		}
 		s, err := Stored(tx)
@@ -79,7 +76,7 @@ func guardPasswords(ctx context.Context, c *access.Caller, way Way, admitsMember
 	var isOn, isUpgrading bool
 	err := items.For(c).View(ctx, func(tx *store.ReadTx) (err error) {
 		isOn = settings.GuardPasswords.IsOn(tx)
-		isUpgrading = tx.Meta().Level < guardLevel
+		isUpgrading = tx.Meta().Level < attendance.PasswordGuardLevel
 		before, err = Stored(tx)
 		return err
 	})

@@ -28,9 +28,6 @@ const TokenLife = 30 * time.Minute
 // maxTokens is how many tokens are stored. Old ones stay, so that their refusal has the right reason.
 const maxTokens = 32
 
-// grantLevel is the lowest command level at which all nodes keep the grant of a token.
-const grantLevel = 15
-
 // AddedAction is the action of the audit event about a new server. Its principal has created the token.
 const AddedAction = "cluster.add"
 
@@ -73,7 +70,7 @@ func (t token) isGranted(tx *store.ReadTx) (bool, error) {
 		return false, err
 	}
 	if t.Grant == (grant{}) { // It works only during the upgrade.
-		return tx.Meta().Level < grantLevel, nil
+		return tx.Meta().Level < attendance.JoinGrantLevel, nil
 	}
 
 	present, err := grantOf(tx, creator)

@@ -1,0 +1,163 @@
+package attendance
+
+// Level is the highest command level that this binary supports.
+//
+// The command level is the version of the commands in the Raft log, and of the rules that apply them. The leader raises
+// it with [SetLevel] once every node supports the new level. Each log entry records its level, so a replay uses the
+// rules under which the entry was written.
+//
+// Every other constant in this file is the lowest level at which a feature is available. For example, a cluster with
+// one node on 0.3.0 stays at level 14, below [LessonLevel], so it cannot store lessons yet.
+//
+// A released level never changes. All features of the next release share the following level.
+const Level uint32 = 17
+
+// Levels 2 to 13 were released in 0.2.0. Release 0.1.0 uses level 1.
+const (
+	// saltLevel adds a salt to each log entry.
+	saltLevel = 2
+	// PeopleLevel adds identifiers and dated memberships.
+	PeopleLevel = 3
+	// AccountsLevel adds stored login sessions and temporary passwords.
+	AccountsLevel = 4
+	// RetentionLevel adds the erasure of users and the daily [Prune].
+	RetentionLevel = 5
+	// SchoolDayLevel adds facts, and dates an offline check-in by the client's time.
+	SchoolDayLevel = 6
+	// DeskLevel adds duties, roll calls, reasons for lateness and Params.NoRequests.
+	DeskLevel = 7
+	// RecapLevel adds closed months.
+	RecapLevel = 8
+	// CardLevel adds check-ins by card, and kiosks.
+	CardLevel = 9
+	// MachineLevel adds attendance machines.
+	MachineLevel = 10
+	// PlaceLevel adds places, evidence in outcomes, and the expiry of coordinates.
+	PlaceLevel = 11
+	// PhoneLevel adds gate codes and phone keys.
+	PhoneLevel = 12
+	// ClaimLevel makes offline claims expire, and limits a user to one open claim of each kind in a session.
+	ClaimLevel = 13
+)
+
+// Level 14 was released in 0.3.0.
+const (
+	// APILevel adds API tokens.
+	APILevel = 14
+	// ChoiceLevel adds Params.CoordinateDays. Data from below RetentionLevel expires only after an administrator has
+	// set that parameter.
+	ChoiceLevel = 14
+	// CounsellorLevel adds [CounsellorDuty].
+	CounsellorLevel = 14
+	// DirectionLevel adds CheckIn.BySchedule.
+	DirectionLevel = 14
+	// GuardianLevel adds guardians.
+	GuardianLevel = 14
+	// HoursLevel adds [ClassWeek], SpecialDay.Except and Params.CountsFrom.
+	HoursLevel = 14
+	// ItemLevel adds replicated items; see [PutItem].
+	ItemLevel = 14
+	// LeaveLevel adds hours, reasons, batches and ranks to leave notes.
+	LeaveLevel = 14
+	// ListsLevel preserves a day's attendance codes when groups or accounts change on that day. It also archives a
+	// deleted group that has a history.
+	ListsLevel = 14
+	// LongCardLevel adds card numbers of more than 32 bits.
+	LongCardLevel = 14
+	// MemoryLevel adds Upload.Memory and DecideLines.Shift. It also matches PINs without their leading zeros, and
+	// allows the check-in of a discarded line that was dated in the future when it arrived.
+	MemoryLevel = 14
+	// NoticeLevel adds notices to guardians.
+	NoticeLevel = 14
+	// PrintedLevel adds the identifier kinds [PrintedCard], [Barcode] and [Ambiguous].
+	PrintedLevel = 14
+	// SenderLevel adds Command.Sender.
+	SenderLevel = 14
+	// SequenceLevel adds partial corrections.
+	SequenceLevel = 14
+	// ZoneLevel makes decisions use the current definitions of [Zone.Instant] and [Zone.Start].
+	ZoneLevel = 14
+)
+
+// Level 15 was released in 0.4.0.
+const (
+	// AuthorityLevel allows creating or replacing the school's certificate authority. A 0.3.0 node would omit the
+	// intermediate certificate from its chain, and offer it to phones in place of the root.
+	AuthorityLevel = 15
+	// BreakLevel adds Version.Breaks.
+	BreakLevel = 15
+	// BulletinLevel adds bulletins, announced notes and a guardian's choice of messages.
+	BulletinLevel = 15
+	// ByHandLevel adds [NoticeTold], and notices without a phone number.
+	ByHandLevel = 15
+	// ClockLevel adds time corrections ([PutShift]). Setting the clock back leaves stored dates unchanged.
+	ClockLevel = 15
+	// JoinGrantLevel guarantees that every node preserves the grant of a join token.
+	JoinGrantLevel = 15
+	// LessonLevel adds lessons.
+	LessonLevel = 15
+	// LongDutyLevel allows a duty of more than [MaxDates] days.
+	LongDutyLevel = 15
+	// MaskLevel masks card numbers and PINs in SQL exports. Below it, nodes can roll back to 0.3.0, whose verification
+	// expects the full values.
+	MaskLevel = 15
+	// NotTakenLevel allows the attendance code [Unknown] in a closed month.
+	NotTakenLevel = 15
+	// OnceLevel adds Promote.Once.
+	OnceLevel = 15
+	// OutsideLevel adds CheckIn.FromOutside and Link.Visitor.
+	OutsideLevel = 15
+	// ReplaceLevel adds [ReplaceSecrets], and prevents an API token from erasing an administrator.
+	ReplaceLevel = 15
+	// RollLevel adds [PutRoll], and roll calls that are entered afterwards or by name.
+	RollLevel = 15
+	// SecretLevel makes nodes purge a replaced or deleted secret from their files.
+	SecretLevel = 15
+	// SpanLevel adds Note.Continuous and Note.Yields.
+	SpanLevel = 15
+)
+
+// Level 16 was released in 0.5.0.
+const (
+	// AtSchoolLevel allows restricting check-ins through a tunnel to people at school. An older node accepts them from
+	// anywhere.
+	AtSchoolLevel = 16
+	// BoundedLogLevel guarantees that every node takes snapshots by the number of log entries.
+	BoundedLogLevel = 16
+	// ClockRunLevel adds [PutClockRun]. A time correction also moves roll calls, lessons, notes and corrections.
+	ClockRunLevel = 16
+	// DoubtLevel adds CheckIn.InDoubt and Resolve.At.
+	DoubtLevel = 16
+	// EndsLevel adds SpecialDay.Ends.
+	EndsLevel = 16
+	// ExtensionLevel allows extending a login session.
+	ExtensionLevel = 16
+	// GatewayLevel guarantees that every leader fills placeholders such as {name} in a request to the messaging
+	// gateway, and recognises a success by comparing the response with a confirmed trial.
+	GatewayLevel = 16
+	// KeyLevel adds [KeyTopic] and [NoticeUsed].
+	KeyLevel = 16
+	// MinutesLevel adds an edition, and optionally minutes, to a [Closing].
+	MinutesLevel = 16
+	// NicknameLevel adds PutUser.Nickname.
+	NicknameLevel = 16
+	// NonTeachingLevel adds PutUser.NonTeaching.
+	NonTeachingLevel = 16
+	// ObservationLevel adds observations.
+	ObservationLevel = 16
+	// PasswordGuardLevel allows the setting that refuses guessable passwords. An older node accepts such a password,
+	// and opens sessions that the other nodes would end.
+	PasswordGuardLevel = 16
+	// SentHomeLevel adds [SentHomeTopic].
+	SentHomeLevel = 16
+	// StaffLevel adds [NoStaffItem].
+	StaffLevel = 16
+	// StandInLevel adds [StandInDuty].
+	StandInLevel = 16
+)
+
+// Level 17 belongs to release 0.6.0.
+const (
+	// SavedAtLevel adds the time at which a teacher saved a roll call or a lesson, and the [Origin] of an observation.
+	SavedAtLevel = 17
+)
