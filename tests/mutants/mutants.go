@@ -790,7 +790,7 @@ var mutants = append([]mutant{
 	// The holder's schedule decides the direction.
 	{
 		name: "linked-card-keeps-guess", breaks: "an afternoon pupil with a new card has left instead of arrived",
-		edits: []edit{{"fsm/checkin.go", "if tap.BySchedule && err == nil {", "if false {"}},
+		edits: []edit{{"fsm/review.go", "if tap.BySchedule && err == nil {", "if false {"}},
 		pkgs:  []string{"./tests/compat"},
 	},
 

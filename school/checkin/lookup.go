@@ -1,0 +1,147 @@
+package checkin
+
+import (
+	"context"
+	"errors"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/queue"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// LikelyDuplicate reports whether this node knows an accepted check-in within the window of
+// a queued one. It is a hint, so an unreadable state means no.
+func LikelyDuplicate(ctx context.Context, c *access.Caller, e store.OutboxEntry) (likely bool) {
+	b, is := e.Command.Body.(attendance.CheckIn)
+	if !is {
+		return false
+	}
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		at := queuedAt(e, b)
+		user, err := s.UserOf(b)
+		if err != nil {
+			return err
+		}
+		prev, next := s.Neighbours(user, b.Kind, at, s.Params().Window)
+		likely = s.Params().Conflict(at, prev, next) != nil
+		return nil
+	})
+	return likely && err == nil
+}
+
+// queuedAt returns the time at which a queued check-in will probably count.
+func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
+	if b.HasOwnTime() {
+		return b.ClientTime
+	}
+	return e.Receipt.Wall
+}
+
+// maxWaiting bounds the entries that Waiting reads. It holds a school's day.
+const maxWaiting = 10_000
+
+// Waiting returns each user's latest check-in that waits for its decision on this node, from a time up to before
+// another.
+func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
+	latest := make(map[uint64]attendance.Sighting)
+	entries, err := svc.Queue.Waiting(0, maxWaiting)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range entries {
+		b := e.CheckIn()
+		user, err := tx.UserOf(b)
+		if err != nil {
+			return nil, err
+		}
+		if at := queuedAt(e, b); user != 0 && max(from, latest[user].At) <= at && at < until {
+			remoteness := evidenceOf(e.Command.Principal, b).Remoteness()
+			latest[user] = attendance.Sighting{Kind: b.Kind, At: at, Offline: b.Offline, Remoteness: remoteness}
+		}
+	}
+	return latest, nil
+}
+
+// Decision returns the decision about a check-in, or where it is queued. who and key
+// identify it.
+func (svc *Service) Decision(ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string) (
+	queue.Found, cluster.Freshness, error,
+) {
+	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
+	read := func(s *access.Scope) error {
+		out, err := decision(s, who, key)
+		if err != nil {
+			return err
+		}
+		decided.Outcome = shownTo(c, who, out)
+		return nil
+	}
+	fresh, err := c.Read(ctx, how, read)
+	if !errors.Is(err, errUnknownKey) && !errors.Is(err, errNoCheckIn) {
+		return decided, fresh, err
+	}
+
+	found, queueErr := svc.Queue.FindAnywhere(ctx, who, key)
+	isQueued := queueErr == nil && found.State != store.OutboxDecided
+	if !isQueued && c.CatchUp(ctx) == nil { // another node may have answered it
+		fresh, err = c.Read(ctx, cluster.Read{}, read)
+	}
+	if err == nil || errors.Is(queueErr, store.ErrNotFound) {
+		return decided, fresh, err
+	}
+	if queueErr != nil {
+		return found, fresh, queueErr
+	}
+	found.Outcome = shownTo(c, who, found.Outcome)
+	fresh, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return mayRead(s, who, found.CheckIn().UserID) })
+	return found, fresh, err
+}
+
+var (
+	errUnknownKey = problem.NotFound("This node does not know the key. Another one may.")
+	errNoCheckIn  = problem.NotFound("The key does not belong to a check-in.")
+)
+
+// mayRead returns an error unless the caller may read check-ins of a principal. A caller who
+// may see a person may read their check-ins. A device may read those that it sent for people
+// in its present groups, and for cards without a user.
+func mayRead(s *access.Scope, who attendance.Principal, user uint64) error {
+	if who.Kind == attendance.UserPrincipal {
+		return s.Need(who.ID)
+	}
+	if user == 0 {
+		s.MarkChecked()
+		return nil
+	}
+	return s.Need(user)
+}
+
+func decision(s *access.Scope, who attendance.Principal, key string) (out attendance.Outcome, err error) {
+	if who.Kind == attendance.UserPrincipal {
+		if err := s.Need(who.ID); err != nil {
+			return out, err
+		}
+	}
+	row, known, err := s.Key(who, key)
+	if err != nil {
+		return out, err
+	}
+	if !known {
+		return out, errUnknownKey
+	}
+	event, err := s.Event(row.Seq)
+	if err != nil {
+		return out, err
+	}
+	tap, is := event.Detail.(attendance.Tap)
+	if !is {
+		return out, errNoCheckIn
+	}
+	if err := mayRead(s, who, tap.UserID); err != nil {
+		return out, err
+	}
+	return s.OutcomeOf(event)
+}
