@@ -121,5 +121,6 @@ func (n *Node) purgeDatabases(ctx context.Context) error {
 	if err := n.state.View(outbox.Forget); err != nil {
 		return err
 	}
+	// The files are independent: a failure in one must not leave deleted data in the other.
 	return errors.Join(n.wipe(ctx, outbox.Wipe), n.wipe(ctx, n.state.Wipe))
 }

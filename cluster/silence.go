@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 )
@@ -51,5 +50,8 @@ func (n *Node) checkContact() error {
 	usual := n.raft.ReloadableConfig()
 	lower := usual
 	lower.HeartbeatTimeout--
-	return errors.Join(n.raft.ReloadConfig(lower), n.raft.ReloadConfig(usual))
+	if err := n.raft.ReloadConfig(lower); err != nil {
+		return err
+	}
+	return n.raft.ReloadConfig(usual)
 }

@@ -160,7 +160,10 @@ func (s *supervisor) prepare() error {
 		return err
 	}
 	s.school.GatewayURL = s.url() + gatewayPath
-	return errors.Join(writeFile(filepath.Join(dir, layoutFile), l), writeFile(s.peopleFile(), s.school))
+	if err := writeFile(filepath.Join(dir, layoutFile), l); err != nil {
+		return err
+	}
+	return writeFile(s.peopleFile(), s.school)
 }
 
 func (s *supervisor) peopleFile() string { return filepath.Join(s.layout.dir, peopleFile) }

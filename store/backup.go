@@ -140,7 +140,10 @@ func writeBackup(ctx context.Context, w io.Writer, h Header, writeContent func(i
 	if err := writeContent(chunks); err != nil {
 		return err
 	}
-	if err := errors.Join(chunks.length(0), out.Flush()); err != nil {
+	if err := chunks.length(0); err != nil {
+		return err
+	}
+	if err := out.Flush(); err != nil {
 		return err
 	}
 	_, err := w.Write(sum.Sum(nil))

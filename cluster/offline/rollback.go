@@ -69,7 +69,10 @@ func Rollback(ctx context.Context, cfg Config, to Formats) (done Undone, err err
 		done.MovedLog = true
 	}
 	if in.Schema > to.Schema {
-		if err := errors.Join(os.Remove(in.path(datadir.State)), fsync.Dir(in.Dir)); err != nil {
+		if err := os.Remove(in.path(datadir.State)); err != nil {
+			return done, err
+		}
+		if err := fsync.Dir(in.Dir); err != nil {
 			return done, err
 		}
 		done.DeletedState = true

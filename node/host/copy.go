@@ -57,6 +57,7 @@ func (h *Host) Copy(ctx context.Context) error {
 		if isOutranked(listed) {
 			return listed
 		}
+		// An outdated inventory must not keep the backups from being copied.
 		return errors.Join(listed, h.copyAll(ctx, r, copies))
 	})
 	if !isReached {

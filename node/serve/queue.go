@@ -3,7 +3,6 @@ package serve
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -78,7 +77,10 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	n.backlog = &backlog.Backlog{
 		Queue: n.queue, Jobs: n.jobs, Mirror: n.mirror, Keys: keys, Clusters: func() []attendance.ClusterID { return n.node.Status().Clusters() },
 	}
-	if err := errors.Join(measure.Register(queueCollector(n.queue)), measure.Register(jobCollector(n.jobs))); err != nil {
+	if err := measure.Register(queueCollector(n.queue)); err != nil {
+		return err
+	}
+	if err := measure.Register(jobCollector(n.jobs)); err != nil {
 		return err
 	}
 	if d := outbox.Depth(); d.Waiting+d.Failed > 0 {

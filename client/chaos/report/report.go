@@ -5,7 +5,6 @@ package report
 import (
 	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -119,7 +118,8 @@ func (r *Report) Save(dir string) (names []string, err error) {
 	}
 	base := filepath.Join(dir, fmt.Sprintf("hadir-chaos-%d", r.Seed))
 	names = []string{base + ".json", base + ".html"}
-	return names, errors.Join(
-		os.WriteFile(names[0], append(document, '\n'), 0o666),
-		os.WriteFile(names[1], page.Bytes(), 0o666))
+	if err := os.WriteFile(names[0], append(document, '\n'), 0o666); err != nil {
+		return names, err
+	}
+	return names, os.WriteFile(names[1], page.Bytes(), 0o666)
 }

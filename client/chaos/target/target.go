@@ -93,6 +93,7 @@ func (t *Target) Begin(ctx context.Context, part string, kind plan.Kind) error {
 	case plan.Stop:
 		return t.driver.stop(ctx, part)
 	case plan.Restart:
+		// The part must run again even if it did not stop cleanly.
 		return errors.Join(t.driver.stop(ctx, part), t.driver.restore(ctx, part))
 	case plan.Cut:
 		return t.driver.disconnect(ctx, part)

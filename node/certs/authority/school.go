@@ -5,7 +5,6 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"crypto/x509/pkix"
-	"errors"
 	"net/netip"
 	"path/filepath"
 	"slices"
@@ -91,5 +90,8 @@ func (s *School) Covers(cert *x509.Certificate, hosts Hosts) bool {
 
 // Save writes a node's chain with its key, and the root.
 func (s *School) Save(dir string, node *tls.Certificate) error {
-	return errors.Join(fsync.WriteFile(filepath.Join(dir, AuthorityCert), s.PEM()), writeServer(dir, node))
+	if err := fsync.WriteFile(filepath.Join(dir, AuthorityCert), s.PEM()); err != nil {
+		return err
+	}
+	return writeServer(dir, node)
 }

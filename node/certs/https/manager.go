@@ -164,7 +164,8 @@ func (m *Manager) repeat(ctx context.Context, wake <-chan struct{}, failure stri
 	}
 }
 
-// maintain does what needs the cluster or the internet.
+// maintain runs the tasks that need the cluster or the internet. They are independent, so each runs even if another
+// fails.
 func (m *Manager) maintain(ctx context.Context) error {
 	return errors.Join(m.createAuthority(ctx), m.checkName(ctx), m.orderIfDue(ctx))
 }

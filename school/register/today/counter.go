@@ -1,7 +1,6 @@
 package today
 
 import (
-	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -374,7 +373,10 @@ func OfUser(tx *store.ReadTx, day attendance.Day, user uint64, now attendance.Mi
 		}
 		for _, r := range page {
 			e, err := tx.Event(r.ID)
-			if err := cmp.Or(err, c.addRecord(source{tx, register, now}, r)); err != nil {
+			if err != nil {
+				return stats, Count{}, err
+			}
+			if err := c.addRecord(source{tx, register, now}, r); err != nil {
 				return stats, Count{}, err
 			}
 			if tap, _ := e.Detail.(attendance.Tap); !c.atNight || tap.Day == day {
