@@ -18,21 +18,26 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Choice is what an administrator sets on the page From home.
+// Choice contains the remote-access settings that an administrator submits.
 type Choice struct {
 	Way           Way
 	AdmitsMembers bool
-	CheckIns      CheckIns // "" keeps the choice of a tunnel that stays open to members, and is otherwise AtSchool
+	// CheckIns is where members may check in. If it is empty, a tunnel that stays open to members keeps its setting,
+	// and any other configuration gets AtSchool.
+	CheckIns CheckIns
 }
 
 // OffersCheckIns reports whether an administrator can choose where members may check in.
 func OffersCheckIns(tx *store.ReadTx) bool { return tx.Meta().Level >= attendance.AtSchoolLevel }
 
-// Choose stores a choice. Another way needs a new check.
+// Choose saves the remote-access settings. After a change of mode, the public URL must be verified again.
 //
-// Below attendance.OutsideLevel a tunnel returns cluster.ErrUpgrading: its check-ins would look like those at school,
-// and its wrong digits would lock a link at school. So does AtSchool until [OffersCheckIns]. A tunnel that opens before
-// that admits remote check-ins, and the administrator is asked after the upgrade.
+// During a rolling upgrade, it returns cluster.ErrUpgrading for settings that an older node would mishandle:
+//
+//   - A tunnel needs [attendance.OutsideLevel]. An older node would treat remote check-ins as local, and wrong digits
+//     entered from the internet would lock a guardian's link at school, too.
+//   - AtSchool needs [attendance.AtSchoolLevel]. A tunnel that opens below that level accepts check-ins from anywhere,
+//     and the administrator is asked to choose after the upgrade.
 func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	way := choice.Way
 	if way != Closed && way != Tunnel && way != Direct {
@@ -68,8 +73,8 @@ func Choose(ctx context.Context, c *access.Caller, choice Choice) error {
 	})
 }
 
-// with returns the settings after a choice. Remote check-ins end when the tunnel closes to members, so a school that
-// opens it again has to choose them again.
+// with returns the settings that result from c. Closing the tunnel to members also disables remote check-ins, so a
+// school that reopens it must enable them again.
 func (s Settings) with(c Choice) Settings {
 	next := s
 	next.NeedsCheck = s.Address != "" && (s.NeedsCheck || c.Way != s.Way())
@@ -89,8 +94,8 @@ func (s Settings) with(c Choice) Settings {
 
 var errOtherWay = problem.New(problem.CodeNotNow, "The way from home is closed, or was changed during the check.")
 
-// SetAddress checks an address that a person has typed, and stores it if it leads to this school. Otherwise it returns
-// the fault, and the stored address stays.
+// SetAddress verifies that a URL leads to this school, and saves it as the public URL. If the verification fails, it
+// returns the cause as a Fault and keeps the previous URL.
 func (c *Checker) SetAddress(ctx context.Context, caller *access.Caller, typed string) (Fault, error) {
 	if strings.HasPrefix(strings.ToLower(typed), "http://") {
 		return PlainHTTP, nil
@@ -124,10 +129,11 @@ func (c *Checker) SetAddress(ctx context.Context, caller *access.Caller, typed s
 	})
 }
 
-// hostPattern matches a name in ASCII, or an IP address. Its length leaves room for the code on a slip.
+// hostPattern matches an ASCII host name or an IP address. The length limit leaves room for the code on a printed slip.
 var hostPattern = regexp.MustCompile(`^[a-z0-9][a-z0-9.:-]{0,99}$`)
 
-// parseOrigin returns an address as "https://host", with a port unless that is 443. The scheme may be missing.
+// parseOrigin normalizes a URL to "https://host", or to "https://host:port" for a port other than 443. The input may
+// omit the scheme.
 func parseOrigin(typed string) (origin string, ok bool) {
 	const scheme = "https://"
 	host := strings.TrimRight(strings.TrimPrefix(strings.ToLower(typed), scheme), "/")
