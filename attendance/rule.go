@@ -1,8 +1,10 @@
 package attendance
 
-// Claim returns when the check-in was received, as far as the receiving node can tell: the leader's
-// proposal time less the monotonic age. If the node restarted in between, the age is lost, and its
-// wall clock at the time of receipt is used.
+// Claim returns the time at which a node received the check-in: the leader's proposal time minus the check-in's age.
+// For example, a check-in that waited for 3 minutes and is proposed at 07:03 was received at 07:00.
+//
+// The age comes from a monotonic clock, so the result is independent of the receiving node's wall clock. That wall
+// clock is used only if a restart has lost the age.
 func (c CheckIn) Claim(proposedAt Millis) Millis {
 	if c.WallClock {
 		return c.ReceivedAt
@@ -10,9 +12,13 @@ func (c CheckIn) Claim(proposedAt Millis) Millis {
 	return proposedAt - c.Age
 }
 
-// DecisionTime returns the decision time of a claim and, if a person has to decide, the reason: ClockSuspect
-// for a claim from the future, TooOld for one that is older than D or so close to the floor that a
-// trimmed neighbour could matter. The time is valid in every case and never after the clock.
+// DecisionTime returns the time at which a check-in counts: the claimed time, but at most the replicated clock. floor
+// is the time below which accepted check-ins may have been deleted.
+//
+// The time is always valid. A reason other than NoReason means that the check-in needs a manual review:
+//
+//   - ClockSuspect: the claim is more than p.Skew ahead of the clock.
+//   - TooOld: the claim is more than p.Deferral behind the clock, or a conflicting check-in may have been deleted.
 func (p Params) DecisionTime(claim, clock, floor Millis) (t Millis, reason Reason) {
 	t = min(claim, clock)
 	switch {
@@ -24,8 +30,11 @@ func (p Params) DecisionTime(claim, clock, floor Millis) (t Millis, reason Reaso
 	return t, NoReason
 }
 
-// OwnTime returns the time that counts for a check-in that a client made offline. The time is never after its receipt.
-// The client's clock may be ahead by W.
+// OwnTime is like [Params.DecisionTime] for a check-in that carries the client's time. The result is never later than
+// the receipt, and the client's clock may be ahead by up to p.Window.
+//
+// For example, with a window of five minutes and a receipt at 07:00, a client time of 06:40 counts as 06:40, 07:04
+// counts as 07:00, and 07:06 is ClockSuspect.
 func (p Params) OwnTime(client, received, clock, floor Millis) (t Millis, reason Reason) {
 	if client > received+p.Window {
 		return received, ClockSuspect
@@ -33,12 +42,22 @@ func (p Params) OwnTime(client, received, clock, floor Millis) (t Millis, reason
 	return p.DecisionTime(min(client, received), clock, floor)
 }
 
-// NeighboursKept reports whether every accepted time that could conflict with t is still stored.
+// NeighboursKept reports whether every accepted check-in that could conflict with t is still stored, given that those
+// before floor may have been deleted.
 func (p Params) NeighboursKept(t, floor Millis) bool { return t >= floor+p.Window }
 
-// Conflict returns the accepted check-in that is less than W away from t, or nil. prev is the greatest
-// accepted time ≤ t and next the least > t, of the same (user, type); nil if there is none within W.
-// Both sides matter: a check-in from an outbox can be earlier than one that is already accepted.
+// Conflict is the duplicate rule. It returns the accepted check-in that is less than p.Window away from t, or nil if a
+// check-in at t can be accepted. If both neighbours conflict, it returns the earlier.
+//
+// prev is the last accepted check-in at or before t, and next is the first after t, for the same user and kind. Either
+// may be nil. Both matter, because a queued check-in can reach the log after a later one.
+//
+// For example, with a window of five minutes and an accepted check-in at 07:00:
+//
+//	06:55:00.000  accepted
+//	06:55:00.001  duplicate
+//	07:04:59.999  duplicate
+//	07:05:00.000  accepted
 func (p Params) Conflict(t Millis, prev, next *Accepted) *Accepted {
 	if prev != nil && t-prev.At < p.Window {
 		return prev
@@ -49,10 +68,13 @@ func (p Params) Conflict(t Millis, prev, next *Accepted) *Accepted {
 	return nil
 }
 
-// CheckPrune returns the reason why history may not be trimmed below floor, or NoReason. A floor
-// above clock − D − W would send valid late check-ins to review, and a floor that falls would hide
-// that neighbours were trimmed. Events are deleted, too, if throughSeq > 0; the floor must then be
-// lower by K, so that no idempotency key needs a deleted event.
+// CheckPrune returns NoReason if the history before floor may be deleted. Otherwise it returns:
+//
+//   - FloorFalls if floor is below the current floor. Lowering it would hide that check-ins have been deleted.
+//   - TooRecent if floor is less than p.Deferral + p.Window behind the clock. Valid late check-ins would need a review.
+//
+// If throughSeq is positive, events are deleted, too. The floor must then be older by another p.KeyRetention, so that
+// every live idempotency key keeps its event.
 func (p Params) CheckPrune(floor, clock, current Millis, throughSeq uint64) Reason {
 	limit := clock - p.Deferral - p.Window
 	if throughSeq > 0 {

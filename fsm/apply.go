@@ -12,60 +12,84 @@ import (
 type Entry struct {
 	Index uint64
 	Term  uint64
-	Data  []byte // what attendance.EncodeEntry wrote
+	Data  []byte // encoded by attendance.EncodeEntry
 }
 
-// minBudget is how many expired rows each entry may delete at least. An entry with many commands
-// may delete two rows for each, so that deletion is faster than insertion.
-const minBudget = 64
+// Each entry does a bounded share of the maintenance. A command adds about one row, so handling two keeps the backlog
+// shrinking.
+const (
+	minExpiredRows        = 64 // expired rows that even the smallest entry may delete
+	expiredRowsPerCommand = 2  // expired rows that a larger entry may delete for each command
+	rowsPerEvent          = 2  // buffered index rows that are written for each new event
+)
 
-// rowsPerEvent is how many collected rows are written for each event of an entry. It must be more
-// than an event adds, which is at most one.
-const rowsPerEvent = 2
-
-// applyEntry applies one entry in the transaction, as described in the package documentation.
+// applyEntry applies one log entry in tx, and returns an outcome for each command. An entry that was applied before
+// changes nothing. After an error, tx may contain a part of the entry, and the caller must roll it back.
 func (m *Machine) applyEntry(tx *store.Tx, e Entry, content attendance.Entry) ([]attendance.Outcome, error) {
 	before := tx.Meta()
 	if err := checkOrder(before, e.Index, e.Term); err != nil {
 		return nil, err
 	}
 	if e.Index <= before.Applied {
-		// Replayed after a restart: the effects are stored, and no caller waits.
+		// Raft replays entries after a restart. Their effects are stored, and no caller waits for them.
 		return skipped(len(content.Commands)), nil
 	}
 	if !before.Cluster.IsZero() && before.Cluster != content.Cluster {
 		return nil, fmt.Errorf("%w: entry %d belongs to cluster %s, this state to %s",
 			ErrForeignLog, e.Index, content.Cluster, before.Cluster)
 	}
-	tx.SetMeta(func(m *store.Meta) {
-		m.Cluster = content.Cluster
-		m.Applied, m.Term = e.Index, e.Term
+
+	tx.SetMeta(func(meta *store.Meta) {
+		meta.Cluster = content.Cluster
+		meta.Applied, meta.Term = e.Index, e.Term
 	})
-	outcomes := make([]attendance.Outcome, len(content.Commands))
-	for i, c := range content.Commands {
-		advanceClock(tx, content.ProposedAt)
-		a := applier{Tx: tx, Command: c, entry: e.Index, level: content.Level, proposedAt: content.ProposedAt, salt: content.Salt}
-		out, err := a.apply()
-		if err != nil {
-			return nil, fmt.Errorf("entry %d, command %d (%s): %w", e.Index, i, c.Body.Op(), err)
-		}
-		outcomes[i] = out
+	outcomes, err := applyCommands(tx, e.Index, content)
+	if err != nil {
+		return nil, err
 	}
+
 	if !m.opts.keepExpired {
-		if err := deleteExpired(tx, max(minBudget, 2*len(outcomes))); err != nil {
+		if err := deleteExpired(tx, max(minExpiredRows, expiredRowsPerCommand*len(outcomes))); err != nil {
 			return nil, fmt.Errorf("entry %d, retention: %w", e.Index, err)
 		}
 	}
-	if events := int(tx.Meta().Seq - before.Seq); events > 0 {
-		if err := errors.Join(tx.Checkpoint(), tx.WriteRows(rowsPerEvent*events)); err != nil {
-			return nil, fmt.Errorf("entry %d, checkpoint: %w", e.Index, err)
-		}
+	if err := checkpointEntry(tx, int(tx.Meta().Seq-before.Seq)); err != nil {
+		return nil, fmt.Errorf("entry %d, checkpoint: %w", e.Index, err)
 	}
 	return outcomes, nil
 }
 
-// advanceClock advances the clock before each command. Keys that have expired by then stay expired,
-// even if the clock is set back or the retention is raised later.
+// applyCommands decides the commands of an entry in order. Each command sees the effects of those before it.
+func applyCommands(tx *store.Tx, index uint64, content attendance.Entry) ([]attendance.Outcome, error) {
+	outcomes := make([]attendance.Outcome, len(content.Commands))
+	for i, c := range content.Commands {
+		advanceClock(tx, content.ProposedAt)
+		a := applier{
+			Tx: tx, Command: c,
+			entry: index, level: content.Level, proposedAt: content.ProposedAt, salt: content.Salt,
+		}
+		outcome, err := a.apply()
+		if err != nil {
+			return nil, fmt.Errorf("entry %d, command %d (%s): %w", index, i, c.Body.Op(), err)
+		}
+		outcomes[i] = outcome
+	}
+	return outcomes, nil
+}
+
+// checkpointEntry stores the chain hash and a share of the buffered index rows, if the entry has appended events.
+func checkpointEntry(tx *store.Tx, newEvents int) error {
+	if newEvents == 0 {
+		return nil
+	}
+	if err := tx.Checkpoint(); err != nil {
+		return err
+	}
+	return tx.WriteRows(rowsPerEvent * newEvents)
+}
+
+// advanceClock moves the replicated clock forward to proposedAt, if that is later. Idempotency keys that have expired
+// by then stay expired, even if the clock is set back or the retention is raised afterwards.
 func advanceClock(tx *store.Tx, proposedAt attendance.Millis) {
 	retention := tx.Params().KeyRetention
 	tx.SetMeta(func(m *store.Meta) {
@@ -74,10 +98,11 @@ func advanceClock(tx *store.Tx, proposedAt attendance.Millis) {
 	})
 }
 
-// checkOrder compares index and term of an entry with the last applied one. In one history each
-// index has one term, and terms never fall. At or below the applied index an entry is a replay,
-// unless its term is greater; above it, its term must not be smaller. Any other entry is from
-// another log than the one that built this state.
+// checkOrder returns ErrForeignLog if an entry cannot belong to the log that built this state. Within one log, terms
+// never decrease as the index grows.
+//
+// For example, after entry 10 of term 3, entry 9 of term 2 is a replay and entry 11 of term 4 is new. Entry 9 of term 4
+// and entry 11 of term 2 are foreign.
 func checkOrder(m store.Meta, index, term uint64) error {
 	if (index <= m.Applied && term > m.Term) || (index > m.Applied && term < m.Term) {
 		return fmt.Errorf("%w: entry %d has term %d, and this state was built up to entry %d of term %d",
@@ -86,13 +111,16 @@ func checkOrder(m store.Meta, index, term uint64) error {
 	return nil
 }
 
-// deleteExpired deletes up to budget expired keys and as many events. Nodes may have different keys in
-// their files, so one must not depend on the other.
-func deleteExpired(tx *store.Tx, budget int) error {
-	_, err := tx.ExpireKeys(budget)
-	return errors.Join(err, tx.DropEvents(budget))
+// deleteExpired deletes up to limit expired idempotency keys, and up to limit pruned events. The limits are separate
+// because nodes may store different key rows, but must delete the same events.
+func deleteExpired(tx *store.Tx, limit int) error {
+	if _, err := tx.ExpireKeys(limit); err != nil {
+		return err
+	}
+	return tx.DropEvents(limit)
 }
 
+// skipped returns the outcomes of a replayed entry with n commands.
 func skipped(n int) []attendance.Outcome {
 	out := make([]attendance.Outcome, n)
 	for i := range out {
@@ -101,52 +129,66 @@ func skipped(n int) []attendance.Outcome {
 	return out
 }
 
-// applier decides one command.
+// applier decides one command within the write transaction. Its decisions depend only on these fields, so every node
+// reaches the same result.
 type applier struct {
 	*store.Tx
 	attendance.Command
-	entry      uint64
-	level      uint32
-	proposedAt attendance.Millis
-	salt       attendance.Salt
-	via        attendance.Via // set by admitToken
+
+	entry      uint64            // Raft index of the log entry
+	level      uint32            // command level of the entry, which selects the rules
+	proposedAt attendance.Millis // the leader's time when it proposed the entry
+	salt       attendance.Salt   // for the hashes of personal data
+	via        attendance.Via    // the API token that sent the command; set by admitToken
 }
 
-// withoutKey returns an applier for further decisions that the command causes. The key stays with its own.
+// withoutKey returns an applier for the command's side effects, whose events must not carry its idempotency key.
 func (a *applier) withoutKey() *applier {
 	other := *a
 	other.Key = ""
 	return &other
 }
 
-// apply decides the command. A refusal is an outcome; an error is from the database and stops the
-// process. Every command that is not quiet has exactly one event of its own, refused or not, unless its key
-// was used before.
+// apply decides the command. A refusal is an outcome; an error comes from the database and aborts the transaction.
+//
+// A retry under a known idempotency key returns the first outcome, even if the sender has lost its permissions since.
+// Any other command appends exactly one event of its own, unless its operation is quiet ([attendance.Op.Quiet]).
 func (a *applier) apply() (attendance.Outcome, error) {
 	refusal, err := a.admit()
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
 	if a.Key != "" && !a.Body.Op().Quiet() {
-		out, known, err := a.Answered(a.Command)
+		first, isRetry, err := a.Answered(a.Command)
 		switch {
 		case errors.Is(err, store.ErrKeyReused):
 			return a.refuseKey()
-		case err != nil || known:
-			return out, err
+		case err != nil:
+			return attendance.Outcome{}, err
+		case isRetry:
+			return first, nil
 		}
 	}
 	if refusal != attendance.NoReason {
 		return a.refuseSender(refusal)
 	}
-	switch a.Body.(type) {
-	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
-		attendance.PutShift:
+
+	if needsCurrentMemberships(a.Body) {
 		if err := a.beginDay(); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}
 	return a.handle()
+}
+
+// needsCurrentMemberships reports whether today's memberships must take effect before a command is decided.
+func needsCurrentMemberships(body attendance.Body) bool {
+	switch body.(type) {
+	case attendance.BeginDay, attendance.PutGroup, attendance.Join, attendance.Promote, attendance.UndoPromotion,
+		attendance.PutShift:
+		return true
+	}
+	return false
 }
 
 // handle calls the handler of the operation.
@@ -229,22 +271,22 @@ func (a *applier) handle() (attendance.Outcome, error) {
 	case attendance.Verify:
 		return a.quiet(a.verify(body))
 	}
-	// Decoding has accepted the operation, so the program is inconsistent. To ignore the command
-	// would diverge.
+	// The decoder knows the operation, so this is a bug. Skipping the command would make this node diverge.
 	return attendance.Outcome{}, fmt.Errorf("%w: %s has no handler", attendance.ErrUnknownOp, a.Body.Op())
 }
 
-// refuseKey refuses a command whose key belongs to a different one. The key keeps its first outcome.
+// refuseKey refuses a command that reuses the idempotency key of a different command. The key keeps its first outcome.
 func (a *applier) refuseKey() (attendance.Outcome, error) {
-	if body, ok := a.Body.(attendance.CheckIn); ok {
-		tap, err := a.newTap(body)
-		if err != nil {
-			return attendance.Outcome{}, err
-		}
-		tap.Reason = attendance.KeyReused
-		return a.decide(attendance.TapRejected, tap)
+	in, isCheckIn := a.Body.(attendance.CheckIn)
+	if !isCheckIn {
+		return a.refuse(attendance.KeyReused, 0)
 	}
-	return a.decide(attendance.CommandRefused, attendance.Refusal{Op: a.Body.Op(), Reason: attendance.KeyReused})
+	tap, err := a.newTap(in)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	tap.Reason = attendance.KeyReused
+	return a.decide(attendance.TapRejected, tap)
 }
 
 // refuse stores the refusal of a command other than a check-in.
@@ -252,7 +294,7 @@ func (a *applier) refuse(reason attendance.Reason, subject uint64) (attendance.O
 	return a.decide(attendance.CommandRefused, attendance.Refusal{Op: a.Body.Op(), Reason: reason, Subject: subject})
 }
 
-// refuseOrFail returns err if the check that found the reason has failed. Otherwise it refuses the command.
+// refuseOrFail returns err if it is not nil, and otherwise refuses the command.
 func (a *applier) refuseOrFail(reason attendance.Reason, subject uint64, err error) (attendance.Outcome, error) {
 	if err != nil {
 		return attendance.Outcome{}, err
@@ -260,8 +302,10 @@ func (a *applier) refuseOrFail(reason attendance.Reason, subject uint64, err err
 	return a.refuse(reason, subject)
 }
 
-// appendEvent appends an event that the command causes. Only its decision has the idempotency key.
-func (a *applier) appendEvent(key string, typ attendance.EventType, detail attendance.Detail) (attendance.Event, error) {
+// appendEvent appends an event on behalf of the command. key is empty unless the event is the command's own decision.
+func (a *applier) appendEvent(
+	key string, typ attendance.EventType, detail attendance.Detail,
+) (attendance.Event, error) {
 	m := a.Meta()
 	return a.Append(attendance.Event{
 		Index: a.entry, At: m.Clock, SetBack: m.SetBack, Type: typ, Principal: a.Principal, Key: key, Node: a.Node,
@@ -269,29 +313,40 @@ func (a *applier) appendEvent(key string, typ attendance.EventType, detail atten
 	})
 }
 
-// decide appends the event of a decision and returns its outcome.
+// decide stores a decision as an event, indexes it, and returns the outcome. A retry under the command's idempotency
+// key gets the same outcome.
 func (a *applier) decide(typ attendance.EventType, detail attendance.Detail) (attendance.Outcome, error) {
-	// The two frequent decisions are about active users.
-	if tap, ok := detail.(attendance.Tap); ok && typ != attendance.TapAccepted && typ != attendance.TapDuplicate {
-		var err error
-		if detail, err = a.withoutDeleted(tap); err != nil {
+	detail, err := a.redact(typ, detail)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+	event, err := a.appendEvent(a.Key, typ, detail)
+	if err != nil {
+		return attendance.Outcome{}, err
+	}
+
+	if tap, ok := detail.(attendance.Tap); ok {
+		if err := a.indexCheckIn(event, tap); err != nil {
 			return attendance.Outcome{}, err
 		}
 	}
-	e, err := a.appendEvent(a.Key, typ, detail)
-	if err != nil {
-		return attendance.Outcome{}, err
+	// Append has already indexed the key of a check-in.
+	if _, isCheckIn := event.CheckIn(); !isCheckIn && event.DecidesKey() {
+		if err := a.PutKey(event, a.BodyHash()); err != nil {
+			return attendance.Outcome{}, err
+		}
 	}
-	if tap, ok := detail.(attendance.Tap); ok {
-		err = a.indexCheckIn(e, tap)
+	return a.OutcomeOf(event)
+}
+
+// redact removes erased personal data from the detail of a new check-in event. Accepted and duplicate check-ins skip
+// the lookup: they are the hot path, and their users are always active.
+func (a *applier) redact(typ attendance.EventType, detail attendance.Detail) (attendance.Detail, error) {
+	tap, ok := detail.(attendance.Tap)
+	if !ok || typ == attendance.TapAccepted || typ == attendance.TapDuplicate {
+		return detail, nil
 	}
-	if _, ok := e.CheckIn(); !ok && e.DecidesKey() {
-		err = errors.Join(err, a.PutKey(e, a.BodyHash()))
-	}
-	if err != nil {
-		return attendance.Outcome{}, err
-	}
-	return a.OutcomeOf(e)
+	return a.withoutDeleted(tap)
 }
 
 // Errors that stop the process.

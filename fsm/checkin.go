@@ -2,212 +2,333 @@ package fsm
 
 import (
 	"cmp"
-	"errors"
 
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// checkIn applies the rule to a check-in. The order of the checks is part of the API: key (done by
-// apply), claim_expired, clock_suspect, too_old, badge, user, open claims, neighbours.
-func (a *applier) checkIn(b attendance.CheckIn) (attendance.Outcome, error) {
-	tap, err := a.newTap(b)
+// checkIn decides a check-in and stores the decision as an event. A rejection is an outcome; an error comes from the
+// database and aborts the transaction.
+//
+// The first check that fails determines the outcome, so their order is part of the API:
+//
+//  1. The idempotency key is new. [applier.apply] has checked this.
+//  2. An offline claim has arrived in time (claim_expired).
+//  3. The time is plausible (clock_suspect, too_old).
+//  4. A badge has a holder.
+//  5. The user exists and is active. A badge was read by a device that serves the user.
+//  6. An offline claim is compatible with the user's open claims.
+//  7. The duplicate rule finds no conflict.
+func (a *applier) checkIn(in attendance.CheckIn) (attendance.Outcome, error) {
+	tap, err := a.newTap(in)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	u, known, err := a.user(tap.UserID)
-	if err == nil && a.sentBy(u.ID) {
-		err = a.usePhone(b.Phone, u, &tap.Proof)
-	}
+	user, exists, err := a.user(tap.UserID)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if tap.IsClaim() && a.level >= attendance.ClaimLevel &&
-		a.Params().ClaimExpired(a.level, tap.At, a.receipt(tap), b.Session) {
+	if a.sentBy(user.ID) {
+		if err := a.usePhone(in.Phone, user, &tap.Proof); err != nil {
+			return attendance.Outcome{}, err
+		}
+	}
+	if a.isExpiredClaim(tap, in.Session) {
 		tap.Reason = attendance.ClaimExpired
 		return a.decide(attendance.TapRejected, tap)
 	}
 
-	out, err := a.decideFor(u, known, tap, b)
-	if err != nil || tap.Reason == attendance.TooOld {
-		return out, err
+	outcome, err := a.decideFor(user, exists, tap, in)
+	if err != nil {
+		return attendance.Outcome{}, err
 	}
-	return out, a.offerIfByOldClock(tap, out.Seq)
+	if tap.Reason == attendance.TooOld {
+		return outcome, nil // The reviewer can correct its time.
+	}
+	return outcome, a.offerIfByOldClock(tap, outcome.Seq)
 }
 
-// decideFor decides a check-in that is in time. known reports whether its user u exists.
+// isExpiredClaim reports whether tap is an offline claim that reached a node too late. A claim is a check-in whose
+// time is supported only by the user's phone.
+func (a *applier) isExpiredClaim(tap attendance.Tap, session attendance.Span) bool {
+	if !tap.IsClaim() || a.level < attendance.ClaimLevel {
+		return false
+	}
+	return a.Params().ClaimExpired(a.level, tap.At, a.receipt(tap), session)
+}
+
+// decideFor runs checks 3 to 7 of [applier.checkIn] and stores the decision. exists reports whether user was found.
 func (a *applier) decideFor(
-	u attendance.User, known bool, tap attendance.Tap, b attendance.CheckIn,
-) (_ attendance.Outcome, err error) {
+	user attendance.User, exists bool, tap attendance.Tap, in attendance.CheckIn,
+) (attendance.Outcome, error) {
 	if tap.Reason != attendance.NoReason {
 		return a.decide(attendance.TapReview, tap)
 	}
-	served := false
-	if tap.ByBadge() {
-		served, err = a.serves(a.Principal.ID, u.ID)
-	}
-	switch {
-	case err != nil:
+	isOtherGroup, err := a.isOutsideDeviceGroups(tap, user.ID)
+	if err != nil {
 		return attendance.Outcome{}, err
-	case !known:
-		tap.Reason = attendance.UnknownUser
-	case !u.Active:
-		tap.Reason = attendance.InactiveUser
-	case tap.ByBadge() && !served:
+	}
+
+	switch {
+	case !exists:
+		return a.rejectOrReview(tap, in, attendance.UnknownUser)
+	case !user.Active:
+		return a.rejectOrReview(tap, in, attendance.InactiveUser)
+	case isOtherGroup:
 		tap.Reason = attendance.OtherGroup
 		return a.decide(attendance.TapReview, tap)
 	case tap.IsClaim():
-		return a.claim(tap, b.Session)
-	default:
-		return a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
+		return a.claim(tap, in.Session)
 	}
-	if b.Recorded || tap.OwnTime {
-		// The person has seen that the check-in is stored, so it must not be lost.
+	return a.applyRule(tap, attendance.TapAccepted, attendance.TapDuplicate)
+}
+
+// isOutsideDeviceGroups reports whether a device has read the badge of a user whom it does not serve.
+func (a *applier) isOutsideDeviceGroups(tap attendance.Tap, userID uint64) (bool, error) {
+	if !tap.ByBadge() {
+		return false, nil
+	}
+	isServed, err := a.serves(a.Principal.ID, userID)
+	if err != nil {
+		return false, err
+	}
+	return !isServed, nil
+}
+
+// rejectOrReview rejects a check-in, or opens a review if a queue or the client stored it first. In that case the
+// person has already seen a confirmation, and would never learn of a rejection.
+func (a *applier) rejectOrReview(
+	tap attendance.Tap, in attendance.CheckIn, reason attendance.Reason,
+) (attendance.Outcome, error) {
+	tap.Reason = reason
+	if in.Recorded || tap.OwnTime {
 		return a.decide(attendance.TapReview, tap)
 	}
 	return a.decide(attendance.TapRejected, tap)
 }
 
-// usePhone stores that a user has checked in with a phone, or with none, and adds the status to p.
-func (a *applier) usePhone(id attendance.PhoneID, u attendance.User, p *attendance.Proof) error {
+// usePhone records which phone signed a user's own check-in, and sets the phone's status in proof. id is 0 for an
+// unsigned check-in. The status is evidence for teachers, and never affects the decision.
+func (a *applier) usePhone(id attendance.PhoneID, user attendance.User, proof *attendance.Proof) error {
 	today := a.today()
-	phones, err := a.Phones(u.ID)
-	switch {
-	case err != nil:
+	phones, err := a.Phones(user.ID)
+	if err != nil {
 		return err
-	case id == 0:
-		if phones.OwnInUse(today) { // else a friend would only have to turn scripts off
-			p.Phone = attendance.NewPhone
+	}
+	if id == 0 {
+		// A missing signature counts as a new phone. Otherwise, a friend could hide by disabling JavaScript.
+		if phones.OwnInUse(today) {
+			proof.Phone = attendance.NewPhone
 		}
 		return nil
-	case !u.Active: // an erased user must not get a phone again
-		return nil
 	}
-	if p.SharedWith, err = a.OtherPhoneUser(id, u.ID, today); err != nil {
+	if !user.Active {
+		return nil // A queued check-in must not store the phone of an erased user again.
+	}
+
+	proof.SharedWith, err = a.OtherPhoneUser(id, user.ID, today)
+	if err != nil {
 		return err
 	}
-	p.Phone, phones = phones.Use(id, today, p.SharedWith != 0)
-	return a.PutPhones(u.ID, phones)
+	proof.Phone, phones = phones.Use(id, today, proof.SharedWith != 0)
+	return a.PutPhones(user.ID, phones)
 }
 
-// newTap returns the detail of the event about a check-in. Its reason is that of its decision time, or UnknownCard.
-func (a *applier) newTap(b attendance.CheckIn) (attendance.Tap, error) {
-	user, err := a.userOf(b)
+// newTap returns the event detail for a check-in, with its user, time and direction resolved. It writes nothing. The
+// result's Reason is set if the time needs a review or, failing that, if the badge has no holder.
+func (a *applier) newTap(in attendance.CheckIn) (attendance.Tap, error) {
+	userID, err := a.userOf(in)
+	if err != nil {
+		return attendance.Tap{}, err
+	}
+	at, reason := a.timeOf(in)
+	if userID == 0 {
+		reason = cmp.Or(reason, attendance.UnknownCard)
+	}
+	kind, err := a.directionOf(in, userID, at)
 	if err != nil {
 		return attendance.Tap{}, err
 	}
 
-	m, params := a.Meta(), a.Params()
-	claim := b.Claim(a.proposedAt)
-	at, reason := params.DecisionTime(claim, m.Clock, a.floor())
-	if b.InDoubt { // Only the present bounds the time of a device.
-		at, reason = m.Clock, attendance.ClockSuspect
-	}
-	ownTime := b.HasOwnTime() && a.level >= attendance.SchoolDayLevel
-	if ownTime {
-		b.ClaimTrusted = a.Principal.Kind == attendance.DevicePrincipal
-		client := b.ClientTime
-		// Else each claim from the future would open a review. After a restart, the node's clock may be the wrong one.
-		if a.level >= attendance.ClaimLevel && !b.ClaimTrusted && !b.WallClock {
-			client = min(client, at)
-		}
-		at, reason = params.OwnTime(client, at, m.Clock, a.floor())
-	}
-	if b.InDoubt && reason == attendance.ClockSuspect {
-		at = min(claim, m.Clock)
-	}
-	if user == 0 {
-		reason = cmp.Or(reason, attendance.UnknownCard)
-	}
-	if b.BySchedule {
-		b.Kind, err = a.Direction(user, at)
-	}
-	day, minute := params.Zone.Day(at)
+	day, minute := a.Params().Zone.Day(at)
 	return attendance.Tap{
-		UserID: user, Kind: b.Kind, At: at, Day: day, Minute: uint16(minute), Claim: claim, ProposedAt: a.proposedAt,
-		Location: b.Location, Place: b.Place, ClientTime: b.ClientTime, Offline: b.Offline, ClaimTrusted: b.ClaimTrusted,
-		Recorded: b.Recorded, WallClock: b.WallClock, OwnTime: ownTime, Reason: reason, Badge: b.Badge,
-		Proof: attendance.Proof{GateCode: b.GateCode}, OnlineAt: b.OnlineAt, BySchedule: b.BySchedule,
-		FromOutside: b.FromOutside,
-	}, err
+		UserID:     userID,
+		Badge:      in.Badge,
+		Kind:       kind,
+		BySchedule: in.BySchedule,
+		Reason:     reason,
+
+		At:         at,
+		Day:        day,
+		Minute:     uint16(minute),
+		Claim:      in.Claim(a.proposedAt),
+		ProposedAt: a.proposedAt,
+		Recorded:   in.Recorded,
+		WallClock:  in.WallClock,
+
+		ClientTime:   in.ClientTime,
+		Offline:      in.Offline,
+		OwnTime:      a.usesClientTime(in),
+		ClaimTrusted: a.trustsClientTime(in),
+		OnlineAt:     in.OnlineAt,
+
+		Location:    in.Location,
+		Place:       in.Place,
+		Proof:       attendance.Proof{GateCode: in.GateCode},
+		FromOutside: in.FromOutside,
+	}, nil
 }
 
-// floor returns the time below which a check-in is too old, whatever D is. Below it, neighbours may
-// have been deleted, and keys have expired, so that a repeated check-in would be accepted twice. D
-// stays above it unless it was raised recently.
+// directionOf returns whether a check-in is an arrival or a departure.
+func (a *applier) directionOf(in attendance.CheckIn, userID uint64, at attendance.Millis) (attendance.Kind, error) {
+	if !in.BySchedule {
+		return in.Kind, nil
+	}
+	return a.Direction(userID, at)
+}
+
+// timeOf returns the time at which a check-in counts, and a reason if that time needs a review.
+//
+// For example, a node receives a check-in at 07:00, and the leader proposes it at 07:03:
+//
+//	ordinary check-in                            07:00
+//	stored by a kiosk at 06:40                   06:40
+//	ordinary, the node's clock in doubt          07:00, ClockSuspect
+//	stored at 06:40, the node's clock in doubt   06:40
+func (a *applier) timeOf(in attendance.CheckIn) (attendance.Millis, attendance.Reason) {
+	clock := a.Meta().Clock
+	received, reason := a.Params().DecisionTime(in.Claim(a.proposedAt), clock, a.floor())
+	if !a.usesClientTime(in) {
+		if in.InDoubt {
+			return received, attendance.ClockSuspect
+		}
+		return received, reason
+	}
+	if !in.InDoubt {
+		return a.clientTimeOf(in, received)
+	}
+
+	// The time of receipt is unreliable, so only the replicated clock bounds the client's time.
+	at, reason := a.clientTimeOf(in, clock)
+	if reason == attendance.ClockSuspect {
+		return received, reason
+	}
+	return at, reason
+}
+
+// clientTimeOf is like timeOf for a check-in that counts at the client's time. The result is at most latest.
+func (a *applier) clientTimeOf(in attendance.CheckIn, latest attendance.Millis) (attendance.Millis, attendance.Reason) {
+	clientTime := in.ClientTime
+	// A phone's time is capped, or every claim from the future would open another review. The exception is a receipt
+	// dated by the node's wall clock, because that clock may be the wrong one.
+	if a.level >= attendance.ClaimLevel && !a.trustsClientTime(in) && !in.WallClock {
+		clientTime = min(clientTime, latest)
+	}
+	return a.Params().OwnTime(clientTime, latest, a.Meta().Clock, a.floor())
+}
+
+// usesClientTime reports whether a check-in counts at the client's time instead of the time of receipt.
+func (a *applier) usesClientTime(in attendance.CheckIn) bool {
+	return in.HasOwnTime() && a.level >= attendance.SchoolDayLevel
+}
+
+// trustsClientTime reports whether the client's time counts without a review, which is true only for the school's
+// devices. If the client's time is unused, the command's flag is stored unchanged.
+func (a *applier) trustsClientTime(in attendance.CheckIn) bool {
+	if !a.usesClientTime(in) {
+		return in.ClaimTrusted
+	}
+	return a.Principal.Kind == attendance.DevicePrincipal
+}
+
+// floor returns the time below which the history is incomplete: accepted check-ins may have been deleted, or their
+// idempotency keys may have expired, so a retry could be accepted twice. Params.Deferral normally sends a check-in to
+// review long before that. The floor matters after that parameter was raised.
 func (a *applier) floor() attendance.Millis {
 	m := a.Meta()
 	return max(m.Floor, m.KeyFloor-m.SetBack+1-a.Params().Window)
 }
 
-// applyRule accepts a check-in, or decides that it is the duplicate of a record less than W away.
+// applyRule applies the duplicate rule, [attendance.Params.Conflict], and stores an event of type accepted or
+// duplicate.
+//
+// The first check-in in the log wins, even against an earlier time. For example, a check-in from 06:58 leaves a queue
+// after one from 07:01 was accepted. It is a duplicate, but lowers the record's first_seen_at to 06:58, so the delay
+// does not make the pupil late.
 func (a *applier) applyRule(tap attendance.Tap, accepted, duplicate attendance.EventType) (attendance.Outcome, error) {
 	prev, next := a.Neighbours(tap.UserID, tap.Kind, tap.At, a.Params().Window)
 	winner := a.Params().Conflict(tap.At, prev, next)
 	if winner == nil {
 		return a.decide(accepted, tap)
 	}
-	// If the duplicate has the earlier decision time, the user was present by then.
 	if err := a.setWinner(&tap, winner.Seq, tap.At); err != nil {
 		return attendance.Outcome{}, err
 	}
 	return a.decide(duplicate, tap)
 }
 
-// setWinner sets the existing record that an event is about, and lowers the first_seen_at of the
-// record to t, if that is earlier.
-func (a *applier) setWinner(tap *attendance.Tap, id uint64, t attendance.Millis) error {
-	record, err := a.Record(id)
+// setWinner links tap to an existing attendance record, and lowers the record's first_seen_at if seenAt is earlier.
+func (a *applier) setWinner(tap *attendance.Tap, recordID uint64, seenAt attendance.Millis) error {
+	record, err := a.Record(recordID)
 	if err != nil {
 		return err
 	}
-	tap.Winner, tap.Delta = id, tap.At-record.At
-	tap.FirstSeenAt, tap.UpdatedAt = record.FirstSeenAt, record.UpdatedAt
-	if t >= record.FirstSeenAt {
+	tap.Winner = recordID
+	tap.Delta = tap.At - record.At
+	if seenAt >= record.FirstSeenAt {
+		tap.FirstSeenAt, tap.UpdatedAt = record.FirstSeenAt, record.UpdatedAt
 		return nil
 	}
-	tap.FirstSeenAt, tap.UpdatedAt = t, a.Meta().Clock
-	return a.LowerFirstSeen(id, tap.FirstSeenAt, tap.UpdatedAt)
+	tap.FirstSeenAt, tap.UpdatedAt = seenAt, a.Meta().Clock
+	return a.LowerFirstSeen(recordID, tap.FirstSeenAt, tap.UpdatedAt)
 }
 
-// indexCheckIn writes the rows that follow from an event about a check-in.
-func (a *applier) indexCheckIn(e attendance.Event, tap attendance.Tap) error {
-	a.CountCheckIn(tap.Day, e.Type)
+// indexCheckIn updates the counters, the attendance records and the open reviews for a check-in event.
+func (a *applier) indexCheckIn(event attendance.Event, tap attendance.Tap) error {
+	a.CountCheckIn(tap.Day, event.Type)
 	switch tap.Reason {
 	case attendance.OfflineClaim:
-		return a.OpenClaim(e.Seq, tap)
+		return a.OpenClaim(event.Seq, tap)
 	case attendance.UnknownCard:
-		return a.OpenBadge(e.Seq, tap)
+		return a.OpenBadge(event.Seq, tap)
 	}
-	if e.Type.MakesRecord() {
-		if err := a.PutRecord(e); err != nil {
+
+	if event.Type.MakesRecord() {
+		if err := a.PutRecord(event); err != nil {
 			return err
 		}
 	}
-	if needsReview(e.Type, tap) {
-		if err := a.OpenReview(e.Seq); err != nil {
+	if needsReview(event.Type, tap) {
+		if err := a.OpenReview(event.Seq); err != nil {
 			return err
 		}
 	}
-	// Later events about a record: its duplicates, and the decisions of persons.
-	for _, record := range []uint64{tap.Winner, tap.ReviewOf} {
-		if record == 0 {
-			continue
-		}
-		if err := a.AddTrail(record, e.Seq); err != nil {
+	if tap.Winner != 0 {
+		if err := a.AddTrail(tap.Winner, event.Seq); err != nil {
 			return err
 		}
 	}
-	switch {
-	case tap.ReviewOf == 0:
-		return nil
-	case tap.ByBadge(): // never a claim
-		return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistBadge(tap.ReviewOf))
+	if tap.ReviewOf != 0 {
+		return a.indexResolution(event.Seq, tap)
 	}
-	return errors.Join(a.CloseReview(tap.ReviewOf, e.Seq), a.UnlistClaim(tap.ReviewOf, tap))
+	return nil
 }
 
-// needsReview reports whether a person has to decide: about a check-in without a record, and about
-// the claimed time of an offline check-in that was decided at its time of receipt.
+// indexResolution closes the review tap.ReviewOf, which the event seq has resolved.
+func (a *applier) indexResolution(seq uint64, tap attendance.Tap) error {
+	if err := a.AddTrail(tap.ReviewOf, seq); err != nil {
+		return err
+	}
+	if err := a.CloseReview(tap.ReviewOf, seq); err != nil {
+		return err
+	}
+	if tap.ByBadge() { // A badge comes from a device, so it is never a claim.
+		return a.UnlistBadge(tap.ReviewOf)
+	}
+	return a.UnlistClaim(tap.ReviewOf, tap)
+}
+
+// needsReview reports whether an event opens a manual review. Besides TapReview, this applies to an offline check-in
+// from below [attendance.SchoolDayLevel]: it counts at its receipt, and a reviewer decides about the client's time.
 func needsReview(typ attendance.EventType, tap attendance.Tap) bool {
 	atReceipt := tap.Offline && !tap.OwnTime
 	switch typ {

@@ -11,20 +11,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ErrHalted reports that the machine has stopped for good. Halt has received the reason.
+// ErrHalted means that the machine has stopped permanently. Options.Halt has received the reason.
 var ErrHalted = errors.New("state machine has stopped")
 
 // Options configure a Machine.
 type Options struct {
-	// Halt ends the process. It is called once, with a line that says what happened and what to do.
-	// If it returns, as in tests, the machine returns ErrHalted from then on and no longer changes
-	// the state.
+	// Halt ends the process. It is called at most once, with an error that states the cause and the remedy. If it
+	// returns, as in tests, every later write fails with ErrHalted.
 	Halt func(reason error)
-	// Later is called when check-ins up to an index were applied and not committed. The owner must
-	// then call Sync soon, but not from Later. Optional: Apply commits everything.
+	// Later, if set, lets check-ins share a database commit. It is called when the entries up to index are applied but
+	// uncommitted. The owner must call Sync soon, but not from within Later. If Later is nil, Apply always commits.
 	Later func(index uint64)
-	// Repairable suspends the machine at damage in the state, instead of calling Halt. The owner must then call
-	// Raft.Repair.
+	// Repairable makes the machine suspend itself instead of halting when it finds the state corrupt. The owner must
+	// then call Raft.Repair.
 	Repairable bool
 	// Failpoint, if set, is called with the name of each place at which tests simulate a crash.
 	Failpoint func(name string)
@@ -53,13 +52,13 @@ type Machine struct {
 	// writing guards open, and keeps commits in order. It is a channel because its holder may wait for a disk: virtual
 	// time (testing/synctest) stands still while a goroutine waits for a mutex.
 	writing chan struct{}
-	open    *store.Tx // has applied entries that are not committed; else nil
-	writes  atomic.Uint64
+	open    *store.Tx     // contains the applied but uncommitted entries; nil if there are none
+	writes  atomic.Uint64 // see Writes
 
 	applying  chan struct{} // held during raft's calls, and by the last step of a repair
 	suspended atomic.Bool
 
-	mu          sync.Mutex
+	mu          sync.Mutex // guards the fields below
 	halted      error
 	subscribers []func(Commit)
 }
@@ -80,35 +79,48 @@ func (m *Machine) Subscribe(f func(Commit)) {
 	m.subscribers = append(m.subscribers, f)
 }
 
-// Apply applies entries and returns the outcomes of each. The log has the entries on the disks of a
-// majority, so the outcomes are final. When it returns, the effects are committed, unless Later was
-// called. The only errors are ErrSuspended and ErrHalted: a node that cannot follow the log must stop.
+// Apply applies entries that Raft has committed, and returns the outcomes of each entry's commands.
+//
+// The outcomes are final, because a quorum has stored the entries. Their effects are on disk and visible to readers
+// when Apply returns or, if it has called Options.Later, after the next database commit.
+//
+// The only errors are ErrSuspended and ErrHalted. In both cases, the caller must discard the outcomes.
 func (m *Machine) Apply(entries []Entry) ([][]attendance.Outcome, error) {
-	// Everything is decoded before the first change: a node that cannot read an entry stops before
-	// any change of this batch.
-	contents := make([]attendance.Entry, len(entries))
-	for i, e := range entries {
-		content, err := attendance.DecodeEntry(e.Data)
-		if err != nil {
-			return nil, m.halt(decodeError(e, err))
-		}
-		contents[i] = content
+	// Decoding comes first, so that an unreadable entry stops the node before the batch changes anything.
+	contents, err := decodeEntries(entries)
+	if err != nil {
+		return nil, m.halt(err)
 	}
-	out := make([][]attendance.Outcome, len(entries))
-	return out, m.write(onlyCheckIns(contents), func(tx *store.Tx) error {
-		for i, e := range entries {
-			outcomes, err := m.applyEntry(tx, e, contents[i])
+
+	outcomes := make([][]attendance.Outcome, len(entries))
+	err = m.write(onlyCheckIns(contents), func(tx *store.Tx) error {
+		for i, entry := range entries {
+			decided, err := m.applyEntry(tx, entry, contents[i])
 			if err != nil {
 				return err
 			}
-			out[i] = outcomes
+			outcomes[i] = decided
 		}
 		return nil
 	})
+	return outcomes, err
 }
 
-// onlyCheckIns reports whether entries change nothing but check-ins and uploads. Everything else is committed
-// at once: nobody keeps a right that was taken, and who changes something sees it.
+// decodeEntries decodes all entries, or returns an error for the first that is unreadable.
+func decodeEntries(entries []Entry) ([]attendance.Entry, error) {
+	contents := make([]attendance.Entry, len(entries))
+	for i, entry := range entries {
+		content, err := attendance.DecodeEntry(entry.Data)
+		if err != nil {
+			return nil, decodeError(entry, err)
+		}
+		contents[i] = content
+	}
+	return contents, nil
+}
+
+// onlyCheckIns reports whether entries contain only check-ins and uploads, whose commit may be deferred. Other commands
+// are committed immediately, so that a revoked permission ends at once and users see their own changes.
 func onlyCheckIns(entries []attendance.Entry) bool {
 	for _, e := range entries {
 		for _, c := range e.Commands {
@@ -120,77 +132,96 @@ func onlyCheckIns(entries []attendance.Entry) bool {
 	return true
 }
 
-// Configure stores a raft configuration, as raft encodes it, for the tools that inspect a stopped
-// node. It advances the applied index like any other entry.
+// Configure stores an encoded Raft configuration for the tools that inspect a stopped node. Like Apply, it advances
+// the applied index, skips a replay, and fails only with ErrSuspended or ErrHalted.
 func (m *Machine) Configure(index, term uint64, configuration []byte) error {
 	return m.write(false, func(tx *store.Tx) error {
 		before := tx.Meta()
-		if index > before.Applied {
-			tx.SetMeta(func(meta *store.Meta) { meta.Applied, meta.Term = index, term })
-			if err := tx.PutConfiguration(configuration); err != nil {
-				return err
-			}
+		if err := checkOrder(before, index, term); err != nil {
+			return err
 		}
-		return checkOrder(before, index, term)
+		if index <= before.Applied {
+			return nil
+		}
+		tx.SetMeta(func(meta *store.Meta) { meta.Applied, meta.Term = index, term })
+		return tx.PutConfiguration(configuration)
 	})
 }
 
-// Writes returns a counter that grows when the machine begins to change or commit the state and when it has finished,
-// so it is odd in between. It never blocks. A restore does not count.
+// Writes returns a counter for detecting a stalled disk. It is incremented before and after each write or commit, so it
+// is odd while one is in progress. Restores are not counted. Writes never blocks.
 func (m *Machine) Writes() uint64 { return m.writes.Load() }
 
-// hold takes a lock that is a channel.
+// hold acquires a channel that serves as a lock, and returns the function that releases it.
 func hold(lock chan struct{}) (release func()) {
 	lock <- struct{}{}
 	return func() { <-lock }
 }
 
+// lock acquires m.writing, and counts the start of a write.
 func (m *Machine) lock() {
 	m.writing <- struct{}{}
 	m.writes.Add(1)
 }
 
+// unlock counts the end of a write, and releases m.writing.
 func (m *Machine) unlock() {
 	m.writes.Add(1)
 	<-m.writing
 }
 
-// write runs f in the open transaction or begins one. It commits the transaction unless it may stay
-// open.
-func (m *Machine) write(mayWait bool, f func(*store.Tx) error) (err error) {
+// write runs change in the open transaction, and commits it unless mayDefer allows leaving that to Sync.
+//
+// Any failure halts or suspends the machine, and discards the whole transaction. The deferred entries in it are not
+// lost: the log still contains them.
+func (m *Machine) write(mayDefer bool, change func(*store.Tx) error) error {
 	m.lock()
 	defer m.unlock()
 	if err := m.err(); err != nil {
 		return err
 	}
-	if m.open == nil {
-		if err := store.Guard(func() error { m.open, err = m.state.Write(); return err }); err != nil {
-			return m.fail(err)
-		}
+
+	if err := m.begin(); err != nil {
+		return m.fail(err)
 	}
-	if err := store.Guard(func() error { return f(m.open) }); err != nil {
+	if err := store.Guard(func() error { return change(m.open) }); err != nil {
 		m.drop()
 		return m.fail(m.explain(err))
 	}
-	if mayWait && m.opts.Later != nil {
+
+	if mayDefer && m.opts.Later != nil {
 		m.opts.Later(m.open.Meta().Applied)
 		return nil
 	}
 	return m.commit()
 }
 
+// begin opens a transaction unless one is open. The caller must hold m.writing.
+func (m *Machine) begin() error {
+	if m.open != nil {
+		return nil
+	}
+	return store.Guard(func() (err error) {
+		m.open, err = m.state.Write()
+		return err
+	})
+}
+
 // Sync commits everything that was applied, and calls the subscribers. The errors are those of Apply.
 func (m *Machine) Sync() error {
 	m.lock()
 	defer m.unlock()
-	if err := m.err(); err != nil || m.open == nil {
+	if err := m.err(); err != nil {
 		m.drop()
 		return err
+	}
+	if m.open == nil {
+		return nil
 	}
 	return m.commit()
 }
 
-// drop ends the open transaction without a commit.
+// drop rolls back the open transaction, if any. The caller must hold m.writing.
 func (m *Machine) drop() {
 	if m.open != nil {
 		m.open.Rollback()
@@ -198,6 +229,8 @@ func (m *Machine) drop() {
 	}
 }
 
+// commit commits the open transaction and then notifies the subscribers. A failure halts or suspends the machine. The
+// caller must hold m.writing.
 func (m *Machine) commit() error {
 	tx := m.open
 	m.open = nil
@@ -205,12 +238,13 @@ func (m *Machine) commit() error {
 		return m.fail(err)
 	}
 	meta, events := tx.Meta(), tx.Appended()
-	m.publish(Commit{Index: meta.Applied, Term: meta.Term, FirstSeq: meta.Seq + 1 - uint64(len(events)), Events: events})
+	firstSeq := meta.Seq + 1 - uint64(len(events))
+	m.publish(Commit{Index: meta.Applied, Term: meta.Term, FirstSeq: firstSeq, Events: events})
 	return nil
 }
 
-// install installs a state that was received and verified, and has all entries that were applied. If that fails, the
-// process stops.
+// install replaces the state with the verified snapshot at path, which must contain every applied entry. A failure
+// halts the machine.
 func (m *Machine) install(path string) error {
 	defer hold(m.writing)()
 	m.drop()
@@ -220,6 +254,7 @@ func (m *Machine) install(path string) error {
 	return nil
 }
 
+// replace swaps in the database at path, ends a suspension, and notifies the subscribers.
 func (m *Machine) replace(path string) error {
 	if err := m.state.Replace(path); err != nil {
 		return err
@@ -237,6 +272,7 @@ func (m *Machine) replace(path string) error {
 	return nil
 }
 
+// publish calls the subscribers, without holding m.mu.
 func (m *Machine) publish(c Commit) {
 	m.mu.Lock()
 	subscribers := m.subscribers
@@ -256,7 +292,8 @@ func (m *Machine) err() error {
 	return m.halted
 }
 
-// halt calls Halt for the first error and returns ErrHalted with it.
+// halt stops the machine, and returns ErrHalted wrapped with the first reason. Only the first call invokes
+// Options.Halt.
 func (m *Machine) halt(reason error) error {
 	m.mu.Lock()
 	first := m.halted == nil
@@ -271,16 +308,16 @@ func (m *Machine) halt(reason error) error {
 	return err
 }
 
+// decodeError adds the entry's position and the operator's remedy to a decoding error.
 func decodeError(e Entry, err error) error {
-	switch {
-	case errors.Is(err, attendance.ErrUnknownLevel), errors.Is(err, attendance.ErrUnknownOp):
-		return fmt.Errorf("cannot apply log entry %d of term %d: %w: install the version of the leader or a newer one, "+
-			"then start this node again", e.Index, e.Term, err)
+	err = fmt.Errorf("cannot apply log entry %d of term %d: %w", e.Index, e.Term, err)
+	if errors.Is(err, attendance.ErrUnknownLevel) || errors.Is(err, attendance.ErrUnknownOp) {
+		return fmt.Errorf("%w: install the version of the leader or a newer one, then start this node again", err)
 	}
-	return fmt.Errorf("cannot apply log entry %d of term %d: %w: the log of this node is damaged: %s",
-		e.Index, e.Term, err, advice.NewNode)
+	return fmt.Errorf("%w: the log of this node is damaged: %s", err, advice.NewNode)
 }
 
+// applyError adds the operator's remedy to the error of a failed write.
 func applyError(err error) error {
 	switch {
 	case errors.Is(err, ErrForeignLog):

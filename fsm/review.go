@@ -4,76 +4,90 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// resolve applies a person's decision about a review, or about the claimed time of an offline
-// check-in. The neighbour check applies here, too: a person can confirm a check-in, but not
-// override the rule.
-func (a *applier) resolve(b attendance.Resolve) (attendance.Outcome, error) {
-	if b.Seq < a.Meta().FirstSeq || !a.IsOpen(b.Seq) {
-		return a.refuse(attendance.UnknownReview, b.Seq)
+// resolve applies a reviewer's decision about an open review. If the command is refused, the review stays open.
+func (a *applier) resolve(decision attendance.Resolve) (attendance.Outcome, error) {
+	if decision.Seq < a.Meta().FirstSeq || !a.IsOpen(decision.Seq) {
+		return a.refuse(attendance.UnknownReview, decision.Seq)
 	}
-	e, err := a.Event(b.Seq)
+	review, err := a.Event(decision.Seq)
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	tap, ok := e.Detail.(attendance.Tap)
+	original, ok := review.Detail.(attendance.Tap)
 	if !ok {
-		return a.refuse(attendance.UnknownReview, b.Seq)
+		return a.refuse(attendance.UnknownReview, decision.Seq)
 	}
-	if b.At != 0 && !a.fitsReview(b.At, e, tap) {
-		return a.refuse(attendance.ClockSuspect, b.Seq)
+	if decision.At != 0 && !a.fitsReview(decision.At, review, original) {
+		return a.refuse(attendance.ClockSuspect, decision.Seq)
 	}
-	badge := tap.Badge
-	tap.Badge.Value = ""
-	tap.ReviewOf, tap.Note = b.Seq, b.Note
-	tap.ReceivedBy = e.ReceivedBy()
-	tap.Reason = attendance.NoReason
-	if a.level >= attendance.PlaceLevel {
-		tap.SentBy = e.Evidence().By
-		tap.Location = tap.Location.Erase() // a copy would expire later than the check-in's
-	}
+
+	tap := a.resolutionTap(decision, review, original)
 	switch {
-	case e.Type.MakesRecord():
-		return a.resolveClaim(b, tap, b.Seq)
+	case review.Type.MakesRecord():
+		return a.resolveClaim(decision, tap, decision.Seq)
 	case tap.Winner != 0:
-		return a.resolveClaim(b, tap, tap.Winner)
+		return a.resolveClaim(decision, tap, tap.Winner)
 	}
-	if tap, err = a.completeReview(tap, badge, b.At); err != nil {
+
+	tap, err = a.completeReview(tap, original.Badge, decision.At)
+	if err != nil {
 		return attendance.Outcome{}, err
 	}
-	if !b.Accept {
+	if !decision.Accept {
 		return a.decide(attendance.ReviewRejected, tap)
 	}
-	if (tap.OwnTime || tap.ByBadge() || tap.TimeGiven) && a.sentBy(tap.UserID) {
-		return a.refuse(attendance.OwnCase, b.Seq)
+	return a.acceptReviewed(tap)
+}
+
+// resolutionTap returns the event detail for a reviewer's decision: a copy of tap that refers to its review.
+func (a *applier) resolutionTap(
+	decision attendance.Resolve, review attendance.Event, tap attendance.Tap,
+) attendance.Tap {
+	tap.Badge.Value = ""
+	tap.ReviewOf, tap.Note = decision.Seq, decision.Note
+	tap.ReceivedBy = review.ReceivedBy()
+	tap.Reason = attendance.NoReason
+	if a.level >= attendance.PlaceLevel {
+		tap.SentBy = review.Evidence().By
+		tap.Location = tap.Location.Erase() // A copy of the coordinates would expire later than the original.
 	}
-	// An unknown user cannot have a record. A user who is inactive now may have been active then.
-	if _, known, err := a.user(tap.UserID); err != nil {
+	return tap
+}
+
+// acceptReviewed decides a check-in that a reviewer has confirmed. The duplicate rule still applies.
+func (a *applier) acceptReviewed(tap attendance.Tap) (attendance.Outcome, error) {
+	if (tap.OwnTime || tap.ByBadge() || tap.TimeGiven) && a.sentBy(tap.UserID) {
+		return a.refuse(attendance.OwnCase, tap.ReviewOf)
+	}
+	// The user only has to exist: a user who is inactive now may have been active at the time.
+	_, exists, err := a.user(tap.UserID)
+	if err != nil {
 		return attendance.Outcome{}, err
-	} else if !known {
-		return a.refuse(attendance.UnknownUser, b.Seq)
+	}
+	if !exists {
+		return a.refuse(attendance.UnknownUser, tap.ReviewOf)
 	}
 	if !a.Params().NeighboursKept(tap.At, a.Meta().Floor) {
-		// Neighbours may have been deleted, so the rule cannot be checked.
-		return a.refuse(attendance.TooOld, b.Seq)
+		return a.refuse(attendance.TooOld, tap.ReviewOf)
 	}
 	return a.applyRule(tap, attendance.ReviewAccepted, attendance.ReviewDuplicate)
 }
 
-// maxGivenAge is how long before its review a check-in may have been by a person's word. That is longer than any
-// holiday, and shorter than a mistake in the year.
+// maxGivenAge limits how far a reviewer may backdate a check-in. It is longer than any holiday, and short enough to
+// catch a mistyped year.
 const maxGivenAge = 100 * attendance.DayMillis
 
-// fitsReview reports whether a person may give a time to the check-in of a review.
+// fitsReview reports whether a reviewer may set the time of the reviewed check-in to at.
 func (a *applier) fitsReview(at attendance.Millis, review attendance.Event, tap attendance.Tap) bool {
 	now := a.Meta().Clock
 	return tap.TakesTime() && min(review.At, now)-maxGivenAge <= at && at <= now
 }
 
-// completeReview returns the check-in of a review with the present holder of its badge, and with the time that a person
-// has given, unless that is 0. The direction of a badge may depend on both.
+// completeReview fills in the current holder of an unknown badge, and the time that the reviewer has given, unless
+// that is 0. It then recomputes the direction, which may depend on both.
 func (a *applier) completeReview(
 	tap attendance.Tap, badge attendance.Identifier, given attendance.Millis,
-) (_ attendance.Tap, err error) {
+) (attendance.Tap, error) {
 	if tap.UserID != 0 && given == 0 {
 		return tap, nil
 	}
@@ -84,12 +98,20 @@ func (a *applier) completeReview(
 		tap.Day, tap.Minute = day, uint16(minute)
 	}
 	if tap.UserID == 0 {
-		tap.UserID, err = a.HolderIDFor(a.level, badge)
+		holder, err := a.HolderIDFor(a.level, badge)
+		if err != nil {
+			return attendance.Tap{}, err
+		}
+		tap.UserID = holder
 	}
-	if tap.BySchedule && err == nil {
-		tap.Kind, err = a.Direction(tap.UserID, tap.At)
+	if tap.BySchedule {
+		kind, err := a.Direction(tap.UserID, tap.At)
+		if err != nil {
+			return attendance.Tap{}, err
+		}
+		tap.Kind = kind
 	}
-	return tap, err
+	return tap, nil
 }
 
 // resolveClaim applies a person's decision whether the claimed time of an offline check-in counts

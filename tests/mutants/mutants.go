@@ -110,12 +110,12 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "first-seen-raised", breaks: "a later duplicate changes first_seen_at, and an earlier one does not",
-		edits: []edit{{checkin, "if t >= record.FirstSeenAt {", "if t <= record.FirstSeenAt {"}},
+		edits: []edit{{checkin, "if seenAt >= record.FirstSeenAt {", "if seenAt <= record.FirstSeenAt {"}},
 		pkgs:  fsmTests,
 	},
 	{
 		name: "queued-tap-rejected", breaks: "a queued check-in of an unknown user is rejected, and a live one needs review",
-		edits: []edit{{checkin, "if b.Recorded || tap.OwnTime {", "if !b.Recorded {"}},
+		edits: []edit{{checkin, "if in.Recorded || tap.OwnTime {", "if !in.Recorded {"}},
 		pkgs:  fsmTests,
 	},
 
@@ -185,7 +185,7 @@ var mutants = append([]mutant{
 	{
 		name: "index-outside-tx", breaks: "index, term and chain are written after the commit of the data",
 		edits: []edit{
-			{tx, "\t\tmeta.Put(rowState, attendance.EncodeRow(t.meta.fields()...)),\n", ""},
+			{tx, "meta.Put(rowState, attendance.EncodeRow(t.meta.fields()...));", "error(nil);"},
 			{tx, "t.state.opts.failpoint(\"commit.after\")", "t.state.opts.failpoint(\"commit.after\")\n" +
 				"\tt.running.file.versions.publish(version{t.running.file.versions.last.Load()[0].id + 1, t.meta, t.params, t.retention, t.principals, t.places, t.mem})\n" +
 				"\tif err := t.state.file.Update(func(b *bbolt.Tx) error { return b.Bucket(bucketMeta).Put(rowState, attendance.EncodeRow(t.meta.fields()...)) }); err != nil {\n" +
@@ -210,7 +210,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "term-not-written", breaks: "the applied term is never stored",
-		edits: []edit{{apply, "m.Applied, m.Term = e.Index, e.Term", "m.Applied = e.Index"}},
+		edits: []edit{{apply, "meta.Applied, meta.Term = e.Index, e.Term", "meta.Applied = e.Index"}},
 		pkgs:  fsmTests,
 	},
 	{
@@ -300,7 +300,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "review-stays-open", breaks: "a review can be resolved twice",
-		edits: []edit{{tx, "t.tx.Bucket(bucketOpen).Delete(keySeq(seq)),", "t.tx.Bucket(bucketOpen).Put(keySeq(seq), nil),"}},
+		edits: []edit{{tx, "Bucket(bucketOpen).Delete(keySeq(seq))", "Bucket(bucketOpen).Put(keySeq(seq), nil)"}},
 		pkgs:  storeTests,
 	},
 
@@ -600,7 +600,7 @@ var mutants = append([]mutant{
 	// Phones.
 	{
 		name: "erased-phone", breaks: "a queued check-in stores the phone of an erased user",
-		edits: []edit{{"fsm/checkin.go", "case !u.Active: // an erased", "case false: // an erased"}},
+		edits: []edit{{"fsm/checkin.go", "if !user.Active {", "if false {"}},
 		pkgs:  fsmTests, run: "TestStateHasAtMostTwoPhonesOfAUserAndNoneAfterTheErasure",
 	},
 	{
@@ -790,7 +790,7 @@ var mutants = append([]mutant{
 	// The holder's schedule decides the direction.
 	{
 		name: "linked-card-keeps-guess", breaks: "an afternoon pupil with a new card has left instead of arrived",
-		edits: []edit{{"fsm/review.go", "if tap.BySchedule && err == nil {", "if false {"}},
+		edits: []edit{{"fsm/review.go", "if tap.BySchedule {", "if false {"}},
 		pkgs:  []string{"./tests/compat"},
 	},
 
