@@ -14,35 +14,38 @@ import (
 // pending is a command that waits for its decision.
 type pending struct {
 	command  attendance.Command
-	received time.Time // monotonic; a check-in counts from then
-	dated    bool      // received is a past time of the wall clock; see Dated
-	size     int       // bytes in an entry
-	claimed  atomic.Uint32
-	done     chan decision // buffered: sending never blocks
+	received time.Time     // monotonic time from which a check-in's age is measured
+	dated    bool          // received is a past wall-clock time instead; see Dated
+	size     int           // upper bound of the encoded size, in bytes
+	claimed  atomic.Uint32 // unclaimed, sent or abandoned
+	done     chan decision // receives at most one decision; buffered, so sending never blocks
 }
 
-// decision is the result of a pending command, or why there is none.
+// decision is the response to a pending command: a result or an error.
 type decision struct {
 	result Result
 	err    error
 }
 
-// A pending command is claimed either by the batch that sends it or by a caller that has given
-// up. So a caller that gives up in time knows that nothing was sent.
+// The batcher, which sends a command, races with the caller, which may time out. The first to claim the command wins,
+// so a caller that wins knows that the command will never be sent.
 const (
 	unclaimed = iota
 	sent
 	abandoned
 )
 
-func (p *pending) claim(by uint32) bool { return p.claimed.CompareAndSwap(unclaimed, by) }
+// claim moves an unclaimed command to the given state, and reports whether it did.
+func (p *pending) claim(state uint32) bool { return p.claimed.CompareAndSwap(unclaimed, state) }
 
+// newPending validates a command and measures its size. An error means that the command can never be proposed.
 func newPending(c attendance.Command, received time.Time) (*pending, error) {
 	if body, ok := c.Body.(attendance.SetLevel); ok && body.Level > attendance.Level {
-		// In the log it would stop every node that runs this program.
+		// Once committed, this command would halt every node that runs this binary.
 		return nil, fmt.Errorf("%w: command level %d, this program knows %d", ErrInvalid, body.Level, attendance.Level)
 	}
-	// A check-in grows while it waits: its age is added when it is sent.
+
+	// The age of a check-in is set when it is sent, so reserve room for the largest value.
 	largest := c
 	if body, ok := c.Body.(attendance.CheckIn); ok && !body.WallClock {
 		body.Age = attendance.MaxMillis
@@ -55,19 +58,20 @@ func newPending(c attendance.Command, received time.Time) (*pending, error) {
 	return &pending{command: c, received: received, size: size, done: make(chan decision, 1)}, nil
 }
 
-// aged returns the command with its age: monotonic time since it was received, so that no wall
-// clock but the leader's matters.
+// aged returns the command with the age of a check-in set to the monotonic time since its receipt. Nodes exchange ages
+// instead of timestamps, so only the leader's wall clock matters.
 func (p *pending) aged(now time.Time) attendance.Command {
 	c := p.command
 	if body, ok := c.Body.(attendance.CheckIn); ok && !body.WallClock {
-		body.Age = min(max(0, attendance.Millis(now.Sub(p.received).Milliseconds())), attendance.MaxMillis)
+		age := attendance.Millis(now.Sub(p.received).Milliseconds())
+		body.Age = min(max(0, age), attendance.MaxMillis)
 		c.Body = body
 	}
 	return c
 }
 
-// await waits for the decision. When ctx ends first it withdraws the command if that is still
-// possible, and else returns ErrUnknown.
+// await waits for the decision. If ctx ends first, it withdraws an unsent command and returns ErrNoLeader. A command
+// that was already sent may still be decided, so await returns ErrUnknown for it.
 func (p *pending) await(ctx context.Context) (Result, error) {
 	select {
 	case d := <-p.done:
@@ -78,7 +82,7 @@ func (p *pending) await(ctx context.Context) (Result, error) {
 		return Result{}, ErrNoLeader
 	}
 	select {
-	case d := <-p.done: // it came meanwhile
+	case d := <-p.done: // The decision arrived just as ctx ended.
 		return d.result, d.err
 	default:
 		return Result{}, ErrUnknown
@@ -87,33 +91,34 @@ func (p *pending) await(ctx context.Context) (Result, error) {
 
 // Limits of a batcher.
 const (
-	queueLength = 4096
-	maxInFlight = 2
-	// entryOverhead is what an entry needs beside its commands: level, cluster id, time and salt.
-	entryOverhead = 64
+	queueLength   = 4096 // waiting commands, beyond which submit returns ErrOverloaded
+	maxInFlight   = 2    // batches that are being sent
+	entryOverhead = 64   // bytes reserved for an entry's level, cluster id, time and salt
 )
 
-// batcher packs waiting commands into batches and has at most two of them in flight. It needs
-// no timer: the next batch gathers commands while the ones before are in flight, and those of
-// all goroutines that can run when it leaves. So a single command never waits for others, and many
-// share an entry.
+// batcher packs waiting commands into batches, so that they share a log entry and its disk syncs.
+//
+// It needs no timer: commands accumulate only while maxInFlight batches are in flight. For example, a lone check-in is
+// sent at once, but 100 check-ins that arrive while both slots are taken leave together when a slot is free.
 type batcher struct {
 	queue chan *pending
-	slots chan struct{}
-	send  func([]*pending) // sends a batch and answers each command; runs in its own goroutine
+	slots chan struct{}    // semaphore that limits the batches in flight
+	send  func([]*pending) // sends a batch and responds to each command; runs in its own goroutine
 	wg    sync.WaitGroup
 
 	sending atomic.Int32 // batches in flight
 
-	mu     sync.Mutex // orders submit and close
+	mu     sync.Mutex // ensures that no command is queued after close
 	closed bool
 }
 
+// newBatcher returns a batcher that passes its batches to send once run is called.
 func newBatcher(send func([]*pending)) *batcher {
 	return &batcher{queue: make(chan *pending, queueLength), slots: make(chan struct{}, maxInFlight), send: send}
 }
 
-// submit queues a command. Errors: ErrOverloaded, ErrClosing after run has ended.
+// submit queues a command without blocking. It returns ErrOverloaded if the queue is full, and ErrClosing after run has
+// ended. In both cases, the command is never sent.
 func (b *batcher) submit(p *pending) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -136,87 +141,101 @@ func (b *batcher) decide(ctx context.Context, p *pending) (Result, error) {
 	return p.await(ctx)
 }
 
-// run sends batches until ctx ends, then waits for those in flight.
+// run sends batches until ctx ends. It then fails the unsent commands with ErrClosing, and waits for the batches in
+// flight.
 func (b *batcher) run(ctx context.Context) {
 	defer b.wg.Wait()
-	var first *pending // did not fit into the batch before
+
+	var next *pending // taken from the queue, but not yet in a batch
+	defer func() { b.close(next) }()
 	for {
-		// The slot first: what arrives while both are taken goes into one batch.
+		// Wait for the slot first, so that all commands that arrive meanwhile join one batch.
 		select {
 		case b.slots <- struct{}{}:
 		case <-ctx.Done():
-			b.close(first)
 			return
 		}
-		if first == nil {
+		if next == nil {
 			select {
-			case first = <-b.queue:
+			case next = <-b.queue:
 			case <-ctx.Done():
-				b.close(nil)
 				return
 			}
 		}
-		// The clients of the batch that was just decided return together. Without this, the first of them would
-		// get an entry of its own, and with it a sync of every disk.
+
+		// The callers of the previous batch wake up together. Yield so that they can all submit again. Otherwise, the
+		// first would get an entry of its own, which costs a sync on every node.
 		runtime.Gosched()
+
 		var batch []*pending
-		batch, first = b.pack(first)
-		if len(batch) == 0 {
-			<-b.slots
-			continue
-		}
-		b.wg.Go(func() {
-			defer func() { <-b.slots }()
-			b.sending.Add(1)
-			defer b.sending.Add(-1)
-			b.send(batch)
-		})
+		batch, next = b.pack(next)
+		b.dispatch(batch)
 	}
 }
 
-// pack takes queued commands up to the limits of an entry, and returns the one that did not
-// fit. It drops those that were abandoned.
-func (b *batcher) pack(first *pending) (batch []*pending, next *pending) {
+// dispatch sends a batch in the background, and then releases the slot that the caller has acquired.
+func (b *batcher) dispatch(batch []*pending) {
+	if len(batch) == 0 {
+		<-b.slots
+		return
+	}
+	b.wg.Go(func() {
+		defer func() { <-b.slots }()
+		b.sending.Add(1)
+		defer b.sending.Add(-1)
+		b.send(batch)
+	})
+}
+
+// pack builds a batch from first and the queued commands, up to the limits of a log entry. It skips abandoned commands,
+// so the batch may be empty. overflow is a command that left the queue but did not fit, or nil.
+func (b *batcher) pack(first *pending) (batch []*pending, overflow *pending) {
 	size := entryOverhead
-	for p := first; ; {
-		if len(batch) > 0 && size+p.size > attendance.MaxEntryBytes { // a large item has an entry of its own
+	for p := first; p != nil; p = b.poll() {
+		// The first command always fits, so a very large command gets an entry of its own.
+		if len(batch) > 0 && size+p.size > attendance.MaxEntryBytes {
 			return batch, p
 		}
-		if p.claim(sent) {
-			batch = append(batch, p)
-			size += p.size
+		if !p.claim(sent) {
+			continue
 		}
+		batch = append(batch, p)
+		size += p.size
 		if len(batch) == attendance.MaxCommands {
-			return batch, nil
+			break
 		}
-		select {
-		case p = <-b.queue:
-		default:
-			return batch, nil
-		}
+	}
+	return batch, nil
+}
+
+// poll returns the next queued command, or nil if the queue is empty.
+func (b *batcher) poll() *pending {
+	select {
+	case p := <-b.queue:
+		return p
+	default:
+		return nil
 	}
 }
 
-// close rejects queued and later commands.
+// close fails first, which may be nil, and all queued and future commands with ErrClosing.
 func (b *batcher) close(first *pending) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.closed = true
-	for p := first; ; {
-		if p != nil && p.claim(sent) {
+
+	if first == nil {
+		first = b.poll()
+	}
+	for p := first; p != nil; p = b.poll() {
+		if p.claim(sent) {
 			p.done <- decision{err: ErrClosing}
-		}
-		select {
-		case p = <-b.queue:
-		default:
-			return
 		}
 	}
 }
 
-// splitBatch handles a batch that could not be encoded, so nothing of it was sent: each command
-// was checked when it came, but together they may be too large. It sends the two halves; only a
-// command that fails alone is invalid.
+// splitBatch retries a batch that could not be encoded, in two halves. Each command was validated alone, but together
+// they may be too large. Only a command that fails alone gets ErrInvalid.
 func splitBatch(batch []*pending, err error, send func([]*pending)) {
 	if len(batch) == 1 {
 		failAll(batch, fmt.Errorf("%w: %w", ErrInvalid, err))

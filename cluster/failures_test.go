@@ -370,7 +370,7 @@ func TestRepairsAreSeparatedFromOtherCommands(t *testing.T) {
 		{command: checkIn(1, "a").Command}, {command: attendance.Command{Body: attendance.SetClock{Clock: 1}}},
 		{command: checkIn(2, "b").Command},
 	}
-	if some, others := repairs(batch); len(some) != 1 || some[0] != batch[1] || len(others) != 2 {
+	if some, others := splitClockRepairs(batch); len(some) != 1 || some[0] != batch[1] || len(others) != 2 {
 		t.Errorf("%d repairs, %d others", len(some), len(others))
 	}
 }

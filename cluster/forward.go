@@ -9,49 +9,40 @@ import (
 	"github.com/hadir-school/hadir/cluster/rpc"
 )
 
-// servePropose decides a command of a follower. It is never forwarded again.
-func (n *Node) servePropose(ctx context.Context, body []byte) ([]byte, error) {
-	p, err := decodePending(body, n.clock.Now())
+// forward sends a command to the leader, and returns the leader's decision or error. ErrUnknown means that the command
+// may have been decided, for example because the response was lost. After any other error, it was not decided.
+func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
+	inFlight := n.forwarding.Add(1)
+	defer n.forwarding.Add(-1)
+	if inFlight > queueLength {
+		return Result{}, ErrOverloaded
+	}
+
+	start := n.clock.Now()
+	request, err := attendance.EncodeCommand(forLeader(p.aged(start), n.level))
 	if err != nil {
-		return nil, err
+		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
-	var d decision
-	if n.isLeader() {
-		d.result, d.err = n.entries.decide(ctx, p)
-	} else {
-		d.err = ErrNoLeader
+	response, err := n.askLeader(ctx, methodPropose, request)
+	if err != nil {
+		return Result{}, err
 	}
-	return d.encode(), nil
+	d, err := decodeDecision(response)
+	if err != nil {
+		return Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+	}
+
+	roundTrip := n.clock.Now().Sub(start)
+	n.cfg.Observe.Forwarded(roundTrip)
+	d.result.Forwarded = true
+	d.result.Forward = max(0, roundTrip-d.result.Commit)
+	return d.result, d.err
 }
 
-// callLeader calls a method of the leader that this node knows. It gives up when the leader changes: one that was cut
-// off or stopped never answers.
-func (n *Node) callLeader(ctx context.Context, method string, body []byte) ([]byte, error) {
-	l := n.following.Load()
-	if l == nil {
-		return nil, fmt.Errorf("%w: no leader is known", rpc.ErrUnreachable)
-	}
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-	defer context.AfterFunc(l.life, cancel)()
-	return n.call(ctx, l.to, method, body)
-}
-
-// askLeader asks the leader to decide something. Errors: ErrNoLeader when nothing has happened, ErrUnknown when
-// something may have.
-func (n *Node) askLeader(ctx context.Context, method string, body []byte) ([]byte, error) {
-	response, err := n.callLeader(ctx, method, body)
-	switch {
-	case errors.Is(err, rpc.ErrUnreachable):
-		return nil, fmt.Errorf("%w: %w", ErrNoLeader, err)
-	case err != nil:
-		return nil, fmt.Errorf("%w: %w", ErrUnknown, err)
-	}
-	return response, nil
-}
-
-// forLeader returns a command in a form that the leader can read. The queue marks a doubt without knowing the command
-// level, and an older leader would refuse the mark as invalid, which would set the check-in aside.
+// forLeader returns the command in a form that an older leader can decode. The queue sets CheckIn.InDoubt regardless of
+// the command level. An older leader would refuse that as invalid, and the queue would then set the check-in aside.
+//
+// level reads the database, so it is called only for such a check-in.
 func forLeader(c attendance.Command, level func() uint32) attendance.Command {
 	if checkIn, _ := c.Body.(attendance.CheckIn); checkIn.InDoubt {
 		return c.AtLevel(level())
@@ -59,29 +50,46 @@ func forLeader(c attendance.Command, level func() uint32) attendance.Command {
 	return c
 }
 
-// forward sends a command to the leader and returns its decision. Errors: ErrOverloaded, ErrInvalid, those of
-// askLeader and of the leader.
-func (n *Node) forward(ctx context.Context, p *pending) (Result, error) {
-	defer n.forwarding.Add(-1)
-	if n.forwarding.Add(1) > queueLength {
-		return Result{}, ErrOverloaded
-	}
-	start := n.clock.Now()
-	body, err := attendance.EncodeCommand(forLeader(p.aged(start), n.level))
+// servePropose is the leader's side of forward. A node that has lost its leadership responds with ErrNoLeader instead
+// of forwarding again, so a command cannot circle between nodes.
+//
+// A failure to decide is encoded in the response. The returned error only reports a malformed request.
+func (n *Node) servePropose(ctx context.Context, request []byte) ([]byte, error) {
+	p, err := decodePending(request, n.clock.Now())
 	if err != nil {
-		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
+		return nil, err
 	}
-	raw, err := n.askLeader(ctx, methodPropose, body)
+	if !n.isLeader() {
+		return decision{err: ErrNoLeader}.encode(), nil
+	}
+	result, err := n.entries.decide(ctx, p)
+	return decision{result: result, err: err}.encode(), nil
+}
+
+// askLeader is like callLeader for a request with side effects. It fails with ErrNoLeader if the request never reached
+// the leader, and with ErrUnknown if it may have.
+func (n *Node) askLeader(ctx context.Context, method string, body []byte) ([]byte, error) {
+	response, err := n.callLeader(ctx, method, body)
+	if errors.Is(err, rpc.ErrUnreachable) {
+		return nil, fmt.Errorf("%w: %w", ErrNoLeader, err)
+	}
 	if err != nil {
-		return Result{}, err
+		return nil, fmt.Errorf("%w: %w", ErrUnknown, err)
 	}
-	d, err := decodeDecision(raw)
-	if err != nil {
-		return Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+	return response, nil
+}
+
+// callLeader sends one request to the current leader, or returns rpc.ErrUnreachable if no leader is known. The call is
+// cancelled when the leader changes, because a partitioned or frozen leader would never respond.
+func (n *Node) callLeader(ctx context.Context, method string, body []byte) ([]byte, error) {
+	leader := n.following.Load()
+	if leader == nil {
+		return nil, fmt.Errorf("%w: no leader is known", rpc.ErrUnreachable)
 	}
-	took := n.clock.Now().Sub(start)
-	n.cfg.Observe.Forwarded(took)
-	d.result.Forwarded = true
-	d.result.Forward = max(0, took-d.result.Commit)
-	return d.result, d.err
+
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	stop := context.AfterFunc(leader.life, cancel)
+	defer stop()
+	return n.call(ctx, leader.to, method, body)
 }

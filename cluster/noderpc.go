@@ -39,9 +39,10 @@ var (
 func (n *Node) serve(peer transport.Peer) rpc.Handler {
 	return func(ctx context.Context, method string, body []byte) (response []byte, err error) {
 		defer func() {
-			// The sender may repeat the request at each new leader: it must not end them all.
+			// The sender may repeat the request at each new leader: a panic would crash every node in turn.
 			if reason := recover(); reason != nil {
-				n.log.Error("panic while serving a node RPC", "peer", peer.ID, "method", method, "panic", reason, "stack", string(debug.Stack()))
+				n.log.Error("panic while serving a node RPC",
+					"peer", peer.ID, "method", method, "panic", reason, "stack", string(debug.Stack()))
 				err = errPanic
 			}
 		}()
@@ -86,7 +87,7 @@ func (n *Node) serve(peer transport.Peer) rpc.Handler {
 	}
 }
 
-// serveChange changes something as the leader. The request is never forwarded again.
+// serveChange runs change if this node is the leader, and encodes its error. The request is never forwarded again.
 func (n *Node) serveChange(change func() error) []byte {
 	err := ErrNotLeader
 	if n.isLeader() {
@@ -95,16 +96,16 @@ func (n *Node) serveChange(change func() error) []byte {
 	return indexResponse{code: codeOf(err)}.encode()
 }
 
-// call sends one request to another node. After rpc.ErrUnreachable nothing can have happened there.
+// call sends one request to another node. rpc.ErrUnreachable means that the request had no effect there.
 func (n *Node) call(ctx context.Context, to transport.Target, method string, body []byte) ([]byte, error) {
 	response, err := n.listener.Call(ctx, to, method, body)
 	n.noteRefusal(err)
 	return response, err
 }
 
-// noteRefusal notes that this node was left behind by a recovery, and stops the process when
-// another node has seen a newer start of this data directory: then this is an old copy of it,
-// or the older of two processes on copies, and has forgotten votes.
+// noteRefusal reacts to a peer that has refused the connection. If the peer is in a newer epoch, a recovery has left
+// this node behind. If the peer has seen a newer start of this data directory, this node runs on an outdated copy and
+// may have forgotten its votes, so the process stops.
 func (n *Node) noteRefusal(err error) {
 	var refusal *transport.RefusedError
 	if !errors.As(err, &refusal) {
@@ -113,13 +114,15 @@ func (n *Node) noteRefusal(err error) {
 	peer := transport.NodeName(refusal.Peer.ID)
 	if own := n.epoch.Load(); refusal.Code == transport.CodeWrongEpoch && refusal.Peer.Epoch > own {
 		n.leftBehind.Store(true)
-		n.log.Error("left behind by a recovery of the cluster: move the data directory away and start this node as a new one",
+		n.log.Error("left behind by a recovery of the cluster: "+
+			"move the data directory away and start this node as a new one",
 			"peer", peer, "peer_epoch", refusal.Peer.Epoch, "epoch", own)
 	}
 	if refusal.Remote && refusal.Code == transport.CodeStaleGeneration {
 		n.stale.Do(func() {
-			n.retire(fmt.Errorf("%s has seen a newer start of server %s: %s is an old copy, or another process runs on a "+
-				"copy of it; move this data directory away and start the node as a new one", peer, n.self, n.cfg.DataDir))
+			n.retire(fmt.Errorf("%s has seen a newer start of server %s: %s is an old copy, or another process "+
+				"runs on a copy of it; move this data directory away and start the node as a new one",
+				peer, n.self, n.cfg.DataDir))
 		})
 	}
 }

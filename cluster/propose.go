@@ -11,55 +11,52 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The retry table decides what is retried, and when.
-//
-//	failure                                decided?  retried
-//	no leader, not leader, transfer        no        yes, at the next change or after 20 ms
-//	queue full                             no        no: a retry would add to the load
-//	leader cannot be reached               no        yes, after 20 ms
-//	leadership lost, timeout, broken reply unknown   yes, if the command has a key, which returns
-//	                                                 the decision if there was one;
-//	                                                 else ErrUnknown
-//	command malformed                      no        no, unless an earlier attempt is unknown
-//	disk of this node nearly full          no        no, unless an earlier attempt is unknown;
-//	                                                 on the leader it counts as no leader;
-//	                                                 a queued check-in is forwarded all the same
-//	node not in a cluster                  no        yes, at the next change or after 20 ms
-//	command level not in use yet           no        yes, after 20 ms: this node may be behind
-//	node shutting down                     no        no
-//
-// The caller's context ends the retries. If it ends before the command was sent, nothing was
-// decided; after that the outcome is unknown.
-
+// retryPause is the longest wait between two attempts.
 const retryPause = 20 * time.Millisecond
 
-// Propose submits a command to the leader and waits for the decision or the end of ctx. It may
-// be called on any node, concurrently.
+// Propose submits a command to the leader, and waits for the decision. It may be called concurrently, on any node.
 //
-// ErrUnknown means that the command may have been decided, or may be decided later. After all
-// other errors it was not and will not be.
+// ErrUnknown means that the command may have been decided, or may be decided later. After any other error, the command
+// has had no effect and never will.
+//
+// Propose retries until ctx ends, each time after retryPause or as soon as the leader changes:
+//
+//	failure                                 decided  retried
+//	no leader, or leadership in transfer    no       yes
+//	leader unreachable, or low on disk      no       yes
+//	this node not in a cluster yet          no       yes
+//	command level not reached               no       yes, because this node may be behind
+//	leadership lost, timeout, broken reply  unknown  only with an idempotency key
+//	too many waiting commands               no       no, because a retry would add load
+//	invalid command                         no       no
+//	this node low on disk, or shutting down no       no
+//
+// Once an attempt has an unknown outcome, every failure is retried, because only a decision can settle it. For example,
+// the leader commits a check-in and crashes before it responds. If the next leader is overloaded, returning that error
+// would wrongly promise that nothing happened. A later attempt finds the key, and returns the first decision.
 func (n *Node) Propose(ctx context.Context, req Request) (Result, error) {
 	if _, err := req.Command.Size(); err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
-	unknown := false
+
+	mayBeDecided := false
 	for {
-		changed := n.leaders.changed()
+		leaderChanged := n.leaders.changed() // Subscribe first, to notice a change during the attempt.
 		result, err := n.attempt(ctx, req)
 		switch {
 		case err == nil:
 			n.acknowledged.raise(result.Index)
 			return result, nil
-		case !unknown && isFinal(err):
+		case isFinal(err) && !mayBeDecided:
 			return Result{}, err
+		case errors.Is(err, ErrUnknown) && req.Command.Key == "":
+			return Result{}, err // A retry could apply the command twice.
 		case errors.Is(err, ErrUnknown):
-			unknown = true
-			if req.Command.Key == "" {
-				return Result{}, err
-			}
+			mayBeDecided = true
 		}
-		if n.pause(ctx, retryPause, changed) != nil {
-			if unknown {
+
+		if n.pause(ctx, retryPause, leaderChanged) != nil {
+			if mayBeDecided {
 				return Result{}, fmt.Errorf("%w: %w", ErrUnknown, ctx.Err())
 			}
 			return Result{}, err
@@ -69,108 +66,156 @@ func (n *Node) Propose(ctx context.Context, req Request) (Result, error) {
 
 // isFinal reports whether err is final: nothing was decided and an immediate retry cannot help.
 func isFinal(err error) bool {
-	return errors.Is(err, ErrInvalid) || errors.Is(err, ErrClosing) || errors.Is(err, ErrOverloaded) || errors.Is(err, ErrDiskLow)
+	return errors.Is(err, ErrInvalid) || errors.Is(err, ErrClosing) ||
+		errors.Is(err, ErrOverloaded) || errors.Is(err, ErrDiskLow)
 }
 
-// attempt submits the command once: to the log, or to the leader over the node RPC.
+// attempt submits the command once: to the batcher if this node is the leader, and otherwise to the leader.
 func (n *Node) attempt(ctx context.Context, req Request) (Result, error) {
 	p, err := newPending(req.Command, req.ReceivedAt)
 	if err != nil {
 		return Result{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
-	checkIn, _ := req.Command.Body.(attendance.CheckIn) // one that was recorded leaves the outbox
-	switch {
-	case n.life.Err() != nil:
-		return Result{}, ErrClosing
-	case !n.member():
-		return Result{}, fmt.Errorf("%w: %w", ErrNoLeader, ErrNotMember) // the batchers do not run yet
-	case n.checkDisk() != nil && !checkIn.Recorded && n.successor.Load() == nil: // a removed server forwards all
-		return Result{}, n.checkDisk()
-	case !n.supports(req.Command):
-		return Result{}, ErrUpgrading
-	case n.isLeader():
+	if err := n.checkSubmit(req.Command); err != nil {
+		return Result{}, err
+	}
+	if n.isLeader() {
 		return n.entries.decide(ctx, p)
 	}
 	return n.forward(ctx, p)
 }
 
-// propose stamps a batch, appends it to the log as one entry and returns the decision of each
-// command to its caller.
+// checkSubmit returns an error if this node cannot submit the command now.
+func (n *Node) checkSubmit(c attendance.Command) error {
+	if n.life.Err() != nil {
+		return ErrClosing
+	}
+	if !n.member() {
+		return fmt.Errorf("%w: %w", ErrNoLeader, ErrNotMember) // The batcher is not running yet.
+	}
+	if err := n.checkDisk(); err != nil && !n.ignoresLowDisk(c) {
+		return err
+	}
+	if !n.supports(c) {
+		return ErrUpgrading
+	}
+	return nil
+}
+
+// ignoresLowDisk reports whether a command is submitted even if this node's disk is nearly full. A queued check-in must
+// be able to leave the outbox, and a node that was removed from its cluster only forwards.
+func (n *Node) ignoresLowDisk(c attendance.Command) bool {
+	checkIn, _ := c.Body.(attendance.CheckIn)
+	return checkIn.Recorded || n.successor.Load() != nil
+}
+
+// anyEpoch is the history epoch of commands that stay valid across a restore.
+const anyEpoch = 0
+
+// propose appends a batch to the log as one entry. When it returns, every command has received exactly one decision or
+// error.
 func (l *leaderLoop) propose(batch []*pending) {
 	if !l.isFounded() {
 		failAll(batch, errNotFounded)
 		return
 	}
-	l.proposeIn(0, batch)
+	l.proposeIn(anyEpoch, batch)
 }
 
-// proposeIn appends a batch whose commands depend on the state of an epoch: none is decided after a restore has
-// replaced that state. Epoch 0 is any.
+// proposeIn is like propose for commands that were derived from the state of one history epoch. They fail with
+// ErrNoLeader if a restore has replaced that state.
 func (l *leaderLoop) proposeIn(epoch uint64, batch []*pending) {
-	batch, start, future, err := l.appendEntry(epoch, batch)
+	entry, err := l.appendEntry(epoch, batch)
 	if err != nil {
-		l.log.Error("cannot encode a batch", "commands", len(batch), "error", err)
-		splitBatch(batch, err, func(half []*pending) { l.proposeIn(epoch, half) })
+		l.log.Error("cannot encode a batch", "commands", len(entry.batch), "error", err)
+		splitBatch(entry.batch, err, func(half []*pending) { l.proposeIn(epoch, half) })
 		return
 	}
-	if future == nil {
-		return
-	}
-	err = l.wait(future)
-	l.noteApply(err)
-	if err != nil {
-		failAll(batch, applyError(err))
-		return
-	}
-	l.cfg.Observe.Committed(len(batch), l.clock.Now().Sub(start))
-	outcomes, ok := future.Response().([]attendance.Outcome)
-	if !ok || len(outcomes) != len(batch) {
-		failAll(batch, ErrUnknown) // the state machine is suspended, or has stopped the process
-		return
-	}
-	term, now := l.raft.CurrentTerm(), l.clock.Now()
-	for i, p := range batch {
-		p.done <- decision{result: Result{
-			Outcome: outcomes[i], Leader: l.cfg.Name, Term: term, Index: future.Index(), Commit: now.Sub(p.received),
-		}}
+	if len(entry.batch) > 0 {
+		l.deliverDecisions(entry)
 	}
 }
 
-// appendEntry passes a batch to raft. Without a future it has rejected all of them. The error is
-// that of the encoding. A restore begins only between two calls.
-func (l *leaderLoop) appendEntry(epoch uint64, batch []*pending) (taken []*pending, start time.Time, future raft.ApplyFuture, err error) {
+// inFlightEntry is a log entry on its way through Raft.
+type inFlightEntry struct {
+	batch  []*pending // commands that still need a response
+	start  time.Time
+	future raft.ApplyFuture
+}
+
+// appendEntry fails the commands that cannot be proposed now, and passes the rest to Raft as one entry. The returned
+// batch contains that rest, and may be empty. An error means that it could not be encoded, and nothing was appended.
+func (l *leaderLoop) appendEntry(epoch uint64, batch []*pending) (inFlightEntry, error) {
+	// A restore must not begin between the check of the epoch and the append.
 	l.restores.gate.RLock()
 	defer l.restores.gate.RUnlock()
-	err = l.checkPropose(epoch)
-	if errors.Is(err, errCorrecting) {
-		var others []*pending
-		batch, others = repairs(batch)
-		failAll(others, err)
-		err = nil
-	}
-	if err != nil {
-		failAll(batch, err)
-		return nil, start, nil, nil
-	}
+
+	batch = l.filterProposable(epoch, batch)
 	if len(batch) == 0 {
-		return nil, start, nil, nil
+		return inFlightEntry{}, nil
 	}
-	start = l.clock.Now()
+
+	start := l.clock.Now()
 	entry, err := l.stamp(batch, start)
 	if err != nil {
-		return batch, start, nil, err
+		return inFlightEntry{batch: batch}, err
 	}
 	data, err := attendance.EncodeEntry(entry)
 	if err != nil {
-		return batch, start, nil, err
+		return inFlightEntry{batch: batch}, err
 	}
-	return batch, start, l.raft.Apply(data, enqueueTimeout), nil
+	return inFlightEntry{batch: batch, start: start, future: l.raft.Apply(data, enqueueTimeout)}, nil
+}
+
+// filterProposable returns the commands that may be proposed now, and fails the others.
+func (l *leaderLoop) filterProposable(epoch uint64, batch []*pending) []*pending {
+	err := l.checkPropose(epoch)
+	if errors.Is(err, errCorrecting) {
+		repairs, others := splitClockRepairs(batch)
+		failAll(others, err)
+		return repairs
+	}
+	if err != nil {
+		failAll(batch, err)
+		return nil
+	}
+	return batch
+}
+
+// deliverDecisions waits until the entry is committed and applied, and sends each command its decision. On failure,
+// every command gets ErrNoLeader if the entry never reached the log, and ErrUnknown otherwise.
+func (l *leaderLoop) deliverDecisions(entry inFlightEntry) {
+	err := l.wait(entry.future)
+	l.noteApply(err)
+	if err != nil {
+		failAll(entry.batch, applyError(err))
+		return
+	}
+	l.cfg.Observe.Committed(len(entry.batch), l.clock.Now().Sub(entry.start))
+
+	outcomes, ok := entry.future.Response().([]attendance.Outcome)
+	if !ok || len(outcomes) != len(entry.batch) {
+		// This node's state machine is suspended or halted. The other nodes still apply the entry.
+		failAll(entry.batch, ErrUnknown)
+		return
+	}
+	term, now := l.raft.CurrentTerm(), l.clock.Now()
+	for i, p := range entry.batch {
+		p.done <- decision{result: Result{
+			Outcome: outcomes[i],
+			Leader:  l.cfg.Name,
+			Term:    term,
+			Index:   entry.future.Index(),
+			Commit:  now.Sub(p.received),
+		}}
+	}
 }
 
 // enqueueTimeout bounds how long raft may take to accept an entry.
 const enqueueTimeout = time.Second
 
-// stamp makes the entry, with one proposal time, a salt and the age of each check-in.
+// stamp builds the log entry for a batch. It fixes every input that would differ between nodes: the proposal time, the
+// random salt, and the age of each check-in.
 func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, error) {
 	if last := batch[len(batch)-1]; last.dated {
 		now = last.received
@@ -186,8 +231,7 @@ func (l *leaderLoop) stamp(batch []*pending, now time.Time) (attendance.Entry, e
 	return e, nil
 }
 
-// checkPropose returns nil if this node may propose now, and else the reason. With an epoch
-// other than 0, the state must still be that of the epoch.
+// checkPropose returns an error if the leader cannot propose commands of the given history epoch now.
 func (l *leaderLoop) checkPropose(epoch uint64) error {
 	switch {
 	case l.disk.low.Load():
@@ -196,7 +240,7 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 		return fmt.Errorf("%w: the leader's state.db is damaged", ErrNoLeader)
 	case l.restores.running:
 		return fmt.Errorf("%w: a backup is being restored", ErrNoLeader)
-	case epoch != 0 && epoch != l.historyEpoch.Load():
+	case epoch != anyEpoch && epoch != l.historyEpoch.Load():
 		return fmt.Errorf("%w: a backup was restored meanwhile", ErrNoLeader)
 	case l.clockTerm.Load() != l.raft.CurrentTerm():
 		return fmt.Errorf("%w: the new leader has not compared its clock yet", ErrNoLeader)
@@ -210,12 +254,13 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 	return nil
 }
 
-// errCorrecting means that the time has started or jumped, and the leader has yet to store that. Only repairs may be
-// proposed.
+// errCorrecting means that the cluster time has just started or jumped, and the leader has not stored that yet. Until
+// it has, only clock repairs may be proposed.
 var errCorrecting = fmt.Errorf("%w: the leader is correcting the replicated clock", ErrNoLeader)
 
-// repairs picks the commands that correct the replicated clock, and the one that a correction may need first.
-func repairs(batch []*pending) (repairs, others []*pending) {
+// splitClockRepairs separates the commands that correct the replicated clock from the others. SetLevel counts as a
+// repair, because a correction may need a higher command level first.
+func splitClockRepairs(batch []*pending) (repairs, others []*pending) {
 	for _, p := range batch {
 		switch p.command.Body.(type) {
 		case attendance.SetClock, attendance.PutClockRun, attendance.PutShift, attendance.SetLevel:

@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Leave is for a node that was removed from its cluster: from now on it records nothing, and the drain ignores
-// that the node's state is old. It returns how much is left.
+// Leave prepares the queue of a node that was removed from its cluster, and returns what remains to be drained. From
+// then on, the queue refuses new entries, and drains even though the node's state is stale.
 func (q *Queue) Leave() store.OutboxDepth {
 	q.putting.Lock()
 	first := !q.leaving.Swap(true)
@@ -19,25 +19,31 @@ func (q *Queue) Leave() store.OutboxDepth {
 	return q.Depth()
 }
 
-// Adopt takes over an entry of another node, from a copy, and reports whether it was decided or has failed before
-// ctx ended. Several nodes may adopt the same entry: its key leads to one decision.
+// Adopt takes over another node's entry from its mirrored copy, and reports whether the entry was decided or has failed
+// before ctx ended. Several nodes may adopt the same entry, because its idempotency key leads to one decision.
 func (q *Queue) Adopt(ctx context.Context, e store.OutboxEntry) (settled bool, err error) {
 	adopted, err := q.put(e)
-	if errors.Is(err, store.ErrKeyReused) || errors.Is(err, store.ErrOutboxFull) || errors.Is(err, store.ErrOutboxBroken) {
-		// It cannot wait here, but it may be decided at once.
-		_, err = q.cfg.Node.Propose(ctx, q.request(e))
+	if errors.Is(err, store.ErrKeyReused) || isOutboxUnusable(err) {
+		// The entry cannot wait here, but the cluster may be able to decide it now.
+		_, err := q.cfg.Node.Propose(ctx, q.request(e))
 		return err == nil, err
 	}
-	if err != nil || adopted.State != store.OutboxWaiting {
-		return err == nil, err
+	if err != nil {
+		return false, err
 	}
-	q.cfg.Changed(adopted)
-	q.wakeUp()
-	if _, settled = q.await(ctx, adopted); !settled {
-		known, err := q.Find(e.Command.Principal, e.Command.Key)
-		return err == nil && known.State != store.OutboxWaiting, nil //nolint:nilerr // the copy is checked again
+	if adopted.State != store.OutboxWaiting {
+		return true, nil
 	}
-	return true, nil
+
+	q.announce(adopted)
+	if _, decided := q.await(ctx, adopted); decided {
+		return true, nil
+	}
+	current, err := q.Find(e.Command.Principal, e.Command.Key)
+	if err != nil {
+		return false, nil //nolint:nilerr // The caller keeps the copy, and tries again.
+	}
+	return current.State != store.OutboxWaiting, nil
 }
 
 // Import takes over an entry from the disk of a node that will not run again, and reports whether it was known
@@ -48,9 +54,9 @@ func (q *Queue) Import(e store.OutboxEntry) (known bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	if known = taken.N <= before; !known {
-		q.cfg.Changed(taken)
-		q.wakeUp()
+	if taken.N <= before {
+		return true, nil
 	}
-	return known, nil
+	q.announce(taken)
+	return false, nil
 }

@@ -18,18 +18,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Node is what the queue needs of the cluster; *cluster.Node implements it.
+// Node is the part of the cluster that the queue uses. [cluster.Node] implements it.
 type Node interface {
 	Name() string
 	// Propose submits a command and retries until ctx ends.
 	Propose(ctx context.Context, req cluster.Request) (cluster.Result, error)
+	// Freshness returns how recently the leader confirmed that this node is up to date.
 	Freshness() cluster.Freshness
-	// Answered returns the decision under a command's key, if this node's state has one, or
-	// store.ErrKeyReused.
+	// Answered looks up the decision for a command's idempotency key in this node's state. It returns
+	// store.ErrKeyReused if the key belongs to a different command.
 	Answered(c attendance.Command) (out attendance.Outcome, known bool, err error)
 }
 
-// Outbox stores waiting check-ins; *store.Outbox implements it.
+// Outbox stores queued check-ins on this node's disk. [store.Outbox] implements it and documents the methods.
 type Outbox interface {
 	Put(e store.OutboxEntry) (store.OutboxEntry, error)
 	Decide(d store.OutboxDecision) error
@@ -51,13 +52,14 @@ type Clock interface {
 	Boot() (id string, since time.Duration)
 }
 
-// Mirror keeps second copies of entries, in case this node's disk is lost.
+// Mirror keeps a second copy of each entry, in case this node's disk is lost.
 type Mirror interface {
-	// Copy stores a copy, in 100 ms at most. An orphan could not be written to the outbox, so the copy is
-	// the only one and may take a second.
+	// Copy stores a copy of e, and gives up after 100 ms. orphan means that the outbox could not store e. The copy is
+	// then the only one, and may take up to a second.
 	Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (Copy, error)
-	// Drop deletes a copy that is not needed any more. It does not block.
+	// Drop deletes the copy of e without blocking.
 	Drop(e store.OutboxEntry)
+	// View returns the mirror's status.
 	View() MirrorView
 }
 
@@ -67,13 +69,13 @@ type Config struct {
 	Outbox Outbox
 	Clock  Clock
 	Log    *slog.Logger
-	// Time returns the state of Clock, if that can be in doubt. Optional.
+	// Time returns whether Clock can be trusted. Optional: it is always trusted.
 	Time func() siteclock.Status
 	// Origin is the incarnation of this node's disk.
 	Origin string
 	// Budget bounds the wait for a decision. Optional: 2.5 s.
 	Budget time.Duration
-	// Peers asks the other nodes for keys that this one does not have.
+	// Peers queries the queues of the other nodes.
 	Peers Peers
 	// Mirror keeps second copies. Optional.
 	Mirror Mirror
@@ -84,27 +86,29 @@ type Config struct {
 
 const (
 	defaultBudget = 2500 * time.Millisecond
-	// freshAtStart is how long a node counts as fresh after its start: as long as a proof of freshness is
-	// valid.
+	// freshAtStart is how long a node that has just started counts as up to date without the leader's confirmation. A
+	// confirmation is valid for the same time.
 	freshAtStart = 2 * time.Second
 )
 
-// Queue is this node's queue of undecided check-ins. All methods may be called concurrently.
+// Queue is this node's queue of undecided check-ins. It is safe for concurrent use.
 type Queue struct {
 	cfg     Config
 	started time.Time
-	rewind  atomic.Bool // entries that the drain has passed wait again
 	meter   meter
 	arrived atomic.Uint64 // see Received
-	putting sync.RWMutex  // held while an entry is written
-	leaving atomic.Bool   // no more entries are written; set under putting
-	wake    chan struct{} // holds one signal that there may be work
 
-	mu      sync.Mutex
-	waiters map[uint64][]chan cluster.Result // callers that wait for the decision of an entry
+	wake   chan struct{} // signals the drain that there may be work
+	rewind atomic.Bool   // makes the drain start again from the first entry
+
+	putting sync.RWMutex // read-locked during each write, so that Leave can wait for the writes
+	leaving atomic.Bool  // new entries are refused; set under putting
+
+	mu      sync.Mutex                       // guards waiters
+	waiters map[uint64][]chan cluster.Result // callers that wait for a decision, by entry number
 }
 
-// New returns a queue. Run drains it.
+// New returns a queue. The caller must start [Queue.Run], the drain, which proposes the queued check-ins.
 func New(c Config) *Queue {
 	c.Budget = cmp.Or(c.Budget, defaultBudget)
 	if c.Changed == nil {
@@ -126,139 +130,181 @@ func New(c Config) *Queue {
 type Answer struct {
 	Result cluster.Result
 	Queued *store.OutboxEntry
-	Copies []Copy // of the entry
+	Copies []Copy // where Queued is stored
 }
 
-// Copy is a place that has a queued check-in.
+// Copy describes a place that stores a queued check-in.
 type Copy struct {
 	Where string // name of a node, or redis
 	Fsync bool   // the copy survives a power cut
 }
 
-// CheckIn gets a check-in decided, or records it; see the table in the package comment. It takes no longer
-// than the budget and a sync. After an error nothing was recorded: those of cluster.Node.Propose except
-// ErrNoLeader and ErrUnknown, and those of store.Outbox.Put. cluster.ErrUnknown means that the check-in may
-// have been decided and could not be recorded.
+// CheckIn returns the cluster's decision about a check-in. If none is available within Config.Budget, it stores the
+// check-in durably and returns it as queued. Storing adds one disk sync and the mirror's timeout to the budget.
+//
+// After an error, the check-in is not queued. If the error is cluster.ErrUnknown, it may still have been decided, and
+// the client should retry under the same key. Other errors come from [Node.Propose] or from the outbox.
 func (q *Queue) CheckIn(ctx context.Context, req cluster.Request) (Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Budget)
 	defer cancel()
+
 	body, ok := req.Command.Body.(attendance.CheckIn)
 	if !ok || req.Command.Key == "" {
 		return Answer{}, fmt.Errorf("%w: only a check-in with a key can be queued", cluster.ErrInvalid)
 	}
-	to, err := q.route(req.Command, body.Subject())
+	if !q.leaving.Load() && q.degraded() {
+		return q.record(ctx, req, body, returnAtOnce)
+	}
+	isBehind, err := q.isBehindQueued(req.Command, body.Subject())
 	if err != nil {
 		return Answer{}, err
 	}
-	if to != proposeFirst {
-		return q.record(ctx, req, body, to == recordBehind)
+	if isBehind {
+		return q.record(ctx, req, body, awaitDecision)
 	}
-	result, err := q.cfg.Node.Propose(ctx, req)
-	if err == nil && !result.Outcome.Replayed {
-		q.arrived.Add(1)
-	}
-	if err == nil || !isUndecided(err) {
-		return Answer{Result: result}, err
-	}
-	answer, failed := q.record(ctx, req, body, false)
-	if failed == nil {
-		return answer, nil
-	}
-	return Answer{}, errors.Join(err, failed)
+	return q.proposeOrRecord(ctx, req, body)
 }
 
-// Received returns how many check-ins this node has had decided or has recorded since its start. A request that is
-// repeated under its key counts once.
+// proposeOrRecord proposes a check-in, and queues it if no decision arrives. That is safe even if the proposal has
+// succeeded unnoticed: the queued entry has the same idempotency key, so it gets the same decision.
+func (q *Queue) proposeOrRecord(ctx context.Context, req cluster.Request, body attendance.CheckIn) (Answer, error) {
+	result, err := q.cfg.Node.Propose(ctx, req)
+	if isUndecided(err) {
+		answer, recordErr := q.record(ctx, req, body, returnAtOnce)
+		if recordErr != nil {
+			return Answer{}, errors.Join(err, recordErr)
+		}
+		return answer, nil
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+
+	if !result.Outcome.Replayed {
+		q.arrived.Add(1)
+	}
+	return Answer{Result: result}, nil
+}
+
+// Received returns the number of check-ins that were decided or queued through this node since its start. Retries
+// under the same key count once.
 func (q *Queue) Received() uint64 { return q.arrived.Load() }
 
-// isUndecided reports whether a check-in must be recorded after this error.
+// isUndecided reports whether a proposal failed for lack of a leader or a response, so that queueing can help.
 func isUndecided(err error) bool {
 	return errors.Is(err, cluster.ErrNoLeader) || errors.Is(err, cluster.ErrUnknown)
 }
 
-// route is where a check-in goes.
-type route uint8
-
-const (
-	proposeFirst route = iota
-	recordBehind       // record and wait: the entries before it are being decided
-	recordNow          // record and return
-)
-
-// route decides where a check-in goes.
-func (q *Queue) route(c attendance.Command, subject uint64) (route, error) {
-	degraded := !q.leaving.Load() && q.degraded()
-	if q.cfg.Outbox.Depth().Waiting > 0 && !degraded {
-		known, err := q.cfg.Outbox.Find(c.Principal, c.Key)
-		if err == nil && known.State == store.OutboxWaiting {
-			return recordBehind, nil
-		}
-		if err != nil && !errors.Is(err, store.ErrNotFound) {
-			return 0, err
-		}
-		waits, err := q.cfg.Outbox.Waits(subject)
-		if err != nil || waits {
-			return recordBehind, err
-		}
+// isBehindQueued reports whether the outbox contains a waiting check-in with the same key, or for the same user or
+// badge. A new check-in must not overtake it. For example, if 07:00 is still queued and 07:02 were proposed directly,
+// 07:02 would become the record and 07:00 its duplicate.
+func (q *Queue) isBehindQueued(c attendance.Command, subject uint64) (bool, error) {
+	if q.cfg.Outbox.Depth().Waiting == 0 {
+		return false, nil
 	}
-	if degraded {
-		return recordNow, nil
+	sameKey, err := q.cfg.Outbox.Find(c.Principal, c.Key)
+	if errors.Is(err, store.ErrNotFound) {
+		return q.cfg.Outbox.Waits(subject)
 	}
-	return proposeFirst, nil
+	if err != nil {
+		return false, err
+	}
+	if sameKey.State == store.OutboxWaiting {
+		return true, nil
+	}
+	return q.cfg.Outbox.Waits(subject)
 }
 
-// degraded reports whether a proposal would probably fail.
+// degraded reports whether a proposal would probably fail, because the time is in doubt or this node has lost contact
+// with the leader. Queueing at once then saves the client from waiting out the budget.
 func (q *Queue) degraded() bool {
 	if q.cfg.Time().Doubt != "" {
 		return true
 	}
-	f := q.cfg.Node.Freshness()
-	if f.Age < 0 {
+	freshness := q.cfg.Node.Freshness()
+	if freshness.Age < 0 { // No leader has confirmed this node since its start.
 		return q.cfg.Clock.Now().Sub(q.started) > freshAtStart
 	}
-	return f.Stale && !f.HasNewLeader
+	return freshness.Stale && !freshness.HasNewLeader
 }
 
-// record writes a check-in to the outbox and optionally waits for its decision.
-func (q *Queue) record(ctx context.Context, req cluster.Request, body attendance.CheckIn, wait bool) (Answer, error) {
+// recordMode selects what record does once the check-in is stored.
+type recordMode uint8
+
+const (
+	returnAtOnce  recordMode = iota
+	awaitDecision            // wait for the drain to get a decision, until the context ends
+)
+
+// record queues a check-in. A retry stores nothing new: it gets the decision or the entry of the first request.
+func (q *Queue) record(
+	ctx context.Context, req cluster.Request, body attendance.CheckIn, mode recordMode,
+) (Answer, error) {
 	body.Recorded = true
 	command := req.Command
 	command.Body = body
-	if out, known, err := q.cfg.Node.Answered(command); err != nil || known {
-		return Answer{Result: cluster.Result{Outcome: out}}, err
-	}
-	receipt := q.receipt(req.ReceivedAt)
-	e, err := q.put(store.OutboxEntry{Command: command, Receipt: receipt})
-	switch {
-	case errors.Is(err, store.ErrOutboxFull), errors.Is(err, store.ErrOutboxBroken):
-		return q.orphan(ctx, e, err)
-	case err != nil:
+	outcome, isDecided, err := q.cfg.Node.Answered(command)
+	if err != nil {
 		return Answer{}, err
-	case e.State == store.OutboxDecided: // an earlier request under the same key
-		return replayed(e.Outcome), nil
-	case e.State == store.OutboxWaiting:
-		if e.Receipt == receipt { // A repeated request gets the entry with the first receipt.
+	}
+	if isDecided {
+		return Answer{Result: cluster.Result{Outcome: outcome}}, nil
+	}
+
+	receipt := q.receipt(req.ReceivedAt)
+	entry, err := q.put(store.OutboxEntry{Command: command, Receipt: receipt})
+	if isOutboxUnusable(err) {
+		return q.recordInMirror(ctx, entry, err)
+	}
+	if err != nil {
+		return Answer{}, err
+	}
+	if entry.State == store.OutboxDecided {
+		return replayed(entry.Outcome), nil
+	}
+	if entry.State == store.OutboxWaiting {
+		if entry.Receipt == receipt { // For a retry, the entry contains the first request's receipt.
 			q.arrived.Add(1)
 		}
-		q.cfg.Changed(e)
-		q.wakeUp()
+		q.announce(entry)
 	}
-	if wait {
-		if answer, decided := q.await(ctx, e); decided {
+
+	if mode == awaitDecision {
+		if answer, ok := q.await(ctx, entry); ok {
 			return answer, nil
 		}
 	}
-	copies := []Copy{{Where: q.cfg.Node.Name(), Fsync: true}}
-	if q.cfg.Mirror != nil {
-		// The copy has its own timeout: the caller may have no time left.
-		if c, err := q.cfg.Mirror.Copy(context.WithoutCancel(ctx), e, false); err == nil {
-			copies = append(copies, c)
-		}
-	}
-	return Answer{Queued: &e, Copies: copies}, nil
+	return Answer{Queued: &entry, Copies: q.copyToMirror(ctx, entry)}, nil
 }
 
-// put writes an entry to the outbox, unless this node is leaving its cluster.
+// isOutboxUnusable reports whether err means that the outbox cannot store any new entry.
+func isOutboxUnusable(err error) bool {
+	return errors.Is(err, store.ErrOutboxFull) || errors.Is(err, store.ErrOutboxBroken)
+}
+
+// announce notifies Config.Changed and the drain of a waiting entry.
+func (q *Queue) announce(entry store.OutboxEntry) {
+	q.cfg.Changed(entry)
+	q.wakeUp()
+}
+
+// copyToMirror tries to mirror an entry of the outbox, and returns all places that store it. The entry is already on
+// this node's disk, so a failure only shortens that list.
+func (q *Queue) copyToMirror(ctx context.Context, entry store.OutboxEntry) []Copy {
+	copies := []Copy{{Where: q.cfg.Node.Name(), Fsync: true}}
+	if q.cfg.Mirror == nil {
+		return copies
+	}
+	// The budget may be used up by now, and the mirror has its own timeout.
+	mirrored, err := q.cfg.Mirror.Copy(context.WithoutCancel(ctx), entry, false)
+	if err != nil {
+		return copies
+	}
+	return append(copies, mirrored)
+}
+
+// put writes an entry to the outbox, or returns the existing entry with its key. It returns store.ErrKeyReused if that
+// entry is for a different command. After [Queue.Leave], a new entry is refused with cluster.ErrNoLeader.
 func (q *Queue) put(e store.OutboxEntry) (store.OutboxEntry, error) {
 	q.putting.RLock()
 	defer q.putting.RUnlock()
@@ -275,33 +321,36 @@ func (q *Queue) put(e store.OutboxEntry) (store.OutboxEntry, error) {
 	return known, nil
 }
 
-// orphan stores a check-in that could not be written to the outbox in the mirror, if it is safe there. Otherwise
-// it returns failed.
-func (q *Queue) orphan(ctx context.Context, e store.OutboxEntry, failed error) (Answer, error) {
+// recordInMirror queues an entry in the mirror alone, after the outbox has failed with outboxErr. It returns outboxErr
+// unless the mirror has synced the entry to disk, because a queued check-in must survive a power cut.
+func (q *Queue) recordInMirror(ctx context.Context, entry store.OutboxEntry, outboxErr error) (Answer, error) {
 	if q.cfg.Mirror == nil {
-		return Answer{}, failed
+		return Answer{}, outboxErr
 	}
-	c, err := q.cfg.Mirror.Copy(context.WithoutCancel(ctx), e, true)
-	if err != nil || !c.Fsync {
-		return Answer{}, failed
+	mirrored, err := q.cfg.Mirror.Copy(context.WithoutCancel(ctx), entry, true)
+	if err != nil || !mirrored.Fsync {
+		return Answer{}, outboxErr
 	}
-	e.State = store.OutboxWaiting
-	return Answer{Queued: &e, Copies: []Copy{c}}, nil
+	entry.State = store.OutboxWaiting
+	return Answer{Queued: &entry, Copies: []Copy{mirrored}}, nil
 }
 
+// replayed returns the answer to a request whose key was decided earlier.
 func replayed(out attendance.Outcome) Answer {
 	out.Replayed = true
 	return Answer{Result: cluster.Result{Outcome: out}}
 }
 
-// await waits for the decision of an entry until ctx ends.
+// await waits for the decision of an entry. If ctx ends first, decided is false and the entry stays queued.
 func (q *Queue) await(ctx context.Context, e store.OutboxEntry) (answer Answer, decided bool) {
 	decision := make(chan cluster.Result, 1)
 	q.mu.Lock()
 	q.waiters[e.N] = append(q.waiters[e.N], decision)
 	q.mu.Unlock()
 	defer q.stopWaiting(e.N, decision)
-	// It may have been decided before. If that cannot be read, it is recorded anyway.
+
+	// The drain may have decided the entry before the registration above. If this lookup fails, the wait times out at
+	// worst, and the entry is reported as queued.
 	if known, err := q.Find(e.Command.Principal, e.Command.Key); err == nil && known.State == store.OutboxDecided {
 		return replayed(known.Outcome), true
 	}
@@ -313,6 +362,7 @@ func (q *Queue) await(ctx context.Context, e store.OutboxEntry) (answer Answer, 
 	}
 }
 
+// stopWaiting unregisters a channel that await has registered for entry n.
 func (q *Queue) stopWaiting(n uint64, decision chan cluster.Result) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -327,12 +377,12 @@ func (q *Queue) deliver(n uint64, result cluster.Result) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	for _, c := range q.waiters[n] {
-		c <- result // buffered, and sent once
+		c <- result // This never blocks: the channel is buffered, and receives one value.
 	}
 	delete(q.waiters, n)
 }
 
-// wakeUp wakes the drain.
+// wakeUp wakes the drain without blocking.
 func (q *Queue) wakeUp() {
 	select {
 	case q.wake <- struct{}{}:
@@ -340,16 +390,16 @@ func (q *Queue) wakeUp() {
 	}
 }
 
-// Find returns the entry of a key in this node's outbox, which waits, has failed or was decided recently, or
-// store.ErrNotFound.
+// Find returns the entry with an idempotency key from this node's outbox, or store.ErrNotFound. The entry may be
+// waiting, failed or recently decided.
 func (q *Queue) Find(p attendance.Principal, key string) (store.OutboxEntry, error) {
 	return q.cfg.Outbox.Find(p, key)
 }
 
-// Usable returns nil if check-ins can be recorded on this node, and else the reason.
+// Usable returns an error if this node cannot queue check-ins.
 func (q *Queue) Usable() error { return q.cfg.Outbox.Usable() }
 
-// Retry makes a failed entry wait again, at its old place, and reports whether there was one.
+// Retry returns the failed entry n to its original position in the queue, and reports whether it was found.
 func (q *Queue) Retry(n uint64) (found bool, err error) {
 	found, err = q.cfg.Outbox.Retry(n)
 	if err != nil {
@@ -367,5 +417,5 @@ func (q *Queue) Waiting(after uint64, limit int) ([]store.OutboxEntry, error) {
 	return q.cfg.Outbox.Waiting(after, limit)
 }
 
-// Depth returns how much is in the outbox.
+// Depth returns the number of entries in the outbox, by state.
 func (q *Queue) Depth() store.OutboxDepth { return q.cfg.Outbox.Depth() }
