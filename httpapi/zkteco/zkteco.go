@@ -1,15 +1,16 @@
-// Package zkteco speaks the push protocols (ADMS) of ZKTeco's machines, on a listener of its own. Package machines
-// decides what becomes of their lines.
+// Package zkteco serves the push protocols (ADMS) of ZKTeco attendance machines on a separate listener. It parses
+// their uploads, and package machines turns the lines into check-ins.
 //
-// A machine has one of two modes, and in each it repeats an upload until the response confirms it.
+// A machine repeats an upload until a response confirms it, so a failed request loses nothing. It runs in one of two
+// modes:
 //
 //	                  attendance (Attendance PUSH)    access control (Security PUSH)
 //	after a start     GET cdata                       GET cdata, POST registry, POST push
 //	check-ins         table ATTLOG                    tables rtlog and transaction, among other events
 //	the whole memory  command CHECK, then stamp 0     command DATA QUERY, answered at querydata
 //
-// Fingerprints, faces and photos are discarded. The protocols have neither secret nor encryption, so the network has to
-// keep others from the listener.
+// Fingerprints, faces and photos are discarded. The protocols are unauthenticated and unencrypted, so the network must
+// keep untrusted clients away from the listener.
 package zkteco
 
 import (
@@ -54,62 +55,86 @@ func (h Handlers) Routes() []auth.Route {
 	}
 }
 
-// serve responds to a known machine.
-func (h Handlers) serve(r *auth.Request) (err error) {
+// serve identifies the machine, handles its request, and sends the response.
+//
+// A machine sets its clock from the Date header. While the cluster time is in doubt, serve therefore refuses every
+// request and omits that header.
+func (h Handlers) serve(r *auth.Request) error {
 	if h.Machines.Node.Status().Time.Doubt != "" {
-		r.Header()["Date"] = nil
+		r.Header()["Date"] = nil // This keeps net/http from adding the header.
 		return problem.ErrTimeUnknown
 	}
-	serial := r.HTTP.URL.Query().Get("SN")
-	if attendance.CheckSerial(serial) != nil {
-		return problem.InvalidQuery(invalid.New("SN", invalid.Malformed))
-	}
-	if r.Caller, err = h.Machines.Admit(r.Context(), serial, r.Address()); err != nil {
+	if err := h.identify(r); err != nil {
 		return err
 	}
 	h.Devices.Note(r.Device.ID, attendance.MillisOf(r.Began))
 
-	text, err := h.respond(r)
+	body, err := readBody(r)
 	if err != nil {
 		return err
 	}
+	response, err := h.dispatch(r, body)
+	if err != nil {
+		return err
+	}
+
 	r.WriteWithin(web.ResponseTimeout)
-	r.Header().Set("Date", h.Machines.Clock.Now().UTC().Format(http.TimeFormat)) // sets the clock of the machine
-	return r.SendText(http.StatusOK, text)
+	r.Header().Set("Date", h.Machines.Clock.Now().UTC().Format(http.TimeFormat))
+	return r.SendText(http.StatusOK, response)
 }
 
-// respond returns the text of a response.
-func (h Handlers) respond(r *auth.Request) (string, error) {
-	body, err := readBody(r)
-	if err != nil {
-		return "", err
+// identify sets r.Caller to the machine with the request's serial number, or returns an error if it is not admitted.
+func (h Handlers) identify(r *auth.Request) (err error) {
+	serial := r.HTTP.URL.Query().Get("SN")
+	if attendance.CheckSerial(serial) != nil {
+		return problem.InvalidQuery(invalid.New("SN", invalid.Malformed))
 	}
-	name, _, _ := strings.Cut(r.Var("name"), ".") // some firmware appends .aspx
+	r.Caller, err = h.Machines.Admit(r.Context(), serial, r.Address())
+	return err
+}
+
+// dispatch calls the handler of the requested endpoint, and returns the response body. At an unknown endpoint, a POST
+// is treated as an upload, and a GET is acknowledged.
+func (h Handlers) dispatch(r *auth.Request, body string) (string, error) {
+	endpoint, _, _ := strings.Cut(r.Var("name"), ".") // Some firmware appends ".aspx".
 	switch {
-	case name == "registry" || name == "push":
-		return h.register(r, name, body)
-	case name == "devicecmd":
-		return "OK", h.confirm(r, body)
+	case endpoint == "registry":
+		return h.register(r, body)
+	case endpoint == "push":
+		return accessOptions(r.Device.ID), nil
+	case endpoint == "devicecmd":
+		return h.confirm(r, body)
 	case r.HTTP.Method == http.MethodPost:
 		return h.receive(r, body)
-	case name == "cdata":
+	case endpoint == "cdata":
 		return h.handshake(r)
-	case name == "getrequest":
-		request, err := h.Machines.Command(r.Context(), r.Caller)
-		if err != nil {
-			return "", err
-		}
-		return command(request), nil
-	case name == "rtdata":
-		now, offset, err := readClock(r)
-		if err != nil {
-			return "", err
-		}
-		return clockText(now, offset), nil
+	case endpoint == "getrequest":
+		return h.nextCommand(r)
+	case endpoint == "rtdata":
+		return currentTime(r)
 	}
 	return "OK", nil
 }
 
+// nextCommand responds to a machine that polls for commands.
+func (h Handlers) nextCommand(r *auth.Request) (string, error) {
+	request, err := h.Machines.Command(r.Context(), r.Caller)
+	if err != nil {
+		return "", err
+	}
+	return command(request), nil
+}
+
+// currentTime responds to a machine that requests the time.
+func currentTime(r *auth.Request) (string, error) {
+	now, offset, err := readClock(r)
+	if err != nil {
+		return "", err
+	}
+	return clockText(now, offset), nil
+}
+
+// readBody reads the whole request body within bodyTimeout.
 func readBody(r *auth.Request) (string, error) {
 	var body strings.Builder
 	r.ReadWithin(bodyTimeout)
@@ -120,13 +145,14 @@ func readBody(r *auth.Request) (string, error) {
 	return body.String(), nil
 }
 
-// maxClockLag is how far this node's clock may be behind the replicated one when it sets that of a machine.
+// maxClockLag is how far this node's clock may lag behind the replicated clock and still set a machine's clock.
 const maxClockLag attendance.Millis = 60_000
 
 var errClockBehind = problem.New(problem.CodeNotReady,
 	"The clock of this node is behind, and would set that of the machine.")
 
-// readClock returns the time for a machine, and the offset of the site's time zone.
+// readClock returns the time to set on a machine, and the UTC offset of the school's time zone. It returns
+// errClockBehind if this node's clock lags by more than maxClockLag.
 func readClock(r *auth.Request) (now time.Time, offset time.Duration, err error) {
 	_, err = r.Read(cluster.Read{}, func(s *access.Scope) error {
 		if s.Now() < s.Meta().Clock-maxClockLag {
@@ -138,16 +164,19 @@ func readClock(r *auth.Request) (now time.Time, offset time.Duration, err error)
 	return now, offset, err
 }
 
-// handshake returns the options of a machine.
+// handshake responds to a machine's first request after its start, with the options for its mode.
 func (h Handlers) handshake(r *auth.Request) (string, error) {
 	now, offset, err := readClock(r)
 	if err != nil {
 		return "", err
 	}
 	if isAccessControl(r.HTTP.URL.Query()) {
-		text := "registry=ok\n" + registryCode(r.Device.ID) + "\n" + accessOptions(r.Device.ID)
-		return text, h.Machines.UseAccessControl(r.Context(), r.Caller)
+		if err := h.Machines.UseAccessControl(r.Context(), r.Caller); err != nil {
+			return "", err
+		}
+		return "registry=ok\n" + registryCode(r.Device.ID) + "\n" + accessOptions(r.Device.ID), nil
 	}
+
 	stamp, err := h.Machines.Rewind(r.Context(), r.Caller)
 	if err != nil {
 		return "", err
@@ -155,68 +184,92 @@ func (h Handlers) handshake(r *auth.Request) (string, error) {
 	return options(r.Device.Serial, usableStamp(stamp, now, offset), offset), nil
 }
 
-// register serves the two requests that follow the handshake in the mode for access control.
-func (h Handlers) register(r *auth.Request, name, body string) (string, error) {
-	if name == "push" {
-		return accessOptions(r.Device.ID), nil
+// register returns a machine's registry code. Registering implies access-control mode, unless the machine declares
+// itself an attendance device.
+func (h Handlers) register(r *auth.Request, body string) (string, error) {
+	if !strings.Contains(body, "DeviceType=att") {
+		if err := h.Machines.UseAccessControl(r.Context(), r.Caller); err != nil {
+			return "", err
+		}
 	}
-	if strings.Contains(body, "DeviceType=att") {
-		return registryCode(r.Device.ID), nil
-	}
-	return registryCode(r.Device.ID), h.Machines.UseAccessControl(r.Context(), r.Caller)
+	return registryCode(r.Device.ID), nil
 }
 
-// confirm records the results of commands.
-func (h Handlers) confirm(r *auth.Request, body string) error {
+// confirm records the results of the commands that a machine has run.
+func (h Handlers) confirm(r *auth.Request, body string) (string, error) {
 	for id, succeeded := range results(body) {
 		if err := h.Machines.Confirm(r.Context(), r.Caller, id, succeeded); err != nil {
-			return err
+			return "", err
 		}
 	}
-	return nil
+	return "OK", nil
 }
 
-// receive stores the check-ins of an upload, and discards the tables that have none.
+// receive stores an upload, and returns the receipt that stops the machine from repeating it. After an error, some
+// lines may be stored. The repeated upload is harmless, because each line is decided at most once.
 func (h Handlers) receive(r *auth.Request, body string) (string, error) {
 	query := r.HTTP.URL.Query()
-	t := tableOf(query)
-	now := attendance.MillisOf(r.Began)
+	uploaded := tableOf(query)
 	switch {
-	case t.content == unknown && anyTime.MatchString(body):
-		name := input.Shorten(t.name, attendance.MaxIdentifier)
-		h.Machines.AddFindings(machines.Contact{Serial: r.Device.Serial, Table: machines.Finding{At: now, Text: name}})
-		return "", problem.InvalidQuery(invalid.New("table", invalid.Unknown))
-	case t.content == unknown || t.content == other:
-		return t.receipt(body), nil
+	case uploaded.content == unknown && anyTime.MatchString(body):
+		return "", h.refuseTable(r, uploaded.name)
+	case uploaded.content == unknown || uploaded.content == other:
+		return uploaded.receipt(body), nil // The table contains no check-ins.
 	case strings.Count(body, "\n") > attendance.MaxBundle:
 		return "", problem.New(problem.CodeTooLarge, "The body has too many lines.")
-	case t.content == punches:
-		return t.receipt(body), h.upload(r, parse(body), query.Get("Stamp"))
+	case uploaded.content == punches:
+		if err := h.upload(r, parse(body), query.Get("Stamp")); err != nil {
+			return "", err
+		}
+	default:
+		if err := h.uploadEvents(r, body); err != nil {
+			return "", err
+		}
 	}
-
-	lines, denied := parseEvents(body)
-	if len(lines) > 0 || denied != "" {
-		h.Machines.AddFindings(
-			machines.Contact{Serial: r.Device.Serial, Denied: machines.Finding{At: now, Text: denied}},
-		)
-	}
-	if err := h.upload(r, lines, ""); err != nil {
-		return "", err
-	}
-	return t.receipt(body), h.Machines.UseAccessControl(r.Context(), r.Caller)
+	return uploaded.receipt(body), nil
 }
 
+// refuseTable reports an unknown table with timestamps to the administrators, and returns the error for the machine.
+// The table may contain check-ins, which a receipt would lose.
+func (h Handlers) refuseTable(r *auth.Request, name string) error {
+	finding := machines.Finding{At: attendance.MillisOf(r.Began), Text: input.Shorten(name, attendance.MaxIdentifier)}
+	h.Machines.AddFindings(machines.Contact{Serial: r.Device.Serial, Table: finding})
+	return problem.InvalidQuery(invalid.New("table", invalid.Unknown))
+}
+
+// uploadEvents stores the check-ins among the events of an access-control machine, and notes any denied access.
+func (h Handlers) uploadEvents(r *auth.Request, body string) error {
+	lines, denied := parseEvents(body)
+	if len(lines) > 0 || denied != "" {
+		finding := machines.Finding{At: attendance.MillisOf(r.Began), Text: denied}
+		h.Machines.AddFindings(machines.Contact{Serial: r.Device.Serial, Denied: finding})
+	}
+	if err := h.upload(r, lines, ""); err != nil {
+		return err
+	}
+	return h.Machines.UseAccessControl(r.Context(), r.Caller)
+}
+
+// upload stores a machine's lines, and its stamp: the position from which it resumes after a restart.
 func (h Handlers) upload(r *auth.Request, lines []attendance.MachineLine, stamp string) error {
-	if _, err := r.Read(cluster.Read{}, func(s *access.Scope) error {
-		stamp = usableStamp(stamp, s.Now().Time().UTC(), s.Params().Zone.Offset(s.Now()).Duration())
-		zone, now := s.Params().Zone, attendance.MillisOf(h.Machines.Clock.Now())
-		isOld := func(l attendance.MachineLine) bool { return now-zone.Instant(l.Wall) > activity.MaxDelay }
-		if slices.ContainsFunc(lines, isOld) { // also known lines: new ones may follow them
-			h.Devices.NoteBacklog(r.Device.ID, now)
-		}
+	_, err := r.Read(cluster.Read{}, func(s *access.Scope) error {
+		zone := s.Params().Zone
+		stamp = usableStamp(stamp, s.Now().Time().UTC(), zone.Offset(s.Now()).Duration())
+		h.noteBacklog(r.Device.ID, lines, zone)
 		return nil
-	}); err != nil {
+	})
+	if err != nil {
 		return fmt.Errorf("cannot read the time: %w", err)
 	}
 	return h.Machines.Upload(r.Context(), r.Caller, lines, stamp)
+}
+
+// noteBacklog marks a machine as catching up if any line is old. Lines that are already stored count, too, because new
+// lines may follow them.
+func (h Handlers) noteBacklog(device uint64, lines []attendance.MachineLine, zone attendance.Zone) {
+	now := attendance.MillisOf(h.Machines.Clock.Now())
+	isOld := func(line attendance.MachineLine) bool { return now-zone.Instant(line.Wall) > activity.MaxDelay }
+	if slices.ContainsFunc(lines, isOld) {
+		h.Devices.NoteBacklog(device, now)
+	}
 }

@@ -28,145 +28,161 @@ type Queue interface {
 	Waiting(after uint64, limit int) ([]store.OutboxEntry, error)
 }
 
-// Service takes check-ins.
+// Service accepts check-ins. It is safe for concurrent use.
 type Service struct {
 	Queue Queue
 	Log   *slog.Logger
-	// Places returns the places that this node knows, also without a quorum.
+	// Places returns the school's places from this node's state. It needs no quorum.
 	Places func() []attendance.Place
-	// Activity has the recent requests of sessions.
+	// Activity records when login sessions were online, which is evidence about offline check-ins.
 	Activity *activity.Log
-	// Devices learns which devices are catching up.
+	// Devices tracks which devices are still uploading a backlog.
 	Devices *activity.Devices
-	// Count receives the outcome of each check-in, or the code of its problem.
+	// Count is called with the status or the problem code of each authorized check-in, for metrics.
 	Count func(outcome string, replayed bool)
 }
 
 // States of a check-in without a decision.
 const (
-	Queued   = "queued"
-	SetAside = "set_aside" // for an administrator
+	Queued   = "queued"    // waits for the cluster
+	SetAside = "set_aside" // cannot be decided, and waits for an administrator
 )
 
 // Request is a check-in as this node received it.
 type Request struct {
-	// Body is the caller's own check-in if it has neither a user nor a badge. A badge without a Kind follows the
-	// schedule of its holder.
+	// Body is the check-in. Without a user or a badge, it is the caller's own. A badge without a Kind takes its
+	// direction from the holder's schedule.
 	Body     attendance.CheckIn
-	Scan     string                // the text that a kiosk has read; Body has no badge if that is no card
-	Format   attendance.CardFormat // of Scan
-	Key      string
-	Received time.Time
+	Key      string    // idempotency key
+	Received time.Time // when this node finished reading the request
 	Proofs   Proofs
 
-	IsResent bool   // a kiosk repeats a card that a restore has lost
-	Holder   uint64 // from the Receipt of that card
+	Scan   string                // raw text from a kiosk's reader; Body.Badge is zero unless it is a card
+	Format attendance.CardFormat // how the reader encodes card numbers
+
+	IsResent bool   // a kiosk is resending a scan that a restore has lost
+	Holder   uint64 // with IsResent: the holder from the scan's Receipt
 }
 
-// CheckIn adds the evidence to a check-in, and decides or queues it. Errors name the key.
+// CheckIn authorizes a check-in, attaches its evidence, and returns the decision or the queued entry. A duplicate or a
+// rejection is a decision, not an error.
+//
+// After any error, it is safe to retry under the same key. Once the caller is authorized, every error is a
+// [problem.Problem] that contains the key.
 func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) (queue.Answer, error) {
-	switch received, made := attendance.MillisOf(req.Received), req.Body.ClientTime; {
-	case c.Device == nil:
-	case made != 0 && received-made > activity.MaxDelay:
-		svc.Devices.NoteBacklog(c.Device.ID, received)
-	default:
-		svc.Devices.NoteFresh(c.Device.ID, received)
-	}
+	svc.noteDevice(c, req)
 	if req.IsResent {
-		if answer, ok, err := answerResent(ctx, c, req); ok || err != nil {
-			return answer, err
-		}
-	}
-	if req.Scan != "" {
-		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-			card, err := inEitherBase(s.ReadTx, req)
-			if err != nil {
-				return err
-			}
-			req.Body.Badge, err = badgeOf(s.ReadTx, req.Scan, card)
-			return err
-		}); err != nil {
+		answer, isAnswered, err := answerResent(ctx, c, req)
+		if err != nil {
 			return queue.Answer{}, err
 		}
+		if isAnswered {
+			return answer, nil
+		}
 	}
-	// Valid with an error: most check-ins need no proof.
-	b, proofErr := svc.withEvidence(ctx, c, req)
-	b.FromOutside = c.ThroughTunnel()
-	if b.Subject() == 0 {
-		b.UserID = c.User.ID
-	}
-	if err := checkSubject(ctx, c, b); err != nil {
+	if err := resolveScan(ctx, c, &req); err != nil {
 		return queue.Answer{}, err
 	}
-	if b.Kind == 0 && b.ByBadge() {
-		if _, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
-			return followSchedule(s.ReadTx, c.Principal(), req, &b)
-		}); err != nil {
-			return queue.Answer{}, err
-		}
+
+	draft := svc.gatherEvidence(ctx, c, req)
+	if draft.body.Subject() == 0 {
+		draft.body.UserID = c.User.ID
 	}
-	b.Place = area.Locate(b.Location, svc.Places())
-	answer, err := svc.decide(ctx, c, req.Received, req.Key, b)
+	if err := checkSubject(ctx, c, draft.body); err != nil {
+		return queue.Answer{}, err
+	}
+	if err := resolveDirection(ctx, c, &req, &draft.body); err != nil {
+		return queue.Answer{}, err
+	}
+
+	answer, err := svc.submit(ctx, c, req, draft)
 	if err != nil {
-		// A client discards a refused check-in. This gate code may be valid, so the client must retry.
-		if proofErr != nil && req.Proofs.GateCode != "" && problem.IsCode(err, problem.CodeUnprovenPlace) {
-			err = proofErr
-		}
-		p := *problem.Of(err)
-		p.Key = req.Key
-		svc.Count(string(p.Code), false)
-		return queue.Answer{}, &p
+		return queue.Answer{}, svc.reportFailure(req.Key, err)
 	}
-	if answer.Queued != nil {
-		svc.Count(Queued, false)
-	} else {
-		svc.Count(answer.Result.Outcome.Status.String(), answer.Result.Outcome.Replayed)
-	}
+	svc.countAnswer(answer)
 	answer.Result.Outcome = shownTo(c, c.Principal(), answer.Result.Outcome)
 	return answer, nil
 }
 
-// shownTo returns the outcome of a sender's check-in as the caller may see it. A device gets only the coordinates that
-// it has sent itself.
-func shownTo(c *access.Caller, sender attendance.Principal, out attendance.Outcome) attendance.Outcome {
-	if c.Device == nil || out.Record == nil {
-		return out
+// noteDevice records whether a calling device is up to date, or is still uploading old check-ins.
+func (svc *Service) noteDevice(c *access.Caller, req Request) {
+	if c.Device == nil {
+		return
 	}
-	record := *out.Record
-	if out.Status == attendance.DuplicateStatus { // The record is that of another check-in.
-		sender = record.Evidence.By
+	received, made := attendance.MillisOf(req.Received), req.Body.ClientTime
+	if made != 0 && received-made > activity.MaxDelay {
+		svc.Devices.NoteBacklog(c.Device.ID, received)
+		return
 	}
-	if sender != c.Principal() {
-		record.Location = record.Location.Erase()
-	}
-	out.Record = &record
-	return out
+	svc.Devices.NoteFresh(c.Device.ID, received)
 }
 
-// withEvidence returns the check-in of a request with what supports its place and its time. Evidence that cannot be
-// read is left out. An error means that the proofs could not be verified; the check-in is valid without them.
-func (svc *Service) withEvidence(ctx context.Context, c *access.Caller, req Request) (attendance.CheckIn, error) {
-	received := attendance.MillisOf(req.Received)
-	b, proofErr := withProofs(ctx, c, received, req.Key, req.Body, req.Proofs)
-	if proofErr != nil {
-		svc.Log.Warn("cannot verify the proofs of a check-in: it continues without them",
-			"request", c.RequestID(), "error", proofErr)
+// resolveScan sets req.Body.Badge to the badge that a kiosk's scan stands for. It leaves other requests unchanged.
+func resolveScan(ctx context.Context, c *access.Caller, req *Request) error {
+	if req.Scan == "" {
+		return nil
 	}
-	b, err := svc.withClaim(ctx, c, received, b)
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		card, err := inEitherBase(s.ReadTx, *req)
+		if err != nil {
+			return err
+		}
+		req.Body.Badge, err = badgeOf(s.ReadTx, req.Scan, card)
+		return err
+	})
+	return err
+}
+
+// draftCheckIn is a check-in with its evidence, before it is submitted.
+type draftCheckIn struct {
+	body attendance.CheckIn
+	// gateCodeErr is set if the request contains a gate code that this node was unable to verify.
+	gateCodeErr error
+}
+
+// gatherEvidence attaches the evidence for the place and the time of a check-in. Most check-ins need none, so evidence
+// that cannot be read is logged and omitted.
+func (svc *Service) gatherEvidence(ctx context.Context, c *access.Caller, req Request) draftCheckIn {
+	var gateCodeErr error
+	received := attendance.MillisOf(req.Received)
+	body, err := withProofs(ctx, c, received, req.Key, req.Body, req.Proofs)
+	if err != nil {
+		svc.Log.Warn("cannot verify the proofs of a check-in: it continues without them",
+			"request", c.RequestID(), "error", err)
+		if req.Proofs.GateCode != "" {
+			gateCodeErr = err
+		}
+	}
+	body, err = svc.withClaim(ctx, c, received, body)
 	if err != nil {
 		svc.Log.Warn("cannot find the session of a claim: it continues without one",
 			"request", c.RequestID(), "error", err)
 	}
 
-	// A kiosk follows the clock of the nodes. So every attempt has the same time, whichever node has it decided.
+	// A kiosk synchronizes its clock with the cluster. Using its time dates every retry alike, on any node.
 	if c.Kind() == access.Kiosk {
-		b.ClaimTrusted = b.ClientTime != 0
+		body.ClaimTrusted = body.ClientTime != 0
 	}
-	return b, proofErr
+	body.FromOutside = c.ThroughTunnel()
+	return draftCheckIn{body: body, gateCodeErr: gateCodeErr}
 }
 
-// followSchedule leaves the direction of a badge to the state machine, and adds an estimate for the lists of queued
-// check-ins. Below attendance.DirectionLevel the estimate counts, so a retry repeats the one that was decided.
+// resolveDirection sets the direction of a badge that was sent without one. It leaves other check-ins unchanged.
+func resolveDirection(ctx context.Context, c *access.Caller, req *Request, body *attendance.CheckIn) error {
+	if body.Kind != 0 || !body.ByBadge() {
+		return nil
+	}
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		return followSchedule(s.ReadTx, c.Principal(), *req, body)
+	})
+	return err
+}
+
+// followSchedule asks the state machine to derive a badge's direction from the holder's schedule, and sets Kind to an
+// estimate, which pages show while the check-in is queued.
+//
+// Below [attendance.DirectionLevel], the estimate is final. A retry therefore repeats the direction of the first
+// request; with a new estimate, it could be rejected for reusing the key.
 func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, b *attendance.CheckIn) error {
 	row, known, err := tx.Key(sender, req.Key)
 	if err != nil {
@@ -177,7 +193,7 @@ func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, 
 		if err != nil {
 			return err
 		}
-		if first, is := e.CheckIn(); is {
+		if first, ok := e.CheckIn(); ok {
 			b.Kind, b.BySchedule = first.Kind, first.BySchedule
 			return nil
 		}
@@ -196,7 +212,7 @@ func followSchedule(tx *store.ReadTx, sender attendance.Principal, req Request, 
 	return err
 }
 
-// checkSubject returns an error unless the caller may check in a badge, or a person who exists.
+// checkSubject returns an error unless the caller may check in the badge or the user. The user must exist.
 func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) error {
 	switch {
 	case b.ByBadge():
@@ -208,11 +224,12 @@ func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) e
 	case c.IsSelf(b.UserID):
 		return nil
 	}
-	need := c.NeedToday
-	if b.Offline { // it may be for an earlier day
-		need = c.Need
+
+	authorize := c.NeedToday
+	if b.Offline { // The check-in may belong to an earlier day.
+		authorize = c.Need
 	}
-	err := need(ctx, b.UserID)
+	err := authorize(ctx, b.UserID)
 	if errors.Is(err, store.ErrNotFound) {
 		return problem.InvalidField("user_id", invalid.NoUser, b.UserID)
 	}
@@ -221,47 +238,104 @@ func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) e
 
 var errNoReader = problem.Forbidden("Only a device checks in cards. Send user_id instead.")
 
-// checkCard returns an error unless the caller may check in cards. The state machine applies the groups of the device.
+// checkCard returns an error unless the caller is a device and the cluster supports the badge. The device's groups are
+// checked later by the state machine, which determines the holder.
 func checkCard(ctx context.Context, c *access.Caller, badge attendance.Identifier) error {
 	if c.Device == nil {
 		return errNoReader
 	}
 	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
 		s.MarkChecked()
-		if s.Meta().Level < attendance.CardLevel { // an older node could not read the copy of a queued one
-			return cluster.ErrUpgrading
-		}
-		// A device repeats a request after ErrUpgrading, so this card would block all later ones.
-		if badge.IsLongCard() && s.Meta().Level < attendance.LongCardLevel {
-			return problem.InvalidField("card", invalid.LongCard)
-		}
-		if badge.Kind.IsScanned() && s.Meta().Level < attendance.PrintedLevel {
-			return problem.InvalidField("card", invalid.NotCard)
-		}
-		return nil
+		return checkBadgeLevel(badge, s.Meta().Level)
 	})
 	return err
 }
 
-func (svc *Service) decide(ctx context.Context, c *access.Caller, received time.Time, key string, b attendance.CheckIn) (queue.Answer, error) {
-	if err := svc.checkPlace(ctx, c, key, b); err != nil {
+// checkBadgeLevel returns an error if a node at the given command level could not decode the badge.
+//
+// If only this kind of badge is unsupported, the error is permanent. A device retries after cluster.ErrUpgrading, so
+// one such card would block all the cards behind it.
+func checkBadgeLevel(badge attendance.Identifier, level uint32) error {
+	switch {
+	case level < attendance.CardLevel:
+		return cluster.ErrUpgrading
+	case badge.IsLongCard() && level < attendance.LongCardLevel:
+		return problem.InvalidField("card", invalid.LongCard)
+	case badge.Kind.IsScanned() && level < attendance.PrintedLevel:
+		return problem.InvalidField("card", invalid.NotCard)
+	}
+	return nil
+}
+
+// submit locates a check-in, and passes it on if it carries the proof of place that the school requires.
+func (svc *Service) submit(
+	ctx context.Context, c *access.Caller, req Request, draft draftCheckIn,
+) (queue.Answer, error) {
+	draft.body.Place = area.Locate(draft.body.Location, svc.Places())
+	if err := svc.checkPlace(ctx, c, req.Key, draft.body); err != nil {
+		if draft.gateCodeErr != nil && problem.IsCode(err, problem.CodeUnprovenPlace) {
+			// The gate code may be valid. A client discards a refused check-in, but retries after a server error.
+			return queue.Answer{}, draft.gateCodeErr
+		}
 		return queue.Answer{}, err
 	}
-	command, err := c.Command(key, b)
+	return svc.decide(ctx, c, req, draft.body)
+}
+
+// decide passes a check-in to the queue as the caller's command, and returns the decision or the queued entry.
+func (svc *Service) decide(
+	ctx context.Context, c *access.Caller, req Request, body attendance.CheckIn,
+) (queue.Answer, error) {
+	command, err := c.Command(req.Key, body)
 	if err != nil {
 		return queue.Answer{}, err
 	}
-	answer, err := svc.Queue.CheckIn(ctx, cluster.Request{Command: command, ReceivedAt: received})
+	answer, err := svc.Queue.CheckIn(ctx, cluster.Request{Command: command, ReceivedAt: req.Received})
 	if errors.Is(err, store.ErrKeyReused) {
-		// The state machine decides the same.
+		// The queue has detected the reuse. Respond as the state machine would.
 		rejected := attendance.Outcome{Status: attendance.RejectedStatus, Reason: attendance.KeyReused}
 		return queue.Answer{Result: cluster.Result{Outcome: rejected}}, nil
 	}
 	if err != nil {
-		return answer, access.Uncertain(err)
+		return queue.Answer{}, access.Uncertain(err)
 	}
+
 	if answer.Queued == nil {
-		c.Decided(key, answer.Result)
+		c.Decided(req.Key, answer.Result)
 	}
 	return answer, nil
+}
+
+// reportFailure counts a failed check-in, and returns err as a problem that contains the idempotency key.
+func (svc *Service) reportFailure(key string, err error) error {
+	failure := *problem.Of(err) // The original may be shared between requests.
+	failure.Key = key
+	svc.Count(string(failure.Code), false)
+	return &failure
+}
+
+// countAnswer counts a check-in that was decided or queued.
+func (svc *Service) countAnswer(answer queue.Answer) {
+	if answer.Queued != nil {
+		svc.Count(Queued, false)
+		return
+	}
+	svc.Count(answer.Result.Outcome.Status.String(), answer.Result.Outcome.Replayed)
+}
+
+// shownTo returns the outcome of sender's check-in as the caller may see it. A device sees only the coordinates that it
+// has sent itself. For example, a card that duplicates a check-in by phone does not reveal where the phone was.
+func shownTo(c *access.Caller, sender attendance.Principal, outcome attendance.Outcome) attendance.Outcome {
+	if c.Device == nil || outcome.Record == nil {
+		return outcome
+	}
+	record := *outcome.Record
+	if outcome.Status == attendance.DuplicateStatus { // The record belongs to the check-in that won.
+		sender = record.Evidence.By
+	}
+	if sender != c.Principal() {
+		record.Location = record.Location.Erase()
+	}
+	outcome.Record = &record
+	return outcome
 }

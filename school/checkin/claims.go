@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// withClaim returns a user's offline check-in with its session, and with the time at which its phone was online since.
-// Other check-ins stay as they are. It needs no quorum. The check-in is valid also after an error.
+// withClaim adds two facts to a user's offline check-in: the school session that it belongs to, and a later time at
+// which the phone was online, if any. Other check-ins are returned unchanged, and so is b after an error.
 func (svc *Service) withClaim(
 	ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn,
 ) (attendance.CheckIn, error) {
@@ -36,10 +36,12 @@ func (svc *Service) withClaim(
 		return err
 	})
 	switch {
-	case errors.Is(err, store.ErrNotFound): // CheckIn reports it
-		return b, nil
-	case err != nil || level < attendance.ClaimLevel: // an older node could not read the command
+	case errors.Is(err, store.ErrNotFound):
+		return b, nil // checkSubject reports the unknown user.
+	case err != nil:
 		return b, err
+	case level < attendance.ClaimLevel:
+		return b, nil // An older node could not decode the evidence.
 	}
 	b.Session = facts.SessionSpan(b.Kind, at)
 	b.OnlineAt = svc.Activity.OnlineAt(ctx, c.Session(), at, received)

@@ -43,8 +43,7 @@ func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
 // maxWaiting bounds the entries that Waiting reads. It holds a school's day.
 const maxWaiting = 10_000
 
-// Waiting returns each user's latest check-in that waits for its decision on this node, from a time up to before
-// another.
+// Waiting returns each user's latest check-in in the interval [from, until) that is queued on this node.
 func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
 	latest := make(map[uint64]attendance.Sighting)
 	entries, err := svc.Queue.Waiting(0, maxWaiting)
@@ -67,9 +66,9 @@ func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (ma
 
 // Decision returns the decision about a check-in, or where it is queued. who and key
 // identify it.
-func (svc *Service) Decision(ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string) (
-	queue.Found, cluster.Freshness, error,
-) {
+func (svc *Service) Decision(
+	ctx context.Context, c *access.Caller, how cluster.Read, who attendance.Principal, key string,
+) (queue.Found, cluster.Freshness, error) {
 	decided := queue.Found{OutboxEntry: store.OutboxEntry{State: store.OutboxDecided}}
 	read := func(s *access.Scope) error {
 		out, err := decision(s, who, key)
@@ -96,7 +95,9 @@ func (svc *Service) Decision(ctx context.Context, c *access.Caller, how cluster.
 		return found, fresh, queueErr
 	}
 	found.Outcome = shownTo(c, who, found.Outcome)
-	fresh, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error { return mayRead(s, who, found.CheckIn().UserID) })
+	fresh, err = c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+		return mayRead(s, who, found.CheckIn().UserID)
+	})
 	return found, fresh, err
 }
 

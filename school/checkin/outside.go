@@ -33,8 +33,8 @@ func NeedsProof(tx *store.ReadTx, c *access.Caller) (bool, error) {
 
 // checkPlace returns a problem if a new check-in lacks the proof that the school requires. It needs no quorum.
 //
-// A retry passes, and gets its decision. A check-in with a gate code is accepted at 06:50, and its response is lost.
-// When the phone sends it again at 06:53, the code has expired.
+// A retry needs no proof. For example, a check-in with a gate code is accepted at 06:50, but the response is lost. When
+// the phone retries at 06:53, the code has expired, and the phone still gets the first decision.
 func (svc *Service) checkPlace(ctx context.Context, c *access.Caller, key string, b attendance.CheckIn) error {
 	evidence, refusal := evidenceOf(c.Principal(), b), errUnprovenPlace
 	isUnproven := evidence.IsRemote()

@@ -11,11 +11,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Proofs are what a phone sends with a check-in, unchecked. Each may be empty.
+// Proofs contains the unverified gate code and signature that a phone sends with a check-in. Either may be empty.
 type Proofs struct{ GateCode, Signature string }
 
-// withProofs returns a check-in with the gate code and the phone that its proofs show. They count only
-// for the caller's own check-in. It needs no quorum. The check-in is valid also after an error.
+// withProofs verifies the proofs, and returns b with its GateCode and Phone set. Proofs count only for the caller's own
+// check-in, and an invalid proof is ignored. If the state is unreadable, withProofs returns b unchanged with the error.
 func withProofs(
 	ctx context.Context, c *access.Caller, received attendance.Millis, key string, b attendance.CheckIn, p Proofs,
 ) (attendance.CheckIn, error) {
@@ -31,9 +31,13 @@ func withProofs(
 		screenKey, err = keyOfScreen(s, proof.ScreenOf(code))
 		return err
 	})
-	if err != nil || level < attendance.PhoneLevel { // an older node could not read the command
+	if err != nil {
 		return b, err
 	}
+	if level < attendance.PhoneLevel {
+		return b, nil // An older node could not decode the evidence.
+	}
+
 	b.Phone = proof.Signer(signature, key, code)
 	b.GateCode = screenKey != nil && proof.IsFresh(code, screenKey, received) &&
 		(!b.Offline || proof.IsFresh(code, screenKey, b.ClientTime))
