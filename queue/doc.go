@@ -1,44 +1,52 @@
-// Package queue records check-ins that cannot be decided now, and gets them decided later.
+// Package queue stores check-ins that the cluster cannot decide immediately, and submits them later.
 //
-// A check-in that no quorum can decide is written to this node's outbox, synced, and answered "queued". When
-// the node is fresh again, the drain proposes the entries in their order, each under its first key and with its
-// age. The state machine decides them like any other check-in.
+// When no quorum is available, a node writes the check-in to its outbox, a queue on its own disk. It syncs the write
+// and responds "queued". Once the node is fresh again, meaning that a leader has recently confirmed that its state is
+// up to date, [Queue.Run] drains the outbox. It proposes the entries in order, each with its original idempotency key
+// and its age. The state machine decides them like any other check-in.
 //
 // # Where a check-in goes
 //
-//	condition                                      action
-//	this node has its decision, and would record   return the decision
-//	its key waits in the outbox                    record nothing; wait for its decision, within the budget
-//	another entry of its user waits                record behind it; wait for its decision, within the budget
-//	the time is in doubt                           record at once
-//	no proof of freshness for 2 s                  record at once: the answer costs one sync
-//	else                                           propose, within the budget of 2.5 s; then, by the result:
-//	  a decision                                   return it
-//	  no leader in time, or an unknown outcome     record under the same key, with the time of the first receipt
-//	  overloaded, shutting down, disk low, invalid return the error; nothing was recorded
+// [Queue.CheckIn] uses the first rule that matches. It waits at most [Config.Budget], 2.5 s by default, for a decision.
 //
-// A node that has just started counts as fresh for two seconds. A node that was removed from its cluster records
-// nothing more, and gets its entries decided.
+//	condition                                 action
+//	the cluster time is unknown               queue it and return, at the cost of one sync
+//	freshness was not confirmed for 2 s       queue it and return, at the cost of one sync
+//	its key is already waiting in the outbox  wait for the decision on the existing entry
+//	the same user has a waiting entry         queue it behind that entry, and wait for its decision
+//	otherwise                                 propose it
+//
+//	result of the proposal                    action
+//	a decision                                return the decision
+//	no leader in time, or unknown outcome     queue it with the same key and its original time of receipt
+//	overloaded, closing, disk low or invalid  return the error; nothing is queued
+//
+// If the node already has a decision for the key, it returns that decision instead of queueing the check-in.
+//
+// For these rules, a node counts as fresh for two seconds after it starts or learns of a new leader. A node that has
+// been removed from its cluster queues no further check-ins, but still drains its outbox.
 //
 // # Invariants
 //
-//   - "Queued" is returned only for a check-in that is on a disk.
-//   - An entry leaves the outbox in the transaction that records its decision. After a crash before that it is
-//     proposed again under the same key, and the state machine returns the first decision.
-//   - Entries are proposed in their order, at most 64 at a time, and those of one user one at a time: this node
-//     never reorders the check-ins of a person.
-//   - An entry is proposed with its age: by the boot clock while the machine runs, which counts sleep and survives a
-//     restart of the process; by the wall clock of its receipt, and marked as such, after a restart of the machine.
-//     If that clock was behind the stored time, the age is unknown, and a person decides.
-//   - An entry that can never be decided is marked as failed with the reason, recorded in the audit trail, and delays
-//     no other entry.
+//   - The response "queued" is returned only after the check-in is on disk.
+//   - An entry is removed from the outbox in the transaction that records its decision. If the node crashes before
+//     that, it proposes the entry again with the same key, and the state machine returns the original decision.
+//   - Entries are proposed in order, with at most 64 in flight and at most one per user. A node therefore never
+//     reorders one person's check-ins.
+//   - An entry is proposed with its age. For example, a check-in that is received at 06:55 and proposed at 07:20 is 25
+//     minutes old, and counts as 06:55. The age is measured with the boot clock, which includes sleep and survives a
+//     process restart. After a reboot, the entry uses its wall-clock time of receipt, and is flagged accordingly. If
+//     that clock was behind the replicated clock, or conflicted with the clocks of other nodes, the age is unknown and
+//     the check-in needs a manual review.
+//   - An entry that can never be decided is marked as failed, with the reason, and is recorded in the audit trail. It
+//     does not delay other entries.
 //
 // # Trade-offs
 //
-//   - The drain proposes only while the node is fresh. It could sometimes succeed earlier, but a node that is cut off
-//     would always have 64 proposals waiting.
-//   - A client that sends a queued key again to another node gets a decision there, with the time of that receipt. The
-//     entry in the outbox then gets the same decision.
-//   - A key that belongs to another request is refused at once while its first request waits. That refusal is only in
-//     the journal of this node.
+//   - A member drains its outbox only while it is fresh. An earlier attempt would sometimes succeed, but a partitioned
+//     node would permanently have 64 proposals waiting.
+//   - If a client resends a queued check-in to another node, the check-in can be decided there, with the time at which
+//     that node received it. The queued entry later gets the same decision.
+//   - While a check-in is queued, a different request with the same key is refused immediately. That refusal is
+//     recorded only in this node's journal.
 package queue

@@ -37,7 +37,8 @@ type result struct {
 	retry      bool // the entry was not decided
 }
 
-// Run drains the outbox until ctx ends, and then waits for what is in flight.
+// Run proposes the queued check-ins until ctx is done, and then waits for the proposals in flight. Undecided entries
+// remain in the outbox.
 func (q *Queue) Run(ctx context.Context) {
 	d := &drain{
 		Queue: q, inFlight: make(map[uint64]bool), busy: make(map[uint64]bool), results: make(chan result, maxInFlight),

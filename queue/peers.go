@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Peers asks the other nodes; *cluster.Node implements it.
+// Peers is the interface for RPCs between the queues of different nodes. [*cluster.Node] implements it.
 type Peers interface {
 	Status() cluster.Status
 	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
@@ -25,14 +25,15 @@ const (
 	askTimeout = 500 * time.Millisecond
 )
 
-// Found is an entry and the node whose outbox has it.
+// Found is an outbox entry, together with the name of the node that stores it.
 type Found struct {
 	store.OutboxEntry
 	Node string
 }
 
-// FindAnywhere looks for the entry of a key on all nodes that answer within half a second. It prefers a decision to a
-// waiting entry, and this node to others.
+// FindAnywhere looks up an idempotency key in the outboxes of all nodes that respond within half a second. It prefers a
+// decided entry, and otherwise this node's entry. It returns [store.ErrNotFound] if no responding node has the key. In
+// that case, an unreachable node may still have it.
 func (q *Queue) FindAnywhere(ctx context.Context, p attendance.Principal, key string) (Found, error) {
 	e, err := q.Find(p, key)
 	if err != nil && !errors.Is(err, store.ErrNotFound) {
@@ -135,7 +136,8 @@ func decodeFound(b []byte) (e store.OutboxEntry, err error) {
 	return e, err
 }
 
-// FindAt returns the entry of a key in the outbox of another node, or store.ErrNotFound.
+// FindAt looks up an idempotency key in another node's outbox. It returns [store.ErrNotFound] if the entry is missing
+// or corrupt.
 func (q *Queue) FindAt(ctx context.Context, node string, p attendance.Principal, key string) (store.OutboxEntry, error) {
 	raw, err := q.cfg.Peers.Ask(ctx, node, questionFind, encodeFind(p, key))
 	if err != nil {

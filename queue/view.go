@@ -14,7 +14,7 @@ import (
 const (
 	questionView = "queue.view"
 	questionAct  = "queue.act"
-	// MaxListed is how many failed entries of one node are listed.
+	// MaxListed is the maximum number of failed entries that a View lists.
 	MaxListed = 100
 	actPage   = 256
 )
@@ -22,33 +22,33 @@ const (
 // View is the state of one node's queue.
 type View struct {
 	Node       string
-	Error      string // why the node could not be asked; the other fields are empty then
+	Error      string // why the node could not be queried; if set, the fields below are zero
 	Waiting    uint64
 	Failed     uint64
 	Bytes      uint64
-	OldestAge  time.Duration // of the entry that has waited longest; 0 for none
-	Decided    uint64        // since the node was started
-	PerSecond  float64       // decided in the last seconds
-	EmptyIn    time.Duration // at that rate; negative when unknown
-	Waited     int           // entries decided in the last hour, 1,024 at most
-	WaitHalf   time.Duration // median of their waits
-	Wait99     time.Duration // 99th percentile
-	Unusable   string        // why nothing can be recorded; "" when it can
+	OldestAge  time.Duration // age of the oldest waiting entry; 0 if there is none
+	Decided    uint64        // number of entries decided since the node started
+	PerSecond  float64       // decisions per second over the last ten seconds
+	EmptyIn    time.Duration // estimated time to drain the outbox at that rate; negative if unknown
+	Waited     int           // number of sampled entries: those decided in the last hour, up to 1,024
+	WaitHalf   time.Duration // median waiting time of the sampled entries
+	Wait99     time.Duration // 99th percentile of their waiting times
+	Unusable   string        // why the outbox refuses new entries; empty if it accepts them
 	Mirror     *MirrorView   // nil without Redis
-	FailedList []Failed      // the oldest ones
+	FailedList []Failed      // the oldest failed entries, up to MaxListed
 }
 
 // MirrorView is the state of the copies in Redis.
 type MirrorView struct {
 	Up    bool
 	Fsync bool   // copies survive a power cut
-	Why   string // reason when it is not up
+	Why   string // why Redis is unavailable; empty if Up is true
 }
 
-// Failed is an entry that cannot be decided.
+// Failed describes an outbox entry that cannot be decided, and that an administrator must retry or dismiss.
 type Failed struct {
 	N          uint64
-	Principal  string // "", like the next fields, when the entry is damaged
+	Principal  string // for a corrupt entry, the fields from Principal to ReceivedAt are zero
 	Key        string
 	UserID     uint64
 	Kind       string
@@ -107,8 +107,8 @@ func (q *Queue) age(r store.Receipt) time.Duration {
 	return max(0, q.cfg.Clock.Now().Sub(r.Wall.Time()))
 }
 
-// Views returns the state of the queues of all nodes, this one first. A node that cannot be asked is included with the
-// reason.
+// Views returns the state of every node's queue, starting with this node. A node that cannot be queried is included
+// with [View.Error] set. Views returns an error only if the local outbox cannot be read.
 func (q *Queue) Views(ctx context.Context) ([]View, error) {
 	own, err := q.View()
 	if err != nil {
@@ -150,17 +150,18 @@ func (q *Queue) answerView(context.Context, []byte) ([]byte, error) {
 	return json.Marshal(v)
 }
 
-// Act is the decision of a person about failed entries.
+// Act is an administrator's request to retry or dismiss failed entries.
 type Act struct {
-	Dismiss bool // false retries them
-	// Exactly one of these is set.
+	Dismiss bool // whether to delete the entries instead of retrying them
+	// Exactly one of Numbers, Reason and All must be set. It selects the entries.
 	Numbers []uint64
 	Reason  string
 	All     bool
 }
 
-// Act retries or dismisses failed entries of a node, by its name, and returns their number. An entry that is retried
-// keeps its place; one that is dismissed is deleted, and its key is free again.
+// Act retries or dismisses failed entries on the named node, and returns how many it changed. A retried entry keeps its
+// position in the queue. A dismissed entry is deleted, and its idempotency key can be used again. Act is not atomic:
+// after an error, some entries may have been changed.
 func (q *Queue) Act(ctx context.Context, node string, a Act) (done int, err error) {
 	if node == q.cfg.Node.Name() {
 		return q.act(a)
@@ -240,7 +241,7 @@ func (q *Queue) dismiss(n uint64) (found bool, err error) {
 
 var errNoSelection = errors.New("set numbers, a reason or all")
 
-// Check returns nil or an error that names what is missing.
+// Check returns an error unless exactly one of Numbers, Reason and All is set.
 func (a Act) Check() error {
 	selections := 0
 	for _, set := range []bool{len(a.Numbers) > 0, a.Reason != "", a.All} {

@@ -1,7 +1,8 @@
-// Package backlog shows what waits and what failed in the whole cluster, and retries or
-// dismisses failures: queued check-ins of each node, their copies in Redis, jobs, and messages.
+// Package backlog lists the pending and failed work of the whole cluster, and retries or dismisses failed work. It
+// covers each node's queued check-ins, their copies in Redis, background jobs, and messages to guardians.
 //
-// A failure is named by its place, the name of a node or Redis, and an id there.
+// A failure is identified by its place, which is where it is stored, and by an id that is unique in that place. A place
+// is a node name, [Redis] or [Notices].
 package backlog
 
 import (
@@ -16,13 +17,13 @@ import (
 	"github.com/hadir-school/hadir/queue/mirror"
 )
 
-// Redis is the place of everything that Redis holds.
+// Redis is the place name for the check-in copies and jobs that are stored in Redis.
 const Redis = mirror.Where
 
-// Notices is the place of the messages to guardians, which are in the replicated state.
+// Notices is the place name for messages to guardians, which are stored in the replicated state.
 const Notices = "notices"
 
-// Messages lists the messages that the gateway has not taken, and acts on them; *notices.Sender implements it.
+// Messages lists, retries and dismisses the messages that the gateway has not accepted. *notices.Sender implements it.
 type Messages interface {
 	Failures(ctx context.Context) ([]Failed, error)
 	Act(ctx context.Context, a Action) (found int, err error)
@@ -36,14 +37,14 @@ var (
 	ErrNoRedis = errors.New("this node has no redis")
 )
 
-// Backlog reaches the queues and jobs of all nodes. All methods may be called concurrently.
+// Backlog provides access to the queues and jobs of all nodes. It is safe for concurrent use.
 type Backlog struct {
 	Queue  *queue.Queue
 	Jobs   *jobs.Jobs
 	Mirror *mirror.Mirror // optional
-	// Messages is optional, and is set before the first call of a method.
+	// Messages is optional. If it is used, it must be set before any method is called.
 	Messages Messages
-	// Keys open check-ins that Import receives.
+	// Keys authenticate the check-ins that are passed to Import.
 	Keys [][]byte
 	// Clusters returns the clusters whose check-ins may be imported.
 	Clusters func() []attendance.ClusterID
@@ -52,29 +53,29 @@ type Backlog struct {
 // View is the backlog at one moment.
 type View struct {
 	Nodes []queue.View
-	Redis *mirror.Tasks // of copies and jobs; nil without Redis
-	Jobs  []jobs.Job    // that could be listed, newest first
-	// Failed lists failures, of each outbox and of Redis at most queue.MaxListed.
-	// FailedTotal counts all.
+	Redis *mirror.Tasks // task counts for copies and jobs; nil if Redis is unused or unavailable
+	Jobs  []jobs.Job    // the jobs that could be listed, newest first
+	// Failed lists the failures. It includes at most queue.MaxListed from each outbox, from each queue of copies in
+	// Redis, and from the messages. FailedTotal also counts the failures that are omitted.
 	Failed      []Failed
 	FailedTotal uint64
 }
 
-// Failed is a check-in, a copy in Redis or a job that waits for an administrator. Unknown
-// fields are empty.
+// Failed describes a check-in, a copy in Redis, a job or a message that an administrator must retry or dismiss. Fields
+// that are unknown or do not apply are zero.
 type Failed struct {
-	Place      string // name of a node, or Redis
-	ID         string // unique at its place
+	Place      string // a node name, Redis or Notices
+	ID         string // unique within Place
 	Principal  string // who sent the check-in
 	Key        string // idempotency key of a check-in, or name of a job
 	UserID     uint64
-	Kind       string // of the check-in: in or out
+	Kind       string // type of the check-in: in or out
 	ReceivedAt attendance.Millis
 	FailedAt   attendance.Millis
 	Reason     string
 }
 
-// View asks all nodes and Redis. A node that does not answer is listed with the error.
+// View collects the backlog from all nodes and from Redis. A node that does not respond is listed with its error.
 func (b *Backlog) View(ctx context.Context) (View, error) {
 	listed := make(chan []jobs.Job, 1)
 	go func() {
@@ -166,13 +167,14 @@ func reasonOf(j jobs.Job) string { return j.Kind + ": " + j.Reason }
 // Reason, or All. Exactly one of the three is set.
 type Action struct {
 	Place   string
-	Dismiss bool // false retries
+	Dismiss bool // whether to dismiss the failures instead of retrying them
 	IDs     []string
 	Reason  string
 	All     bool
 }
 
-// Act carries out an action and returns the number of failures that it found.
+// Act retries or dismisses the selected failures, and returns how many it found. It is not atomic: after an error, some
+// failures may already have been handled.
 func (b *Backlog) Act(ctx context.Context, a Action) (done int, err error) {
 	if a.Place == Notices && b.Messages != nil {
 		return b.Messages.Act(ctx, a)
@@ -267,9 +269,9 @@ func (b *Backlog) actOnCopies(a Action) (int, error) {
 	return count(ids, func(id string) (bool, error) { return b.Mirror.Act(id, a.Dismiss) })
 }
 
-// Import queues a check-in from the disk of a node that will not run again, and reports
-// whether this cluster knew it. It is decided as of the time at which that node received
-// it. Errors: ErrForeign, and those of store.Outbox.Put.
+// Import queues a check-in that was exported from the disk of a permanently stopped node, and reports whether this
+// node's outbox already contained it. The check-in keeps the time at which the original node received it. Import
+// returns [ErrForeign] if the check-in cannot be authenticated, or an error from [store.Outbox.Put].
 func (b *Backlog) Import(sealed []byte) (known bool, err error) {
 	e, _, err := mirror.Open(b.Keys, b.Clusters(), sealed)
 	if err != nil {

@@ -1,44 +1,44 @@
-// Package mirror keeps second copies of undecided check-ins in Redis, in case the disk with the first
-// copy is lost. Each copy is a task of asynq, and workers on all nodes check whether the first copy
-// still exists.
+// Package mirror copies queued check-ins to Redis, so that they survive the loss of a node's disk. The node that queued
+// a check-in is called its origin. Each copy is an asynq task, and workers on all nodes check whether the origin still
+// has the check-in.
 //
-// No decision waits for Redis, and its content is not trusted: a copy is authenticated, and then decided
-// under its key like any other check-in.
+// No decision waits for Redis, and data from Redis is untrusted. A copy is authenticated first, and is then decided
+// under its idempotency key like any other check-in.
 //
-// # A copy
+// # Life cycle of a copy
 //
-//  1. The origin enqueues it, for 15 s later, under a name made of its principal, key and request. This
-//     takes 100 ms at most; then the answer "queued" is sent, with or without a copy. A check-in that
-//     exists only in Redis waits for a second.
+//  1. The origin schedules a task to run 15 s later. The task id is derived from the principal, the idempotency key and
+//     the request. The origin waits at most 100 ms for Redis, and then responds "queued" whether or not the copy was
+//     stored. If the outbox is unusable, so that Redis would hold the only copy, it waits up to one second.
 //  2. When the check-in is decided, the origin deletes the task.
-//  3. Otherwise a worker gets the task. While the origin can be reached, or could within the last 15 s,
-//     and still has the check-in, the task is retried later. Else the worker's node takes the check-in
-//     over into its own outbox, and the task ends when it is decided there.
+//  3. Otherwise, a worker runs the task. If the origin was reachable within the last 15 s and still has the check-in,
+//     the task is retried later. If not, the worker adds the check-in to its own node's outbox, and the task completes
+//     when the check-in is decided there.
 //
-// After a restore the workers also process the copies of the cluster that the backup is from: its nodes
-// will not come back. A restored copy leaves them alone until it is confirmed.
+// After a restore, the workers also process the copies of the cluster that made the backup, because its nodes will not
+// return. They leave those copies alone while the original cluster may still be running; see [Config.IsCopy].
 //
-// # Failures of Redis
+// # Redis failures
 //
-//   - Unreachable, hanging, read-only, out of memory: see package redis. No request waits for it meanwhile,
-//     and everything that waits is copied again afterwards.
-//   - Flushed, started empty, replaced by an old dump: the marker of the origin is not as the origin left
-//     it, and everything that waits is copied again.
-//   - A value of the wrong type, a forbidden command: only the calls that need it fail.
-//   - A copy that cannot be decoded or was not made by this cluster: archived with the reason, and recorded
-//     in the audit trail.
+//   - If Redis is unreachable, unresponsive, read-only or out of memory, requests stop waiting for it (see package
+//     redis). All queued check-ins are copied again when it recovers.
+//   - Each origin keeps a marker key in Redis. If Redis is flushed, restarts empty or loads an old dump, the marker
+//     differs from what the origin last wrote, and the origin copies all queued check-ins again.
+//   - A value of the wrong type or a forbidden command fails only the calls that depend on it.
+//   - A copy that cannot be decoded, was not made by this cluster, or contains an invalid command is unusable. It is
+//     archived with the reason, and recorded in the audit trail.
 //
-// # Settings of asynq
+// # Differences from asynq's defaults
 //
-//   - asynq archives a task after some failures, and deletes archived ones. Here waiting does not count as a
-//     failure, retries are unlimited, and only a copy that cannot be decoded is archived.
-//   - asynq retries with growing delays. Here the delay is fixed: 15 s, or 1 s without a leader.
-//   - asynq's client announces a queue once; after a flush its inspector would not find it. Each sweep
-//     announces it again.
+//   - asynq archives a task after repeated failures, and eventually deletes archived tasks. In this package, waiting
+//     does not count as a failure, retries are unlimited, and only unusable copies are archived.
+//   - asynq retries with increasing delays. This package uses a fixed delay of 15 s, or 1 s while there is no leader.
+//   - asynq's client registers a queue only once, so its inspector would not find the queue after a flush. This package
+//     registers the queue again whenever it recopies the outbox.
 //
 // # Trade-offs
 //
-//   - The age of a check-in that was taken over depends on the wall clock of its origin, and the order among
-//     one person's check-ins is not guaranteed.
-//   - The deletion of a single key is not detected: only the marker is checked.
+//   - When another node takes over a check-in, its age depends on the origin's wall clock, and one person's check-ins
+//     may be reordered.
+//   - The deletion of an individual Redis key goes undetected, because only the marker is checked.
 package mirror

@@ -24,10 +24,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Where is the name of Redis in the list of copies.
+// Where is the value of [queue.Copy.Where] for a copy in Redis.
 const Where = "redis"
 
-// Node is what the mirror needs of the cluster; *cluster.Node implements it.
+// Node is the part of [*cluster.Node] that the mirror uses.
 type Node interface {
 	Name() string
 	Status() cluster.Status
@@ -41,16 +41,16 @@ type Config struct {
 	Node  Node
 	Clock clock.Clock
 	Log   *slog.Logger
-	// Origin is the incarnation of this node's disk.
+	// Origin is this node's incarnation, the random id of its data directory.
 	Origin string
 	// Keys authenticate copies; the first one signs.
 	Keys [][]byte
-	// IsCopy reports whether this is a restored copy. The cluster that its backup is from may still run, and so keeps
-	// its check-ins. Optional.
+	// IsCopy reports whether this cluster was restored from a backup, and is not yet confirmed as the replacement of
+	// the original cluster. The original may still be running, so the workers leave its check-ins alone. Optional.
 	IsCopy func() bool
-	// CopyTimeout is how long a response waits for its copy. Optional: 100 ms.
+	// CopyTimeout is how long the response to a check-in waits for Redis to store the copy. Optional: 100 ms.
 	CopyTimeout time.Duration
-	// Pace divides the intervals, for tests. Optional: 1.
+	// Pace speeds up tests by dividing the polling and retry intervals. Optional: 1.
 	Pace int
 }
 
@@ -63,12 +63,12 @@ const (
 	sweepAtOnce  = 16
 	maxDeletions = 4096
 
-	// CheckAfter is when a worker first checks a copy, and how long an origin must be unreachable before
-	// its copies are taken over.
+	// CheckAfter is the delay before a worker first checks a copy. It is also how long a node must be unreachable
+	// before other nodes take over its check-ins.
 	CheckAfter = 15 * time.Second
 )
 
-// Mirror implements queue.Mirror.
+// Mirror stores copies of queued check-ins in Redis. It implements [queue.Mirror].
 type Mirror struct {
 	cfg       Config
 	deletions chan store.OutboxEntry
@@ -175,7 +175,8 @@ func (m *Mirror) sameEntry(id attendance.ClusterID, payload []byte, e store.Outb
 	return err == nil && other.Command.BodyHash() == e.Command.BodyHash()
 }
 
-// Drop implements queue.Mirror. A worker completes copies that are not deleted now.
+// Drop implements queue.Mirror. It deletes the copy in the background. If the deletion fails or too many are pending, a
+// worker removes the copy later.
 func (m *Mirror) Drop(e store.OutboxEntry) {
 	select {
 	case m.deletions <- e:
@@ -192,7 +193,8 @@ func (m *Mirror) View() queue.MirrorView {
 	return queue.MirrorView{Up: true, Fsync: m.safe.Load() == session}
 }
 
-// HasCopies reports whether Redis had check-ins of any node a second ago. It is false while Redis does not answer.
+// HasCopies reports whether Redis held queued check-ins from any node at the last check, which runs once a second. It
+// returns false while Redis is unavailable.
 func (m *Mirror) HasCopies() bool { return m.occupied.Load() }
 
 // noteCopies looks for copies that wait.
@@ -206,10 +208,10 @@ func (m *Mirror) noteCopies(ctx context.Context, clusters []attendance.ClusterID
 	m.occupied.Store(found)
 }
 
-// Tasks counts the copies of all nodes in Redis.
+// Tasks holds the number of copies from all nodes in each asynq task state.
 type Tasks struct{ Scheduled, Pending, Active, Retry, Archived int }
 
-// Tasks returns what Redis has, and the oldest archived copies, which cannot be used.
+// Tasks counts the copies in Redis, and returns the oldest of the copies that were archived as unusable.
 func (m *Mirror) Tasks() (t Tasks, unusable []*asynq.TaskInfo, err error) {
 	if _, _, err := m.session(); err != nil {
 		return t, nil, err
@@ -262,7 +264,8 @@ func (m *Mirror) Act(task string, dismiss bool) (found bool, err error) {
 	return false, nil
 }
 
-// Run copies what waits in source, this node's queue, and processes the copies of all nodes, until ctx ends.
+// Run copies the waiting check-ins of source, this node's queue, to Redis, and runs the workers that check the copies
+// of all nodes. It returns when ctx is done.
 func (m *Mirror) Run(ctx context.Context, source *queue.Queue) {
 	id, err := m.cfg.Redis.AwaitCluster(ctx)
 	if err != nil {

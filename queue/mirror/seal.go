@@ -32,7 +32,8 @@ func code(key []byte, cluster attendance.ClusterID, head, entry []byte) []byte {
 	return h.Sum(nil)
 }
 
-// Seal returns the payload of an entry, which is the same each time.
+// Seal encodes an entry and authenticates it with an HMAC that also covers the cluster id. The result is deterministic,
+// and is not encrypted. orphan marks an entry that could not be written to its node's outbox.
 func Seal(key []byte, cluster attendance.ClusterID, e store.OutboxEntry, orphan bool) ([]byte, error) {
 	entry, err := e.Encode()
 	if err != nil {
@@ -45,7 +46,8 @@ func Seal(key []byte, cluster attendance.ClusterID, e store.OutboxEntry, orphan 
 	return slices.Concat(head, code(key, cluster, head, entry), entry), nil
 }
 
-// Open decodes a payload that any of the clusters has sealed with any of the keys.
+// Open verifies and decodes a payload from [Seal]. It returns [ErrForeign] unless the payload was sealed with one of
+// the keys for one of the clusters.
 func Open(keys [][]byte, clusters []attendance.ClusterID, payload []byte) (e store.OutboxEntry, orphan bool, err error) {
 	if len(payload) < payloadHead || payload[0] != payloadVersion || payload[1] > 1 {
 		return e, false, fmt.Errorf("%w: unknown format", ErrForeign)
