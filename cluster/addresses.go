@@ -11,11 +11,12 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
-// Addresses are where a node is reached. They stand for the Advertise fields of Config.
+// Addresses holds the addresses that a node advertises. The fields correspond to the Advertise fields of [Config].
 type Addresses struct{ Peer, Gossip, HTTP string }
 
-// Move announces new addresses of this machine. Gossip then lists no other member, so the search meets them all. The
-// ports stay bound as they are. After an error the call should be repeated.
+// Move announces new addresses for this node, without changing the addresses that it listens on. It resets the gossip
+// member list, and the node then rediscovers all members in the background. After an error, gossip may be stopped, and
+// the caller should retry.
 func (n *Node) Move(to Addresses) error {
 	n.listener.Move(to.Peer)
 	n.httpURL.Store(&to.HTTP)

@@ -8,81 +8,83 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
-// Errors of Propose, Read and Start. Only after ErrUnknown may the command have been decided.
+// Errors returned by the methods of [Node]. ErrUnknown is the only error after which a command may have been decided.
 var (
-	// ErrNoLeader: nothing was decided; there was no leader in time.
+	// ErrNoLeader means that no leader could handle the request in time. Nothing was decided.
 	ErrNoLeader = errors.New("no leader")
-	// ErrOverloaded: nothing was decided; the leader's queue is full.
+	// ErrOverloaded means that too many commands are waiting on the leader or on this node. Nothing was decided.
 	ErrOverloaded = errors.New("too many requests in flight")
-	// ErrUnknown: the command may have been decided, or may be decided later. Retry only under
-	// the same key.
+	// ErrUnknown means that the command may have been decided, or may still be decided later. Retry it only with the
+	// same idempotency key.
 	ErrUnknown = errors.New("outcome is not known yet")
-	// ErrInvalid: the command can never be decided; it is wrapped with the reason.
+	// ErrInvalid means that the command can never be decided. It is wrapped together with the reason.
 	ErrInvalid = errors.New("command is not valid")
-	// ErrClosing: nothing was decided; this node is shutting down.
+	// ErrClosing means that this node is shutting down. Nothing was decided.
 	ErrClosing = errors.New("node is shutting down")
-	// ErrBehind: this node had not applied the requested index, or was not as fresh as
-	// requested, in time.
+	// ErrBehind means that this node did not apply the requested index in time, or that its state is more stale than
+	// the read allows.
 	ErrBehind = errors.New("node is behind")
-	// ErrNotMember: this node has not been admitted to a cluster yet.
+	// ErrNotMember means that this node has not been admitted to a cluster yet.
 	ErrNotMember = errors.New("node is not a member of a cluster yet")
-	// ErrNotLeader: only the leader can do this.
+	// ErrNotLeader means that the operation must run on the leader.
 	ErrNotLeader = errors.New("not the leader")
-	// ErrDiskLow: nothing was decided; this node's disk is nearly full.
+	// ErrDiskLow means that this node's disk is nearly full. Nothing was decided.
 	ErrDiskLow = errors.New("disk of this node is nearly full")
-	// ErrTimeUnknown comes with ErrNoLeader: the leader waits for a person or a time source.
+	// ErrTimeUnknown means that the leader is waiting for an operator or a time source to supply the time. It is
+	// wrapped together with ErrNoLeader.
 	ErrTimeUnknown = errors.New("time is unknown: set the clock of the server")
-	// ErrUpgrading: nothing was decided; the command needs a higher command level than the cluster uses.
+	// ErrUpgrading means that the command needs a higher command level than the cluster uses. Nothing was decided.
 	ErrUpgrading = errors.New("command needs this version of hadir on all nodes: upgrade and start them")
-	// ErrUnknownServer: no member has this id or name.
+	// ErrUnknownServer means that no member has the given server id or name.
 	ErrUnknownServer = errors.New("no such server in the cluster")
-	// ErrQuorumAtRisk: without the server, too few of the remaining voters would answer.
+	// ErrQuorumAtRisk means that a server was not removed, because too few of the remaining voters are reachable.
 	ErrQuorumAtRisk = errors.New("the cluster would lose its quorum")
 )
 
-// Request asks for a decision.
+// Request is a command to submit with [Node.Propose].
 type Request struct {
 	Command attendance.Command
-	// ReceivedAt is when this node had read the whole request, by the injected clock, with the
-	// monotonic reading. A check-in counts from then.
+	// ReceivedAt is when this node finished reading the request. It must come from [Node.Clock] and include the
+	// monotonic reading. The age of a check-in is measured from this time.
 	ReceivedAt time.Time
 }
 
-// Result is a decision and how it was made.
+// Result holds the outcome of a command, and describes how the command was committed.
 type Result struct {
 	Outcome   attendance.Outcome
-	Leader    string // name of the node that led
+	Leader    string // name of the leader that committed the command
 	Term      uint64
 	Index     uint64        // a read with this MinIndex sees the decision
-	Forwarded bool          // another node led
-	Forward   time.Duration // spent between this node and the leader; 0 when it led itself
-	Commit    time.Duration // spent by the leader, from its queue to applied
+	Forwarded bool          // whether the command was forwarded to another node
+	Forward   time.Duration // time spent in transit to and from the leader; 0 if not forwarded
+	Commit    time.Duration // time from the receipt of the command until the leader applied it
 }
 
-// Consistency is how a read relates to writes on other nodes.
+// Consistency specifies which writes a read is guaranteed to see.
 type Consistency uint8
 
-// The read levels.
+// The consistency levels.
 const (
-	Local  Consistency = iota // what this node has applied, at once
-	Strong                    // linearizable: everything acknowledged anywhere before the read began
+	Local  Consistency = iota // sees what this node has applied, without contacting the leader
+	Strong                    // linearizable: sees every write that any node acknowledged before the read began
 )
 
-// Read is how to serve a read. The zero value is a local read.
+// Read holds the options of [Node.Read]. The zero value requests a local read.
 type Read struct {
 	Consistency Consistency
 	MinIndex    uint64        // wait until this index is applied: read your own writes on any node
 	MaxStale    time.Duration // fail with ErrBehind if the state is older; 0 allows any age
 }
 
-// Freshness is how old the state behind an answer may be.
+// Freshness describes how far a node's state may lag behind the cluster. A node confirms its freshness by requesting a
+// read index from the leader and applying the log up to that index.
 type Freshness struct {
 	Index uint64        // applied raft index
-	AsOf  time.Time     // everything acknowledged before this time is included; zero when never proven
-	Age   time.Duration // since AsOf; negative when never proven
-	Stale bool          // no proof of freshness for two seconds
+	AsOf  time.Time     // the state includes every write acknowledged before this time; zero if never confirmed
+	Age   time.Duration // time since AsOf; negative if freshness was never confirmed
+	Stale bool          // whether freshness was never confirmed, or Age exceeds two seconds
 
-	// HasNewLeader reports that this node has just learned of a leader, so that a proof may be about to arrive.
+	// HasNewLeader reports whether this node has just learned of a leader, and may soon confirm its freshness.
 	HasNewLeader bool
 }
 
@@ -95,96 +97,98 @@ const (
 	Follower  Role = "follower"
 	Candidate Role = "candidate"
 	Joining   Role = "joining"  // not a member yet
-	Down      Role = "down"     // does not answer
+	Down      Role = "down"     // does not respond to probes
 	Stopping  Role = "stopping" // is shutting down
 )
 
-// Status is a node's own view of the cluster. It needs no leader.
+// Status is one node's view of the cluster. It is available even without a leader.
 type Status struct {
-	Node      string // name of the answering node
+	Node      string // name of the reporting node
 	Cluster   attendance.ClusterID
-	Former    []attendance.ClusterID // clusters whose backups became this state, the newest first
-	Epoch     uint64                 // of the history: grows with each restore and recovery
-	Leader    string                 // name; "" without a leader
+	Former    []attendance.ClusterID // clusters from whose backups this state was restored, newest first
+	Epoch     uint64                 // history epoch; increases with each restore and recovery
+	Leader    string                 // name of the leader; empty if there is none
 	Term      uint64
 	Quorum    int // voters needed to decide; 0 when this node is not a member
-	CanLose   int // how many of the voters that answer and make progress may fail before nothing can be decided
+	CanLose   int // number of working voters that can fail without loss of the quorum
 	Nodes     []NodeStatus
-	Elections []Election // that this node has seen, newest first
-	Candidate time.Time  // since when this node stands for election; zero if it does not
+	Elections []Election // elections that this node has observed, newest first
+	Candidate time.Time  // when this node became a candidate; zero if it is not a candidate
 	Fresh     Freshness
-	Starting  bool   // the node has not been up to date since its start, and nothing else explains that
-	Health    Health // by the leader's autopilot
+	Starting  bool   // whether the node is still catching up after its start, with no known failure
+	Health    Health // as reported by the leader's autopilot
 	Time      siteclock.Status
-	MinFree   uint64 // see Config
+	MinFree   uint64 // the value of Config.MinFree
 	Warnings  []Warning
-	Refusals  []Refusal // by name
-	// Excluded reports whether the leader refuses this node, or enough nodes to decide without it. A node that only
-	// lacks a quorum is not excluded.
+	Refusals  []Refusal // sorted by node name
+	// Excluded reports whether this node is refused by the leader, or by enough nodes to form a quorum without it. A
+	// node that merely cannot reach a quorum is not excluded.
 	Excluded bool
 }
 
-// History returns the id of the history that the answering node has.
+// History returns the id of the reporting node's event history. The id changes with each restore and recovery.
 func (s Status) History() string { return s.Cluster.History(s.Epoch) }
 
-// Clusters returns the ids under which check-ins of this cluster may have been kept: its own
-// and the former ones.
+// Clusters returns the current cluster id, followed by the former ids. Queued check-ins that belong to this cluster may
+// be stored under any of them.
 func (s Status) Clusters() []attendance.ClusterID {
 	return append([]attendance.ClusterID{s.Cluster}, s.Former...)
 }
 
-// Warning is a condition that needs a person's attention.
+// Warning is a condition that needs an operator's attention.
 type Warning string
 
 // The warnings.
 const (
-	// TwoVoters: neither may fail, which is worse than a single voter. Add a third.
+	// TwoVoters means that the cluster has exactly two voters. It loses its quorum if either fails, so it is less
+	// available than a single voter. Add a third voter.
 	TwoVoters Warning = "two_voters"
-	// DiskLow: the disk of a node is nearly full, and the node refuses commands.
+	// DiskLow means that a node refuses commands because its disk is nearly full.
 	DiskLow Warning = "disk_low"
-	// Stalled: a node runs, but its work stands still.
+	// Stalled means that a node is running but makes no progress.
 	Stalled Warning = "stalled"
-	// Damaged: a node has found damage in its state.db, and has no healthy copy yet.
+	// Damaged means that a node has detected corruption in its state.db, and has not replaced the file yet.
 	Damaged Warning = "damaged"
 )
 
-// NodeStatus is one member as the answering node sees it.
+// NodeStatus describes one member as seen by the reporting node.
 type NodeStatus struct {
 	ID          string // raft server id
 	Name        string
-	Address     string // for raft and node RPC
-	HTTP        string // URL for people
+	Address     string // host:port for Raft and the node RPC
+	HTTP        string // URL for browsers
 	State       Role
 	Voter       bool
-	Reachable   bool          // answered a probe lately
-	LastContact time.Duration // since that answer; negative when there was none
+	Reachable   bool          // whether it responded to a recent probe
+	LastContact time.Duration // time since its last response; negative if it has never responded
 	Commit      uint64        // raft commit index
 	Applied     uint64        // raft index that the state machine has applied
-	Seq         uint64        // newest event
-	Lag         uint64        // events behind the newest one that the answering node knows
+	Seq         uint64        // sequence number of its newest event
+	Lag         uint64        // number of events by which it trails the most advanced member
 	Version     string
 	Level       uint32 // command level that its binary supports
 	StartedAt   time.Time
-	Replica     bool   // was started as a permanent non-voter
-	Healthy     bool   // by the leader's autopilot; true while unknown
+	Replica     bool   // whether it was started as a permanent non-voter
+	Healthy     bool   // as reported by the leader's autopilot; true if Status.Health.Known is false
 	DiskLow     bool   // its disk is nearly full
 	DiskFree    uint64 // bytes left on its disk; 0 when unknown
-	Stall       Stall  // why its work stands still; empty while it does not answer
-	Damaged     bool   // its state.db waits for a repair
-	// Blocked reports whether it runs, but the answering node cannot connect to it. For the answering node itself, it
-	// reports whether a majority cannot connect.
+	Stall       Stall  // why it makes no progress; empty if it is working or unreachable
+	Damaged     bool   // its state.db is corrupt and awaits repair
+	// Blocked reports whether the member is running but the reporting node cannot connect to it. In the reporting
+	// node's own entry, it reports whether blocked connections keep a majority from reaching that node.
 	Blocked bool
 
 	Paired     bool          // see Config.Paired
-	ClockAhead time.Duration // of the answering node's machine, at least; 0 while it does not answer
+	ClockAhead time.Duration // minimum offset of its system clock from the reporting node's; 0 if unreachable
 }
 
-// Election is a change of leader. A node reports its own times until those of the winner arrive, within a second.
+// Election describes a change of leader. A node first reports the times that it observed itself. It replaces them with
+// the winner's times when those arrive, normally within a second.
 type Election struct {
 	Term       uint64
-	Leader     string    // name
-	Former     string    // name of the leader before; "" if it is unknown
-	Called     time.Time // when the winner became a candidate; zero without the winner's times
+	Leader     string    // name of the new leader
+	Former     string    // name of the previous leader; empty if unknown
+	Called     time.Time // when the winner became a candidate; zero until the winner's times arrive
 	At         time.Time
-	Leaderless time.Duration // how long there was no leader before
+	Leaderless time.Duration // how long the cluster had no leader
 }

@@ -8,8 +8,8 @@ import (
 	"sync"
 )
 
-// Answerer answers a question of another member. ctx ends when that member gives up. It gets
-// the text of the error.
+// Answerer handles a request that another member sent with [Node.Ask]. question is the request body. ctx is cancelled
+// when the sender stops waiting. If the handler returns an error, the sender receives only its text.
 type Answerer func(ctx context.Context, question []byte) ([]byte, error)
 
 // answerers has the answerer of each question.
@@ -18,7 +18,7 @@ type answerers struct {
 	by map[string]Answerer
 }
 
-// Answer makes f answer a question from now on. Before that, the question is refused.
+// Answer registers f as the handler of the RPC named question. Requests that arrive before the registration fail.
 func (n *Node) Answer(question string, f Answerer) {
 	n.answerers.mu.Lock()
 	defer n.answerers.mu.Unlock()
@@ -28,8 +28,9 @@ func (n *Node) Answer(question string, f Answerer) {
 	n.answerers.by[question] = f
 }
 
-// Ask sends a question to another member, by its name, and waits for the answer until ctx ends.
-// It sends the question at most once.
+// Ask calls the RPC named question on another member, and waits for the response until ctx is done. It returns
+// [ErrUnknownServer] if no other member has the given name. The request is sent at most once. After a timeout or a
+// broken connection, the handler may or may not have run.
 func (n *Node) Ask(ctx context.Context, member, question string, body []byte) ([]byte, error) {
 	for _, s := range n.servers() {
 		if !s.self && s.name() == member {
@@ -50,11 +51,12 @@ func (s Status) EachPeer(f func(name string)) {
 	wg.Wait()
 }
 
-// Asker is the method Ask of a Node.
+// Asker is a function with the signature of [Node.Ask].
 type Asker func(ctx context.Context, member, question string, body []byte) ([]byte, error)
 
-// Gather sends a question to every other member that is reachable, and returns their JSON answers in any order. The error
-// names the members whose answer is missing; the other answers are valid.
+// Gather calls the RPC named question on all other reachable members, and returns their decoded JSON responses in no
+// particular order. If some calls fail, it returns the successful responses and an error that names the failed members.
+// Members that s lists as unreachable are skipped without an error.
 func Gather[T any](ctx context.Context, s Status, ask Asker, question string, body []byte) (answers []T, failed error) {
 	var mu sync.Mutex
 	s.EachPeer(func(name string) {

@@ -12,11 +12,11 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// Health is the leader's judgement of the cluster, by raft-autopilot.
+// Health is the health of the cluster, as evaluated by raft-autopilot on the leader.
 type Health struct {
-	Known     bool // there is a leader and it has answered
+	Known     bool // whether a leader has reported the other fields
 	Healthy   bool // every server is healthy
-	Tolerance int  // healthy voters that may fail before nothing can be decided
+	Tolerance int  // number of healthy voters that can fail without loss of the quorum
 }
 
 const (
@@ -72,7 +72,7 @@ type pilotView struct{ *leaderLoop }
 
 var _ autopilot.ApplicationIntegration = pilotView{}
 
-// AutopilotConfig implements autopilot.ApplicationIntegration. Only people remove servers.
+// AutopilotConfig implements autopilot.ApplicationIntegration. It disables the automatic removal of dead servers.
 func (v pilotView) AutopilotConfig() *autopilot.Config {
 	return &autopilot.Config{
 		CleanupDeadServers: false, LastContactThreshold: contactWithin * time.Duration(v.cfg.RaftMultiplier),
@@ -159,8 +159,8 @@ var _ autopilot.Raft = pilotRaft{}
 
 var errPromotesOnly = errors.New("autopilot may only promote servers")
 
-// AddVoter implements autopilot.Raft. It checks the server again: it may have been removed
-// since autopilot looked, and would come back.
+// AddVoter implements autopilot.Raft. It validates the server again, because promoting a server that was removed after
+// autopilot's last check would add it back.
 func (p pilotRaft) AddVoter(id raft.ServerID, _ raft.ServerAddress, _ uint64, _ time.Duration) raft.IndexFuture {
 	l := p.leader
 	ctx, cancel := context.WithTimeout(l.life, changeTimeout)

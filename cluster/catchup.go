@@ -36,11 +36,11 @@ type leaderProgress struct {
 // Acknowledged returns the highest index that Propose has returned on this node.
 func (r *replica) Acknowledged() uint64 { return r.acknowledged.Load() }
 
-// AwaitAcknowledged waits until this node's state has every decision that Propose has returned here, for at most
-// 250 ms. It returns the index that it waited for: a state before that index is stale.
+// AwaitAcknowledged waits up to 250 ms until the local state contains every decision that Propose has returned on this
+// node. It returns the index that it waited for, even after a timeout. A state below that index is stale.
 //
-// After one caller has timed out, later ones wait only for a newer decision. So a node that is cut off
-// responds at once.
+// After one call has timed out, later calls wait only if there is a newer decision. A partitioned node therefore
+// responds without delay.
 func (r *replica) AwaitAcknowledged(ctx context.Context) uint64 {
 	index := r.acknowledged.Load()
 	if index <= r.appliedIndex.Load() || index <= r.missed.Load() {
@@ -55,10 +55,11 @@ func (r *replica) AwaitAcknowledged(ctx context.Context) uint64 {
 	return index
 }
 
-// CatchUp waits until this node's state has every decision that any node returned before the call, for at most
-// 250 ms. Concurrent calls share one question to the leader, so guests may cause it.
+// CatchUp waits up to 250 ms until the local state contains every decision that any node returned before the call.
+// Concurrent calls share one request to the leader, so it is safe to call for unauthenticated clients.
 //
-// Errors: ErrNoLeader, at once if this node knows none, and ErrBehind.
+// It returns [ErrNoLeader] if the leader does not respond, or immediately if no leader is known. It returns [ErrBehind]
+// if this node does not apply the entries in time.
 func (n *Node) CatchUp(ctx context.Context) error {
 	if !n.isLeader() && n.following.Load() == nil {
 		return ErrNoLeader

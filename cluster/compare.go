@@ -15,18 +15,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Comparison is what Compare found on one node.
+// Comparison is one node's result in [Node.Compare].
 type Comparison struct {
 	Node  string
-	Index uint64 // applied index at which it looked
+	Index uint64 // applied index at which the hashes were read
 	Seq   uint64
 	Chain attendance.Hash
 	State attendance.Hash
-	Err   string // why the node could not be compared; "" when it was
+	Err   string // why the node could not be compared; empty on success
 }
 
-// Compare asks every member for its chain and state hash at one applied index, where equal
-// nodes have equal hashes. Each node reads its whole state: seconds for a million records.
+// Compare returns every member's chain hash and state hash at the same applied index. Consistent replicas have equal
+// hashes. Each node reads its whole state, which takes seconds for a million records.
+//
+// Compare commits a no-op entry to choose the index, and returns an error only if that fails. The failure of an
+// individual node is reported in [Comparison.Err].
 func (n *Node) Compare(ctx context.Context) ([]Comparison, error) {
 	// An entry without effect moves every node to the same index. A node that has applied more
 	// by the time it looks reports that.

@@ -1,163 +1,185 @@
-// Package cluster is one node of the cluster: it founds or joins the Raft group, submits commands
-// to the leader, and serves reads with their age.
+// Package cluster implements one node of a hadir cluster. A [Node] bootstraps or joins the Raft group, submits commands
+// to the leader, and serves reads together with a bound on their staleness.
 //
-// # A command
+// # Terms
 //
-// [Node.Propose] runs on any node. The leader packs waiting commands into log entries (batch.go:
-// up to 256 commands or 128 KiB, two entries in flight, no timer), stamps each entry with the time of
-// the site and each check-in with its age, and returns what the state machine decided. A follower sends
-// each command to the leader at once, over the node RPC (forward.go, package rpc), one hop, with what is left of
-// the deadline: commands wait and are packed only at the leader. The retry table in propose.go decides what is
-// retried after a failure.
+//   - A command is decided when it is committed and the state machine has computed its outcome.
+//   - The command level is the version of the command format that the whole cluster uses.
+//   - An incarnation is a random number that identifies one data directory. A server id consists of the node's name and
+//     its incarnation, so a node with a wiped disk is a different server.
+//   - The generation counts the starts of a node from one data directory.
+//   - The cluster time is the time that all nodes use instead of their system clocks (package siteclock). The
+//     replicated clock is the latest timestamp that a leader has written to the log.
 //
-// The decision is final when a majority has the entry in its log, so the caller gets it as soon as
-// the state machine has applied the entry. Each node writes check-ins to state.db once in 50 ms
-// (replica.go), and a reader who needs them waits for that. After a crash, raft applies the rest again.
+// # Writes
+//
+// [Node.Propose] may be called on any node. The leader batches waiting commands into log entries of up to 256 commands
+// or 128 KiB (batch.go). At most two entries are in flight, and there is no batching timer. The leader stamps each
+// entry with the cluster time and each check-in with its age, and returns the state machine's decision.
+//
+// A follower neither queues nor batches commands. It forwards each command to the leader immediately, in a single hop,
+// with the remaining deadline (forward.go, package rpc). propose.go defines which failures are retried.
+//
+// A decision is final once a majority has stored the entry in its log, so Propose returns as soon as the state machine
+// has applied the entry. Each node flushes check-ins to state.db within about 50 ms (replica.go), and a read that needs
+// them waits for the flush. After a crash, Raft applies the unflushed entries again.
 //
 // # Reads
 //
-// A read is local. Its result names the raft index that it shows, and the time up to which it is
-// proven to be complete (read.go): every 250 ms a node asks the leader for a read index, and is as
-// fresh as the question when it has applied that index. MinIndex lets a client read its own writes
-// on any node; Strong is linearizable. Two waits end after 250 ms and leave the read to go on (catchup.go):
-// AwaitAcknowledged for the decisions that this node has returned, and CatchUp for those of all nodes.
+// Every read is served from the local state. It returns the Raft index of that state, and the time up to which the
+// state is known to be complete (read.go). To establish that time, a node requests a read index from the leader every
+// 250 ms. For example, a node sends a request at 07:00:00 and receives index 40. Once it has applied entry 40, its
+// state contains every write that was acknowledged before 07:00:00.
 //
-// # Members
+// [Read.MinIndex] lets a client read its own writes on any node, and a [Strong] read is linearizable. Two best-effort
+// waits time out after 250 ms, after which the caller may read anyway (catchup.go). AwaitAcknowledged waits for the
+// decisions that this node has returned, and [Node.CatchUp] waits for the decisions that any node has returned.
 //
-// A server id is a name and the incarnation of a disk. Fresh nodes with the same command line find
-// each other by gossip and found a cluster when all expected ones announce the same set of servers
-// (founding.go). The cluster's id is the hash of that set, so a node with an emptied disk, or of
-// another cluster on the same network, cannot enter by mistake. node.db has the set that a founder
-// agreed to, so that it can continue after a power cut, and whether the node was a member: a voter
-// that has lost its log has lost its votes, and must not found again under the same id. Gossip only
-// hints at addresses. It adds, removes and routes nothing.
+// # Bootstrap and identity
 //
-// Of two processes on copies of one data directory, the one that started last is the server. The
-// others cut the connections of the older one and refuse it, which stops it.
+// New nodes with the same command line discover each other by gossip. They bootstrap ("found") a cluster when all
+// expected nodes announce the same set of server ids (founding.go). The cluster id is a hash of that set, so neither a
+// wiped node nor a node of another cluster on the same network can take part by mistake. Gossip only supplies address
+// hints. It never changes the membership or routes a request.
 //
-// # New addresses
+// node.db stores the set that a node has agreed to, so that the bootstrap can resume after a power failure. It also
+// records whether the node has been a member. A voter that has lost its log has forgotten its votes, and must not
+// bootstrap again under the same id.
 //
-// Raft's configuration keeps the address at which a server was admitted. node.db has the one at which it was last seen
-// (addresses.go). A member calls both for each member that gossip does not list (search.go). The two that meet exchange
-// their addresses, and join their gossip. So servers find each other while a known address leads to any of them. When
-// none does, a person names a host ([Node.Find]). Only members meet, and only those of one cluster and epoch: a meeting
-// founds nothing and admits no server. A running node follows its machine to a new address with [Node.Move].
+// If two processes run on copies of one data directory, the process with the higher generation wins. The other members
+// close their connections to the older process and refuse new connections, which makes that process stop.
+//
+// # Address changes
+//
+// The Raft configuration keeps the address at which a server was admitted, and node.db stores the address at which it
+// was last seen (addresses.go). When gossip does not list a member, the other members dial both addresses (search.go).
+// Two members that connect exchange their current addresses and merge their gossip lists. The servers therefore find
+// each other as long as a known address leads to any of them. Otherwise an operator supplies a host ([Node.Find]).
+//
+// This exchange is limited to members of the same cluster and epoch. It never bootstraps a cluster or admits a server.
+// When the address of a running node's machine changes, [Node.Move] announces the new address.
 //
 // # Joining and leaving
 //
-// A fresh node that sees a cluster applies for admission (admission.go) over the node RPC, which
-// proves its server id; nodes that do not lead name the leader. The leader checks that it can reach
-// the node and adds it as a non-voter. Only then does the node open its raft port, so a server that
-// is in no configuration never votes.
+// A new node without the cluster key first exchanges a join token for the key (guests.go, package join).
 //
-// A node without the key gets it for a token first (guests.go, package join).
+// A new node that discovers a cluster requests admission over the node RPC, which authenticates its server id
+// (admission.go). A follower redirects it to the leader. The leader checks that it can reach the node, and adds it as a
+// non-voter. Only then does the node accept Raft connections, so a server outside the configuration never votes.
 //
-// A name that comes back with another incarnation has lost its disk. The leader removes the old
-// server first, if it is really gone and a majority of the other voters answers: no two servers have
-// the same name. The two changes are two entries, and every step can be repeated.
+// Server names are unique, so a known name with a new incarnation belongs to a node that has lost its disk. The leader
+// first removes the old server, provided that it is unreachable and that a majority of the other voters responds. The
+// removal and the addition are separate log entries, and every step can be retried.
 //
-// raft-autopilot promotes a non-voter that keeps up for the stabilisation time (autopilot.go), unless
-// it was started as a permanent read replica. It removes no server: a server leaves when its node
-// returns under a new id, or when a person removes it (removal.go). A removed server learns of it
-// from a leader that has just proven its leadership, has that leader decide what it has queued, and
-// stops. Its data stays.
+// raft-autopilot promotes a non-voter that has kept up for [Config.Stabilization], unless it is a permanent read
+// replica (autopilot.go). Autopilot never removes a server. A server is removed only when its node returns under a new
+// id, or at an operator's request (removal.go). The server learns of its removal from a leader that has just verified
+// its leadership. It forwards its queued check-ins to that leader and then stops, leaving its data on disk.
 //
-// A paired server gets its vote only if that leaves an odd number of voters (promotion.go): alone when the number is
-// even, or else directly before or after a second one. Raft changes one server at a time, so the number is even for one
-// commit. A failure in that moment can stop decisions until the server is back; the next leader completes the pair.
+// A server with [Config.Paired] is promoted only if the number of voters ends up odd (promotion.go). For example, in a
+// cluster with one voter, the second server remains a non-voter until a third is ready, and then both are promoted.
+// With two voters, a third server is promoted alone. Raft changes one server at a time, so the number of voters is even
+// for one commit. A failure at that moment can block writes until the failed server returns. The next leader then
+// completes the pair.
 //
-// A server that was removed, or that is an old copy, is retired: a marker in its data directory
-// prevents every later start.
+// A server is retired when it has been removed, or when it runs on an outdated copy of its data directory. A marker
+// file in the directory then prevents it from starting again.
 //
-// Only the leader changes the configuration, one change at a time, each checked and made under one
-// lock (membership.go). The check is outdated only if the node loses and regains leadership in between.
+// Only the leader changes the configuration. It validates and makes one change at a time, under a single lock
+// (membership.go). The validation can be outdated only if the node loses and regains leadership before the change.
 //
-// # Backup, restore, recovery
+// # Backup, restore and recovery
 //
-// A backup is the state of one node at one index. A restore makes it the state of a cluster that was
-// just founded (restore.go): the leader checks it, makes it a state of its cluster in a separate file,
-// becomes the only voter, and passes it to raft, so that no two nodes ever have different histories. A
-// recovery makes the last survivor a cluster of one, while it is stopped (package offline).
+// A backup is the state of one node at one index. A restore loads a backup into a newly bootstrapped cluster
+// (restore.go). The leader verifies the backup, and rewrites it for the new cluster in a separate file. It makes itself
+// the only voter before it passes the file to Raft, so that the histories of two nodes cannot diverge. A recovery turns
+// the last surviving node into a single-node cluster while that node is stopped (package offline).
 //
-// Two epochs distinguish histories and members. That of the state identifies its history, for watchers
-// and exports; a restore and a recovery raise it. That of the membership is in node.db and in every
-// preamble; only a recovery raises it, and servers of different epochs refuse each other.
+// There are two epochs. The history epoch is part of the state, and lets event subscribers and exports detect that the
+// history was replaced. Both a restore and a recovery increase it. The membership epoch is stored in node.db and sent
+// in every connection preamble. Only a recovery increases it, and servers with different membership epochs refuse each
+// other.
 //
-// After a migration of state.db a node postpones its snapshots, so that an older program can rebuild the state
-// (wayback.go, package offline).
+// After a schema migration of state.db, a node postpones snapshots. This keeps a rollback possible, because the older
+// binary can rebuild the state from the previous snapshot and the log (wayback.go, package offline).
 //
 // # Failover
 //
-// Raft replaces a leader whose heartbeats are missing for half a second, and the followers make it look at that time
-// (silence.go). When its process has ended, the first follower that sees it starts an election at once (failover.go).
-// This affects only when an election begins: who may win it is up to raft.
+// Raft replaces a leader after half a second without heartbeats, and the followers make Raft check that timeout as soon
+// as it expires (silence.go). If the leader's process has exited, the first follower to notice starts an election
+// immediately (failover.go). These mechanisms affect only when an election starts. Raft alone determines who may win.
 //
-// Raft keeps a leader that sends heartbeats and decides nothing. So a leader whose work has stood still for five
-// seconds resigns, whatever the cause, if another voter answers whose disk does not hang (stall.go). A commit of
-// state.db is progress, and so is a follower that catches up; a purge works in short transactions between those
-// commits. A node whose disk hangs stands for election only after the others have failed to elect a leader. Its
-// process continues, and reports the stall. A leader also resigns, once, if a voter has not caught up for ten seconds
-// without receiving a snapshot: its own link may be the cause.
+// Raft would keep a leader that sends heartbeats but decides nothing. A leader therefore resigns after five seconds
+// without progress, whatever the cause, if another voter with a responsive disk is reachable (stall.go). A commit to
+// state.db counts as progress, and so does a follower that is catching up. A purge of deleted data runs in short
+// transactions between those commits. A node whose disk hangs keeps running and reports the stall, but becomes a
+// candidate only after the other nodes have failed to elect a leader. A leader also resigns, once, if a voter has been
+// stalled for ten seconds and is not receiving a snapshot, because the leader's own network link may be the cause.
 //
-// Raft also keeps a leader that accepts no connections, although the followers cannot forward to it. Each node notes
-// whether its traffic with a peer flows in one direction only (contacts.go). A node that a majority cannot connect to
-// resigns and stays out of elections, while another voter has two-way contact with a majority (reach.go). This needs
-// no messages besides the probes.
+// Raft would also keep a leader that accepts no connections, although the followers cannot forward commands to it. Each
+// node therefore tracks whether its traffic with a peer flows in only one direction (contacts.go). If a majority cannot
+// connect to a node, the node resigns and stays out of elections, as long as another voter has two-way contact with a
+// majority (reach.go). The regular probes carry all the information that this needs.
 //
-// # Damage
+// # Data corruption
 //
-// Each node reads its whole state.db slowly, and compares its state hash with the others' while the cluster is idle
-// (scrub.go). Snapshots, backups and the state machine may find damage first. A damaged node takes no snapshots, leaves
-// leadership to a healthy voter, and applies entries for as long as it can. It reads a checked copy from another member
-// (statecopy.go), brings that up to date from its own log, and replaces state.db (repair.go).
+// Each node slowly scans its whole state.db, and compares its state hash with the other nodes while the cluster is idle
+// (scrub.go). A snapshot, a backup or the state machine may detect corruption earlier. A damaged node stops taking
+// snapshots, transfers leadership to a healthy voter, and applies entries for as long as it can. It downloads a
+// verified copy of the state from another member (statecopy.go), updates the copy from its own log, and replaces
+// state.db (repair.go).
+//
+// # Snapshots
+//
+// A node takes a snapshot when its log is large or has many entries (snapshots.go), before it starts with a long log
+// from an older binary (start.go), and after an erasure or the deletion of a school year (retention.go). An unreadable
+// snapshot is rewritten from state.db, either at startup or while the node runs (snapshotdamage.go). A follower refuses
+// a snapshot if it lacks the disk space to unpack it (snapshotroom.go).
 //
 // # Monitoring
 //
-// The members probe each other every 500 ms (probe.go). The response has what Status, autopilot, the
-// time and the command level need, and small published states (peerstate.go). Changed reports
-// when any of it has changed. A node whose disk is nearly full transfers leadership and refuses
-// commands (disk.go). A snapshot is taken when the log is large or has many entries (snapshots.go), before a start
-// with an older program's log (start.go), and after an erasure or the deletion of a school year (retention.go). One
-// that cannot be read is written again from state.db, by a running node and at a start (snapshotdamage.go). A follower
-// refuses one that it has no room to unpack (snapshotroom.go).
+// The members probe each other every 500 ms (probe.go). The responses supply the data for [Node.Status], autopilot, the
+// cluster time and the command level. They also carry small values that nodes publish (peerstate.go). [Node.Changed]
+// signals changes of leadership, membership, reachability and published values. A node whose disk is nearly full
+// transfers leadership and refuses commands (disk.go).
 //
-// A node that runs but refuses this one, for its version, key, cluster or epoch, is logged and shown by Status
-// (refusals.go). Status also shows the connections that are blocked in one direction.
+// If a running peer refuses this node because of its version, key, cluster or epoch, the node logs the refusal and
+// reports it in its status (refusals.go). The status also lists connections that are blocked in one direction.
 //
 // # Invariants
 //
-//   - Only after ErrUnknown may a command have been decided. It is retried under the same key, or not
-//     at all.
-//   - An entry is stamped with the time of the site (package siteclock), so no clock causes an election. While that
-//     time is in doubt nothing is proposed, and after a start or a step only what stores it (offers.go).
-//   - Until a new cluster is set up, only the commands of its setup move the replicated clock (genesis.go).
-//   - A leader stops nodes with another history only with the consent of a majority.
-//   - A server that was a member and has no log does not start.
-//   - Futures of raft are waited for in one function, which returns when raft ends: raft forgets some.
-//   - A caller that waits for the leader's response gives up when the leader changes.
-//   - A leader serves strong reads only after the barrier of its term, and when a majority of the voters
-//     has confirmed that term in response to a question that was sent after the read began (leadercheck.go).
-//   - A server without a log is at most a non-voter. It gets a vote after node.db records that it may not
-//     lose its log.
-//   - A change of the configuration never removes the majority: the remaining voters must have one that
-//     answers.
-//   - A node with a log is never admitted: a removed server does not come back, but its name may, on a new
-//     disk.
-//   - A data directory that was refused as an old copy is not started again: each start raises its
-//     generation, and would make it the newest in the end.
-//   - Autopilot's changes are checked again under the lock that all changes take.
-//   - A command level is proposed only when all servers, voters or not, have recently reported that they
-//     support it, and never above this program's own.
-//   - The leader loop of one term has ended before that of the next begins.
-//   - Every goroutine that Start began has ended when Shutdown returns, except those that wait for a future
-//     that raft forgot.
+//   - [ErrUnknown] is the only error after which a command may have been decided. Such a command is retried only with
+//     the same idempotency key.
+//   - Entries are stamped with the cluster time, so a wrong system clock never causes an election. Nothing is proposed
+//     while that time is unknown. After a start or a clock step, the leader records that event before it accepts
+//     ordinary commands (offers.go).
+//   - Until a new cluster is initialized, only its setup commands advance the replicated clock (genesis.go).
+//   - A leader halts nodes with a divergent history only after a majority has confirmed the leader's history.
+//   - A former member that has lost its log refuses to start.
+//   - Raft abandons some futures at shutdown. All futures are therefore awaited in one function, which also returns
+//     when Raft stops.
+//   - A caller stops waiting for the leader's response when the leader changes.
+//   - A leader serves a strong read only after it has applied the barrier of its term. A majority of the voters must
+//     also confirm that term, in response to a request that was sent after the read began (leadercheck.go).
+//   - A server without a log is never a voter. It is promoted only after node.db records that it must have a log.
+//   - A voter is removed only if a majority of the remaining voters is reachable. For example, if n3 is down in a
+//     cluster of three, n3 can be removed but n2 cannot.
+//   - A node that already has a log is never admitted. A removed server cannot return, but its name can be reused with
+//     an empty data directory.
+//   - A data directory that was refused as an outdated copy never starts again. Each start increases the generation, so
+//     repeated starts would eventually make the copy appear to be the newest.
+//   - Autopilot's changes are validated again under the lock that guards all configuration changes.
+//   - The leader proposes a command level only if its own binary supports the level and all other servers, including
+//     non-voters, have recently reported that they support it.
+//   - The leader loop of one term ends before the loop of the next term begins.
+//   - When [Node.Shutdown] returns, all goroutines of the node have exited, except those that wait for a future that
+//     Raft has abandoned.
 //
 // # Trade-offs
 //
-//   - A leader with a full disk transfers leadership although its process goes on. hashicorp/raft#696 may then
-//     block it later; a watchdog stops the process in that case.
-//   - A removed server stops its process instead of serving reads: its state would get older for ever, and
-//     nobody would notice.
-//   - While a wiped voter is replaced, the group has one voter less than before. That is no more fragile than
-//     with a dead one, and needs no third change.
+//   - A leader with a full disk transfers leadership but keeps running. hashicorp/raft#696 may block it when it next
+//     leads, in which case a watchdog stops the process.
+//   - A removed server exits instead of serving reads, because its state would silently become more and more stale.
+//   - While a wiped voter is being replaced, the group has one voter fewer. This is no more fragile than a group with a
+//     dead voter, and it avoids a third configuration change.
 package cluster

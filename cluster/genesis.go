@@ -13,9 +13,9 @@ import (
 // The commands of Config.Genesis may have past times. The replicated clock never goes back, so the leader proposes
 // nothing else with the present time until they are applied.
 
-// Dated is a command with the time at which it counts as received.
+// Dated is a command with an explicit time of receipt. [Config.Genesis] uses it to create past data.
 type Dated struct {
-	At attendance.Millis // 0 for the present
+	At attendance.Millis // 0 means the current time
 	attendance.Command
 }
 

@@ -11,18 +11,19 @@ import (
 	"github.com/hadir-school/hadir/cluster/join"
 )
 
-// ErrNoKey means that the cluster runs on one machine without a cluster key, so it has none to send to a new server.
+// ErrNoKey means that the cluster runs on one machine without a cluster key, and so cannot issue join tokens.
 var ErrNoKey = errors.New("cluster has no cluster key")
 
 // maxTokenAddrs keeps a token short.
 const maxTokenAddrs = 3
 
-// AcceptTokens makes this node send the cluster key to the new servers that a ledger admits. Before that, they are
-// told to try again.
+// AcceptTokens makes this node send the cluster key to new servers whose join token l accepts. Until it is called, new
+// servers get [join.ErrNotNow] and may retry.
 func (n *Node) AcceptTokens(l join.Ledger) { n.ledger.Store(&l) }
 
-// NewToken returns a token with a new secret and the addresses of members that answer. It is worthless until the
-// ledger has it. Errors: ErrNoKey, ErrNotMember.
+// NewToken returns a join token with a new secret and the addresses of up to three reachable members. The token is
+// valid only after the caller has stored it in the [join.Ledger]. NewToken returns [ErrNoKey] if the cluster has no
+// key, and [ErrNotMember] if this node has not joined a cluster.
 func (n *Node) NewToken() (join.Token, error) {
 	if n.cfg.Keys.Insecure() {
 		return join.Token{}, ErrNoKey

@@ -47,7 +47,7 @@ func (i *identity) load(member bool) error {
 	return nil
 }
 
-// Own returns node.db, the data of this node alone. It is open until Shutdown.
+// Own returns node.db, which stores this node's unreplicated data. It remains open until Shutdown.
 func (i *identity) Own() *store.Node { return i.own }
 
 // Cluster implements transport.Identity.

@@ -43,8 +43,9 @@ func (l *leaderLoop) askClocks(ctx context.Context) bool {
 
 var errEarlierDay = errors.New("the time is in an earlier day than the data: set the clock, or upgrade all nodes")
 
-// NeedsUpgrade reports whether the replicated clock must not be set to t before all nodes are upgraded. Below
-// attendance.ClockLevel an earlier day rewrites all memberships.
+// NeedsUpgrade reports whether all nodes must be upgraded before the replicated clock can be set to t. That is the case
+// if t is on an earlier day and the command level is below [attendance.ClockLevel], because the change would rewrite
+// all group memberships.
 func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
 	day, _ := tx.Params().Zone.Day(t)
 	return tx.Meta().Level < attendance.ClockLevel && day < tx.DayAt(tx.Meta().Clock)

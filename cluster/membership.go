@@ -62,10 +62,9 @@ func (m *membership) member() bool {
 
 func (m *membership) isLeader() bool { return m.member() && m.raft.State() == raft.Leader }
 
-// IsLeader reports whether this node leads and may act for the cluster: it has applied
-// everything of earlier terms. The result can be outdated when it returns, so anything done
-// elsewhere because of it must be fenced with the term, which is 0 when ok is false.
-// [Node.Changed] says when to ask again.
+// IsLeader reports whether this node is the leader and has applied all entries from earlier terms. The result may
+// already be outdated when it is returned, so external side effects must use term as a fencing token. term is
+// meaningful only if ok is true. [Node.Changed] signals when to check again.
 func (m *membership) IsLeader() (term uint64, ok bool) {
 	if !m.isLeader() || m.stopping.Load() {
 		return 0, false

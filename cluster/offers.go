@@ -17,8 +17,8 @@ const maxShifted = 7 * attendance.DayMillis
 
 func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
 
-// Shifts returns the time corrections that were proposed or running at the last adjustment of the clock. It reads no
-// state. The caller must not change the result.
+// Shifts returns the time corrections that were proposed or in progress when the clock was last adjusted. It returns a
+// cached slice without reading the database. The caller must not modify the slice.
 func (n *Node) Shifts() []attendance.Shift {
 	if shifts := n.shifts.Load(); shifts != nil {
 		return *shifts

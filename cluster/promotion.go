@@ -11,8 +11,8 @@ import (
 	autopilot "github.com/hashicorp/raft-autopilot"
 )
 
-// MaxPairClockOff is how far the clock of a server may be from the site's time when it is promoted as one of a pair.
-// Two new voters with wrong clocks would outvote the right one.
+// MaxPairClockOff is the largest difference from the cluster time that a server's clock may have when two servers are
+// promoted together. Without this limit, two new voters with wrong clocks could outvote a correct clock.
 const MaxPairClockOff = time.Minute
 
 // candidate is a non-voter that has caught up and may have a vote.

@@ -13,21 +13,21 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// Cause is why two running nodes cannot talk to each other until a person acts.
+// Cause is the reason why two running nodes cannot communicate. Every cause requires action by an operator.
 type Cause string
 
 // The causes.
 const (
-	OtherVersion Cause = "version" // the programs have no common protocol
+	OtherVersion Cause = "version" // the binaries have no protocol version in common
 	OtherKey     Cause = "key"     // the nodes share no cluster key
 	OtherCluster Cause = "cluster" // a node of another cluster has the address of the member
 	OtherEpoch   Cause = "epoch"   // the member was recovered without this node
 
-	BlockedTo   Cause = "blocked_to"   // this node cannot connect to the member, whose requests arrive
+	BlockedTo   Cause = "blocked_to"   // the member's requests arrive, but this node cannot connect to it
 	BlockedFrom Cause = "blocked_from" // the member answers, but cannot connect to this node
 )
 
-// Explain returns the cause and the remedy in words. The text is public: it has no address and no version.
+// Explain describes the cause and its remedy. The text contains no addresses or versions, so it may be shown publicly.
 func (c Cause) Explain() string {
 	switch c {
 	case OtherVersion:
@@ -48,9 +48,9 @@ func (c Cause) Explain() string {
 	return string(c)
 }
 
-// Refusal is a node that runs, but that this node cannot talk to.
+// Refusal describes a running peer that this node cannot communicate with.
 type Refusal struct {
-	Node  string // name
+	Node  string // name of the peer
 	Cause Cause
 }
 

@@ -10,14 +10,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Remove removes a server from the cluster for good, by its server id or its name. It may be
-// called on any node; a leader that is to be removed transfers leadership first. It blocks
-// until the change is committed or ctx ends. The server itself learns of it and stops; its data
-// stays where it is.
+// Remove permanently removes the server with the given id or name from the cluster. It may be called on any node, and
+// blocks until the change is committed or ctx is done. If the server is the leader, it transfers leadership first. The
+// removed server stops when it learns of its removal, and its data remains on disk.
 //
-// Errors: ErrUnknownServer, ErrQuorumAtRisk when the remaining voters could not decide,
-// ErrNoLeader when nothing was changed, ErrUnknown when it may have been: check Status, or call
-// Remove again.
+// After [ErrUnknownServer], [ErrQuorumAtRisk] or [ErrNoLeader], the membership is unchanged. After [ErrUnknown], the
+// server may have been removed: check [Node.Status], or call Remove again.
 func (n *Node) Remove(ctx context.Context, who string) error {
 	unknown := false
 	for {
@@ -79,7 +77,7 @@ func (n *Node) removeServer(ctx context.Context, who string) error {
 	})
 }
 
-// ErrRemoved is the reason for which a removed server is retired.
+// ErrRemoved is wrapped in the error that is passed to [Config.Halt] when this server stops after its removal.
 var ErrRemoved = errors.New("this server was removed from its cluster")
 
 // watchRemoval stops this server after it was removed. The leader does not talk to removed

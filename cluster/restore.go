@@ -35,22 +35,22 @@ import (
 //  6. The others get the snapshot and become voters again: by this process, or, if it has ended, by
 //     autopilot.
 
-// Errors of Restore. Nothing has changed then.
+// Errors returned by [Node.Restore]. After any of them, the cluster is unchanged.
 var (
-	// ErrNotEmpty: the cluster has more than what it was founded with.
+	// ErrNotEmpty means that the cluster contains data beyond its initial setup.
 	ErrNotEmpty = errors.New("this cluster is not empty")
-	// ErrRestoring: another restore is in progress.
+	// ErrRestoring means that another restore is in progress.
 	ErrRestoring = errors.New("another restore is in progress")
-	// ErrIncomplete: a member of the cluster does not answer.
+	// ErrIncomplete means that a member is unreachable, or that its binary is too old for the backup.
 	ErrIncomplete = errors.New("not all nodes of the cluster answer")
 )
 
-// Restored describes what a restore has done.
+// Restored describes a completed restore.
 type Restored struct {
-	Backup  store.Header // what was restored
-	Epoch   uint64       // the new one
-	Seq     uint64       // last event: those of the backup, and a few about the restore
-	Waiting []string     // names of nodes that do not have the state yet, and are non-voters until then
+	Backup  store.Header // header of the restored backup
+	Epoch   uint64       // new history epoch
+	Seq     uint64       // sequence number of the last event, including the events that the restore added
+	Waiting []string     // names of the nodes that have yet to receive the state and become voters again
 }
 
 // restorer restores backups on this node.
@@ -70,15 +70,15 @@ const (
 	settleTimeout = 30 * time.Second
 )
 
-// Restore reads a backup and makes it the state of this cluster, which must be a new one: it has
-// nothing but what Genesis proposed. It may be called on any node; by is the person who asks, for
-// the audit trail. It blocks until all members have the state, or for at most half a minute after
-// the leader has it.
+// Restore replaces the state of this cluster with a backup. The cluster must be new, with no data other than what
+// [Config.Genesis] created. Restore may be called on any node. by names the operator for the audit trail. Once the
+// leader has installed the state, Restore waits up to 30 seconds for the other voters, and lists those that are still
+// behind in [Restored.Waiting].
 //
-// Errors: store.ErrBackup, store.ErrBackupKey and store.ErrFutureSchema for the backup; ErrNotEmpty, ErrIncomplete,
-// ErrRestoring, datadir.ErrNoSpace and ErrNoLeader for the cluster. After all of them nothing has
-// changed. ErrUnknown means that the response was lost: if the restore was done, Status shows the
-// new epoch.
+// If the backup is unusable, Restore returns [store.ErrBackup], [store.ErrBackupKey] or [store.ErrFutureSchema]. If the
+// cluster is not ready, it returns [ErrNotMember], [ErrNotEmpty], [ErrIncomplete], [ErrRestoring], [datadir.ErrNoSpace]
+// or [ErrNoLeader]. In all these cases, nothing was restored. After [ErrUnknown], such as when the response was lost,
+// the restore may have succeeded. If it did, [Node.Status] reports a new epoch.
 func (n *Node) Restore(ctx context.Context, backup io.Reader, by string) (Restored, error) {
 	switch {
 	case !n.member():

@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ScrubPolicy is the pace at which a node reads its whole state.db in search of damage.
+// ScrubPolicy controls the background scan that checks all of state.db for corruption.
 type ScrubPolicy struct {
-	// Pause after each step, which checks a thousand events or half a MiB of pages. Optional: 100 ms.
+	// Pause is the delay after each step. A step checks 1,000 events or 512 KiB of pages. Optional: 100 ms.
 	Pause time.Duration
 	// Every is the time between two passes. The first begins a minute after the start, or after Every if that is
 	// shorter. Optional: 24 h.

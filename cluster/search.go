@@ -20,7 +20,7 @@ const (
 	meetTimeout = 3 * time.Second
 )
 
-// ErrOwnAddress means that the node which answers at an address is this one.
+// ErrOwnAddress means that the host passed to [Node.Find] leads to this node itself.
 var ErrOwnAddress = errors.New("the address is that of this node")
 
 // search meets the members that gossip does not list. At first it meets all of them: they may still list this node at
@@ -58,11 +58,12 @@ func (n *Node) searchAddrs(all bool) (addrs []string) {
 	return slices.DeleteFunc(addrs, func(addr string) bool { return addr == n.listener.Addr().String() })
 }
 
-// Find looks for another member on a host, at the peer ports that the members have, and returns its name. Each of the
-// two then knows the other's address, and all members that the other one has found. It needs no quorum.
+// Find looks for another member on host, and returns its name. It tries every peer port that a member is known to use.
+// On success, the two nodes exchange their addresses and their lists of members. Find needs no quorum.
 //
-// Errors: ErrNotMember, ErrOwnAddress, and those of transport.Listener.Dial. It may match several of them, one for each
-// port. A node that is no member of any cluster counts as transport.ErrWrongCluster.
+// It returns [ErrNotMember], [ErrOwnAddress], or an error from [transport.Listener.Dial]. The errors of all ports are
+// joined, so the result may match several of these. A node that belongs to no cluster is reported as
+// [transport.ErrWrongCluster].
 func (n *Node) Find(ctx context.Context, host string) (name string, err error) {
 	var addrs []string
 	for _, s := range n.servers() {

@@ -39,7 +39,7 @@ func (t *timekeeper) noteSleep(now time.Time) {
 	t.adjusted, t.uptime = now, uptime
 }
 
-// Clock returns the time of the site. Everything on this node must use it instead of Config.Clock.
+// Clock returns the clock that provides the cluster time. All components must use it instead of [Config.Clock].
 func (n *Node) Clock() *siteclock.Clock { return n.site }
 
 // keepTime adjusts the clock: by the leader, or else by the clocks of the voters. A node without an agreed time first
@@ -146,8 +146,9 @@ func (n *Node) logTime(before, after siteclock.Status, stored attendance.Millis)
 	}
 }
 
-// ClocksDiffer reports whether the clocks of the servers differ by about an hour or more, and the right one is unknown.
-// A confirmation settles that only while most clocks show the time: a paused machine keeps an outdated confirmation.
+// ClocksDiffer reports whether the servers' system clocks differ by more than [siteclock.MaxSplit], and it is unknown
+// which is correct. A confirmed time resolves the conflict only while most clocks agree with it, because a machine that
+// was paused keeps an outdated confirmation.
 func (s Status) ClocksDiffer() bool {
 	isFar := func(n NodeStatus) bool { return n.ClockAhead.Abs() > siteclock.MaxSplit.Duration() }
 	return (!s.Time.Checked || s.Time.Disputed) && slices.ContainsFunc(s.Nodes, isFar)
@@ -247,8 +248,8 @@ func (p peerProbe) clockAhead(now time.Time) time.Duration {
 
 const questionTime = "time.set"
 
-// SetTime takes the word of a person that it is t now. It needs no leader, and passes t on to the other members that
-// answer. Those that it misses follow this node.
+// SetTime records that an operator has entered t as the current time, and sends the time to all reachable members. It
+// needs no leader. A failure to reach a member is only logged, and that member later adopts this node's time.
 func (n *Node) SetTime(ctx context.Context, t attendance.Millis) {
 	n.site.Set(t)
 	n.keepTime()

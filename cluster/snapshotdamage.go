@@ -22,7 +22,7 @@ import (
 var errSnapshotLost = errors.New("the newest snapshot is damaged or missing, and state.db cannot replace it: " +
 	"put back state.db if it was moved, else " + advice.NewNode)
 
-// Open implements raft.SnapshotStore. It notes a failure.
+// Open implements raft.SnapshotStore. It records a failure, so that the snapshot is replaced later.
 func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	meta, in, err := s.FileSnapshotStore.Open(id)
 	if err != nil {
@@ -31,7 +31,8 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	return meta, in, err
 }
 
-// List implements raft.SnapshotStore. It notes the call, because it skips snapshots with a damaged description.
+// List implements raft.SnapshotStore. The underlying store skips snapshots with corrupt metadata, so each call
+// schedules a check for a missing snapshot.
 func (s *snapshotStore) List() ([]*raft.SnapshotMeta, error) {
 	s.listed.Store(true)
 	return s.FileSnapshotStore.List()
@@ -73,7 +74,7 @@ func (n *Node) verifySnapshot() {
 // unverified is a snapshot store whose Open skips the checksum, which takes as long as the history is.
 type unverified struct{ *snapshotStore }
 
-// Open implements raft.SnapshotStore for fsm.CheckStart, which needs no description.
+// Open implements raft.SnapshotStore for fsm.CheckStart. It returns nil metadata, which CheckStart does not use.
 func (s unverified) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	in, err := os.Open(filepath.Join(s.dir, id, datadir.SnapshotState))
 	return nil, in, err

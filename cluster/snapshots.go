@@ -16,19 +16,20 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// SnapshotPolicy is when a node takes a snapshot of its state. There are two reasons. The log has grown by a share of
-// the state's size, which bounds its room on the disk. Or it has many entries, which bounds the cost of a start: raft
-// reads each entry after the newest snapshot twice.
+// SnapshotPolicy controls when a node takes a snapshot. There are two triggers. The first is the growth of the log
+// relative to the size of the state, which limits disk usage. The second is the number of log entries, which limits
+// startup time, because Raft reads every entry after the newest snapshot twice.
 type SnapshotPolicy struct {
-	// Share of the state's size that the log must have grown by. Optional: 0.5.
+	// Share is the log growth that triggers a snapshot, as a fraction of the state's size. Optional: 0.5.
 	Share float64
-	// MinGrowth in bytes, whatever the share is. Optional: 32 MiB.
+	// MinGrowth is a lower bound on that growth, in bytes. Optional: 32 MiB.
 	MinGrowth int64
-	// Entries after the newest snapshot make another one due, however busy the node is. In a lull a fifth of them
-	// does, so that a snapshot seldom falls into a rush. Each full 2 GiB of state allow as many more. Optional: 10240.
+	// Entries is the number of entries since the newest snapshot that triggers a snapshot even under load. An idle node
+	// takes a snapshot at a fifth of this number, so that snapshots rarely coincide with peak load. The limit grows by
+	// Entries for every full 2 GiB of state: with 5 GiB, it is three times as high. Optional: 10240.
 	Entries uint64
-	// Trailing is how many entries before a snapshot stay in the log, for followers that were
-	// away for a while. Optional: 10240.
+	// Trailing is the number of entries that remain in the log after a snapshot, so that a follower can catch up after
+	// a short outage. Optional: 10240.
 	Trailing uint64
 }
 

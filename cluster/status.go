@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
-// Status returns this node's own view. It needs no leader and never blocks on another node.
+// Status returns this node's view of the cluster. It needs no leader and never waits for another node.
 func (n *Node) Status() Status {
 	now := n.clock.Now()
 	own := n.ownProbe()

@@ -12,13 +12,12 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
-// Ready returns a channel that is closed when this node is a member and has known a leader.
+// Ready returns a channel that is closed once this node is a member and has learned of a leader for the first time.
 func (n *Node) Ready() <-chan struct{} { return n.elections.ready }
 
-// Changed returns a channel that is closed at the next change of leader, role, term,
-// membership, reachability of a member or published state of another member, at most 250 ms after
-// this node has learned of it, and when the node stops. Call it before reading, or a change in
-// between is missed.
+// Changed returns a channel that is closed at the next change of the leader, role, term or membership, or of a member's
+// reachability or published state. It is closed within 250 ms after this node learns of the change, and also when the
+// node stops. To avoid missing a change, call Changed before reading the status.
 func (n *Node) Changed() <-chan struct{} { return n.changes.changed() }
 
 // view is what Changed watches.

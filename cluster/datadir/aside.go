@@ -18,9 +18,10 @@ const (
 	asidePart   = asidePrefix + "part" // until it has everything
 )
 
-// SetAside moves the content of a stopped node's directory into a new folder inside it, and returns the path of that.
-// A node then starts there as a new one. The directory itself stays: it may be a mount point, and its parent may belong
-// to another user. Earlier such folders stay, too. After an interruption, the next call completes the same folder.
+// SetAside moves the contents of a stopped node's data directory into a new subdirectory, and returns the path of the
+// subdirectory. The next start from dir creates a new node. dir itself is not renamed, because it may be a mount point,
+// or its parent may belong to another user. Subdirectories from earlier calls stay in place. If SetAside is
+// interrupted, the next call finishes moving the files into the same subdirectory.
 func SetAside(dir string, at time.Time) (string, error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package datadir knows the data directory of a node: which files belong together, whether a
-// node may start from them, and whether there is room for more.
+// Package datadir defines the layout of a node's data directory. It also checks whether a node may start from a
+// directory, and whether the disk has enough free space.
 package datadir
 
 import (
@@ -14,34 +14,35 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// Files that belong together: none of them may be replaced alone.
+// Files and subdirectories of a data directory. They must be consistent, so never replace one of them on its own.
 const (
-	Node      = "node.db"   // what only this node has: its identity, its outbox
+	Node      = "node.db"   // unreplicated data, such as the node's identity and outbox
 	State     = "state.db"  // the replicated state
-	Log       = "raft.db"   // raft's term and vote, and its log or the list of segments
-	Segments  = "raft.wal"  // directory of the log's segments, if raft.db does not have the entries
+	Log       = "raft.db"   // Raft's term and vote, and either the log entries or the list of segments
+	Segments  = "raft.wal"  // directory of log segments, unless the entries are in raft.db
 	Snapshots = "snapshots" // directory of raft's snapshots
 )
 
-// DamagedState is a state.db that could not be opened. It is kept until the node has rebuilt its state.
+// DamagedState is the name given to a state.db that is too corrupt to open. The file is kept until the node has rebuilt
+// its state.
 const DamagedState = "state.db.damaged"
 
-// SnapshotState is the file with the state in the directory of a snapshot.
+// SnapshotState is the name of the data file in a snapshot's directory.
 const SnapshotState = "state.bin"
 
-// Markers of a data directory that a node must not start from.
+// Marker files that prevent a node from starting.
 const (
-	// RetiredMarker: the server may never take part again. Without the marker, the next start
-	// would have to learn it again. For an old copy that would be unsafe: each start raises
-	// the generation, and a supervisor would soon have raised it above that of the newer copy.
+	// RetiredMarker records that the server must never rejoin its cluster. Without it, the node would have to learn
+	// this from its peers at every start. That is unsafe for an outdated copy of a data directory: each start increases
+	// the generation, so automatic restarts would soon make the copy appear newer than the original.
 	RetiredMarker = "retired.json"
-	// RecoveryMarker: a recovery has prepared new files and not yet put them in place.
+	// RecoveryMarker records that a recovery has prepared new files, but has not finished moving them into place.
 	RecoveryMarker = "recover.json"
 )
 
 var (
-	// ErrRetired means that this server may never take part again: it was removed, or another
-	// node has seen a newer start of it.
+	// ErrRetired means that this server must never rejoin its cluster. Either it was removed, or a peer has seen a
+	// newer generation of the same server.
 	ErrRetired = errors.New("this node is retired")
 	// ErrInterrupted means that a recovery was interrupted before its last step.
 	ErrInterrupted = errors.New("a recovery was interrupted")
@@ -62,7 +63,7 @@ func Check(dir string) error {
 	return CheckRetired(dir)
 }
 
-// CheckRecovery returns ErrInterrupted when a recovery of dir must be finished.
+// CheckRecovery returns ErrInterrupted if dir contains an unfinished recovery.
 func CheckRecovery(dir string) error {
 	_, err := os.Stat(filepath.Join(dir, RecoveryMarker))
 	switch {
@@ -96,8 +97,7 @@ func Retire(dir string, at time.Time, reason string) error {
 	return WriteMarker(dir, RetiredMarker, retirement{at.UTC(), reason})
 }
 
-// WriteMarker writes content as JSON to a small file in dir, synced, and completely or not
-// at all.
+// WriteMarker atomically writes content as JSON to the named file in dir, and syncs it to disk.
 func WriteMarker(dir, name string, content any) error {
 	raw, err := json.MarshalIndent(content, "", "  ")
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 )
 
-// MigrationMarker exists while a node keeps what an older program needs to rebuild state.db: the last snapshot in the
-// older schema, and the log after it. Older programs ignore the file.
+// MigrationMarker is a file that exists while a node preserves the data for a rollback: the last snapshot in the old
+// schema, and the log after it. An older binary can rebuild state.db from that data, and ignores the marker.
 const MigrationMarker = "migration.json"
 
 // Migration is the content of MigrationMarker. It describes state.db before it was migrated.

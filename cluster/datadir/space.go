@@ -5,15 +5,14 @@ import (
 	"fmt"
 )
 
-// ErrNoSpace means that the disk has too little room for an operation, which has changed
-// nothing.
+// ErrNoSpace means that an operation was refused for lack of disk space. The operation has changed nothing.
 var ErrNoSpace = errors.New("not enough disk space")
 
 // spare is how many bytes must be left beside what is about to be written.
 const spare = 64 << 20
 
-// Reserve returns ErrNoSpace if so many bytes, and some to spare, do not fit into what free
-// reports.
+// Reserve returns ErrNoSpace unless free reports at least the given number of bytes plus a margin of 64 MiB. It only
+// checks the space, and does not allocate it.
 func Reserve(free func() (uint64, error), bytes uint64) error {
 	left, err := free()
 	if err != nil {
@@ -25,7 +24,7 @@ func Reserve(free func() (uint64, error), bytes uint64) error {
 	return nil
 }
 
-// Free returns how many bytes can still be written below dir.
+// Free returns the number of bytes available on the file system that contains dir.
 func Free(dir string) (uint64, error) {
 	bytes, err := available(dir)
 	if err != nil {

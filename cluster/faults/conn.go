@@ -17,8 +17,8 @@ const (
 	lossEvery = 10
 )
 
-// WrapConn returns the connection to use in place of one to another node. inbound means that the other node has
-// opened it.
+// WrapConn wraps a connection to another node, so that network faults apply to it. inbound specifies whether the other
+// node opened the connection. If f is nil, WrapConn returns c.
 func (f *Faults) WrapConn(c net.Conn, inbound bool) net.Conn {
 	if f == nil {
 		return c
@@ -57,7 +57,8 @@ func (c *conn) waitWhile(active func(State) bool) bool {
 	return true
 }
 
-// Read implements net.Conn. It waits after the read, because a firewall may begin during it.
+// Read implements net.Conn. It checks for the firewall fault after reading, because the fault may begin during the
+// read.
 func (c *conn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
 	if n > 0 && !c.waitWhile(c.isBlocked) {

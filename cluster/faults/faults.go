@@ -1,12 +1,12 @@
-// Package faults injects faults into a node from within its process: it sets the clock wrong, slows
-// and fills the disk, delays what the node sends, and blocks its inbound connections. hadir chaos uses
-// it on nodes of hadir demo; other nodes have no faults.
+// Package faults injects faults into a node from within its own process. It can skew the clock, simulate a slow or full
+// disk, delay outgoing traffic, and block inbound connections. The command "hadir chaos" uses it on nodes started by
+// "hadir demo". Fault injection is disabled on all other nodes.
 //
 // # Invariants
 //
-//   - A nil *Faults and the zero State change nothing.
-//   - A wrong clock shows the wrong time of day but measures durations correctly.
-//   - Delayed bytes arrive complete and in order, as after TCP retransmissions.
+//   - A nil *Faults and the zero [State] have no effect.
+//   - A skewed clock reports the wrong time of day, but measures durations correctly.
+//   - Delayed bytes arrive complete and in order, as they would after TCP retransmissions.
 package faults
 
 import (
@@ -40,7 +40,7 @@ type Faults struct {
 	changed chan struct{} // closed at the next change
 }
 
-// New returns Faults without any fault.
+// New returns a Faults with no active faults.
 func New() *Faults { return &Faults{changed: make(chan struct{})} }
 
 // Set replaces the state.
@@ -114,13 +114,13 @@ func (f *Faults) adjust(t time.Time) time.Time {
 	return clock.Step(t, time.Duration(s.ClockSeconds)*time.Second)
 }
 
-// Synchronized reports whether a time source keeps the clock right. None does while it has a fault.
+// Synchronized reports whether a time source synchronizes the clock. It returns false while the clock is skewed.
 func (c Clock) Synchronized() bool {
 	s, _ := c.Faults.current()
 	return s.ClockSeconds == 0 && c.System.Synchronized()
 }
 
-// DelayWrite waits for the delay of a write to the log.
+// DelayWrite sleeps for [State.WriteMillis] milliseconds, to simulate a slow write to the log.
 func (f *Faults) DelayWrite() {
 	if s, _ := f.current(); s.WriteMillis > 0 {
 		sleep(context.Background(), time.Duration(s.WriteMillis)*time.Millisecond)

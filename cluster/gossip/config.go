@@ -28,25 +28,24 @@ var (
 
 // Config configures a Gossip. Fields without "optional" are required.
 type Config struct {
-	// Bind is the host:port to listen on, TCP and UDP. An empty host means all interfaces; port 0
-	// selects a free one.
+	// Bind is the host:port to listen on, for both TCP and UDP. An empty host means all interfaces, and port 0 selects
+	// a free port.
 	Bind string
-	// Advertise is the host:port that other nodes use; a host name is resolved once. Port 0 means
-	// the bound one. Optional if Bind names one address.
+	// Advertise is the host:port that other nodes dial. A host name is resolved once, and port 0 means the bound port.
+	// Optional if Bind names a specific address.
 	Advertise string
-	// Seeds are the host:port of nodes to join, at most 64. The default port is the advertised one.
+	// Seeds lists the host:port addresses of up to 64 nodes to join. A missing port defaults to the advertised port.
 	// This node's own address is skipped. Optional.
 	Seeds []string
 	// Keys are the cluster keys.
 	Keys transport.Keys
 	// Meta describes this node. UpdateMeta changes it.
 	Meta Meta
-	// Clock drives the rejoin rounds.
+	// Clock schedules the periodic rejoining of the seeds.
 	Clock clock.Clock
 	// Rand is the source of the jitter. It need not be cryptographic.
 	Rand io.Reader
-	// Logger receives refused nodes and the log of memberlist. Warnings are limited to one a minute
-	// each.
+	// Logger receives memberlist's log and warnings about refused nodes. Each warning is logged at most once a minute.
 	Logger *slog.Logger
 
 	// Tests replace the resolver of the standard library and the configuration of memberlist.

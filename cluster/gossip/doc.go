@@ -1,38 +1,38 @@
-// Package gossip finds the other nodes and distributes a small description of each one, with
+// Package gossip discovers other nodes and distributes a small amount of metadata about each node. It is built on
 // hashicorp/memberlist.
 //
 // # Purpose
 //
-// A fresh node learns from gossip which peers exist, whether they belong to a cluster, and whether they were
-// started with the same bootstrap set. The cluster page learns the HTTP address and the version of each node.
+// A new node uses gossip to learn which peers exist, whether they belong to a cluster, and whether they propose the
+// same bootstrap set. The metadata also includes each node's HTTP address and version.
 //
 // # Non-goals
 //
-// Gossip is a hint. It adds and removes no voters, routes no writes, and proves no node alive: the leader can be
-// missing here, and a dead node can be listed for several seconds. What node RPC returns is always at least as new.
-// Gossip carries no user data.
+// Gossip provides only hints. It does not add or remove voters, route writes, or prove that a node is alive. The leader
+// can be missing from the list, and a dead node can remain listed for several seconds. Information from the node RPC is
+// always at least as recent. Gossip carries no user data.
 //
 // # Invariants
 //
-//   - All traffic is encrypted with a key derived from the cluster key. Without a cluster key (development) the
-//     bind and advertise addresses, the seeds and the members must be on loopback.
-//   - A node with the id of another cluster is never a member. A node without a cluster id is accepted, so that
-//     fresh nodes find each other. A fresh node between two clusters does not connect them: each node is checked
-//     separately, also in a merged state.
-//   - A member's name is its server id, so a node that returns under a new address is the same member. It is
-//     accepted once it has left the old address, or that is known to be dead (reclaimAfter).
-//   - memberlist calls the hooks under its own lock and in its packet loop. They take one short mutex, never block
-//     and never call memberlist.
-//   - memberlist forgets dead nodes and synchronises only with living ones, so two halves of a healed partition
-//     would stay separate. The seeds are therefore joined again periodically. Members that no seed leads to are
-//     found by the owner, which calls Join.
+//   - All traffic is encrypted with a key derived from the cluster key. Without a cluster key (in development), the
+//     bind address, the advertised address, the seeds and all members must be on loopback.
+//   - A node with another cluster's id is never a member. A node without a cluster id is accepted, so that new nodes
+//     can find each other. A new node that sees two clusters does not bridge them, because every node is validated
+//     separately, even when member lists are merged.
+//   - A member's name is its server id, so a node that returns at a new address is the same member. The new address is
+//     accepted once the node has left its old address, or has been considered dead there for reclaimAfter.
+//   - memberlist calls this package's hooks under its own lock and from its packet loop. The hooks hold one mutex
+//     briefly, never block, and never call back into memberlist.
+//   - The seeds are rejoined periodically. memberlist forgets dead nodes and synchronizes only with live nodes, so the
+//     two sides of a healed partition would otherwise stay separate. The caller must find any members that no seed
+//     leads to, and pass their addresses to [Gossip.Join].
 //
 // # Trade-offs
 //
-//   - Host names are resolved here. memberlist would first send a DNS ANY query over TCP, which many servers refuse
-//     slowly.
-//   - memberlist returns pointers into its live state, so this package copies each member in the event hooks.
-//   - The label on packets is the same for all clusters, so a packet of another cluster costs an attempt to decrypt
-//     it. In return the nodes of a cluster see each other in every step of a key rotation, whichever key is first.
-//   - memberlist limits descriptions to 512 bytes. Start and UpdateMeta return an error for a larger one.
+//   - This package resolves host names itself. memberlist would first send a DNS ANY query over TCP, which many servers
+//     are slow to refuse.
+//   - memberlist returns pointers into its live state, so the event hooks copy each member.
+//   - All clusters use the same packet label, so a packet from another cluster costs a decryption attempt. In return,
+//     nodes see each other at every step of a key rotation, regardless of which key is first.
+//   - memberlist limits metadata to 512 bytes. [Start] and [Gossip.UpdateMeta] return an error for larger metadata.
 package gossip

@@ -36,8 +36,9 @@ type Gossip struct {
 	closed bool
 }
 
-// Start opens the ports and joins the seeds in the background. It blocks only for name lookups, at
-// most 5 s. Errors: ErrMetaTooLarge, ErrBadMeta, ErrKeyRequired, or those of the network.
+// Start opens the ports and joins the seeds in the background. It blocks only for name lookups, for at most 5 s. It
+// returns ErrMetaTooLarge or ErrBadMeta for invalid metadata, ErrKeyRequired if an address needs a cluster key, or a
+// network error.
 func Start(cfg Config) (*Gossip, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
@@ -64,19 +65,19 @@ func Start(cfg Config) (*Gossip, error) {
 // seeds for one round.
 func (g *Gossip) OnlyOwnSeeds() bool { return g.ownSeeds.Load() }
 
-// Members returns a copy of the living members of this cluster and of the nodes without a cluster,
-// this node included, sorted by id.
+// Members returns the live members of this cluster and the live nodes that have no cluster, sorted by id. The result is
+// a copy, and includes this node.
 func (g *Gossip) Members() []Member {
 	return g.list.Load().members.list(g.hooks.local.Load().meta.ClusterID)
 }
 
-// Changes returns a channel that receives a value after Members may have changed. Several changes
-// can cause one value. There is one channel, so it supports one reader.
+// Changes returns a channel that receives a value when the result of Members may have changed. Notifications are
+// coalesced. Every call returns the same channel, so there must be only one reader.
 func (g *Gossip) Changes() <-chan struct{} { return g.changed }
 
-// UpdateMeta replaces the description of this node; its ID must stay the same. It blocks for at
-// most half a second while the update starts to spread. Other nodes may receive it after UpdateMeta
-// has returned nil. Errors: ErrMetaTooLarge, ErrBadMeta, ErrClosed.
+// UpdateMeta replaces this node's metadata, whose ID must stay the same. It blocks for at most half a second, and other
+// nodes may receive the update after it returns. If it returns ErrMetaTooLarge, ErrBadMeta or ErrClosed, the previous
+// metadata remains in effect.
 func (g *Gossip) UpdateMeta(meta Meta) error {
 	encoded, err := meta.encode()
 	if err != nil {
@@ -100,9 +101,8 @@ func (g *Gossip) UpdateMeta(meta Meta) error {
 	return nil
 }
 
-// Leave announces that this node leaves, and waits until another node has received it, at most for
-// timeout, which must be positive. Afterwards only Close may be called; Members returns its last
-// content.
+// Leave announces that this node is leaving, and waits up to timeout for the announcement to be broadcast. timeout must
+// be positive. Afterwards, only Close and Members may be called, and Members returns the last known list.
 func (g *Gossip) Leave(timeout time.Duration) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -114,8 +114,8 @@ func (g *Gossip) Leave(timeout time.Duration) error {
 	return g.list.Load().leave(timeout)
 }
 
-// Close stops this node without an announcement. It blocks until the ports are closed and a running
-// rejoin has ended, at most for streamTimeout. It may be called twice.
+// Close stops gossip without notifying other nodes. It waits for the ports to close and for any rejoin in progress,
+// whose network operations time out after streamTimeout. It is safe to call more than once.
 func (g *Gossip) Close() error {
 	g.mu.Lock()
 	defer g.mu.Unlock()

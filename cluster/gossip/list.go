@@ -56,8 +56,9 @@ func (l *list) leave(timeout time.Duration) error {
 	return nil
 }
 
-// Move announces this node at new addresses: advertise as for Config.Advertise, the others as in Meta. The node then
-// knows no other member until one is joined. After an error it has no gossip, and the call may be repeated.
+// Move restarts gossip with new addresses. The arguments correspond to [Config.Advertise], [Meta.PeerAddr] and
+// [Meta.HTTPURL]. Afterwards, the node knows no other members until the next join. After an error, gossip may be
+// stopped, and the call can be retried.
 func (g *Gossip) Move(advertise, peerAddr, httpURL string) error {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -85,7 +86,8 @@ func (g *Gossip) Move(advertise, peerAddr, httpURL string) error {
 	return g.startList(advertise)
 }
 
-// Join exchanges the members with the node at a gossip address, ip:port. It blocks for at most twice streamTimeout.
+// Join exchanges member lists with the node at the gossip address addr, given as ip:port. It blocks for at most twice
+// streamTimeout.
 func (g *Gossip) Join(addr string) error {
 	if g.life.Err() != nil {
 		return ErrClosed

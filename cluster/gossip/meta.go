@@ -17,30 +17,30 @@ var (
 	ErrBadMeta = errors.New("gossip: invalid node description")
 )
 
-// Meta is the description of a node. All of it is a claim of a node that has the cluster key.
+// Meta is the metadata that a node publishes about itself. The sender is known to have the cluster key, but the values
+// are otherwise unverified.
 type Meta struct {
 	// ID is the raft server id and the gossip name. It is constant while a Gossip runs. Required.
 	ID string
 	// Name is the configured name of the node.
 	Name string
-	// Incarnation is the random number of the data directory.
+	// Incarnation is the random number that identifies the node's data directory.
 	Incarnation uint64
 	// Generation counts the starts on that data directory.
 	Generation uint64
 	// HTTPURL is the URL of the node for browsers.
 	HTTPURL string
-	// PeerAddr is the host:port of package transport.
+	// PeerAddr is the host:port for Raft and the node RPC.
 	PeerAddr string
-	// Version is the version of the program.
+	// Version is the version of the binary.
 	Version string
 	// CommandLevel is the highest command level that the node supports.
 	CommandLevel uint32
 	// ClusterID is empty before bootstrap or join.
 	ClusterID string
-	// BootstrapHash is the hash of the set of server ids that the node would found a cluster with,
-	// or zero.
+	// BootstrapHash is the hash of the server ids with which the node proposes to bootstrap a cluster, or zero.
 	BootstrapHash [32]byte
-	// NonVoter reports whether the node wants to stay a non-voter.
+	// NonVoter reports whether the node is configured as a permanent non-voter.
 	NonVoter bool
 }
 

@@ -5,29 +5,31 @@ import (
 	"strings"
 )
 
-// Code is the reason of a failure, on the wire and in the keys of translations. Values are never changed.
+// Code identifies why a join failed. Codes are sent over the network and used in translation keys, so their values must
+// never change.
 type Code string
 
-// Error says why a server cannot join, and what to do. Two errors with the same code match.
+// Error describes why a server cannot join, and how to fix the problem. Under errors.Is, two Errors match if they have
+// the same code.
 type Error struct {
 	Code Code   `json:"code"`
-	Addr string `json:"addr,omitempty"` // that could not be reached or opened
-	// Cause is for the log of the side that has it.
+	Addr string `json:"addr,omitempty"` // address that could not be reached or bound
+	// Cause is the underlying error. It is for local logging, and is never sent to the other side.
 	Cause error `json:"-"`
 }
 
-// The errors. Some are returned with an address.
+// The reasons why a join can fail. Compare them with errors.Is, because some are returned as copies with an address.
 var (
-	ErrMangled      = &Error{Code: "mangled"}
-	ErrUnknown      = &Error{Code: "unknown"}
-	ErrExpired      = &Error{Code: "expired"}
-	ErrUsed         = &Error{Code: "used"}
-	ErrUnreachable  = &Error{Code: "unreachable"}
-	ErrOtherCluster = &Error{Code: "other_cluster"}
-	ErrWayBack      = &Error{Code: "way_back"}
-	ErrPort         = &Error{Code: "port"}
-	ErrOld          = &Error{Code: "old"}
-	ErrNotNow       = &Error{Code: "not_now"}
+	ErrMangled      = &Error{Code: "mangled"}       // the token is truncated or mistyped
+	ErrUnknown      = &Error{Code: "unknown"}       // the token was never issued, or was cancelled
+	ErrExpired      = &Error{Code: "expired"}       // the token has expired
+	ErrUsed         = &Error{Code: "used"}          // another server has used the token
+	ErrUnreachable  = &Error{Code: "unreachable"}   // the new server cannot reach the member
+	ErrOtherCluster = &Error{Code: "other_cluster"} // the node at the address does not match the token
+	ErrWayBack      = &Error{Code: "way_back"}      // the member cannot connect back to the new server
+	ErrPort         = &Error{Code: "port"}          // the new server cannot listen on one of its ports
+	ErrOld          = &Error{Code: "old"}           // the new server's binary is too old for the cluster
+	ErrNotNow       = &Error{Code: "not_now"}       // the cluster is temporarily unavailable; retry later
 )
 
 const newToken = "create a new one on the page of the servers"

@@ -12,24 +12,26 @@ import (
 	"github.com/hadir-school/hadir/cluster/transport"
 )
 
-// Guest is a new server.
+// Guest describes a new server that has a join token but no cluster key yet.
 type Guest struct {
-	Name  string // that it would like, such as its host name
-	Claim string // random, and the same in each attempt
-	// PeerAddr and GossipAddr are the host:port on which it will listen.
+	Name  string // preferred node name, such as the host name
+	Claim string // random value that identifies this server; must be the same in every attempt
+	// PeerAddr and GossipAddr are the host:port addresses on which the server will listen.
 	PeerAddr, GossipAddr string
-	// PeerAdvertise and GossipAdvertise are where the members reach those. Optional: the address from which this
-	// machine reaches the members.
+	// PeerAdvertise and GossipAdvertise are the addresses that the members will dial. They default to the listen
+	// addresses, with a wildcard host replaced by the local address of the connection to the member.
 	PeerAdvertise, GossipAdvertise string
 }
 
-// Welcome is what a new server needs for its first start.
+// Welcome holds the configuration that a new server needs for its first start.
 type Welcome struct {
 	Grant
 	PeerAdvertise, GossipAdvertise string
 }
 
-// Redeem exchanges a token for the cluster key, at the first member that can answer. Errors are of the type *Error.
+// Redeem exchanges a token for the cluster key. It tries the token's addresses in order, until a member grants the
+// request or refuses it definitively. All errors have type [*Error]. The token may have been consumed despite an error,
+// so a retry must use the same [Guest.Claim].
 func Redeem(ctx context.Context, t Token, g Guest) (Welcome, error) {
 	for _, addr := range []string{g.PeerAddr, g.GossipAddr} {
 		// The system completes a connection that is never accepted, and the member needs no more.

@@ -10,22 +10,23 @@ import (
 	"time"
 )
 
-// Request is what a new server sends, as one JSON value.
+// Request is the JSON message that a new server sends to redeem a token.
 type Request struct {
 	Secret Secret `json:"secret"`
 	Claim  string `json:"claim"`
-	Name   string `json:"name"` // that it would like
+	Name   string `json:"name"` // preferred node name
 	Level  uint32 `json:"level"`
-	// PeerAddr and GossipAddr are where the members will reach it. It listens there while it waits.
+	// PeerAddr and GossipAddr are the new server's advertised addresses. It accepts connections on both while it waits
+	// for the response.
 	PeerAddr   string `json:"peer_addr"`
 	GossipAddr string `json:"gossip_addr"`
 }
 
-// Grant is what a new server receives.
+// Grant is the response to a successful [Request].
 type Grant struct {
 	Name  string   `json:"name"`
 	Keys  string   `json:"keys"`  // content of the key file
-	Seeds []string `json:"seeds"` // gossip addresses, first that of the member that responds
+	Seeds []string `json:"seeds"` // gossip addresses of the members, starting with the responding member
 }
 
 type response struct {
@@ -38,22 +39,24 @@ const (
 	dialTimeout = 4 * time.Second
 )
 
-// Ledger has the tokens of a cluster. Its refusals are of the type *Error; any other error becomes ErrNotNow.
+// Ledger stores a cluster's join tokens. Its methods refuse a request by returning an [*Error]. Any other error is
+// reported to the new server as [ErrNotNow].
 type Ledger interface {
-	// Check refuses a request whose token it may not use.
+	// Check returns an error if the request's token is invalid for this request. It does not consume the token.
 	Check(ctx context.Context, r Request) error
 	// Use checks the request again, and records the use of its token. It returns the name of the new server.
 	Use(ctx context.Context, r Request) (name string, err error)
 }
 
-// Host is a member that answers a new server.
+// Host is the member's side of the join exchange.
 type Host struct {
 	Ledger Ledger // nil while the node is not ready
-	Level  uint32 // of the cluster
-	Grant  Grant  // without the name
+	Level  uint32 // command level of the cluster
+	Grant  Grant  // response template; Serve fills in the name
 }
 
-// Serve answers the request on a connection of a guest. It returns the refusal, too.
+// Serve reads one request from a new server and writes the response. If it refuses the request, it also returns the
+// reason to the caller.
 func (h Host) Serve(ctx context.Context, conn io.ReadWriter) error {
 	var r Request
 	if err := json.NewDecoder(io.LimitReader(conn, maxMessage)).Decode(&r); err != nil {

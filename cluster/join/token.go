@@ -17,11 +17,11 @@ import (
 // Secret is the random part of a token.
 type Secret [16]byte
 
-// Token lets one server join a cluster. It prints as a placeholder.
+// Token authorizes one server to join a cluster. It is redacted when it is printed or logged.
 type Token struct {
 	Pin    transport.Pin
 	Secret Secret
-	Addrs  []string // of the members' peer ports, in the order to try
+	Addrs  []string // peer addresses of members, in the order in which they are tried
 }
 
 // The text of a token is the prefix, and these bytes in base32, which has no character that a messenger takes for
@@ -41,7 +41,7 @@ const (
 
 var alphabet = base32.StdEncoding.WithPadding(base32.NoPadding)
 
-// Reveal returns the text that a person copies. It is the secret itself.
+// Reveal returns the token as text for an operator to copy. The text contains the secret, and must not be logged.
 func (t Token) Reveal() (string, error) {
 	var b cryptobyte.Builder
 	b.AddBytes(t.Pin[:])
@@ -74,8 +74,8 @@ func addAddr(b *cryptobyte.Builder, addr string) {
 	b.AddUint8LengthPrefixed(func(b *cryptobyte.Builder) { b.AddBytes(raw) })
 }
 
-// Parse finds a token in a text. Case, spaces, line breaks, punctuation and the words around it do not matter. The
-// error is ErrMangled.
+// Parse extracts a token from text, ignoring case, white space, punctuation and surrounding words. It returns
+// [ErrMangled] if text contains no intact token.
 func Parse(text string) (Token, error) {
 	text = strings.Map(func(r rune) rune {
 		if 'A' <= r && r <= 'Z' || '0' <= r && r <= '9' {

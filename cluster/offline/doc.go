@@ -1,23 +1,24 @@
-// Package offline works on the data directory of a stopped node: [Inspect] reads it,
-// [Rollback] makes it fit for an older program, and [Recover] makes the last survivor of a
-// cluster a cluster of its own.
+// Package offline operates on the data directory of a stopped node. [Inspect] reads the directory, [Rollback] prepares
+// it for an older binary, and [Recover] turns the last surviving node of a cluster into a single-node cluster.
 //
-// A recovery works on a copy inside the data directory and puts it in place at the end:
+// # Recovery
 //
-//	DIR/recovering/         the copy that is worked on
-//	DIR/recover.json        the copy is complete: from now on the recovery can only be finished
-//	DIR/before-recover-N/   the files as they were
+// A recovery modifies a copy of the files inside the data directory, and moves the copy into place as its last step:
 //
-// The state is first brought to the end of the log: an entry may have been acknowledged
-// although this disk does not show that it was committed. Then the state gets a new epoch and
-// the event that reports the recovery, and becomes a snapshot with a configuration of this one
-// server. The log is emptied, because replaying it would lead to a state without either.
+//	DIR/recovering/         the working copy
+//	DIR/recover.json        marks the copy as complete; from then on, the recovery must be finished
+//	DIR/before-recover-N/   the original files
+//
+// Recover first applies the whole log to the state, because an entry may have been acknowledged even if this node never
+// learned that it was committed. It then assigns a new epoch, appends an event that records the recovery, and writes a
+// snapshot whose configuration contains only this server. Finally it empties the log, because a replay would produce a
+// state without the new epoch and the event.
 //
 // # Invariants of a recovery
 //
-//   - The old files are kept, byte for byte.
-//   - An interruption at any point leaves a node that starts as before, or one that refuses to
-//     start until Recover has finished.
-//   - Two survivors that were both recovered by mistake have different epochs and refuse each
-//     other.
+//   - The original files are preserved byte for byte.
+//   - After an interruption at any point, the node either starts as before, or refuses to start until Recover has been
+//     run to completion.
+//   - If two survivors are both recovered by mistake, they refuse each other because their epochs differ. The epoch is
+//     random, and the chance of a collision is about one in a million.
 package offline

@@ -21,49 +21,50 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Inspection is what the files of a stopped node hold.
+// Inspection summarizes the data directory of a stopped node.
 type Inspection struct {
 	Dir           string
-	Name          string // of the node; "" when its configuration does not contain it
+	Name          string // node name; empty if the node is not in its own Raft configuration
 	Server        string // its raft server id
 	Node          store.NodeInfo
 	State         store.Meta
-	Schema        uint64             // of state.db
-	Zone          string             // of the site
-	Counts        map[string]int     // rows of each bucket of state.db
-	Events        []attendance.Event // the last ones, oldest first
-	Log           LogInfo            // raft.db
-	Configuration raft.Configuration // the latest, committed or not
+	Schema        uint64             // schema version of state.db
+	Zone          string             // time zone of the school
+	Counts        map[string]int     // number of keys in each bucket of state.db
+	Events        []attendance.Event // most recent events, oldest first
+	Log           LogInfo            // summary of the Raft log
+	Configuration raft.Configuration // latest Raft configuration, which may be uncommitted
 	Snapshots     []SnapshotInfo     // newest first
 	Sizes         map[string]int64   // bytes on disk, by file
 	Missing       []string           // files that do not exist
-	Interrupted   bool               // a recovery must be finished
-	Retired       string             // why the node may not start; "" when it may
-	Migration     *datadir.Migration // while the node keeps the way back to an older program
+	Interrupted   bool               // whether a recovery is unfinished
+	Retired       string             // why the node is retired; empty if it is not
+	Migration     *datadir.Migration // non-nil while the node preserves the data for a rollback
 }
 
-// LogInfo is what raft.db holds.
+// LogInfo summarizes a node's Raft log, term and vote.
 type LogInfo struct {
-	First, Last uint64 // entries; 0 when there are none
-	LastTerm    uint64 // of the last entry
-	Term        uint64 // that the server is in
-	VotedTerm   uint64 // of its last vote; 0 when it has never voted
+	First, Last uint64 // indexes of the first and last entries; 0 if the log is empty
+	LastTerm    uint64 // term of the last entry
+	Term        uint64 // current term
+	VotedTerm   uint64 // term of the last vote; 0 if the server has never voted
 	VotedFor    string
-	Unapplied   uint64 // entries after those in state.db and the snapshots
-	Unreadable  string // why not all of it could be read
+	Unapplied   uint64 // number of entries that neither state.db nor a snapshot covers
+	Unreadable  string // why part of the log is unreadable; empty if no read failed
 }
 
-// SnapshotInfo is one of raft's snapshots.
+// SnapshotInfo describes a Raft snapshot.
 type SnapshotInfo struct {
 	ID          string
 	Index, Term uint64
 	Size        int64
-	Seq         uint64 // last event
+	Seq         uint64 // sequence number of the last event
 }
 
-// Inspect reads the files of a stopped node, with the last events, and changes none of them.
-// Missing names files that do not exist; one that is damaged or in use (store.ErrLocked) is an
-// error.
+// Inspect reads the data directory of a stopped node without modifying it. events is the number of recent events to
+// include. Missing files are listed in [Inspection.Missing], and an incomplete log is reported in [LogInfo.Unreadable].
+// Inspect returns an error if a file is otherwise corrupt or is in use ([store.ErrLocked]), or if both node.db and
+// state.db are missing.
 func Inspect(dir string, events int) (Inspection, error) {
 	in := Inspection{Dir: dir, Counts: map[string]int{}, Sizes: map[string]int64{}}
 	if info, err := os.Stat(dir); err != nil {

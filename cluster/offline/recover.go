@@ -28,27 +28,27 @@ import (
 
 // Recovery describes what Recover has done.
 type Recovery struct {
-	Server   string   // id of the survivor
-	Cluster  string   // id, which stays
-	OldEpoch uint64   // of the history
-	Epoch    uint64   // of history and membership from now on
-	Seq      uint64   // last event, which reports the recovery
-	Replayed int      // entries of the log that were not applied before
-	Waiting  int      // queued check-ins of this node whose decisions are lost with the others
+	Server   string   // server id of the surviving node
+	Cluster  string   // cluster id, which a recovery preserves
+	OldEpoch uint64   // history epoch before the recovery
+	Epoch    uint64   // new history epoch and membership epoch
+	Seq      uint64   // sequence number of the event that records the recovery
+	Replayed int      // number of log entries that the recovery applied
+	Waiting  int      // number of check-ins queued again because their decisions were lost with the other nodes
 	Lost     []string // names of the other servers of the old configuration
 	Before   string   // directory with the old files
 }
 
-// Config is what a recovery needs.
+// Config configures [Recover] and [Rollback].
 type Config struct {
 	DataDir string
-	By      string // who runs it, for the audit trail
+	By      string // name of the operator, for the audit trail
 	Clock   clock.Clock
 	Rand    io.Reader
 	Log     *slog.Logger
 }
 
-// ErrNotMember means that a data directory holds no member of a cluster.
+// ErrNotMember means that the data directory does not belong to a member of a cluster.
 var ErrNotMember = errors.New("not a member of a cluster")
 
 const (
@@ -65,12 +65,14 @@ type marker struct {
 	Done   Recovery
 }
 
-// Recover makes the stopped node in a data directory the only member of its cluster, under a
-// new epoch: from then on the other members are refused. The old files stay beside the new
-// ones. Run again, it finishes a recovery that was interrupted.
+// Recover makes the stopped node in cfg.DataDir the only member of its cluster. It assigns a new epoch, so the node
+// refuses the former members from then on. The original files are kept in [Recovery.Before]. If an earlier recovery was
+// interrupted, Recover finishes it.
 //
-// Errors: store.ErrLocked while the node runs, ErrNotMember, datadir.ErrNoSpace, or damage.
-// Unless the error is datadir.ErrInterrupted, nothing has changed.
+// It returns [store.ErrLocked] if the node is running. After that error, [ErrNotMember], [datadir.ErrNoSpace] or an
+// error about corrupt data, the node's files are unchanged. After [datadir.ErrInterrupted], the node refuses to start
+// until Recover is run again. An I/O error in the last steps can leave the recovery either unfinished or complete;
+// [Inspect] shows which.
 func Recover(ctx context.Context, cfg Config) (Recovery, error) {
 	if done, begun, err := finish(cfg.DataDir); begun || err != nil {
 		return done, err

@@ -17,33 +17,35 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Formats is what an older program can read.
+// Formats describes the storage formats that an older binary can read.
 type Formats struct {
-	Schema   uint64 // of state.db and snapshots
+	Schema   uint64 // highest schema version of state.db and snapshots
 	Level    uint32 // highest command level
-	Segments bool   // it reads a log in raft.wal
+	Segments bool   // whether it can read a log in raft.wal
 }
 
 // Undone describes what Rollback has changed.
 type Undone struct {
-	MovedLog     bool // from raft.wal to raft.db
-	DeletedState bool // the next start rebuilds it
+	MovedLog     bool // the log was moved from raft.wal to raft.db
+	DeletedState bool // state.db was deleted, and the next start rebuilds it
 }
 
 // Errors of Rollback.
 var (
-	// ErrNoWayBack means that the older program cannot read what is needed to rebuild the state.
+	// ErrNoWayBack means that a rollback is impossible, because the older binary could not rebuild the state from this
+	// node's snapshot and log.
 	ErrNoWayBack = errors.New("this node cannot go back")
-	// ErrQueued means that the outbox has check-ins that the older program cannot read.
+	// ErrQueued means that the outbox contains check-ins that the older binary cannot read. Drain it, and retry.
 	ErrQueued = errors.New("this node cannot go back yet")
 )
 
-// Rollback makes the directory of a stopped node fit for an older program. It moves the log to where that program
-// expects it, and deletes a state.db of a newer schema: the program rebuilds it from the last snapshot and the log.
-// Votes, entries and node.db keep their content, so raft sees only a restart. cfg needs DataDir, Clock and Log.
+// Rollback prepares the data directory of a stopped node for an older binary. It moves the log to where that binary
+// expects it. If state.db has a newer schema, Rollback deletes it, and the older binary rebuilds it from the last
+// snapshot and the log. Votes, log entries and node.db are preserved, so to Raft the rollback is an ordinary restart.
+// cfg must set DataDir, Clock and Log.
 //
-// After ErrNoWayBack, ErrQueued, store.ErrLocked, ErrNotMember and datadir.ErrNoSpace nothing has changed. After any
-// other error or an interruption this program can still start, and Rollback can run again.
+// After [ErrNoWayBack], [ErrQueued], [store.ErrLocked], [ErrNotMember] or [datadir.ErrNoSpace], nothing has changed.
+// After any other error or an interruption, the current binary can still start, and Rollback can be run again.
 func Rollback(ctx context.Context, cfg Config, to Formats) (done Undone, err error) {
 	in, err := Inspect(cfg.DataDir, 0)
 	if err != nil {

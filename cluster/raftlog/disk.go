@@ -186,8 +186,8 @@ func (d *disk) deleteOnce(lo, hi uint64) error {
 	return d.run("delete_range", func() error { return d.backend.DeleteRange(lo, hi) })
 }
 
-// IsNotFound reports whether err means that an entry or a key does not exist. Stores keep working.
-// raft itself compares the text for keys.
+// IsNotFound reports whether err, which must be non-nil, means that an entry or a key does not exist. Such an error
+// does not halt the store. A missing key is recognized by the error text, as it is in hashicorp/raft.
 func IsNotFound(err error) bool {
 	return errors.Is(err, raft.ErrLogNotFound) || err.Error() == "not found"
 }

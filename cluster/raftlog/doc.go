@@ -1,24 +1,26 @@
-// Package raftlog stores the Raft log and the votes of a node.
+// Package raftlog stores a node's Raft log, term and vote.
 //
-// [LogStore] is the log and stable store of hashicorp/raft. It stops the node when the disk fails or hangs. raft.db
-// (bbolt) has the term and the vote. The entries are in segments in raft.wal (raft-wal), or in raft.db, too
-// ([LogStoreOptions].Bolt). Only this package knows both places.
+// [LogStore] implements the log store and the stable store of hashicorp/raft. It halts the node when the disk fails or
+// hangs. The term and the vote are stored in raft.db (bbolt). The entries are stored in segment files in raft.wal
+// (raft-wal), or in raft.db if [LogStoreOptions.Bolt] is set. This package hides the difference from its callers.
 //
 // # Invariants
 //
-//   - [LogStore] reports no success after it has failed. A vote (term and candidate) is written completely or
-//     not at all.
-//   - raft.db has the list of segments and an entry that the log has reached. So a start sees that one of both is
-//     missing, shorter or older, and [OpenLogStore] returns [ErrLogIncomplete]. The entry is written with each new
-//     segment, start and stop, and not with each write. Each start begins a new segment, so a copy of only one
-//     of both from before it is refused.
+//   - After its first failure, a [LogStore] fails every read and write.
+//   - The term and the candidate of a vote are written atomically.
+//   - If raft.db or raft.wal is missing, truncated or outdated, [OpenLogStore] returns [ErrLogIncomplete]. To detect
+//     this, raft.db stores the list of segments and an index that the log is known to have reached. That index is
+//     updated for each new segment, at startup and at shutdown, but not on every write.
+//   - Every start begins a new segment. For example, if an operator copies raft.db, restarts the node, and later puts
+//     back only that copy, the copy does not list the new segment and is refused.
 //
 // # Trade-offs
 //
-//   - The watchdog of [LogStore] fires while a system call hangs (pwrite, fdatasync). It cannot fire when a page
-//     fault on the memory map hangs and a garbage collection waits for that thread: only a supervisor outside of
-//     the process can help then.
-//   - For raft, both places for the entries behave in the same way. raft-wal asks for [raft.MonotonicLogStore], with
-//     which raft deletes the whole log after it has installed a snapshot. A follower whose log was longer than the
-//     snapshot then refuses all entries until it is restarted. Instead, entries after a gap replace the log.
+//   - The watchdog of [LogStore] detects a system call that hangs, such as pwrite or fdatasync. It cannot run if a page
+//     fault on the memory map hangs while the garbage collector waits for that thread. Only an external supervisor can
+//     detect that case.
+//   - Both backends behave identically toward Raft, so LogStore does not implement [raft.MonotonicLogStore], although
+//     raft-wal expects it. With that interface, Raft deletes the whole log after installing a snapshot, and a follower
+//     whose log extended beyond the snapshot refuses all entries until it is restarted. Instead, LogStore discards the
+//     old entries when new entries leave a gap.
 package raftlog

@@ -34,7 +34,7 @@ var ErrForeignVote = errors.New("raftlog: raft.db holds a vote written by anothe
 // errVoteOrder means that raft stored a candidate without storing a term first.
 var errVoteOrder = errors.New("raftlog: a vote without a term")
 
-// LogBackend is the store below a LogStore: raft-boltdb's BoltStore, the segments, or a fake.
+// LogBackend is the storage that a LogStore wraps: raft-boltdb's BoltStore, the segment files, or a fake in tests.
 type LogBackend interface {
 	raft.LogStore
 	raft.StableStore
@@ -55,19 +55,20 @@ type LogStoreOptions struct {
 	// first_index, last_index, set, get, vote, open, purge. Optional. It is called concurrently and must
 	// not block.
 	Observe func(op string, d time.Duration)
-	// StallAfter limits one call to the disk while the node is Replaceable. Optional:
-	// DefaultStallAfter.
+	// StallAfter is how long a disk operation may take before the store halts, provided that Replaceable returns true.
+	// Optional: DefaultStallAfter.
 	StallAfter time.Duration
-	// Replaceable reports whether the other nodes can continue at once without this one. While it
-	// returns false, a call may take 15 times as long: a pause of a disk that all nodes share must
-	// not stop all of them. Optional: always true.
+	// Replaceable reports whether the cluster could continue immediately without this node. While it returns false, an
+	// operation may take 15 times StallAfter, so that a pause of shared storage does not halt every node. Optional:
+	// always true.
 	Replaceable func() bool
-	// BeforeWrite is called before entries are written, which fails with its error. Optional. It injects faults.
+	// BeforeWrite is a hook for fault injection that is called before entries are written. If it returns an error, the
+	// write fails and the store halts. Optional.
 	BeforeWrite func() error
-	// Bolt keeps the entries in raft.db, where a write needs two flushes. Optional: they are in
-	// segments, where it needs one.
+	// Bolt stores the entries in raft.db, which takes two syncs per write. By default they are stored in segment files,
+	// which take one.
 	Bolt bool
-	// Log receives what happens to the files. Optional.
+	// Log receives messages about file operations, such as moving the log. Optional.
 	Log *slog.Logger
 
 	segmentSize int // other than the constant, in tests
@@ -93,13 +94,12 @@ func (o *LogStoreOptions) check() error {
 	return nil
 }
 
-// LogStore is the raft.LogStore and raft.StableStore of a node. It adds to its backend: a stop
-// after any error or hanging call, atomic votes, a cache of the newest entries, and deletes in
-// steps.
+// LogStore implements raft.LogStore and raft.StableStore on top of a [LogBackend]. It halts the node when an operation
+// fails or hangs, writes votes atomically, caches the newest entries, and deletes large ranges in batches.
 //
-// It does not implement raft.MonotonicLogStore, because raft would then empty the store on
-// InstallSnapshot while it keeps its own last index. It accepts a gap instead. Neither backend
-// supports raft.CommitTrackingLogStore.
+// It does not implement raft.MonotonicLogStore, because Raft would then empty the store on InstallSnapshot without
+// resetting its own last index. [LogStore.StoreLogs] handles gaps instead. Neither backend supports
+// raft.CommitTrackingLogStore.
 type LogStore struct {
 	*disk
 	logs *raft.LogCache
@@ -167,10 +167,10 @@ func (s *LogStore) loadVote() error {
 // Written returns how many bytes of entries were stored since this store was opened.
 func (s *LogStore) Written() uint64 { return s.written.Load() }
 
-// Writes returns a counter that grows when a write of entries begins and when it ends, so it is odd in between.
+// Writes returns a counter that is incremented before and after each write of entries. It is odd during a write.
 func (s *LogStore) Writes() uint64 { return s.writes.Load() }
 
-// GetLog implements raft.LogStore; raft.ErrLogNotFound is not a failure.
+// GetLog implements raft.LogStore. For a missing entry, it returns raft.ErrLogNotFound without halting the store.
 func (s *LogStore) GetLog(index uint64, log *raft.Log) error {
 	if err := s.err(); err != nil {
 		return err // the cache would still have the entry
@@ -181,10 +181,11 @@ func (s *LogStore) GetLog(index uint64, log *raft.Log) error {
 // StoreLog implements raft.LogStore.
 func (s *LogStore) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
 
-// StoreLogs stores all entries in one transaction. They are on disk when it returns.
+// StoreLogs stores the entries in one transaction. They are durable when it returns nil.
 //
-// Entries after a gap replace the log. raft leaves a gap after it has installed a snapshot. The entries before it may
-// never have been committed, and as a leader raft would send them to other nodes.
+// If the entries leave a gap, as they do after Raft has installed a snapshot, the older entries are deleted first. For
+// example, storing entry 101 in a log that ends at 40 deletes everything up to 40. Those entries may never have been
+// committed, and this node would replicate them if it became the leader.
 func (s *LogStore) StoreLogs(logs []*raft.Log) error {
 	if len(logs) > 0 && logs[0].Index > 1 {
 		prev := logs[0].Index - 1
@@ -206,8 +207,9 @@ func (s *LogStore) StoreLogs(logs []*raft.Log) error {
 // are many. A crash in between leaves no gap, see disk.DeleteRange.
 func (s *LogStore) DeleteRange(lo, hi uint64) error { return s.logs.DeleteRange(lo, hi) }
 
-// Purge deletes the entries before an index, which a snapshot must cover, and removes them from the segments. Other
-// calls wait while up to two segments are copied. With LogStoreOptions.Bolt the entries stay in free pages.
+// Purge deletes all entries below the index before, and erases their data from the segment files. A snapshot must cover
+// these entries. Other calls block while Purge rewrites up to two segments. With [LogStoreOptions.Bolt], the data
+// remains in the free pages of raft.db.
 func (s *LogStore) Purge(before uint64) error {
 	err := s.DeleteRange(0, before-1)
 	if segments, ok := s.backend.(*segmentLog); ok && err == nil {

@@ -20,15 +20,17 @@ import (
 // ErrLocked means that another process has the file open: two nodes use one data directory.
 var ErrLocked = errors.New("raftlog: raft.db is in use by another process")
 
-// OpenLogStore opens or creates the log of a node: the bbolt file at path, for example raft.db, and
-// the directory raft.wal beside it with the entries (modes 0600 and 0700, every write is synced).
-// With opts.Bolt, and on Windows, the entries are in the bbolt file, too. If they are in the other place, it moves
-// them, which takes as long as it takes to write them; after a crash the next call does it again.
+// OpenLogStore opens or creates a node's log. The log consists of the bbolt file at path, such as raft.db (mode 0600),
+// and the directory raft.wal next to it (mode 0700), which holds the entries. Every write is synced. With opts.Bolt,
+// and always on Windows, the entries are stored in the bbolt file instead. Entries in the other location are moved,
+// which takes as long as writing them. If a crash interrupts the move, the next call repeats it.
 //
-// It waits a second for the file lock. Then it scans the bbolt file once for free pages, which takes
-// minutes for gigabytes on a cold disk, so that commits need not write the free list. The watchdog
-// ignores all of this. Errors: ErrLocked, ErrCorrupt for damaged files, ErrLogIncomplete, those of
-// newLogStore and of the operating system.
+// OpenLogStore waits up to one second for the file lock. It then scans the bbolt file for free pages, so that commits
+// need not write the free list. The scan can take minutes for gigabytes of uncached data. The watchdog does not apply
+// to any of these steps.
+//
+// It returns [ErrLocked], [ErrCorrupt], [ErrLogIncomplete], [ErrForeignVote], or an error from the operating system. A
+// failure to load the stored vote is also passed to opts.Halt.
 func OpenLogStore(path string, opts LogStoreOptions) (*LogStore, error) {
 	if err := opts.check(); err != nil {
 		return nil, err
@@ -58,8 +60,8 @@ func OpenLogStore(path string, opts LogStoreOptions) (*LogStore, error) {
 // segmentDir returns the directory of the segments beside a bbolt file.
 func segmentDir(path string) string { return strings.TrimSuffix(path, filepath.Ext(path)) + ".wal" }
 
-// InspectLogStore opens the log of a stopped node for reading and changes no file. Errors: as for
-// OpenLogStore.
+// InspectLogStore opens the log of a stopped node read-only. Like [OpenLogStore], it returns [ErrLocked], [ErrCorrupt],
+// [ErrLogIncomplete], or an error from the operating system.
 func InspectLogStore(path string) (LogBackend, error) {
 	bolt, err := openBolt(path, true)
 	if err != nil {

@@ -40,8 +40,8 @@ var keySegments = []byte("hadir/segments")
 // segmentList is the value of keySegments, as JSON.
 type segmentList struct {
 	types.PersistentState
-	Last   uint64 // the log has reached this entry; written for each segment, start and stop
-	Moving bool   // the entries are in raft.db, and the directory of the segments has a useless copy
+	Last   uint64 // an index that the log has reached; updated for each segment, at startup and at shutdown
+	Moving bool   // the entries are in raft.db, and any segment files are left over from a move
 }
 
 func (l *segmentList) tail() (tail types.SegmentInfo, ok bool) {
@@ -120,7 +120,7 @@ func (s *segmentLog) LastIndex() (uint64, error) {
 	return s.wal.LastIndex()
 }
 
-// DeleteRange implements raft.LogStore. It excludes reads, because raft-wal may close a file that one still uses.
+// DeleteRange implements raft.LogStore. It blocks reads, because raft-wal may close a file that a read is still using.
 func (s *segmentLog) DeleteRange(lo, hi uint64) error {
 	s.closing.Lock()
 	defer s.closing.Unlock()

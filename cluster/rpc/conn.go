@@ -41,9 +41,9 @@ type RemoteError struct{ Text string }
 // Error implements error.
 func (e *RemoteError) Error() string { return "refused by the other node: " + e.Text }
 
-// Handler returns the response to a request, at most MaxBody bytes. ctx ends with the caller's time, when
-// the caller gives up, and with the connection. The caller gets the text of an error as a RemoteError. It is
-// called concurrently.
+// Handler serves a request, and returns a response of at most MaxBody bytes. It is called concurrently. ctx is done
+// when the caller's deadline passes, the caller cancels the request, or the connection closes. If the handler returns
+// an error, the caller receives its text as a [RemoteError].
 type Handler func(ctx context.Context, method string, body []byte) ([]byte, error)
 
 // Conn is one end of a connection. Its methods may be called concurrently.
@@ -64,8 +64,8 @@ type Conn struct {
 	serving map[uint32]context.CancelFunc // requests of the other end
 }
 
-// New returns an end of a connection after its handshake. Run must be called. With a nil handler, a request of
-// the other end ends the connection.
+// New returns a Conn that uses conn, whose handshake must be complete. The caller must call [Conn.Run]. If handle is
+// nil, an incoming request closes the connection.
 func New(conn net.Conn, c clock.Clock, handle Handler) *Conn {
 	out := &Conn{
 		conn: conn, clock: c, handle: handle, wake: make(chan struct{}, 1),
@@ -115,8 +115,9 @@ func (h hearing) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// Call sends a request and waits for the response, or for the end of ctx or of the connection. The errors are
-// ErrUnreachable, *RemoteError, and others after which the other end may have got the request.
+// Call sends a request and waits until the response arrives, ctx is done, or the connection closes. It returns
+// [ErrUnreachable] if the request was not sent, and a [*RemoteError] if the handler failed. After any other error, the
+// peer may or may not have handled the request.
 func (c *Conn) Call(ctx context.Context, method string, body []byte) ([]byte, error) {
 	f := frame{kind: request, method: method, body: body}
 	deadline, limited := ctx.Deadline()

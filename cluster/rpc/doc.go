@@ -1,36 +1,37 @@
-// Package rpc sends requests and responses over one connection between two nodes.
+// Package rpc multiplexes requests and responses over a single connection between two nodes.
 //
 // # Frames
 //
-// Each message is a frame. Numbers are big endian.
+// Each message is one frame. Integers are big-endian.
 //
-//	size u32   bytes that follow
+//	size u32   number of bytes that follow
 //	kind u8
-//	id   u32   of the request; 0 for alive
-//	rest       depends on the kind
+//	id   u32   request id; 0 in an alive frame
+//	payload    depends on the kind
 //
-//	kind      rest
-//	request   time left in ms u32 (0: no limit) | length of the method u8 | method | body
+//	kind      payload
+//	request   timeout in ms u32 (0: no limit) | method length u8 | method | body
 //	response  body
-//	failure   text of the error
-//	cancel    empty: the caller has given up
-//	alive     empty: sent while nothing else may be
+//	failure   error text
+//	cancel    empty; the caller has stopped waiting
+//	alive     empty; a periodic keepalive
 //
-// Responses come in any order: each is sent when it is ready. Frames that are
-// queued at the same time are written together.
+// Each response is sent as soon as it is ready, so responses may arrive in any order. Frames that are queued at the
+// same time are combined into one write.
 //
 // # Invariants
 //
-//   - After ErrUnreachable nothing was sent. After every other error the other end may have the request.
+//   - [ErrUnreachable] means that the request was not sent. After any other error, the peer may have received it.
 //   - A request is sent at most once.
-//   - Each request gets exactly one response, also after a cancel, unless the connection ends. Until then it
-//     counts as one of the maxRequests that may be in progress.
-//   - A connection ends after at most 10 s without a byte from the other end, and at the first frame that is
-//     malformed or too large. Each end sends a frame at least every 2.5 s.
-//   - Sending never blocks the caller: a peer that does not read fills a buffer of limited size.
+//   - Unless the connection closes, every request gets exactly one response, even if it was cancelled. Until then, it
+//     counts toward the limit on requests in flight (maxRequests).
+//   - Each end sends a frame at least every 2.5 s. A connection is closed after at most 10 s without data from the
+//     peer, and on the first malformed or oversized frame.
+//   - Sending never blocks the caller. If the peer stops reading, frames accumulate in a bounded buffer, and calls fail
+//     once it is full.
 //
 // # Versions
 //
-// The format has no version of its own: the name of the protocol in ALPN has it. A change of the format needs a
-// new name there, and nodes that do not share one refuse each other with an error that says so.
+// Frames carry no version number. The version is part of the protocol name that TLS negotiates (ALPN), so a format
+// change requires a new name. Nodes without a common protocol name refuse each other with a version error.
 package rpc

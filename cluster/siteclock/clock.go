@@ -15,7 +15,7 @@ type booted interface {
 	Boot() (id string, since time.Duration)
 }
 
-// Clock is the time of the site on one node. Its methods may be called concurrently.
+// Clock provides the cluster time on one node. It is safe for concurrent use.
 type Clock struct {
 	machine      clock.Clock
 	synchronized func() bool
@@ -45,8 +45,8 @@ type anchor struct {
 	offset time.Duration // the time of the site minus the reading
 }
 
-// New returns a clock that shows the time of its machine until it is adjusted. synchronized reports whether a time
-// source, such as NTP, keeps the machine's clock right. It may be nil.
+// New returns a Clock that follows the system clock, machine, until its first adjustment. synchronized reports whether
+// a time source, such as NTP, synchronizes the system clock. It may be nil.
 func New(machine clock.Clock, synchronized func() bool) *Clock {
 	c := &Clock{machine: machine, synchronized: synchronized, started: machine.Now()}
 	c.state.Store(&state{anchor: c.anchorAt(c.started, 0)})
@@ -61,7 +61,7 @@ func (c *Clock) AfterFunc(d time.Duration, f func()) (stop func() bool) {
 	return c.machine.AfterFunc(d, f)
 }
 
-// Boot returns an id of the last start of the machine, and the time since then. The id is empty if that is unknown.
+// Boot returns the machine's boot id and the time since it booted. The id is empty if this information is unavailable.
 func (c *Clock) Boot() (id string, since time.Duration) {
 	if m, ok := c.machine.(booted); ok {
 		return m.Boot()
@@ -122,8 +122,8 @@ func (c *Clock) change(f func(s *state, reading time.Time, now attendance.Millis
 	c.state.Store(&s)
 }
 
-// Set records that a person has entered the time t. [Clock.Reading] then reports it with the greatest trust, so the
-// time of the site follows at the next adjustment.
+// Set records that an operator has entered t as the current time. [Clock.Reading] then reports that time with the
+// highest trust, so the cluster time adopts it at the next adjustment.
 func (c *Clock) Set(t attendance.Millis) {
 	c.change(func(s *state, reading time.Time, _ attendance.Millis) { s.person = new(c.anchorFor(reading, t)) })
 }
@@ -131,8 +131,9 @@ func (c *Clock) Set(t attendance.Millis) {
 // personTrust is how long the time that a person has set outranks other clocks. It drifts with its machine.
 const personTrust = 24 * time.Hour
 
-// Reading returns the time by this node alone, and what has confirmed it. A time that a person has set comes first.
-// After personTrust it yields to a time source, and otherwise counts like a machine's clock.
+// Reading returns this node's own estimate of the time, and its trust level. A time that an operator has entered takes
+// precedence for 24 hours. After that, a synchronized system clock replaces it. Without a time source, the entered time
+// remains in use, with the trust level [ByMachine].
 func (c *Clock) Reading() Reading {
 	reading := c.machine.Now()
 	person := c.unlessJumped(c.state.Load().person, reading)
@@ -157,8 +158,8 @@ func (c *Clock) self() Voter {
 	return Voter{Reading: c.Reading(), Machine: attendance.MillisOf(c.machine.Now())}
 }
 
-// WasSet reports whether the machine's clock was set to another time, and a quorum has yet to vote on that. The time of
-// this node may then be outdated, for example after a pause.
+// WasSet reports whether the system clock has been changed and a quorum has not yet evaluated the change. In that case
+// this node's cluster time may be outdated, for example after a virtual machine was paused.
 func (c *Clock) WasSet() bool {
 	s, reading := c.state.Load(), c.machine.Now()
 	return c.wasSet(s, c.self(), attendance.MillisOf(c.timeBy(s.anchor, reading)))
@@ -167,10 +168,10 @@ func (c *Clock) WasSet() bool {
 // Status is the state of a Clock.
 type Status struct {
 	View
-	Machine  attendance.Millis // what the clock of this machine shows
-	Paused   bool              // a leader must decide nothing: Doubt or Jumped is set, or a Step is not stored yet
+	Machine  attendance.Millis // current time of the system clock
+	Paused   bool              // the leader must refuse commands: Doubt or Jumped is set, or a Step is pending
 	Jumped   bool              // the leader has yet to store a step, or to set back the replicated clock
-	Disputed bool              // at least half of the responding clocks are over MaxSplit from the time
+	Disputed bool              // at least half of the responding clocks differ from Time by more than MaxSplit
 }
 
 // Status returns the present state.
@@ -182,9 +183,10 @@ func (c *Clock) Status() Status {
 	return Status{v, attendance.MillisOf(reading), v.Doubt != "" || s.ahead || len(s.steps) > 0, jumped, s.disputed}
 }
 
-// Step is a change that the leader must store: a start, a step of the time, or its first confirmation.
+// Step is a clock event that the leader must write to the log: a startup, a jump of the time, or the first confirmation
+// of the time.
 type Step struct {
-	Shift attendance.Shift    // suggested for the run that ends; the leader fills in its last event
+	Shift attendance.Shift    // proposed time correction for the run that ends; the leader sets its last event
 	Next  attendance.ClockRun // the run that begins; for a confirmation, only Checked is set
 }
 

@@ -1,21 +1,34 @@
-// Package siteclock keeps the time of the site: the one time that all nodes use. It can differ from the clock of a
-// machine, because a battery may be flat, a BIOS may have local time, and machines without a network drift apart.
+// Package siteclock maintains the cluster time, or site time: the single time that all nodes use. It can differ from a
+// machine's system clock, because a clock battery may be flat, a BIOS may be set to local time, and machines without
+// network time drift apart.
 //
-// Each node has one [Clock], and everything on the node reads it. It runs on the monotonic clock, and is adjusted twice
-// a second. A follower copies the time of its leader ([Clock.Follow]). Any other node compares the clocks of the voters
-// that answer ([Clock.Judge]): it takes those with the greatest [Trust], and uses their median. A clock that neither a
-// time source, such as NTP, nor a person has confirmed counts only if it is plausible given the last stored time. The
-// last stored time is the replicated clock: the latest time that a leader has stamped on an entry.
+// # Choosing the time
 //
-// The time is in [Doubt] if no clock counts, or if the clocks disagree at a start or a step. The leader then decides
-// nothing. A start lasts until a quorum has agreed on a time ([View.Agreed]), or until the node has copied such a time
-// from a voter.
+// Each node has one [Clock], which all of its components read. The Clock advances with the monotonic clock and is
+// adjusted twice a second. A follower copies the leader's time ([Clock.Follow]). Any other node compares the clocks of
+// the reachable voters, selects those with the highest [Trust], and uses their median ([Clock.Judge]).
 //
-// Unconfirmed clocks cause a step or a doubt after the start only if the machine clock of a responding voter was set.
-// So the time continues when a voter or a source is lost. Every node records those clocks, because it may lead next.
+// A clock is confirmed if a time source such as NTP synchronizes it, or if an operator has entered the time. An
+// unconfirmed clock is used only if it is plausible given the replicated clock, which is the latest timestamp that a
+// leader has written to the log. For example, if the last entry is from 2026, a clock that shows 2010 is ignored.
 //
-// A step is a change of the time by more than [Tolerance]. Each start and each step begins an [attendance.ClockRun],
-// which the leader stores. A step also suggests an [attendance.Shift], which corrects the times stored before it.
+// A time that an operator has entered is kept only in memory, because it would be wrong after the next boot with a flat
+// battery.
 //
-// A time that a person has set is kept only in memory: after the next start with a flat battery it would be wrong.
+// # Unknown time
+//
+// The time is unknown ([Doubt]) if no clock is usable, or if the clocks disagree during startup or a step. The leader
+// decides no commands while the time is unknown. Startup lasts until a quorum has agreed on a time ([View.Agreed]), or
+// until the node has copied an agreed time from a voter.
+//
+// After startup, unconfirmed clocks can cause a step or make the time unknown only if the system clock of a reachable
+// voter has been changed. Losing a voter or a time source therefore does not disturb the time. Every node tracks the
+// voters' system clocks, because any voter may become the next leader.
+//
+// # Steps
+//
+// A step is a change of the time by more than [Tolerance]. Each startup and each step begins an [attendance.ClockRun],
+// a period of continuous time, which the leader stores. A step also proposes a time correction ([attendance.Shift]) for
+// the timestamps stored before it. For example, if an operator corrects the time from 06:00 to 07:00, the proposed
+// correction moves a check-in that was stored at 05:50 to 06:50.
 package siteclock

@@ -10,13 +10,15 @@ import (
 )
 
 const (
-	// Tolerance is the largest difference that drift explains. Only a larger change is a step.
+	// Tolerance is the largest difference that is attributed to clock drift. A larger change is a step.
 	Tolerance = attendance.MaxDrift
-	// MaxSplit is the difference above which one of two clocks must be set wrongly. At a start, neither is believed.
+	// MaxSplit is the largest difference at which two clocks still agree. If two equally trusted clocks differ by more
+	// at startup, one of them must be wrong, and neither is used without a majority.
 	MaxSplit = 5 * Tolerance
 	// MaxGap is the longest time for which a site can plausibly have been switched off: longer than any holiday.
 	MaxGap = 100 * attendance.DayMillis
-	// SettleFor is how long no data expires after a gap of more than two weeks that no source or person has confirmed.
+	// SettleFor is how long data expiry is suspended after the time has advanced by more than two weeks without
+	// confirmation from a time source or an operator. It keeps a wrong clock from deleting data.
 	SettleFor = 7 * attendance.DayMillis
 
 	hour        = attendance.HourMillis
@@ -27,71 +29,71 @@ const (
 	slack       = attendance.Millis(500) // a smaller offset is dropped, so a healthy node shows its own clock
 )
 
-// Trust is what has confirmed a time: nothing but the machine, a time source, or a person. The greatest wins. The
-// numbers are sent to other nodes.
+// Trust ranks clock readings by how they were confirmed. Readings with the highest Trust take precedence. The numeric
+// values are part of the wire format.
 type Trust uint8
 
 // The levels of trust.
 const (
-	ByMachine Trust = 0
-	BySource  Trust = 1
-	ByPerson  Trust = 2
+	ByMachine Trust = 0 // an unconfirmed system clock
+	BySource  Trust = 1 // synchronized by a time source, such as NTP
+	ByPerson  Trust = 2 // entered by an operator
 )
 
-// Reading is the time by the clock of one node.
+// Reading is one node's estimate of the time, with its trust level.
 type Reading struct {
 	Time  attendance.Millis
 	Trust Trust
 }
 
-// Voter is the Reading of a voter that responds.
+// Voter holds the clock readings of a reachable voter.
 type Voter struct {
 	Reading
 	ID      string            // empty for this node
-	Machine attendance.Millis // the clock of its machine, which ignores a time that a person has set
+	Machine attendance.Millis // its system clock, regardless of any time that an operator has entered
 }
 
-// Doubt is why the time is unknown. It is empty while the time is known.
+// Doubt is the reason why the cluster time is unknown. It is empty while the time is known.
 type Doubt string
 
-// The doubts.
+// The reasons why the time can be unknown.
 const (
-	Behind Doubt = "behind" // a clock shows a time before the last stored one
-	Ahead  Doubt = "ahead"  // all clocks show a time long after it
+	Behind Doubt = "behind" // no clock is plausible, and at least one is behind the replicated clock
+	Ahead  Doubt = "ahead"  // all clocks are implausibly far ahead of the replicated clock
 	Split  Doubt = "split"  // the clocks contradict each other
 )
 
-// View is the time of the site, with all that a follower needs to continue it if it becomes the leader.
+// View holds the cluster time, and the state that a follower needs to maintain that time if it becomes the leader.
 type View struct {
 	Time    attendance.Millis
 	Doubt   Doubt
-	Trust   Trust             // of the clocks that count
-	Agreed  bool              // a quorum has confirmed this time, or the earlier one that it continues
+	Trust   Trust             // trust level of the clocks that determined Time
+	Agreed  bool              // whether a quorum has agreed on Time, or on an earlier time that it continues
 	Settles attendance.Millis // no data may expire before this time
 	CurrentRun
 }
 
-// CurrentRun is what a node knows about the current [attendance.ClockRun].
+// CurrentRun describes the current [attendance.ClockRun], the period since the last startup or step.
 type CurrentRun struct {
 	Began   attendance.Millis
 	Floor   attendance.Millis // the last stored time before the run
-	First   uint64            // the seq of its first event
-	MayLag  bool              // a start on stored data or a step back may have left the clock behind
-	Checked bool              // a source or a person has confirmed one of its times
+	First   uint64            // sequence number of the run's first event
+	MayLag  bool              // whether a restart or a backward step may have left the clock behind
+	Checked bool              // whether a time source or an operator confirmed the time during the run
 }
 
-// IsSettled reports whether data may be deleted because of its age.
+// IsSettled reports whether the time is reliable enough to delete expired data.
 func (v View) IsSettled() bool { return v.Doubt == "" && v.Time >= v.Settles }
 
-// Evidence is what a node knows about the time besides its own clock.
+// Evidence holds the inputs to a clock adjustment, other than the node's own clock.
 type Evidence struct {
 	Stored  attendance.Millis // the replicated clock; 0 for a new node
-	Skew    attendance.Millis // by how much the replicated clock may be ahead
-	Seq     uint64            // the last event
+	Skew    attendance.Millis // how far the replicated clock may be ahead of the cluster time
+	Seq     uint64            // sequence number of the last event
 	History uint64            // changes when a restore replaces the stored data
-	Gap     attendance.Span   // the time without events that contains the moment Stored - SettleFor
-	Others  []Voter           // the other voters that answer
-	Quorum  bool              // this node and those that answer are a majority
+	Gap     attendance.Span   // the interval without events that contains the time Stored - SettleFor
+	Others  []Voter           // the other reachable voters
+	Quorum  bool              // whether the reachable voters, including this node, are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
 	Keeps   bool              // the command level allows steps to be stored
 }
@@ -99,8 +101,8 @@ type Evidence struct {
 // isLong reports whether an unconfirmed gap of length d is so long that no data may expire for SettleFor.
 func (e Evidence) isLong(d attendance.Millis) bool { return d > year || d > longGap && !e.Trusted }
 
-// Follow copies the time of another node, or its doubt. If a vote would keep that time, Follow records the clocks as
-// [Clock.Judge] does, because this node may be the next leader.
+// Follow adopts another node's view of the time, including any [Doubt]. If the voters' clocks are consistent with that
+// time, Follow also records them as [Clock.Judge] does, because this node may become the next leader.
 func (c *Clock) Follow(other View, e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
@@ -115,8 +117,9 @@ func (c *Clock) Follow(other View, e Evidence) {
 	})
 }
 
-// Judge adjusts the time to the median of the clocks that count, or puts it in doubt. Without a quorum, a time that was
-// agreed on continues unchanged.
+// Judge computes the cluster time as the median of the most trusted plausible clocks. If they do not determine a time,
+// it sets [View.Doubt]. For example, unconfirmed clocks at 07:00, 07:01 and 14:00 yield 07:01, but the first and the
+// last alone yield [Split] at startup. Without a quorum, a previously agreed time keeps running unchanged.
 func (c *Clock) Judge(e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// Conn is a connection after TLS and preamble. Like any net.Conn it is safe for concurrent use.
+// Conn is a connection that has completed the TLS handshake and the preamble. It is safe for concurrent use.
 type Conn struct {
 	net.Conn // the *tls.Conn
 	peer     Peer

@@ -7,11 +7,14 @@ import (
 	"time"
 )
 
-// Dial connects to a node, runs TLS and the preamble, and returns the connection. It blocks until
-// ctx ends, at most for timeout. Errors: *RefusedError when either side refuses; ErrWrongKey for
-// another cluster key; ErrKeyRequired, before any packet is sent, for an address other than
-// loopback with development keys. ProtocolRaft requires the target's ID, an admitted local node
-// (ErrNotAdmitted) and an open RaftTransport (ErrClosed), which normally dials itself.
+// Dial connects to a node, and performs the TLS handshake and the preamble. It gives up when ctx is done or timeout has
+// elapsed.
+//
+// It returns a [*RefusedError] if either side refuses the other, and [ErrWrongKey] if they share no cluster key. With
+// development keys, it returns [ErrKeyRequired] for a non-loopback address without sending a packet.
+//
+// Normally only [RaftTransport] dials [ProtocolRaft]. That protocol requires target.ID ([ErrWrongServer]), an admitted
+// local node ([ErrNotAdmitted]) and an open RaftTransport ([ErrClosed]).
 func (l *Listener) Dial(ctx context.Context, proto Protocol, target Target, timeout time.Duration) (*Conn, error) {
 	local := l.cfg.Identity.Cluster()
 	if proto == ProtocolRaft {

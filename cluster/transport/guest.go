@@ -17,10 +17,11 @@ import (
 // certificate and sends no preamble.
 const ProtocolJoin Protocol = "hadir-join/1"
 
-// GuestTimeout bounds the connection of a guest after TLS.
+// GuestTimeout limits how long a guest's connection stays open after the TLS handshake.
 const GuestTimeout = 30 * time.Second
 
-// Pin identifies a cluster key to a guest: the first half of the SHA-256 hash of its CA's public key. It is no secret.
+// Pin is the fingerprint by which a guest authenticates a cluster: the first half of the SHA-256 hash of the CA's
+// public key. It is not secret.
 type Pin [16]byte
 
 func pinOf(ca *x509.Certificate) Pin {
@@ -28,10 +29,10 @@ func pinOf(ca *x509.Certificate) Pin {
 	return Pin(sum[:len(Pin{})])
 }
 
-// Pin returns the pin that this node proves to guests.
+// Pin returns the fingerprint of the CA that issued this node's certificate.
 func (l *Listener) Pin() Pin { return pinOf(l.creds.issuer) }
 
-// Reveal returns the content of a key file with these keys. It is the secret itself.
+// Reveal returns the keys in the format of a key file. The result is secret, and must not be logged.
 func (ks Keys) Reveal() string {
 	var text strings.Builder
 	for _, k := range ks.keys {
@@ -71,8 +72,9 @@ func (l *Listener) serveGuest(conn *Conn) {
 	}
 }
 
-// GuestHandshake runs TLS as a guest. It fails with ErrWrongKey unless the other end proves a certificate of the
-// pinned CA, and with ErrVersion if that node accepts no guests. The caller closes raw.
+// GuestHandshake performs the TLS handshake for a new server that has no cluster key. It returns [ErrWrongKey] unless
+// the peer authenticates with a certificate from the pinned CA, and [ErrVersion] if the peer accepts no guests. The
+// caller must close raw, even after an error.
 func GuestHandshake(ctx context.Context, raw net.Conn, pin Pin) (net.Conn, error) {
 	conn := tls.Client(raw, &tls.Config{
 		MinVersion: tls.VersionTLS13,

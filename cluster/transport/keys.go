@@ -65,17 +65,16 @@ func (s secret) derive(info string, size int) ([]byte, error) {
 	return out, nil
 }
 
-// Keys are the keys of a node: the first one is used, all are accepted. They print as a
-// placeholder. The zero Keys is not usable.
+// Keys holds a node's cluster keys. The first key signs and encrypts, and all keys are accepted from peers. Keys are
+// redacted when they are printed or logged. The zero value is not usable.
 type Keys struct {
 	keys     []secret
 	insecure bool
 }
 
-// ParseKeys reads the content of a key file: one base64 key of 32 bytes per line, at most eight,
-// without empty lines, lines that start with # and duplicates. The first key is used, all are
-// accepted. Errors have one line, match ErrBadKey or ErrNoKey, and never contain a part of the
-// input.
+// ParseKeys parses a key file, which contains up to eight base64-encoded keys of 32 bytes, one per line. It skips empty
+// lines, lines that start with #, and duplicate keys. The first key is the active key. Errors are a single line, match
+// ErrBadKey or ErrNoKey, and never quote the input.
 func ParseKeys(text string) (Keys, error) {
 	var ks Keys
 	known := make(map[[keySize]byte]bool)
@@ -133,11 +132,12 @@ func (ks Keys) GossipKeys() ([][]byte, error) {
 // 32 bytes. The first one signs. They are secrets.
 func (ks Keys) MirrorKeys() ([][]byte, error) { return ks.derive(infoMirrorKey) }
 
-// ItemKeys returns the keys of the secrets in items, each of 32 bytes. The first one seals. They are secrets.
+// ItemKeys returns the 32-byte keys that encrypt secret values in replicated items. The first key encrypts new values.
+// The keys are secret.
 func (ks Keys) ItemKeys() ([][]byte, error) { return ks.derive(infoItemKey) }
 
-// BackupKeys returns the keys of backups, each of 32 bytes. The first one encrypts. The last one belongs to the
-// DevelopmentKeys, whose backups any cluster may restore. They are secrets.
+// BackupKeys returns the 32-byte keys for backups. The first key encrypts new backups. The last key is derived from
+// [DevelopmentKeys], so that any cluster can restore a backup made without a cluster key. The other keys are secret.
 func (ks Keys) BackupKeys() ([][]byte, error) {
 	return Keys{keys: slices.Concat(ks.keys, DevelopmentKeys().keys)}.derive(infoBackupKey)
 }

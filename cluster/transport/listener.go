@@ -43,37 +43,37 @@ func keepAlive() net.KeepAliveConfig {
 type Config struct {
 	// Addr is the host:port to listen on.
 	Addr string
-	// Advertise is the host:port at which other nodes reach this one, and its address in raft.
-	// Optional if Addr names one address.
+	// Advertise is the host:port that other nodes dial, and this node's address in the Raft configuration. Optional if
+	// Addr names a specific address.
 	Advertise string
 	// Keys are the cluster keys, or DevelopmentKeys.
 	Keys Keys
 	// Self is the constant part of the identity.
 	Self Self
-	// Identity is the part that changes when the node founds or joins a cluster.
+	// Identity supplies the part of the identity that changes when the node bootstraps or joins a cluster.
 	Identity Identity
-	// Admit decides about each peer that passed all other checks, in both directions; the peer is
-	// Outbound when this node dialled. nil admits. ErrStaleGeneration refuses with its own code,
-	// any other error as not admitted. It is called concurrently and must not block.
+	// Admit is called for each inbound or outbound peer that has passed all other checks. It returns nil to accept the
+	// peer. ErrStaleGeneration refuses the peer with CodeStaleGeneration, and any other error with CodeNotAdmitted.
+	// Admit is called concurrently, and the handshake waits for it, so it must return quickly.
 	Admit func(Peer) error
-	// Lost is called when an inbound raft connection of a peer has ended. A leader keeps its own while
-	// its process runs. Optional. It is called concurrently and must not block.
+	// Lost is called when an inbound Raft connection closes. A running leader keeps its connections open, so this may
+	// indicate that the leader has exited. Lost is called concurrently and must not block. Optional.
 	Lost func(Peer)
 	// Dialled is called with the result of each connection attempt, unless it was interrupted. Optional. It is
 	// called concurrently and must not block.
 	Dialled func(Target, Protocol, error)
-	// Guest serves a connection of ProtocolJoin until it returns or ctx ends. Optional: guests are refused.
+	// Guest serves a ProtocolJoin connection, which is closed when Guest returns or ctx is done. If Guest is nil, such
+	// connections are refused.
 	Guest func(ctx context.Context, conn net.Conn) error
 	// Clock drives all timeouts.
 	Clock clock.Clock
 	// Multiplier multiplies the timeouts of handshakes and of raft's RPCs, for slow machines. Optional: 1.
 	Multiplier int
-	// Rand is a cryptographic source. It may be unsafe for concurrent use.
+	// Rand is a cryptographically secure source of randomness. It need not be safe for concurrent use.
 	Rand io.Reader
 	// Logger receives refused peers (once a minute each) and accept errors.
 	Logger *slog.Logger
-	// Wrap returns the connection to use in place of a new one. Optional. hadir chaos uses it to
-	// inject faults.
+	// Wrap wraps each new connection before its handshake. "hadir chaos" uses it to inject faults. Optional.
 	Wrap func(raw net.Conn, inbound bool) net.Conn
 	// Network carries the connections. Optional: TCP.
 	Network Network
@@ -103,8 +103,7 @@ func (c *Config) scale(timeout time.Duration) time.Duration {
 	return timeout * time.Duration(max(1, c.Multiplier))
 }
 
-// Listener is the TCP port of a node, and dials the ports of other nodes. All methods are safe for
-// concurrent use.
+// Listener accepts connections on a node's peer port, and dials other nodes. It is safe for concurrent use.
 type Listener struct {
 	cfg       Config
 	ln        net.Listener
@@ -130,10 +129,12 @@ type Listener struct {
 	stream     *streamLayer
 }
 
-// Listen opens the port and starts to accept. Raft connections are refused until NewRaftTransport
-// is called and Identity reports admitted; RPC connections wait for ServeRPC. It blocks only
-// while it creates the certificate. Errors: ErrNoKey, ErrKeyRequired, ErrBadServerID, or those of
-// the operating system.
+// Listen creates the node's certificate, opens the port, and accepts connections in the background. Raft connections
+// are refused until NewRaftTransport has been called and Identity reports that the node is admitted. RPC connections
+// wait for ServeRPC.
+//
+// Listen returns ErrNoKey, ErrKeyRequired, ErrBadServerID, or an error from the operating system. After an error, no
+// port is left open.
 func Listen(cfg Config) (*Listener, error) {
 	if err := cfg.check(); err != nil {
 		return nil, err
@@ -201,8 +202,8 @@ func loopbackOnly(_, address string, _ syscall.RawConn) error {
 // Addr returns the advertised address as host:port.
 func (l *Listener) Addr() net.Addr { return hostPort(*l.advertise.Load()) }
 
-// Move advertises another address, as for Config.Advertise. It closes all connections, because those of the former
-// address would only time out.
+// Move changes the advertised address; see [Config.Advertise]. If the address differs from the previous address, Move
+// closes all established connections, which would otherwise hang until they time out.
 func (l *Listener) Move(advertise string) {
 	advertise = cmp.Or(advertise, l.ln.Addr().String())
 	if *l.advertise.Swap(&advertise) != advertise {

@@ -14,7 +14,7 @@ import (
 // that look like digits. Each group has four of those characters and a check character. That finds the group with a
 // wrong character or two exchanged ones, and the hash finds the rest.
 const (
-	// PaperGroups is the number of groups of a key on paper.
+	// PaperGroups is the number of character groups in a key on the printed recovery sheet.
 	PaperGroups = 14
 
 	paperAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
@@ -27,7 +27,7 @@ var paperEncoding = base32.NewEncoding(paperAlphabet).WithPadding(base32.NoPaddi
 
 // TypingError is a mistake in a key that was typed from paper. It matches ErrBadKey.
 type TypingError struct {
-	Group int // the first wrong or missing one, from 1; 0 if the mistake may be anywhere
+	Group int // 1-based number of the first wrong or missing group; 0 if the position is unknown
 }
 
 // Error implements error.
@@ -41,7 +41,8 @@ func (e *TypingError) Error() string {
 // Unwrap returns ErrBadKey.
 func (e *TypingError) Unwrap() error { return ErrBadKey }
 
-// Paper returns each key in groups that a person can type. They are the secrets themselves.
+// Paper formats each key for the printed recovery sheet, as groups of characters that are easy to type. The result is
+// secret, and must not be logged.
 func (ks Keys) Paper() (keys [][]string) {
 	for _, k := range ks.keys {
 		key := k()
@@ -67,8 +68,8 @@ func checkCharacter(position int, data string) byte {
 	return paperAlphabet[double(sum)]
 }
 
-// ParsePaper returns the line of a key file for a key that was typed from paper. It ignores case, spaces and dashes,
-// and reads O as 0, and I and L as 1. Its error is a *TypingError.
+// ParsePaper converts a key that was typed from the recovery sheet into a line of a key file. It ignores case, spaces
+// and dashes, and reads O as 0, and I and L as 1. All errors have type [*TypingError].
 func ParsePaper(typed string) (string, error) {
 	text := strings.Map(func(r rune) rune {
 		switch r = unicode.ToUpper(r); {

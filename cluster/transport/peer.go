@@ -14,11 +14,11 @@ func NodeName(id string) string {
 	return id
 }
 
-// Protocol is one of the two protocols on the port. Its value is the name in ALPN, which gets a new number when the
-// format changes: nodes without a common one refuse each other with ErrVersion.
+// Protocol is the ALPN name of a protocol on the peer port. The name ends in a version number, which increases when the
+// format changes. Nodes without a common version refuse each other with ErrVersion.
 //
-// A later protocol is offered beside the one of the newest release, and never replaces it: the listener accepts both,
-// and the dialler offers both, the later one first. So a cluster can be upgraded node by node.
+// To allow rolling upgrades, a new version must be added alongside the version of the latest release. The listener must
+// accept both, and the dialler must offer both, with the newer version first.
 type Protocol string
 
 // The protocols.
@@ -27,11 +27,11 @@ const (
 	ProtocolRPC  Protocol = "hadir-rpc/2"
 )
 
-// Cluster is what a node knows about its membership.
+// Cluster describes a node's cluster membership.
 type Cluster struct {
 	// ID is the cluster id, empty before bootstrap or join.
 	ID string
-	// Epoch counts manual recoveries of the cluster.
+	// Epoch is the membership epoch, which increases with each manual recovery.
 	Epoch uint64
 	// Admitted reports whether this node may take part in Raft. It is ignored while ID is empty.
 	Admitted bool
@@ -49,23 +49,23 @@ type Identity interface {
 type Self struct {
 	// ID is the raft server id: name and incarnation. See CheckServerID.
 	ID string
-	// Incarnation is the random number of this data directory.
+	// Incarnation is the random number that identifies this data directory.
 	Incarnation uint64
 	// Generation counts the starts on this data directory.
 	Generation uint64
 }
 
-// Peer is the other end of a connection. A certificate proves the ID; the rest is a claim of a node
-// that has the cluster key.
+// Peer describes the other end of a connection. Its ID is verified against its certificate. The peer is known to have
+// the cluster key, but the other values that it reports are unverified.
 type Peer struct {
 	// ID is the raft server id.
 	ID string
 	// ClusterID is empty for a node that has not joined a cluster. Such a peer may use only
 	// discovery and admission.
 	ClusterID string
-	// Epoch is the cluster epoch.
+	// Epoch is the peer's membership epoch; see [Cluster.Epoch].
 	Epoch uint64
-	// Incarnation is the random number of the peer's data directory.
+	// Incarnation is the random number that identifies the peer's data directory.
 	Incarnation uint64
 	// Generation counts the starts on the peer's data directory.
 	Generation uint64
@@ -74,7 +74,7 @@ type Peer struct {
 	Run uint64
 	// Addr is the network address of the other end of the connection.
 	Addr string
-	// Protocol is what the connection is for.
+	// Protocol is the protocol that was negotiated for the connection.
 	Protocol Protocol
 	// Outbound reports whether this node dialled.
 	Outbound bool

@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// Code is the reason of a refusal on the wire. Values are never changed or reused.
+// Code is the wire encoding of the reason for refusing a connection. Values are never changed or reused.
 type Code uint8
 
 // The codes, in the order in which an accepting node checks.
@@ -41,9 +41,9 @@ var (
 	// ErrWrongEpoch means that the nodes belong to different epochs of one cluster: only one of
 	// them took part in a recovery.
 	ErrWrongEpoch = errors.New("transport: wrong cluster epoch")
-	// ErrStaleGeneration means that the same server id has connected with a newer start: the peer
-	// runs on an old copy of a data directory, or two processes use one. Admit hooks return it to
-	// refuse with CodeStaleGeneration.
+	// ErrStaleGeneration means that a newer process with the same server id has already connected. The refused peer
+	// runs on an outdated or duplicated data directory. [Config.Admit] returns this error to refuse a peer with
+	// CodeStaleGeneration.
 	ErrStaleGeneration = errors.New("transport: stale generation")
 	// ErrHandshakeTimeout means that TLS and preamble took too long.
 	ErrHandshakeTimeout = errors.New("transport: handshake timeout")
@@ -65,8 +65,8 @@ func (c Code) err() error {
 	}[c]
 }
 
-// RefusedError is the error of a connection that a preamble ended. It matches the
-// sentinel of its code under errors.Is.
+// RefusedError reports that a connection was refused during the preamble. Under errors.Is, it matches the sentinel
+// error for its code.
 type RefusedError struct {
 	// Code is the reason.
 	Code Code

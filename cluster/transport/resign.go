@@ -15,8 +15,8 @@ var (
 	errAbstains = errors.New("transport: this node does not stand for election now")
 )
 
-// Resign ends this node's leadership of a term: its requests of that term fail from now on. The followers miss the
-// heartbeats and elect another leader, and raft steps down when its lease ends.
+// Resign makes this node give up its leadership of term, by failing all further replication requests for that term. The
+// followers stop receiving heartbeats and elect another leader, and this node steps down when its lease expires.
 func (t *RaftTransport) Resign(term uint64) { t.resigned.Store(term) }
 
 // leads returns an error unless this node may send a finished request as the leader of a term.
@@ -38,8 +38,8 @@ func (t *RaftTransport) leads(term uint64) error {
 // Abstain sets whether this node stays out of elections and refuses transfers of leadership. It still votes.
 func (t *RaftTransport) Abstain(now bool) { t.abstains.Store(now) }
 
-// Replication returns how many entries followers have accepted from this node, and whether one is receiving or
-// installing a snapshot that may still help it.
+// Replication returns the number of entries that followers have accepted from this node, and whether a follower is
+// receiving or installing a snapshot. It ignores a follower that is stuck receiving the same snapshot repeatedly.
 func (t *RaftTransport) Replication() (entries uint64, installing bool) {
 	return t.accepted.Load(), t.installing.Load() > 0
 }

@@ -35,10 +35,12 @@ func (l *Listener) runRPC(conn *Conn, r *rpc.Conn) {
 	l.cfg.Logger.Debug("node RPC connection ended", "peer", conn.peer.ID, "addr", conn.peer.Addr, "error", err)
 }
 
-// Call sends a request to a node and waits for the response; see [rpc.Conn.Call]. All calls to a target share one
-// connection, which is opened on demand and closed with the Listener. rpc.ErrUnreachable also wraps the errors of
-// Dial. A target with the id of another one replaces it. Two targets may have one address: a server can get that of
-// another one which is down.
+// Call sends a request to a node and waits for the response; see [rpc.Conn.Call]. A dial error is wrapped together with
+// [rpc.ErrUnreachable].
+//
+// All calls to a target share one connection, which is opened on demand and closed with the Listener. Calling a known
+// server id at a new address closes the connection to its old address. Two targets may share an address, because a
+// server can be assigned the address of a server that is down.
 func (l *Listener) Call(ctx context.Context, target Target, method string, body []byte) ([]byte, error) {
 	c := l.client(target)
 	select {
@@ -52,8 +54,8 @@ func (l *Listener) Call(ctx context.Context, target Target, method string, body 
 	return c.conn.Call(ctx, method, body)
 }
 
-// CallAt calls a method of whichever node has an address, over a connection of its own. It returns that node if the
-// handshake has succeeded, even with an error.
+// CallAt sends a request to whichever node listens at addr, over a dedicated connection. If the handshake succeeds, the
+// returned Peer is valid even if the call fails.
 func (l *Listener) CallAt(ctx context.Context, addr, method string, body []byte) (Peer, []byte, error) {
 	conn, err := l.Dial(ctx, ProtocolRPC, Target{Addr: addr}, l.cfg.scale(rpcDialTimeout))
 	if err != nil {

@@ -73,7 +73,7 @@ func route(id raft.ServerID, addr raft.ServerAddress) raft.ServerAddress {
 	return addr + "/" + raft.ServerAddress(id)
 }
 
-// SplitRoute returns the address and the server id in a joined form, such as a stored vote. A plain address has no id.
+// SplitRoute parses "host:port/id", the form in which votes are stored. For a plain host:port, the ID is empty.
 func SplitRoute(joined string) Target {
 	addr, id, _ := strings.Cut(joined, "/")
 	return Target{ID: id, Addr: addr}

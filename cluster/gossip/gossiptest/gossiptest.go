@@ -1,10 +1,11 @@
-// Package gossiptest helps tests that run gossip.
+// Package gossiptest provides utilities for tests that run gossip.
 package gossiptest
 
 import "go.uber.org/goleak"
 
-// IgnoreProbes returns the options with which goleak ignores probes in progress. memberlist shuts down without waiting
-// for them, and they end at their timeout. goleak still finds a memberlist that runs, by its other goroutines.
+// IgnoreProbes returns goleak options that ignore memberlist's probes in progress. memberlist shuts down without
+// waiting for these goroutines, which exit when they time out. goleak still detects a leaked memberlist instance
+// through its other goroutines.
 func IgnoreProbes() []goleak.Option {
 	return []goleak.Option{
 		goleak.IgnoreTopFunction("github.com/hashicorp/memberlist.(*Memberlist).probeNode"),
