@@ -1,7 +1,7 @@
 // Package ui renders the web pages and embeds their style sheet, scripts and icon.
 //
 // Package httpapi/pages decides what a page shows: it fills the structs of this package. A page has its structs in
-// one file, such as duties.go. Package ui reads no data, and knows neither requests nor permissions.
+// one file, such as admin_duties.go. Package ui reads no data, and knows neither requests nor permissions.
 //
 // # Invariants
 //

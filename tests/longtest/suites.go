@@ -36,7 +36,7 @@ var All = []Suite{
 		"TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes", "TestSchoolGrowsByTokensAndLosesItsFirstServer",
 		"TestSetupBehindNginxHasOnlyTheAdvertisedAddress").alias("proxy").
 		checks("node/setup node/choices node/serve cluster/join jobs/backup school/site/backups school/site/servers " +
-			"httpapi/pages/address.go httpapi/web/proxy.go"),
+			"httpapi/pages/servers_address.go httpapi/web/proxy.go"),
 	long("year", "./tests/system", "TestSchoolLivesAYearByTheGuide").
 		checks("school/people school/imports school/reports/recap school/site/checklist httpapi/pages"),
 	long("class-lists", "./tests/http", "TestClassListsOfGeneratedYears").
@@ -65,7 +65,7 @@ var All = []Suite{
 			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md " +
 			"docs/operate/three-hosts.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").
-		checks("go.mod cmd/hadir/version.go ui/ui.go ui/assets.go ui/dist docs/operate/source.md"),
+		checks("go.mod cmd/hadir/version.go ui/ui.go ui/page_assets.go ui/dist docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
 		"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64").
 		checks("node/desktop cmd/hadir/desktop.go */*_windows.go */*/*_windows.go"),
@@ -100,8 +100,8 @@ var All = []Suite{
 	long("teaching", "./tests/browser", "TestDayOfLessonsOnAPhone", "TestTeachersAndKiosksSeeAWrongClock",
 		"TestRollAndLessonAskOnAnotherDayThanThePhones", "TestReviewerGivesACheckInAnotherTime",
 		"TestPhoneResendsLessonsInOrderAndShowsARefusal", "TestTeachersFirstPageWithoutAGate").
-		checks("school/lessons ui/lesson.go ui/css ui/templates ui/src httpapi/pages/lesson*.go " +
-			"httpapi/pages/deviceday.go httpapi/pages/resend*.go school/resend"),
+		checks("school/lessons ui/day_lesson.go ui/css ui/templates ui/src httpapi/pages/day_lesson*.go " +
+			"httpapi/pages/day_deviceday.go httpapi/pages/day_resend*.go school/resend"),
 	long("failover", "./tests/browser", "TestPageShowsKillFreezeAndLostMajorityAndLosesNothing",
 		"TestPageAtANodeTellsARealFailover").
 		checks("ui/src/stage ui/src/cluster.ts ui/templates/stage.html ui/css/cluster.css demo/*.go demo/front " +
@@ -140,7 +140,7 @@ var All = []Suite{
 		checks("deploy/dist.sh deploy/deb go.mod ui/package.json tests/bench/peers client/api client/bench " +
 			"tests/system/harness */*/*_other.go */*/*_unix.go"),
 	call("go-alone", "test-go-alone").
-		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/assets.go"),
+		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/page_assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").
 		checks("internal/clock tests/timeshift school/*/*_test.go tests/http"),
 
