@@ -12,8 +12,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const accountPath = "/account"
-
 // accountRoutes returns forms without a key: they are safe to repeat, and a second attempt may have another password.
 func (s *Site) accountRoutes() []auth.Route {
 	p, self := newPage(s, "account", s.readAccount), access.SignedIn.About(access.Self)
@@ -97,24 +95,6 @@ func (s *Site) changePassword(r *request, in *form, _ *ui.AccountPage) (next, er
 	}
 	_, err = s.Auth.SetPassword(r.Request, in.key, change)
 	return done(accountPath, "password_changed"), err
-}
-
-// refuseGuessable returns an invalid.Field for a new password of the own names of a user. of is the command that
-// creates the user, or has only the id. The API accepts such a password, and the pages then ask for another one.
-func refuseGuessable(r *request, text string, of attendance.PutUser) error {
-	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
-		u := of.Apply(attendance.User{})
-		if of.UserID != 0 {
-			if u, err = tx.User(of.UserID); err != nil {
-				return err
-			}
-		}
-		own, err := people.OwnNames(tx.ReadTx, u)
-		if err != nil {
-			return err
-		}
-		return own.Check(text)
-	})
 }
 
 func setOwnNickname(r *request, in *form, _ *ui.AccountPage) (next, error) {

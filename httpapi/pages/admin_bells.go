@@ -20,8 +20,6 @@ import (
 )
 
 const (
-	bellsPath = "/admin/bells"
-
 	bellBreaks       = 3   // that the form has
 	maxPeriodMinutes = 240 // of a period or a break
 )
@@ -230,14 +228,4 @@ func atPeriodsField(f invalid.Field, special int) error {
 
 func deleteBells(r *request, in *form, _ *ui.Bells) (next, error) {
 	return done(timePath, "bells_deleted"), lessons.DeleteBells(r.Context(), r.Caller, in.keyFor("delete"))
-}
-
-// outsideHours returns the question about a lesson whose periods are not during school; nil for none.
-func outsideHours(r *request, e lessons.Entry) (*ui.Outside, error) {
-	found, err := lessons.FindOutside(r.Context(), r.Caller, e)
-	if err != nil || found == nil {
-		return nil, err
-	}
-	lesson := ui.Extent{Start: wallTime(found.From), End: wallTime(found.Until)}
-	return &ui.Outside{Lesson: lesson, Sessions: uiHours(found.Sessions)}, nil
 }

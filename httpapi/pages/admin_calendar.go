@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -14,11 +13,6 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/imports/calendar"
 	"github.com/hadir-school/hadir/ui"
-)
-
-const (
-	calendarPath       = "/admin/calendar"
-	calendarImportPath = calendarPath + "/import"
 )
 
 func (s *Site) calendarRoutes() []auth.Route {
@@ -100,59 +94,6 @@ func listSpecialDays(
 	return nil
 }
 
-// readSpecialDay returns the row of a special day, with those whom it leaves out.
-func readSpecialDay(
-	tx *access.Scope, id uint64, day attendance.SpecialDay, groups []attendance.Group,
-) (ui.SpecialDay, error) {
-	row := ui.SpecialDay{
-		ID: id, Name: day.Name, Dates: uiDates(day.Dates), Hours: uiHours(day.Sessions), ForAll: len(day.Groups) == 0,
-	}
-	if day.First == day.Last {
-		row.Hours = uiHours(day.SessionsOn(day.First.Weekday()))
-	} else if day.Ends != (attendance.Ends{}) {
-		row.Ends = uiEnds(day)
-	}
-	for _, g := range groups {
-		if slices.Contains(day.Groups, g.ID) {
-			row.Groups = append(row.Groups, g.Name)
-			isDepartment := g.Kind != attendance.Class
-			row.KeepsClass = row.KeepsClass || (isDepartment && day.ClassWeek == attendance.KeepClass)
-			row.ReplacesClass = row.ReplacesClass || (isDepartment && day.ClassWeek != attendance.KeepClass)
-		}
-	}
-	keeping, err := facts.OwnHours(tx, day)
-	if err != nil {
-		return ui.SpecialDay{}, err
-	}
-	row.OwnHours = namesOfShifts(keeping)
-	if day.Except.Until <= day.First {
-		return row, nil
-	}
-	author, err := tx.User(day.Except.UserID)
-	if err != nil {
-		return ui.SpecialDay{}, err
-	}
-	row.Author, row.AuthorThrough = author.Name, min(day.Except.Until-1, day.Last).Time()
-	return row, nil
-}
-
-// uiEnds returns the weekdays that have an end of their own.
-func uiEnds(day attendance.SpecialDay) (all []ui.WeekdayEnd) {
-	for weekday, end := range day.Ends {
-		if end != 0 {
-			all = append(all, ui.WeekdayEnd{Weekday: weekday, At: wallTime(end)})
-		}
-	}
-	return all
-}
-
-func uiDates(d attendance.Dates) ui.Dates {
-	if d == (attendance.Dates{}) {
-		return ui.Dates{}
-	}
-	return ui.Dates{First: d.First.Time(), Last: d.Last.Time()}
-}
-
 func addSpecialDay(r *request, in *form, d *ui.Calendar) (next, error) {
 	day, groups := in.fact("name", "first", "last"), in.pickedIDs()
 	day["kind"], day["groups"] = "off", groups
@@ -188,38 +129,4 @@ func sentEnds(in *form) (ends [7]*string) {
 		}
 	}
 	return ends
-}
-
-// askIfLonger returns the result of a form with special hours. If they lengthen a day, the form comes back with the
-// question. It joins adjacent weekdays that differ in nothing else.
-func askIfLonger(q *ui.Longer, saved next, err error) (next, error) {
-	all, asks := errors.AsType[facts.LongerDays](err)
-	if !asks {
-		return saved, err
-	}
-
-	q.Digest = all.Digest()
-	for _, day := range all {
-		row := ui.LongerDays{
-			Names: day.Names, First: day.Weekday, Last: day.Weekday,
-			Before: uiExtents(day.Before), After: uiExtents(day.After),
-		}
-		i := slices.IndexFunc(q.Days, func(x ui.LongerDays) bool {
-			isSame := slices.Equal(x.Before, row.Before) && slices.Equal(x.After, row.After)
-			return isSame && slices.Equal(x.Names, row.Names) && x.Last+1 == row.First
-		})
-		if i < 0 {
-			q.Days = append(q.Days, row)
-		} else {
-			q.Days[i].Last = row.Last
-		}
-	}
-	return stay(http.StatusConflict), nil
-}
-
-func uiExtents(sessions []attendance.Hours) (all []ui.Extent) {
-	for _, h := range sessions {
-		all = append(all, ui.Extent{Start: wallTime(h.Start), End: wallTime(h.End)})
-	}
-	return all
 }

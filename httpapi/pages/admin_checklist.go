@@ -17,8 +17,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const checklistPath = "/admin/checklist"
-
 // step is a line of a checklist.
 type step struct {
 	// key selects its texts: step.KEY is the title, todo.KEY says what to do, and sofar.KEY shows the figures of its

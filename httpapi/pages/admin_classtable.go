@@ -87,14 +87,6 @@ func readClassRow(tx *access.Scope, class people.Coming, in ui.Inputs) (ui.Class
 	return row, nil
 }
 
-// pathOf returns a route with an id in place of its variable.
-func pathOf(route string, id uint64) string { return strings.Replace(route, "{id}", fmt.Sprint(id), 1) }
-
-// lacking returns the button that makes what some users lack on a page.
-func lacking(path string, users []uint64) ui.Lacking {
-	return ui.Lacking{Count: len(users), Action: onlyPath(path, users)}
-}
-
 // staffChoices returns the options for a homeroom teacher. Namesakes also show the name with which they sign in.
 func staffChoices(staff []attendance.User) (all []ui.Choice) {
 	bearers := make(map[string]int)

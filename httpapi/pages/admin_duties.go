@@ -20,8 +20,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const dutiesPath = "/admin/duties"
-
 func (s *Site) dutiesRoutes() []auth.Route {
 	p := newPage(s, "admin", readDutiesPage)
 	return []auth.Route{
@@ -42,9 +40,6 @@ func readDutiesPage(r *request, d *ui.Duties) error {
 		return err
 	})
 }
-
-// maxTeachers bounds the teachers that the form offers.
-const maxTeachers = 1_000
 
 func readTeachers(tx *access.Scope, d *ui.Duties) error {
 	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}

@@ -19,8 +19,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const groupsPath = "/admin/groups"
-
 func (s *Site) groupRoutes() []auth.Route {
 	list := newPage(s, "admin", readGroupList, "q", "kind", "cursor")
 	p := newPage(s, "admin", readGroupPage, "cursor", "date")

@@ -5,10 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
-	"mime"
-	"mime/multipart"
 	"net/http"
 	"net/url"
 	"slices"
@@ -28,11 +25,6 @@ import (
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
-)
-
-const (
-	importPath  = "/admin/people/import"
-	importsPath = "/admin/imports/"
 )
 
 func (s *Site) importRoutes() []auth.Route {
@@ -103,39 +95,6 @@ func (s *Site) startImport(r *request, _ *form, d *ui.Import) (next, error) {
 		}
 	}
 	return nil, err
-}
-
-// readUpload reads a form with files. It may have the known fields, each once.
-func readUpload(r *request, known ...string) (map[string][]byte, error) {
-	media, params, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type"))
-	if err != nil || media != "multipart/form-data" || params["boundary"] == "" {
-		return nil, problem.New(problem.CodeUnsupportedType, "Send multipart/form-data.")
-	}
-	fields := make(map[string][]byte)
-	parts := multipart.NewReader(r.HTTP.Body, params["boundary"])
-	for range len(known) + 1 {
-		var content []byte
-		part, err := parts.NextPart()
-		if errors.Is(err, io.EOF) {
-			r.ReadWithin(0)
-			return fields, nil
-		}
-		if err == nil {
-			content, err = io.ReadAll(part)
-		}
-		if err != nil {
-			return nil, web.BodyProblem(err)
-		}
-		name := part.FormName()
-		if !slices.Contains(known, name) {
-			break
-		}
-		if _, repeated := fields[name]; repeated {
-			return nil, problem.InvalidField("", invalid.Repeated)
-		}
-		fields[name] = content
-	}
-	return nil, problem.InvalidField("", invalid.Unknown)
 }
 
 // findImport returns the import that the path names. Without one, it returns what to show instead.

@@ -2,30 +2,22 @@ package pages
 
 import (
 	"errors"
-	"net/http"
 	"net/url"
 	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/school/site/letterhead"
-	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	letterheadPath = "/admin/letterhead"
-	// logoPrefix begins the name of the logo among the assets, which a kiosk keeps for times without a connection.
-	logoPrefix = "logo."
-	// logoTimeout leaves time to send a photo over a slow link.
-	logoTimeout = 2 * time.Minute
-)
+// logoTimeout leaves time to send a photo over a slow link.
+const logoTimeout = 2 * time.Minute
 
 func (s *Site) letterheadRoutes() []auth.Route {
 	p := newPage(s, "admin", readLetterheadPage)
@@ -35,19 +27,6 @@ func (s *Site) letterheadRoutes() []auth.Route {
 		upload(letterheadPath+"/logo", letterhead.MaxUpload, p.upload(setLogo)),
 		post(letterheadPath+"/logo/delete", access.Admins, p.form(deleteLogo)),
 	}
-}
-
-// readLetterhead returns the letterhead for the frame of a page.
-func readLetterhead(tx *store.ReadTx) (ui.Letterhead, error) {
-	l, err := letterhead.Get(tx)
-	if err != nil {
-		return ui.Letterhead{}, err
-	}
-	d := ui.Letterhead{Above: l.Above, Address: l.Address, Place: l.Place, Phone: l.Phone, Dial: l.Dial()}
-	if tag := letterhead.LogoTag(tx); tag != "" {
-		d.Logo = "/assets/" + logoPrefix + tag
-	}
-	return d, nil
 }
 
 func readLetterheadPage(r *request, d *ui.LetterheadPage) error {
@@ -102,24 +81,6 @@ func setLogo(r *request, in *form, d *ui.LetterheadPage) (next, error) {
 		}
 	}
 	return done(letterheadPath, "changed"), err
-}
-
-// logo sends the logo to anyone, because the sign-in page has it. The present tag may be cached for ever.
-func (s *Site) logo(r *auth.Request, tag string) error {
-	var picture []byte
-	var media string
-	var isPresent bool
-	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
-		isPresent = tag == letterhead.LogoTag(tx)
-		picture, media, err = letterhead.Logo(tx)
-		return err
-	}); err != nil {
-		return err
-	}
-	if isPresent {
-		r.Header().Set("Cache-Control", cacheForEver)
-	}
-	return r.Send(http.StatusOK, media, picture)
 }
 
 // phoneProgress is the step of the checklist that lets guardians call the school.

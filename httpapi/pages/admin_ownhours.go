@@ -21,11 +21,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	hoursPath    = "/admin/hours"
-	ownHoursPath = hoursPath + "/own"
-)
-
 func (s *Site) hoursRoutes() []auth.Route {
 	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{

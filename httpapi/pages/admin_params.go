@@ -22,8 +22,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const paramsPath = "/admin/params"
-
 func (s *Site) paramsRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readParams)
 	routes := []auth.Route{

@@ -18,11 +18,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	peoplePath = "/admin/people"
-
-	nonTeachingBox = "non_teaching" // in the form about a person
-)
+const nonTeachingBox = "non_teaching" // in the form about a person
 
 func (s *Site) peopleRoutes() []auth.Route {
 	list := newPage(s, "admin", readPeople, append([]string{"cursor"}, peopleParams...)...)
@@ -334,4 +330,22 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 		d.Cancelled.LastDay = cancelled.LastDay.Time()
 	}
 	return stay(http.StatusOK), nil
+}
+
+// refuseGuessable returns an invalid.Field for a new password of the own names of a user. of is the command that
+// creates the user, or has only the id. The API accepts such a password, and the pages then ask for another one.
+func refuseGuessable(r *request, text string, of attendance.PutUser) error {
+	return r.Find(r.Context(), func(tx *access.Scope) (err error) {
+		u := of.Apply(attendance.User{})
+		if of.UserID != 0 {
+			if u, err = tx.User(of.UserID); err != nil {
+				return err
+			}
+		}
+		own, err := people.OwnNames(tx.ReadTx, u)
+		if err != nil {
+			return err
+		}
+		return own.Check(text)
+	})
 }

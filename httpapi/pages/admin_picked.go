@@ -16,10 +16,6 @@ import (
 
 // The forms of these paths name the people who are ticked in the list. Each responds with a page, because a redirect
 // would put the people into the address.
-const (
-	selectionPath = peoplePath + "/selection"
-	movePath      = peoplePath + "/move"
-)
 
 // pickedPeople returns the ids of the ticked people.
 func (f *form) pickedPeople() ([]uint64, error) {

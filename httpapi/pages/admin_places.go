@@ -21,8 +21,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const placesPath = "/admin/places"
-
 func (s *Site) placesRoutes() []auth.Route {
 	p := newPage(s, "admin", readPlaces)
 	return []auth.Route{

@@ -11,10 +11,6 @@ import (
 )
 
 // These pages show what applies, and lead to the forms that change it.
-const (
-	profilePath = "/admin/profile"
-	accessPath  = "/admin/access"
-)
 
 func (s *Site) profileRoutes() []auth.Route {
 	return []auth.Route{

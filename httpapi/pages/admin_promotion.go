@@ -16,8 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const promotionPath = "/admin/promotion"
-
 func (s *Site) promotionRoutes() []auth.Route {
 	p := newPage(s, "admin", readPromotion)
 	return []auth.Route{

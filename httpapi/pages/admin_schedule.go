@@ -6,8 +6,6 @@ import (
 	"net/url"
 	"reflect"
 	"slices"
-	"strconv"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -16,8 +14,6 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/ui"
 )
-
-const schedulePath = "/admin/schedule"
 
 func (s *Site) scheduleRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchedule)
@@ -81,22 +77,6 @@ func deleteVersion(r *request, in *form, _ *ui.Schedule) (next, error) {
 	return done(timePath, "fact_deleted"), err
 }
 
-// hoursValues returns the fields of a form for a session.
-func hoursValues(h attendance.Hours) url.Values {
-	return url.Values{
-		"start": {h.Start.String()}, "tolerance": {strconv.Itoa(int(h.Tolerance))},
-		"absent_from": {h.AbsentFrom.OnClock().String()}, "end": {h.End.OnClock().String()},
-	}
-}
-
-// hoursForm returns the fields of hoursValues for their reader, with the end in a given field.
-func hoursForm(v url.Values, endField string) facts.Form {
-	return facts.Form{
-		"start": v.Get("start"), "tolerance": v.Get("tolerance"), "absent_from": v.Get("absent_from"),
-		"end": v.Get(endField),
-	}
-}
-
 // firstHours returns the first session of a week, or else the usual one.
 func firstHours(week attendance.Week) attendance.Hours {
 	return append(slices.Concat(week[:]...), facts.UsualHours())[0]
@@ -156,17 +136,4 @@ func uiBreak(b attendance.Break) *ui.Break {
 		return nil
 	}
 	return &ui.Break{Start: wallTime(b.Start), End: wallTime(b.End)}
-}
-
-// wallTime returns a minute of the day as a time whose date has no meaning.
-func wallTime(m attendance.Minute) time.Time { return time.Time{}.Add(time.Duration(m) * time.Minute) }
-
-func uiHours(sessions []attendance.Hours) (all []ui.Hours) {
-	for _, h := range sessions {
-		all = append(all, ui.Hours{
-			Start: wallTime(h.Start), LateFrom: wallTime(h.LateFrom()), AbsentFrom: wallTime(h.AbsentFrom),
-			End: wallTime(h.End),
-		})
-	}
-	return all
 }

@@ -15,8 +15,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const timePath = "/admin/time"
-
 func (s *Site) timeRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchoolTime, "month", "q")
 	deleted := func(r *request) error { return done(timePath, "fact_deleted", "month", r.query.Text("month"))(r) }

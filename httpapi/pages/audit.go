@@ -22,11 +22,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	auditPath   = "/admin/audit"
-	journalPath = "/admin/journal"
-)
-
 func (s *Site) auditRoutes() []auth.Route {
 	audit := newPage(s, "admin", s.readAudit,
 		"who", "kind", "days", "event_type", "node_id", "from_home", "before", "at")
@@ -160,21 +155,6 @@ func uiDeed(l acts.Line, seq uint64) ui.Deed {
 		d.Sentence = append(d.Sentence, ui.Piece(piece))
 	}
 	return d
-}
-
-// otherNodes returns links to a page on the other nodes.
-func (s *Site) otherNodes(r *request, path string) (links []ui.Link) {
-	for _, n := range s.Node.Status().Nodes {
-		if n.Name == s.Node.Name() {
-			continue
-		}
-		link := ui.Link{Name: n.Name}
-		if base := nodeURL(r, n); base != "" {
-			link.Href = strings.TrimSuffix(base, "/") + path
-		}
-		links = append(links, link)
-	}
-	return links
 }
 
 // readJournal lists the requests that this node refused. Each node has its own journal.

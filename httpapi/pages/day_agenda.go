@@ -16,9 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// firstPath is the address of the school, and of the icon on a home screen.
-const firstPath = "/"
-
 func (s *Site) agendaRoutes() []auth.Route {
 	self := access.Staff.About(access.Self)
 	return []auth.Route{

@@ -22,12 +22,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	batchesPath    = "/note-batches"
-	batchPath      = batchesPath + "/{id}"
-	classBatchPath = "/groups/{id}/notes"
-)
-
 func batchAt(id uint64) string { return fmt.Sprint(batchesPath, "/", id) }
 
 // batchRoutes returns the routes of one note for many people.

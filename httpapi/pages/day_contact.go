@@ -114,3 +114,22 @@ func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 	}
 	return lists, nil
 }
+
+// uiGuardians returns the guardians of a pupil, or a problem unless the caller may see them.
+func uiGuardians(tx *access.Scope, pupil uint64) (all []ui.Guardian, err error) {
+	if err := tx.NeedGuardians(pupil); err != nil {
+		return nil, err
+	}
+	stored, err := tx.Guardians(pupil)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range stored {
+		g, _ := f.Content.(attendance.Guardian)
+		all = append(all, ui.Guardian{
+			ID: f.ID, Relation: g.Relation.String(), Name: g.Name,
+			Phone: g.Phone.Display(), Digits: string(g.Phone), IsMobile: g.Phone.IsMobile(),
+		})
+	}
+	return all, nil
+}

@@ -11,8 +11,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const doubtsPath = "/doubts"
-
 func (s *Site) doubtRoutes() []auth.Route {
 	p, lists := newPage(s, "records", s.readDoubts), access.Staff.About(access.People)
 	return []auth.Route{

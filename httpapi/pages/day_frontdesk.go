@@ -17,8 +17,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const deskPath = "/desk"
-
 func (s *Site) deskRoutes() []auth.Route {
 	p, inside := newPage(s, "desk", s.readFrontDesk, "q"), newPage(s, "desk", s.readInside)
 	remove := p.deleteFact(attendance.SpecialDayFact, done(deskPath, "fact_deleted"))

@@ -15,8 +15,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const historyPath = "/history"
-
 func (s *Site) historyRoutes() []auth.Route {
 	p, self := newPage(s, "history", readHistory, "cursor", "date"), access.SignedIn.About(access.Self)
 	sick, staff := newPage(s, "history", readSickReport), access.Staff.About(access.Self)

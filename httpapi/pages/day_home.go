@@ -21,8 +21,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const checkInPath = "/check-in"
-
 func (s *Site) homeRoutes() []auth.Route {
 	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)
 	return []auth.Route{
@@ -77,15 +75,6 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.
 func checksOut(tx *access.Scope, u attendance.User) bool {
 	return u.Role != attendance.Student || settings.PupilsCheckOut(tx.ReadTx)
-}
-
-// tapsFor returns the buttons of the check-in page, the one for next first.
-func tapsFor(next string) []ui.Tap {
-	taps := []ui.Tap{{Kind: attendance.In.String()}, {Kind: attendance.Out.String()}}
-	if next == attendance.Out.String() {
-		slices.Reverse(taps)
-	}
-	return taps
 }
 
 func (s *Site) signInPage() page[ui.SignIn] { return newPage(s, "home", s.readSignIn) }

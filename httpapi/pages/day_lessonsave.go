@@ -350,3 +350,13 @@ func afterLesson(day attendance.Day, what string) next {
 		return then(r)
 	}
 }
+
+// outsideHours returns the question about a lesson whose periods are not during school; nil for none.
+func outsideHours(r *request, e lessons.Entry) (*ui.Outside, error) {
+	found, err := lessons.FindOutside(r.Context(), r.Caller, e)
+	if err != nil || found == nil {
+		return nil, err
+	}
+	lesson := ui.Extent{Start: wallTime(found.From), End: wallTime(found.Until)}
+	return &ui.Outside{Lesson: lesson, Sessions: uiHours(found.Sessions)}, nil
+}

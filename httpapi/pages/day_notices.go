@@ -19,8 +19,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const noticesPath = deskPath + "/messages"
-
 func (s *Site) noticeRoutes() []auth.Route {
 	p, pupil := newPage(s, "desk", s.readNotices), access.Staff.About(access.Person)
 	return []auth.Route{

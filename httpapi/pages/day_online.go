@@ -11,8 +11,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const onlinePath = "/online"
-
 func (s *Site) onlineRoutes() []auth.Route {
 	p, lists := newPage(s, "records", s.readOnline), access.Staff.About(access.People)
 	return []auth.Route{

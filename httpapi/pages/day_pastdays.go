@@ -13,16 +13,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Form fields that confirm a backdated change of membership.
-const (
-	announcedField = "past_since"
-	closedPrefix   = "closed." // followed by a month
-)
-
-func isConfirmation(field string) bool {
-	return field == announcedField || strings.HasPrefix(field, closedPrefix)
-}
-
 // confirmation returns the changes of past days that the sender of the form has accepted.
 func (f *form) confirmation() classlist.Confirmation {
 	c := classlist.Confirmation{Since: f.text(announcedField)}

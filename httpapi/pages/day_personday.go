@@ -16,9 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// dayPath is the route of a person's day.
-const dayPath = "/people/{id}/days/{date}"
-
 func (s *Site) personDayRoutes() []auth.Route {
 	p, slip := newPage(s, todayTab.Key, readDayPage), newPage(s, "desk", s.readLateSlip, "print")
 	pupil := access.Staff.About(access.Person)

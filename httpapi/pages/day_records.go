@@ -12,8 +12,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const recordsPath = "/records"
-
 // recordFilters are the parameters that select records.
 var recordFilters = []string{"date", "from", "to", "user_id", "type", "node_id", "q"}
 

@@ -16,8 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const reviewsPath = "/reviews"
-
 func (s *Site) reviewRoutes() []auth.Route {
 	p := newPage(s, "records", s.readReviews, "cursor")
 	return []auth.Route{

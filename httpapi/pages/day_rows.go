@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -189,9 +188,6 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 	return notes, nil
 }
 
-// localPath matches the paths to which a button may return. No other site has such an address.
-var localPath = regexp.MustCompile(`^(/|(/[a-z0-9-]+)+)$`)
-
 // buttonRoutes returns the routes of the buttons in a row, which stand on several pages.
 func (s *Site) buttonRoutes() []auth.Route {
 	p, pupil := s.noPage(), access.Staff.About(access.Person)
@@ -255,8 +251,6 @@ func setNoteState(r *request, in *form, _ *noData) (next, error) {
 	state := facts.Form{"state": in.text("state")}
 	return afterButton(back, "changed"), facts.ChangeNote(r.Context(), r.Caller, in.key, id, seq, state)
 }
-
-var errDuplicate = errors.New("check-in is a duplicate")
 
 // checkInByHand checks the person in the path in or out now. Like any check-in, it needs no quorum.
 func (s *Site) checkInByHand(r *request, in *form, _ *noData) (next, error) {

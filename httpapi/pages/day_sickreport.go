@@ -8,8 +8,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const sickReportPath = historyPath + "/sick"
-
 // readSickReport reads the short form with which a member of the staff reports sick for one day.
 func readSickReport(r *request, d *ui.SickReport) error {
 	return r.readState(func(tx *access.Scope) error {

@@ -243,3 +243,6 @@ func removeStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 	ref := facts.Ref{Kind: attendance.DutyFact, ID: id}
 	return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), ref, 0)
 }
+
+// maxTeachers bounds the teachers that the form offers.
+const maxTeachers = 1_000

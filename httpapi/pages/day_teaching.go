@@ -11,8 +11,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const teachingPath = "/teaching"
-
 func (s *Site) teachingRoutes() []auth.Route {
 	p := newPage(s, todayTab.Key, readTeachingPage, "date")
 	return []auth.Route{get(teachingPath, access.Staff.About(access.Self), p.show).FromHome()}

@@ -16,11 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	cardsPath  = "/admin/cards"
-	readerPath = "/reader" // below cardsPath and auth.KioskPath
-)
-
 func (s *Site) cardRoutes() []auth.Route {
 	test := newPage(s, "admin", readReaderTest)
 	enrolment := newPage(s, "admin", readEnrolment, "user_id", "after")
@@ -105,15 +100,6 @@ func cardGroup(g people.Coming) ui.CardGroup {
 		ID: g.ID, Name: g.Name, People: len(g.People), Cards: len(g.People) - len(missing),
 		Missing: lacking(pathOf(printPath, g.ID), missing),
 	}
-}
-
-// uiBadge returns a PIN, or the end of a card's number. That distinguishes cards, and is useless at a reader.
-func uiBadge(id attendance.Identifier) ui.Badge {
-	b := ui.Badge{Kind: id.Kind.String(), Digits: id.Value}
-	if id.Kind != attendance.MachinePIN {
-		b.Digits = id.Value[max(0, len(id.Value)-4):]
-	}
-	return b
 }
 
 // holderOf returns a user with the badge of a kind.
@@ -209,55 +195,6 @@ func queriedMember(r *request) (uint64, error) {
 	user := r.query.ID("user_id")
 	_, err := r.PathID()
 	return user, cmp.Or(r.query.Done(), err)
-}
-
-// readUnknownCards lists the badges of today and of a running night that have no holder, each with its first check-in.
-func (b rows) readUnknownCards(d *ui.DeskBoard) error {
-	var firsts []uint64
-	seen := make(map[attendance.Identifier]bool)
-	for day, _ := b.tx.Params().Zone.Day(b.since); day <= b.day; day++ {
-		for badge, seq := range b.tx.UnknownBadges(day, attendance.Identifier{}) {
-			if seen[badge] {
-				continue
-			}
-			e, errEvent := b.tx.Event(seq)
-			user, err := b.tx.HolderID(badge)
-			if err := cmp.Or(errEvent, err); err != nil {
-				return err
-			}
-			if tap, _ := e.Detail.(attendance.Tap); user == 0 && tap.At >= b.since {
-				seen[badge] = true
-				firsts = append(firsts, seq)
-			}
-		}
-	}
-	d.AllCards = len(firsts)
-	slices.Sort(firsts)
-	for _, seq := range slices.Backward(firsts[max(0, len(firsts)-maxRowsOf(d)):]) {
-		row, _, err := readUnknownCard(b.tx, seq)
-		if err != nil {
-			return err
-		}
-		d.Cards = append(d.Cards, row)
-	}
-	return nil
-}
-
-// readUnknownCard returns today's check-in of an unknown badge, and the badge.
-func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge attendance.Identifier, err error) {
-	tap, sender, err := people.UnknownBadge(tx, seq)
-	if err != nil {
-		return row, badge, err
-	}
-	device, err := tx.Token(sender)
-	if err != nil {
-		return ui.UnknownCard{}, attendance.Identifier{}, err
-	}
-	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
-	if tap.Badge.Kind.IsScanned() {
-		row.ByHand = tap.Day.String()
-	}
-	return row, tap.Badge, nil
 }
 
 // readCardOwner finds the owner of an unknown card.

@@ -16,8 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const machineFilesPath = "/admin/machine-files/"
-
 // uploadMachineFile starts the preview of a file from a USB stick.
 func (s *Site) uploadMachineFile(r *request, _ *form, d *ui.Bundle) (next, error) {
 	job, err := s.previewMachineFile(r)

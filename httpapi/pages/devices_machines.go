@@ -19,11 +19,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	machinesPath = "/admin/machines"
-	machinePath  = machinesPath + "/{id}"
-)
-
 func (s *Site) machineRoutes() []auth.Route {
 	list, p := s.tokensPage(), newPage(s, "admin", s.readMachine)
 	file := newPage(s, "admin", s.readMachineFile)

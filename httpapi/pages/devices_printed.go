@@ -5,20 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	qr "github.com/piglig/go-qr"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
-)
-
-const (
-	allCardsPath = cardsPath + "/print"
-	printPath    = cardsPath + "/{id}/print"
-	barcodesPath = "/admin/barcodes"
+	qr "github.com/piglig/go-qr"
 )
 
 // cardsPerSheet is how many cards of the size ID-1 fit on A4.

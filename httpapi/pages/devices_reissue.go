@@ -11,9 +11,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// reissuePath is the route on which a pupil gets a new card or password.
-const reissuePath = "/people/{id}/card"
-
 func (s *Site) reissueRoutes() []auth.Route {
 	p, pupil := newPage(s, "", readReissue), access.Staff.About(access.Person)
 	return []auth.Route{

@@ -19,8 +19,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const tokensPath = "/admin/tokens"
-
 func (s *Site) tokensPage() page[ui.Tokens] {
 	return newPage(s, "admin", s.readTokens, "cursor", "scope", "serial")
 }

@@ -22,8 +22,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const childPath = auth.FamilyPath + "/{id}"
-
 // linkHolders may use the pages of guardians that need no child.
 var linkHolders = access.Anyone.And(access.Guardian)
 

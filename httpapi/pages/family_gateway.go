@@ -20,11 +20,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// demoGatewayPath is where the load balancer of a demo serves the demo's gateway.
-const demoGatewayPath = "/demo/gateway"
-
-const gatewayPath = "/admin/gateway"
-
 func (s *Site) gatewayRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readGateway, "preset")
 	return []auth.Route{

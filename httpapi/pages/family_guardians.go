@@ -16,9 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// guardiansPath is the route of a pupil's guardians.
-const guardiansPath = "/people/{id}/guardians"
-
 func (s *Site) guardianRoutes() []auth.Route {
 	p, pupil := newPage(s, "", s.readGuardiansPage), access.Staff.About(access.Person)
 	remove := p.deleteFact(attendance.GuardianFact, done(guardiansPath, "guardian_deleted"))
@@ -29,25 +26,6 @@ func (s *Site) guardianRoutes() []auth.Route {
 		post(guardiansPath, pupil, p.form(saveGuardian)).FromHome(),
 		post(guardiansPath+"/delete", pupil, remove).FromHome(),
 	}
-}
-
-// uiGuardians returns the guardians of a pupil, or a problem unless the caller may see them.
-func uiGuardians(tx *access.Scope, pupil uint64) (all []ui.Guardian, err error) {
-	if err := tx.NeedGuardians(pupil); err != nil {
-		return nil, err
-	}
-	stored, err := tx.Guardians(pupil)
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range stored {
-		g, _ := f.Content.(attendance.Guardian)
-		all = append(all, ui.Guardian{
-			ID: f.ID, Relation: g.Relation.String(), Name: g.Name,
-			Phone: g.Phone.Display(), Digits: string(g.Phone), IsMobile: g.Phone.IsMobile(),
-		})
-	}
-	return all, nil
 }
 
 func (s *Site) readGuardiansPage(r *request, d *ui.GuardiansPage) (err error) {

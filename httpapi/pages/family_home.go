@@ -14,8 +14,6 @@ import (
 )
 
 const (
-	reportPath = childPath + "/report"
-
 	cardDays   = 5  // letters on the card of a child
 	reportDays = 15 // school days among which a report finds the first free one
 )

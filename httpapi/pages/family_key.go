@@ -15,8 +15,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const askKeyPath = auth.FamilyPath + "/ask"
-
 // familyKeyRoutes are the ways in for a phone without a slip.
 func (s *Site) familyKeyRoutes() []auth.Route {
 	ask, key := s.askKeyPage(), newPage(s, "", s.readKey, auth.FamilyCode)

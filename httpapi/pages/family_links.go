@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	qr "github.com/piglig/go-qr"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
@@ -16,11 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
-)
-
-const (
-	linksPath    = "/groups/{id}/links"
-	allLinksPath = "/admin/links"
+	qr "github.com/piglig/go-qr"
 )
 
 // linksPerSheet is how many slips fit on A4.

@@ -2,8 +2,6 @@ package pages
 
 import "github.com/hadir-school/hadir/httpapi/auth"
 
-const familySignOutPath = auth.FamilyPath + "/sign-out"
-
 // signOutGuardian makes a phone forget all its children. It reads no state, so it needs no quorum.
 func signOutGuardian(r *auth.Request) error {
 	r.DropFamilyCookies()

@@ -13,8 +13,6 @@ import (
 	"github.com/hadir-school/hadir/ui/guide"
 )
 
-const mePath = "/me"
-
 func (s *Site) meRoutes() []auth.Route {
 	p := newPage(s, "me", readMe)
 	return []auth.Route{

@@ -5,26 +5,15 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 
-	"github.com/klauspost/compress/gzip"
-
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
-	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
+	"github.com/klauspost/compress/gzip"
 )
-
-func (s *Site) fileRoutes() []auth.Route {
-	return []auth.Route{
-		get("/offline", access.Browsers, s.offline).FromHome(),
-		get("/offline/roll", access.Browsers, s.offlineRoll).FromHome(),
-		part("/offline/classes", access.Staff.About(access.Self), sendKeptClasses).FromHome(),
-		file("/assets/{name}", s.asset).FromAnywhere(),
-		file("/sw.js", s.worker).FromHome(),
-		file("/manifest.webmanifest", s.manifest).FromAnywhere(),
-	}
-}
 
 // offline is the check-in page that a phone keeps for times without a connection. It is the same
 // for all users, without personal data.
@@ -127,4 +116,13 @@ func compress(content []byte) ([]byte, error) {
 	_, err = w.Write(content)
 	err = errors.Join(err, w.Close())
 	return b.Bytes(), err
+}
+
+// tapsFor returns the buttons of the check-in page, the one for next first.
+func tapsFor(next string) []ui.Tap {
+	taps := []ui.Tap{{Kind: attendance.In.String()}, {Kind: attendance.Out.String()}}
+	if next == attendance.Out.String() {
+		slices.Reverse(taps)
+	}
+	return taps
 }

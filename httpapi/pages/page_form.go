@@ -2,7 +2,11 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"io"
+	"mime"
+	"mime/multipart"
 	"net/url"
 	"slices"
 	"strconv"
@@ -16,6 +20,12 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
+)
+
+// Form fields that confirm a backdated change of membership.
+const (
+	announcedField = "past_since"
+	closedPrefix   = "closed." // followed by a month
 )
 
 // readForm reads the fields of a form.
@@ -154,4 +164,41 @@ func (p page[T]) deleteFact(kind attendance.FactKind, then next) handler {
 		}
 		return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: kind, ID: id}, 0)
 	})
+}
+
+func isConfirmation(field string) bool {
+	return field == announcedField || strings.HasPrefix(field, closedPrefix)
+}
+
+// readUpload reads a form with files. It may have the known fields, each once.
+func readUpload(r *request, known ...string) (map[string][]byte, error) {
+	media, params, err := mime.ParseMediaType(r.HTTP.Header.Get("Content-Type"))
+	if err != nil || media != "multipart/form-data" || params["boundary"] == "" {
+		return nil, problem.New(problem.CodeUnsupportedType, "Send multipart/form-data.")
+	}
+	fields := make(map[string][]byte)
+	parts := multipart.NewReader(r.HTTP.Body, params["boundary"])
+	for range len(known) + 1 {
+		var content []byte
+		part, err := parts.NextPart()
+		if errors.Is(err, io.EOF) {
+			r.ReadWithin(0)
+			return fields, nil
+		}
+		if err == nil {
+			content, err = io.ReadAll(part)
+		}
+		if err != nil {
+			return nil, web.BodyProblem(err)
+		}
+		name := part.FormName()
+		if !slices.Contains(known, name) {
+			break
+		}
+		if _, repeated := fields[name]; repeated {
+			return nil, problem.InvalidField("", invalid.Repeated)
+		}
+		fields[name] = content
+	}
+	return nil, problem.InvalidField("", invalid.Unknown)
 }

@@ -296,3 +296,24 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		_ = r.SendText(http.StatusInternalServerError, p.Title()+"\n")
 	}
 }
+
+var errDuplicate = errors.New("check-in is a duplicate")
+
+// problemKey selects the text of a problem. An unknown time has the code of a missing leader, and another remedy.
+func problemKey(p *problem.Problem) string {
+	if errors.Is(p, cluster.ErrTimeUnknown) {
+		return "time_unknown"
+	}
+	if errors.Is(p, home.ErrOwnPassword) {
+		return "own_password"
+	}
+	if errors.Is(p, resend.ErrLost) {
+		return "lost_in_restore"
+	}
+	return string(p.Code)
+}
+
+// isSinglePC reports whether the school has one server, and is no demo.
+func (s *Site) isSinglePC(status cluster.Status) bool {
+	return len(status.Nodes) == 1 && s.Operator.Demo == nil
+}

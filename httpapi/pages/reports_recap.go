@@ -10,15 +10,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
-	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/ui"
 )
-
-const recapPath = "/recap"
 
 var recapParams = recap.Params("all", "start", "letters", "sort")
 
@@ -34,19 +31,6 @@ func (s *Site) recapRoutes() []auth.Route {
 func Language(tag string) sheet.Language {
 	lang, _ := ui.ParseLang(tag)
 	return lang
-}
-
-// paramsOf returns the pairs of parameters that make a selection, and some more.
-func paramsOf(sel recap.Selection, more ...string) []string {
-	more = append(more, "group_id", web.Cursor(sel.GroupID), "revision", web.Cursor(uint64(sel.Revision)))
-	if sel.View == recap.Days {
-		return append(more, "month", sel.Days.Since.Time().Format(attendance.MonthLayout))
-	}
-	return append(more, "view", string(sel.View), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
-}
-
-func recapOf(sel recap.Selection, more ...string) string {
-	return address(recapPath, paramsOf(sel, more...)...)
 }
 
 // readRecap reads a single sheet, or a list of several. The parameter all shows all sheets, for printing.
@@ -153,18 +137,6 @@ func readRecap(r *request, d *ui.Recap) error {
 	return nil
 }
 
-// rowName returns the name in a row, with the date on which the person left the group. A month shows that in its cells.
-func rowName(s recap.Sheet, row recap.Row, lang ui.Lang) string {
-	switch {
-	case row.LastDay == 0 || s.Days == s.Days.Since.Month():
-		return row.Name
-	case row.HasMoved:
-		return lang.Text("sheet.moved", row.Name, lang.Date((row.LastDay + 1).Time()))
-	default:
-		return lang.Text("sheet.left", row.Name, lang.Date(row.LastDay.Time()))
-	}
-}
-
 // indexOf returns the URL of the list of all groups, or "" on that page.
 func indexOf(sel recap.Selection, all bool) string {
 	if sel.GroupID == 0 && !all {
@@ -205,20 +177,6 @@ func linkRevisions(s recap.Sheet, selected bool, zone site, d *ui.Recap) {
 		sel.Revision = 0
 		d.Present = recapOf(sel)
 	}
-}
-
-func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
-	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
-	row := ui.SheetSummary{
-		Attendance: uiAttendance(ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
-		People: len(s.Rows), Revisions: len(s.Revisions), Changed: s.HasChanged(), NotTaken: s.NotTaken.Dates(lang),
-	}
-	if s.IsOutline {
-		id := web.Cursor(s.GroupID)
-		sel.GroupID = 0
-		row.Figures = recapOf(sel, "start", id) + "#group-" + id
-	}
-	return row
 }
 
 // recapPaper returns the table of a sheet. A name links to the person's month.

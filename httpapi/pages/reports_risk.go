@@ -13,20 +13,12 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/risk"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/ui"
-)
-
-const (
-	atRiskPath = "/at-risk"
-	weeksPath  = "/weeks"
-	pupilsPath = "/pupils"
-	limitsPath = "/admin/limits"
 )
 
 func (s *Site) riskRoutes() []auth.Route {
@@ -46,11 +38,6 @@ func riskTabs(current string, params ...string) ui.Tabs {
 		{Key: "risk", Href: address(atRiskPath, params...)}, {Key: "weeks", Href: address(weeksPath, params...)},
 		{Key: "pupils", Href: pupilsPath},
 	}}
-}
-
-// datesOf returns the pairs of parameters that select some days, and some more.
-func datesOf(days attendance.DayRange, more ...string) []string {
-	return append(more, "from", days.Since.String(), "to", (days.Until - 1).String())
 }
 
 // uiSurvey returns the head of a page. Its form keeps what was typed.
@@ -74,10 +61,6 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 		}
 	}
 	return d
-}
-
-func (r *request) reports() risk.Reader {
-	return risk.Reader{Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule}
 }
 
 // riskRows is the number of pupils on a page.
@@ -167,66 +150,12 @@ func (s *Site) addContacts(tx *access.Scope, pupils []ui.RiskPupil) error {
 	return nil
 }
 
-func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
-	row := ui.RiskPupil{
-		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name, Left: p.Left,
-		Totals: uiMisses(p.Totals, lang),
-	}
-	if p.Totals[attendance.Unknown] > 0 {
-		row.Totals = append(row.Totals, uiMiss(p.Totals, attendance.Unknown, lang))
-	}
-	if !p.Left && len(p.Reasons) > 0 {
-		row.Summons = address(summonsOf(p.ID), datesOf(l.Days)...)
-	}
-	for _, phrase := range p.Phrases(lang) {
-		row.Reasons = append(row.Reasons, ui.RiskReason(phrase))
-	}
-	return row
-}
-
-// uiMisses returns the days with S, I, A and T.
-func uiMisses(t attendance.Totals, lang ui.Lang) (all []ui.Miss) {
-	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
-		all = append(all, uiMiss(t, code, lang))
-	}
-	return all
-}
-
-func uiMiss(t attendance.Totals, code attendance.Code, lang ui.Lang) ui.Miss {
-	return ui.Miss{Code: ui.Code(code.String()), Days: lang.Decimal(t[code].Days()), None: t[code] == 0}
-}
-
-// attended returns the share of the school days that were not missed, in percent with one decimal.
-func attended(t attendance.Totals, lang ui.Lang) string {
-	if t.SchoolDays() == 0 {
-		return ""
-	}
-	return lang.Decimal(input.Decimal(int64(attendedShare(t, 1000)), 1))
-}
-
 // firstWithSchool returns the index of the first week with a school day, or the number of weeks.
 func firstWithSchool(weeks []risk.Week) (i int) {
 	for i < len(weeks) && weeks[i] == (risk.Week{}) {
 		i++
 	}
 	return i
-}
-
-// uiWeeks returns the weeks from an index on.
-func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.Week {
-	all := make([]ui.Week, len(weeks)-first)
-	for i, w := range weeks[first:] {
-		t := risk.Sum(w)
-		all[i] = ui.Week{
-			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
-			PerMille: attendedShare(t, 1000),
-		}
-		if len(v.NotTaken) > 0 {
-			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))
-			all[i].HasUnknown = t[attendance.Unknown] > 0
-		}
-	}
-	return all
 }
 
 func readWeeks(r *request, d *ui.Weeks) error {

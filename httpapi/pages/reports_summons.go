@@ -2,7 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"fmt"
 	"net/url"
 	"slices"
 	"strconv"
@@ -18,10 +17,6 @@ import (
 	"github.com/hadir-school/hadir/school/reports/risk"
 	"github.com/hadir-school/hadir/ui"
 )
-
-const summonsPath = "/people/{id}/summons"
-
-func summonsOf(pupil uint64) string { return fmt.Sprintf("/people/%d/summons", pupil) }
 
 // maxSummonsText is the number of characters of a typed text. Longer ones would push the letter beyond its page.
 const maxSummonsText = 60

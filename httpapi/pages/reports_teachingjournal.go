@@ -9,7 +9,6 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/httpapi/auth"
-	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/lessons"
 	"github.com/hadir-school/hadir/school/problem"
@@ -20,28 +19,9 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const teachingJournalPath = "/teaching/journal"
-
 func (s *Site) teachingJournalRoutes() []auth.Route {
 	p := newPage(s, journalTab.Key, readTeachingJournal, "teacher_id", "group_id", "subject", "view", "from", "to")
 	return []auth.Route{get(teachingJournalPath, access.Staff.About(access.OneGroup), p.show).FromHome()}
-}
-
-// journalFilters returns the pairs of parameters that make a selection, without its days.
-func journalFilters(sel teaching.Selection) []string {
-	params := []string{"teacher_id", web.Cursor(sel.TeacherID), "group_id", web.Cursor(sel.GroupID)}
-	if sel.ByPupil {
-		params = append(params, "view", "pupils")
-	}
-	return append(params, "subject", sel.Subject)
-}
-
-func journalParams(sel teaching.Selection) []string {
-	return append(journalFilters(sel), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
-}
-
-func journalOf(l lessons.List) string {
-	return address(teachingJournalPath, journalParams(teaching.Selection{List: l})...)
 }
 
 // readTeachingJournal reads a journal, of this month by default. Without a teacher and a group, callers who read all

@@ -12,15 +12,11 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
-	"github.com/hadir-school/hadir/school/register/untaken"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
-	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/ui"
 )
-
-const timesheetsPath = "/timesheets"
 
 func (s *Site) timesheetRoutes() []auth.Route {
 	p := newPage(s, "staff", s.readTimesheets, timesheet.Params()...)
@@ -98,60 +94,6 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	linkTimesheets(report.Selection, d)
 	fillTimesheets(report, lang, d)
 	return nil
-}
-
-// readRecentUntakenStaff returns the rolls of the staff that were not taken in the seven days before today. Each roll
-// returns to a page.
-func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err error) {
-	err = r.readState(func(tx *access.Scope) error {
-		if !settings.StaffAttendance.IsOn(tx.ReadTx) {
-			return nil
-		}
-		days := attendance.DayRange{Since: tx.Today() - attendance.NoteDaysBack, Until: tx.Today()}
-		departments, err := timesheet.Departments(tx, days)
-		if err != nil || len(departments) == 0 {
-			return err
-		}
-		report, err := timesheet.Read(r.Context(), tx, timesheet.Selection{Days: days})
-		if err != nil {
-			return err
-		}
-		open, err = readUntakenStaff(tx, report, departments)
-		return err
-	})
-	for i := range open {
-		open[i].Href = returning(open[i].Href, page)
-	}
-	return open, err
-}
-
-// readUntakenStaff returns the rolls of some departments that decide the unknown letters of a report, the latest first.
-// It omits those that the caller cannot take. A roll has no row for the caller.
-func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []attendance.Group) ([]ui.Untaken, error) {
-	var open []untaken.Session
-	for _, g := range departments {
-		var unknown recap.NotTaken
-		for _, s := range report.Sheets {
-			for _, d := range s.Days {
-				if s.ID != tx.Viewer.ID && slices.Contains(d.Groups, g.ID) {
-					unknown.Add(d.Date, d.Letters())
-				}
-			}
-		}
-
-		for _, s := range unknown {
-			may, err := tx.MayTakeRoll(g.ID, s.Day)
-			if err != nil {
-				return nil, err
-			}
-			if may {
-				open = append(open, untaken.Session{Class: g, Day: s.Day, Number: s.Number})
-			}
-		}
-	}
-
-	slices.SortStableFunc(open, func(a, b untaken.Session) int { return cmp.Compare(b.Day, a.Day) })
-	return uiUntaken(tx, open), nil
 }
 
 // readStaffToday reads the staff of the selected one of some departments, or of all of them if that is 0.

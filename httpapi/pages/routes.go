@@ -1,35 +1,11 @@
 package pages
 
 import (
-	"net/http"
 	"slices"
 
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 )
-
-type handler = func(*auth.Request) error
-
-func get(path string, access access.Access, do handler) auth.Route {
-	return auth.Route{Method: http.MethodGet, Path: path, Access: access, Do: do, Page: true}
-}
-
-func part(path string, access access.Access, do handler) auth.Route {
-	return auth.Route{Method: http.MethodGet, Path: path, Access: access, Do: do, Page: true, Part: true}
-}
-
-func post(path string, access access.Access, do handler) auth.Route {
-	return auth.Route{Method: http.MethodPost, Path: path, Access: access, Do: do, Page: true}
-}
-
-// upload returns the route of a large form for administrators.
-func upload(path string, maxBytes int64, do handler) auth.Route {
-	return post(path, access.Admins, do).WithBody(maxBytes)
-}
-
-func file(path string, do handler) auth.Route {
-	return auth.Route{Method: http.MethodGet, Path: path, Access: access.Anyone, Do: do}
-}
 
 // Routes returns the route table of the pages. The first route that matches a path wins, so the dashboard with
 // /groups/list precedes the classes with /groups/{id}, the import precedes the people, and
@@ -138,4 +114,15 @@ func (s *Site) Routes() []auth.Route {
 		}
 	}
 	return table
+}
+
+func (s *Site) fileRoutes() []auth.Route {
+	return []auth.Route{
+		get("/offline", access.Browsers, s.offline).FromHome(),
+		get("/offline/roll", access.Browsers, s.offlineRoll).FromHome(),
+		part("/offline/classes", access.Staff.About(access.Self), sendKeptClasses).FromHome(),
+		file("/assets/{name}", s.asset).FromAnywhere(),
+		file("/sw.js", s.worker).FromHome(),
+		file("/manifest.webmanifest", s.manifest).FromAnywhere(),
+	}
 }

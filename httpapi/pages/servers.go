@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -15,12 +16,6 @@ import (
 	"github.com/hadir-school/hadir/school/site/servers"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
-)
-
-const (
-	serversPath      = "/admin/servers"
-	addServerPath    = serversPath + "/add"
-	removeServerPath = serversPath + "/{server}/remove"
 )
 
 func (s *Site) serverRoutes() []auth.Route {
@@ -137,4 +132,19 @@ func (s *Site) removeServer(r *request, _ *form, _ *ui.RemoveServer) (next, erro
 
 func (s *Site) serversProgress(checklist.School) (checklist.Progress, error) {
 	return servers.Progress(s.Node.Status()), nil
+}
+
+// otherNodes returns links to a page on the other nodes.
+func (s *Site) otherNodes(r *request, path string) (links []ui.Link) {
+	for _, n := range s.Node.Status().Nodes {
+		if n.Name == s.Node.Name() {
+			continue
+		}
+		link := ui.Link{Name: n.Name}
+		if base := nodeURL(r, n); base != "" {
+			link.Href = strings.TrimSuffix(base, "/") + path
+		}
+		links = append(links, link)
+	}
+	return links
 }

@@ -16,8 +16,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const addressPath = "/admin/address"
-
 func (s *Site) addressRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readAddress)
 	return []auth.Route{

@@ -6,8 +6,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const authorityPath = addressPath + "/authority"
-
 func (s *Site) authorityRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readAuthority)
 	return []auth.Route{

@@ -14,11 +14,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const (
-	backupsPath = "/admin/backups"
-	sheetPath   = backupsPath + "/sheet"
-)
-
 func (s *Site) backupsRoutes() []auth.Route {
 	p, sheet := newPage(s, "admin", s.readBackups), newPage(s, "admin", s.readSheet)
 	return []auth.Route{

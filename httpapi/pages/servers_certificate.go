@@ -4,8 +4,6 @@ import (
 	"net/http"
 	"strings"
 
-	qr "github.com/piglig/go-qr"
-
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
@@ -13,10 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
+	qr "github.com/piglig/go-qr"
 )
-
-// certificatePath is also served over plain HTTP, because its readers do not trust the school's authority yet.
-const certificatePath = "/certificate"
 
 func (s *Site) certificateRoutes() []auth.Route {
 	return []auth.Route{

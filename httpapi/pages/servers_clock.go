@@ -9,19 +9,12 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/site/admin"
-	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
-
-const clockPath = "/admin/clock"
 
 func (s *Site) clockRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readClock)
@@ -183,31 +176,4 @@ func suggestShift(r *request, in *form, _ *ui.ClockPage) (next, error) {
 	}
 	dated := attendance.Span{From: from, Until: until + 60_000}
 	return done(clockPath, "shift_suggested"), admin.SuggestShift(r.Context(), r.Caller, in.key, dated)
-}
-
-// problemKey selects the text of a problem. An unknown time has the code of a missing leader, and another remedy.
-func problemKey(p *problem.Problem) string {
-	if errors.Is(p, cluster.ErrTimeUnknown) {
-		return "time_unknown"
-	}
-	if errors.Is(p, home.ErrOwnPassword) {
-		return "own_password"
-	}
-	if errors.Is(p, resend.ErrLost) {
-		return "lost_in_restore"
-	}
-	return string(p.Code)
-}
-
-// readMoment reads a field of the type datetime-local, in the time zone of the site.
-func readMoment(r *request, in *form, field string) (attendance.Millis, error) {
-	zone, err := readZone(r.Request)
-	if err != nil {
-		return 0, err
-	}
-	wall, err := time.Parse(ui.MomentLayout, in.text(field))
-	if err != nil || wall.Year() <= 1970 {
-		return 0, problem.InvalidField(field, invalid.Malformed)
-	}
-	return attendance.Zone(zone).Instant(attendance.MillisOf(wall)), nil
 }

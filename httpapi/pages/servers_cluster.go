@@ -13,8 +13,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const clusterPath = "/cluster"
-
 func (s *Site) clusterRoutes() []auth.Route {
 	p, pc := newPage(s, "cluster", s.readCluster), newPage(s, "cluster", s.readSinglePC)
 	show := func(r *auth.Request) error {

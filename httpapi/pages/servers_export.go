@@ -15,8 +15,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const exportPath = "/admin/export"
-
 func (s *Site) exportRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readExport)
 	return []auth.Route{

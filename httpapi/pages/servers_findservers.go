@@ -10,9 +10,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// findServersPath is the page for servers that have got new addresses. It needs no quorum.
-const findServersPath = serversPath + "/find"
-
 func (s *Site) findServersRoutes() []auth.Route {
 	p := newPage(s, "cluster", s.readFindServers, "found")
 	return []auth.Route{

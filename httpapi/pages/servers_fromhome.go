@@ -11,8 +11,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const fromHomePath = "/admin/home"
-
 func (s *Site) fromHomeRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readFromHome)
 	return []auth.Route{

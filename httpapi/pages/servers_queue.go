@@ -24,8 +24,6 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-const queuePath = "/admin/queue"
-
 func (s *Site) queueRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readQueue, "where")
 	return []auth.Route{

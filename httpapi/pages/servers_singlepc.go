@@ -25,11 +25,6 @@ var pcFindings = map[string]string{
 	"backup": "pc_backup", "backup_failed": "pc_backup_failed", "server_clock": "pc_clock",
 }
 
-// isSinglePC reports whether the school has one server, and is no demo.
-func (s *Site) isSinglePC(status cluster.Status) bool {
-	return len(status.Nodes) == 1 && s.Operator.Demo == nil
-}
-
 // readSinglePC needs no readable state: what it cannot read is shown as unknown.
 func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 	if err := s.readCluster(r, &d.Cluster); err != nil {

@@ -843,7 +843,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "page-moved", breaks: "a bookmark leads nowhere",
-		edits: []edit{{"httpapi/pages/day_history.go", `"/history"`, `"/month"`}},
+		edits: []edit{{"httpapi/pages/page_paths.go", `"/history"`, `"/month"`}},
 		pkgs:  promiseTests,
 	},
 	{

@@ -1,6 +1,9 @@
 package pages
 
-import "github.com/hadir-school/hadir/school/people"
+import (
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/ui"
+)
 
 // onlyParam narrows a page of cards or links to some users. A form that makes the missing ones names them in it, so the
 // page that follows has the same people however often it is sent.
@@ -27,4 +30,9 @@ func onlyPath(path string, users []uint64) string {
 		return ""
 	}
 	return address(path, onlyParam, rangesOf(users).String())
+}
+
+// lacking returns the button that makes what some users lack on a page.
+func lacking(path string, users []uint64) ui.Lacking {
+	return ui.Lacking{Count: len(users), Action: onlyPath(path, users)}
 }

@@ -1,0 +1,52 @@
+package pages
+
+import (
+	"fmt"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/teaching"
+)
+
+func monthEndOf(month attendance.DayRange) string {
+	return monthEndPath + "/" + month.Since.Time().Format(attendance.MonthLayout)
+}
+
+func recapOf(sel recap.Selection, more ...string) string {
+	return address(recapPath, paramsOf(sel, more...)...)
+}
+
+// paramsOf returns the pairs of parameters that make a selection, and some more.
+func paramsOf(sel recap.Selection, more ...string) []string {
+	more = append(more, "group_id", web.Cursor(sel.GroupID), "revision", web.Cursor(uint64(sel.Revision)))
+	if sel.View == recap.Days {
+		return append(more, "month", sel.Days.Since.Time().Format(attendance.MonthLayout))
+	}
+	return append(more, "view", string(sel.View), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
+}
+
+// datesOf returns the pairs of parameters that select some days, and some more.
+func datesOf(days attendance.DayRange, more ...string) []string {
+	return append(more, "from", days.Since.String(), "to", (days.Until - 1).String())
+}
+
+func summonsOf(pupil uint64) string { return fmt.Sprintf("/people/%d/summons", pupil) }
+
+func journalOf(l lessons.List) string {
+	return address(teachingJournalPath, journalParams(teaching.Selection{List: l})...)
+}
+
+func journalParams(sel teaching.Selection) []string {
+	return append(journalFilters(sel), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
+}
+
+// journalFilters returns the pairs of parameters that make a selection, without its days.
+func journalFilters(sel teaching.Selection) []string {
+	params := []string{"teacher_id", web.Cursor(sel.TeacherID), "group_id", web.Cursor(sel.GroupID)}
+	if sel.ByPupil {
+		params = append(params, "view", "pupils")
+	}
+	return append(params, "subject", sel.Subject)
+}

@@ -1,0 +1,94 @@
+package pages
+
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/risk"
+	"github.com/hadir-school/hadir/ui"
+)
+
+func (r *request) reports() risk.Reader {
+	return risk.Reader{Caller: r.Caller, How: r.latest(), Past: r.site.Past, Rule: risk.SchoolRule}
+}
+
+func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
+	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
+	row := ui.SheetSummary{
+		Attendance: uiAttendance(ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
+		People: len(s.Rows), Revisions: len(s.Revisions), Changed: s.HasChanged(), NotTaken: s.NotTaken.Dates(lang),
+	}
+	if s.IsOutline {
+		id := web.Cursor(s.GroupID)
+		sel.GroupID = 0
+		row.Figures = recapOf(sel, "start", id) + "#group-" + id
+	}
+	return row
+}
+
+// rowName returns the name in a row, with the date on which the person left the group. A month shows that in its cells.
+func rowName(s recap.Sheet, row recap.Row, lang ui.Lang) string {
+	switch {
+	case row.LastDay == 0 || s.Days == s.Days.Since.Month():
+		return row.Name
+	case row.HasMoved:
+		return lang.Text("sheet.moved", row.Name, lang.Date((row.LastDay + 1).Time()))
+	default:
+		return lang.Text("sheet.left", row.Name, lang.Date(row.LastDay.Time()))
+	}
+}
+
+func uiRiskPupil(l *risk.List, p *risk.Pupil, lang ui.Lang) ui.RiskPupil {
+	row := ui.RiskPupil{
+		Link: ui.Link{Name: p.Name, Href: dayOf(p.ID, p.LastDay)}, ID: p.ID, Class: p.Class.Name, Left: p.Left,
+		Totals: uiMisses(p.Totals, lang),
+	}
+	if p.Totals[attendance.Unknown] > 0 {
+		row.Totals = append(row.Totals, uiMiss(p.Totals, attendance.Unknown, lang))
+	}
+	if !p.Left && len(p.Reasons) > 0 {
+		row.Summons = address(summonsOf(p.ID), datesOf(l.Days)...)
+	}
+	for _, phrase := range p.Phrases(lang) {
+		row.Reasons = append(row.Reasons, ui.RiskReason(phrase))
+	}
+	return row
+}
+
+// uiMisses returns the days with S, I, A and T.
+func uiMisses(t attendance.Totals, lang ui.Lang) (all []ui.Miss) {
+	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
+		all = append(all, uiMiss(t, code, lang))
+	}
+	return all
+}
+
+func uiMiss(t attendance.Totals, code attendance.Code, lang ui.Lang) ui.Miss {
+	return ui.Miss{Code: ui.Code(code.String()), Days: lang.Decimal(t[code].Days()), None: t[code] == 0}
+}
+
+// attended returns the share of the school days that were not missed, in percent with one decimal.
+func attended(t attendance.Totals, lang ui.Lang) string {
+	if t.SchoolDays() == 0 {
+		return ""
+	}
+	return lang.Decimal(input.Decimal(int64(attendedShare(t, 1000)), 1))
+}
+
+// uiWeeks returns the weeks from an index on.
+func uiWeeks(v *risk.Survey, weeks []risk.Week, first int, lang ui.Lang) []ui.Week {
+	all := make([]ui.Week, len(weeks)-first)
+	for i, w := range weeks[first:] {
+		t := risk.Sum(w)
+		all[i] = ui.Week{
+			Monday: v.Monday(first + i).Time(), Attended: attended(t, lang), Totals: uiMisses(t, lang),
+			PerMille: attendedShare(t, 1000),
+		}
+		if len(v.NotTaken) > 0 {
+			all[i].Totals = append(all[i].Totals, uiMiss(t, attendance.Unknown, lang))
+			all[i].HasUnknown = t[attendance.Unknown] > 0
+		}
+	}
+	return all
+}

@@ -1,0 +1,153 @@
+package pages
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/hadir-school/hadir/httpapi/auth"
+)
+
+// These are the paths of the menus and the general pages.
+const (
+	accountPath  = "/account"
+	auditPath    = "/admin/audit"
+	journalPath  = "/admin/journal"
+	mePath       = "/me"
+	adminPath    = "/admin"
+	dataPath     = "/admin/data"
+	settingsPath = "/admin/settings"
+)
+
+// These are the paths of the pages for the school day.
+const (
+
+	// firstPath is the address of the school, and of the icon on a home screen.
+	firstPath = "/"
+
+	batchesPath    = "/note-batches"
+	batchPath      = batchesPath + "/{id}"
+	classBatchPath = "/groups/{id}/notes"
+	doubtsPath     = "/doubts"
+	deskPath       = "/desk"
+	historyPath    = "/history"
+	checkInPath    = "/check-in"
+	noticesPath    = deskPath + "/messages"
+	onlinePath     = "/online"
+
+	// dayPath is the route of a person's day.
+	dayPath = "/people/{id}/days/{date}"
+
+	recordsPath    = "/records"
+	reviewsPath    = "/reviews"
+	sickReportPath = historyPath + "/sick"
+	teachingPath   = "/teaching"
+	untakenPath    = "/admin/not-taken"
+)
+
+// These are the paths of the reports.
+const (
+	monthEndPath        = "/month-end"
+	recapPath           = "/recap"
+	atRiskPath          = "/at-risk"
+	weeksPath           = "/weeks"
+	pupilsPath          = "/pupils"
+	limitsPath          = "/admin/limits"
+	summonsPath         = "/people/{id}/summons"
+	teachingJournalPath = "/teaching/journal"
+	timesheetsPath      = "/timesheets"
+)
+
+// These are the paths of the pages that manage the servers.
+const (
+	serversPath      = "/admin/servers"
+	addServerPath    = serversPath + "/add"
+	removeServerPath = serversPath + "/{server}/remove"
+	addressPath      = "/admin/address"
+	authorityPath    = addressPath + "/authority"
+	backupsPath      = "/admin/backups"
+	sheetPath        = backupsPath + "/sheet"
+
+	// certificatePath is also served over plain HTTP, because its readers do not trust the school's authority yet.
+	certificatePath = "/certificate"
+
+	clockPath   = "/admin/clock"
+	clusterPath = "/cluster"
+	exportPath  = "/admin/export"
+
+	// findServersPath is the page for servers that have got new addresses. It needs no quorum.
+	findServersPath = serversPath + "/find"
+
+	fromHomePath = "/admin/home"
+	queuePath    = "/admin/queue"
+	restoredPath = "/admin/restored"
+)
+
+// These are the paths of the pages for devices and cards.
+const (
+	cardsPath        = "/admin/cards"
+	readerPath       = "/reader" // below cardsPath and auth.KioskPath
+	machineFilesPath = "/admin/machine-files/"
+	machinesPath     = "/admin/machines"
+	machinePath      = machinesPath + "/{id}"
+	allCardsPath     = cardsPath + "/print"
+	printPath        = cardsPath + "/{id}/print"
+	barcodesPath     = "/admin/barcodes"
+
+	// reissuePath is the route on which a pupil gets a new card or password.
+	reissuePath = "/people/{id}/card"
+
+	tokensPath = "/admin/tokens"
+)
+
+// These are the paths of the pages for guardians, and about them.
+const (
+	childPath = auth.FamilyPath + "/{id}"
+
+	// demoGatewayPath is where the load balancer of a demo serves the demo's gateway.
+	demoGatewayPath = "/demo/gateway"
+
+	gatewayPath = "/admin/gateway"
+
+	// guardiansPath is the route of a pupil's guardians.
+	guardiansPath = "/people/{id}/guardians"
+
+	reportPath        = childPath + "/report"
+	askKeyPath        = auth.FamilyPath + "/ask"
+	linksPath         = "/groups/{id}/links"
+	allLinksPath      = "/admin/links"
+	familySignOutPath = auth.FamilyPath + "/sign-out"
+)
+
+// These are the paths of the pages that set up the school.
+const (
+	bellsPath          = "/admin/bells"
+	calendarPath       = "/admin/calendar"
+	calendarImportPath = calendarPath + "/import"
+	checklistPath      = "/admin/checklist"
+	dutiesPath         = "/admin/duties"
+	groupsPath         = "/admin/groups"
+	importPath         = "/admin/people/import"
+	importsPath        = "/admin/imports/"
+	letterheadPath     = "/admin/letterhead"
+	hoursPath          = "/admin/hours"
+	ownHoursPath       = hoursPath + "/own"
+	paramsPath         = "/admin/params"
+	peoplePath         = "/admin/people"
+	selectionPath      = peoplePath + "/selection"
+	movePath           = peoplePath + "/move"
+	placesPath         = "/admin/places"
+	profilePath        = "/admin/profile"
+	accessPath         = "/admin/access"
+	promotionPath      = "/admin/promotion"
+	schedulePath       = "/admin/schedule"
+	timePath           = "/admin/time"
+)
+
+func classPath(group uint64) string { return fmt.Sprint("/groups/", group) }
+
+// pathOf returns a route with an id in place of its variable.
+func pathOf(route string, id uint64) string { return strings.Replace(route, "{id}", fmt.Sprint(id), 1) }
+
+// localPath matches the paths to which a button may return. No other site has such an address.
+var localPath = regexp.MustCompile(`^(/|(/[a-z0-9-]+)+)$`)
