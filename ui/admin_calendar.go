@@ -60,12 +60,12 @@ type SpecialDay struct {
 // HoursOfDay has what decides the hours of a day besides the week of the site.
 type HoursOfDay struct {
 	Special  []SpecialDay
-	Shifts   []Shift
+	Shifts   []SameHoursGroup
 	OwnHours []string // who would keep their hours
 }
 
-// Shift is the groups and people who have the same hours on a day, which are not those of the site.
-type Shift struct {
+// SameHoursGroup is the groups and people who have the same hours on a day, which are not those of the site.
+type SameHoursGroup struct {
 	Names []string
 	Hours []Hours // empty for a day off
 }

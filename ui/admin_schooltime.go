@@ -23,7 +23,7 @@ type SchoolHours struct {
 	Usual  []Hours    // the sessions of most days
 	Days   []Weekdays // with school
 	Others []Weekdays // that differ from Usual
-	Later  []Term
+	Later  []WeeklyHours
 
 	Today          []Hours
 	IsTodaySpecial bool // the calendar sets Today
@@ -74,8 +74,8 @@ func (h SchoolHours) Line(l Lang, off DayOff) string {
 	return line
 }
 
-// Term is the week from a day on.
-type Term struct {
+// WeeklyHours is the week from a day on.
+type WeeklyHours struct {
 	Since         time.Time // zero for the present term
 	IsSet         bool      // false if no schedule applies
 	ReplacesClass bool
@@ -93,7 +93,7 @@ type OtherHours struct {
 }
 
 // Add lists a group or a person with those who have the same terms.
-func (o *OtherHours) Add(owner HoursOwner, terms []Term) {
+func (o *OtherHours) Add(owner HoursOwner, terms []WeeklyHours) {
 	i := slices.IndexFunc(o.Shared, func(s SharedHours) bool { return reflect.DeepEqual(s.Terms, terms) })
 	if i < 0 {
 		i = len(o.Shared)
@@ -105,7 +105,7 @@ func (o *OtherHours) Add(owner HoursOwner, terms []Term) {
 // SharedHours are the groups and people who have the same hours from today on.
 type SharedHours struct {
 	Owners []HoursOwner // groups, and then people
-	Terms  []Term
+	Terms  []WeeklyHours
 }
 
 // maxOwnerNames is how many names the title of a row has.

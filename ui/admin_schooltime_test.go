@@ -11,7 +11,7 @@ func TestLineOfSchoolTimeHasTheStartAndTheNextDayOff(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2027, time.February, 8, 7, 0, 0, 0, time.UTC)
 	set := ui.SchoolHours{IsSet: true, Usual: []ui.Hours{{Start: at}}}
-	announced := ui.SchoolHours{Later: []ui.Term{{Since: at}}}
+	announced := ui.SchoolHours{Later: []ui.WeeklyHours{{Since: at}}}
 	for want, got := range map[string]string{
 		"Masuk 07.00": set.Line(ui.Indonesian, ui.DayOff{}),
 		"Masuk 07.00 · libur berikutnya 8 Februari": set.Line(ui.Indonesian, ui.DayOff{Date: at}),

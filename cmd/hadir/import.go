@@ -130,10 +130,10 @@ func (c *userImportCmd) describe(r roster.Report, page string) string {
 		writeFirst(&out, rows, c.AllRows, func(row roster.Row) { writeRow(&out, row) })
 	}
 	for _, notes := range roster.ByKind(r.Warnings) {
-		writeFirst(&out, notes, c.AllRows, func(n roster.Note) { writeNote(&out, "warning", n) })
+		writeFirst(&out, notes, c.AllRows, func(n roster.Diagnostic) { writeDiagnostic(&out, "warning", n) })
 	}
 	for _, notes := range roster.ByKind(r.SkippedRows) {
-		writeFirst(&out, notes, c.AllRows, func(n roster.Note) { writeNote(&out, "skipped", n) })
+		writeFirst(&out, notes, c.AllRows, func(n roster.Diagnostic) { writeDiagnostic(&out, "skipped", n) })
 	}
 	fromHeadings := slices.DeleteFunc(slices.Clone(r.Tables), func(t roster.Table) bool {
 		return t.Role == "" && t.Class == ""
@@ -193,7 +193,7 @@ func writeFirst[T any](out io.Writer, items []T, all bool, write func(T)) {
 	}
 }
 
-func writeNote(out io.Writer, kind string, n roster.Note) {
+func writeDiagnostic(out io.Writer, kind string, n roster.Diagnostic) {
 	text := strings.TrimSpace(n.Field + " " + n.Reason)
 	if n.Line != 0 {
 		text = fmt.Sprintf("line %s%s: %s", n.Place(), choose(n.Text == "", "", ", "+n.Text), text)

@@ -58,7 +58,7 @@ func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 
 		d.Temporary = tx.HasTemporaryPassword(r.User.ID)
 		d.Guessable = access.MarksOf(r.Claims().ID).IsGuessable
-		zone := site(tx.Params().Zone)
+		zone := siteZone(tx.Params().Zone)
 		uses, err := s.uses.Own(tx)
 		if err != nil {
 			return err

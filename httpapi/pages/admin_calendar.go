@@ -48,7 +48,7 @@ func readCalendar(tx *access.Scope, d *ui.Calendar) error {
 	if err != nil {
 		return err
 	}
-	d.OwnHours = namesOfShifts(keeping)
+	d.OwnHours = namesOfOwners(keeping)
 	d.MayReplace = len(site.Departments) > 0 && tx.Meta().Level >= attendance.HoursLevel
 
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })

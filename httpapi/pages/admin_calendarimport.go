@@ -71,13 +71,13 @@ func readCalendarUpload(r *request) (file []byte, order calendar.Order, err erro
 // refuseCalendar puts on the page why a file cannot be read, and returns the problem of its field.
 func refuseCalendar(why error, d *ui.CalendarFile) error {
 	d.FileError = ui.Remark{Code: "upload"}
-	if n, ok := errors.AsType[calendar.Note](why); ok {
+	if n, ok := errors.AsType[calendar.Diagnostic](why); ok {
 		d.FileError = uiRemark(n)
 	}
 	return problem.InvalidField("calendar", invalid.Malformed).Because(why)
 }
 
-func uiRemark(n calendar.Note) ui.Remark {
+func uiRemark(n calendar.Diagnostic) ui.Remark {
 	remark := ui.Remark{Code: string(n.Code)}
 	for _, arg := range n.Args {
 		remark.Args = append(remark.Args, input.Shorten(fmt.Sprint(arg), 2*attendance.MaxName))
@@ -89,7 +89,7 @@ func uiRemark(n calendar.Note) ui.Remark {
 }
 
 func readPreview(r *request, d *ui.CalendarPreview, c calendar.Calendar) error {
-	for _, n := range c.Notes {
+	for _, n := range c.Diagnostics {
 		d.Notes = append(d.Notes, uiRemark(n))
 	}
 	others := c.Others[:min(len(c.Others), calendar.MaxEntries)]

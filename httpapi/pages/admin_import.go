@@ -248,7 +248,7 @@ func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 		}
 	}
 	out.CanApply = r.File != nil && len(out.Changes) > 0
-	out.Warnings, out.Skipped = uiImportNotes(r.Warnings), uiImportNotes(r.SkippedRows)
+	out.Warnings, out.Skipped = uiImportDiagnostics(r.Warnings), uiImportDiagnostics(r.SkippedRows)
 	if r.DeactivatesMany() {
 		out.Many = &ui.ManyDeactivated{Count: r.Deactivated, Of: r.Active}
 	}
@@ -293,7 +293,7 @@ func uiReading(r roster.Result, hasGate bool) *ui.ImportReading {
 	return out
 }
 
-func uiImportNotes(notes []roster.Note) (kinds [][]ui.ImportRow) {
+func uiImportDiagnostics(notes []roster.Diagnostic) (kinds [][]ui.ImportRow) {
 	for _, kind := range roster.ByKind(notes) {
 		var rows []ui.ImportRow
 		for _, n := range kind {

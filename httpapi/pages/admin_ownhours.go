@@ -60,10 +60,10 @@ func readOtherHours(tx *access.Scope, filter people.UserFilter, d *ui.OtherHours
 		return err
 	}
 
-	add := func(o facts.Owner, name, kind string) (ui.Link, []facts.Term) {
-		link, terms := ui.Link{Name: name, Href: ownHoursOf(o)}, entries.Of(o).Terms(tx.Today())
+	add := func(o facts.Owner, name, kind string) (ui.Link, []facts.WeeklyHours) {
+		link, terms := ui.Link{Name: name, Href: ownHoursOf(o)}, entries.Of(o).WeeklyHoursFrom(tx.Today())
 		if terms[0].IsSet || len(terms) > 1 {
-			d.Add(ui.HoursOwner{Link: link, Kind: kind}, uiTerms(terms, tx.Today()))
+			d.Add(ui.HoursOwner{Link: link, Kind: kind}, uiWeeklyHours(terms, tx.Today()))
 		}
 		return link, terms
 	}

@@ -60,7 +60,7 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 		if err != nil {
 			return err
 		}
-		d.Now, d.Held = site(present.Zone).local(tx.Now()), present.IsHeld
+		d.Now, d.Held = siteZone(present.Zone).local(tx.Now()), present.IsHeld
 		d.Undecided = present.CountsFrom == attendance.Undecided
 		if d.Seen == "" {
 			d.Seen = fingerprint(present.Params)

@@ -199,7 +199,7 @@ func readPersonPage(r *request, d *ui.PersonPage) error {
 		if d.Form.Act != "edit" {
 			d.Edit, d.Was = personFields(u), personFields(u)
 		}
-		zone := site(tx.Params().Zone)
+		zone := siteZone(tx.Params().Zone)
 		d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
 		d.On, d.Month = cmp.Or(d.On, tx.Today().String()), dayOf(id, tx.Today())
 		classes, err := people.Classes(tx)

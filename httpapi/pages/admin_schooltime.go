@@ -77,7 +77,7 @@ func readSchoolTime(r *request, d *ui.SchoolTime) error {
 }
 
 func schoolHours(site *attendance.JudgeInput, today attendance.Day) ui.SchoolHours {
-	terms := facts.Terms(site, today)
+	terms := facts.WeeklyHoursFrom(site, today)
 	usual := terms[0].UsualDay()
 	var open, others attendance.Week
 	for i, sessions := range terms[0].Week {
@@ -90,7 +90,7 @@ func schoolHours(site *attendance.JudgeInput, today attendance.Day) ui.SchoolHou
 	}
 
 	h := ui.SchoolHours{
-		IsSet: terms[0].IsSet, Since: terms[0].Since.Time(), Usual: uiHours(usual), Later: uiTerms(terms[1:], today),
+		IsSet: terms[0].IsSet, Since: terms[0].Since.Time(), Usual: uiHours(usual), Later: uiWeeklyHours(terms[1:], today),
 		Days: spansOf(attendance.Version{Week: open}), Others: spansOf(attendance.Version{Week: others}),
 	}
 	sessions, isSpecial := site.Planned(today)
@@ -98,9 +98,9 @@ func schoolHours(site *attendance.JudgeInput, today attendance.Day) ui.SchoolHou
 	return h
 }
 
-func uiTerms(terms []facts.Term, today attendance.Day) (all []ui.Term) {
+func uiWeeklyHours(terms []facts.WeeklyHours, today attendance.Day) (all []ui.WeeklyHours) {
 	for _, t := range terms {
-		term := ui.Term{IsSet: t.IsSet, ReplacesClass: t.ReplacesClass, Spans: spansOf(t.Version)}
+		term := ui.WeeklyHours{IsSet: t.IsSet, ReplacesClass: t.ReplacesClass, Spans: spansOf(t.Version)}
 		if t.Since > today {
 			term.Since = t.Since.Time()
 		}

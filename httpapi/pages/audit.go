@@ -81,7 +81,7 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	}
 
 	return r.readState(func(tx *access.Scope) error {
-		m, zone := tx.Meta(), site(tx.Params().Zone)
+		m, zone := tx.Meta(), siteZone(tx.Params().Zone)
 		d.Seq, d.Chain = m.Seq, hex.EncodeToString(m.Chain[:])
 		if d.Period != 0 {
 			query.Since = tx.Params().Zone.At(tx.Today()-attendance.Day(d.Period)+1, 0)
@@ -115,7 +115,7 @@ var actorIcons = map[attendance.PrincipalKind]string{
 	attendance.GuardianPrincipal: "letter",
 }
 
-func uiAct(row acts.Row, zone site) (ui.Act, error) {
+func uiAct(row acts.Row, zone siteZone) (ui.Act, error) {
 	e := row.Event
 	act := ui.Act{
 		Deed: uiDeed(row.Line, e.Seq), At: zone.local(row.At), Node: e.Node, Via: e.Via.Name,
@@ -173,7 +173,7 @@ func (s *Site) readJournal(r *request, d *ui.Journal) error {
 	}
 
 	return r.readState(func(tx *access.Scope) error {
-		names, zone := listNamesOf(tx), site(tx.Params().Zone)
+		names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 		for _, entry := range rows {
 			row := ui.JournalRow{
 				First: zone.local(entry.First), Last: zone.local(entry.Last), Count: entry.Count, Why: entry.Why, Status: entry.Status,

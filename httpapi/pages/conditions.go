@@ -239,7 +239,7 @@ func (s *Site) devicesCondition(r *request, lang ui.Lang) (st ui.Condition, _ er
 		for _, t := range tokens {
 			devices = append(devices, uiToken(tx, t, heard.times))
 		}
-		st = ui.DevicesCondition(lang, devices, machines, !heard.isComplete, site(tx.Params().Zone).local(tx.Now()))
+		st = ui.DevicesCondition(lang, devices, machines, !heard.isComplete, siteZone(tx.Params().Zone).local(tx.Now()))
 		return nil
 	})
 	return st, err

@@ -139,7 +139,7 @@ func readWantedRoll(tx *access.Scope, roll register.Roll, d *ui.Agenda) error {
 		return err
 	}
 
-	d.Board.Now = site(tx.Params().Zone).local(tx.Now())
+	d.Board.Now = siteZone(tx.Params().Zone).local(tx.Now())
 	d.Roll = &ui.RollCall{Inputs: d.Inputs, ID: roll.Group.ID}
 	d.Roll.Return, d.Roll.Title = firstPath, roll.Group.Name
 	return fillRollCall(tx, call, register.Answers{}, false, d.Roll)
@@ -279,7 +279,7 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	}
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {
 		class.ByRoll, class.IsWanted = true, roll.IsWanted()
-		class.TakenAt = site(b.tx.Params().Zone).local(roll.TakenAt())
+		class.TakenAt = siteZone(b.tx.Params().Zone).local(roll.TakenAt())
 		d.Untaken = withoutRunning(d.Untaken, roll) // The card of the class has its button.
 	}
 

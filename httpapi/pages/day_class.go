@@ -135,7 +135,7 @@ func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) {
 	d.Hours = &uiHours([]attendance.Hours{session.Hours})[0]
 	d.MayCall = mayCall(tx, roll)
 	if roll.CalledAt != 0 {
-		d.Called = site(tx.Params().Zone).local(roll.TakenAt())
+		d.Called = siteZone(tx.Params().Zone).local(roll.TakenAt())
 	}
 }
 
@@ -202,7 +202,7 @@ func readLostIntervals(tx *access.Scope, roll register.Roll, untaken []ui.Untake
 
 	for _, lost := range all {
 		if slices.ContainsFunc(open, lost.Overlaps) {
-			from, until := site(zone).local(lost.From), site(zone).local(min(lost.Until, tx.Now()))
+			from, until := siteZone(zone).local(lost.From), siteZone(zone).local(min(lost.Until, tx.Now()))
 			shown = append(shown, ui.LostInterval{From: from, Until: until})
 		}
 	}

@@ -19,7 +19,7 @@ import (
 // completes them after that transaction, because it may have to ask the leader.
 type contactStatuses struct {
 	all    notices.ContactStatuses
-	zone   site
+	zone   siteZone
 	today  attendance.Day
 	mayFix map[uint64]bool     // by pupil: the caller may correct a doubtful or missing number
 	days   map[pupilDay]string // by openDayOf
@@ -43,7 +43,7 @@ func (s *Site) newContactStatuses(r *request) *contactStatuses {
 // keep takes the result of a reader.
 func (t *contactStatuses) keep(tx *access.Scope, all notices.ContactStatuses) (err error) {
 	t.all, t.mayFix = slices.Clone(all), make(map[uint64]bool)
-	t.zone, t.today = site(tx.Params().Zone), tx.Today()
+	t.zone, t.today = siteZone(tx.Params().Zone), tx.Today()
 	t.days = make(map[pupilDay]string)
 	if err := t.readContacts(tx); err != nil {
 		return err

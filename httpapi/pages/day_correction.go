@@ -111,7 +111,7 @@ func (p personDay) fixForm(session uint8) ui.FixForm {
 // discardBox returns the box that discards a check-in. Without a time it stands for all check-ins of a kind.
 func (p personDay) discardBox(d attendance.Discard) ui.Discard {
 	return ui.Discard{
-		Name: fmt.Sprintf("%s.%d", d.Kind, int64(d.At)), Kind: d.Kind.String(), At: site(p.facts.Zone).local(d.At),
+		Name: fmt.Sprintf("%s.%d", d.Kind, int64(d.At)), Kind: d.Kind.String(), At: siteZone(p.facts.Zone).local(d.At),
 	}
 }
 

@@ -309,7 +309,7 @@ func uiMember(tx *access.Scope, name string, m attendance.Mark) ui.Member {
 		m.Flags &^= attendance.NoCheckOut
 	}
 
-	z := site(tx.Params().Zone)
+	z := siteZone(tx.Params().Zone)
 	member := ui.Member{
 		Name: name, Late: int(m.Late), In: z.local(m.ArrivedAt), Out: z.local(m.LeftAt),
 		Flags: (m.Flags &^ attendance.NotTaken).Names(), NotInClass: z.local(m.NotInClassAt),

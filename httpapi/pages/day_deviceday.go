@@ -53,5 +53,5 @@ func otherDeviceDay(in *form, zone attendance.Zone, day attendance.Day, end atte
 	if zone.Start(day) <= device && device < until {
 		return time.Time{}, nil
 	}
-	return site(zone).local(device), nil
+	return siteZone(zone).local(device), nil
 }

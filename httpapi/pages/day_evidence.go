@@ -50,7 +50,7 @@ func uiRemote(tx *access.Scope, x attendance.Sighting) ui.Remote {
 	if x.Remoteness == 0 {
 		return ui.Remote{}
 	}
-	zone := site(tx.Params().Zone)
+	zone := siteZone(tx.Params().Zone)
 	return ui.Remote{Kind: x.Kind.String(), At: zone.local(x.At), Why: ui.Label(x.Remoteness.String())}
 }
 
@@ -68,7 +68,7 @@ func evidenceAt(tx *store.ReadTx, seq uint64) (ui.Evidence, error) {
 
 // uiRows returns records with the names of their people and their evidence.
 func uiRows(tx *access.Scope, page []attendance.Record) (rows []ui.Row, err error) {
-	names, zone := listNamesOf(tx), site(tx.Params().Zone)
+	names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 	for _, r := range page {
 		name, errName := names(r.UserID)
 		evidence, err := uiEvidence(names, r.UserID, r.Evidence)

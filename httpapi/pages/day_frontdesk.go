@@ -233,7 +233,7 @@ func (s *Site) readInside(r *request, d *ui.Inside) error {
 				if err != nil {
 					return err
 				}
-				missedAt := site(tx.Params().Zone).local(m.Lessons.Flag(m.Mark).NotInClassAt)
+				missedAt := siteZone(tx.Params().Zone).local(m.Lessons.Flag(m.Mark).NotInClassAt)
 				name := tx.NameInClass(m.ID, m.Name)
 				person := ui.Sought{Name: name, Class: room.Name, LastTick: uiSeen(tx, seen), NotInClass: missedAt}
 				person.Remote = uiRemote(tx, remote)

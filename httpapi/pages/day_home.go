@@ -189,9 +189,9 @@ func judgeArrival(r *request, index uint64, d *ui.Result) error {
 }
 
 // readZone returns the time zone of the site.
-func readZone(r *auth.Request) (z site, err error) {
+func readZone(r *auth.Request) (z siteZone, err error) {
 	_, err = r.Read(cluster.Read{}, func(tx *access.Scope) error {
-		z = site(tx.Params().Zone)
+		z = siteZone(tx.Params().Zone)
 		return nil
 	})
 	return z, err

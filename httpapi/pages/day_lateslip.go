@@ -64,7 +64,7 @@ func (s *Site) readArrival(tx *access.Scope, p personDay, d *ui.LateSlip) error 
 	}
 
 	zone := tx.Params().Zone
-	d.Arrives, d.In = true, site(zone).local(tx.Now())
+	d.Arrives, d.In = true, siteZone(zone).local(tx.Now())
 	note := facts.LateNote(p.facts, m.ID, p.day, m.Session.Number)
 	d.Reason = note.Text
 	d.IsCorrected = m.HasCorrectedLetter

@@ -112,7 +112,7 @@ func (s *Site) readNotices(r *request, d *ui.Notices) error {
 		if err := notices.AddNames(tx.ReadTx, all); err != nil {
 			return err
 		}
-		d.NoticeCounts, d.Now = countNotices(all), site(tx.Params().Zone).local(tx.Now())
+		d.NoticeCounts, d.Now = countNotices(all), siteZone(tx.Params().Zone).local(tx.Now())
 		d.IsCloudAPI = settings.Gateway.IsCloudAPI()
 		d.Enabled, d.MaySet = settings.Enabled, tx.Everyone()
 		if !tx.IsFrontDesk() {
@@ -157,7 +157,7 @@ func expiredOf(open notices.ContactStatuses) (ids string, count int) {
 
 // listNotices sorts the notices into the parts of the page.
 func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
-	zone := site(tx.Params().Zone)
+	zone := siteZone(tx.Params().Zone)
 	names.Sort(all, func(n notices.Item) string { return n.Pupil })
 	var held []notices.Item
 	for _, n := range all {
@@ -189,7 +189,7 @@ func listNotices(tx *access.Scope, all []notices.Item, d *ui.Notices) error {
 // heldClasses returns the held notices by class. Of several classes it also returns the whole, with the reasons that
 // all share.
 func heldClasses(tx *access.Scope, held []notices.Item) (classes []ui.HeldNotices, whole *ui.HeldNotices) {
-	zone := site(tx.Params().Zone)
+	zone := siteZone(tx.Params().Zone)
 	byClass := make(map[uint64][]notices.Item)
 	for _, n := range held {
 		byClass[n.GroupID] = append(byClass[n.GroupID], n)
@@ -233,7 +233,7 @@ func idsOf(all []notices.Item) string {
 	return strings.Join(ids, " ")
 }
 
-func (z site) holds(all []notices.Hold) (shown []ui.NoticeHold) {
+func (z siteZone) holds(all []notices.Hold) (shown []ui.NoticeHold) {
 	for _, h := range all {
 		shown = append(shown, ui.NoticeHold{
 			Reason: string(h.Reason), Name: h.Name, Since: z.local(h.Since), Count: h.Count, Of: h.Of,

@@ -16,14 +16,14 @@ import (
 // checkInRows builds the rows of the table of check-ins. It is valid as long as its scope.
 type checkInRows struct {
 	tx         *access.Scope // decides whose coordinates the caller may read
-	zone       site
+	zone       siteZone
 	isAdmin    bool
 	showsNodes bool
 }
 
 func (s *Site) newCheckInRows(r *request, tx *access.Scope) checkInRows {
 	return checkInRows{
-		tx: tx, zone: site(tx.Params().Zone), isAdmin: r.Kind() == access.Admin,
+		tx: tx, zone: siteZone(tx.Params().Zone), isAdmin: r.Kind() == access.Admin,
 		showsNodes: !hasOneServer(s.Node.Status()),
 	}
 }

@@ -55,7 +55,7 @@ func (s *Site) readReviews(r *request, d *ui.Reviews) error {
 }
 
 func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err error) {
-	names, zone := listNamesOf(tx), site(tx.Params().Zone)
+	names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 	for _, review := range page {
 		row := zone.review(review)
 		row.TakesTime = review.Tap.TakesTime() && tx.Meta().Level >= attendance.DoubtLevel
@@ -76,7 +76,7 @@ func uiReviews(tx *access.Scope, page []checkin.Review) (rows []ui.Review, err e
 	return rows, nil
 }
 
-func (z site) review(v checkin.Review) ui.Review {
+func (z siteZone) review(v checkin.Review) ui.Review {
 	row := ui.Review{
 		Seq: v.Event.Seq, For: v.Kind(), Kind: v.Tap.Kind.String(), Node: v.Event.ReceivedBy(),
 		Reason: v.Tap.Reason.String(), Received: z.local(v.Tap.Claim),
@@ -110,7 +110,7 @@ func readOutages(tx *access.Scope, first []checkin.Review, next uint64) (all []u
 	if err != nil {
 		return nil, err
 	}
-	nameOf, zone := listNamesOf(tx), site(tx.Params().Zone)
+	nameOf, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 	for _, o := range outages {
 		out := ui.Outage{
 			First: zone.local(o.First), Last: zone.local(o.Last), Delivered: zone.local(o.Delivered), Others: o.Others, Seqs: o.Seqs(),

@@ -183,7 +183,7 @@ func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
 		kind = "at_work"
 	}
 	return ui.Seen{
-		Kind: kind, At: site(tx.Params().Zone).local(seen.At),
+		Kind: kind, At: siteZone(tx.Params().Zone).local(seen.At),
 		Group: seen.Group, Subject: seen.Subject, Periods: seen.Periods,
 	}
 }

@@ -47,7 +47,7 @@ func (s *Site) newRows(tx *access.Scope, day attendance.Day, back string) (rows,
 
 // pupil returns the row of a member. entered are the facts in which to look for notes, ascending by seq.
 func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, err error) {
-	zone := site(b.tx.Params().Zone)
+	zone := siteZone(b.tx.Params().Zone)
 	day, number := m.Session.Day, m.Session.Number
 	p = ui.Pupil{
 		Member: uiToday(b.tx, m), Queued: zone.local(b.queued[m.ID].At),
@@ -140,7 +140,7 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 		return note, err
 	}
 	if isRecent {
-		note.Changed = site(tx.Params().Zone).local(change.At)
+		note.Changed = siteZone(tx.Params().Zone).local(change.At)
 	}
 	if n.Announced && (n.State == attendance.Requested || n.State == attendance.Approved) {
 		if note.Unconfirmed, err = notices.HasFailedConfirmation(tx.ReadTx, n.UserID, f.ID); err != nil {

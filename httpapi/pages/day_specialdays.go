@@ -35,7 +35,7 @@ func readSpecialDay(
 	if err != nil {
 		return ui.SpecialDay{}, err
 	}
-	row.OwnHours = namesOfShifts(keeping)
+	row.OwnHours = namesOfOwners(keeping)
 	if day.Except.Until <= day.First {
 		return row, nil
 	}

@@ -163,7 +163,7 @@ func readCandidate(tx *access.Scope, u attendance.User, day attendance.Day) (ui.
 	switch m := marks[0]; m.Code {
 	case attendance.Present, attendance.Late:
 		c.Letter, c.IsThere = attendance.Present.String(), true
-		c.ArrivedAt = site(tx.Params().Zone).local(m.ArrivedAt)
+		c.ArrivedAt = siteZone(tx.Params().Zone).local(m.ArrivedAt)
 	case attendance.Sick, attendance.Excused, attendance.OnDuty:
 		c.Letter = m.Code.String()
 	case attendance.NotYet, attendance.Absent:

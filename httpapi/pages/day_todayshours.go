@@ -23,15 +23,15 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 	if err := errors.Join(errKeeping, errOthers, err); err != nil {
 		return d, err
 	}
-	d.OwnHours = namesOfShifts(keeping)
+	d.OwnHours = namesOfOwners(keeping)
 
-	for _, shift := range others {
-		hours := uiHours(shift.Sessions)
-		i := slices.IndexFunc(d.Shifts, func(s ui.Shift) bool { return slices.Equal(s.Hours, hours) })
+	for _, owner := range others {
+		hours := uiHours(owner.Sessions)
+		i := slices.IndexFunc(d.Shifts, func(s ui.SameHoursGroup) bool { return slices.Equal(s.Hours, hours) })
 		if i < 0 {
-			i, d.Shifts = len(d.Shifts), append(d.Shifts, ui.Shift{Hours: hours})
+			i, d.Shifts = len(d.Shifts), append(d.Shifts, ui.SameHoursGroup{Hours: hours})
 		}
-		d.Shifts[i].Names = append(d.Shifts[i].Names, shift.Name)
+		d.Shifts[i].Names = append(d.Shifts[i].Names, owner.Name)
 	}
 
 	for _, f := range site.Entered {
@@ -50,8 +50,8 @@ func readHoursOfDay(tx *access.Scope, site attendance.JudgeInput) (d ui.HoursOfD
 	return d, nil
 }
 
-func namesOfShifts(shifts []facts.Shift) (names []string) {
-	for _, s := range shifts {
+func namesOfOwners(owners []facts.ScheduleOwner) (names []string) {
+	for _, s := range owners {
 		names = append(names, s.Name)
 	}
 	return names

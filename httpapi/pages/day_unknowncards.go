@@ -52,7 +52,7 @@ func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge at
 	if err != nil {
 		return ui.UnknownCard{}, attendance.Identifier{}, err
 	}
-	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: site(tx.Params().Zone).local(tap.At), Device: device.Name}
+	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: siteZone(tx.Params().Zone).local(tap.At), Device: device.Name}
 	if tap.Badge.Kind.IsScanned() {
 		row.ByHand = tap.Day.String()
 	}

@@ -43,7 +43,7 @@ func showMachines(r *auth.Request) error {
 	return r.Redirect(to + "#machines")
 }
 
-func (z site) contact(c machines.Contact) ui.Contact {
+func (z siteZone) contact(c machines.Contact) ui.Contact {
 	return ui.Contact{Serial: c.Serial, Address: c.Address.String(), At: z.local(c.At)}
 }
 
@@ -69,7 +69,7 @@ func (h heardMachines) list(tx *access.Scope) (d ui.Machines, _ error) {
 		d.Known = append(d.Known, h.machine(tx, m))
 	}
 	for _, c := range unknown {
-		d.Unknown = append(d.Unknown, site(tx.Params().Zone).contact(c))
+		d.Unknown = append(d.Unknown, siteZone(tx.Params().Zone).contact(c))
 	}
 	if hosting := tx.Hosting(); hosting.HasMachines {
 		d.Host = hosting.Host()
@@ -81,7 +81,7 @@ func (h heardMachines) list(tx *access.Scope) (d ui.Machines, _ error) {
 }
 
 func (h heardMachines) machine(tx *access.Scope, m machines.Machine) ui.Machine {
-	zone, c := site(tx.Params().Zone), h.contacts[m.Serial]
+	zone, c := siteZone(tx.Params().Zone), h.contacts[m.Serial]
 	row := ui.Machine{
 		Contact: zone.contact(c), ID: m.ID, Name: m.Name, Direction: people.Direction(m.Token), Revoked: m.Revoked,
 		Silent: m.IsSilent(max(c.At, h.times[m.ID]), tx.Now()), AccessControl: m.Request.AccessControl,
@@ -158,7 +158,7 @@ func (s *Site) readMachine(r *request, d *ui.Bundle) error {
 }
 
 func readBundle(tx *access.Scope, d *ui.Bundle) error {
-	zone, pins := site(tx.Params().Zone), make(map[string]int)
+	zone, pins := siteZone(tx.Params().Zone), make(map[string]int)
 	var wrong, unreadable []machines.Line
 	var latest attendance.Millis
 	err := machines.Examine(tx, d.ID, "", func(l machines.Line) bool {
@@ -216,7 +216,7 @@ func latestLines(lines []machines.Line) []machines.Line {
 	return lines[:min(len(lines), maxListed)]
 }
 
-func (z site) wrongLine(l machines.Line) ui.WrongLine {
+func (z siteZone) wrongLine(l machines.Line) ui.WrongLine {
 	text, isUnreadable := l.Unreadable()
 	if !isUnreadable {
 		text = l.Wall.Time().Format(time.DateTime)

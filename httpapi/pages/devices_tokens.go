@@ -99,7 +99,7 @@ func readTokenForm(tx *access.Scope, lang ui.Lang, d *ui.Tokens) error {
 
 // uiToken returns a device without the names of its owner and its groups.
 func uiToken(tx *access.Scope, t attendance.Token, heard activity.Heard) ui.Token {
-	zone := site(tx.Params().Zone)
+	zone := siteZone(tx.Params().Zone)
 	row := ui.Token{
 		ID: t.ID, Name: t.Name, Revoked: t.Revoked, Created: zone.local(t.CreatedAt), Everybody: len(t.Groups) == 0,
 		Scope: t.Scope.String(), Unpaired: t.PairBy != 0,

@@ -85,7 +85,7 @@ func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error
 		}
 		card.Week = append(card.Week, past)
 	}
-	zone := site(tx.Params().Zone)
+	zone := siteZone(tx.Params().Zone)
 	for _, n := range requests {
 		card.Requests = append(card.Requests, ui.FamilyRequest{Note: familyNote(n), SentAt: zone.local(n.Changed)})
 	}

@@ -68,7 +68,7 @@ func readToday(r *auth.Request, how cluster.Read, l *ui.Live, f func(*access.Sco
 	fresh, err := r.Read(how, func(tx *access.Scope) error {
 		zone, now := tx.Params().Zone, attendance.MillisOf(r.Began)
 		day, _ := zone.Day(now)
-		*l = ui.Live{Now: site(zone).local(now), Next: zone.Start(day + 1).Time()}
+		*l = ui.Live{Now: siteZone(zone).local(now), Next: zone.Start(day + 1).Time()}
 		l.Epoch, l.Seq = tx.Meta().History(), tx.Meta().Seq
 		l.Counting = countingOn(tx.Params(), day)
 		return f(tx, day)
@@ -93,10 +93,10 @@ func address(path string, params ...string) string {
 }
 
 // utc stands in for the time zone of the site while the state cannot be read.
-var utc = site{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
+var utc = siteZone{Name: "UTC", Changes: []attendance.ZoneChange{{}}}
 
-// site is the time zone of the site.
-type site attendance.Zone
+// siteZone is the time zone of the site.
+type siteZone attendance.Zone
 
 // zoneNames are the usual names of the zones of Indonesia. Those of the time zone database
 // differ between editions.
@@ -105,7 +105,7 @@ var zoneNames = map[string]string{
 }
 
 // local returns a time as the clocks of the site show it; zero for 0, and for a time that is lost.
-func (z site) local(m attendance.Millis) time.Time {
+func (z siteZone) local(m attendance.Millis) time.Time {
 	if m == 0 || m == attendance.LostReceipt {
 		return time.Time{}
 	}

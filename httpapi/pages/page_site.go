@@ -222,7 +222,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	var hidden []string
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
 		f.School, hidden = tx.Params().School, unoffered(tx)
-		f.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
+		f.Now = siteZone(tx.Params().Zone).local(attendance.MillisOf(r.Began))
 		f.NoGate = !settings.Gate.IsOn(tx)
 		var errCopy, errLetterhead, errNav error
 		f.IsCopy, errCopy = backups.IsCopy(tx)

@@ -95,7 +95,7 @@ func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning
 	zone, hasGate := utc, true
 	if len(v) > 0 {
 		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
-			zone, hasGate = site(tx.Params().Zone), settings.Gate.IsOn(tx)
+			zone, hasGate = siteZone(tx.Params().Zone), settings.Gate.IsOn(tx)
 			return nil
 		})
 	}

@@ -212,7 +212,7 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	var p monthend.Papers
 	var labels sheetNames
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
-		d.Now = site(tx.Params().Zone).local(attendance.MillisOf(r.Began))
+		d.Now = siteZone(tx.Params().Zone).local(attendance.MillisOf(r.Began))
 		month, p, err = readPapers(r, tx)
 		if err != nil {
 			return err

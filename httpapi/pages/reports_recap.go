@@ -43,12 +43,12 @@ func readRecap(r *request, d *ui.Recap) error {
 	var instead, roll string
 	var sel recap.Selection
 	var list recap.List
-	var zone site
+	var zone siteZone
 	var labels sheetNames
 	var seesSchool, mayClose, byName bool
 	missing := r.Incomplete()
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
-		sel, zone = recap.ReadSelection(q, tx.Today()), site(tx.Params().Zone)
+		sel, zone = recap.ReadSelection(q, tx.Today()), siteZone(tx.Params().Zone)
 		mayClose, byName = tx.MayCloseMonth(), readsByName(q, sel.View)
 		view := tx.ToSeeRecaps(sel.Days)
 		own, err := view.OfferedGroups(sel.Days, sel.GroupID)
@@ -164,7 +164,7 @@ func linkPeriods(sel recap.Selection, today attendance.Day, d *ui.Recap) {
 	}
 }
 
-func linkRevisions(s recap.Sheet, selected bool, zone site, d *ui.Recap) {
+func linkRevisions(s recap.Sheet, selected bool, zone siteZone, d *ui.Recap) {
 	sel := s.Selection
 	for _, x := range slices.Backward(s.Revisions) {
 		sel.Revision = x.Revision

@@ -35,7 +35,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 		if q.Text("from")+q.Text("to") == "" {
 			sel.Days = tx.Today().Month()
 		}
-		d.Now = site(tx.Params().Zone).local(tx.Now())
+		d.Now = siteZone(tx.Params().Zone).local(tx.Now())
 		keepJournalForm(r, sel, d)
 		sees, err := tx.SeesLessons()
 		if err := cmp.Or(q.Done(), err); err != nil {

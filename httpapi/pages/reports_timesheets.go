@@ -88,7 +88,7 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 
 	r.days = report.Days
 	d.Warning = recap.Warning(missing.On(r.days), lang)
-	d.Stale, d.Now = fresh.Stale, site(report.Zone).local(attendance.MillisOf(r.Began))
+	d.Stale, d.Now = fresh.Stale, siteZone(report.Zone).local(attendance.MillisOf(r.Began))
 	d.AsOf, d.Period = fresh.AsOf.In(d.Now.Location()), report.Period(lang)
 	d.Downloads = reportDownloads(timesheetsPath, lang, fresh, timesheetParams(report.Selection))
 	linkTimesheets(report.Selection, d)

@@ -31,7 +31,7 @@ func (s *Site) readAddress(r *request, d *ui.Address) error {
 }
 
 func (s *Site) readDomain(r *auth.Request, tx *access.Scope, d *ui.Address) error {
-	served, zone := s.Address.Served(), site(tx.Params().Zone)
+	served, zone := s.Address.Served(), siteZone(tx.Params().Zone)
 	d.Managed, d.Secure = served.Managed, r.Secure()
 	d.URL, d.DomainURL = served.URL, served.DomainURL
 	d.IsProxied = served.Proxy != ""

@@ -40,7 +40,7 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 		d.Sheet, d.OldSheet = sum.Sheet, sum.OldSheet
 		d.OneDisk = sum.Recent > 0 && !sum.Apart
 		for _, report := range reports {
-			d.Servers = append(d.Servers, uiBackupServer(report, site(tx.Params().Zone)))
+			d.Servers = append(d.Servers, uiBackupServer(report, siteZone(tx.Params().Zone)))
 		}
 		if s.Hosting.IsOn() {
 			dropMachine(d)
@@ -60,7 +60,7 @@ func dropMachine(d *ui.Backups) {
 	}
 }
 
-func uiBackupServer(r backup.Report, zone site) ui.BackupServer {
+func uiBackupServer(r backup.Report, zone siteZone) ui.BackupServer {
 	server := ui.BackupServer{
 		Name: r.Node, Silent: r.Unlisted == backup.ErrNoAnswer, Running: r.Running, Dir: r.Dir, Default: r.Default,
 		SameDisk: r.SameDisk, Alone: r.Alone, Fault: string(r.Fault), Detail: r.Detail,

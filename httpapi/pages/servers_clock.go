@@ -35,7 +35,7 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 	d.Doubt = string(state.Doubt)
 	differ := state.Doubt == siteclock.Split || status.ClocksDiffer()
 	return r.readState(func(tx *access.Scope) error {
-		zone := site(tx.Params().Zone)
+		zone := siteZone(tx.Params().Zone)
 		d.Now, d.Stored = zone.local(state.Time), zone.local(tx.Meta().Clock)
 		if !differ && (state.Machine-state.Time).Duration().Abs() > time.Minute {
 			d.Machine = zone.local(state.Machine)
@@ -78,7 +78,7 @@ func (s *Site) previewShifts(r *request, tx *access.Scope, offers ...admin.Shift
 
 	previews := make(map[string]*ui.ShiftPreview)
 	for _, o := range offers {
-		p := &ui.ShiftPreview{Really: site(tx.Params().Zone).local(o.Suggested()), HasFailed: err != nil}
+		p := &ui.ShiftPreview{Really: siteZone(tx.Params().Zone).local(o.Suggested()), HasFailed: err != nil}
 		for _, c := range changes[o.ID()] {
 			p.Total += c.Count
 			p.Changes = append(p.Changes, ui.CodeChange{From: c.From.String(), To: c.To.String(), Count: c.Count})
@@ -103,7 +103,7 @@ func (s *Site) countShift(r *request, in *form, d *ui.ClockPage) (next, error) {
 			return err
 		}
 		if offer.State == attendance.ShiftDeclined { // The form has the stored time, so nothing would move.
-			d.Previews = map[string]*ui.ShiftPreview{offer.ID(): {Really: site(tx.Params().Zone).local(first)}}
+			d.Previews = map[string]*ui.ShiftPreview{offer.ID(): {Really: siteZone(tx.Params().Zone).local(first)}}
 			return nil
 		}
 		d.Previews = s.previewShifts(r, tx, offer)

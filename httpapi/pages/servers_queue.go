@@ -127,7 +127,7 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webhook.Status) error {
 	reasons, places := make(map[string]int), make(map[string]int)
 	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
-		names, zone := listNamesOf(tx), site(tx.Params().Zone)
+		names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 		for _, h := range hooks {
 			row := ui.Webhook{Name: h.Name, Place: h.Place, State: string(h.State), Lag: h.Lag, Reason: h.Reason}
 			if !h.FailedAt.IsZero() {

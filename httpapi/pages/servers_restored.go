@@ -27,7 +27,7 @@ func (s *Site) readRestored(r *request, d *ui.Restored) error {
 		}
 		d.IsCopy, d.NoGate = restore.IsCopy, !settings.Gate.IsOn(tx.ReadTx)
 		if restore.Until != 0 {
-			d.Until = site(tx.Params().Zone).local(restore.Until)
+			d.Until = siteZone(tx.Params().Zone).local(restore.Until)
 		}
 
 		d.IsOpen, err = backups.HasOpenTasks(tx.ReadTx)

@@ -60,10 +60,10 @@ func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 
 // readPCState reads the last check-in, and whether nightly backups are on. It returns the time zone of the site, or UTC
 // if that cannot be read.
-func (s *Site) readPCState(r *request, d *ui.SinglePC) (site, error) {
+func (s *Site) readPCState(r *request, d *ui.SinglePC) (siteZone, error) {
 	zone := utc
 	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		zone = site(tx.Params().Zone)
+		zone = siteZone(tx.Params().Zone)
 		d.NoGate = !settings.Gate.IsOn(tx)
 		last, _, err := tx.Attendances(store.Query{To: math.MaxInt32, Limit: 1})
 		if err != nil {

@@ -134,21 +134,21 @@ type ownHoursJSON struct {
 }
 
 func getOwnHours(r *auth.Request) error {
-	var shifts []facts.Shift
+	var owners []facts.ScheduleOwner
 	if _, err := readOne(r, r.FreshQuery(), func(s *access.Scope, id uint64) error {
 		f, err := facts.Find(s, facts.Ref{Kind: attendance.SpecialDayFact, ID: id})
 		if err != nil {
 			return err
 		}
 		if day, ok := f.Content.(attendance.SpecialDay); ok {
-			shifts, err = facts.OwnHours(s, day)
+			owners, err = facts.OwnHours(s, day)
 		}
 		return err
 	}); err != nil {
 		return err
 	}
 	out := ownHoursJSON{Items: []namedJSON{}}
-	for _, s := range shifts {
+	for _, s := range owners {
 		out.Items = append(out.Items, namedJSON{s.ID, s.Name, s.Kind})
 	}
 	return r.SendJSON(http.StatusOK, out)

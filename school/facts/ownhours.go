@@ -87,8 +87,10 @@ func (all Entries) facts() *attendance.JudgeInput {
 	return &f
 }
 
-// Terms returns the term of these entries that contains a day, and those that follow it.
-func (all Entries) Terms(from attendance.Day) []Term { return Terms(all.facts(), from) }
+// WeeklyHoursFrom returns the weekly hours that these entries set for a day, followed by each later change.
+func (all Entries) WeeklyHoursFrom(from attendance.Day) []WeeklyHours {
+	return WeeklyHoursFrom(all.facts(), from)
+}
 
 // On returns the entry that applies on a day, among those of one owner.
 func (all Entries) On(day attendance.Day) (e Entry, ok bool) {
@@ -246,7 +248,7 @@ func (h OwnerChange) prepare(
 }
 
 // Describe returns the owner's name and kind, or store.ErrNotFound.
-func (o Owner) Describe(s *access.Scope) (Shift, error) {
+func (o Owner) Describe(s *access.Scope) (ScheduleOwner, error) {
 	return targetOf(s.ReadTx, attendance.Assignment{GroupID: o.GroupID, UserID: o.UserID})
 }
 

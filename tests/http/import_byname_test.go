@@ -39,7 +39,7 @@ func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
 		"account in use":    {staff + "Siti Rahayu,,lain@sekolah.test", "created", false},
 	} {
 		r := w.finish(w.send(c.file, "dry_run=true"))
-		isByName := slices.ContainsFunc(r.Warnings, func(n roster.Note) bool { return n.Code == invalid.ByName })
+		isByName := slices.ContainsFunc(r.Warnings, func(n roster.Diagnostic) bool { return n.Code == invalid.ByName })
 		if got := outcomes(r); got != c.want || isByName != c.isByName {
 			t.Errorf("%s: %s, want %s; warnings %+v", name, got, c.want, r.Warnings)
 		}

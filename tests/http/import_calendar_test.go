@@ -55,7 +55,7 @@ func TestOrderOfDayAndMonthIsChosenInThePreview(t *testing.T) {
 
 func TestEveryCodeOfCalendarsHasAText(t *testing.T) {
 	t.Parallel()
-	source, err := os.ReadFile("../../school/imports/calendar/note.go")
+	source, err := os.ReadFile("../../school/imports/calendar/diagnostic.go")
 	if err != nil {
 		t.Fatal(err)
 	}

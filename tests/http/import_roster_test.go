@@ -151,7 +151,7 @@ func TestImportRefusesEachMistypedRow(t *testing.T) {
 	w.wantOutcomes(r, "created, name missing, no_identifier, nis twice, created, role role, class many_classes, "+
 		"created, created, created, nip rounded, role missing, quotes, columns, nis not_word, created, "+
 		"deactivated, role own_account, role teaches, created, class many_groups")
-	r.Warnings = slices.DeleteFunc(r.Warnings, func(n roster.Note) bool { return n.Field == "class" })
+	r.Warnings = slices.DeleteFunc(r.Warnings, func(n roster.Diagnostic) bool { return n.Field == "class" })
 	w.wantWarnings(r, "13 role is needed", "6 email needs the form name@domain", "9 sex is not one of: L, P",
 		"10 card is not the number of a card", "11 password is shorter than 8 characters",
 		"17 email is the same for several people")

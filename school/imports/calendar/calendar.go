@@ -1,7 +1,7 @@
 // Package calendar reads days off from iCalendar files and from tables, as people save them.
 //
-// It guesses nothing silently. A file that has no single meaning is refused with a Note. An entry has a Flaw if it
-// cannot be a day off, and a Doubt if a person has to decide. The Notes of a Calendar state each assumption.
+// It guesses nothing silently. A file that has no single meaning is refused with a Diagnostic. An entry has a Flaw if it
+// cannot be a day off, and a Doubt if a person has to decide. The Diagnostics of a Calendar state each assumption.
 package calendar
 
 import (
@@ -31,9 +31,9 @@ type Options struct {
 
 // Calendar is the content of a file.
 type Calendar struct {
-	Entries []Entry // by their first day
-	Others  []Entry // the lines and sheets that are no entries, each with its Flaw
-	Notes   []Note
+	Entries     []Entry // by their first day
+	Others      []Entry // the lines and sheets that are no entries, each with its Flaw
+	Diagnostics []Diagnostic
 
 	// Assumed is the order of day and month if it matters and the file does not show it. Example is such a date.
 	Assumed Order
@@ -49,11 +49,11 @@ type Entry struct {
 
 	Sheet string // "" if the file has only one
 	Line  int
-	Flaw  Note
-	Doubt Note
+	Flaw  Diagnostic
+	Doubt Diagnostic
 }
 
-// Parse reads a file. Its error is a Note.
+// Parse reads a file. Its error is a Diagnostic.
 func Parse(file []byte, o Options) (c Calendar, err error) {
 	if len(file) > MaxBytes {
 		return c, ErrTooLarge
@@ -71,23 +71,23 @@ func Parse(file []byte, o Options) (c Calendar, err error) {
 	case err != nil:
 		return Calendar{}, err
 	case len(c.Entries) == 0:
-		return Calendar{}, note(NoEntries)
+		return Calendar{}, diagnostic(NoEntries)
 	case len(c.Entries) > MaxEntries:
-		return Calendar{}, note(TooMany, MaxEntries)
+		return Calendar{}, diagnostic(TooMany, MaxEntries)
 	}
 	slices.SortStableFunc(c.Entries, func(a, b Entry) int { return cmp.Compare(a.First, b.First) })
 	return c, nil
 }
 
 // ErrTooLarge means that a file has more than MaxBytes.
-var ErrTooLarge = note(TooLarge, MaxBytes>>20)
+var ErrTooLarge = diagnostic(TooLarge, MaxBytes>>20)
 
 // NewEntry returns an entry from a form, which has its days as Day.String writes them.
 func NewEntry(name, first, last string) Entry {
 	from, errFirst := attendance.ParseDay(first)
 	to, errLast := attendance.ParseDay(last)
 	if errFirst != nil || errLast != nil {
-		return Entry{Name: name, Flaw: note(BadDate, first+" "+last)}
+		return Entry{Name: name, Flaw: diagnostic(BadDate, first+" "+last)}
 	}
 	return newEntry(name, attendance.Dates{First: from, Last: to})
 }
@@ -96,25 +96,25 @@ func newEntry(name string, dates attendance.Dates) Entry {
 	e := Entry{Name: strings.Join(strings.Fields(name), " ")}
 	switch days := int(dates.Last-dates.First) + 1; {
 	case days < 1:
-		e.Flaw = note(Reversed, dates.First.String(), dates.Last.String())
+		e.Flaw = diagnostic(Reversed, dates.First.String(), dates.Last.String())
 	case days > attendance.MaxDates:
-		e.Flaw = note(TooLong, days, attendance.MaxDates)
+		e.Flaw = diagnostic(TooLong, days, attendance.MaxDates)
 	case dates.CheckDates() != nil || dates.First.Time().Year() > maxYear:
-		e.Flaw = note(OutOfRange, dates.First.String())
+		e.Flaw = diagnostic(OutOfRange, dates.First.String())
 	default:
 		e.Dates, e.Flaw = dates, nameFlaw(e.Name)
 	}
 	return e
 }
 
-func nameFlaw(name string) Note {
+func nameFlaw(name string) Diagnostic {
 	switch {
 	case name == "":
-		return note(NoName)
+		return diagnostic(NoName)
 	case len(name) > attendance.MaxName:
-		return note(LongName, attendance.MaxName)
+		return diagnostic(LongName, attendance.MaxName)
 	case attendance.CheckName(name) != nil || strings.ContainsRune(name, utf8.RuneError):
-		return note(BadName)
+		return diagnostic(BadName)
 	}
-	return Note{}
+	return Diagnostic{}
 }

@@ -20,12 +20,12 @@ func ics(lines ...string) string {
 		"\r\nEND:VEVENT\r\nEND:VCALENDAR\r\n"
 }
 
-func text(n Note) string { return strings.TrimSuffix(fmt.Sprint(n.Code, n.Args), "[]") }
+func text(d Diagnostic) string { return strings.TrimSuffix(fmt.Sprint(d.Code, d.Args), "[]") }
 
 // read returns the entries of a file with their flaws and doubts, or why it is refused.
 func read(file string, o Options) (Calendar, string) {
 	c, err := Parse([]byte(file), o)
-	if n, ok := errors.AsType[Note](err); ok {
+	if n, ok := errors.AsType[Diagnostic](err); ok {
 		return c, "refused: " + strings.TrimSpace(text(n))
 	}
 	var all []string
@@ -203,7 +203,7 @@ func TestOrderOfDayAndMonthIsThatOfTheWholeFile(t *testing.T) {
 	}
 }
 
-func TestNotesStateEachAssumption(t *testing.T) {
+func TestDiagnosticsStateEachAssumption(t *testing.T) {
 	for file, want := range map[string]string{
 		"No,Tanggal,Kelas,Nama,Ket\n1,17/08/32,X,A,b": "columns[“Nama” “Tanggal”] remarks[“Ket”] ignored[“Kelas”] " +
 			"shown_day[17/08/32] short_year[17/08/32 2032]",
@@ -215,7 +215,7 @@ func TestNotesStateEachAssumption(t *testing.T) {
 	} {
 		c, _ := read(file, jakarta)
 		var notes []string
-		for _, n := range c.Notes {
+		for _, n := range c.Diagnostics {
 			notes = append(notes, strings.TrimSpace(text(n)))
 		}
 		if got := strings.Join(notes, " "); !strings.HasSuffix(got, want) {

@@ -103,7 +103,7 @@ func listsDaysOff(titles []string) bool {
 
 // closureDoubt returns a doubt unless an entry has a sign that the whole school is closed: in its name, or in the first
 // line of a remark. isListed means that its file calls it a day off in another place.
-func closureDoubt(name string, remarks []string, isListed bool) Note {
+func closureDoubt(name string, remarks []string, isListed bool) Diagnostic {
 	texts := []string{input.Shorten(name, maxText)}
 	for _, remark := range remarks {
 		first, _, _ := strings.Cut(remark, "\n")
@@ -111,21 +111,21 @@ func closureDoubt(name string, remarks []string, isListed bool) Note {
 	}
 
 	if i := slices.IndexFunc(texts, says(notClosed)); i >= 0 {
-		return note(SchoolDay, texts[i])
+		return diagnostic(SchoolDay, texts[i])
 	}
 	if slices.ContainsFunc(texts, says(someClasses)) {
-		return note(NoSign)
+		return diagnostic(NoSign)
 	}
 	if says(closed)(texts[0]) {
-		return Note{}
+		return Diagnostic{}
 	}
 
 	// Some feeds file every event under "Holidays", and state its real kind in the description.
 	if i := slices.IndexFunc(texts[1:], says(observance)); i >= 0 {
-		return note(Observance, texts[1+i])
+		return diagnostic(Observance, texts[1+i])
 	}
 	if isListed || isPublicHoliday(texts[0]) || slices.ContainsFunc(texts[1:], says(closed)) {
-		return Note{}
+		return Diagnostic{}
 	}
-	return note(NoSign)
+	return diagnostic(NoSign)
 }

@@ -78,11 +78,11 @@ func parseICS(text string, zone attendance.Zone) (c Calendar, err error) {
 		case e == nil && name == "BEGIN" && component == "VEVENT":
 			e, depth = &event{line: l.number, values: make(map[string]string)}, 0
 		case e == nil && name == "END" && component == "VEVENT":
-			return c, note(NoBegin, l.number)
+			return c, diagnostic(NoBegin, l.number)
 		case e == nil:
 			isClosed = name == "END" && component == "VCALENDAR" || isClosed && name != "BEGIN"
 		case name == "BEGIN" && component == "VEVENT":
-			return c, note(NoEnd, e.line)
+			return c, diagnostic(NoEnd, e.line)
 		case name == "END" && component == "VEVENT":
 			c.Entries, e = append(c.Entries, e.entry(zone)), nil
 		case name == "BEGIN":
@@ -94,10 +94,10 @@ func parseICS(text string, zone attendance.Zone) (c Calendar, err error) {
 		}
 	}
 	if e != nil {
-		return c, note(NoEnd, e.line)
+		return c, diagnostic(NoEnd, e.line)
 	}
 	if !isClosed {
-		return c, note(CutOff)
+		return c, diagnostic(CutOff)
 	}
 	return c, nil
 }
@@ -109,35 +109,35 @@ func (e *event) entry(zone attendance.Zone) Entry {
 	entry.Doubt = closureDoubt(entry.Name, []string{e.values["DESCRIPTION"], e.values["CATEGORIES"]}, false)
 	switch {
 	case e.broken != 0:
-		entry.Flaw = note(BrokenLine, e.broken)
+		entry.Flaw = diagnostic(BrokenLine, e.broken)
 	case strings.EqualFold(e.values["STATUS"], "CANCELLED"):
-		entry.Flaw = note(Cancelled)
+		entry.Flaw = diagnostic(Cancelled)
 	case flaw.Code != "":
 		entry.Flaw = flaw
 	case e.values["RRULE"]+e.values["RDATE"] != "":
-		entry.Flaw = note(Repeats)
+		entry.Flaw = diagnostic(Repeats)
 	}
 	return entry
 }
 
 // dates returns the whole days of an event. For a part of a day it returns that day, and the flaw.
-func (e *event) dates(zone attendance.Zone) (attendance.Dates, Note) {
+func (e *event) dates(zone attendance.Zone) (attendance.Dates, Diagnostic) {
 	if e.values["DTSTART"] == "" {
-		return attendance.Dates{}, note(NoDate)
+		return attendance.Dates{}, diagnostic(NoDate)
 	}
 	start, isDate, ok := parseMoment(e.values["DTSTART"], zone)
 	if !ok {
-		return attendance.Dates{}, note(BadValue, "DTSTART:"+e.values["DTSTART"])
+		return attendance.Dates{}, diagnostic(BadValue, "DTSTART:"+e.values["DTSTART"])
 	}
 	end := start
 	if text := e.values["DTEND"]; text != "" {
 		if end, _, ok = parseMoment(text, zone); !ok {
-			return attendance.Dates{}, note(BadValue, "DTEND:"+text)
+			return attendance.Dates{}, diagnostic(BadValue, "DTEND:"+text)
 		}
 	} else if text := e.values["DURATION"]; text != "" {
 		n := duration.FindStringSubmatch(strings.ToUpper(text))
 		if n == nil {
-			return attendance.Dates{}, note(BadValue, "DURATION:"+text)
+			return attendance.Dates{}, diagnostic(BadValue, "DURATION:"+text)
 		}
 		end = time.Date(start.Year(), start.Month(), start.Day()+7*atoi(n[1])+atoi(n[2]),
 			start.Hour()+atoi(n[3]), start.Minute()+atoi(n[4]), start.Second()+atoi(n[5]), 0, time.UTC)
@@ -147,11 +147,11 @@ func (e *event) dates(zone attendance.Zone) (attendance.Dates, Note) {
 	until := end.Add(time.Minute).Truncate(24 * time.Hour) // some programs end a day at 23:59
 	switch {
 	case isDate && end.Equal(start):
-		return attendance.Dates{First: first, Last: first}, Note{}
+		return attendance.Dates{First: first, Last: first}, Diagnostic{}
 	case end.Equal(start) || !start.Equal(first.Time()) || until.Before(end):
-		return attendance.Dates{First: first, Last: first}, note(PartOfDay)
+		return attendance.Dates{First: first, Last: first}, diagnostic(PartOfDay)
 	}
-	return attendance.Dates{First: first, Last: attendance.DateOf(until) - 1}, Note{} // the end is the day after
+	return attendance.Dates{First: first, Last: attendance.DateOf(until) - 1}, Diagnostic{} // the end is the day after
 }
 
 // parseMoment returns a date or a time as a clock shows it. A time in UTC is that of the school.

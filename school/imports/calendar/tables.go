@@ -22,16 +22,16 @@ type row struct {
 
 	text     string // of its dates
 	spelling spelling
-	flaw     Note
+	flaw     Diagnostic
 }
 
 func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 	f, err := table.Read(file, schema)
 	if why, _ := errors.AsType[invalid.Field](err); why.Code == invalid.ManyRows {
-		return c, note(TooMany, MaxEntries)
+		return c, diagnostic(TooMany, MaxEntries)
 	}
 	if err != nil {
-		return c, tableNote(err)
+		return c, tableDiagnostic(err)
 	}
 	if len(f.Tables) == 0 {
 		return c, headerFlaw(f.Nearest)
@@ -68,9 +68,9 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 		for _, e := range c.entries(r, order) {
 			switch {
 			case c.MustChoose && r.dependsOnOrder():
-				e.Doubt = note(OrderUnknown)
+				e.Doubt = diagnostic(OrderUnknown)
 			case isSwapped && r.hasSwappableCell():
-				e.Doubt = note(MayBeSwapped)
+				e.Doubt = diagnostic(MayBeSwapped)
 			}
 			e.Sheet, e.Line = r.sheet, r.Line
 			c.Entries = append(c.Entries, e)
@@ -78,44 +78,44 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 	}
 
 	for _, s := range f.Skipped {
-		why := tableNote(invalid.New("", s.Why))
+		why := tableDiagnostic(invalid.New("", s.Why))
 		c.Others = append(c.Others, Entry{Name: s.Text, Sheet: sheetName(s.Sheet), Line: s.Line, Flaw: why})
 	}
 	for _, s := range f.Sheets {
 		if s.Ignored != "" {
-			c.Others = append(c.Others, Entry{Name: s.Name, Sheet: s.Name, Flaw: tableNote(invalid.New("", s.Ignored))})
+			c.Others = append(c.Others, Entry{Name: s.Name, Sheet: s.Name, Flaw: tableDiagnostic(invalid.New("", s.Ignored))})
 		}
 	}
 	return c, nil
 }
 
-func tableNote(err error) Note { return Note{Code: OfTable, Cause: err} }
+func tableDiagnostic(err error) Diagnostic { return Diagnostic{Code: OfTable, Cause: err} }
 
 // headerFlaw returns what the line lacks that is most like a header.
-func headerFlaw(nearest *table.Table) Note {
+func headerFlaw(nearest *table.Table) Diagnostic {
 	switch {
 	case nearest == nil:
-		return note(NoEntries)
+		return diagnostic(NoEntries)
 	case nearest.Columns.Has(firstField):
-		return note(NoNameColumn, nearest.Line, quoted(nearest.Columns...))
+		return diagnostic(NoNameColumn, nearest.Line, quoted(nearest.Columns...))
 	case nearest.Columns.Has(nameField):
-		return note(NoDateColumn, nearest.Line, quoted(nearest.Columns...))
+		return diagnostic(NoDateColumn, nearest.Line, quoted(nearest.Columns...))
 	}
-	return note(NoHeader, nearest.Line, quoted(nearest.Columns...))
+	return diagnostic(NoHeader, nearest.Line, quoted(nearest.Columns...))
 }
 
-// remark adds a note, unless the calendar has one with its code.
+// remark adds a diagnostic, unless the calendar has one with its code.
 func (c *Calendar) remark(code Code, args ...any) {
-	if !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.Code == code }) {
-		c.Notes = append(c.Notes, note(code, args...))
+	if !slices.ContainsFunc(c.Diagnostics, func(d Diagnostic) bool { return d.Code == code }) {
+		c.Diagnostics = append(c.Diagnostics, diagnostic(code, args...))
 	}
 }
 
-// describe adds the notes on the columns of a table, unless an earlier table has the same.
+// describe adds the diagnostics about the columns of a table, unless an earlier table has the same.
 func (c *Calendar) describe(l layout) {
 	add := func(code Code, args ...any) {
-		if !slices.ContainsFunc(c.Notes, func(n Note) bool { return n.Code == code && slices.Equal(n.Args, args) }) {
-			c.Notes = append(c.Notes, note(code, args...))
+		if !slices.ContainsFunc(c.Diagnostics, func(d Diagnostic) bool { return d.Code == code && slices.Equal(d.Args, args) }) {
+			c.Diagnostics = append(c.Diagnostics, diagnostic(code, args...))
 		}
 	}
 	of := l.columns
@@ -152,18 +152,18 @@ func yearsOf(titles []string) years {
 // readRow sets the spelling of a row, or its flaw.
 func readRow(r row) row {
 	if r.Err != nil {
-		r.flaw = tableNote(r.Err)
+		r.flaw = tableDiagnostic(r.Err)
 		return r
 	}
 	first, last := r.cell(r.Row, firstField).Text, r.cell(r.Row, lastField).Text
 	if first == "" {
-		r.flaw = note(NoDate)
+		r.flaw = diagnostic(NoDate)
 		return r
 	}
 	r.text = first
 	s, ok := parseSpelling(first)
 	if !ok {
-		r.flaw = note(BadDate, first)
+		r.flaw = diagnostic(BadDate, first)
 		return r
 	}
 
@@ -171,9 +171,9 @@ func readRow(r row) row {
 		end, ok := parseSpelling(last)
 		switch {
 		case !ok:
-			r.flaw = note(BadDate, last)
+			r.flaw = diagnostic(BadDate, last)
 		case len(s.dates) > 1 || len(end.dates) > 1:
-			r.flaw = note(TwoEnds, first, last)
+			r.flaw = diagnostic(TwoEnds, first, last)
 		default:
 			r.text += " – " + last
 			s = s.through(end)
@@ -217,7 +217,7 @@ func (c *Calendar) decideOrder(rows []row, chosen Order) (Order, error) {
 	open := slices.IndexFunc(rows, row.dependsOnOrder)
 	switch {
 	case hasDay && hasMonth:
-		return "", note(MixedOrder, day.Line, day.text, month.Line, month.text)
+		return "", diagnostic(MixedOrder, day.Line, day.text, month.Line, month.text)
 	case hasDay:
 		c.remark(ShownDay, day.text)
 		return DayFirst, nil
@@ -288,7 +288,7 @@ func (c *Calendar) entries(r row, order Order) (all []Entry) {
 	name := r.cell(r.Row, nameField).Text
 	periods, flaw := r.spelling.periods(order, r.years)
 	if flaw != "" {
-		r.flaw = note(flaw, r.text)
+		r.flaw = diagnostic(flaw, r.text)
 	}
 	if r.flaw.Code != "" {
 		return []Entry{{Name: strings.Join(strings.Fields(name), " "), Flaw: r.flaw}}
@@ -306,7 +306,7 @@ func (c *Calendar) entries(r row, order Order) (all []Entry) {
 	for _, p := range periods {
 		e := newEntry(name, p)
 		if !isWhole && e.Flaw.Code == "" {
-			e.Flaw = note(PartOfDay)
+			e.Flaw = diagnostic(PartOfDay)
 		}
 		e.Doubt = doubt
 		all = append(all, e)
@@ -340,7 +340,7 @@ func (c *Calendar) applyTimes(r row, p *attendance.Dates) bool {
 var lengthTitle = regexp.MustCompile(`(?i)lama|durasi|j(um)?m?l(a?h)?\.? hari|duration|length|days`)
 
 // doubt returns why a person has to decide on a row.
-func (r row) doubt(order Order, periods []attendance.Dates) Note {
+func (r row) doubt(order Order, periods []attendance.Dates) Diagnostic {
 	var remarks []string
 	for _, c := range r.remarks {
 		remarks = append(remarks, r.At(c).Text)
@@ -348,7 +348,7 @@ func (r row) doubt(order Order, periods []attendance.Dates) Note {
 	isListed := r.isListed
 	for _, c := range r.answers {
 		if isNo(r.At(c).Text) {
-			return note(SchoolDay, c.Title+": "+r.At(c).Text)
+			return diagnostic(SchoolDay, c.Title+": "+r.At(c).Text)
 		}
 		isListed = isListed || isYes(r.At(c).Text)
 	}
@@ -356,13 +356,13 @@ func (r row) doubt(order Order, periods []attendance.Dates) Note {
 		return doubt
 	}
 	if !r.spelling.fitsWeekdays(periods) {
-		return note(WrongWeekday, r.text)
+		return diagnostic(WrongWeekday, r.text)
 	}
 	if r.Hidden {
-		return note(Hidden)
+		return diagnostic(Hidden)
 	}
 	if _, hasEnd := r.columns[lastField]; hasEnd || len(r.spelling.dates) > 1 {
-		return Note{}
+		return Diagnostic{}
 	}
 
 	// An unknown column may have the end of a single day.
@@ -373,8 +373,8 @@ func (r row) doubt(order Order, periods []attendance.Dates) Note {
 		days, _, _ := strings.Cut(text, " ")
 		isLater := ok && len(other) > 0 && other[len(other)-1].Last > periods[0].Last
 		if isLater || lengthTitle.MatchString(c.Title) && atoi(days) > 1 {
-			return note(MayBeLonger, c.Title, text)
+			return diagnostic(MayBeLonger, c.Title, text)
 		}
 	}
-	return Note{}
+	return Diagnostic{}
 }

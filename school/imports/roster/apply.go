@@ -96,9 +96,9 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 			report.Slips++
 		}
 		for _, why := range w.warnings {
-			note := newNote(w.Sheet, w.Line, w.Name, why.Field)
-			note.LeftOut = why.leftOut
-			report.Warnings = append(report.Warnings, note)
+			warning := newDiagnostic(w.Sheet, w.Line, w.Name, why.Field)
+			warning.LeftOut = why.leftOut
+			report.Warnings = append(report.Warnings, warning)
 		}
 	}
 	if report.Errors > 0 || r.ignoresSheets {
@@ -107,7 +107,7 @@ func (r *run) apply(ctx context.Context, report *Report) error {
 	}
 	if r.Previewed != nil && len(r.missing) > *r.Previewed && isMany(len(r.missing), r.active) {
 		why := invalid.New("file", invalid.TooManyMissing, len(r.missing), *r.Previewed)
-		report.Warnings = append(report.Warnings, newNote("", 0, "", why))
+		report.Warnings = append(report.Warnings, newDiagnostic("", 0, "", why))
 		report.KeptActive = len(r.missing)
 		return nil
 	}

@@ -209,7 +209,7 @@ func (p *planner) checkClass(w *work, e *entry) {
 	case header.Line != 0 && w.Status == Created && p.classless != header.Place():
 		p.classless = header.Place()
 		why := invalid.New(classField, invalid.NoClassColumn)
-		p.warnings = append(p.warnings, newNote(e.sheet, header.Line, "", why))
+		p.warnings = append(p.warnings, newDiagnostic(e.sheet, header.Line, "", why))
 	}
 }
 

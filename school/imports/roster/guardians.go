@@ -32,7 +32,7 @@ func (p *planner) planGuardians(w *work, e *entry) error {
 	}
 	if p.tx.Meta().Level < attendance.GuardianLevel {
 		if !p.lacksGuardians {
-			p.warnings = append(p.warnings, newNote("", 0, "", invalid.New(guardiansField, invalid.NeedsUpgrade)))
+			p.warnings = append(p.warnings, newDiagnostic("", 0, "", invalid.New(guardiansField, invalid.NeedsUpgrade)))
 		}
 		p.lacksGuardians = true
 		return nil

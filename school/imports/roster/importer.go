@@ -72,7 +72,7 @@ type Result struct {
 	File     []byte            `json:"file,omitempty"`
 	Mapping  Mapping           `json:"mapping,omitzero"`
 	Examples map[string]string `json:"examples,omitempty"` // the first value of a column, by title
-	Fault    *Note             `json:"fault,omitempty"`    // of a header; the report then has only columns
+	Fault    *Diagnostic       `json:"fault,omitempty"`    // of a header; the report then has only columns
 }
 
 // ErrUnconfirmed means that an import deactivates more than a fifth of the school, and the caller has not confirmed

@@ -31,11 +31,11 @@ type parser struct {
 	tables        []Table
 	columns       []Column
 	examples      map[string]string
-	skipped       []Note
+	skipped       []Diagnostic
 	ignoredSheets []string
-	phoneColumns  []string // titles of numbers without an owner
-	unread        []Note   // see checkColumns
-	fault         *Note    // of a header; only with KeepFile
+	phoneColumns  []string     // titles of numbers without an owner
+	unread        []Diagnostic // see checkColumns
+	fault         *Diagnostic  // of a header; only with KeepFile
 }
 
 // parse reads a file. An error concerns the file as a whole.
@@ -59,7 +59,7 @@ func parse(content []byte, o Options) (*parser, error) {
 
 	err = p.read(file)
 	if why, found := errors.AsType[invalid.Field](err); found && o.KeepFile && len(p.columns) > 1 {
-		fault := newNote("", 0, "", why)
+		fault := newDiagnostic("", 0, "", why)
 		return &parser{columns: p.columns, examples: p.examples, fault: &fault}, nil
 	}
 	return p, err
@@ -134,7 +134,7 @@ func (p *parser) read(file *table.File) (wrong error) {
 		}
 	}
 	for _, s := range file.Skipped {
-		p.skipped = append(p.skipped, newNote(sheet(s.Sheet), s.Line, s.Text, invalid.New("", s.Why)))
+		p.skipped = append(p.skipped, newDiagnostic(sheet(s.Sheet), s.Line, s.Text, invalid.New("", s.Why)))
 	}
 
 	tables := file.Tables
@@ -337,11 +337,11 @@ func (p *parser) addColumns(l list) {
 }
 
 // question returns the warning that numbers are left out until their owner is named, if there are any.
-func (p *parser) question() []Note {
+func (p *parser) question() []Diagnostic {
 	if len(p.phoneColumns) == 0 || p.PhoneOwner != "" {
 		return nil
 	}
-	return []Note{newNote("", 0, "", invalid.New(phoneField, invalid.WhosePhone, strings.Join(p.phoneColumns, ", ")))}
+	return []Diagnostic{newDiagnostic("", 0, "", invalid.New(phoneField, invalid.WhosePhone, strings.Join(p.phoneColumns, ", ")))}
 }
 
 func (p *parser) ignoredColumns() (titles []string) {

@@ -43,9 +43,9 @@ type move struct {
 type plan struct {
 	groups  []*attendance.Group // that exist or that the file names
 	rows    []*work
-	leavers []Note
+	leavers []Diagnostic
 	// warnings are those about no single row.
-	warnings []Note
+	warnings []Diagnostic
 	missing  []*work // active users to deactivate
 	active   int     // users before the import
 }
@@ -128,7 +128,7 @@ func (p *planner) addRow(e *entry) error {
 	w.refuse(why)
 	if why.Name == roleField && why.Code == invalid.Missing && !p.needsRole {
 		p.needsRole = true
-		p.warnings = append(p.warnings, newNote(e.sheet, e.line, "", invalid.New(roleField, invalid.StaffRole)))
+		p.warnings = append(p.warnings, newDiagnostic(e.sheet, e.line, "", invalid.New(roleField, invalid.StaffRole)))
 	}
 	return nil
 }
@@ -144,11 +144,11 @@ func (p *planner) addLeavers(entries []entry) {
 		if !e.hasLeft {
 			continue
 		}
-		p.leavers = append(p.leavers, newNote(e.sheet, e.line, e.user.Name, invalid.New("", invalid.HasLeft)))
+		p.leavers = append(p.leavers, newDiagnostic(e.sheet, e.line, e.user.Name, invalid.New("", invalid.HasLeft)))
 		for _, kind := range matchKinds {
 			u := p.stored.byNameAnd(e.user.Name, e.identifier(kind))
 			if u != nil && u.Active && p.matched[u.ID] == "" && !deactivated[u.ID] {
-				p.warnings = append(p.warnings, newNote(e.sheet, e.line, u.Name, invalid.New("", invalid.StaysActive)))
+				p.warnings = append(p.warnings, newDiagnostic(e.sheet, e.line, u.Name, invalid.New("", invalid.StaysActive)))
 				break
 			}
 		}

@@ -43,11 +43,11 @@ type Report struct {
 	IgnoredSheets  []string `json:"ignored_sheets,omitempty"`
 	Items          []Row    `json:"items"`
 
-	Active      int      `json:"active"` // users before the import
-	Tables      []Table  `json:"tables,omitempty"`
-	Columns     []Column `json:"columns,omitempty"`
-	SkippedRows []Note   `json:"skipped_rows,omitempty"`
-	Warnings    []Note   `json:"warnings,omitempty"`
+	Active      int          `json:"active"` // users before the import
+	Tables      []Table      `json:"tables,omitempty"`
+	Columns     []Column     `json:"columns,omitempty"`
+	SkippedRows []Diagnostic `json:"skipped_rows,omitempty"`
+	Warnings    []Diagnostic `json:"warnings,omitempty"`
 
 	Guardians    int      `json:"guardians,omitempty"` // created or changed
 	PhoneColumns []string `json:"phone_columns,omitempty"`
@@ -72,8 +72,8 @@ type Column struct {
 	Field string `json:"field"`
 }
 
-// Note is a warning, or the reason why a line was skipped. The schema ImportNote describes its fields.
-type Note struct {
+// Diagnostic is a warning, or the reason why a line was skipped. The schema ImportNote describes its fields.
+type Diagnostic struct {
 	Sheet   string       `json:"sheet,omitempty"`
 	Line    int          `json:"row,omitempty"`
 	Text    string       `json:"text,omitempty"` // by which a person knows the line
@@ -84,19 +84,19 @@ type Note struct {
 	LeftOut string       `json:"left_out,omitempty"`
 }
 
-func newNote(sheet string, line int, text string, why invalid.Field) Note {
-	return Note{
+func newDiagnostic(sheet string, line int, text string, why invalid.Field) Diagnostic {
+	return Diagnostic{
 		Sheet: sheet, Line: line, Text: shorten(text), Field: why.Name, Code: why.Code, Args: argsOf(why),
 		Reason: why.Text(),
 	}
 }
 
 // Place returns the number of the line, with its sheet if the file has several.
-func (n Note) Place() string { return Row{Sheet: n.Sheet, Line: n.Line}.Place() }
+func (d Diagnostic) Place() string { return Row{Sheet: d.Sheet, Line: d.Line}.Place() }
 
-// ByKind returns notes by their field and code, so that a frequent kind hides no other.
-func ByKind(notes []Note) [][]Note {
-	return groupBy(notes, func(n Note) string { return n.Field + " " + string(n.Code) })
+// ByKind returns diagnostics by their field and code, so that a frequent kind hides no other.
+func ByKind(diagnostics []Diagnostic) [][]Diagnostic {
+	return groupBy(diagnostics, func(d Diagnostic) string { return d.Field + " " + string(d.Code) })
 }
 
 // groupBy returns the items with the same key together, in the order in which the keys first occur.

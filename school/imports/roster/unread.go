@@ -73,9 +73,9 @@ func (p *parser) checkColumns(l list, sheet string) {
 		if c.certainty == stated || slices.Contains(read, i) || !l.mayMatter(c, l.Columns[i]) {
 			continue
 		}
-		note := newNote(sheet, l.Line, "", invalid.New("", invalid.UnreadColumn, c.title))
-		if !slices.ContainsFunc(p.unread, func(n Note) bool { return n.Reason == note.Reason }) {
-			p.unread = append(p.unread, note)
+		warning := newDiagnostic(sheet, l.Line, "", invalid.New("", invalid.UnreadColumn, c.title))
+		if !slices.ContainsFunc(p.unread, func(d Diagnostic) bool { return d.Reason == warning.Reason }) {
+			p.unread = append(p.unread, warning)
 		}
 	}
 }

@@ -7,35 +7,35 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Term is the week that applies from a day on, until the next term begins.
-type Term struct {
+// WeeklyHours contains the hours of each weekday that apply from the day Since until the hours change again.
+type WeeklyHours struct {
 	attendance.Version
 	IsSet         bool // false if no schedule applies
 	ReplacesClass bool
 }
 
-// Terms returns the term that contains a day, and those that follow it. Each differs from the one before, so hours that
-// were saved again unchanged begin no term.
-func Terms(f *attendance.JudgeInput, from attendance.Day) []Term {
-	terms := []Term{{}}
+// WeeklyHoursFrom returns the weekly hours that apply on a day, followed by each later change. Hours that were saved
+// again unchanged do not count as a change.
+func WeeklyHoursFrom(f *attendance.JudgeInput, from attendance.Day) []WeeklyHours {
+	all := []WeeklyHours{{}}
 	for _, day := range changeDays(f) {
-		before := terms[len(terms)-1]
-		term := Term{Version: attendance.Version{Since: before.Since}}
+		before := all[len(all)-1]
+		hours := WeeklyHours{Version: attendance.Version{Since: before.Since}}
 		if v := f.Version(day); v != nil {
-			term.Week, term.Breaks = v.Week, v.Breaks
-			term.IsSet, term.ReplacesClass = true, f.Assignment(day).ClassWeek == attendance.ReplaceClass
+			hours.Week, hours.Breaks = v.Week, v.Breaks
+			hours.IsSet, hours.ReplacesClass = true, f.Assignment(day).ClassWeek == attendance.ReplaceClass
 		}
-		if reflect.DeepEqual(term, before) {
+		if reflect.DeepEqual(hours, before) {
 			continue
 		}
 
-		term.Since = day
+		hours.Since = day
 		if day <= from {
-			terms = nil
+			all = nil
 		}
-		terms = append(terms, term)
+		all = append(all, hours)
 	}
-	return terms
+	return all
 }
 
 // changeDays returns the days on which another week may begin to apply, ascending.
@@ -54,13 +54,13 @@ func changeDays(f *attendance.JudgeInput) (days []attendance.Day) {
 	return slices.DeleteFunc(slices.Compact(days), func(day attendance.Day) bool { return day == attendance.Forever })
 }
 
-// UsualDay returns the sessions that most school days of the term have. Of equally common ones, the earliest weekday
+// UsualDay returns the sessions that most school days of the week have. Of equally common ones, the earliest weekday
 // wins.
-func (t Term) UsualDay() (usual []attendance.Hours) {
+func (h WeeklyHours) UsualDay() (usual []attendance.Hours) {
 	most := 0
-	for _, sessions := range t.Week {
+	for _, sessions := range h.Week {
 		count := 0
-		for _, other := range t.Week {
+		for _, other := range h.Week {
 			if len(other) > 0 && slices.Equal(sessions, other) {
 				count++
 			}

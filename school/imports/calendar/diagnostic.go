@@ -3,19 +3,19 @@ package calendar
 // Code identifies a message. Package ui has its texts.
 type Code string
 
-// Note is a message with its values. As an error it is the reason why a file is refused.
-type Note struct {
+// Diagnostic is a message with its values. As an error it is the reason why a file is refused.
+type Diagnostic struct {
 	Code  Code // "" for none
 	Args  []any
 	Cause error // of package table, for the code OfTable
 }
 
-func note(code Code, args ...any) Note { return Note{Code: code, Args: args} }
+func diagnostic(code Code, args ...any) Diagnostic { return Diagnostic{Code: code, Args: args} }
 
 // Error leaves out the values, because it is logged.
-func (n Note) Error() string { return "cannot read the calendar: " + string(n.Code) }
+func (d Diagnostic) Error() string { return "cannot read the calendar: " + string(d.Code) }
 
-// OfTable is the code of a note that package table has caused.
+// OfTable is the code of a diagnostic that package table has caused.
 const OfTable Code = "table"
 
 // Why a file is refused. The comments name the values.

@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Shift is a group or a person with a schedule of their own.
-type Shift struct {
+// ScheduleOwner is a group or a person with a schedule of their own.
+type ScheduleOwner struct {
 	ID       uint64
 	Name     string
 	Kind     string             // class, department or person
@@ -18,31 +18,31 @@ type Shift struct {
 }
 
 // OwnHours returns who keeps their own hours on some day of a special day. The caller must see everyone on those days.
-func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]Shift, error) {
+func OwnHours(s *access.Scope, special attendance.SpecialDay) ([]ScheduleOwner, error) {
 	if len(special.Sessions) == 0 || len(special.Groups) > 0 {
 		return nil, nil
 	}
-	return shifts(s, special.Days(), func(f *attendance.JudgeInput, day attendance.Day) bool {
+	return scheduleOwners(s, special.Days(), func(f *attendance.JudgeInput, day attendance.Day) bool {
 		return f.KeepsOwnHours(special, day)
 	})
 }
 
 // OtherHours returns whose schedule has other hours on a day than the site. The caller must see everyone on that day.
-func OtherHours(s *access.Scope, day attendance.Day) ([]Shift, error) {
+func OtherHours(s *access.Scope, day attendance.Day) ([]ScheduleOwner, error) {
 	site, err := s.SiteFacts(day.Only())
 	if err != nil {
 		return nil, err
 	}
-	return shifts(s, day.Only(), func(f *attendance.JudgeInput, _ attendance.Day) bool {
+	return scheduleOwners(s, day.Only(), func(f *attendance.JudgeInput, _ attendance.Day) bool {
 		return !slices.Equal(f.Timetable(day), site.Timetable(day))
 	})
 }
 
-// shifts returns the groups and people whose schedule someone follows on a day that selects accepts, in the order of
+// scheduleOwners returns the groups and people whose schedule someone follows on a day that selects accepts, in the order of
 // their assignments.
-func shifts(
+func scheduleOwners(
 	s *access.Scope, days attendance.DayRange, selects func(*attendance.JudgeInput, attendance.Day) bool,
-) (all []Shift, err error) {
+) (all []ScheduleOwner, err error) {
 	if !s.ToView(days).Everyone() {
 		return nil, errAdminsOnly
 	}
@@ -69,12 +69,12 @@ func shifts(
 		if !ok {
 			continue
 		}
-		shift, err := targetOf(s.ReadTx, a)
+		owner, err := targetOf(s.ReadTx, a)
 		if err != nil {
 			return nil, err
 		}
-		shift.Sessions, listed[target] = sessions, true
-		all = append(all, shift)
+		owner.Sessions, listed[target] = sessions, true
+		all = append(all, owner)
 	}
 	return all, nil
 }
@@ -127,17 +127,17 @@ func factsOfTarget(
 	}
 }
 
-func targetOf(tx *store.ReadTx, a attendance.Assignment) (Shift, error) {
+func targetOf(tx *store.ReadTx, a attendance.Assignment) (ScheduleOwner, error) {
 	if a.UserID != 0 {
 		u, err := tx.User(a.UserID)
 		if err != nil {
-			return Shift{}, err
+			return ScheduleOwner{}, err
 		}
-		return Shift{ID: u.ID, Name: u.Name, Kind: attendance.ToPerson.String()}, nil
+		return ScheduleOwner{ID: u.ID, Name: u.Name, Kind: attendance.ToPerson.String()}, nil
 	}
 	g, err := tx.AnyGroup(a.GroupID)
 	if err != nil {
-		return Shift{}, err
+		return ScheduleOwner{}, err
 	}
-	return Shift{ID: g.ID, Name: g.Name, Kind: g.Kind.String()}, nil
+	return ScheduleOwner{ID: g.ID, Name: g.Name, Kind: g.Kind.String()}, nil
 }
