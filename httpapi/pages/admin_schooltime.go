@@ -90,8 +90,9 @@ func schoolHours(site *attendance.JudgeInput, today attendance.Day) ui.SchoolHou
 	}
 
 	h := ui.SchoolHours{
-		IsSet: terms[0].IsSet, Since: terms[0].Since.Time(), Usual: uiHours(usual), Later: uiWeeklyHours(terms[1:], today),
-		Days: spansOf(attendance.Version{Week: open}), Others: spansOf(attendance.Version{Week: others}),
+		IsSet: terms[0].IsSet, Since: terms[0].Since.Time(), Usual: uiHours(usual),
+		Later: uiWeeklyHours(terms[1:], today),
+		Days:  spansOf(attendance.Version{Week: open}), Others: spansOf(attendance.Version{Week: others}),
 	}
 	sessions, isSpecial := site.Planned(today)
 	h.Today, h.IsTodaySpecial = uiHours(sessions), isSpecial

@@ -52,7 +52,8 @@ func readUnknownCard(tx *access.Scope, seq uint64) (row ui.UnknownCard, badge at
 	if err != nil {
 		return ui.UnknownCard{}, attendance.Identifier{}, err
 	}
-	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: siteZone(tx.Params().Zone).local(tap.At), Device: device.Name}
+	at := siteZone(tx.Params().Zone).local(tap.At)
+	row = ui.UnknownCard{Seq: seq, Badge: uiBadge(tap.Badge), At: at, Device: device.Name}
 	if tap.Badge.Kind.IsScanned() {
 		row.ByHand = tap.Day.String()
 	}

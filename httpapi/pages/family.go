@@ -125,7 +125,8 @@ func (s *Site) readChildren(
 func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui.FamilyToday {
 	d := ui.FamilyToday{
 		Path: auth.ChildPath(tx.Viewer.ID), Name: child.Name, Class: child.Class, Teachers: child.Teachers,
-		Day: child.Session.Day.Time(), Unsure: child.Unsure, SentHome: siteZone(tx.Params().Zone).local(child.SentHomeAt),
+		Day: child.Session.Day.Time(), Unsure: child.Unsure,
+		SentHome: siteZone(tx.Params().Zone).local(child.SentHomeAt),
 	}
 	for _, m := range child.Marks {
 		d.Marks = append(d.Marks, uiMember(tx, "", m))

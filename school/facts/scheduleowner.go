@@ -38,8 +38,8 @@ func OtherHours(s *access.Scope, day attendance.Day) ([]ScheduleOwner, error) {
 	})
 }
 
-// scheduleOwners returns the groups and people whose schedule someone follows on a day that selects accepts, in the order of
-// their assignments.
+// scheduleOwners returns the groups and people whose schedule someone follows on a day that selects accepts, in the
+// order of their assignments.
 func scheduleOwners(
 	s *access.Scope, days attendance.DayRange, selects func(*attendance.JudgeInput, attendance.Day) bool,
 ) (all []ScheduleOwner, err error) {

@@ -1,7 +1,7 @@
 // Package calendar reads days off from iCalendar files and from tables, as people save them.
 //
-// It guesses nothing silently. A file that has no single meaning is refused with a Diagnostic. An entry has a Flaw if it
-// cannot be a day off, and a Doubt if a person has to decide. The Diagnostics of a Calendar state each assumption.
+// It guesses nothing silently. A file that has no single meaning is refused with a Diagnostic. An entry has a Flaw if
+// it cannot be a day off, and a Doubt if a person has to decide. The Diagnostics of a Calendar state each assumption.
 package calendar
 
 import (

@@ -83,7 +83,8 @@ func parseTables(file []byte, chosen Order) (c Calendar, err error) {
 	}
 	for _, s := range f.Sheets {
 		if s.Ignored != "" {
-			c.Others = append(c.Others, Entry{Name: s.Name, Sheet: s.Name, Flaw: tableDiagnostic(invalid.New("", s.Ignored))})
+			flaw := tableDiagnostic(invalid.New("", s.Ignored))
+			c.Others = append(c.Others, Entry{Name: s.Name, Sheet: s.Name, Flaw: flaw})
 		}
 	}
 	return c, nil
@@ -114,7 +115,8 @@ func (c *Calendar) remark(code Code, args ...any) {
 // describe adds the diagnostics about the columns of a table, unless an earlier table has the same.
 func (c *Calendar) describe(l layout) {
 	add := func(code Code, args ...any) {
-		if !slices.ContainsFunc(c.Diagnostics, func(d Diagnostic) bool { return d.Code == code && slices.Equal(d.Args, args) }) {
+		isSame := func(d Diagnostic) bool { return d.Code == code && slices.Equal(d.Args, args) }
+		if !slices.ContainsFunc(c.Diagnostics, isSame) {
 			c.Diagnostics = append(c.Diagnostics, diagnostic(code, args...))
 		}
 	}

@@ -341,7 +341,8 @@ func (p *parser) question() []Diagnostic {
 	if len(p.phoneColumns) == 0 || p.PhoneOwner != "" {
 		return nil
 	}
-	return []Diagnostic{newDiagnostic("", 0, "", invalid.New(phoneField, invalid.WhosePhone, strings.Join(p.phoneColumns, ", ")))}
+	why := invalid.New(phoneField, invalid.WhosePhone, strings.Join(p.phoneColumns, ", "))
+	return []Diagnostic{newDiagnostic("", 0, "", why)}
 }
 
 func (p *parser) ignoredColumns() (titles []string) {

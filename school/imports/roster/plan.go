@@ -148,7 +148,8 @@ func (p *planner) addLeavers(entries []entry) {
 		for _, kind := range matchKinds {
 			u := p.stored.byNameAnd(e.user.Name, e.identifier(kind))
 			if u != nil && u.Active && p.matched[u.ID] == "" && !deactivated[u.ID] {
-				p.warnings = append(p.warnings, newDiagnostic(e.sheet, e.line, u.Name, invalid.New("", invalid.StaysActive)))
+				why := invalid.New("", invalid.StaysActive)
+				p.warnings = append(p.warnings, newDiagnostic(e.sheet, e.line, u.Name, why))
 				break
 			}
 		}
