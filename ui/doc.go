@@ -1,22 +1,29 @@
-// Package ui renders the web pages and embeds their style sheet, scripts and icon.
+// Package ui renders the web pages, and embeds their style sheets, JavaScript and icon.
 //
-// Package httpapi/pages decides what a page shows: it fills the structs of this package. A page has its structs in
-// one file, such as admin_duties.go. Package ui reads no data, and knows neither requests nor permissions.
+// This package defines the view models: the structs that the templates render. Package httpapi/pages fills them, and
+// so decides what a page shows. Package ui does not read stored data, handle requests or check permissions.
+//
+// # Files
+//
+// The structs of a page are in one file, such as admin_duties.go. The prefix of a file name is its area, as in
+// httpapi/pages: day (the school day), reports, servers, devices, family (guardians) or admin (setting up the school).
+// Files with the prefix page contain what all pages share, such as the layout, forms, languages and assets. Files
+// without a prefix contain the renderer (ui.go), the menus and the general pages.
 //
 // # Invariants
 //
-//   - Every text of a page is in the files of package texts. A test fails for a key that is missing or unused.
-//   - Every page but the kiosk and the gate screen works without JavaScript. Scripts fetch parts of the same pages
-//     and apply the differences.
-//   - A program that Go alone has built has no scripts, and serves the sources of the style sheets. A page asks
-//     "scripted" before it offers what only a script does.
-//   - Templates have no inline styles or scripts, so the content security policy needs no exception.
+//   - All text on a page comes from package texts. A test fails if a key is missing or unused.
+//   - Every page except the kiosk and the gate screen works without JavaScript. JavaScript fetches fragments of the
+//     same pages and applies the differences.
+//   - A binary built with only the Go toolchain contains no JavaScript, and serves the style sheets from their sources.
+//     A template calls "scripted" before it offers a feature that requires JavaScript.
+//   - Templates contain no inline scripts or styles, so the content security policy can forbid both.
 //
 // # Trade-offs
 //
-//   - Templates are parsed once for each language, with the texts bound to the functions, so that
-//     templates need not pass the language on.
-//   - The name of an asset has a hash of its content, so that browsers may cache it for ever. A
-//     request with another hash gets the current content, marked as not cacheable: behind a
-//     front, a page and its style sheet may come from two versions.
+//   - Templates are parsed once per language, with that language's texts bound to the template functions. Templates
+//     therefore do not need to pass the language to each other.
+//   - An asset's name contains a hash of its content, so browsers may cache it indefinitely. A request with a different
+//     hash gets the current content, marked as not cacheable. This is needed during an upgrade, when a load balancer
+//     may fetch a page and its style sheet from nodes that run different versions.
 package ui

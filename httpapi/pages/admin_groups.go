@@ -331,7 +331,7 @@ func askWhoIsMeant(r *request) error {
 type matches struct {
 	ids     []uint64   // ascending
 	text    []string   // for the form, if it is shown again
-	staff   []string   // names of those who are no pupils
+	staff   []string   // names of the matched people who are not pupils
 	unclear []ui.Match // lines that match no person or several
 }
 

@@ -185,7 +185,7 @@ func readMapping(values url.Values, checked roster.Result) (m roster.Mapping, ch
 		}
 	}
 	if values.Has("role") {
-		m.Role, _ = attendance.ParseRole(values.Get("role")) // The empty choice is no role.
+		m.Role, _ = attendance.ParseRole(values.Get("role")) // An empty choice leaves the role unset.
 		m.IgnoreHeadings = values.Has("ignore_headings")
 	}
 	if owner := values.Get("phone_owner"); owner != "" && owner != m.PhoneOwner {

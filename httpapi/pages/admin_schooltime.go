@@ -110,7 +110,8 @@ func uiWeeklyHours(terms []facts.WeeklyHours, today attendance.Day) (all []ui.We
 	return all
 }
 
-// bellChart returns a row for each day with periods, and for each school day without. It has none if lessons are off.
+// bellChart returns a row for each day with periods, and for each school day without. The chart is empty if lessons
+// are disabled.
 func bellChart(bells lessons.Bells, hours *attendance.Version) ui.BellChart {
 	var rows []ui.BellRow
 	for i, periods := range bellDays(&bells) {

@@ -56,7 +56,7 @@ func (s *Site) firstPage(r *auth.Request) error {
 	return r.Redirect(tabs[0].Href)
 }
 
-// readAgenda reads the whole page. What takes long to read is no part of the live board.
+// readAgenda reads the whole page, including the slow queries that updates of the live board skip.
 func (s *Site) readAgenda(r *request, d *ui.Agenda) error {
 	if err := s.readFirstRoll(r, d); err != nil {
 		return err
@@ -274,7 +274,8 @@ func (s *Site) addOwnClass(r *request, b rows, g todaysGroup, d *ui.AgendaBoard)
 	refreshAt(&d.Live, roll)
 	d.Doubtful = append(d.Doubtful, doubtfulIn(b.tx, roll)...)
 	class := ui.OwnClass{Card: cardsOf(r, []register.Roll{roll})[0], MayCall: mayCall(b.tx, roll), StandIn: g.standIn}
-	if d.Counting.NotYet && class.People > 0 && class.Expected() == 0 { // A day before the first day is no holiday.
+	if d.Counting.NotYet && class.People > 0 && class.Expected() == 0 {
+		// Attendance does not count yet. Omit the class, so that the day does not look like a holiday.
 		return nil
 	}
 	if roll.NoGate && roll.Group.Kind == attendance.Class && roll.IsDue() {

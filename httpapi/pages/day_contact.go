@@ -14,8 +14,8 @@ import (
 // is missing.
 const maxContacts = 200
 
-// awaits reports whether a member is a missing pupil of whom the school has no word. A pupil with the letter ?
-// may well be in the room.
+// awaits reports whether a member is a missing pupil whose absence is unexplained. This excludes a pupil with the
+// attendance code ? (unknown), who may be in the classroom.
 func (b rows) awaits(m register.Member) bool {
 	isMissing := m.Missing() && !isUnknown(m)
 	return m.Role == attendance.Student && isMissing && !hasRequest(m) && b.queued[m.ID].At == 0

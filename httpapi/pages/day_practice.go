@@ -93,7 +93,7 @@ func addComingClasses(tx *access.Scope, d *ui.AgendaBoard) error {
 	return nil
 }
 
-// readComingClass returns a class whose first day is yet to come; otherwise it has no pupils.
+// readComingClass returns a class whose first day is yet to come. For other classes, the result lists no pupils.
 func readComingClass(tx *access.Scope, id uint64) (ui.ComingClass, error) {
 	class, _, err := people.ReadBeforeFirstDay(tx, id)
 	if err != nil {

@@ -34,15 +34,17 @@ func datesOf(days attendance.DayRange, more ...string) []string {
 
 func summonsOf(pupil uint64) string { return fmt.Sprintf("/people/%d/summons", pupil) }
 
+// journalOf returns the URL of the teaching journal for a list of lessons.
 func journalOf(l lessons.List) string {
 	return address(teachingJournalPath, journalParams(teaching.Selection{List: l})...)
 }
 
+// journalParams returns the query parameters of a selection as name-value pairs, including the date range.
 func journalParams(sel teaching.Selection) []string {
 	return append(journalFilters(sel), "from", sel.Days.Since.String(), "to", (sel.Days.Until - 1).String())
 }
 
-// journalFilters returns the pairs of parameters that make a selection, without its days.
+// journalFilters returns the query parameters of a selection as name-value pairs, without the date range.
 func journalFilters(sel teaching.Selection) []string {
 	params := []string{"teacher_id", web.Cursor(sel.TeacherID), "group_id", web.Cursor(sel.GroupID)}
 	if sel.ByPupil {

@@ -315,7 +315,7 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	return afterRollCall(r, in, t)
 }
 
-// readQuestions sets the questions about some answers. A form that was stored already, or that cannot be, has none.
+// readQuestions sets the questions about some answers. It skips a form that is already stored or cannot be stored.
 func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) error {
 	_, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		call, err := t.Read(tx)

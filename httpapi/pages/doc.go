@@ -1,10 +1,28 @@
-// Package pages serves the web pages. It fills the structs of package ui, and takes the forms. Everything works without
-// scripts; scripts replace parts of a page when something changes.
+// Package pages contains the HTTP handlers of the web pages. A handler reads data through the packages under school,
+// fills a struct of package ui, and processes submitted forms. Every page except the kiosk and the gate screen works
+// without JavaScript. JavaScript replaces parts of a page when their data changes.
 //
-// # A page
+// # Files
 //
-// A page has one file: its routes, a reader that fills its data, and an action for each of its forms. routes.go gathers
-// the routes, and menu.go and me.go list the pages that have no tab.
+// The prefix of a file name is the area that the file belongs to:
+//
+//   - page: code that all pages share, such as requests, forms, navigation and URL paths.
+//   - day: the school day, with check-ins, roll calls, lessons, leave and the front desk.
+//   - reports: monthly reports, pupils at risk, timesheets and the teaching journal.
+//   - servers: the cluster, backups, clocks, certificates and exports.
+//   - devices: kiosks, screens, attendance machines, cards and tokens.
+//   - family: the guardians' pages, their links, and the messaging gateway.
+//   - admin: the school's people, groups, schedules and settings.
+//
+// Files without a prefix contain the route table, the menus, and general pages such as the account and the guide. They
+// may use every area. An area should use only the areas listed before it, so a shared helper belongs to the first area
+// that needs it.
+//
+// # Pages
+//
+// A page's file contains its routes, a reader that fills the page's data, and an action for each form. page_paths.go
+// declares the paths, and routes.go collects the routes. page_sitemap.go and me.go list the pages that are reached
+// through a menu. For example, a page that edits a message of the day would look like this:
 //
 //	func (s *Site) motdRoutes() []auth.Route {
 //		p := newPage(s, "admin", readMotd)
@@ -25,29 +43,31 @@
 //		return done(motdPath, "changed"), motd.Set(r.Context(), r.Caller, in.key, in.text("text"))
 //	}
 //
-// ui.Motd embeds [ui.Inputs], which the page fills: the idempotency key, the action that has just succeeded, whether
-// the state may be stale, and after a failure the problem, the invalid fields and what was typed. Passwords never
-// return. The reader sets the defaults of the form if Values is nil.
+// ui.Motd embeds [ui.Inputs], which the shared code fills. It contains the idempotency key, the action that has just
+// succeeded, and whether the data may be stale. After a failure, it also contains the error, the invalid fields, and
+// the submitted values except passwords. If Values is nil, the reader sets the form's defaults.
 //
-// # A form
+// # Forms
 //
-// An action decodes its form and calls package school, which has the rules. It returns what follows:
+// An action decodes its form and calls a package under school, which implements the rules. The action's result selects
+// the response:
 //
-//   - done: a redirect to a page that reports the success. This is the usual end.
-//   - form.orReturn: done for the page that has led to the form, by a link from returning.
-//   - goTo: a redirect without a report.
-//   - stay: the same page, with what the action has put into its data. page.with shows another page.
-//   - attachment.send: a download.
-//   - errorPage: an error without the form.
+//   - done redirects to a page that shows a success message. Most actions return it.
+//   - form.orReturn is like done, but redirects to the page that linked to the form with the function returning.
+//   - goTo redirects without a message.
+//   - stay renders the same page with the data that the action has set. page.with renders another page.
+//   - attachment.send sends a download.
+//   - errorPage shows an error without the form.
 //
-// If the action returns an error, the page is read and shown again, with the status of the problem. The form gets a new
-// key, or keeps its key if the outcome is unknown. A missing right or a missing object gets the error page.
+// If the action returns an error, the page is read and rendered again, with the error's HTTP status. The form gets a
+// new idempotency key, unless the outcome is unknown: then it keeps its key, so that a retry is safe. A missing
+// permission or a missing object results in the error page.
 //
-// A form with files uses page.upload, a link to a file page.download, and a part that a script polls page.part. A page
-// whose form is its query passes its errors through request.refuseQuery.
+// Use page.upload for a form with files, page.download for a link to a file, and page.part for a fragment that
+// JavaScript polls. A form that is submitted as a query reports its errors through request.refuseQuery.
 //
-// # An address
+// # Query parameters
 //
-// A page ignores the parameters that it does not know. A value has at most 200 bytes, unless the page reads it with
-// request.longParam. A list of ids travels as idRanges.
+// A page ignores unknown parameters. A value is limited to 200 bytes, unless the page reads it with request.longParam.
+// A list of ids is encoded as idRanges.
 package pages

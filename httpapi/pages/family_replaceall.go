@@ -70,7 +70,7 @@ func (x replacer) replace(r *request, in *form, _ *ui.ReplaceAll) (next, error) 
 	return done(x.print, "all_replaced", onlyParam, rangesOf(users).String()), nil
 }
 
-// offersFor returns the offers to replace the secrets of some classes. It leaves out those that have none.
+// offersFor returns the offers to replace the secrets of some classes. It omits classes without secrets.
 func offersFor(tx *access.Scope, classes []attendance.Group) (offers []ui.ReplaceOffer, err error) {
 	for _, g := range classes {
 		links, err := people.ReadHolders(tx, attendance.GuardianLinks, g.ID)

@@ -16,7 +16,7 @@ func (s *Site) menuRoutes() (routes []auth.Route) {
 	return routes
 }
 
-// readMenu links the pages of a tab. It needs no readable state.
+// readMenu links the pages of a tab. It works even if the state is unreadable.
 func (s *Site) readMenu(r *request, menu ui.NavItem, d *ui.AdminMenu) error {
 	if err := r.query.Done(); err != nil {
 		return err

@@ -43,7 +43,7 @@ type request struct {
 	site     *Site
 	query    *input.Query
 	minIndex uint64     // of the form that has led here
-	inputs   *ui.Inputs // within the data of the page; nil if that has none
+	inputs   *ui.Inputs // points into the page's data; nil if the data does not embed ui.Inputs
 	status   int        // with which the page will be sent
 	nav      string
 	receipt  []string // pairs of parameters for the confirmation of a form that the phone keeps

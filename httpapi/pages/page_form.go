@@ -166,6 +166,7 @@ func (p page[T]) deleteFact(kind attendance.FactKind, then next) handler {
 	})
 }
 
+// isConfirmation reports whether a form field belongs to the confirmation of a change to past days.
 func isConfirmation(field string) bool {
 	return field == announcedField || strings.HasPrefix(field, closedPrefix)
 }

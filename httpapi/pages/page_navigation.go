@@ -82,7 +82,7 @@ func workOf(tx *store.ReadTx, u attendance.User, now attendance.Millis) ([]ui.Na
 	return work, nil
 }
 
-// tabsOf returns the tabs of a teacher. The last one leads to the work that has none.
+// tabsOf returns the tabs of a teacher. The last tab lists the pages without a tab of their own.
 func tabsOf(work []ui.NavItem) []ui.NavItem {
 	return slices.Concat(work[:min(len(work), maxTabs-1)], []ui.NavItem{meTab})
 }

@@ -313,7 +313,7 @@ func problemKey(p *problem.Problem) string {
 	return string(p.Code)
 }
 
-// isSinglePC reports whether the school has one server, and is no demo.
+// isSinglePC reports whether the school runs on a single server. It returns false in a demo.
 func (s *Site) isSinglePC(status cluster.Status) bool {
 	return len(status.Nodes) == 1 && s.Operator.Demo == nil
 }

@@ -24,8 +24,11 @@ func (s *Site) teachingJournalRoutes() []auth.Route {
 	return []auth.Route{get(teachingJournalPath, access.Staff.About(access.OneGroup), p.show).FromHome()}
 }
 
-// readTeachingJournal reads a journal, of this month by default. Without a teacher and a group, callers who read all
-// lessons get the index, and the others their own journal.
+// readTeachingJournal fills the teaching journal page, which lists the recorded lessons of a teacher or a group. The
+// date range defaults to the current month. With view=pupils, the page shows the attendance of each pupil instead.
+//
+// If the query names neither a teacher nor a group, a caller who may read all lessons gets an index of the journals.
+// Other callers get their own journal, or the index while lessons are disabled.
 func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 	q, lang := r.query, langOf(r.Request)
 	var sel teaching.Selection
@@ -42,6 +45,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 			return err
 		}
 
+		// Only a caller who may read all lessons may read a lesson without a teacher and a group.
 		seesAll, isOfAll := sees(attendance.Lesson{}), sel.GroupID == 0 && sel.TeacherID == 0
 		if isOfAll && !seesAll {
 			sel.TeacherID, sel.GroupID = ownJournal(tx)
@@ -77,7 +81,8 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 	return nil
 }
 
-// ownJournal selects the caller's own lessons, or the first group of a caller who does not teach.
+// ownJournal returns the teacher or the group whose journal the caller sees by default; the other id is 0. Non-teaching
+// staff with own groups see the first group. All other callers see their own lessons.
 func ownJournal(tx *access.Scope) (teacher, group uint64) {
 	if groups := tx.OwnGroups(); tx.Viewer.NonTeaching && len(groups) > 0 {
 		return 0, groups[0]
@@ -85,7 +90,8 @@ func ownJournal(tx *access.Scope) (teacher, group uint64) {
 	return tx.Viewer.ID, 0
 }
 
-// keepJournalForm fills the form for other dates.
+// keepJournalForm fills the form that changes the date range. It shows the dates as they were typed, and carries the
+// other filters in hidden fields, so that submitting the form changes only the dates.
 func keepJournalForm(r *request, sel teaching.Selection, d *ui.TeachingJournal) {
 	d.Values = url.Values{
 		"from": {cmp.Or(r.query.Text("from"), sel.Days.Since.String())},
@@ -98,7 +104,8 @@ func keepJournalForm(r *request, sel teaching.Selection, d *ui.TeachingJournal) 
 	}
 }
 
-// journalTabs links the index, the caller's own journal, and those of the caller's groups.
+// journalTabs returns the tabs of the page: the index if seesAll is true, the caller's own journal if the caller
+// teaches, and one tab for each of the caller's groups. The template supplies the names of the first two tabs.
 func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs []ui.TimesheetTab, _ error) {
 	add := func(name string, teacher, group uint64) {
 		link := ui.Link{Name: name, Href: journalOf(lessons.List{Days: sel.Days, TeacherID: teacher, GroupID: group})}
@@ -122,7 +129,9 @@ func journalTabs(tx *access.Scope, sel teaching.Selection, seesAll bool) (tabs [
 	return tabs, nil
 }
 
-// linkJournal links the adjacent periods, the semester, and the page above.
+// linkJournal sets the links to the previous and next date range, to the whole semester, and to the parent page. The
+// parent of a per-pupil view is the teacher's or group's journal. The parent of a journal without a tab is the index.
+// The caller must set d.Tabs first.
 func linkJournal(sel teaching.Selection, d *ui.TeachingJournal) {
 	during := func(days attendance.DayRange) string {
 		other := sel
@@ -146,6 +155,7 @@ func linkJournal(sel teaching.Selection, d *ui.TeachingJournal) {
 	}
 }
 
+// readJournalIndex lists the teachers and groups, each with its lesson counts and a link to its journal.
 func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.TeachingJournal) error {
 	link := func(l teaching.Listed, to lessons.List) ui.JournalLink {
 		return ui.JournalLink{Link: ui.Link{Name: l.Name, Href: journalOf(to)}, Lessons: l.Lessons, Held: l.Held}
@@ -164,8 +174,8 @@ func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.Teaching
 	return nil
 }
 
-// readJournalEntries reads the table of lessons, its rows for a phone, the lessons of substitutes, and the links to the
-// sheets of the subjects.
+// readJournalEntries fills the list of lessons in two forms: d.Table, oldest first, and d.Entries for phones, newest
+// first. It also lists the lessons that substitutes taught, and links the per-pupil view of each subject and group.
 func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d *ui.TeachingJournal) error {
 	j, err := readLabelledJournal(tx, sel)
 	if err != nil {
@@ -197,11 +207,13 @@ func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d 
 	names.Sort(d.Subjects, func(l ui.Link) string { return l.Name })
 
 	d.Table, d.Held = j.Table(sheet.XLSX, r.Incomplete().On(j.Days), lang), j.Held()
+	// The table and d.Entries are in opposite orders.
 	d.Table.Link("date", func(row int) string { return d.Entries[len(d.Entries)-1-row].Href })
 	return nil
 }
 
-// journalEntry returns the row of an entry, without its remarks.
+// journalEntry returns the row of one lesson, without its remarks. The row names the teacher unless the journal belongs
+// to one teacher, and links the lesson form if the caller may edit the lesson.
 func journalEntry(tx *access.Scope, j teaching.Journal, e teaching.Entry) ui.JournalEntry {
 	row := ui.JournalEntry{
 		LessonLine: lessonLine(e.Marked, j.Groups[e.GroupID]), Topic: e.Topic,

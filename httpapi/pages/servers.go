@@ -30,7 +30,7 @@ func (s *Site) serverRoutes() []auth.Route {
 	}
 }
 
-// servers needs no leader. Without a readable state it allows the usual difference between clocks.
+// servers works without a leader. If the state is unreadable, it uses the default limit for clock skew.
 func (s *Site) servers(r *request) ui.Servers {
 	skew := attendance.DefaultParams().Skew
 	if _, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) error {

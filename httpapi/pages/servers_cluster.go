@@ -38,7 +38,7 @@ func (s *Site) clusterRoutes() []auth.Route {
 // console of each browser that opens the page.
 func withoutFront(r *auth.Request) error { return r.SendNothing() }
 
-// readCluster needs no leader. Without a readable state its times are in UTC.
+// readCluster fills the cluster page, even without a leader. If the state is unreadable, times are in UTC.
 func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 	zone, err := readZone(r.Request)
 	if err != nil {

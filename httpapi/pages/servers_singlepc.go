@@ -25,7 +25,7 @@ var pcFindings = map[string]string{
 	"backup": "pc_backup", "backup_failed": "pc_backup_failed", "server_clock": "pc_clock",
 }
 
-// readSinglePC needs no readable state: what it cannot read is shown as unknown.
+// readSinglePC fills the status page of a single server. Values that it cannot read are shown as unknown.
 func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 	if err := s.readCluster(r, &d.Cluster); err != nil {
 		return err
