@@ -64,7 +64,7 @@ const (
 
 func TestBrowserGetsAPageThatRetriesWithoutAnyNode(t *testing.T) {
 	d := newDeadDemo(t)
-	for lang, heading := range map[string]string{"en": "No server answers", "id": "Server tidak menjawab"} {
+	for lang, heading := range map[string]string{"en": "No server is responding", "id": "Server tidak menjawab"} {
 		w := d.send("GET /cluster", asBrowser, "Accept-Language: "+lang)
 		page := w.Body.String()
 		if w.Code != 502 || w.Header().Get("Refresh") != retrySeconds || w.Header().Get("X-Hadir-Node") != "" {

@@ -20,6 +20,8 @@ type Card struct {
 	Name  string
 	Cells []Code
 	Start time.Time // of the session; zero unless members come later
+	// IsClass is false for a department.
+	IsClass bool
 	// IsUntaken puts "not taken" in place of the figures.
 	IsUntaken bool
 	// Packed sends the cells as one attribute, for a script. Parsing 1 500 elements takes half a frame.
@@ -140,6 +142,7 @@ type Group struct {
 	Live
 	Count
 	Roll
+	IsClass   bool // false for a department
 	IsUntaken bool
 
 	Coming ComingClass // without pupils from the first day on

@@ -10,6 +10,7 @@ type Told struct {
 
 	IsUnsure       bool // the message has failed, but may have arrived
 	IsOnlyAccepted bool // At is when the Cloud API accepted the message; its delivery is unknown
+	WasEnteredLate bool // the absence was entered too late for a message
 }
 
 // Untold are the open items about parents who have not been told.

@@ -13,6 +13,15 @@ type Untaken struct {
 	IsMain  bool   // its button is the filled one of the page
 }
 
+// countDays returns the number of different days among the sessions.
+func countDays(sessions []Untaken) int {
+	days := make(map[int64]bool)
+	for _, s := range sessions {
+		days[s.Day.Unix()] = true
+	}
+	return len(days)
+}
+
 // SchoolQuestion asks whether there was school on some days on which no class was taken.
 type SchoolQuestion struct {
 	Dates

@@ -46,9 +46,9 @@ var sections = map[string]string{
 	"Doubts":      "evidence#doubtful-check-ins",
 	"Places":      "evidence#the-schools-area",
 
-	"GuardiansPage":  "parents#guardians",
-	"ClassGuardians": "parents#guardians",
-	"AtRisk":         "counsellor#pupils-at-risk",
+	"GuardiansPage":  "parents#contact-details",
+	"ClassGuardians": "parents#contact-details",
+	"AtRisk":         "counsellor#pupils-needing-attention",
 	"Limits":         "counsellor#the-limits",
 	"Summons":        "counsellor#the-summons",
 	"Weeks":          "counsellor#attendance-by-week",
@@ -59,8 +59,8 @@ var sections = map[string]string{
 	"Bells":           "lessons#bell-times",
 	"TeachingJournal": "lessons#the-journal",
 
-	"NewBatch":   "desks#one-note-for-many",
-	"Batch":      "desks#one-note-for-many",
+	"NewBatch":   "desks#group-leave",
+	"Batch":      "desks#group-leave",
 	"PermitSlip": "front-desk#leaving-during-the-day",
 
 	"People":     "list",
@@ -138,7 +138,7 @@ var sections = map[string]string{
 	"Docs":           "admin#for-the-technician",
 	"Components":     "admin#for-the-technician",
 
-	"GuardianLinks": "parents#the-guardians-link",
+	"GuardianLinks": "parents#the-parents-link",
 	"ReplaceAll":    "parents#replace-all-links-or-cards",
 	"FamilyEntry":   "family#parents",
 	"FamilyAsk":     "parents#without-a-slip",

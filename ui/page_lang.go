@@ -74,3 +74,22 @@ func (l Lang) LongDate(t time.Time) string { return l.language().LongDate(t) }
 
 // Decimal returns a number with as many decimals as it needs.
 func (l Lang) Decimal(n float64) string { return l.language().Decimal(n) }
+
+// PaperLang is the language of a report that is shown or printed. Some of its words differ from those in CSV and XLSX
+// files, which cannot change because programs read them.
+type PaperLang struct{ Lang }
+
+// paperKeys maps the key of a text in files to its replacement on pages.
+var paperKeys = map[string]string{
+	"code.absent":               "paper.absent",
+	"sheet.revision":            "paper.revision",
+	"sheet.staff.column.letter": "day.letter",
+}
+
+// OnPaper returns the language for a report that is shown or printed.
+func (l Lang) OnPaper() PaperLang { return PaperLang{l} }
+
+// Text is like [Lang.Text], but prefers the wording for pages.
+func (l PaperLang) Text(key string, values ...any) string {
+	return l.Lang.Text(cmp.Or(paperKeys[key], key), values...)
+}

@@ -54,6 +54,7 @@ type SheetSummary struct {
 	Attendance
 	ID        uint64
 	People    int
+	IsClass   bool   // false for a group of staff
 	NotTaken  string // the days that the figures leave out; "" for none
 	Figures   string // URL of a list with the figures of this row, if it has none
 	Revisions int

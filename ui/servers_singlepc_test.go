@@ -9,7 +9,7 @@ import (
 func TestFullStopInAValueEndsNoSentence(t *testing.T) {
 	t.Parallel()
 	got := ui.Warning{Key: "gate_silent", Values: []any{"Gate no. 2"}}.Sentences(ui.English)
-	want := ui.Sentences{First: "No word from Gate no. 2", Rest: "Check its power and its network."}
+	want := ui.Sentences{First: "No contact with Gate no. 2", Rest: "Check its power and its network."}
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -155,6 +155,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"metres":   func(m Metres) string { return m.text(lang.Text("separator.decimal"), thousandsSeparator) },
 		"seconds":  seconds,
 		"nodehue":  nodeHue,
+		"daycount": countDays,
 		"asset":    p.assetLink,
 		"scripted": func() bool { return p.AssetURL(mainScript) != "" },
 		"icon": func(key string) (string, error) {

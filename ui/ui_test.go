@@ -190,7 +190,8 @@ func TestPagesRenderInBothLanguages(t *testing.T) {
 		id["group"]:     {"1 dari 2 sudah datang", "pulang 07.58"},
 		en["dashboard"]: {`d="M0 0v-3M2 0v-5M3 0v-5"`, "Peak 06:57: 5 per minute"},
 		en["history"]:   {"/history?cursor=1.2.3"},
-		id["unknown "]:  {"tidak akan tercatat dua kali", "Coba lagi"}, en["no quorum"]: {"Too few servers answer: nothing can be recorded for now."},
+		id["unknown "]:  {"tidak akan tercatat dua kali", "Coba lagi"},
+		en["no quorum"]: {"Too few servers are responding: nothing can be recorded for now."},
 	} {
 		for _, part := range parts {
 			if !strings.Contains(page, part) {

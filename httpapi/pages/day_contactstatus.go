@@ -123,6 +123,7 @@ func (t *contactStatuses) told(one notices.ContactStatus) ui.Told {
 	return ui.Told{
 		Status: string(one.Status), At: t.zone.local(one.ToldAt), IsOpen: one.Status.IsOpen(),
 		IsUnsure: one.Status == notices.StatusFailed && one.Message().Unsure > 0, IsOnlyAccepted: one.IsOnlyAccepted,
+		WasEnteredLate: one.WasEnteredLate(),
 	}
 }
 

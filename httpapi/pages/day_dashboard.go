@@ -178,7 +178,7 @@ func nightsOf(tx *access.Scope, rolls ...register.Roll) (nights []ui.Night) {
 func cardsOf(r *request, rolls []register.Roll) (cards []ui.Card) {
 	for _, roll := range rolls {
 		card := ui.Card{ID: roll.Group.ID, Name: roll.Group.Name, Count: countOf(roll), Packed: r.Route.Part}
-		card.IsUntaken = roll.IsUntaken()
+		card.IsClass, card.IsUntaken = roll.Group.Kind == attendance.Class, roll.IsUntaken()
 		if i := slices.IndexFunc(roll.Members, isIn(ui.Later)); i >= 0 {
 			card.Start = wallTime(roll.Members[i].Session.Start)
 		}
@@ -280,6 +280,7 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 		}
 		d.Count, d.Nights = countOf(roll), nightsOf(tx, roll)
 		d.Roll, d.IsUntaken = lists[0], roll.IsUntaken()
+		d.IsClass = roll.Group.Kind == attendance.Class
 		d.Coming, err = readComingClass(tx, id)
 		return err
 	})

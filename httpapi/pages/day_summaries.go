@@ -18,6 +18,7 @@ func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	row := ui.SheetSummary{
 		Attendance: uiAttendance(ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
 		People: len(s.Rows), Revisions: len(s.Revisions), Changed: s.HasChanged(), NotTaken: s.NotTaken.Dates(lang),
+		IsClass: !s.IsOfStaff(),
 	}
 	if s.IsOutline {
 		id := web.Cursor(s.GroupID)

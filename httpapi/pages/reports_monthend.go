@@ -229,14 +229,14 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Month, d.Path = month.Since.Time(), monthEndOf(month)
 	if len(p.Classes) > 0 {
-		d.Sheets = append(d.Sheets, ui.Paper{Table: p.Table(lang), Class: "of-school"})
+		d.Sheets = append(d.Sheets, ui.Paper{Table: p.Table(lang.OnPaper()), Class: "of-school"})
 	}
 	for _, class := range p.Classes {
 		d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(class), lang))
 		d.HasDrafts = d.HasDrafts || class.Revision == 0
 	}
 	for _, report := range p.Timesheets {
-		d.Sheets = append(d.Sheets, ui.Paper{Table: report.Summary(lang), Class: "timesheet"})
+		d.Sheets = append(d.Sheets, ui.Paper{Table: report.Summary(lang.OnPaper()), Class: "timesheet"})
 		d.HasDrafts = d.HasDrafts || report.Fingerprint == ""
 	}
 	if len(d.Sheets) == 0 { // The month's own page has the reason.

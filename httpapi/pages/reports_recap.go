@@ -90,7 +90,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	r.days = sel.Days
 	d.Warning = recap.Warning(missing.On(r.days), lang)
-	d.Period = recap.PeriodName(sel.Days, lang)
+	d.Period = sel.Heading(lang)
 	if problem.IsCode(err, problem.CodeInvalidQuery) || problem.IsCode(err, problem.CodeManyDays) {
 		return r.refuse(err)
 	}
@@ -189,7 +189,8 @@ func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
 	if s.IsOfStaff() {
 		table = s.StaffTable
 	}
-	t := table(lang)
+	t := table(lang.OnPaper())
+	t.Period = s.Heading(lang)
 	t.Link("name", func(row int) string { return dayOf(s.Rows[row].ID, s.Rows[row].First) })
 	return ui.Paper{Table: t, Class: "of-" + string(s.View)}
 }

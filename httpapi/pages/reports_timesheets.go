@@ -148,7 +148,7 @@ func linkTimesheets(sel timesheet.Selection, d *ui.Timesheets) {
 // fillTimesheets sets the tables. A name links to the person's sheet, and a date to the person's day.
 func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 	if report.View == timesheet.TotalsView && len(report.Sheets) > 0 {
-		t := report.Summary(lang)
+		t := report.Summary(lang.OnPaper())
 		summary := ui.Timesheet{Table: t, Totals: staffChips(report.Totals, lang)}
 		summary.Doubts = timesheet.Reservations(lang, report.Sheets...)
 		for _, s := range report.Sheets {
@@ -160,7 +160,7 @@ func fillTimesheets(report timesheet.Report, lang ui.Lang, d *ui.Timesheets) {
 		return
 	}
 	for _, s := range report.Sheets {
-		t := report.Table(s, lang)
+		t := report.Table(s, lang.OnPaper())
 		t.Link("date", func(row int) string {
 			if len(s.Days[row].Sessions) == 0 {
 				return ""

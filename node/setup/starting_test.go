@@ -45,7 +45,7 @@ func TestStartingHostedSchoolIsNotAskedToLeaveItsServerOn(t *testing.T) {
 		for _, hosted := range []hosting.Hosting{{}, {URL: "https://smp1.absen.example.org"}} {
 			s := NewStarting(slog.New(slog.DiscardHandler), hosted)
 			page := ask(t.Context(), s, "GET", "/?lang=en", "text/html").Body.String()
-			if !strings.Contains(page, "opens by itself") || strings.Contains(page, "server on") == hosted.IsOn() {
+			if !strings.Contains(page, "opens automatically") || strings.Contains(page, "server on") == hosted.IsOn() {
 				t.Errorf("hosted is %t:\n%s", hosted.IsOn(), page)
 			}
 		}

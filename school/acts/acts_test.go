@@ -216,7 +216,7 @@ func TestChangesHaveSentencesWithWhatWasBefore(t *testing.T) {
 		"Agus changed the attendance of Budi S, X-1 | For Monday | “Letter”",
 		"Ratna changed the details of Budi S | Name: from Budi to Budi S",
 		"Ratna moved Citra from X-1 to X-2 | From 23 Nov",
-		"Ratna put Ani into X-2 | From 24 Nov",
+		"Ratna added Ani to X-2 | From 24 Nov",
 		"Ratna switched off “"+s.lang["param.gate"]+"”",
 		"Ratna switched on “"+s.lang["param.wider_rights"]+"”",
 		"Ratna switched on “"+s.lang["param.gate"]+"”",
@@ -298,7 +298,7 @@ func TestRollCountsOnlyTheLettersThatAreProven(t *testing.T) {
 	call := attendance.RollCall{GroupID: x1, Day: schooltest.Monday, Session: 1, Missing: []uint64{ani, budi, citra}}
 	s.do(agus, put(call))
 	s.CheckIn(attendance.In, citra)
-	s.want(changes, "Agus took the roll of X-1 | 1 sick, 1 absent, 1 not in class")
+	s.want(changes, "Agus took the roll for X-1 | 1 sick, 1 absent, 1 not in class")
 }
 
 func TestMessagesOfOneMorningAreOneAct(t *testing.T) {
@@ -319,7 +319,7 @@ func TestMessagesOfOneMorningAreOneAct(t *testing.T) {
 	send(citra, attendance.NoticeFailed)
 
 	s.want(changes,
-		"hadir sent word to the parents of 2 pupils | About absence | 2 sent",
+		"hadir notified the parents of 2 pupils | About absence | 2 sent",
 		"hadir handled messages for the parents of Citra, X-1 | About absence",
 	)
 	if got := s.page(Query{Kind: Messages, Limit: 1}).Rows[0].Warning; got != "1 not sent" {
@@ -340,7 +340,7 @@ func TestErasedPeopleAndDeletedGroupsHaveNoName(t *testing.T) {
 	s.want(changes,
 		"(no name) sent a report: sick | For Monday",
 		"Ratna changed the details of (no name)",
-		"Ratna put Budi into (a deleted class or department) | From 27 Nov",
+		"Ratna added Budi to (a deleted class or department) | From 27 Nov",
 		"Ratna deactivated (no name)",
 		"Ratna erased a person's data",
 		"Ratna deleted X-2",
@@ -351,7 +351,7 @@ func TestFilters(t *testing.T) {
 	s := newSchool(t)
 	const (
 		own     = "Ani, X-1, checked in | Arrival 06:00"
-		entered = "Agus recorded a check-in of Budi, X-1 | Arrival 06:00"
+		entered = "Agus recorded a check-in for Budi, X-1 | Arrival 06:00"
 		added   = "Ratna added Anita | student"
 	)
 	s.DoAs(person(ani), attendance.CheckIn{UserID: ani, Kind: attendance.In})

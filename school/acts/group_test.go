@@ -53,7 +53,7 @@ func TestAcceptedLinesOfAMachineAreOneAct(t *testing.T) {
 	s.step(c, attendance.DecideLines{MachineID: machine, Accept: true, Lines: lines[:2]})
 	s.CheckIn(attendance.In, agus)
 	s.step(c, attendance.DecideLines{MachineID: machine, Accept: true, Lines: lines[2:]})
-	s.want(changes, "Ratna accepted 3 old check-ins of a machine | Ani, Budi, Citra")
+	s.want(changes, "Ratna accepted 3 old check-ins from a machine | Ani, Budi, Citra")
 }
 
 func TestImportTakesInNoOtherAct(t *testing.T) {
@@ -72,7 +72,7 @@ func TestKeysOfAClientHideNothingBehindARoll(t *testing.T) {
 	call := attendance.RollCall{GroupID: x1, Day: schooltest.Monday, Session: 1, Missing: []uint64{ani}}
 	s.under(ratna, shared+"00000001", put(call))
 	s.under(ratna, shared+"00000002", attendance.DeactivateUser{UserID: agus})
-	s.want(changes, "Ratna took the roll of X-1 | 1 absent", "Ratna deactivated Agus")
+	s.want(changes, "Ratna took the roll for X-1 | 1 absent", "Ratna deactivated Agus")
 }
 
 func TestTeachersAreNotCountedAsMembers(t *testing.T) {
@@ -94,8 +94,8 @@ func TestShownCardsHaveTheirNumber(t *testing.T) {
 		attendance.Audit{Action: "cards.shown", Subject: "group:0"},
 	)
 	s.want(changes,
-		"Ratna was shown the printed cards of X-1 | 2 people",
-		"Ratna was shown the printed cards of 5 people",
-		"Ratna was shown the printed cards of several people",
+		"Ratna viewed the printed cards for X-1 | 2 people",
+		"Ratna viewed the printed cards for 5 people",
+		"Ratna viewed the printed cards for several people",
 	)
 }

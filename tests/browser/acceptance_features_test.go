@@ -102,7 +102,7 @@ func TestAcceptanceThreeNodesRunBehindOneLoadBalancer(t *testing.T) {
 	p.await(verdict + " === 'healthy'")
 	p.await(`[...document.querySelectorAll(".machine")].map((card) => card.dataset.role).sort().join() ===
 		"follower,follower,leader"`)
-	p.await(shows(".flow .end", "Front"))
+	p.await(shows(".flow .end", "Balancer"))
 
 	for _, node := range nodeNames {
 		p.await(shows(card(node), node))

@@ -109,7 +109,7 @@ func TestRollAndLessonAskOnAnotherDayThanThePhones(t *testing.T) {
 	p := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))
 	d.p = p
 	p.signIn(s.account(t, "teacher"))
-	question := "this device has " + time.Now().In(zone).Add(oneDay).Format("Monday, 2 January")
+	question := "this device shows " + time.Now().In(zone).Add(oneDay).Format("Monday, 2 January")
 
 	// A lesson is kept without a signal, and sent on the phone's next day.
 	p.clickWhenLoaded(suggestion("IPA"))

@@ -198,9 +198,9 @@ func (d desks) busyDeskFitsTwoScreens(t *testing.T, b *chromium.Browser) {
 	pupil := d.students[70]
 	must(t, p.SetOffline(true))
 	must(t, p.Type("#q", pupil.Name))
-	p.awaitText("#unanswered:not([hidden])", "no answer")
+	p.awaitText("#unanswered:not([hidden])", "has not responded")
 	must(t, p.SetOffline(false))
-	p.awaitText(row("found", pupil), "Has come")
+	p.awaitText(row("found", pupil), "Mark arrived")
 	p.await(`document.activeElement.id === "q" && document.querySelector("#unanswered").hidden`)
 	p.click(row("found", pupil) + " .slip-link")
 	p.awaitText(".sheet .reason", "Recorded when you save")

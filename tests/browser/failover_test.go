@@ -183,7 +183,7 @@ func TestPageAtANodeTellsARealFailover(t *testing.T) {
 
 	p.await(verdict + " === 'fragile'")
 	demo.kill(t, demo.info.Nodes[serving].ID)
-	p.awaitText(".outcome h1", "No server answers this page.")
+	p.awaitText(".outcome h1", "No server is responding.")
 	p.await("document.querySelectorAll('.machine[data-role=unknown] a').length === 2")
 }
 

@@ -96,13 +96,13 @@ func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
 	mother.checkAccessibility(requireAxe(t), "a request for leave")
 
 	stranger := newDevice(t, b, chromium.Phone)
-	try(newTab(t, stranger, demo.node(0)), "0000", "4 tries are left")
-	try(newTab(t, stranger, demo.node(2)), "0001", "3 tries are left")
+	try(newTab(t, stranger, demo.node(0)), "0000", "4 tries left")
+	try(newTab(t, stranger, demo.node(2)), "0001", "3 tries left")
 	demo.kill(t, demo.info.Nodes[0].ID)
 	demo.kill(t, demo.info.Nodes[2].ID)
 	mother.open(link)
 	mother.awaitText("h1", "Wulan Tautan")
 	demo.restart(t)
 	demo.healthy(t)
-	try(newTab(t, stranger, demo.node(2)), "0002", "2 tries are left")
+	try(newTab(t, stranger, demo.node(2)), "0002", "2 tries left")
 }

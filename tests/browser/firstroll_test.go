@@ -45,7 +45,7 @@ func TestTeachersFirstPageWithoutAGate(t *testing.T) {
 	p.await("document.querySelector('[name=first]:checked')")
 	p.checkAccessibility(axe, "the sick report")
 	p.clickWhenLoaded("button.main")
-	p.awaitText(".done", "The request is sent")
+	p.awaitText(".done", "Request sent")
 
 	// The row of a pupil who has come shows that while it is held in its place.
 	p.open(fmt.Sprintf("/groups/%d/roll-call?all=true", class))
@@ -58,5 +58,5 @@ func TestTeachersFirstPageWithoutAGate(t *testing.T) {
 		document.querySelector(%q).dispatchEvent(new Event("pointermove", {bubbles: true})), 100)`
 	value[int](p, fmt.Sprintf(keepTouching, row))
 	p.clickWhenLoaded(row + " [data-done] button")
-	p.awaitText(row+"[inert] .grow", "Has come")
+	p.awaitText(row+"[inert] .grow", "Mark arrived")
 }

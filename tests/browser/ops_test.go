@@ -81,7 +81,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	// After the repair a retry succeeds.
 	execSQLite(t, database, `DROP TRIGGER no`)
 	queue.click("button[name=seq]")
-	queue.await(text("They are tried again."))
+	queue.await(text("Retrying them now."))
 	queue.await("!" + text("not today"))
 	export.await("!document.querySelector('.target .chip.bad')")
 
@@ -91,7 +91,7 @@ func TestQueueAndExportPagesUpdateThemselves(t *testing.T) {
 	phone := newPhone(t, b, demo.node(0), demo.student(t))
 	phone.click(checkInButton)
 	phone.awaitReceipt("recorded")
-	queue.await(text("1 waiting") + " && " + text("does not answer"))
+	queue.await(text("1 waiting") + " && " + text("not responding"))
 	demo.restart(t)
 	phone.awaitReceipt("accepted")
 	queue.await("!" + text("waiting\\n") + " && [...document.querySelectorAll('.outbox .chip.good')].length === 3")

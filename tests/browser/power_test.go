@@ -57,7 +57,7 @@ func TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet(t *testing.T) {
 	phone.click("button.main")
 	phone.await(`!document.querySelector("#current_password") || document.querySelector(".done")`)
 	phone.open("/")
-	phone.awaitText("#untaken", fmt.Sprintf("%s was not taken", yesterday.Weekday()))
+	phone.awaitText("#untaken", fmt.Sprintf("No roll for %s", yesterday.Weekday()))
 	phone.checkAccessibility(requireAxe(t), "a class that is not taken")
 	tap(phone, "#untaken a")
 	phone.await(`document.querySelector("button[name=all]")`)
@@ -72,7 +72,7 @@ func TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet(t *testing.T) {
 	wantTaps("the teacher's roll, with the tap that opens it", 7)
 
 	admin.open("/admin/not-taken")
-	admin.awaitText("main", "All classes are taken")
+	admin.awaitText("main", "No rolls are missing")
 	admin.open("/recap?month=" + yesterday.Format("2006-01"))
 	tap(admin, "#month-end a")
 	tap(admin, "#close button.main")

@@ -73,7 +73,8 @@ func TestPrintedRecapEqualsTheScreenAndHasOnePageForEachClass(t *testing.T) {
 	}
 	for i, page := range pages {
 		code := file[1+36*i][slices.Index(file[0], "Fingerprint")]
-		if !strings.Contains(page, "Revision 1 · fingerprint "+code) || !strings.Contains(page, "Homeroom teacher") {
+		if !strings.Contains(page, "Revision 1 · verification code "+code) || !strings.Contains(page,
+			"Homeroom teacher") {
 			t.Errorf("page %d lacks its fingerprint or signatures: %s", i+1, page)
 		}
 	}

@@ -429,8 +429,8 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 	s.form(aniID, "/history", "code=excused&first=2026-12-02&text=nikahan", http.StatusSeeOther)
 	wantParts(t, wordsOf(s.page(aniID, "/history")),
 		"November 2026 Mon Tue Wed Thu Fri Sat Sun 1 2 T +15 by 15 min 3 S A 4 I", "23 T +11 by 11 min 24 25",
-		"2 late ½ sick 16 excused ½ absent 26 minutes late in this month.",
-		"Excused · awaits a decision 2 Dec 2026 · nikahan Withdraw")
+		"2 late ½ sick 16 excused ½ absent 26 minutes late this month.",
+		"Excused · awaiting a decision 2 Dec 2026 · nikahan Withdraw")
 	s.wantWords(aniID, "/history?date=2026-10-31", "October 2026", "!present", "!absent")
 }
 
@@ -440,7 +440,7 @@ func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
 	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(s.page(adminID, "/admin/params"))[1]
 	s.form(adminID, "/admin/params", paramsForm+"&no_requests=on&step=apply&seen="+seen, http.StatusSeeOther)
-	wantAbsent(t, s.page(aniID, "/history"), "Request leave")
+	wantAbsent(t, s.page(aniID, "/history"), "request leave")
 	s.want(s.send(aniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`), http.StatusForbidden, "forbidden")
 	s.press(aniID, "/history", "withdrawn")
 	s.must(teacherID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)

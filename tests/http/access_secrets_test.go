@@ -69,8 +69,8 @@ func TestAuditTrailNamesWhoseLinksWereShown(t *testing.T) {
 	s.form(teacherID, linksPage, "", http.StatusSeeOther)
 	s.page(adminID, "/admin/links")
 	s.page(teacherID, linksPage+"?user_id=3")
-	wantParts(t, wordsOf(s.page(adminID, "/admin/audit")), "links of X-1", "links of Ani")
-	wantParts(t, wordsOf(s.page(adminID, "/admin/audit?who=%233")), "links of Ani")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/audit")), "links for X-1", "links for Ani")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/audit?who=%233")), "links for Ani")
 }
 
 func TestLinksAreNotShownWithoutAnEvent(t *testing.T) {
@@ -88,7 +88,7 @@ func TestLinksOfAClassAreReplacedAtOnce(t *testing.T) {
 	s, mother := newFamily(t)
 	citras := codeIn(s.must(adminID, "POST /users/5/guardian-link", ""))
 	wantParts(t, s.page(teacherID, linksPage), linksPage+"/replace-all")
-	wantParts(t, wordsOf(s.page(teacherID, linksPage+"/replace-all")), "This concerns 1 person Ani", "cannot be undone")
+	wantParts(t, wordsOf(s.page(teacherID, linksPage+"/replace-all")), "This affects 1 person Ani", "cannot be undone")
 
 	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrUpgrading })
 	s.want(s.send(teacherID, "POST /groups/1/guardian-links/replace", ""), http.StatusServiceUnavailable, "upgrading")
@@ -118,7 +118,7 @@ func TestCardsOfAClassAreReplacedAlsoBeforeItMovesUp(t *testing.T) {
 	s.node.setUp(t, attendance.Promote{From: 1, To: 2, On: attendance.UTCDay(attendance.MillisOf(s.clock.Now())) + 7})
 
 	printing := s.form(adminID, printPage+"/replace-all", "", http.StatusSeeOther).Header.Get("Location")
-	wantParts(t, wordsOf(s.page(adminID, printing)), "Student card Ani", "Student card Budi")
+	wantParts(t, wordsOf(s.page(adminID, printing)), "Pupil card Ani", "Pupil card Budi")
 	s.wantCard("07:00", ani, "unknown 07:00")
 	s.wantCard("07:01", budi, "unknown 07:01")
 	s.wantCard("07:02", s.printedCode(aniID), "in 07:02 Ani · X-1")

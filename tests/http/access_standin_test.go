@@ -330,13 +330,13 @@ func TestPrincipalNamesStandInsWithTheApproval(t *testing.T) {
 	s.must(theOtherTeacher, "POST /checkins", `{"type":"in"}`)
 	s.must(teacherID, "POST /notes", `{"first":"2027-01-13","last":"2027-01-14","code":"sick"}`)
 	path := html.UnescapeString(standInLink.FindStringSubmatch(s.page(theHeadmistress, "/people/2/days/"+jan13))[1])
-	s.wantWords(theHeadmistress, path, "Who takes the roll of X-1?",
-		"Lina Present 07:20 · teacher of X-2 Bayu No news yet · no class", "Approve and assign")
+	s.wantWords(theHeadmistress, path, "Who takes the roll for X-1?",
+		"Lina Present 07:20 · teacher of X-2 Bayu Not seen yet · no class", "Approve and assign")
 
 	second := s.chooseStandIn(path, "user_id=8")
 	s.wantLetters(teacherID, jan13, "sick")
 	s.wantRepairs(theSubstitute, ".x", jan12, jan13)
-	s.wantWords(theHeadmistress, second, "Who takes the roll of X-3?", "no class · stands in for X-1", "Assign")
+	s.wantWords(theHeadmistress, second, "Who takes the roll for X-3?", "no class · covering X-1", "Assign")
 	last := s.chooseStandIn(second, "user_id=9")
 	if !strings.HasPrefix(last, "/people/2/days/"+jan13+"?did=stand_in&") {
 		t.Errorf("the last class leads to %s", last)

@@ -20,7 +20,7 @@ func TestAuditPageKeepsItsOldParameters(t *testing.T) {
 	}
 
 	const changed, duplicate = "<strong>Admin</strong> mengubah data <strong>Citra &lt;M&gt;</strong>", " absen ganda<"
-	page := show("", changed, "Nama: Citra menjadi Citra &lt;M&gt;", "user:1", "Kode pemeriksa sampai #")
+	page := show("", changed, "Nama: Citra menjadi Citra &lt;M&gt;", "user:1", "Kode verifikasi sampai #")
 	wantAbsent(t, page, duplicate)
 	page = show("kind=all&days=1", changed, duplicate, "&#34;delta_ms&#34;")
 	if strings.Index(page, changed) > strings.Index(page, duplicate) {
@@ -53,7 +53,7 @@ func TestAuditPageHasOneRowForEachRequest(t *testing.T) {
 	}
 
 	s.openRoll(teacherID, rollOfClass).all().save()
-	newest("took the roll of X-1", "3 present")
+	newest("took the roll for X-1", "3 present")
 
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"`+monday+`","code":"sick","reason":"Letter"}`)
 	newest("Admin changed the attendance of Ani", "For Monday, 23 November 2026 · “Letter”")

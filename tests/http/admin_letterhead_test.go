@@ -79,7 +79,7 @@ func TestLetterheadAndPrincipalStandOnTheRecap(t *testing.T) {
 		"place=Cibadak&principal=Dra.+Sri,+M.Pd.&principal_nip=196801011993032001", http.StatusSeeOther)
 	page := s.page(teacherID, sheet)
 	wantParts(t, wordsOf(page), "Dinas Pendidikan Jl. Raya 1",
-		"Cibadak, 23 November 2026 Principal Dra. Sri, M.Pd., NIP 196801011993032001")
+		"Cibadak, 23 November 2026 Principal Dra. Sri, M.Pd. NIP 196801011993032001")
 	wantParts(t, page, "&lt;b&gt;Telp")
 	wantParts(t, s.page(adminID, "/admin/letterhead"), "Jl. Raya 1\n&lt;b&gt;Telp</textarea>", `value="Cibadak"`)
 }

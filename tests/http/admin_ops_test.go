@@ -112,7 +112,8 @@ func TestQueuePageActions(t *testing.T) {
 	d.actions = nil
 	before := len(w.audit())
 	w.wantPage(w.postForm(adminID, "/admin/queue/act?lang=en", "act=retry"), http.StatusBadRequest, "Select at least one first.")
-	w.wantPage(w.postForm(adminID, "/admin/queue/act?lang=en", "act=dismiss_all&reason=no"), http.StatusBadRequest, "Write the reason", `<option value="no" selected>`)
+	w.wantPage(w.postForm(adminID, "/admin/queue/act?lang=en", "act=dismiss_all&reason=no"), http.StatusBadRequest,
+		"Enter the reason", `<option value="no" selected>`)
 	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=dismiss&pick.n1/17=yes&note="+strings.Repeat("x", 1001)), http.StatusBadRequest, `id="wrong-why"`)
 	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=burn&pick.n1/17=yes"), http.StatusBadRequest)
 	w.wantPage(w.postForm(adminID, "/admin/queue/act", "act=retry&pick.rubbish=yes"), http.StatusBadRequest)

@@ -71,7 +71,7 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-23","last":"2027-06-30"}`)
 	s.travelTo("2027-06-21")
 	s.wantOpenYearSteps("promotion new_pupils homerooms guardians holidays duties graduates")
-	s.wantWords(adminID, "/admin", "Principal: the duty needs a successor Guru, until 30 Jun 2027")
+	s.wantWords(adminID, "/admin", "Principal: assign someone new Guru, until 30 Jun 2027")
 	for _, step := range []string{"homerooms", "guardians"} {
 		s.form(adminID, "/admin/aside", "aside=2027."+step, http.StatusSeeOther)
 	}
@@ -94,7 +94,7 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	s.wantOpenYearSteps("holidays duties graduates")
 	s.must(adminID, "POST /special-days", `{"name":"Kemerdekaan","kind":"off","first":"2027-08-17"}`)
 	s.form(adminID, "/admin/duties/fill", "teacher.principal.0.1=2&first.principal.0.1=2027-07-01", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin", "!needs a successor")
+	s.wantWords(adminID, "/admin", "!assign someone new")
 
 	for _, day := range []string{"2027-07-11", "2027-07-12"} {
 		s.travelTo(day)
@@ -125,9 +125,9 @@ func TestDutyOfATeacherWhoHasLeftIsAWarning(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/duties", "user_id=2&kind=counsellor&first="+monday, http.StatusSeeOther)
-	s.wantWords(adminID, "/admin", "!needs a successor")
+	s.wantWords(adminID, "/admin", "!assign someone new")
 	s.node.setUp(t, attendance.DeactivateUser{UserID: teacherID})
-	s.wantWords(adminID, "/admin", "Counsellor: the duty needs a successor Guru is no longer an active teacher")
+	s.wantWords(adminID, "/admin", "Counsellor: assign someone new Guru is no longer an active teacher")
 }
 
 func TestHomeroomsOfANewYearStayOpenUntilSaved(t *testing.T) {

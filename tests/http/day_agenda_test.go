@@ -39,13 +39,13 @@ func TestHeaderOffersTheCheckInUntilTheTeacherHasCome(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "06:40")
-	s.wantWords(teacherID, "/", "Good morning, Guru", "I'm here", "!You came")
+	s.wantWords(teacherID, "/", "Good morning, Guru", "I'm here", "!You arrived")
 
 	s.must(teacherID, "POST /checkins", `{"type":"in"}`)
-	s.wantWords(teacherID, "/agenda/own", "You came at 06:40", "!I'm here", "!I'm leaving")
+	s.wantWords(teacherID, "/agenda/own", "You arrived at 06:40", "!I'm here", "!I'm leaving")
 
 	s.setClock(tuesday, "15:00")
-	s.wantWords(teacherID, "/", "Good afternoon, Guru", "You came at 06:40 I'm leaving")
+	s.wantWords(teacherID, "/", "Good afternoon, Guru", "You arrived at 06:40 I'm leaving")
 	s.must(teacherID, "POST /checkins", `{"type":"out"}`)
 	s.wantWords(teacherID, "/", "You left at 15:00", "!I'm leaving", "!I'm here")
 }

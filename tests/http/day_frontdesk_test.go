@@ -103,7 +103,7 @@ func TestSearchHasTheMissingFirstWithOneButtonEach(t *testing.T) {
 	s.checkInAt("07:19", dimas[1], "in")
 	s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":%q,"code":"sick"}`, dimas[2], monday))
 	results, _, _ := strings.Cut(s.page(adminID, "/desk/board?q=dim"), `id="lists"`)
-	wantParts(t, wordsOf(results), "Dimas 4 X-1 · Not here yet – Has come "+
+	wantParts(t, wordsOf(results), "Dimas 4 X-1 · Not here yet – Mark arrived "+
 		"Dimas 1 X-1 · Present 06:50 · gate H Sent home ill "+
 		"Dimas 2 X-1 · Late by 19 min, 07:19 · gate T Slip Dimas 3 X-1 · Sick S")
 	wantAbsent(t, results, "Undo")
@@ -116,7 +116,7 @@ func TestPupilsAtSchoolHideNoMissingOneFromTheSearch(t *testing.T) {
 	for _, pupil := range dimas[:21] {
 		s.checkInAt("06:50", pupil, "in")
 	}
-	s.wantWords(adminID, "/desk?q=dim", "Search results Dimas 22", "There are more")
+	s.wantWords(adminID, "/desk?q=dim", "Search results Dimas 22", "More results")
 }
 
 func TestArrivalSavesItsReasonWithThePrint(t *testing.T) {
@@ -126,9 +126,9 @@ func TestArrivalSavesItsReasonWithThePrint(t *testing.T) {
 	s.must(adminID, "PUT /users/5/identifiers/nis", `{"value":"260005"}`)
 	s.setClock(monday, "07:20")
 	for _, q := range []string{"cit", "260005"} {
-		s.wantRows(teacherID, "/desk?q="+q, "found-5: Citra X-2 · Not here yet – Has come")
+		s.wantRows(teacherID, "/desk?q="+q, "found-5: Citra X-2 · Not here yet – Mark arrived")
 	}
-	s.wantWords(teacherID, citrasSlip, "Comes at 07:20", "Traffic", "Other…", "Save and print the slip Only save")
+	s.wantWords(teacherID, citrasSlip, "Arriving at 07:20", "Traffic", "Other…", "Save and print the slip Save")
 	path, body := s.buttonOf(s.page(teacherID, citrasSlip+"/sheet?return=/desk"), "print")
 	if got := s.letters("user_id=5"); got != "not_yet" {
 		t.Fatalf("opening the form has made the mark %s", got)
@@ -172,7 +172,7 @@ func TestArrivalAsksNoReasonInTimeAndFitsOnlyItsDay(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "06:50")
-	s.wantWords(adminID, citrasSlip+"/sheet", "Comes at 06:50", "Record arrival", "Not coming? S I", "!Traffic")
+	s.wantWords(adminID, citrasSlip+"/sheet", "Arriving at 06:50", "Record arrival", "Not coming? S I", "!Traffic")
 
 	s.setClock(tuesday, "07:20")
 	s.form(adminID, citrasArrival, "then=back", http.StatusConflict)

@@ -265,7 +265,7 @@ func TestRollIsTheFirstPageWithoutAGateUntilItIsSaved(t *testing.T) {
 		t.Errorf("the roll leads to %s", location)
 	}
 	wantAbsent(t, s.page(teacherID, "/"), `<form class="roll`)
-	s.wantWords(teacherID, "/", "Taken 07:20", "1 of 3 present", "Not at school", "Budi", "Has come", "Citra")
+	s.wantWords(teacherID, "/", "Taken 07:20", "1 of 3 present", "Not at school", "Budi", "Mark arrived", "Citra")
 
 	s.setClock(tuesday, "02:00")
 	wantAbsent(t, s.page(teacherID, "/"), `<form class="roll`)

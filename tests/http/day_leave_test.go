@@ -37,7 +37,7 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 	if got := s.readCard("10:05", "in", "0012345678"); strings.Contains(got, "late") {
 		t.Errorf("the kiosk shows %s", got)
 	}
-	s.wantWords(teacherID, aniToday, "Present 10:05", "leave for some hours", "!came although excused")
+	s.wantWords(teacherID, aniToday, "Present 10:05", "part-day leave", "!came despite leave")
 	s.form(teacherID, aniToday+"/notes/end", "form=end-1&id=1&seq=999&until=06:00", http.StatusBadRequest)
 	s.form(teacherID, aniToday+"/notes/end", "form=end-1&id=1&seq=999&until=09:30", http.StatusSeeOther)
 	s.wantWords(teacherID, aniToday, "Late by 35 min", "07:00–09:30")
@@ -61,7 +61,7 @@ func TestDeskSendsAPupilHomeOnce(t *testing.T) {
 	}
 	s.wantWords(teacherID, "/desk", "Sick 06:55 · gate · Sent home 09:30")
 	s.wantWords(teacherID, "/desk/inside", "!Citra")
-	s.wantWords(teacherID, "/people/5/days/"+monday, "Sick 06:55", "sent home", "!came although excused")
+	s.wantWords(teacherID, "/people/5/days/"+monday, "Sick 06:55", "sent home", "!came despite leave")
 	s.wantAgreement()
 
 	s.press(teacherID, "/desk", "withdrawn")
@@ -77,19 +77,19 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	wantParts(t, string(wrong.body), `id="permit" open`, `id="wrong-permit-from"`, `value="Dokter"`)
 	saved := s.form(teacherID, aniToday+"/departures", "form=permit&until=10:00&text=Dokter", http.StatusSeeOther)
 	slip := saved.Header.Get("Location")
-	s.wantWords(teacherID, slip, "Permit to leave Name Ani Class X-1", "Leaves at 09:00 Back by 10:00 Reason Dokter")
+	s.wantWords(teacherID, slip, "Exit pass Name Ani Class X-1", "Leaves at 09:00 Back by 10:00 Reason Dokter")
 
 	const ticked = `name="pick.3" value="on" checked`
 	s.wantWords(adminID, "/desk/inside", "!Ani")
 	wantAbsent(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
 	s.form(teacherID, "/groups/1/roll-call", "session=1&date="+monday, http.StatusSeeOther)
-	s.wantWords(teacherID, "/groups/1", "Ani Present 06:55", "Permit to leave 09:00–10:00", "Is back", "!not in class")
+	s.wantWords(teacherID, "/groups/1", "Ani Present 06:55", "Exit pass 09:00–10:00", "Mark returned", "!not in class")
 
 	s.setClock(monday, "10:20")
 	s.wantWords(adminID, "/desk/inside", "May still be at school (1)", "Ani")
 	s.press(adminID, "/desk", "in")
 	s.wantWords(adminID, "/desk/inside", "1 person is at school", "Ani", "!May still be")
-	s.wantWords(adminID, "/desk", "!Is back")
+	s.wantWords(adminID, "/desk", "!Mark returned")
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
 
 	s.press(teacherID, aniToday, "withdrawn")
@@ -109,7 +109,7 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 		s.form(adminID, "/note-batches", trip+"&pick.g1=on&pick.5.2=on&key="+key1, http.StatusSeeOther)
 	}
 	s.wantRows(adminID, "/desk", "batch-1: D On school duty · 3 people 23 Nov 2026 · Museum")
-	s.wantWords(teacherID, "/groups/1", "On school duty · 2 people", "2 with a note for many")
+	s.wantWords(teacherID, "/groups/1", "On school duty · 2 people", "2 on group leave")
 	s.wantWords(teacherID, "/note-batches/1", "Ani", "!Citra", "!for everyone")
 
 	s.press(teacherID, "/note-batches/1", "withdrawn") // takes Ani out

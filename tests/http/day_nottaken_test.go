@@ -262,10 +262,10 @@ func TestReportsNameTheDaysThatAreNotTaken(t *testing.T) {
 	const note = "? = not taken, and left out of the figures: 24 November 2026"
 	for path, want := range map[string][]string{
 		"/recap?" + november:                   {note, "2 of 32 days"},
-		"/recap?month=2026-11":                 {"people " + note},
+		"/recap?month=2026-11":                 {"pupils " + note},
 		"/recap?" + weekClass:                  {note, "Siswa 0 0 0 2 2 0 50 1"},
 		"/recap?view=report_card&" + weekClass: {note, "Siswa 0 0 0 2 1"},
-		"/at-risk?all=true&" + weekClass:       {note, "2 absent 1 not taken"},
+		"/at-risk?all=true&" + weekClass:       {note, "2 absent 1 not marked"},
 		"/weeks?" + weekClass:                  {note, "93.7%"},
 		"/people/7/summons?" + weekDates: {
 			"Absent on 23, 25 November 2026", "Not recorded, not counted 24 November 2026",
@@ -292,13 +292,13 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 	t.Parallel()
 	s := newWeekWithout(t, func(pupil, day int) bool { return day >= 3 || (pupil == 0 && day == 2) })
 	s.setClock("2026-11-27", "08:00")
-	wantParts(t, s.page(adminID, "/dashboard"), ">11 not taken<")
-	wantParts(t, s.page(adminID, "/groups/3"), `?show=not_taken">8 not taken<`)
-	wantParts(t, s.page(adminID, "/desk"), ">11 not taken<")
+	wantParts(t, s.page(adminID, "/dashboard"), ">11 not marked<")
+	wantParts(t, s.page(adminID, "/groups/3"), `?show=not_taken">8 not marked<`)
+	wantParts(t, s.page(adminID, "/desk"), ">11 not marked<")
 	wantAbsent(t, s.page(adminID, "/desk"), `id="absent-7"`)
 
 	class := wordsOf(s.page(teacherID, "/groups/3"))
-	if n := strings.Count(class, "absent last time"); n != 1 || !strings.Contains(class, "8 not taken") {
+	if n := strings.Count(class, "absent last time"); n != 1 || !strings.Contains(class, "8 not marked") {
 		t.Errorf("%d pupils have a streak: %s", n, class)
 	}
 
@@ -306,7 +306,8 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, firstPupil+pupil))
 	}
 	class = wordsOf(s.page(teacherID, "/groups/3"))
-	if strings.Count(class, "ot taken") != 1 || !strings.Contains(class, "Thursday was not taken") {
+	wantAbsent(t, class, "ot taken", "ot marked")
+	if strings.Count(class, "No roll") != 1 || !strings.Contains(class, "No roll for Thursday") {
 		t.Errorf("three quarters have come: %s", class)
 	}
 }
@@ -385,7 +386,7 @@ func TestMonthThatWasClosedWithoutUnknownLettersKeepsItsSheet(t *testing.T) {
 	for _, path := range []string{
 		"/at-risk?all=true&" + weekClass, "/weeks?" + weekClass, "/people/7/summons?" + weekDates,
 	} {
-		wantAbsent(t, wordsOf(s.page(adminID, path)), "not taken", "Not recorded")
+		wantAbsent(t, wordsOf(s.page(adminID, path)), "not taken", "not marked", "Not recorded")
 	}
 }
 

@@ -20,7 +20,7 @@ func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
 		s.must(adminID, "POST /groups/3/join", `{"users":[2],"as_teachers":true,"since":"`+since+`"}`)
 		first := s.page(teacherID, "/")
 		wantParts(t, first, practice, "the first day is")
-		wantAbsent(t, first, "no members")
+		wantAbsent(t, first, "No members")
 		wantParts(t, s.page(teacherID, practice), "Ani", "Budi")
 	}
 	wantParts(t, s.page(teacherID, "/groups/3"), practice, "Ani", "Budi")

@@ -18,10 +18,10 @@ func TestPrincipalSeesAndDecidesRequestsOfTheStaff(t *testing.T) {
 	t.Parallel()
 	s := newStaff(t)
 	wantParts(t, s.request(sariID, "code=annual_leave&first=2026-12-01&last=2026-12-02&text=Umrah"),
-		"The principal will decide.", "Annual leave awaits the principal")
+		"The principal will decide.", "Annual leave waiting for the principal")
 	wantParts(t, s.request(watiID, "code=official_travel&first="+tuesday), "The principal will decide.")
 	wantParts(t, s.request(principalID, "code=sick&first="+monday), "An admin will decide.")
-	wantParts(t, s.request(aniID, "code=sick&first="+monday), "A teacher will decide.")
+	wantParts(t, s.request(aniID, "code=sick&first="+monday), "Sent to the homeroom teacher.")
 	s.form(aniID, "/history", "code=annual_leave&first="+monday, http.StatusBadRequest)
 	wantParts(t, string(s.form(sariID, "/history", "code=x&first="+monday, http.StatusBadRequest).body), "wrong-code")
 
@@ -107,7 +107,7 @@ func TestPrincipalOnlyDecidesAndOnlyForOtherStaff(t *testing.T) {
 	}
 	s.wantRequests(principalID, "/dashboard")
 	wantParts(t, wordsOf(s.page(adminID, "/reviews")), "The month is closed. An admin enters the leave")
-	wantParts(t, wordsOf(s.page(sariID, "/history")), "Sick leave awaits an admin")
+	wantParts(t, wordsOf(s.page(sariID, "/history")), "Sick leave waiting for an admin")
 }
 
 func TestRequestThatBeginsInTheLastNightOfAClosedMonthAwaitsAnAdministrator(t *testing.T) {
@@ -120,7 +120,7 @@ func TestRequestThatBeginsInTheLastNightOfAClosedMonthAwaitsAnAdministrator(t *t
 	s.must(sariID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"code":"sick","state":"requested","continuous":true,`+
 		`"first":"2026-12-01","from":"03:00","last":"2026-12-02","until":"02:00"}`, sariID))
 	s.must(adminID, "POST /closings", `{"group_id":3,"month":"2026-11"}`)
-	wantParts(t, wordsOf(s.page(sariID, "/history")), "awaits an admin")
+	wantParts(t, wordsOf(s.page(sariID, "/history")), "waiting for an admin")
 }
 
 func TestAnswerNamesWhoDecidesInASchoolWithoutAPrincipal(t *testing.T) {
@@ -128,7 +128,7 @@ func TestAnswerNamesWhoDecidesInASchoolWithoutAPrincipal(t *testing.T) {
 	s := newSchool(t)
 	const sick = "code=sick&first=" + monday
 	wantParts(t, s.request(teacherID, sick), "An admin will decide.")
-	wantParts(t, s.request(adminID, sick), "no other person can decide it yet. Name a principal")
+	wantParts(t, s.request(adminID, sick), "no one else can approve it yet. Assign a principal")
 	s.must(adminID, fmt.Sprintf("POST /groups/%v/join", s.addDepartment("TU", "1")),
 		`{"users":[2],"as_teachers":true,"since":"2026-11-01"}`)
 	wantParts(t, s.request(adminID, sick), "The head of your department will decide.")

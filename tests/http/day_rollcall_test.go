@@ -167,7 +167,7 @@ func TestUndoneTickLeavesTheLetterToLaterEvidence(t *testing.T) {
 	s.openRoll(teacherID, rollOfClass).all().set(citraID, "sick").save()
 	wantParts(t, s.page(teacherID, "/groups/1"), "Undo") // Citra has the note of the button S.
 	form := s.openRoll(teacherID, rollOfClass).set(aniID, "never").set(budiID, "never").set(citraID, "present")
-	form.confirm("Came after all? These have leave: Citra.")
+	form.confirm("Came after all? On leave: Citra.")
 	wantParts(t, string(s.must(adminID, "GET /notes/1", "").body), `"state":"withdrawn"`)
 
 	s.checkInAt("07:30", aniID, "in")
@@ -414,7 +414,7 @@ func TestRollSaysNothingOfAPupilWhoJoinsWhileItsFormIsOpen(t *testing.T) {
 	form.save()
 	s.setClock(monday, "09:00")
 	s.wantClass(monday, "present, absent, present, absent not_taken, absent not_taken")
-	s.wantWords(teacherID, "/groups/1", "2 not taken")
+	s.wantWords(teacherID, "/groups/1", "2 not marked")
 
 	s.openRoll(teacherID, rollOfClass).set(7, "present").save()
 	s.wantClass(monday, "present, absent, present, present, absent")
@@ -506,6 +506,6 @@ func TestBlankListsHaveTheNamesAndNoLetters(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("06:55", aniID, "in")
-	s.wantWords(teacherID, "/groups/1/class-list", "list · X-1", "1 Ani 2 Budi Present in all", "!all classes")
+	s.wantWords(teacherID, "/groups/1/class-list", "list · X-1", "1 Ani 2 Budi Total present", "!all classes")
 	s.wantWords(adminID, "/class-lists", "1 Ani 2 Budi", "Attendance list · X-2", "1 Citra")
 }

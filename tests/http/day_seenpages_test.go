@@ -22,12 +22,12 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
 	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Roll not taken yet"), "Not here yet")
 	s.wantWords(teacherID, "/groups/1", "Ani Not taken", "!ot here yet")
 	s.wantWords(teacherID, "/people/3/days/"+monday, "? Not taken")
-	s.wantWords(adminID, "/dashboard", "1 class not taken yet", "!%")
+	s.wantWords(adminID, "/dashboard", "1 roll not taken yet", "!%")
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "wa.me")
 	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
 
 	s.openRoll(teacherID, rollOfClass).all().set(aniID, "absent").save()
-	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!1 not taken")
+	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!1 not marked")
 	s.wantWords(adminID, "/dashboard", "2 of 3 pupils are present")
 }
 
@@ -38,8 +38,8 @@ func TestNewPupilAfterTheRollLeavesTheClassInTheShare(t *testing.T) {
 	s.addPupil("Bayu", 1, monday)
 	s.setClock(monday, "10:15")
 	s.wantWords(adminID, "/dashboard",
-		"100% 3 of 3 pupils came to school 1 pupil is not taken, so not counted. 3 on time 1 not taken",
-		"X-1 3/4 1 not taken")
+		"100% 3 of 3 pupils came to school 1 pupil not marked, so not counted. 3 on time 1 not marked",
+		"X-1 3/4 1 not marked")
 }
 
 func TestPagesNameTicksAndMisses(t *testing.T) {
@@ -47,9 +47,9 @@ func TestPagesNameTicksAndMisses(t *testing.T) {
 	s := newLessonSchool(t)
 	s.mustTeach(`"present":[3,4]`)
 
-	s.wantWords(adminID, "/desk/inside", "X-1 (2) Ani Budi ticked at 09:00, Matematika", "Not known (1)")
+	s.wantWords(adminID, "/desk/inside", "X-1 (2) Ani Budi marked present at 09:00, Matematika", "Not known (1)")
 	s.wantWords(teacherID, "/people/4/days/"+monday,
-		"What teachers have seen ticked at 09:00, Matematika X-1", "!· corrected")
+		"Marked by teachers marked present at 09:00, Matematika X-1", "!· corrected")
 	wantAbsent(t, s.page(adminID, "/admin/audit"), "observation&#34;")
 	wantParts(t, string(s.must(adminID, "GET /logs?user_id=4", "").body), `"observation"`)
 }
@@ -58,10 +58,10 @@ func TestRollNamesAMissOnlyUntilThePupilChecksIn(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
 	s.mustTeach(`"missing":[3,4]`)
-	s.wantWords(teacherID, rollOfClass, "Budi missed at 09:00, Matematika")
+	s.wantWords(teacherID, rollOfClass, "Budi marked absent at 09:00, Matematika")
 
 	s.checkInAt("09:10", budiID, "in")
-	s.wantWords(teacherID, rollOfClass, "skipped period 3–4, Matematika", "!missed at 09:00")
+	s.wantWords(teacherID, rollOfClass, "skipped period 3–4, Matematika", "!marked absent at 09:00")
 }
 
 func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMissedTwice(t *testing.T) {
@@ -75,7 +75,7 @@ func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMissedTwice(t *testing.T) {
 	s.mustTeach(`"from":"10:30","until":"11:15","first":5,"last":5,"present":[4],"missing":[3]`)
 	wantParts(t, s.page(teacherID, "/"), item)
 	wantParts(t, s.page(teacherID, "/groups/1"), item)
-	s.wantWords(teacherID, "/doubts", "Seen, then missed twice 1 Ani")
+	s.wantWords(teacherID, "/doubts", "Seen, then marked absent twice 1 Ani")
 
 	s.openRoll(teacherID, rollOfClass).save() // She has found Ani.
 	wantAbsent(t, s.page(teacherID, "/"), item)
@@ -84,7 +84,7 @@ func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMissedTwice(t *testing.T) {
 
 	s.openRoll(teacherID, rollOfClass).set(aniID, "never").save()
 	wantAbsent(t, s.page(teacherID, "/"), item)
-	s.wantWords(teacherID, "/people/3/days/"+monday, "A Absent", "missed at 09:00, Matematika")
+	s.wantWords(teacherID, "/people/3/days/"+monday, "A Absent", "marked absent at 09:00, Matematika")
 }
 
 func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {

@@ -23,7 +23,7 @@ func TestStaffReportSickInTwoTaps(t *testing.T) {
 			wantParts(t, s.page(who, first), `href="`+sickReport+`"`)
 			s.wantSickDay(who, monday)
 			sent := s.form(who, sickReport, "code=sick&text=&first="+monday, http.StatusSeeOther)
-			s.wantWords(who, sent.Header.Get("Location"), "The request is sent.", "Sick leave awaits")
+			s.wantWords(who, sent.Header.Get("Location"), "Request sent.", "Sick leave waiting for")
 
 			s.wantWords(who, sickReport, "already reported sick or requested leave for Monday")
 			s.wantSickDay(who, tuesday)

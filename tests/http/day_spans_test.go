@@ -71,7 +71,7 @@ func TestTeachersAndGuardiansRequestHours(t *testing.T) {
 	s, mother := newFamily(t)
 	mother.post(anisPage, span+"&key="+key1, http.StatusOK,
 		"24 Nov 2026, 11:00 – ", "25 Nov 2026, 09:00")
-	s.wantWords(teacherID, "/groups/1", "24 Nov 2026, 11:00 – ", "25 Nov 2026, 09:00 · from a guardian")
+	s.wantWords(teacherID, "/groups/1", "24 Nov 2026, 11:00 – ", "25 Nov 2026, 09:00 · from a parent")
 }
 
 func TestBatchLeavesOtherNotesTheirDaysUnlessItIsAsked(t *testing.T) {
@@ -117,7 +117,7 @@ func TestComingBackFromTravelKeepsEveryFigure(t *testing.T) {
 
 func TestEachRequestIsShownToOneWhoMayDecideIt(t *testing.T) {
 	t.Parallel()
-	const waits = "1 request for leave awaits your decision."
+	const waits = "1 leave request needs your decision."
 	for name, c := range map[string]struct {
 		pupil, decider int
 		then           func(s school)

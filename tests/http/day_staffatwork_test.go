@@ -131,7 +131,7 @@ func TestLessonSpeaksForTheTeacherWhoSavesIt(t *testing.T) {
 
 	s.wantLetters(subjectTeacherID, monday, "present")
 	s.wantLetters(otherTeacherID, monday, "absent")
-	s.wantWords(subjectTeacherID, "/agenda/own", "Present at 09:00 · By the roll of X-1")
+	s.wantWords(subjectTeacherID, "/agenda/own", "Marked present at 09:00, when you took the roll for X-1")
 }
 
 func TestOwnDayNamesTheRoll(t *testing.T) {
@@ -142,7 +142,8 @@ func TestOwnDayNamesTheRoll(t *testing.T) {
 
 	s.setClock(monday, "07:25")
 	s.openRoll(sariID, rollOfClass).save()
-	s.wantWords(sariID, "/agenda/own", "Present at 07:25 · By the roll of X-1 I'm leaving", "!I'm here")
+	s.wantWords(sariID, "/agenda/own", "Marked present at 07:25, when you took the roll for X-1 I'm leaving",
+		"!I'm here")
 
 	s.setClock(monday, "14:20")
 	s.tapOwnDay(sariID, "/agenda/own", "out")
@@ -224,7 +225,8 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 		wantAbsent(t, s.page(a.who, a.path), a.text)
 	}
 	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=3&date="+tuesday, "").body), `"code"`)
-	s.wantWords(adminID, "/timesheets?user_id=7&from="+tuesday+"&to="+tuesday, "keeps no staff", "!no department")
+	s.wantWords(adminID, "/timesheets?user_id=7&from="+tuesday+"&to="+tuesday, "staff attendance is switched off",
+		"!Not in any department")
 
 	s.form(sariID, "/history", "code=sick&first="+tuesday, http.StatusSeeOther)
 	s.wantWords(principalID, "/dashboard", "Sari")

@@ -54,43 +54,43 @@ func TestTeacherIsAskedForTheDaysThatSheCanEnter(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-16")
 	for _, path := range []string{"/", "/groups/1", "/groups/1/board"} {
-		s.wantWords(teacherID, path, "Monday was not taken X-1 · 23 Nov 2026 Take the roll", "17 Nov",
-			"!16 Nov", "!22 Nov", "!Today is not taken", "!X-2", "!Was there school")
+		s.wantWords(teacherID, path, "No roll for Monday X-1 · 23 Nov 2026 Take the roll", "17 Nov",
+			"!16 Nov", "!22 Nov", "!No roll yet today", "!X-2", "!Was there school")
 		if !strings.Contains(s.page(teacherID, path), `href="/groups/1/roll-call?date=2026-11-23&amp;session=1"`) {
 			t.Errorf("%s has no link to Monday's roll", path)
 		}
 	}
-	s.wantWords(aniID, "/", "!was not taken")
-	s.wantWords(adminID, "/desk", "!not taken yet")
+	s.wantWords(aniID, "/", "!No roll for")
+	s.wantWords(adminID, "/desk", "!not taken yet", "!No roll yet")
 
 	s.setClock(tuesday, "08:01")
-	s.wantWords(teacherID, "/", "Today is not taken yet")
-	s.wantWords(adminID, "/desk/board", "2 classes are not taken yet")
+	s.wantWords(teacherID, "/", "No roll yet today")
+	s.wantWords(adminID, "/desk/board", "No roll yet for 2 classes")
 	s.callRoll(1, monday)
 	s.callRoll(1, tuesday)
-	s.wantWords(teacherID, "/", "!Monday was not taken", "!Today is not taken", "Saturday was not taken")
-	s.wantWords(adminID, "/dashboard/board", "X-2 is not taken yet", "!X-1 is not taken")
+	s.wantWords(teacherID, "/", "!No roll for Monday", "!No roll yet today", "No roll for Saturday")
+	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-2", "!No roll yet for X-1")
 }
 
 func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-02")
 	s.wantWords(adminID, "/admin", "Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
-		"!Days not taken")
+		"!Missing rolls")
 
 	// The last day was one without power.
 	s.wantDone(s.answer("no", "2026-11-02", "2026-11-21"), untakenPage, "day_off_entered")
 	s.wantAni(lastFriday, "no_school")
 	s.wantWords(adminID, "/admin", "Was there school on Monday?")
-	s.wantWords(teacherID, "/", "!Friday was not taken")
+	s.wantWords(teacherID, "/", "!No roll for Friday")
 
 	s.wantDone(s.answer("yes", monday, monday), untakenPage, "school_confirmed")
-	s.wantWords(adminID, "/admin", "!Was there school", "Days not taken")
+	s.wantWords(adminID, "/admin", "!Was there school", "Missing rolls")
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1 X-2")
 	s.callRoll(1, monday)
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-2")
 	s.callRoll(2, monday)
-	s.wantWords(adminID, untakenPage, "All classes are taken")
+	s.wantWords(adminID, untakenPage, "No rolls are missing")
 }
 
 func TestAnswerNeverMakesADayOffOfADayThatWasTaken(t *testing.T) {
@@ -130,7 +130,7 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	mother := s.newParent()
 	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "has not taken your child’s attendance yet",
 		"Absent –", "20 days have a “?”")
-	wantNone(t, wordsOf(page), "Excused and absent", "reached", "No arrival", "Excused –")
+	wantNone(t, wordsOf(page), "Excused and absent", "reached", "Please talk", "No arrival", "Excused –")
 
 	// A roll that misses nobody has found Ani in the room, so her check-in is in doubt.
 	s.callRoll(1, tuesday)

@@ -41,17 +41,17 @@ func TestWithoutAGateThePercentageWaitsForTheLastClass(t *testing.T) {
 	t.Parallel()
 	s := newRollMorning(t)
 	wall := s.wallWords()
-	s.wantWords(principalID, "/dashboard", "2 classes not taken yet", "Roll not taken yet 2", "!%")
-	wantParts(t, wall(), "2 classes not taken yet")
+	s.wantWords(principalID, "/dashboard", "2 rolls not taken yet", "Roll not taken yet 2", "!%")
+	wantParts(t, wall(), "2 rolls not taken yet")
 
 	s.openRoll(teacherID, rollOfClass).all().set(budiID, "sick").save()
 	for _, clock := range []string{"07:20", "10:15"} {
 		s.setClock(monday, clock)
 		for who, path := range map[int]string{principalID: "/dashboard", adminID: "/admin"} {
 			s.wantWords(who, path,
-				"1 of 2 classes taken X-1 Taken X-2 Not taken In that class, 1 of 2 pupils are present.", "!%")
+				"1 of 2 rolls taken X-1 Taken X-2 Not taken In that class, 1 of 2 pupils are present.", "!%")
 		}
-		wantParts(t, wall(), "1 of 2 classes taken")
+		wantParts(t, wall(), "1 of 2 rolls taken")
 		wantNone(t, wall(), "%")
 	}
 	s.wantWords(principalID, "/dashboard/board", "1 pupil is away 1 sick")
@@ -59,7 +59,7 @@ func TestWithoutAGateThePercentageWaitsForTheLastClass(t *testing.T) {
 
 	s.takeSecondClass(principalID)
 	s.wantWords(principalID, "/dashboard/board",
-		"67% present", "All classes are taken. 2 of 3 pupils are present.", "!Roll not taken yet")
+		"67% present", "All rolls have been taken. 2 of 3 pupils are present.", "!Roll not taken yet")
 	wantParts(t, wall(), "2 of 3 have arrived", "67 % of the pupils")
 }
 
@@ -73,7 +73,7 @@ func TestWithoutAGateLeaveAndPhonesAreNoRoll(t *testing.T) {
 	s.wantWords(principalID, "/dashboard", "X-1 Not taken X-2 Taken In that class, 1 of 1 pupils", "!%", "!is away")
 	s.wantWords(principalID, "/groups/1/members", "Roll not taken yet", "!have arrived")
 	s.wantWords(principalID, "/groups?show=away", "!Budi")
-	s.wantWords(adminID, "/desk", "1 class is not taken yet", "!without a roll")
+	s.wantWords(adminID, "/desk", "No roll yet for 1 class", "!without a roll")
 }
 
 func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
@@ -82,24 +82,24 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	s.assignHours(`"group_id":2`, "13:00", "17:30")
 	s.openRoll(teacherID, rollOfClass).all().save()
 	s.wantWords(principalID, "/dashboard", "100% present X-1 Taken 2 of 2 pupils are present.",
-		"1 class starts later, from 13:00.", "!All classes", "!Roll not taken yet")
+		"1 class starts later, from 13:00.", "!All rolls", "!Roll not taken yet")
 	s.wantWords(adminID, "/groups/2", "Starts at 13:00", "Citra Due later", "1 due later")
 	s.wantWords(adminID, "/desk/inside", "!Citra")
 
 	s.setClock(monday, "13:05")
-	s.wantWords(principalID, "/dashboard/board", "1 of 2 classes taken", "!%")
+	s.wantWords(principalID, "/dashboard/board", "1 of 2 rolls taken", "!%")
 
 	s.node.setUp(t, attendance.PutFact{Content: attendance.SpecialDay{
 		Name: "Libur", Dates: attendance.Dates{First: mustDay(t, tuesday), Last: mustDay(t, tuesday)},
 	}})
 	s.setClock(tuesday, "07:12")
-	s.wantWords(principalID, "/dashboard/board", "There is no school today.", "!taken")
+	s.wantWords(principalID, "/dashboard/board", "There is no school today.", "!taken", "!No roll", "!not marked")
 
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	s.node.setUp(t, attendance.SetParams{Params: params})
 	s.setClock("2026-11-30", "07:12")
-	s.wantWords(principalID, "/dashboard/board", "does not count yet", "!taken", "!arrived")
+	s.wantWords(principalID, "/dashboard/board", "does not count yet", "!taken", "!No roll", "!not marked", "!arrived")
 	s.wantWords(teacherID, "/groups/1", "does not count yet", "!arrived")
 }
 
@@ -109,11 +109,11 @@ func TestFirstLessonOfTheWholeClassCountsAsItsRoll(t *testing.T) {
 	s.node.setUp(t, settings.Gate.Put(false))
 	s.addPupil("Dewi", 1, monday)
 	s.mustTeach(`"present":[4]`)
-	s.wantWords(adminID, "/dashboard", "2 classes not taken yet")
+	s.wantWords(adminID, "/dashboard", "2 rolls not taken yet")
 
 	s.setClock(monday, "10:35")
 	s.mustTeach(fmt.Sprintf(`"from":"10:30","until":"11:15","first":5,"last":5,"missing":[%d]`, otherTeacherID+1))
-	s.wantWords(adminID, "/dashboard", "1 of 2 classes taken X-1 Taken", "2 of 3 pupils are present.")
+	s.wantWords(adminID, "/dashboard", "1 of 2 rolls taken X-1 Taken", "2 of 3 pupils are present.")
 }
 
 func TestNewPupilLeavesTheClassTaken(t *testing.T) {
@@ -127,9 +127,9 @@ func TestNewPupilLeavesTheClassTaken(t *testing.T) {
 		}
 
 		s.setClock(monday, "10:15")
-		s.wantWords(adminID, "/dashboard", "X-1 3/7 4 not taken", "!not taken yet")
-		s.wantWords(adminID, "/desk", "!not taken yet")
-		s.wantWords(teacherID, "/groups/1", "The roll lacks a pupil", "!not taken yet")
+		s.wantWords(adminID, "/dashboard", "X-1 3/7 4 not marked", "!not taken yet", "!No roll yet")
+		s.wantWords(adminID, "/desk", "!not taken yet", "!No roll yet")
+		s.wantWords(teacherID, "/groups/1", "A pupil is not marked", "!not taken yet", "!No roll yet")
 	}
 }
 
@@ -139,13 +139,13 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 	s := newRollMorning(t)
 	s.request(teacherID, "code=excused&from=10:00&until=12:00&first="+monday)
 	page := s.page(principalID, "/dashboard")
-	wantParts(t, page, `href="https://wa.me/?text=Today%27s%20roll%20of%20X-1`, `aria-label="Take: X-1"`)
+	wantParts(t, page, `href="https://wa.me/?text=Today%27s%20roll%20for%20X-1`, `aria-label="Take: X-1"`)
 	wantNone(t, page, choose, "leave today")
 
 	s.request(teacherID, "code=sick&first="+monday)
 	page = s.page(principalID, "/dashboard")
 	wantParts(t, wordsOf(page), "reported sick today Choose a stand-in Take it yourself")
-	wantNone(t, page, "roll%20of%20X-1")
+	wantNone(t, page, "roll%20for%20X-1")
 	if !strings.Contains(page, choose) || strings.Count(page, ` main"`)+strings.Count(page, `"main" name`) != 1 {
 		t.Errorf("the stand-in is not the one filled button of %s", page)
 	}
@@ -156,7 +156,7 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 	s.node.setUpAll(t, settings.WiderRights.Put(true), settings.Gate.Put(true))
 	s.setClock(monday, "08:30")
 	s.wantWords(principalID, "/dashboard",
-		"Waiting for you", "reported sick today Choose a stand-in Take it yourself", "X-2 is not taken yet")
+		"Waiting for you", "reported sick today Choose a stand-in Take it yourself", "No roll yet for X-2")
 
 	s.node.setUp(t, attendance.PutFact{Content: attendance.Duty{
 		UserID: sariID, Post: attendance.StandInDuty, Cover: attendance.Cover{GroupID: 1},
@@ -183,10 +183,10 @@ func TestOverviewFoldsManyClassesAndShowsTheStaffOnlyIfWanted(t *testing.T) {
 		s.addPupil(fmt.Sprint("Siswa ", i), 4+i, monday)
 	}
 	s.must(sariID, "POST /checkins", `{"type":"in"}`)
-	s.wantWords(principalID, "/dashboard", "Roll not taken yet 6", "Show 3 more", "1 of 3 staff came 2 not taken")
+	s.wantWords(principalID, "/dashboard", "Roll not taken yet 6", "Show 3 more", "1 of 3 staff present 2 not marked")
 
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
-	s.wantWords(principalID, "/dashboard", "!staff came")
+	s.wantWords(principalID, "/dashboard", "!staff present")
 }
 
 func TestOverviewOffersAStandInWithoutLeaveAndNamesASickOne(t *testing.T) {
@@ -209,6 +209,6 @@ func TestTeachersOverviewSpeaksOnlyOfHerClasses(t *testing.T) {
 	t.Parallel()
 	s := newRollMorning(t)
 	s.openRoll(teacherID, rollOfClass).all().save()
-	s.wantWords(teacherID, "/dashboard", "only your classes", "!All classes")
+	s.wantWords(teacherID, "/dashboard", "only your classes", "!All rolls")
 	s.wantWords(principalID, "/dashboard", "!only your classes")
 }

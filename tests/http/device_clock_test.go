@@ -30,7 +30,7 @@ func (f lessonForm) onPhoneAt(day, clock string) lessonForm {
 	return f
 }
 
-const mondayOnTuesday = "This form is for Monday, 23 November 2026, but this device has Tuesday, 24 November 2026."
+const mondayOnTuesday = "This form is for Monday, 23 November 2026, but this device shows Tuesday, 24 November 2026."
 
 func TestStaffAndKiosksGetATimeToCompareUnlessItIsChecked(t *testing.T) {
 	t.Parallel()
@@ -108,7 +108,7 @@ func TestRollAsksOnlyIfItsDayIsNotThePhones(t *testing.T) {
 			t.Parallel()
 			form := c.school(t).openRoll(teacherID, rollOfClass+"?all=true&date="+c.date).onPhoneAt(c.day, c.clock)
 			if c.asks {
-				form.confirm("but this device has")
+				form.confirm("but this device shows")
 			} else {
 				form.save()
 			}

@@ -248,7 +248,7 @@ func TestEnrolmentTakesTheCardsOfAClassInOrder(t *testing.T) {
 		return s.page(adminID, r.Header.Get("Location"))
 	}
 	page := lay(s.page(adminID, "/admin/cards/1"), "51e69621", http.StatusSeeOther)
-	wantParts(t, page, "The card of Ani is saved.", ">Budi</h2>", "Card …7489")
+	wantParts(t, page, "Card saved for Ani.", ">Budi</h2>", "Card …7489")
 	page = lay(lay(page, "51e69621", http.StatusConflict), "no-card", http.StatusBadRequest)
 	wantParts(t, page, ">Budi</h2>")
 	wantParts(t, lay(page, "07000000", http.StatusSeeOther), "2 of 2 have a card", "end of the list", "Card …0007")

@@ -34,7 +34,8 @@ func TestLineOfAFileCountsOnceByAnyWay(t *testing.T) {
 	wantParts(t, wordsOf(string(post("name\nAni\n").body)), "has no line with a PIN and a time", "reports do not work")
 	preview := post(w.AGL()).Header.Get("Location")
 	w.wantChange(w.work, counts{})
-	wantParts(t, wordsOf(w.page(adminID, preview)), "Nothing is stored yet", "Count 1", "Already known 1", "Wait 3")
+	wantParts(t, wordsOf(w.page(adminID, preview)), "Nothing is stored yet", "Counted 1", "Already known 1",
+		"Waiting 3")
 	w.wantChange(func() {
 		w.form(adminID, preview, "apply=on", http.StatusSeeOther)
 		w.work()
@@ -72,7 +73,7 @@ func TestLineOfAFileNeverWaitsWithoutItsShift(t *testing.T) {
 	w.touch(tuesday, "07:55", "99")
 	w.touch(tuesday, "07:55", "11") // the administrator's own
 	w.wantChange(func() {
-		wantParts(t, w.storeFile(w.Attlog(), "shift_minutes=-60"), "Wait 0", "Not stored: 3", "the same shift")
+		wantParts(t, w.storeFile(w.Attlog(), "shift_minutes=-60"), "Waiting 0", "Not stored: 3", "the same shift")
 	}, counts{events: 1})
 
 	w.setPIN(aniID, "99")
@@ -87,7 +88,7 @@ func TestPaddedPINOfAFileWaitsForNobodyElse(t *testing.T) {
 	w.setPIN(budiID, "00000013")
 	w.touch(tuesday, "06:55", "13")
 	w.wantChange(func() {
-		wantParts(t, w.storeFile(w.AGL(), "shift_minutes=0"), "Not stored: 1", "fits several people")
+		wantParts(t, w.storeFile(w.AGL(), "shift_minutes=0"), "Not stored: 1", "matches several people")
 	}, counts{events: 1})
 }
 

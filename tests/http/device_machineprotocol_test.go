@@ -175,9 +175,9 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 	w.touch(tuesday, "06:56", "13")
 	w.wantChange(w.upload, counts{events: 1, reviews: 1})
 
-	wantAbsent(t, w.page(adminID, "/admin/tokens"), "Silent")
+	wantAbsent(t, w.page(adminID, "/admin/tokens"), "Offline")
 	w.setClock(tuesday, "07:02")
-	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Lobi Silent", "Check its power and its network")
+	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Lobi Offline", "Check its power and its network")
 }
 
 func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
@@ -286,7 +286,7 @@ func TestGuessesAreLimitedAndAMachineIsBoundToItsAddress(t *testing.T) {
 	wantParts(t, string(refused.body), `id="wrong-address"`, "192.168.1.0/24")
 	w.form(adminID, bundlePath+"/address", "address="+home, http.StatusSeeOther)
 	want(guesser, serial, "403")
-	w.wantWords("Silent", "only from "+home, "A request from "+guesser+" was refused")
+	w.wantWords("Offline", "only from "+home, "A request from "+guesser+" was refused")
 	want(home, serial, "200")
 	w.must(adminID, "PUT /machines/2/address", `{"address":"192.168.9.77/26"}`)
 	wantParts(t, string(w.must(adminID, "GET /machines", "").body), `"address":"192.168.9.64/26"`)

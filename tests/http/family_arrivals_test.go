@@ -39,7 +39,7 @@ func TestGuardianChoosesArrivalsOnThePage(t *testing.T) {
 		mother.post(path, "arrivals=stop", http.StatusOK, start)
 		mother.post(path, "arrivals=start", http.StatusOK, stop)
 	}
-	mother.post(path, "arrivals=stop", http.StatusOK, "are stopped", start)
+	mother.post(path, "arrivals=stop", http.StatusOK, "have stopped", start)
 	mother.post(path, "arrivals=start", http.StatusConflict, "Try again tomorrow")
 }
 
@@ -66,7 +66,7 @@ func TestOlderClusterTakesRequestsAsBeforeAndRefusesArrivals(t *testing.T) {
 	s, mother := newFamily(t)
 	atLevel(attendance.BulletinLevel - 1)(s)
 
-	mother.post(anisPage, "code=sick&first="+monday, http.StatusOK, "The request is sent.")
+	mother.post(anisPage, "code=sick&first="+monday, http.StatusOK, "Sent to the homeroom teacher.")
 	for _, field := range []string{"&arrivals=true", "&absent_text={name}+{absences}", "&late_text={name}+{page}"} {
 		s.form(adminID, "/admin/gateway", gatewayForm+field, http.StatusServiceUnavailable)
 	}

@@ -54,7 +54,8 @@ func TestHomeroomTeacherDecidesForEachPupilOfHerClass(t *testing.T) {
 	s := newUntoldSchool(t)
 	s.wantStatuses(teacherID, "Ani held", "Budi failed")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")),
-		"2 families have not been told Ani, Budi", "Not told · message held", "Not told · message failed")
+		"2 families have not been told Ani, Budi", "Parents not told · message held",
+		"Parents not told · message failed")
 	wantParts(t, wordsOf(s.page(teacherID, "/")), "2 families have not been told")
 
 	page := s.page(teacherID, "/desk/messages")
@@ -88,7 +89,7 @@ func TestOpenItemsStayOnTheNextDays(t *testing.T) {
 	s.must(adminID, "POST /duties", fmt.Sprintf(`{"user_id":2,"kind":"front_desk","first":%q}`, tuesday))
 	wantParts(t, wordsOf(s.page(adminID, "/admin")), "1 family has not been told Citra")
 	wantParts(t, wordsOf(s.page(teacherID, "/desk")), "Needs action 3",
-		"parents not told · 23 Nov", "did not leave in time")
+		"parents not told · 23 Nov", "was not sent in time")
 
 	s.must(teacherID, "POST /notices/answer", answerAbout(citraID, "told"))
 	s.must(teacherID, "POST /notices/discard", `{"ids":[1]}`)
@@ -112,7 +113,7 @@ func TestPrincipalSeesWhetherParentsWereToldAndDecidesNothing(t *testing.T) {
 	s := newUntoldSchool(t)
 	s.assignDuty("principal")
 	class := wordsOf(s.page(teacherID, "/groups/2"))
-	wantParts(t, class, "Not told · message held")
+	wantParts(t, class, "Parents not told · message held")
 	wantAbsent(t, class, "not been told")
 	wantAbsent(t, s.page(teacherID, "/desk/messages"), "Citra")
 	s.want(s.send(teacherID, "POST /notices/discard", `{"ids":[3]}`), http.StatusForbidden, "forbidden")
@@ -148,7 +149,7 @@ func TestOpenItemOfAnEarlierDayHasAContactButton(t *testing.T) {
 	s := newUntoldSchool(t, keepsOpenItems)
 	s.setClock(tuesday, "06:00")
 	for _, path := range []string{"/desk", "/desk/messages"} {
-		_, rest, _ := strings.Cut(s.page(adminID, path), "did not leave in time")
+		_, rest, _ := strings.Cut(s.page(adminID, path), "was not sent in time")
 		row, _, _ := strings.Cut(rest, "</li>")
 		wantParts(t, row, `href="https://wa.me/62`)
 	}

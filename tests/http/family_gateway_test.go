@@ -77,7 +77,7 @@ func TestGatewayLearnsItsSuccessFromAConfirmedTrial(t *testing.T) {
 	t.Parallel()
 	s, server := newSchool(t), gatewaytest.New(t)
 	server.AnswerWith(func(gateway.Message) gatewaytest.Answer { return gatewaytest.Mumble })
-	const path, request = "/admin/gateway", "Confirm a trial message"
+	const path, request = "/admin/gateway", "Confirm a test message"
 	set := func(address string) {
 		request := url.Values{"url": {address}, "body": {server.Endpoint.Body}}.Encode()
 		s.form(adminID, path, request+"&private=true&enabled=true&pause_seconds=5&language=id", http.StatusSeeOther)
@@ -144,7 +144,7 @@ func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
 	if _, err := s.node.apply(cluster.Request{Command: attendance.SystemCommand("n1", "", put)}); err != nil {
 		t.Fatal(err)
 	}
-	wantParts(t, s.page(adminID, "/admin"), "Confirm a trial message")
+	wantParts(t, s.page(adminID, "/admin"), "Confirm a test message")
 
 	const form = "&private=true&pause_seconds=5&language=id"
 	request := func(more string) string {
@@ -164,7 +164,7 @@ func TestStoredGatewayNeedsNoSignWhileItKeepsItsRequest(t *testing.T) {
 		fmt.Sprintf(`{"url":"%s/a","body":%q,"private":true,"enabled":true}`, server.Endpoint.URL,
 			server.Endpoint.Body))
 	wantTrial(`{"sent":true}`)
-	wantParts(t, s.page(adminID, "/admin"), "Confirm a trial message")
+	wantParts(t, s.page(adminID, "/admin"), "Confirm a test message")
 }
 
 func TestGatewayPageWarnsOfAPlainTextToTheCloudAPI(t *testing.T) {
@@ -188,7 +188,7 @@ func TestTrialAndNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	wantAbsent(t, s.page(adminID, "/admin")+s.page(adminID, "/admin/gateway"), "Confirm a trial", "Send a trial, and")
+	wantAbsent(t, s.page(adminID, "/admin")+s.page(adminID, "/admin/gateway"), "Confirm a test", "Send a test, and")
 	s.form(adminID, "/admin/gateway/trial", "phone=081234567890", http.StatusSeeOther) // It asks nothing.
 	s.form(adminID, "/admin/gateway/arrived", "shape=a&arrived=yes", http.StatusServiceUnavailable)
 

@@ -146,17 +146,17 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	const page = "/people/3/guardians"
-	wantParts(t, wordsOf(s.page(teacherID, page)), "No guardian is entered yet.", "Add a guardian")
+	wantParts(t, wordsOf(s.page(teacherID, page)), "No parents have been added yet.", "Add a parent")
 	refused := s.do(teacherID, "POST", page, "id=0&relation=mother&name=Wagiyem&phone=0800+111",
 		"Content-Type", formMedia, "Accept-Language", "en")
 	s.want(refused, http.StatusBadRequest, "")
-	wantParts(t, string(refused.body), `value="Wagiyem"`, `value="0800 111"`, "Write one whole number")
+	wantParts(t, string(refused.body), `value="Wagiyem"`, `value="0800 111"`, "Enter one complete number")
 
 	s.form(teacherID, page, "id=0&relation=mother&name=Wagiyem&phone=0800+1111+2233", http.StatusSeeOther)
 	s.form(teacherID, page, "id=0&relation=father&name=&phone=(021)+5551234", http.StatusSeeOther)
 	shown := s.page(teacherID, page)
 	wantParts(t, wordsOf(shown), "Wagiyem Mother · 0800-1111-2233 WhatsApp Call", "Father 0215551234 Call")
-	wantAbsent(t, shown, "Add a guardian")
+	wantAbsent(t, shown, "Add a parent")
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1/guardians")),
 		"1 of 2 pupils", "Ani Mother: Wagiyem · 0800-1111-2233 Father · 0215551234 Budi no number")
 
@@ -164,7 +164,7 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	s.form(teacherID, "/people/4/guardians", "id=1&relation=mother&name=Wagiyem", http.StatusBadRequest)
 	s.form(teacherID, page, "id=1&relation=guardian&name=Wagiyem&phone=", http.StatusSeeOther)
 	s.form(teacherID, page+"/delete", "delete=2", http.StatusSeeOther)
-	wantParts(t, wordsOf(s.page(adminID, "/admin/people/3")), "Guardians Wagiyem Guardian · no number Enter or change")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/people/3")), "Parents Wagiyem Guardian · no number Add or edit")
 	s.want(s.do(adminID, "GET", "/people/2/guardians", ""), http.StatusNotFound, "")
 }
 
@@ -207,7 +207,7 @@ func TestContactStandsBesideEachMissingPupil(t *testing.T) {
 	s.setClock(monday, "06:55")
 	want(adminID, "/desk")
 	want(teacherID, "/groups/1", notYet, "/people/4/guardians")
-	wantParts(t, s.page(teacherID, "/groups/1"), "Add a guardian&#39;s number: Budi")
+	wantParts(t, s.page(teacherID, "/groups/1"), "Add a parent&#39;s number: Budi")
 	s.checkInAt("09:00", budiID, "in")
 	s.callRoll(1, monday)
 	s.callRoll(2, monday)

@@ -154,7 +154,7 @@ func TestRequestForAKeyAnswersEveryNumberAlike(t *testing.T) {
 	}
 
 	for _, typed := range []string{"", "1111", "(021) 555-1234", "<b>"} {
-		father.post("/family/ask", "phone="+typed, http.StatusBadRequest, "Write a whole mobile number")
+		father.post("/family/ask", "phone="+typed, http.StatusBadRequest, "Enter a complete mobile number")
 	}
 	for range 7 {
 		father.post("/family/ask", "phone=0857-0000-9999", http.StatusOK)
@@ -219,7 +219,7 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 	father.post(report, "code=sick&first="+monday, http.StatusBadRequest, "Ani is sick")
 	father.post(report, "code=sick&when=2026-01-05", http.StatusBadRequest, "Ani is sick")
 	father.post(report, "code=sick&when="+monday+"&first="+monday+"&last=2026-11-26", http.StatusOK,
-		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Tomorrow: still sick")
+		"Ani X-1 Reported sick", "Sent at 09:00. Waiting for the homeroom teacher.", "Still sick tomorrow")
 	father.post("/family/5/report", "code=excused&when=span&first="+monday+"&last=2026-11-26&text=Nikah", http.StatusOK,
 		"Citra X-2 Leave requested")
 	wantParts(t, string(s.must(adminID, "GET /notes?user_id=3", "").body), `"first":"2026-11-23","last":"2026-11-23"`)
@@ -227,7 +227,7 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 
 	s.must(adminID, "PATCH /notes/2", `{"state":"refused"}`)
 	page := father.post(anisPage+"/withdraw", "delete=1&return=/family", http.StatusOK, "Refused. Please contact")
-	wantNone(t, page, "Reported sick", "Leave requested", "still sick")
+	wantNone(t, page, "Reported sick", "Leave requested", "Still sick")
 	s.newParent().post(report, "code=sick&when="+monday, http.StatusNotFound)
 }
 

@@ -136,7 +136,7 @@ func TestFirstOpeningShowsNothingAndCostsNothing(t *testing.T) {
 			}
 		}
 	}
-	s.newParent().try(anisLink.Code(), "081234567890", http.StatusBadRequest, "Write exactly 4 digits.")
+	s.newParent().try(anisLink.Code(), "081234567890", http.StatusBadRequest, "Enter exactly 4 digits.")
 	if s.node.proposals() != before {
 		t.Error("something was proposed")
 	}
@@ -152,7 +152,7 @@ func TestWrongDigitsLockOnlyNewDevices(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
 	stranger, code := s.newParent(), anisLink.Code()
-	for _, want := range []string{"4 tries are left", "3 tries", "2 tries", "1 try is left", "This link is locked"} {
+	for _, want := range []string{"4 tries left", "3 tries", "2 tries", "1 try left", "This link is locked"} {
 		wantNone(t, stranger.try(code, "0000", http.StatusForbidden, want), "Ani")
 	}
 	before := s.node.proposals()
@@ -301,7 +301,8 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 	s.checkInAt("14:20", aniID, "out")
 	page := mother.open(anisPage, http.StatusOK,
 		"T Late by 150 min Arrived at 09:30 · Left at 14:20", "Guru Homeroom teacher", "phone (0266) 531-001",
-		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3", "A limit is reached.")
+		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3",
+		"Please talk to the homeroom teacher about your child's attendance.")
 	wantNone(t, page, "internal", "<script", "Wagiyem", "7890")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")
 	for _, target := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
@@ -356,7 +357,7 @@ func TestGuardianSeesWhatTheGateAndTheTeacherSay(t *testing.T) {
 	s.must(adminID, "POST /checkins", `{"user_id":3,"type":"in"}`)
 	s.setClock(monday, "09:20")
 	s.must(adminID, "POST /roll-calls", `{"group_id":1,"date":"2026-11-23","missing":[3]}`)
-	mother.open(anisPage, http.StatusOK, "Arrived at 09:10", "Not in class at the roll call of 09:20")
+	mother.open(anisPage, http.StatusOK, "Arrived at 09:10", "Not in class at the 09:20 roll call")
 
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"absent","reason":"a friend"}`)
 	wantAbsent(t, mother.open(anisPage, http.StatusOK, "A Absent", "has recorded an absence"), "No arrival")
@@ -429,14 +430,15 @@ func TestGuardianRequestsLeave(t *testing.T) {
 	request := "code=sick&text=Demam&first=" + monday
 	for _, key := range []string{key1, key1, key2} {
 		mother.post(anisPage, request+"&key="+key, http.StatusOK,
-			"The request is sent.", "awaits a teacher's decision", "Sick · awaits a decision 23 Nov 2026 · Demam")
+			"Sent to the homeroom teacher.", "is waiting for a teacher's decision",
+			"Sick · awaiting a decision 23 Nov 2026 · Demam")
 	}
 	mother.post(anisPage, "code=excused&first="+monday+"&key="+key1, http.StatusUnprocessableEntity, "sent before")
 	notes := string(s.must(teacherID, "GET /notes?user_id=3", "").body)
 	if strings.Count(notes, `"by_guardian":true`) != 1 {
 		t.Errorf("the notes are %s", notes)
 	}
-	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "from a guardian · Demam")
+	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "from a parent · Demam")
 	s.want(s.send(aniID, "PATCH /notes/1", `{"state":"withdrawn"}`), http.StatusForbidden, "forbidden")
 
 	for range 2 {
@@ -444,10 +446,10 @@ func TestGuardianRequestsLeave(t *testing.T) {
 	}
 	mother.post(anisPage, request, http.StatusOK)
 	s.must(teacherID, "PATCH /notes/2", `{"text":"internal"}`)
-	wantNone(t, mother.open(anisPage, http.StatusOK, "awaits a decision"), "internal")
+	wantNone(t, mother.open(anisPage, http.StatusOK, "awaiting a decision"), "internal")
 	s.press(teacherID, "/groups/1", "approved")
 	page := mother.post(anisPage+"/withdraw", "delete=2", http.StatusConflict,
-		"A teacher has decided this request.", "S Sick", "Sick · approved")
+		"A teacher has already answered this request.", "S Sick", "Sick · approved")
 	wantNone(t, page, "internal", "Withdraw")
 
 	s.must(aniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)
@@ -491,7 +493,7 @@ func TestSlipsAreMadeOnceAndHaveNoNumber(t *testing.T) {
 	const links = "/groups/1/links"
 	wantParts(t, s.page(teacherID, "/groups/1"), `href="`+links+`"`)
 	wantParts(t, wordsOf(s.page(teacherID, links)),
-		"There is no guardian's number for: Budi.", "1 pupil has no link yet.", "These links open only on")
+		"There is no parent's number for: Budi.", "1 pupil has no link yet.", "These links open only on")
 	for range 2 {
 		s.form(teacherID, links, "", http.StatusSeeOther)
 	}

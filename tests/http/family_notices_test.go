@@ -93,7 +93,7 @@ func TestFrontDeskSeesAGatewayThatFails(t *testing.T) {
 	s := newSchool(t)
 	s.setClock(monday, "08:05")
 	s.addNotice(monday, aniID, attendance.NoticeSending, "quota")
-	const want = "1 message waits for the gateway. The gateway's quota or plan has ended."
+	const want = "1 message is waiting for the gateway. The gateway's quota or plan has run out."
 	wantParts(t, wordsOf(s.page(adminID, "/desk/board")), want)
 	s.addNotice(monday, budiID, attendance.NoticeSent, "")
 	wantAbsent(t, s.page(adminID, "/desk/board"), "quota")
@@ -142,10 +142,11 @@ func TestRetractionWhoseLetterIsAbsentAgainAsksForACall(t *testing.T) {
 	s.node.setUp(t, attendance.PutFact{Content: attendance.Notice{
 		NoticeKey: key.Retraction(), GroupID: 1, Code: attendance.Present, State: attendance.NoticeSent,
 	}})
-	const call = "The letter is A again, and no further message follows. Call the parents."
+	const call = "The status is back to absent, and no further message will be sent. Call the parents."
 	wantParts(t, wordsOf(s.page(adminID, "/desk/messages")), call)
 	wantParts(t, wordsOf(s.page(adminID, "/desk")), call)
-	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "1 family has not been told", "Not told · wrongly retracted")
+	wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "1 family has not been told",
+		"Parents not told · wrongly retracted")
 	s.must(adminID, "POST /corrections", fmt.Sprintf(`{"user_id":3,"date":%q,"code":"sick","reason":"seen"}`, monday))
 	wantAbsent(t, s.page(adminID, "/desk/messages"), call)
 }

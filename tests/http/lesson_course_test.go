@@ -105,12 +105,12 @@ func TestOneButtonRestoresTheWholeClass(t *testing.T) {
 	s.mustTeach(`"date":"2026-11-16","present":[4]`)
 	form := s.openLesson(subjectTeacherID, newMaths).with("topic=Desimal")
 	form.wantFields("why.3=not_part&why.9=not_part")
-	wantParts(t, wordsOf(form.page), "Not part: 5 Whole class")
+	wantParts(t, wordsOf(form.page), "Not in this lesson: 5 Whole class")
 
 	form = form.with("whole=3").back(http.StatusOK)
 	form.wantFields("topic=Desimal&pick.3=on&pick.9=&why.9=absent")
 	wantAbsent(t, form.page, `name="whole"`)
-	wantParts(t, form.back(http.StatusOK).page, "Many have no tick")
+	wantParts(t, form.back(http.StatusOK).page, "Many are not ticked")
 
 	form.with("all=1").back(http.StatusOK).saved()
 	s.wantMarks(2, "3 present, 4 present, 9 present, 10 present, 11 present, 12 present")

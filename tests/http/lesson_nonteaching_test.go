@@ -110,12 +110,12 @@ func TestBellsPageListsAndChangesWhoTeaches(t *testing.T) {
 	s := newLessonSchool(t)
 	const path = "/admin/bells/teachers"
 	both := fmt.Sprintf("pick.%d=on&pick.%d=on", subjectTeacherID, otherTeacherID)
-	wantParts(t, wordsOf(s.page(adminID, "/admin/bells")), "rights (3)")
+	wantParts(t, wordsOf(s.page(adminID, "/admin/bells")), "Teaching staff (3)")
 
 	s.form(adminID, path, "non_teaching=true&"+both, http.StatusSeeOther)
 	s.wantNonTeaching(subjectTeacherID, otherTeacherID)
-	teachers, others, _ := strings.Cut(wordsOf(s.page(adminID, "/admin/bells")), "Do not teach (2)")
-	wantParts(t, teachers, "rights (1)")
+	teachers, others, _ := strings.Cut(wordsOf(s.page(adminID, "/admin/bells")), "Non-teaching staff (2)")
+	wantParts(t, teachers, "Teaching staff (1)")
 	wantParts(t, others, fmt.Sprintf("Guru %d Guru %d", subjectTeacherID, otherTeacherID))
 
 	s.form(adminID, path, fmt.Sprintf("non_teaching=false&pick.%d=on", otherTeacherID), http.StatusSeeOther)

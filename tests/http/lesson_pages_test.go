@@ -123,7 +123,7 @@ func TestLessonFormIsSavedOnceChangedAndDeleted(t *testing.T) {
 	s.want(s.teach(`"date":"2026-11-16","present":[3,4],"topic":"Pecahan"`), http.StatusCreated, "")
 	form := s.openLesson(subjectTeacherID, newMaths)
 	form.wantFields("first_period=3&last_period=4&subject=Matematika&topic=&lesson_from=&pick.3=on&pick.4=")
-	wantParts(t, wordsOf(form.page), "Last time: Pecahan", "Ani S Sick I Excused B Skipped T Late Not part")
+	wantParts(t, wordsOf(form.page), "Last time: Pecahan", "Ani S Sick I Excused B Skipped T Late Not in this lesson")
 	wantAbsent(t, form.page, "06:55", "as_roll", `<select id="teacher_id"`)
 
 	form = form.with("topic=Desimal").answer(aniID, "absent").answer(budiID, "late")
@@ -195,7 +195,7 @@ func TestSecondLessonAtOneTimeOpensTheFirstWithWhatWasTyped(t *testing.T) {
 
 	form.back(http.StatusConflict)
 	met := form.back(http.StatusConflict) // A repeated request gets the same page.
-	wantParts(t, met.page, `action="/lessons/1"`, "The stored topic: Pecahan")
+	wantParts(t, met.page, `action="/lessons/1"`, "Saved topic: Pecahan")
 	met.wantFields("topic=Desimal&pick.3=&why.3=absent&why.4=late")
 	s.wantMarks(1, "3 skipped, 4 absent")
 
@@ -213,7 +213,7 @@ func TestFirstLessonOfAClassWithoutEvidenceAsksAndTakesTheDay(t *testing.T) {
 	s.addClassmates()
 	s.must(adminID, "POST /notes", `{"user_id":4,"first":"2026-11-23","code":"sick"}`)
 	form := s.openLesson(subjectTeacherID, newMaths)
-	wantParts(t, form.back(http.StatusOK).page, "Many have no tick", `name="anyway"`)
+	wantParts(t, form.back(http.StatusOK).page, "Many are not ticked", `name="anyway"`)
 
 	form = form.answer(12, "late").with("all=1").back(http.StatusOK)
 	form.wantFields("pick.3=on&pick.4=&pick.9=on&pick.12=&why.12=late")
@@ -222,7 +222,8 @@ func TestFirstLessonOfAClassWithoutEvidenceAsksAndTakesTheDay(t *testing.T) {
 	form.answer(9, "absent").saved()
 	s.wantMarks(1, "3 present, 4 sick, 9 absent, 10 present, 11 present, 12 late")
 	s.wantClass(monday, "present, sick, absent, present, present, late")
-	s.wantWords(otherTeacherID, newMaths, "missed at 09:00, Matematika", "ticked at 09:00, Matematika", "!All present")
+	s.wantWords(otherTeacherID, newMaths, "marked absent at 09:00, Matematika",
+		"marked present at 09:00, Matematika", "!All present")
 }
 
 func TestRowsOfALessonFromPaperFollowItsPeriods(t *testing.T) {

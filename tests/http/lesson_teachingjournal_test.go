@@ -131,7 +131,7 @@ func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
 	s.wantWords(teacherID, "/me", "!Teaching journal")
 	s.wantWords(adminID, "/admin", "!Teaching journal")
 	s.wantWords(adminID, "/desk", "!not in class", "!without a check-in")
-	s.wantWords(adminID, "/people/3/days/"+monday, "!Lessons", "!Skipped", "missed at 09:00") // The miss stays.
+	s.wantWords(adminID, "/people/3/days/"+monday, "!Lessons", "!Skipped", "marked absent at 09:00") // The miss stays.
 }
 
 func TestFrontDeskSeesWhoSkips(t *testing.T) {
@@ -148,7 +148,7 @@ func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	s.wantClass(monday, "present, present")
 
 	s.mustTeach(firstPeriod + `"missing":[3]`)
-	s.wantWords(adminID, "/doubts", "Seen, then missed twice 1 Ani")
+	s.wantWords(adminID, "/doubts", "Seen, then marked absent twice 1 Ani")
 	s.must(adminID, "PATCH /lessons/2", `{"group_id":2,"missing":[],"present":[5]}`)
 	s.wantWords(adminID, "/doubts", "Nothing is doubtful")
 	s.must(adminID, "DELETE /lessons/2", "")

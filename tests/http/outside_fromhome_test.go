@@ -106,7 +106,7 @@ func TestPublicAddressIsUsedOnlyAfterItsCheck(t *testing.T) {
 
 	s.check(s.tunnel, http.StatusSeeOther)
 	for typed, sentence := range map[string]string{
-		"http://a.example": "is not encrypted", "a.example/family": "Write only the name",
+		"http://a.example": "is not encrypted", "a.example/family": "Enter only the name",
 	} {
 		page := s.enter(typed, http.StatusBadRequest)
 		wantParts(t, page, sentence, fmt.Sprintf("value=%q", typed), s.origin, "It leads to this school")

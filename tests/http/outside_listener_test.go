@@ -99,7 +99,7 @@ func TestOutsideCannotTestAnAdministratorsOrAFirstPassword(t *testing.T) {
 	out.want(out.do(0, "GET", "/api/v1/session", "", "Authorization", "Bearer "+atSchool), 401, "unauthenticated")
 	out.want(out.signIn(emails[teacherID], testPassword), http.StatusOK, "")
 	_, page := getPage(out, out.browser(), "/?lang=en")
-	wantParts(t, page, "Admins sign in only")
+	wantParts(t, page, "Admins can sign in only")
 	wantNone(t, page, testPassword)
 }
 

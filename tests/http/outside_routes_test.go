@@ -202,7 +202,7 @@ func TestClosedPageNamesTheSchoolsWiFi(t *testing.T) {
 	for _, path := range []string{"/", "/admin"} {
 		_, english := getPage(w, w.browser(), path+"?lang=en")
 		wantParts(t, english, "This page works only on the school&#39;s Wi-Fi.", `href="/family"`)
-		wantNone(t, english, "To the first page", `href="/guide`)
+		wantNone(t, english, "Go to the home page", `href="/guide`)
 		_, indonesian := getPage(w, w.browser(), path+"?lang=id")
 		wantParts(t, indonesian, "hanya bisa dibuka lewat Wi-Fi sekolah")
 	}

@@ -13,7 +13,7 @@ var guideLink = regexp.MustCompile(`(?:href|src)="(/guide[^"#?]*)`)
 func TestGuideOpensWithoutSignIn(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
-	for lang, heading := range map[string]string{"id": "Kartu dan kios", "en": "Cards and the kiosk"} {
+	for lang, heading := range map[string]string{"id": "Kartu dan tablet absen", "en": "Cards and the kiosk"} {
 		b := w.browser()
 		home, page := getPage(w, b, "/?lang="+lang)
 		wantParts(t, page, `href="/guide/people#passwords"`)

@@ -27,7 +27,7 @@ var (
 	wayBack    = regexp.MustCompile(`back" href="([^"]+)"`)
 	reportCard = regexp.MustCompile(`(?i)report cards?`)
 	// gateThings are the words for what only a school with a gate has.
-	gateThings = regexp.MustCompile(`(?i)\b(cards?|kiosks?|machines?|doubtful|kartu|kios|mesin|janggal)\b`)
+	gateThings = regexp.MustCompile(`(?i)\b(cards?|kiosks?|machines?|doubtful|kartu|tablet absen|mesin|janggal)\b`)
 )
 
 // menuRows returns the tone and the line of each row of a menu, by address.
@@ -109,7 +109,7 @@ func TestEachFormerPageLeadsToItsPlace(t *testing.T) {
 func TestMenuDescribesTheBackups(t *testing.T) {
 	t.Parallel()
 	pc := newSinglePC(t)
-	last := "The last one today at " + pc.clock.Now().Add(-4*time.Hour).In(time.FixedZone("", 7*3600)).Format("15:04")
+	last := "Last backup: today at " + pc.clock.Now().Add(-4*time.Hour).In(time.FixedZone("", 7*3600)).Format("15:04")
 	for want, change := range map[string]func(*backup.Report){
 		"good: " + last: nil,
 		"warn: The backups are only on the same disk as the data": func(r *backup.Report) { r.SameDisk = true },
@@ -137,7 +137,7 @@ func TestMenuDescribesTheMachines(t *testing.T) {
 	w.upload()
 	wantParts(t, w.menuRows("/admin/settings")["/admin/tokens"], "good: ", "1 connected")
 	w.setClock(tuesday, "10:00")
-	w.wantMenuRow("/admin/settings", "/admin/tokens", "warn: Lobi is silent since yesterday at 15:00")
+	w.wantMenuRow("/admin/settings", "/admin/tokens", "warn: Lobi has been offline since yesterday at 15:00")
 
 	w.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
 	wantParts(t, w.page(adminID, "/admin/tokens"), `id="machines"`, "Lobi")
@@ -192,7 +192,7 @@ func TestMenuDescribesTheMessages(t *testing.T) {
 	set(false)
 	s.wantMenuRow("/admin/settings", "/admin/gateway", "plain: Off · no message is sent")
 	set(true)
-	s.wantMenuRow("/admin/settings", "/admin/gateway", "warn: Confirm a trial message")
+	s.wantMenuRow("/admin/settings", "/admin/gateway", "warn: Confirm a test message")
 	endpoint, _ = gateway.PresetOf(gateway.Presets()[0].Key) // Its sign of a success is known.
 	set(true)
 	s.wantMenuRow("/admin/settings", "/admin/gateway", "good: On")

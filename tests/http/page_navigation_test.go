@@ -23,7 +23,7 @@ func tabsOn(page string) string {
 func TestHomeroomTeacherHasFourTabsWithAnyDuties(t *testing.T) {
 	t.Parallel()
 	for duties, want := range map[string]string{
-		"":                                "Today, Class, Recap, Me*",
+		"":                                "Today, Class, Reports, Me*",
 		"front_desk":                      "Today, Front desk, Class, Me*",
 		"counsellor":                      "Today, Pupils, Class, Me*",
 		"principal":                       "Overview, Class, Staff, Me*",
@@ -56,17 +56,17 @@ func TestPageLeadsBackToItsTab(t *testing.T) {
 	}{
 		{aniID, "/", "Check in*, History, Me", ""},
 		{aniID, "/account", "Check in, History, Me*", "/me"},
-		{teacherID, "/", "Today*, Class, Recap, Me", ""},
-		{teacherID, "/timesheets", "Today, Class, Recap, Me*", "/me"},
-		{adminID, "/admin/data", "Home, School data*, Recap, Settings", ""},
-		{adminID, "/admin/people/3", "Home, School data*, Recap, Settings", "/admin/people"},
-		{adminID, "/admin/settings", "Home, School data, Recap, Settings*", ""},
-		{adminID, "/cluster", "Home, School data, Recap, Settings*", "/admin/settings"},
-		{adminID, "/admin/queue", "Home, School data, Recap, Settings*", "/admin/settings"},
-		{adminID, "/online", "Home, School data, Recap, Settings*", "/admin/settings"},
-		{adminID, "/admin/clock", "Home, School data, Recap, Settings*", "/admin/settings"},
-		{adminID, "/desk", "Home*, School data, Recap, Settings", "/admin"},
-		{adminID, "/account", "Home, School data, Recap, Settings", "/me"},
+		{teacherID, "/", "Today*, Class, Reports, Me", ""},
+		{teacherID, "/timesheets", "Today, Class, Reports, Me*", "/me"},
+		{adminID, "/admin/data", "Home, School data*, Reports, Settings", ""},
+		{adminID, "/admin/people/3", "Home, School data*, Reports, Settings", "/admin/people"},
+		{adminID, "/admin/settings", "Home, School data, Reports, Settings*", ""},
+		{adminID, "/cluster", "Home, School data, Reports, Settings*", "/admin/settings"},
+		{adminID, "/admin/queue", "Home, School data, Reports, Settings*", "/admin/settings"},
+		{adminID, "/online", "Home, School data, Reports, Settings*", "/admin/settings"},
+		{adminID, "/admin/clock", "Home, School data, Reports, Settings*", "/admin/settings"},
+		{adminID, "/desk", "Home*, School data, Reports, Settings", "/admin"},
+		{adminID, "/account", "Home, School data, Reports, Settings", "/me"},
 	} {
 		page := s.page(tc.who, tc.path)
 		_, rest, _ := strings.Cut(page, `back" href="`)

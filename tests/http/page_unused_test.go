@@ -66,7 +66,7 @@ func TestSinglePCKeepsQueueAndOnlineForTechnicians(t *testing.T) {
 func TestSinglePCWithoutAGateNamesNoLastCheckIn(t *testing.T) {
 	t.Parallel()
 	s := newSinglePC(t)
-	wantParts(t, s.open(adminID, "/cluster/pc"), "There is none yet.")
+	wantParts(t, s.open(adminID, "/cluster/pc"), "None yet.")
 	s.node.setUp(t, settings.Gate.Put(false))
-	wantAbsent(t, s.open(adminID, "/cluster/pc"), "There is none yet.")
+	wantAbsent(t, s.open(adminID, "/cluster/pc"), "None yet.")
 }

@@ -44,9 +44,9 @@ func TestCardsAndLinksAreForThePupilsOfTheComingYear(t *testing.T) {
 	s.planNewYear()
 
 	table := s.page(adminID, "/admin/groups")
-	wantParts(t, wordsOf(table), "2 classes · 3 pupils from ", "Print 1 card", "Print 3 links")
+	wantParts(t, wordsOf(table), "2 classes · 3 pupils from ", "Print 1 card", "Print 3 parent slips")
 	cards := wordsOf(s.pressPrint(table, "print-cards"))
-	wantParts(t, cards, "X-1 ", "Student card Zahra")
+	wantParts(t, cards, "X-1 ", "Pupil card Zahra")
 	wantNone(t, cards, "Ani", "Citra")
 	wantNone(t, s.page(adminID, "/admin/groups"), "print-cards")
 

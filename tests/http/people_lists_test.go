@@ -196,7 +196,7 @@ func TestPageWarnsThatADeletionDuringAnUpgradeLosesTheHistory(t *testing.T) {
 	s := newSchool(t)
 	atLevel(attendance.ListsLevel - 1)(s)
 	page := s.page(adminID, "/admin/groups/1")
-	wantParts(t, page, "deleted with its history")
+	wantParts(t, page, "deleted with its attendance history")
 	wantAbsent(t, page, "it is archived", "has no history")
 }
 
@@ -253,7 +253,7 @@ func TestDeletedClassKeepsItsPast(t *testing.T) {
 	}
 
 	s.must(adminID, "POST /groups", `{"name":"X/3","kind":"class"}`)
-	if !strings.Contains(s.page(adminID, "/admin/groups/4"), "deleted for good") {
+	if !strings.Contains(s.page(adminID, "/admin/groups/4"), "permanently deleted") {
 		t.Error("the page does not announce the deletion")
 	}
 }

@@ -230,7 +230,7 @@ func TestNewTeacherJoinsADepartment(t *testing.T) {
 			return nil
 		}
 	})
-	wantParts(t, wordsOf(s.posted("/admin/people", form+"3", http.StatusServiceUnavailable)), "Department not stored")
+	wantParts(t, wordsOf(s.posted("/admin/people", form+"3", http.StatusServiceUnavailable)), "Department not saved")
 
 	s.node.set(func(n *fakeNode) { n.onPropose = nil })
 	for range 2 {
@@ -256,9 +256,9 @@ func TestNewPupilPageStatesWhatIsStored(t *testing.T) {
 		err   error
 		want  []string
 	}{
-		{attendance.OpJoin, cluster.ErrNoLeader, []string{"Class not stored", "WhatsApp not stored"}},
-		{attendance.OpJoin, cluster.ErrUnknown, []string{"Class not certain", "WhatsApp not stored"}},
-		{attendance.OpPutFact, cluster.ErrUnknown, []string{"Class stored", "WhatsApp not certain"}},
+		{attendance.OpJoin, cluster.ErrNoLeader, []string{"Class not saved", "WhatsApp not saved"}},
+		{attendance.OpJoin, cluster.ErrUnknown, []string{"Class not certain", "WhatsApp not saved"}},
+		{attendance.OpPutFact, cluster.ErrUnknown, []string{"Class saved", "WhatsApp not certain"}},
 	} {
 		s := newSchool(t)
 		s.node.set(func(n *fakeNode) {
@@ -270,7 +270,7 @@ func TestNewPupilPageStatesWhatIsStored(t *testing.T) {
 			}
 		})
 		page := s.posted("/admin/people", newPupilForm, http.StatusServiceUnavailable)
-		wantParts(t, wordsOf(page), append(tt.want, "Dewi stored")...)
+		wantParts(t, wordsOf(page), append(tt.want, "Dewi saved")...)
 		wantParts(t, page, `name="key" value="`+key1+`"`, `name="phone" value="0812-3456-7890"`)
 
 		s.node.set(func(n *fakeNode) { n.onPropose = nil })

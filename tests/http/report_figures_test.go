@@ -40,11 +40,12 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	const chips = "1 on time 1 late 1 sick 1 excused 1 on school duty 2 absent"
 	for path, want := range map[string][]string{
 		"/dashboard": {
-			"29% 2 of 7 pupils came to school The late are included.", "X-1 2/7 2 absent", "1 of 1 staff came 1 late",
-			chips + " 1 without school 1 open request 1 left",
+			"29% 2 of 7 pupils came to school Includes late arrivals.", "X-1 2/7 2 absent",
+			"1 of 1 staff present 1 late",
+			chips + " 1 with no school 1 open request 1 left",
 		},
 		"/desk": {
-			chips + " 1 without school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
+			chips + " 1 with no school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
 			"Needs action 1 Ani", "2 absent Agus", "3 sick or on leave", "Sinta X-1 · Sick",
 		},
 		"/groups/1": {chips + " 1 left"},

@@ -50,8 +50,9 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 
 	const back = "return=%2Fmonth-end%2F2026-11"
 	page := s.page(teacherID, monthEnd)
-	wantParts(t, wordsOf(page), "34% attended", "3 things are still open", "X-2 Not taken: 30 November 2026",
-		"Yusuf Unexplained: 30 November 2026 Change", "Ani · Sick", "keep their “?”", "2 class recaps Timesheets")
+	wantParts(t, page, `name="open" value="3"`)
+	wantParts(t, wordsOf(page), "34% attended", "Still to do", "X-2 No roll: 30 November 2026",
+		"Yusuf Unexplained: 30 November 2026 Change", "Ani · Sick", "keep their “?”", "2 class reports Timesheets")
 	roll, day := "/groups/2/roll-call?date=2026-11-30&session=1&"+back, "/people/7/days/2026-11-30?"+back
 	wantParts(t, page, strings.ReplaceAll(roll, "&", "&amp;"), day)
 	s.form(teacherID, monthEnd, "open=2", http.StatusConflict)
@@ -67,7 +68,7 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		}
 	}
 	s.press(teacherID, monthEnd, "approved")
-	s.wantWords(teacherID, monthEnd, "Complete", "Close and print all", "!still open")
+	s.wantWords(teacherID, monthEnd, "Complete", "Close and print all", "!Still to do")
 	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "!Revision 1")
 
 	s.setIncomplete(incomplete.NodeAway)
@@ -80,7 +81,7 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		wantAbsent(t, papers, "raft", "Revision 2")
 		for group, times := range map[int]int{1: 2, 2: 2, 3: 1} { // The summary names those of the classes.
 			code := s.sheet(fmt.Sprint("month=2026-11&group_id=", group)).Fingerprint
-			if n := strings.Count(papers, "Revision 1 · fingerprint "+code); n != times {
+			if n := strings.Count(papers, "Revision 1 · verification code "+code); n != times {
 				t.Errorf("the revision of group %d is printed %d times", group, n)
 			}
 		}
@@ -103,12 +104,13 @@ func TestMonthEndShowsAMonthThatIsPartlyClosedAndChanged(t *testing.T) {
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
 	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-02","kind":"off"}`)
 	s.wantWords(teacherID, "/dashboard", "Closed so far: 1 of 3")
-	s.wantWords(teacherID, monthEnd, "2 things are still open", "Closed so far: 1 of 3",
+	wantParts(t, s.page(teacherID, monthEnd), `name="open" value="2"`)
+	s.wantWords(teacherID, monthEnd, "Still to do", "Closed so far: 1 of 3",
 		"X-1 Changed since it was closed")
 
 	s.form(teacherID, monthEnd, "open=2&shown=9999", http.StatusSeeOther)
 	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "Draft: changed since revision 1")
-	s.wantWords(teacherID, monthEnd, "until an admin stores a new revision", "!Close and print all")
+	s.wantWords(teacherID, monthEnd, "until an admin saves a new revision", "!Close and print all")
 
 	wantParts(t, string(s.form(adminID, monthEnd, "", http.StatusBadRequest).body), `id="wrong-reason"`)
 	s.form(adminID, monthEnd, "reason=holiday", http.StatusSeeOther)
@@ -124,11 +126,12 @@ func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 
 	// November's letters of the staff stay, and are closed, so the page must show them.
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
-	s.wantWords(adminID, monthEnd, "3 things are still open", "Yusuf", "Timesheets")
+	wantParts(t, s.page(adminID, monthEnd), `name="open" value="3"`)
+	s.wantWords(adminID, monthEnd, "Still to do", "Yusuf", "Timesheets")
 
 	s.node.setUp(t, settings.WiderRights.Put(false))
 	s.wantWords(teacherID, "/dashboard", "!is over")
-	s.wantWords(teacherID, "/recap?month=2026-11", "Whole school", "!The month's end")
+	s.wantWords(teacherID, "/recap?month=2026-11", "Whole school", "!Month end")
 	s.want(s.get(teacherID, monthEnd), http.StatusForbidden, "")
 	s.form(teacherID, monthEnd, "open=9", http.StatusForbidden)
 }
@@ -161,7 +164,8 @@ func TestMonthEndClosesNothingOverARequestThatItHasNotShown(t *testing.T) {
 	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-26","code":"sick","state":"requested"}`)
 
 	s.form(adminID, monthEnd, "open=3&shown="+shown, http.StatusConflict)
-	s.wantWords(adminID, monthEnd, "3 things are still open")
+	wantParts(t, s.page(adminID, monthEnd), `name="open" value="3"`)
+	s.wantWords(adminID, monthEnd, "Still to do")
 }
 
 func TestFormOfRelease040ClosesAllGroups(t *testing.T) {

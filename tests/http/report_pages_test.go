@@ -47,8 +47,8 @@ func TestShareLeavesOutAClassThatIsNotTaken(t *testing.T) {
 	s.wantWords(adminID, "/dashboard/board", "1 pupil has arrived", "!100%")
 
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-27","missing":[8]}`)
-	s.wantWords(adminID, "/dashboard/board", "X-1 is not taken yet", "13% 1 of 8 pupils came to school",
-		"3 pupils are not taken, so not counted.")
+	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-1", "13% 1 of 8 pupils came to school",
+		"3 pupils not marked, so not counted.")
 
 	wall := s.signedIn(aniID)
 	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
@@ -69,7 +69,7 @@ func TestShareLeavesOutPupilsWhoseSessionHasNotOpened(t *testing.T) {
 	for _, path := range []string{"/dashboard/board", "/admin"} {
 		s.wantWords(adminID, path, "100% 1 of 1 pupils came", "1 on time", "1 due later", "!1 not here yet")
 	}
-	s.wantWords(adminID, "/dashboard/board", "X-1 2 people Starts at 13:00")
+	s.wantWords(adminID, "/dashboard/board", "X-1 2 pupils Starts at 13:00")
 	s.wantWords(adminID, "/desk/board", "1 on time", "1 due later", "!1 not here yet")
 	s.wantWords(adminID, "/groups/list?show=later", "Budi", "!Ani")
 
@@ -109,7 +109,7 @@ func TestRecapHasTotalsAndRowsForAPhone(t *testing.T) {
 	s := newNovember(t)
 	const path = "/recap?" + november
 	page := s.page(teacherID, path)
-	wantParts(t, wordsOf(between(t, page, `id="digest">`, "</section>")), "97% attended 36 people · Draft")
+	wantParts(t, wordsOf(between(t, page, `id="digest">`, "</section>")), "97% attended 36 pupils · Draft")
 
 	rows := between(t, page, `id="totals">`, "</section>")
 	wantParts(t, wordsOf(rows), "Siswa 02 76% attended 16 Present 5 Excused")
@@ -126,7 +126,7 @@ func TestRecapHasTotalsAndRowsForAPhone(t *testing.T) {
 func TestStaffPageBeginsWithToday(t *testing.T) {
 	t.Parallel()
 	s := newSchoolOfAllLetters(t)
-	s.wantWords(adminID, "/timesheets", "Today · 1 of 1 staff came Guru Late")
-	s.wantWords(adminID, "/timesheets?month=2026-10", "!staff came")
-	s.wantWords(teacherID, "/timesheets", "!staff came", "1 late", "T Mon 23")
+	s.wantWords(adminID, "/timesheets", "Today · 1 of 1 staff present Guru Late")
+	s.wantWords(adminID, "/timesheets?month=2026-10", "!staff present")
+	s.wantWords(teacherID, "/timesheets", "!staff present", "1 late", "T Mon 23")
 }

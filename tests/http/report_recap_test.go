@@ -214,7 +214,7 @@ func TestCorrectionAfterClosingMakesTheNextRevision(t *testing.T) {
 	}
 	first := s.sheet(november)
 	printed := s.page(teacherID, "/recap?"+november)
-	wantParts(t, printed, "Revision 1 · fingerprint "+first.Fingerprint)
+	wantParts(t, printed, "Revision 1 · verification code "+first.Fingerprint)
 
 	const note, fix = `{"user_id":9,"first":"2026-11-30","last":"2026-12-01","code":"sick"`, `{"user_id":9,"date":"2026-11-02","code":"sick","reason":"surat"}`
 	s.want(s.send(teacherID, "POST /notes", note+`,"text":"demam"}`), http.StatusForbidden, "month_closed")
@@ -257,7 +257,7 @@ func TestOtherChangesOfAClosedMonthAreADraftUntilItIsClosedAgain(t *testing.T) {
 	s.form(adminID, path, "", http.StatusSeeOther)
 	s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-25","kind":"off"}`)
 	s.must(adminID, "POST /corrections", `{"user_id":9,"date":"2026-11-02","code":"sick","reason":"signs no holiday"}`)
-	wantParts(t, s.page(adminID, path), "Draft: changed since revision 1", "Store a new revision")
+	wantParts(t, s.page(adminID, path), "Draft: changed since revision 1", "Save a new revision")
 	wantParts(t, s.page(adminID, "/recap?month=2026-11"), "Changed since revision 1")
 	wantParts(t, string(s.form(adminID, path, "", http.StatusBadRequest).body), `id="wrong-reason"`)
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"libur"}`)

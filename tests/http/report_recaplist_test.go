@@ -46,13 +46,13 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 	for _, query := range []string{"month=2026-11", "view=report_card"} {
 		page := s.page(adminID, "/recap?"+query)
 		rows := rowsOfRecap(page)
-		if len(rows) != classes+2 || !strings.Contains(rows[0], "2 people") || rows[classes+1] != last+" Show figures" {
+		if len(rows) != classes+2 || !strings.Contains(rows[0], "2 pupils") || rows[classes+1] != last+" Show figures" {
 			t.Fatalf("%s: %q", query, rows)
 		}
 		wantAbsent(t, page, "format=csv", "all=true")
 	}
 	rows := rowsOfRecap(s.page(adminID, fmt.Sprint("/recap?view=totals&start=", classes+2)))
-	if got := rows[classes+1]; got != last+" 0% attended · 100 people" {
+	if got := rows[classes+1]; got != last+" 0% attended · 100 pupils" {
 		t.Errorf("figures of the last class: %s", got)
 	}
 
@@ -66,7 +66,7 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 func TestPercentageSaysWhatItIsOf(t *testing.T) {
 	t.Parallel()
 	s := newNovember(t)
-	const want = "X/3 97% attended · 36 people" // They have missed 23 of 756 days.
+	const want = "X/3 97% attended · 36 pupils" // They have missed 23 of 756 days.
 	if list := rowsOfRecap(s.page(adminID, "/recap?month=2026-11")); !slices.Contains(list, want) {
 		t.Errorf("the list lacks %q: %q", want, list)
 	}
@@ -96,7 +96,7 @@ func TestTeacherWithoutAClassHasNoRecap(t *testing.T) {
 	s.token[other] = signToken(slices.Repeat([]byte{7}, 32), other, 0, 0, s.clock.Now().AddDate(0, 0, 1))
 	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"front_desk","first":"`+monday+`"}`)
 	wantAbsent(t, s.page(other, "/me"), `href="/recap"`)
-	wantParts(t, s.page(other, "/recap"), "You were in charge of no class")
+	wantParts(t, s.page(other, "/recap"), "You were not in charge of a class")
 	s.must(adminID, "POST /duties", `{"user_id":7,"kind":"principal","first":"`+monday+`"}`)
 	wantParts(t, s.page(other, "/me"), `href="/recap"`)
 	wantParts(t, s.page(other, "/recap"), "X-2")

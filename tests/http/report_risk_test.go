@@ -81,12 +81,12 @@ func TestIllnessIsNoReproachButKeepsItsPlaceInTheAPI(t *testing.T) {
 	}
 
 	page := s.page(adminID, "/at-risk")
-	wantParts(t, wordsOf(page), "At a limit: 1 of 3 pupils", "Excused or absent on 4 of 25 days (16%)",
+	wantParts(t, wordsOf(page), "1 of 3 pupils need attention", "Excused or absent on 4 of 25 days (16%)",
 		"Often ill Citra X-2 · sick on 25 of 25 days")
 	wantParts(t, page, "rule=school", "/people/3/summons")
 	wantAbsent(t, page+s.page(adminID, "/at-risk?all=true"), "/people/5/summons", "/people/4/summons")
 	letter := s.page(adminID, "/people/5/summons")
-	wantParts(t, letter, "Illness is no cause for a summons")
+	wantParts(t, letter, "Illness is not a reason for a summons")
 	wantAbsent(t, letter, "<article")
 
 	for _, query := range []string{"", "&rule=basic"} {
@@ -110,7 +110,7 @@ func TestPagesOfTheCounsellor(t *testing.T) {
 	s.form(adminID, "/admin/limits", limits+"1", http.StatusSeeOther)
 	s.must(adminID, "POST /guardians", `{"user_id":5,"name":"Sri","phone":"0812 3456 7890"}`)
 	page := s.page(teacherID, "/at-risk")
-	wantParts(t, wordsOf(page), "At a limit: 2 of 3 pupils", "Days absent: 5", "Days absent in a row: off",
+	wantParts(t, wordsOf(page), "2 of 3 pupils need attention", "Days absent: 5", "Days absent in a row: off",
 		"Citra X-2 Absent on 25 days 25 absent Summons Budi X-1 Late on 1 day")
 	wantParts(t, page, `href="/people/5/days/2026-12-01"`, "2 Nov 2026: 0; 9 Nov 2026: 0;",
 		"https://wa.me/6281234567890?text=", "kehadiran%20Citra")

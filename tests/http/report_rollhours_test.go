@@ -26,12 +26,12 @@ func TestTimesheetStartsAtTheRollCall(t *testing.T) {
 		then        func(school)
 		page, sheet string
 	}{
-		"alone":          {func(school) {}, "Present at 07:31", byRoll},
-		"saved again":    {func(s school) { s.rollAt("09:00") }, "Present at 07:31", byRoll},
-		"later check-in": {func(s school) { s.checkInAt("09:00", sariID, "in") }, "Present at 07:31", byRoll},
+		"alone":          {func(school) {}, "Marked present at 07:31", byRoll},
+		"saved again":    {func(s school) { s.rollAt("09:00") }, "Marked present at 07:31", byRoll},
+		"later check-in": {func(s school) { s.checkInAt("09:00", sariID, "in") }, "Marked present at 07:31", byRoll},
 		"errand": {
 			func(s school) { s.checkInAt("10:00", sariID, "out"); s.checkInAt("11:00", sariID, "in") },
-			"Present at 07:31", "H|07:31|14:20|5:49|||out 10:00–11:00 · took a roll at school",
+			"Marked present at 07:31", "H|07:31|14:20|5:49|||out 10:00–11:00 · took a roll at school",
 		},
 		"corrected arrival": {correct(`"in":"08:00"`), "08:00", "T|08:00|14:20|6:20|60||corrected"},
 	} {
@@ -78,7 +78,7 @@ func TestTeacherOnTheStaffRollStartsHerHoursByHerRollCall(t *testing.T) {
 	s := newHomeroom(t)
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-23","all_present":true}`)
 	s.rollAt("07:31")
-	s.wantWords(sariID, "/agenda/own", "Present at 07:31")
+	s.wantWords(sariID, "/agenda/own", "Marked present at 07:31")
 	s.setClock(monday, "14:20")
 	s.tapOwnDay(sariID, "/agenda/own", "out")
 	s.wantSarisRow(monday, "H|07:31|14:20|6:49|||took a roll at school")

@@ -166,14 +166,14 @@ func TestTimesheetOfAMonth(t *testing.T) {
 			t.Error(diff)
 		}
 		wantParts(t, wordsOf(own), "NIP "+sariNIP+" · Guru", "Annual leave 1 · Official travel 1",
-			"Principal Bu Kepala, NIP 198001012005012003 1 December 2026 Employee Sari, NIP "+sariNIP)
+			"Principal Bu Kepala NIP 198001012005012003 1 December 2026 Employee Sari NIP "+sariNIP)
 		wantParts(t, wordsOf(s.page(teacherID, "/timesheets?view=days&"+staffNovember)),
 			"Mon 30 H 22:00 06:10 +1 8:10")
 		wantParts(t, wordsOf(s.page(teacherID, "/timesheets?"+staffNovember)),
 			"2 Sari "+sariNIP+" 6 1 1 1 1 1 1 0 0 1 8:10 20 15 1", "1 Bu Kepala 198001012005012003 2 0 0 0 0 0 0 0 2 5",
 			"Head of department")
 		wantParts(t, wordsOf(s.page(watiID, "/timesheets?month=2026-11")),
-			"In no department", "Mon 23 07:30 12:00 4:30")
+			"Not in any department", "Mon 23 07:30 12:00 4:30")
 	})
 
 	t.Run("files", func(t *testing.T) {
@@ -211,7 +211,7 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		if got := s.timesheets(sariID, sarisMonth)[0]; got.Revision != 1 || got.Fingerprint != stored {
 			t.Errorf("revision %d, %s, want %s", got.Revision, got.Fingerprint, stored)
 		}
-		wantParts(t, s.page(teacherID, "/timesheets?"+staffNovember), "Revision 1 · fingerprint "+stored)
+		wantParts(t, s.page(teacherID, "/timesheets?"+staffNovember), "Revision 1 · verification code "+stored)
 		s.must(adminID, "POST /special-days", `{"name":"Libur","first":"2026-11-30","kind":"off"}`)
 		if got := s.timesheets(sariID, sarisMonth)[0]; got.Revision != 0 || !got.Changed {
 			t.Errorf("after a change: %+v", got)

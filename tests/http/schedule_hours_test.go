@@ -198,7 +198,7 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	s := newSchool(t)
 	s.checkInAt("09:00", aniID, "in")
 	for _, path := range []string{"/admin/cards", "/admin/people/import"} {
-		wantParts(t, s.page(adminID, path), "Choose from when attendance counts")
+		wantParts(t, s.page(adminID, path), "Choose when attendance starts")
 	}
 	wantParts(t, string(s.must(aniID, "GET /settings", "").body), `"always"`)
 	for _, body := range []string{`{}`, `{"counts_from":"1970-01-01"}`, `{"counts_from":"soon"}`} {

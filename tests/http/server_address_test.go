@@ -108,7 +108,7 @@ func TestAddressPageSaysWhatToDo(t *testing.T) {
 	s.form(adminID, "/admin/address", "method=http&domain=a.sch.id", http.StatusSeeOther)
 	_, version := s.domainSettings()
 	for fault, want := range map[domain.Fault]string{
-		domain.AuthorityUnreachable: "The authority cannot be reached. Check the server's internet connection",
+		domain.AuthorityUnreachable: "certificate authority cannot be reached. Check the server's internet connection",
 		domain.AuthorityUntrusted:   "Check the server's date and time",
 		domain.ProviderUnreachable:  "The DNS provider cannot be reached",
 		domain.WrongSecret:          "refuses the token or key. Copy it from there again",
@@ -138,7 +138,7 @@ func TestAddressPageSaysWhatToDo(t *testing.T) {
 
 	served.Astray.IsDeliberate = true
 	page := s.page(adminID, "/admin/address")
-	wantParts(t, page, "a.sch.id was pointed to 203.0.113.1, and hadir leaves it so")
+	wantParts(t, page, "a.sch.id was pointed to 203.0.113.1, and hadir leaves it unchanged")
 	wantNone(t, page, "data-astray")
 }
 
@@ -170,7 +170,7 @@ func TestGuestGetsTheAuthority(t *testing.T) {
 		t.Errorf("%s, %s", file.body, file.Header)
 	}
 	serve(domain.Served{})
-	wantParts(t, s.page(0, "/certificate"), "hands out no certificate")
+	wantParts(t, s.page(0, "/certificate"), "does not provide a certificate")
 	s.want(s.get(0, "/certificate/hadir.crt"), http.StatusNotFound, "")
 }
 

@@ -80,9 +80,9 @@ func TestFirstPageListsWhatToRepeatAfterEachRestore(t *testing.T) {
 	}
 	wantReminder("after a restore", true)
 	wantParts(t, wordsOf(s.page(adminID, "/admin")),
-		"guardians' links", "certificate", "erasing", "deactivating", "devices", "printed cards")
+		"parents' links", "certificate", "erasing", "deactivating", "devices", "printed cards")
 	s.form(adminID, "/admin/checklist/gate", "gate=no", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin", "guardians' links", "!printed cards")
+	s.wantWords(adminID, "/admin", "parents' links", "!printed cards")
 	wantParts(t, s.page(adminID, "/admin/restored"), `href="/admin/address"`, `action="/admin/restored/done"`)
 
 	s.form(adminID, "/admin/restored/done", "", http.StatusSeeOther)

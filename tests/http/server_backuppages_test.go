@@ -128,7 +128,7 @@ func TestBackupsPageSaysWhatToDo(t *testing.T) {
 	}
 	k.set(nil, good, backup.Report{Node: "n3", Unlisted: backup.ErrNoAnswer})
 	const oneDisk = "only on the same disk as the data"
-	w.englishPage(backupsPage, "Nightly backups are off", oneDisk, "made and checked", "does not answer", "12 MB",
+	w.englishPage(backupsPage, "Nightly backups are off", oneDisk, "made and checked", "is not responding", "12 MB",
 		"23 November 2026, 06:58", "Use the disk /media/USB · 16 GB free", "needs the sheet with key 0200000000000000",
 		"erased stay in older backups for up to 12 months", "sheet is not printed yet")
 

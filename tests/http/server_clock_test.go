@@ -228,7 +228,7 @@ func TestAdministratorMovesAWronglyDatedMorning(t *testing.T) {
 	}
 
 	_, page := s.send("/admin/clock/suggest", "dated_from", "2026-11-20T07:00", "dated_until", "2026-11-20T07:30")
-	wantParts(t, page, "No check-in has a time in this span.")
+	wantParts(t, page, "There are no check-ins in this period.")
 	_, page = s.send("/admin/clock/leave", "offer", suggest())
 	wantParts(t, page, "The check-ins keep their times.")
 	wantAbsent(t, page, `name="offer"`)
@@ -239,7 +239,7 @@ func TestAdministratorMovesAWronglyDatedMorning(t *testing.T) {
 	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T06:40")
 	wantParts(t, page, "have been moved")
 	_, page = s.send("/admin/clock/shift", "offer", offer, "really", "2026-11-23T06:40")
-	wantParts(t, page, "Another person has already decided.")
+	wantParts(t, page, "Someone else has already decided.")
 	if got := arrival(); got != wrong-20*60_000 {
 		t.Errorf("the record has moved by %s", (got - wrong).Duration())
 	}
@@ -354,11 +354,11 @@ func TestClockPageCountsChangedCodesAndFavoursNoAnswer(t *testing.T) {
 	s.clock.Advance(45 * time.Minute)
 
 	page := s.page(adminID, "/admin/clock")
-	wantParts(t, page, "1 attendance code would change.", "Present → Late: 1", "<button>Move them",
+	wantParts(t, page, "1 attendance status would change.", "Present → Late: 1", "<button>Move them",
 		`<button formaction="/admin/clock/leave">`)
 	for _, really := range []string{"06:40", "06:58"} {
 		form := "offer=" + offerField.FindStringSubmatch(page)[1] + "&really=2026-11-23T" + really
 		counted := s.form(adminID, "/admin/clock/count?lang=en", form, http.StatusOK)
-		wantParts(t, string(counted.body), "no attendance code would change.", `value="2026-11-23T`+really)
+		wantParts(t, string(counted.body), "no attendance status would change.", `value="2026-11-23T`+really)
 	}
 }

@@ -40,7 +40,7 @@ func TestServerIsFoundByATypedAddressWithoutAQuorum(t *testing.T) {
 	wantParts(t, s.open(path), "Not found yet: n2, n3.", "check-ins are kept", "https://10.0.0.1:8080")
 
 	for want, texts := range map[string][]string{
-		"Server n3 is found.": {
+		"Found server n3.": {
 			"10.0.0.3", " 10.0.0.3:8080 ", "https://10.0.0.3:8080/cluster?lang=id", "10.0.0.3/admin", "10.0.0.3.",
 			"fd00::3", "https://[fd00::3]:8080", "pc-3.local",
 		},
@@ -48,7 +48,7 @@ func TestServerIsFoundByATypedAddressWithoutAQuorum(t *testing.T) {
 			"", "10.0.3", "10,0,0,3", "10.0.0.256", "10.0.0.3 10.0.0.2", "https://", "<b>",
 			"0.0.0.0", "255.255.255.255",
 		},
-		"the address of this server":        {"10.0.0.1"},
+		"own address":                       {"10.0.0.1"},
 		"is not one of this school":         {"10.0.0.4", "10.0.0.5"},
 		"has outdated data":                 {"10.0.0.6"},
 		"another version of hadir":          {"10.0.0.7"},

@@ -107,10 +107,10 @@ func TestStallIsReported(t *testing.T) {
 		decides        int
 		metric, id, en string
 	}{
-		{0, cluster.StallDisk, http.StatusServiceUnavailable, "1", "Disknya tidak menjawab", "Its disk does not"},
-		{0, cluster.StallBehind, http.StatusServiceUnavailable, "1", "tidak menyusul", "does not catch up"},
+		{0, cluster.StallDisk, http.StatusServiceUnavailable, "1", "Disknya tidak menjawab", "Its disk is not"},
+		{0, cluster.StallBehind, http.StatusServiceUnavailable, "1", "tidak menyusul", "not catching up"},
 		{1, cluster.StallUndecided, http.StatusServiceUnavailable, "0", "tidak bisa mencatat", "cannot record"},
-		{2, cluster.StallDisk, http.StatusOK, "0", "disk macet", "disk hangs"},
+		{2, cluster.StallDisk, http.StatusOK, "0", "disk macet", "disk not responding"},
 	} {
 		w.node.set(func(n *fakeNode) {
 			n.status = func(s *cluster.Status) {

@@ -311,7 +311,7 @@ func TestHostedSchoolKeepsWhatItNeedsToLeave(t *testing.T) {
 
 	w := own.hosted(smp1)
 	w.englishPage("/admin/backups", "cannot be switched off", "after the last copied backup", smp1.Operator,
-		`action="/admin/backups/now"`, backupName, `href="/admin/backups/sheet"`, "The backups have a fault")
+		`action="/admin/backups/now"`, backupName, `href="/admin/backups/sheet"`, "There is a problem with the backups")
 	file := w.englishForm("/admin/backups/file", "node=n1&file="+backupName)
 	if file.StatusCode != http.StatusOK || !strings.Contains(file.Header.Get("Content-Disposition"), backupName) {
 		t.Errorf("download: %d %v", file.StatusCode, file.Header)

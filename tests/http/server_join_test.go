@@ -263,8 +263,8 @@ func TestServersPageSaysWhatAFailureWouldMean(t *testing.T) {
 		id, en  string
 	}{
 		{"v", 0, "sejak cadangan terakhir hilang", "everything since the last backup is lost"},
-		{"vC", 0, "Hanya satu server", "Only one server runs."},
-		{"vc", 0, "tidak bisa mengambil alih sendiri", "cannot take over by itself"},
+		{"vC", 0, "Hanya satu server", "Only one server is running."},
+		{"vc", 0, "tidak bisa mengambil alih sendiri", "cannot take over automatically"},
 		{"vcr", 0, "yang lain menyalin", "another keeps a copy"},
 		{"vcc", 0, "sedang menyalin data", "are copying the data"},
 		{"cV", 0, "Nyalakan n2.", "Start n2."},
@@ -299,7 +299,7 @@ func TestServersPageNamesAServerThatCannotBeReached(t *testing.T) {
 		s.Refusals = []cluster.Refusal{{Node: "n3", Cause: cluster.BlockedTo}}
 	})
 	page := s.open("/cluster?lang=en")
-	wantParts(t, page, "Server n3 runs, but n1 cannot connect to it.", "Connections to n3 fail")
+	wantParts(t, page, "Server n3 is running, but n1 cannot connect to it.", "Connections to n3 fail")
 	wantAbsent(t, page, "Start n3")
 	page = s.open("/cluster?lang=id")
 	wantParts(t, page, "Server n3 menyala, tetapi n1", "Server n3 tidak bisa dihubungi")
@@ -312,7 +312,7 @@ func TestServerIsRemovedOnThePage(t *testing.T) {
 	const path = "/admin/servers/n3-cc/remove"
 	wantParts(t, s.open("/cluster"), `href="`+path+`"`)
 	wantParts(t, s.open(path), "Remove server n3?", "If it is only off, just start it", "Two servers will remain")
-	wantParts(t, s.open("/admin/servers/n2-bb/remove"), "This server still runs.")
+	wantParts(t, s.open("/admin/servers/n2-bb/remove"), "This server is still running.")
 
 	s.node.set(func(n *fakeNode) { n.changeErr = cluster.ErrQuorumAtRisk })
 	wantParts(t, s.press(path), "Start or add other servers first.")

@@ -103,12 +103,12 @@ func TestSinglePCShowsThatAllIsWell(t *testing.T) {
 	t.Parallel()
 	pc := newSinglePC(t)
 	page := pc.open(adminID, "/cluster")
-	wantCalm(t, page, "verdict", "good: All is well Check-ins are saved on this PC. There is none yet.")
+	wantCalm(t, page, "verdict", "good: All is well Check-ins are saved on this PC. None yet.")
 	wantCalm(t, page, "backup", "good: Backed up Latest: today at 02:58, to another disk.")
-	wantCalm(t, page, "disk", "good: Enough room 68 GB free")
-	wantCalm(t, page, "clock", "good: The time is right 06:58, as a time server confirms")
+	wantCalm(t, page, "disk", "good: Enough disk space 68 GB free")
+	wantCalm(t, page, "clock", "good: The time is right 06:58, confirmed by a time server")
 	wantParts(t, page, `<p class="name">Server</p>`, `data-poll="/cluster/pc"`, "Add a spare PC",
-		`href="/admin/queue"`, `href="/online"`, `data-poll="/admin/servers/list"`, "The PC does not answer")
+		`href="/admin/queue"`, `href="/online"`, `data-poll="/admin/servers/list"`, "The PC is not responding")
 	wantAbsent(t, page, "cluster.js", "/assets/cluster", "data-warning", "/cluster/transfer")
 	wantParts(t, pc.open(adminID, "/admin/settings"), "<strong>Server</strong>")
 
@@ -116,7 +116,7 @@ func TestSinglePCShowsThatAllIsWell(t *testing.T) {
 	pc.clock.Advance(10 * time.Minute)
 	pc.want(pc.do(budiID, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")
 	pc.clock.Advance(10 * time.Minute)
-	const saved = "good: All is well Check-ins are saved on this PC. The last one came "
+	const saved = "good: All is well Check-ins are saved on this PC. The last one was "
 	wantCalm(t, pc.open(adminID, "/cluster/pc"), "verdict", saved+"at 07:08.")
 
 	pc.clock.Advance(18 * time.Hour)
@@ -139,15 +139,15 @@ var pcStates = []struct {
 	},
 	{
 		name: "low disk", ofStatus: func(s *cluster.Status) { s.Nodes[0].DiskFree = 900e6 },
-		verdict: "warn: The disk is nearly full Check-ins go on. " +
+		verdict: "warn: The disk is nearly full Check-ins are working. " +
 			"Delete other files from this PC, before it refuses check-ins. See how",
-		row: "disk", want: "warn: Little room 900 MB free",
+		row: "disk", want: "warn: Low disk space 900 MB free",
 	},
 	{
 		name: "full disk", ofStatus: func(s *cluster.Status) { s.Nodes[0].DiskLow, s.Nodes[0].DiskFree = true, 100e6 },
 		verdict: "bad: The disk is full New check-ins are refused, and earlier ones stay saved. " +
 			"Delete other files from this PC. See how",
-		row: "disk", want: "bad: No room 100 MB free",
+		row: "disk", want: "bad: Disk full 100 MB free",
 	},
 	{
 		name: "no time source", ofStatus: func(s *cluster.Status) { s.Time.Trust = siteclock.ByMachine },
@@ -156,13 +156,13 @@ var pcStates = []struct {
 	{
 		name:     "time of a person",
 		ofStatus: func(s *cluster.Status) { s.Time.Trust, s.Time.Machine = siteclock.ByPerson, s.Time.Time+3_600_000 },
-		verdict: "warn: The clock of this PC is off Check-ins go on. " +
+		verdict: "warn: The clock of this PC is off Check-ins are working. " +
 			"Set it, because hadir may follow it after a restart. See the clock",
 		row: "clock", want: "plain: The time was set by an admin 23 Nov 2026, 06:58",
 	},
 	{
 		name: "time in doubt", ofStatus: resetClock, verdict: resetVerdict,
-		row: "clock", want: "bad: The time is in doubt This PC shows 1 Jan 2010, 07:00",
+		row: "clock", want: "bad: The time may be wrong This PC shows 1 Jan 2010, 07:00",
 	},
 	{
 		name: "backup while the time is in doubt", ofStatus: resetClock, verdict: resetVerdict,
@@ -189,9 +189,9 @@ var pcStates = []struct {
 	},
 	{
 		name: "damage", ofStatus: func(s *cluster.Status) { s.Nodes[0].Damaged = true },
-		verdict: "bad: This PC has damaged data Check-ins go on. " +
+		verdict: "bad: This PC has damaged data Check-ins are working. " +
 			"Check its disk, and keep the earlier backups. See what to do",
-		row: "checkins", want: "good: Check-ins are saved on this PC There is none yet.",
+		row: "checkins", want: "good: Check-ins are saved on this PC None yet.",
 	},
 	{
 		name: "no backup yet", ofBackups: func(r *backup.Report) { *r = backup.Report{Node: r.Node} },
@@ -199,7 +199,7 @@ var pcStates = []struct {
 	},
 	{
 		name: "backup beside the data", ofBackups: func(r *backup.Report) { r.SameDisk = true },
-		verdict: "warn: The backups are only on the same disk as the data Check-ins go on. " +
+		verdict: "warn: The backups are only on the same disk as the data Check-ins are working. " +
 			"Choose a USB disk, or add a server. Choose a folder",
 		row: "backup", want: "warn: Backed up Latest: today at 02:58, to the same disk as the data.",
 	},
@@ -223,14 +223,14 @@ var pcStates = []struct {
 	{
 		name:      "backup disk unplugged",
 		ofBackups: func(r *backup.Report) { r.Good, r.Fault = clocktest.Start.AddDate(0, 0, -3), backup.ErrMissing },
-		verdict: "bad: No backup for two days or more Check-ins go on. The backup disk or folder is missing. " +
-			"Plug the disk in and mount it, or choose another place. Open the backups",
+		verdict: "bad: No backup for two days or more Check-ins are working. The backup disk or folder is missing. " +
+			"Plug the disk in and mount it, or choose another location. Open the backups",
 		row: "backup", want: "warn: Backups need attention Latest: 20 Nov 2026 at 06:58, to another disk.",
 	},
 }
 
 const (
-	stoppedRow   = "bad: Check-ins are not recorded now There is none yet."
+	stoppedRow   = "bad: Check-ins are not being recorded None yet."
 	stuckVerdict = "bad: This PC is not recording check-ins Earlier ones stay saved. " +
 		"If that lasts, check its disk and restart it. See what to do"
 	resetVerdict = "bad: The server's clock is wrong: it shows 1 Jan 2010, before the last stored data " +
@@ -254,7 +254,7 @@ func TestSinglePCShowsEachStateOnce(t *testing.T) {
 			case tt.verdict != "":
 				wantCalm(t, page, "verdict", tt.verdict)
 			case tt.row == "backup":
-				wantParts(t, page, "<h1>All is well, but for the backup</h1>")
+				wantParts(t, page, "<h1>All is well, except the backup</h1>")
 			default:
 				wantParts(t, page, "<h1>All is well</h1>")
 			}
@@ -314,7 +314,7 @@ func TestSinglePCShowsFurtherFindingsBelowTheWorst(t *testing.T) {
 	pc.node.set(func(n *fakeNode) { n.incomplete = incomplete.SetAside })
 
 	page := pc.open(adminID, "/cluster")
-	wantCalm(t, page, "verdict", "bad: No backup for two days or more Check-ins go on. Open the backups")
+	wantCalm(t, page, "verdict", "bad: No backup for two days or more Check-ins are working. Open the backups")
 	for _, key := range []string{"pc_backup", "pc_disk_low", "set_aside"} {
 		if n := strings.Count(page, `data-warning="`+key+`"`); n != 1 {
 			t.Errorf("the page has %s %d times", key, n)

@@ -82,13 +82,13 @@ func TestRepeaterIsNoProblemOfThePromotion(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/promotion", "on=2027-01-11&to.1=2&who=Ani", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/promotion", "repeat the year: Ani (X-1)", "!do not follow")
+	s.wantWords(adminID, "/admin/promotion", "repeat the year: Ani (X-1)", "!not moving up")
 	s.wantWords(adminID, "/admin/people/3", "!Change that")
 
 	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-12-01"}`)
 	s.wantWords(adminID, "/admin/promotion", "Citra Stays in X-1")
 	s.form(adminID, "/admin/promotion/strays", "pick.5=on&repeat=on", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/promotion", "Ani (X-1), Citra (X-1)", "!do not follow")
+	s.wantWords(adminID, "/admin/promotion", "Ani (X-1), Citra (X-1)", "!not moving up")
 }
 
 func TestLeaverGetsALastDayAndCanReturn(t *testing.T) {
@@ -112,7 +112,7 @@ func TestLeaverGetsALastDayAndCanReturn(t *testing.T) {
 	s.form(adminID, path, "active=true&pick.1=on&since=2026-11-26", http.StatusSeeOther)
 	s.wantPupilsOn(1, "2026-11-26", aniID, budiID)
 	planned := s.form(adminID, path, leaves+"2026-11-30", http.StatusSeeOther)
-	s.wantWords(adminID, planned.Header.Get("Location"), "The account is still active", "!Activate again")
+	s.wantWords(adminID, planned.Header.Get("Location"), "The account is still active", "!Reactivate")
 	s.wantPupilsOn(1, "2026-12-01", budiID)
 }
 

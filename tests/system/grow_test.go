@@ -88,7 +88,7 @@ func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
 	first.foundSchool()
 	atFirst := first.signIn()
 	pupils := addPupils(t, atFirst, 300)
-	first.awaitPage("Only one server runs.")
+	first.awaitPage("Only one server is running.")
 	pairs := load.AllPairs(pupils)
 	growing := load.Start(load.Config{Rate: 10, URLs: []string{first.base}, StopTimeout: patience}, atFirst, pairs)
 	t.Cleanup(func() { growing.Stop() })
@@ -96,7 +96,8 @@ func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
 
 	token := first.createToken()
 	second.want(second.submit("/setup/join", "token", token[:40]), "This token is incomplete")
-	second.want(second.submit("/setup/join", "token", token[:40]+" \r\n"+token[40:]), "This server joins the school")
+	second.want(second.submit("/setup/join", "token", token[:40]+" \r\n"+token[40:]),
+		"This server is joining the school")
 	atSecond := second.signIn()
 	first.awaitPage("One server records, another keeps a copy.")
 	third.want(third.submit("/setup/join", "token", token), "Another server has used this token.")
@@ -134,7 +135,7 @@ func TestSchoolGrowsByTokensAndLosesItsFirstServer(t *testing.T) {
 
 	// The teacher replaces it.
 	fourth := start(3)
-	fourth.want(fourth.submit("/setup/join", "token", third.createToken()), "This server joins the school")
+	fourth.want(fourth.submit("/setup/join", "token", third.createToken()), "This server is joining the school")
 	atFourth := fourth.signIn()
 	second.awaitPage("It keeps a full copy.")
 	dead := regexp.MustCompile(`(?s)chip bad.*?href="(/admin/servers/[^"]+/remove)"`).FindStringSubmatch(page)

@@ -112,8 +112,8 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	if day == nil {
 		t.Fatal("the page of the child has no form for leave")
 	}
-	parent.want(parent.submit(child, "code", "sick", "text", "Demam", "first", day[1]), "The request is sent.")
-	teacher.want(teacher.open(class), "from a guardian")
+	parent.want(parent.submit(child, "code", "sick", "text", "Demam", "first", day[1]), "Sent to the homeroom teacher.")
+	teacher.want(teacher.open(class), "from a parent")
 	teacher.want(teacher.open(class), "Demam")
 
 	fathersKey := admin.fatherReportsWithoutASlip()

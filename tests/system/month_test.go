@@ -180,7 +180,7 @@ func (m *schoolMonth) liveDay() {
 	}
 
 	m.at(7, 12)
-	m.openAddress(sri).wantText("#summary", "2 classes not taken yet")
+	m.openAddress(sri).wantText("#summary", "2 rolls not taken yet")
 	m.phones[sri].wantNoGate()
 	m.checkIn(sri)
 	if m.today != illDay && m.today != illDay+1 {
@@ -195,8 +195,8 @@ func (m *schoolMonth) liveDay() {
 	case offlineDay:
 		m.takeRollOffline(missing)
 	case illDay, illDay + 1:
-		m.openAddress(dewi).wantText("main", bayu+" stands in for you today")
-		m.openAddress(bayu).wantText("main", "You stand in for "+dewi)
+		m.openAddress(dewi).wantText("main", bayu+" is covering for you today")
+		m.openAddress(bayu).wantText("main", "You are covering for "+dewi)
 		m.takeRoll(bayu, missing, "excused")
 		m.noteTeacher(dewi, "sick")
 	case illDay + 2:
@@ -265,12 +265,12 @@ func (m *schoolMonth) tapRoll(teacher, missing, why string) {
 func (m *schoolMonth) takeRollOffline(missing string) {
 	m.stop()
 	p := m.openAddress(dewi)
-	p.wantText("main", "The school's server does not respond")
+	p.wantText("main", "The school's server is not responding")
 	m.tapRoll(dewi, missing, "sick")
 	p.wantText(".roll", "Not sent yet")
 
 	m.at(12, 0)
-	m.openAddress(sri).wantText("#summary", "1 of 2 classes taken")
+	m.openAddress(sri).wantText("#summary", "1 of 2 rolls taken")
 	m.openAddress(dewi).wantText(".result", "Taken 07:1")
 	p.await(`document.querySelector("#unsent").hidden`)
 }
@@ -299,7 +299,7 @@ func (m *schoolMonth) admitPupil() {
 	m.admin.open(m.base + "/admin/people/import")
 	m.importPeople("nama,nis,kelas\n" + newPupil + ",269999,Kelas 4\n")
 	m.truth[newPupil] = "H"
-	m.openAddress(sri).wantText("#summary", "1 pupil is not taken")
+	m.openAddress(sri).wantText("#summary", "1 pupil not marked")
 
 	p := m.openAddress(dewi)
 	p.await(`!document.querySelector("#untaken")`) // The class is taken.
@@ -402,7 +402,7 @@ func (m *schoolMonth) wantNamesToLeave() {
 	m.phones[dewi].open("about:blank")
 	m.stop()
 	m.shift += 7*24*time.Hour + time.Minute
-	m.openAddress(dewi).wantText("main", "This phone has no roll for now")
+	m.openAddress(dewi).wantText("main", "This phone has no roll for this session")
 	m.phones[dewi].await("!" + hasNames)
 }
 

@@ -45,7 +45,7 @@ func (p *pc) records() string {
 func (p *pc) confirmCopy() {
 	p.t.Helper()
 	p.want(p.open("/admin"), "This is a copy")
-	p.want(p.submit("/admin/restored"), "Go on with the list")
+	p.want(p.submit("/admin/restored"), "Continue with the list")
 }
 
 func TestNightlyFileAndSheetRestoreTheSchoolDespiteCrashes(t *testing.T) {

@@ -248,7 +248,7 @@ func (m *morning) outage() {
 	}
 	m.passTo(8, 0)
 	m.awaitNotices(url.Values{"state": {"held"}}, queuedUntil)
-	m.awaitPage("/desk/messages", "Server w3 does not answer", "Front gate has been silent")
+	m.awaitPage("/desk/messages", "Server w3 is not responding", "Front gate has been offline")
 
 	m.setClock(8, 2)
 	m.answer(gatewaytest.Down)
@@ -267,9 +267,9 @@ func (m *morning) outage() {
 }
 
 func (m *morning) failingGateway() {
-	m.awaitPage("/desk", "27 messages wait for the gateway", "cannot be reached")
+	m.awaitPage("/desk", "27 messages are waiting for the gateway", "cannot be reached")
 	m.answer(gatewaytest.Limit)
-	m.awaitPage("/desk", "27 messages wait for the gateway", "asks for a pause")
+	m.awaitPage("/desk", "27 messages are waiting for the gateway", "is limiting")
 	m.awaitPage("/admin/queue", "message is being retried: limit")
 	m.t.Logf("the gateway has failed %d attempts", m.gateway.Attempts())
 }

@@ -226,7 +226,7 @@ func ofAdmins(s *source) map[string]values {
 		"lacks.*":     s.from("school/people", "Lack"),
 		"skip.*":      s.from("school/people", "Skip"),
 		"owner.*":     groups.and(s.among(rules, "person")),
-		"of.*.*":      groups.joined(s.among(templates, "member teacher members teachers counts add delete")),
+		"of.*.*":      groups.joined(s.among(templates, "member teacher members teachers counts add remove delete")),
 
 		"field.*":        fields.and(roster.Fields(), s.among(templates, "row")),
 		"flaw.*":         s.from("school/imports/calendar", "Code").but("table").and(s.among(pages, "known upload")),

@@ -215,7 +215,7 @@ const released = `
 	people#password-slips people#passwords people#roles-and-numbers phones#decide-a-phones-time phones#the-first-time
 	phones#without-a-signal recap school-year#a-new-school-year staff#the-timesheet`
 
-// moved has the present address of each released section that has left its page.
+// moved has the present address of each released section that has left its page or has a new heading.
 var moved = map[string]string{
 	"desks#my-class":               "homeroom",
 	"desks#the-roll-call":          "homeroom#the-roll-call",
@@ -224,6 +224,10 @@ var moved = map[string]string{
 	"desks#the-overview":           "principal#the-overview",
 	"parents#the-hold":             "messages#the-hold",
 	"parents#the-gateway":          "messages#the-gateway",
+	"counsellor#pupils-at-risk":    "counsellor#pupils-needing-attention",
+	"desks#one-note-for-many":      "desks#group-leave",
+	"parents#guardians":            "parents#contact-details",
+	"parents#the-guardians-link":   "parents#the-parents-link",
 }
 
 // A browser shows the top of a page that lacks the anchor, so the opening must link to a section that has moved.

@@ -64,3 +64,11 @@ func TestFaultOfATranslationIsNamed(t *testing.T) {
 		t.Errorf("another order of values, and a mistake without English: %v", err)
 	}
 }
+
+func TestFillDoesNotDoubleAFullStop(t *testing.T) {
+	for name, want := range map[string]string{"Sri": "By Sri. Thanks.", "Sri, M.Pd.": "By Sri, M.Pd. Thanks."} {
+		if got := Fill("By {0}. Thanks.", []any{name}); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -110,6 +110,7 @@ func (l Language) Decimal(n float64) string {
 }
 
 // Fill replaces {0}, {1} and so on in a text by the values. It leaves other placeholders, such as {name}.
+// A value that ends in a full stop, such as "Sri, M.Pd.", absorbs a full stop that follows it.
 func Fill(text string, values []any) string {
 	if len(values) == 0 {
 		return text
@@ -125,6 +126,9 @@ func Fill(text string, values []any) string {
 		if i, err := strconv.ParseUint(digits, 10, 8); err == nil && int(i) < len(values) {
 			fmt.Fprint(&b, values[i])
 			text = rest
+			if strings.HasSuffix(b.String(), ".") {
+				text = strings.TrimPrefix(rest, ".")
+			}
 		} else {
 			b.WriteByte('{')
 			text = after

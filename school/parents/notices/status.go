@@ -87,6 +87,13 @@ func (t ContactStatus) MaySend() bool {
 	return t.Status == StatusFailed || (t.Status == StatusHeld && !isOff)
 }
 
+// WasEnteredLate reports whether no message was sent because the absence was entered after the message's deadline. For
+// example, a teacher enters Monday's roll call on Thursday.
+func (t ContactStatus) WasEnteredLate() bool {
+	n := t.Message()
+	return n.State == attendance.NoticeExpired && !n.Retracts && n.Due >= n.Expires
+}
+
 // DoubtsNumber reports whether a person should check the guardian's number: there is none, or it may have caused a
 // failure.
 func (t ContactStatus) DoubtsNumber() bool {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/names"
@@ -26,6 +27,19 @@ func PeriodName(days attendance.DayRange, l sheet.Language) string {
 		return l.Month(days.Since.Time())
 	}
 	return l.Date(days.Since.Time()) + " – " + l.Date((days.Until - 1).Time())
+}
+
+// Heading returns the selected period as a page shows it. A whole semester is named with its school year, such as
+// "Semester 2, 2026/2027". Files use [PeriodName].
+func (sel Selection) Heading(l sheet.Language) string {
+	if sel.Days != Semester(sel.Days.Since) {
+		return PeriodName(sel.Days, l)
+	}
+	year, month, _ := sel.Days.Since.Time().Date()
+	if month == time.January {
+		return l.Text("recap.semester.second", year-1, year)
+	}
+	return l.Text("recap.semester.first", year, year+1)
 }
 
 // RulesNote names an edition of the rules, or returns "" for the present one. It explains why a closed sheet may differ

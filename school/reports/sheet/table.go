@@ -80,7 +80,7 @@ type Signature struct {
 }
 
 // NameOnLines returns the name with each NIP on a line of its own.
-func (s Signature) NameOnLines() string { return strings.ReplaceAll(s.Name, ", NIP ", ",\nNIP ") }
+func (s Signature) NameOnLines() string { return strings.ReplaceAll(s.Name, ", NIP ", "\nNIP ") }
 
 // Rows returns the rows. It reuses the slice, so a row is valid until the next one.
 func (t Table) Rows() iter.Seq[[]Cell] {

@@ -127,7 +127,7 @@ test("a loss of the leader does not get the figure of an older failure", () => {
   const show = page();
   show({ now: 12_000, up: "n1 n2", leader: "n1" });
   show({ now: 20_000, up: "n1 n2 n3", leader: "n1" });
-  expect(show({ now: 9_000_000, up: "n1 n2 n3" })).toMatchObject({ figure: "", outcome: expect.stringContaining("elect a leader") });
+  expect(show({ now: 9_000_000, up: "n1 n2 n3" })).toMatchObject({ figure: "", outcome: expect.stringContaining("are electing a leader") });
 });
 
 test("a transfer is not the failover of a node that has long been down", () => {
@@ -161,7 +161,7 @@ test("a node that answers the page but has lost the others is no spare", () => {
     return show(state);
   };
   const cut = lasting({ now: 14_000, up: "n1 n2 n3", leader: "n1", nodes: { n3: { reachable: false } }, more: { stale: true } });
-  expect([cut.roles, cut.outcome]).toEqual(["leader follower alone", "n3 lost the others. n1 is recording. Check-ins work, with no server to take over."]);
+  expect([cut.roles, cut.outcome]).toEqual(["leader follower alone", "n3 lost contact. n1 is recording. Check-ins work, with no server to take over."]);
   const apart = { reachable: false };
   const split = lasting({ now: 14_000, up: "n1 n2 n3", nodes: { n1: apart, n2: apart, n3: apart }, more: { stale: true } });
   expect([split.roles, split.outcome.slice(0, 36)]).toEqual(["alone alone alone", "The servers cannot reach each other."]);
