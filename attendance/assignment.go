@@ -6,10 +6,10 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Target is to whom a schedule is assigned. A higher one takes precedence.
+// Target is the scope of a schedule assignment. A higher value takes precedence.
 type Target uint8
 
-// The targets.
+// Assignment targets.
 const (
 	ToSite Target = iota + 1
 	ToGroup
@@ -21,14 +21,15 @@ func (t Target) String() string { return nameOf(targetNames, t) }
 
 var targetNames = map[Target]string{ToSite: "site", ToGroup: "group", ToPerson: "person"}
 
-// ClassWeek is what a fact about a department does to the week of those members who are in a class. The values are
-// append-only.
+// ClassWeek specifies whether a department's schedule or special day overrides the class schedule of members who are
+// also in a class. The values are append-only.
 type ClassWeek uint8
 
-// The effects. The zero value, which all facts from below HoursLevel have, replaces the week as a class's fact does.
+// ClassWeek values. With the zero value, which all facts from below HoursLevel have, a department's fact applies in the
+// same way as a class's fact.
 const (
-	KeepClass    ClassWeek = 1 // as for a club: the fact applies only to members without a class
-	ReplaceClass ClassWeek = 2 // as for a work placement: an assignment also beats that of the class
+	KeepClass    ClassWeek = 1 // the fact applies only to members without a class, as for a club
+	ReplaceClass ClassWeek = 2 // an assignment overrides the class's assignment, as for a work placement
 )
 
 func (w ClassWeek) check(groups []uint64) error {
@@ -46,7 +47,8 @@ func (w ClassWeek) chosen() ClassWeek {
 	return w
 }
 
-// Assignment applies a schedule to a user, to the members of a group or, without either, to the site.
+// Assignment applies a schedule to a user or to the members of a group. If both ids are 0, it applies to the whole
+// site.
 type Assignment struct {
 	ScheduleID, GroupID, UserID uint64
 	DayRange

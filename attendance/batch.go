@@ -14,15 +14,16 @@ const (
 	MaxBatchGroups = 100
 )
 
-// PutBatch creates, changes or deletes one note for many people, in one decision. Each person has a [Note] with its
-// own id and events, and all notes of a batch are equal but for the person. The last event is the decision.
+// PutBatch is the command that atomically creates, changes or deletes the same note for many people. Each person gets a
+// [Note] with its own id and events, and the notes differ only in the user. The last event is the decision.
 type PutBatch struct {
 	ID     uint64 // see Note.Batch; 0 creates a batch
 	Seq    uint64 // the command is refused if a note of the batch was changed after this event
 	Note   Note   // without a user; zero with Delete
 	Delete bool
 
-	// The people of a new batch, each list ascending. The receiving node finds the Members of the Groups.
+	// Users, Groups and Members select the people of a new batch. Each list is ascending. The receiving node expands
+	// Groups into Members.
 	Users, Groups, Members []uint64
 }
 

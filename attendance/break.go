@@ -2,14 +2,15 @@ package attendance
 
 import "github.com/hadir-school/hadir/attendance/invalid"
 
-// Break is a time of a day that is deducted from the hours worked. No letter depends on it. The zero value is none.
+// Break is a part of the day that is deducted from the hours worked. It does not affect attendance codes. The zero
+// value means no break.
 type Break struct{ Start, End Minute }
 
-// Breaks has the break of each weekday, Monday first.
+// Breaks contains the break of each weekday, Monday first.
 type Breaks [7]Break
 
-// BreakAmong returns the break that two typed times mean on a day with some sessions. In a night from 22:00 to 06:00,
-// 01:00 to 01:30 is 25:00 to 25:30.
+// BreakAmong converts two clock times to a break on a day with the given sessions. For example, in a session from 22:00
+// to 06:00, 01:00–01:30 becomes 25:00–25:30.
 func BreakAmong(sessions []Hours, start, end Minute) Break {
 	day := Extent(sessions)
 	return Break{day.During(start), day.During(end)}
@@ -23,8 +24,8 @@ func Extent(sessions []Hours) Hours {
 	return Hours{Start: sessions[0].Start, End: sessions[len(sessions)-1].End}
 }
 
-// Within returns the break if it lies within a day with some sessions, or else none. A break from 12:00 to 13:00 is
-// none on a Friday that ends at 11:00 or at 12:30.
+// Within returns b if it lies entirely within the [Extent] of the sessions, and the zero value otherwise. For example,
+// a break from 12:00 to 13:00 does not apply on a Friday that ends at 11:00 or at 12:30.
 func (b Break) Within(sessions []Hours) Break {
 	if day := Extent(sessions); day.Start <= b.Start && b.Start < b.End && b.End <= day.End {
 		return b
@@ -32,7 +33,7 @@ func (b Break) Within(sessions []Hours) Break {
 	return Break{}
 }
 
-// Within returns the breaks that lie within their days of a week.
+// Within applies [Break.Within] to each day of the week.
 func (all Breaks) Within(week Week) Breaks {
 	for i, b := range all {
 		all[i] = b.Within(week[i])
@@ -47,7 +48,8 @@ func (v *Version) checkBreaks() error {
 	return nil
 }
 
-// Break returns the break of the person on a day. Special hours keep that of the weekday if it lies within them.
+// Break returns the person's break on a day. On a special day, the weekday's usual break applies if it lies within the
+// special hours.
 func (f *JudgeInput) Break(day Day) Break {
 	v := f.Version(day)
 	if v == nil {

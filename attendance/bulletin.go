@@ -5,18 +5,18 @@ import (
 	"errors"
 )
 
-// Topic is what a bulletin reports. A bulletin is a [Notice] that reports something other than a letter, and so has no
-// hold and no retraction. The values are append-only, and 0 stands for a notice about a letter.
+// Topic is the subject of a bulletin. A bulletin is a [Notice] about something other than an attendance code, so it is
+// never held back or retracted. The values are append-only, and 0 denotes a notice about an attendance code.
 type Topic uint8
 
-// The topics.
+// Bulletin topics.
 const (
 	RequestTopic   Topic = 1 // a request for leave has come through the guardians' link
 	ArrivalTopic   Topic = 2
 	DepartureTopic Topic = 3
 	SentHomeTopic  Topic = 4 // the pupil was sent home ill
-	KeyTopic       Topic = 5 // a guardian has asked for a link that opens the guardians' pages once
-	StayedTopic    Topic = 6 // the entry that SentHomeTopic has reported was taken back
+	KeyTopic       Topic = 5 // a guardian has requested a one-time link to the guardians' pages
+	StayedTopic    Topic = 6 // the entry reported under SentHomeTopic was withdrawn
 )
 
 // String returns the name used in the API.
@@ -27,7 +27,7 @@ var topicNames = map[Topic]string{
 	KeyTopic: "key", StayedTopic: "sent_home_retracted",
 }
 
-// IsBulletin reports whether the key is that of a bulletin.
+// IsBulletin reports whether k identifies a bulletin; see [Topic].
 func (k NoticeKey) IsBulletin() bool { return k.Topic != 0 }
 
 func (n Notice) checkBulletin() error {
@@ -39,18 +39,19 @@ func (n Notice) checkBulletin() error {
 	)
 }
 
-// Choice is whether a guardian wants a bulletin at each arrival and departure. Only the guardian changes it, and it
-// ends with the number.
+// Choice is a guardian's subscription to messages about each arrival and departure. Only the guardian can change it. It
+// is reset when the guardian's phone number changes.
 type Choice struct {
 	Arrivals bool
-	Day      Day   // on which Arrivals was last set
-	Starts   uint8 // how often it was set on that day
+	Day      Day   // the day on which Arrivals was last enabled
+	Starts   uint8 // how often Arrivals was enabled on that day
 }
 
-// MaxDailyStarts bounds Choice.Starts, and so the events that the holder of a link can cause.
+// MaxDailyStarts limits Choice.Starts, and thereby the number of events that the holder of a link can cause.
 const MaxDailyStarts = 5
 
-// With returns the choice after a start or a stop. ok is false after too many starts; a stop is always possible.
+// With returns the choice after subscribing or unsubscribing. ok is false if subscribing would exceed MaxDailyStarts.
+// Unsubscribing always succeeds.
 func (c Choice) With(arrivals bool, today Day) (next Choice, ok bool) {
 	switch {
 	case !arrivals || c.Arrivals:

@@ -292,8 +292,8 @@ func items[T any](c codec, list *[]T, maxLen uint64, canon func(*T, codec)) {
 	}
 }
 
-// EncodeRow returns the canonical encoding, with layout version 1, of the fields that the pointers
-// refer to. An array is given as a slice.
+// EncodeRow returns the canonical encoding of the fields, with layout version 1. Pass each field as a pointer, and an
+// array as a slice.
 func EncodeRow(fields ...any) []byte {
 	return encode(func(c codec) {
 		c.version()
@@ -301,7 +301,7 @@ func EncodeRow(fields ...any) []byte {
 	})
 }
 
-// DecodeRow sets the fields that EncodeRow has encoded. Those after the first error are zero.
+// DecodeRow decodes the result of EncodeRow into the fields. After an error, the remaining fields are set to zero.
 func DecodeRow(b []byte, fields ...any) error {
 	r := NewReader(b)
 	c := codec{r: r}
@@ -316,9 +316,8 @@ type Hash [sha256.Size]byte
 // String returns the hash in hexadecimal.
 func (h Hash) String() string { return fmt.Sprintf("%x", h[:]) }
 
-// Chain returns the chain hash after an event. It covers the event's bytes, of personal data only the
-// hash, and through prev all earlier events: nodes with equal chain hashes at one seq have the same
-// history.
+// Chain returns the chain hash after an event. It covers the event's bytes and, through prev, all earlier events, so
+// nodes with the same chain hash at the same seq have the same history. Personal data is included only as a hash.
 func Chain(prev Hash, event []byte) Hash {
 	h := sha256.New()
 	h.Write([]byte("hadir-chain-1"))
@@ -332,9 +331,9 @@ func Chain(prev Hash, event []byte) Hash {
 // BodyHash is the part of a SHA-256 hash that is stored with an idempotency key.
 type BodyHash [16]byte
 
-// BodyHash returns the hash of what the key protects: the operation and the fields that the client
-// chose. Fields that the receiving node adds (time of receipt, salted password hashes, generated
-// secrets) are excluded, so that a retry has the same hash.
+// BodyHash returns the hash that detects the reuse of an idempotency key for a different request. It covers the
+// operation and the fields that the client chose. Fields that the receiving node adds (time of receipt, salted password
+// hashes, generated secrets) are excluded, so that a retry has the same hash.
 func (c Command) BodyHash() BodyHash {
 	w := NewWriter(make([]byte, 0, 128))
 	w.String("hadir-body-1")
@@ -507,7 +506,7 @@ func (u User) Encode() []byte { return encode(u.canon) }
 // DecodeUser reads what Encode wrote.
 func DecodeUser(b []byte) (User, error) { return decode(b, (*User).canon) }
 
-// DecodeRole returns the role of what DecodeUser reads. It allocates nothing.
+// DecodeRole reads only the role from an encoded user. It does not allocate.
 func DecodeRole(b []byte) (Role, error) {
 	r := Reader{b: b}
 	r.Uint() // version

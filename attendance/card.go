@@ -32,24 +32,24 @@ func (id Identifier) IsLongCard() bool {
 	return id.Kind == Card && strings.HasPrefix(id.Value, longPrefix)
 }
 
-// CardFormat is how a reader writes the number of a card.
+// CardFormat is the format in which a card reader outputs card numbers.
 type CardFormat string
 
-// The formats.
+// Card formats.
 const (
-	UntestedFormat  CardFormat = "untested" // Hex for eight characters, else as a person writes it
+	UntestedFormat  CardFormat = "untested" // Hex for eight hex digits; otherwise parsed like manual input
 	Decimal         CardFormat = "decimal"
 	DecimalReversed CardFormat = "decimal_reversed"
 	Hex             CardFormat = "hex"
 	HexReversed     CardFormat = "hex_reversed"
 
 	// The formats below are known from LongCardLevel on.
-	DecimalTail CardFormat = "decimal_tail" // of a card of five bytes, only the last four count
+	DecimalTail CardFormat = "decimal_tail" // only the last four bytes of a five-byte card are used
 	HexTail     CardFormat = "hex_tail"
 	Wiegand     CardFormat = "wiegand" // 18824910 for 188,24910
 )
 
-// CardFormats returns the formats that a test card can reveal in a cluster at a command level, the plainest first.
+// CardFormats returns the formats that scanning a test card can detect at a command level, simplest first.
 func CardFormats(level uint32) []CardFormat {
 	formats := []CardFormat{Decimal, DecimalReversed, Hex, HexReversed}
 	if level >= LongCardLevel {
@@ -69,7 +69,8 @@ func (f CardFormat) IsReversed() bool { return f == DecimalReversed || f == HexR
 // IsHex reports whether f reads digits as hexadecimal.
 func (f CardFormat) IsHex() bool { return f == Hex || f == HexReversed || f == HexTail }
 
-// Parse returns the card that a reader has written, or an invalid.Field named card. An unknown format reads no card.
+// Parse parses the output of a card reader. It returns an invalid.Field named card if the text is malformed or the
+// format is unknown.
 func (f CardFormat) Parse(text string) (Identifier, error) {
 	id := Identifier{Card, storedCard(f.number(BareCard(text)))}
 	if id.Value == "" {
@@ -112,8 +113,8 @@ func (f CardFormat) number(text string) []byte {
 	return evidentCard(text)
 }
 
-// Writes reports whether a reader of this format can have written a text. Parse also reads texts that show a format
-// of their own.
+// Writes reports whether text is valid output of a reader with this format. Parse is more lenient: it also accepts text
+// whose format is evident, such as a number with the prefix 0x.
 func (f CardFormat) Writes(text string) bool { return f.ownCard(BareCard(text)) != nil }
 
 // ownCard reads a text in the format of a tested reader.

@@ -6,36 +6,38 @@ import (
 	"strconv"
 )
 
-// LostReceipt stands for a time of receipt that was in doubt below DoubtLevel. It is in the future, so it leads to a
-// review.
+// LostReceipt replaces an unreliable time of receipt below DoubtLevel, where CheckIn.InDoubt is unavailable. It lies in
+// the future, so the check-in is sent to review.
 const LostReceipt = MaxMillis
 
 // CheckIn records an arrival or a departure.
 type CheckIn struct {
 	UserID       uint64
-	Badge        Identifier // a card or a PIN from a device, instead of UserID: the state machine finds its holder
+	Badge        Identifier // a card or PIN read by a device, instead of UserID; the state machine finds its holder
 	Kind         Kind
-	BySchedule   bool // of a badge: the state machine takes the direction from its holder, and Kind is only an estimate
+	BySchedule   bool // for a badge: the holder's schedule determines the direction; Kind is an estimate
 	Location     Location
 	ClientTime   Millis // evidence only, unless HasOwnTime; 0 if the client sent none
 	Offline      bool   // the client stored the check-in at ClientTime and sent it later
-	ClaimTrusted bool   // the receiving node vouches for ClientTime, as it does for a kiosk
+	ClaimTrusted bool   // the receiving node trusts ClientTime, as it does for a kiosk
 
-	// What the receiving node has verified. The idempotency key does not protect it, because a retry may differ.
+	// The receiving node sets the following evidence. It is excluded from the body hash, because it may differ in a
+	// retry.
 	Place    Placement
-	GateCode bool    // a fresh one came with the user's own check-in
-	Phone    PhoneID // that signed the user's own check-in
-	Session  Span    // of a claim, from [JudgeInput.SessionSpan]; zero if it is not known
-	OnlineAt Millis  // of a claim: a request of its sender between ClientTime and the receipt; 0 if none is known
+	GateCode bool    // the user's own check-in included a fresh gate code
+	Phone    PhoneID // the phone that signed the user's own check-in
+	Session  Span    // for a claim: the result of [JudgeInput.SessionSpan]; zero if unknown
+	OnlineAt Millis  // for a claim: when its sender was online between ClientTime and receipt; 0 if unknown
 
-	FromOutside bool // it has come from the internet, through a tunnel
+	FromOutside bool // the check-in came from the internet, through a tunnel
 
-	// Time of receipt. The idempotency key does not protect it, because a retry is older.
+	// The following fields describe the time of receipt. They are excluded from the body hash, because a retry has a
+	// different age.
 	Age        Millis // monotonic time from receipt to proposal
 	WallClock  bool   // a restart of the node lost the age: ReceivedAt is used instead
 	ReceivedAt Millis // wall clock of the receiving node
-	InDoubt    bool   // that clock may have been wrong: a person decides, unless HasOwnTime
-	Recorded   bool   // waited in an outbox: the client has the response "recorded"
+	InDoubt    bool   // ReceivedAt may be wrong, so the check-in needs a review unless HasOwnTime
+	Recorded   bool   // the check-in was queued in an outbox, and the client got the response "recorded"
 }
 
 // HasOwnTime reports whether the check-in counts at ClientTime instead of its receipt.
@@ -48,8 +50,8 @@ func (b CheckIn) describesClaim() bool { return b.Session != Span{} || b.OnlineA
 // ByBadge reports whether the check-in has a badge instead of a user.
 func (b CheckIn) ByBadge() bool { return b.Badge.Kind != 0 }
 
-// Subject returns the same number for all check-ins of a user, and another one for all of a badge. It is 0 for neither.
-// Two badges may share a number.
+// Subject returns a number that groups check-ins by user or, for a check-in by badge, by badge. Two badges may map to
+// the same number. It returns 0 if the check-in has neither a user nor a badge.
 func (b CheckIn) Subject() uint64 {
 	if !b.ByBadge() {
 		return b.UserID
@@ -105,12 +107,12 @@ func (l Location) check() error {
 	return l.Point().check()
 }
 
-// Resolve decides a review.
+// Resolve is the command that accepts or rejects a check-in that awaits a review.
 type Resolve struct {
 	Seq    uint64
 	Accept bool
 	Note   string
-	At     Millis // at which an accepted check-in counts, if [Tap.TakesTime]; 0 keeps its time
+	At     Millis // new time for the accepted check-in, if [Tap.TakesTime]; 0 keeps its time
 }
 
 func (b Resolve) check() error {

@@ -5,11 +5,11 @@ import (
 	"sort"
 )
 
-// Claim is a check-in that a phone made without a connection, until a person accepts or rejects it.
+// Claim is an offline check-in from a phone that no reviewer has accepted or rejected yet.
 type Claim struct {
-	Seq       uint64 // of its event
+	Seq       uint64 // seq of the claim's event
 	Kind      Kind
-	At        Millis // by the phone's clock
+	At        Millis // claimed time, from the phone's clock
 	Delivered Millis
 
 	Remoteness Remoteness
@@ -19,19 +19,20 @@ type Claim struct {
 // MaxClaimAge is how long after its time a claim may reach a node.
 const MaxClaimAge Millis = 12 * 3_600_000
 
-// Span is the time from From up to before Until.
+// Span is the half-open time interval [From, Until).
 type Span struct{ From, Until Millis }
 
-// ClaimExpired reports whether a claim for a time has reached a node too late: after MaxClaimAge, or after the end of both
-// its day and its session. One that is less than W old is always in time.
+// ClaimExpired reports whether a claim dated at was received too late: more than MaxClaimAge later, or after both its
+// day and its session had ended. A claim that is younger than p.Window never expires. For example, a claim for 06:55
+// may be delivered until 18:55.
 func (p Params) ClaimExpired(level uint32, at, received Millis, session Span) bool {
 	day, _ := p.Zone.Day(at)
 	age := received - at
 	return age > MaxClaimAge || age >= p.Window && received >= max(p.Zone.StartFor(level, day+1), session.Until)
 }
 
-// SessionSpan returns the times around t at which a check-in of one kind is for the same session. Outside all
-// sessions, the span is the gap between them, within the day.
+// SessionSpan returns the interval around t in which all check-ins of the given kind belong to the same session. If t
+// is outside all sessions, it returns the gap between them, limited to the day.
 func (f *JudgeInput) SessionSpan(kind Kind, t Millis) Span {
 	day, _ := f.Zone.Day(t)
 	j := newJudge(f, day, t, nil)

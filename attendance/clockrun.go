@@ -7,23 +7,23 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// MaxClockRuns is the number of runs that the state keeps. A further one replaces the oldest.
+// MaxClockRuns is the maximum number of stored clock runs. Adding another drops the oldest.
 const MaxClockRuns = 8
 
-// MaxDrift is the difference of two clocks that drift explains.
+// MaxDrift is the largest difference between two clocks that is attributed to drift.
 const MaxDrift = 10 * MinuteMillis
 
-// ClockRun is a time in which the clock of the site has run without a restart or a step of more than MaxDrift. All its
-// times are wrong by the same amount, so a [Shift] covers at most one run.
+// ClockRun is an interval during which the cluster's clock ran without a restart or a step of more than MaxDrift. All
+// timestamps in a run have the same error, so a time correction ([Shift]) covers at most one run.
 type ClockRun struct {
-	First   uint64 // its first event
+	First   uint64 // seq of the run's first event
 	Began   Millis
-	After   Millis // the end of the run before it, by the clock of that one; for a start, the last stored time
-	IsStart bool   // it has begun with a start of the servers, and not with a step of the clock
-	Checked bool   // a time source or a person has vouched for its time
+	After   Millis // end of the previous run, by that run's clock; after a start, the last stored time
+	IsStart bool   // the run began with a start of the servers, not with a clock step
+	Checked bool   // a time source or a person has confirmed the time
 }
 
-// Step returns by how much the clock was set ahead at the beginning. It is 0 for a start.
+// Step returns how far the clock jumped when the run began. It is negative for a backward step, and 0 for a start.
 func (s ClockRun) Step() Millis {
 	if s.IsStart {
 		return 0
@@ -34,20 +34,21 @@ func (s ClockRun) Step() Millis {
 // IsBehind reports whether the servers have started with a time before the last stored one.
 func (s ClockRun) IsBehind() bool { return s.IsStart && s.Began < s.After-MaxDrift }
 
-// MayHaveStoodStill reports whether the clock has shown the day of the last stored time at a start, and is unchecked.
+// MayHaveStoodStill reports whether the clock may have stopped while the servers were off: they started on the same
+// date as the last stored time, and the time is unconfirmed.
 //
-// A PC with a flat battery is switched off on Monday at 15:20, and shows that time on Tuesday morning. A restart on
-// Monday looks the same.
+// For example, a PC with a flat battery is switched off on Monday at 15:20, and still shows that time on Tuesday
+// morning. This is indistinguishable from a restart on Monday.
 func (s ClockRun) MayHaveStoodStill(z Zone) bool {
 	before, _ := z.Day(s.After)
 	day, _ := z.Day(s.Began)
 	return s.IsStart && !s.Checked && !s.IsBehind() && day <= before
 }
 
-// Fields returns the fields of a stored row.
+// Fields returns pointers to the stored fields, for [EncodeRow] and [DecodeRow].
 func (s *ClockRun) Fields() []any { return []any{&s.First, &s.Began, &s.After, &s.IsStart, &s.Checked} }
 
-// ClockRuns are consecutive, the oldest first. The one in which a cluster was founded is not stored.
+// ClockRuns is a list of consecutive runs, oldest first. The run in which the cluster was founded is not stored.
 type ClockRuns []ClockRun
 
 // Current returns the last run, or the zero value.
@@ -58,14 +59,14 @@ func (all ClockRuns) Current() ClockRun {
 	return all[len(all)-1]
 }
 
-// Offer returns the offer to shift the run with an index. It must not be the current one.
+// Offer returns a proposed time correction that moves run i by the given amount. Run i must not be the current run.
 func (all ClockRuns) Offer(i int, by Millis) Shift {
 	s, next := all[i], all[i+1]
 	return Shift{First: s.First, Last: next.First - 1, Span: Span{s.Began, next.After + 1}, By: by, State: ShiftOffered}
 }
 
-// After returns the index of the run after the one that a shift is for, or -1. A shift for cards that a device has
-// kept from before a run is for none.
+// After returns the index of the run that follows the run corrected by s, or -1 if there is none. It also returns -1 if
+// s corrects card scans that a device had buffered from an earlier run.
 func (all ClockRuns) After(s Shift) int {
 	i := slices.IndexFunc(all, func(next ClockRun) bool { return next.First == s.Last+1 })
 	if i > 0 && s.Until <= all[i-1].Began {
@@ -74,7 +75,7 @@ func (all ClockRuns) After(s Shift) int {
 	return i
 }
 
-// PutClockRun begins a run of the clock. Without Began, it marks the current one as checked.
+// PutClockRun is the command that begins a clock run. If Began is 0, it marks the current run as checked instead.
 type PutClockRun struct{ ClockRun }
 
 // Op implements Body.

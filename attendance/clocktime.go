@@ -17,12 +17,13 @@ func ParseTypedMinute(s string) (Minute, bool) {
 // OnClock returns the time that a clock shows, such as 06:00 for 30:00.
 func (m Minute) OnClock() Minute { return m % DayMinutes }
 
-// EndAfter returns the end of a session from a typed time. An end before the start moves to the next day in two cases:
+// EndAfter converts a clock time that a user entered to the end of a session. An end before the start moves to the next
+// day in two cases:
 //
 //   - The session then lasts at most 12 hours. 14:00–02:00 ends at 26:00.
 //   - The session starts at 15:00 or later, and ends by noon. 16:00–07:00 ends at 31:00.
 //
-// Any other end stays as typed, so that Hours.Check refuses 07:00–02:15, a slip for 14:15.
+// Any other end is returned unchanged, so that [Hours.Check] rejects 07:00–02:15, a likely typo for 14:15.
 func EndAfter(start, end Minute) Minute {
 	const noon, evening = 12 * 60, 15 * 60
 	next := end + DayMinutes
@@ -32,8 +33,8 @@ func EndAfter(start, end Minute) Minute {
 	return end
 }
 
-// During returns the minute of the session that a typed time means. A time before the start moves to the next day if it
-// then falls within the session. In a session from 22:00 to 06:00, 00:30 becomes 24:30, and 21:00 stays 21:00.
+// During converts a clock time to a minute of the session. A time before the start moves to the next day if it then
+// falls within the session. In a session from 22:00 to 06:00, 00:30 becomes 24:30, and 21:00 stays 21:00.
 func (h Hours) During(m Minute) Minute {
 	if 0 <= m && m < h.Start && m+DayMinutes <= h.End {
 		return m + DayMinutes
@@ -41,10 +42,11 @@ func (h Hours) During(m Minute) Minute {
 	return m
 }
 
-// ArrivalAt returns the arrival that a typed time means, on the day that puts the arrival nearest to the session. In a
+// ArrivalAt converts a clock time to an arrival time, choosing the day that puts it nearest to the session. In a
 // session from 22:00 to 06:00, 00:20 becomes 24:20, and 19:00 stays 19:00.
 //
-// A corrected time is never negative. So in a session from 00:00 to 08:00, 23:55 of the evening before becomes 00:00.
+// A corrected time cannot be negative, so in a session from 00:00 to 08:00, 23:55 of the previous evening becomes
+// 00:00.
 func (h Hours) ArrivalAt(m Minute) Minute {
 	opens, next := h.Start+h.Opens, m+DayMinutes
 	switch {
@@ -56,12 +58,12 @@ func (h Hours) ArrivalAt(m Minute) Minute {
 	return m
 }
 
-// DepartureAt returns the departure that a typed time means. The time moves to the next day in two cases:
+// DepartureAt converts a clock time to a departure time. The time moves to the next day in two cases:
 //
-//   - The time is before the session opens, and on the next day less than 12 hours after the end. In a session from
+//   - It is before the session opens, and on the next day it is less than 12 hours after the end. In a session from
 //     07:00 to 14:15, 00:30 becomes 24:30.
-//   - On the next day the time is nearer to the end, and the session has not closed. In a session of 24 hours from
-//     07:00, 06:55 becomes 30:55.
+//   - On the next day it is nearer to the end, and the session has not closed. In a 24-hour session from 07:00, 06:55
+//     becomes 30:55.
 func (h Hours) DepartureAt(m Minute) Minute {
 	next := m + DayMinutes
 	beforeOpening := m < h.Start+h.Opens && next < h.End+maxOvertime

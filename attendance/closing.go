@@ -14,7 +14,7 @@ import (
 // MonthLayout is the form of a month in the API.
 const MonthLayout = "2006-01"
 
-// Month returns the days of the month that has the day.
+// Month returns the days of the month that contains d.
 func (d Day) Month() DayRange {
 	first := d - Day(d.Time().Day()-1)
 	return DayRange{first, DateOf(first.Time().AddDate(0, 1, 0))}
@@ -30,28 +30,29 @@ func ParseMonth(s string) (DayRange, bool) {
 	return first.Month(), first > 0
 }
 
-// MaxLines bounds the people of a closing, so that it fits in a command.
+// MaxLines is the maximum number of people in a closing, which must fit in one command.
 const MaxLines = 100
 
-// Edition names the rules by which attendance codes and hours worked follow from stored facts. It is the command level
-// of the last release that has changed a result of facts which were stored before it.
+// Edition is the version of the rules that compute attendance codes and hours worked. It equals the command level of
+// the last release that changed a result for previously stored data.
 const Edition uint32 = 17
 
-// Closing is one revision of a group's month: its figures as they were signed. It never changes. It has no names of
-// people, so an erasure need not touch it.
+// Closing is an immutable revision of a group's finalized monthly report. It contains no names of people, so erasing a
+// user leaves it unchanged.
 //
-// The last revision decides between Absent and Unknown in its month, so that a new rule changes neither.
+// The last revision determines whether an absence in its month is Absent or Unknown, so that a later rule change cannot
+// alter a signed report.
 type Closing struct {
 	GroupID  uint64
 	Month    Day    // its first day
 	Revision uint32 // counted from 1
 	At       Millis // time of the decision; 0 in a command
-	Name     string // of the group
+	Name     string // the group's name
 	Reason   string
 	Lines    []Line // ascending by user
 
 	Edition    uint32 // see [Edition]; 0 below MinutesLevel
-	HasMinutes bool   // it needs an edition
+	HasMinutes bool   // the lines include minutes worked; requires an Edition
 }
 
 var closingDescriptor = descriptor{
@@ -94,15 +95,15 @@ func (x Closing) level() uint32 {
 	return RecapLevel
 }
 
-// Line has the letters of one person for consecutive days.
+// Line contains one person's attendance codes for consecutive days.
 type Line struct {
 	UserID  uint64
 	Days    []Letters
-	Minutes WorkMinutes // of all these days; zero unless the closing has minutes
+	Minutes WorkMinutes // totals of all days; zero unless Closing.HasMinutes
 }
 
-// Vouches reports whether a stored line of the closing has the figures of another line. Minutes count only if the
-// closing has them.
+// Vouches reports whether stored, a line of the closing, has the same user and results as other. Minutes are compared
+// only if the closing includes them.
 func (x Closing) Vouches(stored, other Line) bool {
 	isSame := stored.UserID == other.UserID && slices.Equal(stored.Days, other.Days)
 	return isSame && (!x.HasMinutes || stored.Minutes == other.Minutes)

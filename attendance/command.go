@@ -7,9 +7,11 @@ import (
 	"slices"
 )
 
-// Limits of entries and commands. An entry stays far below the size at which raft's appends delay
-// heartbeats. An entry that exceeds a limit is not decoded. Only a PutItem, a PutRoll or a fact of level 16 may
-// exceed MaxCommandBytes, and only a PutItem that is alone in its entry may make that exceed MaxEntryBytes.
+// Limits of entries and commands. They keep an entry far below the size at which Raft's appends delay heartbeats.
+// Decoding rejects an entry that exceeds a limit.
+//
+// Only a PutItem, a PutRoll or a fact of level 16 or higher may exceed MaxCommandBytes. Only an entry that consists of
+// a single PutItem may exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10
@@ -37,7 +39,7 @@ type ClusterID [ClusterIDBytes]byte
 // String returns the id in hexadecimal.
 func (id ClusterID) String() string { return hex.EncodeToString(id[:]) }
 
-// History returns the id of a history of the cluster. A restore and a recovery begin a new one,
+// History returns the id of the cluster's event history in an epoch. Each restore or recovery begins a new history,
 // with a higher epoch.
 func (id ClusterID) History(epoch uint64) string { return fmt.Sprintf("%x-%d", id[:8], epoch) }
 
@@ -203,8 +205,8 @@ func levelOf(body Body) uint32 {
 	return 1
 }
 
-// AtLevel returns the command without the evidence that a level lacks. A restore can lower the level while a check-in
-// waits, and that must not delay or refuse it.
+// AtLevel returns the command without the check-in fields that level does not support. A restore can lower the level
+// while a check-in is queued, and the check-in must be neither delayed nor refused because of that.
 func (c Command) AtLevel(level uint32) Command {
 	b, ok := c.Body.(CheckIn)
 	if !ok || c.Level() <= level {

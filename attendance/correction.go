@@ -47,7 +47,7 @@ func (o Override) check(field string) error {
 	return nil
 }
 
-// Discard names a check-in that does not count.
+// Discard identifies a check-in that a correction excludes from attendance.
 type Discard struct {
 	Kind Kind
 	At   Millis // when it was first seen
@@ -56,10 +56,10 @@ type Discard struct {
 // MaxDiscards bounds the check-ins that one correction discards.
 const MaxDiscards = 50
 
-// Parts is a set of the parts of a [Corrections].
+// Parts is a bit set that selects parts of a [Corrections].
 type Parts uint8
 
-// The parts. The values are append-only.
+// Parts of a correction. The values are append-only.
 const (
 	InPart Parts = 1 << iota
 	OutPart
@@ -89,24 +89,26 @@ func ParsePart(name string) (Parts, bool) {
 	return 0, false
 }
 
-// Correction overrides the times or the letter of one session. A partial one changes only what it names; see
-// [JudgeInput.Corrections]. A whole one replaces the whole ones before it, and its NoTime discards all check-ins of
-// that kind.
+// Correction manually overrides a person's times or attendance code in one session.
+//
+// A partial correction changes only the parts that it sets; see [JudgeInput.Corrections]. For example, correcting the
+// departure to 11:00 keeps an earlier correction of the arrival. A whole correction replaces all earlier whole
+// corrections, and NoTime in it discards all check-ins of that kind.
 type Correction struct {
 	UserID       uint64
 	Day          Day
 	Session      uint8 // counted from 1
 	In, Out      Override
-	Code         Code // Present … Absent; 0 leaves the letter to the times
+	Code         Code // Present … Absent; with 0, the code is computed from the times
 	Reason, Text string
 
-	// These are zero in a whole correction, as in all from below SequenceLevel.
-	After    uint64    // the newest event when it was entered; orders the partial ones
-	Clears   Parts     // of the earlier corrections, which it takes back
-	Discards []Discard // with the check-ins that a NoTime has meant
+	// The following fields are zero in a whole correction. All corrections from below SequenceLevel are whole.
+	After    uint64    // seq of the newest event when it was entered; orders partial corrections
+	Clears   Parts     // the parts of earlier corrections to revert
+	Discards []Discard // includes the check-ins that NoTime in In or Out referred to
 }
 
-// IsPartial reports whether the correction changes only what it names.
+// IsPartial reports whether the correction changes only the parts that it sets.
 func (x Correction) IsPartial() bool { return x.After != 0 }
 
 var correctionDescriptor = descriptor{name: "correction", empty: Correction{}, level: SchoolDayLevel, personal: true}

@@ -7,7 +7,7 @@ import (
 
 // Corrections is the combined effect of all corrections of one session.
 type Corrections struct {
-	Code     Code // 0 leaves the letter to the times
+	Code     Code // with 0, the code is computed from the times
 	Discards []Discard
 
 	exists    bool
@@ -30,7 +30,7 @@ func (s Corrections) In() Override { return s.in.Override }
 // Out returns the corrected departure.
 func (s Corrections) Out() Override { return s.out.Override }
 
-// Corrections returns the corrections of a session, applied in the order of their entry.
+// Corrections returns the combined corrections of a session, applied in the order in which they were entered.
 func (f *JudgeInput) Corrections(day Day, session uint8) (s Corrections) {
 	var partial []Correction
 	for _, fact := range f.Entered {
@@ -77,8 +77,8 @@ func (t *correctedTime) apply(o Override, after uint64, clears bool) {
 	}
 }
 
-// Whole returns a correction together with the earlier parts that it leaves alone, for a cluster below SequenceLevel.
-// There, a discard is of all check-ins of its kind.
+// Whole converts c to a whole correction, for a cluster below SequenceLevel. The result includes the parts of s that c
+// leaves unchanged. At those levels, discarding one check-in discards all check-ins of its kind.
 func (s Corrections) Whole(c Correction) Correction {
 	s.apply(c)
 	whole := func(kind Kind, named, earlier Override) Override {

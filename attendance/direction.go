@@ -5,10 +5,12 @@ import "slices"
 // dawn is the time from which a card belongs to the new day, however early that is for its first session.
 const dawn Minute = 3 * 60
 
-// Direction returns what a card of the person means at a time. It is a departure from shortly before the end of a
-// session until the next one draws near, and else an arrival. Check-ins have no effect on it.
+// Direction returns whether the person's card scan at t is an arrival or a departure. It is a departure from shortly
+// before the end of a session until the next session approaches, and an arrival otherwise. For example, with school
+// from 07:00 to 14:15, scans are departures from 13:45. Earlier check-ins do not affect the result.
 //
-// f must cover the two adjacent days, too. The state machine uses the result, so a change needs a command level.
+// f must also cover the two adjacent days. The state machine uses the result, so changing this rule requires a new
+// command level.
 func (f *JudgeInput) Direction(t Millis) Kind {
 	day, _ := f.Zone.Day(t)
 	all := slices.Concat(f.gateSessions(day-1), f.gateSessions(day), f.gateSessions(day+1))
@@ -65,9 +67,11 @@ func (s gateSession) turn(next gateSession) Millis {
 	return max(near, min(s.closes, max(halfway, next.opens)))
 }
 
-// Departures returns the times of some days at which most cards are departures, for a kiosk that has to choose before
-// it knows the holder. They are ascending, and each has its first instant and the one after its last. Two sessions
-// share the time between them. The arrivals of some classes are left out, because a lost arrival would be an absence.
+// Departures returns the intervals within p in which most card scans are departures, for a kiosk that must choose a
+// direction before it knows the card's holder. The intervals are half-open and ascending.
+//
+// The gap between two sessions is split between them. The arrival times of the given classes are excluded, because an
+// arrival mistaken for a departure would cause an absence.
 func (f *JudgeInput) Departures(p DayRange, classes ...uint64) (spans [][2]Millis) {
 	var ended Millis
 	for day := p.Since; day < p.Until; day++ {

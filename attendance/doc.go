@@ -1,69 +1,80 @@
-// Package attendance defines the data types of hadir and the rule that accepts check-ins.
+// Package attendance defines hadir's data types and attendance rules.
 //
-// It has the commands that nodes propose, their outcomes, the events that are stored, the
-// replicated parameters, the canonical encoding under every hash, and the first-write-wins rule.
-// Every function is pure: it performs no I/O and reads neither clock nor random numbers, so nodes
-// that apply the same log reach the same state, byte for byte. Of this module, the package imports
-// only its own subpackages.
+// It contains the commands that nodes propose, their outcomes, the stored events, the replicated parameters, the
+// canonical encoding used for every hash, and the first-write-wins rule for check-ins. Every function is pure: it
+// performs no I/O, and the caller supplies the time and any randomness. Nodes that apply the same log therefore reach
+// the same state, byte for byte. The package imports no hadir packages other than its own subpackages.
 //
 // # Terms
 //
-//   - command: one request for a decision. An [Entry] carries up to [MaxCommands] of them under one
+//   - A command is a request for a decision. A log [Entry] contains up to [MaxCommands] commands, which share one
 //     proposal time.
-//   - outcome: what was decided about a command. A refusal is an outcome, not an error.
-//   - event: the record of one decision, numbered 1, 2, 3, … by seq without gaps. The event that
-//     accepts a check-in is the attendance record; its seq is the attendance's id.
-//   - clock: the replicated logical time, which is the greatest proposal time so far. No decision
-//     time is after it.
-//   - decision time (t): the time at which a check-in counts: when it was received, by the
-//     monotonic clock of the receiving node, but at most the replicated clock. See also [Params.OwnTime].
-//   - badge: what a device reads from a person: a card of any kind, or the PIN in an attendance machine.
-//   - floor: the decision time below which accepted times may have been trimmed. It never falls.
+//   - An outcome is the decision about a command. A refusal is an outcome, not an error.
+//   - An event records one decision. Its sequence number (seq) counts 1, 2, 3, … without gaps. The event that accepts a
+//     check-in is the attendance record, and its seq is the record's id.
+//   - The replicated clock is a logical clock: the latest proposal time in the log so far.
+//   - The decision time is the time at which a check-in counts. It is the time of receipt, measured with the receiving
+//     node's monotonic clock, and is never later than the replicated clock. For offline check-ins, see
+//     [Params.OwnTime].
+//   - A badge is an identifier that a device reads: a card of any kind, or a PIN in an attendance machine.
+//   - The floor is the decision time below which accepted check-ins may have been deleted. Pruning only raises it. A
+//     change of the clock or the parameters may lower it, so that new check-ins stay above it.
+//   - The site is the school as a whole. A session is a block of school hours with one arrival, such as a morning.
 //
-// # The rule
+// # The duplicate rule
 //
-// Two accepted check-ins of one (user, type) have decision times at least W apart. [Params.DecisionTime]
-// returns the decision time, or the reason why a person has to decide; [Params.Conflict] checks the
-// neighbours on both sides. First means first in commit order: an accepted check-in is never
-// revoked, and a check-in with an earlier time that commits later is a duplicate that lowers the
-// first_seen_at of the record.
+// Two accepted check-ins of the same user and type have decision times at least [Params.Window] apart.
+// [Params.DecisionTime] returns the decision time, and the reason if the check-in needs a manual review.
+// [Params.Conflict] compares that time with the nearest accepted check-ins before and after it.
 //
-// The rule holds by induction: every insert checks the nearest neighbour on each side, so no pair
-// closer than W can arise. Trimming removes only times below the floor, and an insert needs t ≥
-// floor + W, so a trimmed neighbour was at least W away.
+// The first check-in to be committed wins, and a later one never revokes it. For example, a check-in from 09:00 is
+// accepted, and a check-in from 08:57 is committed afterwards. The second check-in is a duplicate, and lowers the
+// record's first_seen_at to 08:57.
 //
-// # Letters
+// The rule holds by induction. Every insert checks the nearest neighbour on each side, so no two records can be less
+// than a window apart. Pruning deletes only times below the floor, and an insert must be at least a window above the
+// floor, so a deleted neighbour cannot have been in conflict.
 //
-// [Judge] computes the letters of a day from records, claims and each [Fact] that people have entered. It is the only
-// place that has these rules. No decision of the state machine depends on a letter. The only stored ones are
-// the copies in a [Closing].
+// # Attendance codes
 //
-// A correction beats a card, a card beats a note, and a note beats a tick. Ticks and misses are each an [Observation],
-// which the marks of lessons, the forms ([Look]) and the evacuation list ([Presence]) read, too.
+// An attendance [Code] is the result for one person in one session, such as present, late or absent. Identifiers also
+// call it a letter, because reports print it as one.
 //
-// Judge sees one person. Whether an [Absence] that no teacher has stated is A depends on the class: that rule is
-// [Turnout]. In a closed month, the last revision takes its place.
+// [Judge] computes the codes of a day from records, offline check-ins ([Claim]) and the data that people have entered
+// ([Fact]). It is the only implementation of these rules. Codes are computed on each read, and are stored only in a
+// [Closing]. The state machine depends on them only through [JudgeInput.Settle].
 //
-// # Two encodings
+// When sources disagree, the order of precedence is: a correction, a check-in, a leave note, and a teacher's mark. For
+// example, a pupil with a sick note for the day stays sick after a teacher marks the whole class present, but is
+// present after scanning a card on time. A teacher's mark is stored as an [Observation]. Lesson attendance, the
+// teacher's forms ([Look]) and the evacuation list ([Presence]) also read observations.
 //
-// Commands are sent as protobuf (package pb), which evolves well and distinguishes an unknown
-// operation from malformed data. Everything that is hashed or stored has the canonical encoding of
-// canon.go: protobuf does not guarantee stable bytes, and an event must have the same bytes on
-// every node and in every version. A fact has that encoding in its command, too.
+// Judge evaluates one person at a time. If no teacher has reported an [Absence], the [Turnout] of the class determines
+// whether the person is [Absent] or [Unknown]. In a closed month, the last revision of the closing determines that
+// instead.
+//
+// # Encodings
+//
+// Commands are sent as protobuf (package pb), which is easy to extend and distinguishes an unknown operation from
+// malformed data. Everything that is hashed or stored uses the canonical encoding in canon.go, because protobuf does
+// not guarantee stable bytes, and an event must have the same bytes on every node and in every version. A fact uses the
+// canonical encoding inside its command, too.
 //
 // # Personal data
 //
-// Names, identifiers, badges, coordinates and texts that people wrote have a part of their own in a stored event,
-// and the chain hash covers only a salted hash of it. So they can be deleted, and the history can still
-// be verified ([Erase]). The hash of a check-in under its key is computed from its event, so a retry
-// after an erasure is compared without that data. Events of level 1 have no such part.
+// A stored event keeps names, identifiers, badges, coordinates and free text in a separate part. The chain hash covers
+// only a salted hash of that part, so the history can still be verified after [Erase] has deleted it. Events written at
+// command level 1 have no separate part.
 //
-// Coordinates are erased after [Params.LocationDays]. The [Placement] that was computed from them stays.
+// The body hash of a check-in is computed from its event. After an erasure, a retry under the same idempotency key is
+// therefore compared without the personal data.
+//
+// Coordinates are erased after [Params.LocationDays]. The [Placement] computed from them is kept.
 //
 // # Compatibility
 //
-// Operation codes, field numbers, event types, reasons and canonical layouts are append-only. A
-// change that an older program would misread raises [Level]; it is proposed only after a SetLevel
-// command, which needs the support of every server. A program stops at a level or an operation
-// that it does not know, because its state would diverge from that of the other nodes.
+// Operation codes, field numbers, event types, reasons and canonical layouts are append-only. A change that an older
+// binary would misread must raise [Level]. Commands of the new level are proposed only after a [SetLevel] command,
+// which every server must support. A node stops at an unknown level or operation, because its state would otherwise
+// diverge from the other nodes.
 package attendance

@@ -6,7 +6,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// DutyKind is the kind of a duty. Package school/access defines the rights of each. The values are append-only.
+// DutyKind is the kind of a duty. Package school/access defines the permissions of each kind. The values are
+// append-only.
 type DutyKind uint8
 
 // The kinds of duty.
@@ -14,7 +15,7 @@ const (
 	FrontDeskDuty  DutyKind = 1
 	PrincipalDuty  DutyKind = 2
 	CounsellorDuty DutyKind = 3
-	StandInDuty    DutyKind = 4 // in one class, for its teacher
+	StandInDuty    DutyKind = 4 // substitutes for the teacher of one class
 )
 
 // NoEnd is the last day of a duty without an end: 31 December 9999.
@@ -30,7 +31,8 @@ var dutyNames = map[DutyKind]string{
 	FrontDeskDuty: "front_desk", PrincipalDuty: "principal", CounsellorDuty: "counsellor", StandInDuty: "stand_in",
 }
 
-// Duty widens the rights of a teacher on some days. Unlike other facts, it may have any number of them.
+// Duty grants a teacher additional permissions for a range of dates. Unlike other facts, it may exceed MaxDates days,
+// unless it is a StandInDuty.
 type Duty struct {
 	UserID uint64
 	Post   DutyKind
@@ -39,11 +41,11 @@ type Duty struct {
 	Cover         // zero unless Post is StandInDuty
 }
 
-// Cover is what a stand-in stands in for.
+// Cover describes the assignment of a substitute teacher.
 type Cover struct {
 	GroupID uint64
-	NoteID  uint64 // of the leave with which the duty ends; 0 for none
-	NamedBy uint64 // a user
+	NoteID  uint64 // the leave note with which the duty ends; 0 for none
+	NamedBy uint64 // the user who appointed the substitute
 }
 
 var dutyDescriptor = descriptor{name: "duty", empty: Duty{}, level: DeskLevel, keepsLetters: true}

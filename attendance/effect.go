@@ -1,29 +1,31 @@
 package attendance
 
-// Effect is what an event may have changed about attendance: whose letters, marks of lessons and places on a roll, and
-// on which days. It may name more than has changed, and never less. The zero value is no change.
+// Effect describes which cached results an event invalidates: the people and days whose attendance codes, lesson
+// attendance or class lists may have changed. It may include more than has changed, but never less. The zero value
+// means no change.
 //
-// It names the people whose own facts have changed. Whether the absence of any other person is [Unknown] may change,
-// too, but only on the same days.
+// It lists only the people whose own data has changed. On the same days, any other person's code may also switch
+// between [Absent] and [Unknown].
 type Effect struct {
 	Users    []uint64 // ascending
 	Groups   []uint64 // The effect includes their members during Days.
 	Everyone bool
 	Days     DayRange
 
-	// Letters is false if all letters stay as they are, as after a check-in that was rejected, or a lesson: each of its
-	// observations has an event of its own.
+	// Letters is whether attendance codes may have changed. It is false for a rejected check-in. It is also false for a
+	// lesson, whose observations have their own events.
 	Letters bool
 }
 
 // IsZero reports whether nothing has changed.
 func (x Effect) IsZero() bool { return x.Days.IsEmpty() }
 
-// Effect returns what the event may have changed. Every result that is kept between reads asks it, so a new type of
-// event or fact needs no change of an index: it affects everyone on all days until it has a case here.
+// Effect returns what the event may have changed. Every cache of attendance results uses it. An event type without a
+// case here affects everyone on all days, so a new type of event or fact requires no change to the caches.
 //
-// A session may cross midnight, so the days reach beyond those of the event: by one day for most facts, and by two for
-// a check-in. A check-out on Wednesday at 00:30 may end a stay in the night that began on Monday.
+// A session may cross midnight, so the range extends beyond the event's own days: by one day for most facts, and by two
+// for a check-in. For example, a check-out on Wednesday at 00:30 may end a stay in the night session that began on
+// Monday.
 func (e Event) Effect(zone Zone) Effect {
 	everything := Effect{Everyone: true, Days: Always(), Letters: true}
 	today, _ := zone.Day(e.At)

@@ -9,19 +9,19 @@ import (
 // on every node. They are the audit trail; their numbers are also the cursors of streams and exports.
 type Event struct {
 	Seq       uint64
-	Index     uint64 // of the raft log entry that has the command
+	Index     uint64 // index of the Raft log entry that contains the command
 	At        Millis // replicated clock at the decision
-	SetBack   Millis // sum of all times by which the clock was set back before
+	SetBack   Millis // total amount by which the clock had been set back
 	Type      EventType
 	Principal Principal // sender of the command
 	Via       Via       // API token that acted for the sender; zero for none
 	Key       string    // idempotency key; "" for none
 	Node      string    // the node that received the request
 	Detail    Detail    // its type depends on Type
-	Salt      Salt      // of the personal data in Detail; zero for none
+	Salt      Salt      // salts the personal data in Detail; zero for none
 }
 
-// Via names an API token.
+// Via identifies the API token through which a command was sent.
 type Via struct {
 	ID   uint64
 	Name string
@@ -34,10 +34,10 @@ type EventType uint8
 const (
 	TapAccepted     EventType = 1  // [Tap] a new record
 	TapDuplicate    EventType = 2  // [Tap]
-	TapReview       EventType = 3  // [Tap] a person has to decide, or may have to: see OfflineClaim
+	TapReview       EventType = 3  // [Tap] awaits a review, which is optional for some claims: see OfflineClaim
 	TapRejected     EventType = 4  // [Tap]
 	ReviewAccepted  EventType = 5  // [Tap] a new record: a person accepted the review
-	ReviewDuplicate EventType = 6  // [Tap] a person accepted the review, but a record is less than W away
+	ReviewDuplicate EventType = 6  // [Tap] a person accepted the review, but it duplicates a record
 	ReviewRejected  EventType = 7  // [Tap]
 	ClaimAccepted   EventType = 8  // [Tap] a person accepted the claimed time of an offline check-in
 	ClaimRejected   EventType = 9  // [Tap]
@@ -105,7 +105,7 @@ type Detail interface {
 	canon(c codec) Detail
 }
 
-// Tap is the detail of every event about a check-in.
+// Tap is the detail of every event about a check-in, whether or not the check-in was accepted.
 type Tap struct {
 	UserID       uint64     // 0 if the badge has no holder
 	Badge        Identifier // zero for none; only its kind if it was erased or ReviewOf is set
@@ -125,17 +125,17 @@ type Tap struct {
 	ClaimTrusted bool
 	Recorded     bool // waited in an outbox
 	WallClock    bool // Claim is from a wall clock
-	OwnTime      bool // At is from ClientTime; offline check-ins below SchoolDayLevel have their time of receipt
-	TimeGiven    bool // At is from the person who has accepted its review, whatever OwnTime is
-	BySchedule   bool // Kind is from the schedule of the holder; without one, from that of the site
+	OwnTime      bool // At is from ClientTime; never set below SchoolDayLevel, where the receipt counts
+	TimeGiven    bool // the reviewer entered At; overrides OwnTime
+	BySchedule   bool // Kind follows the holder's schedule, or the site's if there is no holder
 	Reason       Reason
 
 	Winner      uint64 // the existing record of a duplicate, or the record whose claim was decided; 0 for none
-	Delta       Millis // At less the winner's time
-	FirstSeenAt Millis // of the winner, after this event
-	UpdatedAt   Millis // of the winner, after this event
+	Delta       Millis // At minus the time of the record Winner
+	FirstSeenAt Millis // FirstSeenAt of the record Winner after this event
+	UpdatedAt   Millis // UpdatedAt of the record Winner after this event
 
-	ReviewOf   uint64    // the event that a person decided; 0 for none
+	ReviewOf   uint64    // seq of the reviewed event; 0 for none
 	ReceivedBy string    // with ReviewOf: the node that received the check-in
 	SentBy     Principal // with ReviewOf, from PlaceLevel on: the sender of the check-in
 	Note       string    // with ReviewOf: the person's note
@@ -144,14 +144,15 @@ type Tap struct {
 // ByBadge reports whether a device has read a card or a PIN.
 func (t Tap) ByBadge() bool { return t.Badge.Kind != 0 }
 
-// IsClaim reports whether only a user's phone vouches for the decision time.
+// IsClaim reports whether the decision time comes from the untrusted clock of a user's phone.
 func (t Tap) IsClaim() bool { return t.OwnTime && !t.ClaimTrusted }
 
-// TakesTime reports whether a check-in waits for a review because of its time, so that a person may give another.
+// TakesTime reports whether the check-in needs a review because of its time, so that the reviewer may enter a different
+// time.
 func (t Tap) TakesTime() bool { return t.Reason == ClockSuspect || t.Reason == TooOld }
 
-// LacksTime reports whether At is only the time at which a review has begun, after a restart: the time of receipt is
-// lost, or is in the future.
+// LacksTime reports whether the time of receipt was lost in a restart, or lies in the future. At is then only the time
+// at which the review was opened.
 func (t Tap) LacksTime() bool { return t.Reason == ClockSuspect && t.WallClock && t.Claim > t.At }
 
 // WasOffline reports whether the check-in is marked as offline, or a device delivered it over a minute late.
@@ -160,7 +161,7 @@ func (t Tap) WasOffline() bool { return t.Offline || t.OwnTime && t.Claim-t.At >
 // UserChange is a user after the change.
 type UserChange struct{ User User }
 
-// SessionsChange ends all sessions under a smaller epoch.
+// SessionsChange records that all login sessions with a lower epoch have ended.
 type SessionsChange struct {
 	UserID uint64 // 0 for all users
 	Epoch  uint64
@@ -181,7 +182,8 @@ type GroupChange struct {
 	RemovedTeachers []uint64
 }
 
-// MembershipChange is a Join that was accepted. A GroupChange reports when it takes effect.
+// MembershipChange records an accepted Join command. A separate GroupChange event is written when the change takes
+// effect.
 type MembershipChange Join
 
 // ParamsChange is the parameters after the change.
@@ -204,10 +206,10 @@ type TokenChange struct {
 	Groups  []uint64
 	Revoked bool
 	Scope   TokenScope
-	Owner   uint64 // of an API token
+	Owner   uint64 // for an API token: its administrator
 }
 
-// AuditNote is an action that was only recorded.
+// AuditNote is an entry in the audit trail that describes an action in words.
 type AuditNote struct{ Action, Subject, Note string }
 
 // Refusal is the refusal of a command other than a check-in.

@@ -1,9 +1,10 @@
 package attendance
 
-// Placement is where a check-in was made, compared with the places of the site. The values are append-only.
+// Placement is the result of comparing a check-in's location with the school's geofences ([Place]). The values are
+// append-only.
 type Placement uint8
 
-// The placements. The zero value means that the check-in has no location, or the site no place.
+// Placement values. The zero value means that the check-in has no location, or that the school has defined no place.
 const (
 	Inside    Placement = 1
 	Outside   Placement = 2
@@ -15,7 +16,8 @@ func (p Placement) String() string { return nameOf(placementNames, p) }
 
 var placementNames = map[Placement]string{0: "unknown", Inside: "inside", Outside: "outside", Uncertain: "uncertain"}
 
-// Evidence is what shows that a person was present at a check-in. It changes no decision and no letter.
+// Evidence is the data that supports a person's presence at a check-in. It affects neither decisions nor attendance
+// codes.
 type Evidence struct {
 	Place Placement
 	Proof
@@ -41,7 +43,7 @@ func (p *Proof) canonFields(c codec) { c.fields(&p.GateCode, (*uint8)(&p.Phone),
 // IsDoubtful reports whether the check-in looks like cheating.
 func (e Evidence) IsDoubtful() bool { return e.Place == Outside || e.Phone.IsDoubtful() }
 
-// OtherUser returns the user who made the check-in of another one, or 0.
+// OtherUser returns the user who sent the check-in on behalf of subject, or 0 if no other user sent it.
 func (e Evidence) OtherUser(subject uint64) uint64 {
 	if e.By.Kind != UserPrincipal || e.By.ID == subject {
 		return 0
@@ -66,7 +68,7 @@ func (e Event) Evidence() Evidence {
 // CoordinateDays is the default of [Params.LocationDays].
 const CoordinateDays = 30
 
-// EventRange is the events from First to Last.
+// EventRange is an inclusive range of event seqs.
 type EventRange struct{ First, Last uint64 }
 
 func (r EventRange) canon(c codec) Detail {

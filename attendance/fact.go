@@ -8,10 +8,11 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Fact is what a person has entered about school days and the site. It is also the detail of the events about it.
+// Fact is a stored entity other than a user, group or check-in, such as a schedule, a leave note or a roll call. It is
+// also the detail of the events that change it.
 type Fact struct {
-	ID  uint64 // counted for each kind
-	Seq uint64 // of the event of its last change
+	ID  uint64 // unique within its kind
+	Seq uint64 // seq of the event that last changed the fact
 	Content
 }
 
@@ -19,7 +20,7 @@ type Fact struct {
 type Content interface {
 	// Kind returns the type.
 	Kind() FactKind
-	// Subject returns the user whom it is about; 0 for groups and the site.
+	// Subject returns the user that the fact is about, or 0 for a fact about groups or the site.
 	Subject() uint64
 	// Days returns the days on which it may apply.
 	Days() DayRange
@@ -104,7 +105,7 @@ func hasLayout4(c Content) bool {
 // FactKind is the type of a fact. The values are append-only.
 type FactKind uint8
 
-// The kinds.
+// Kinds of fact.
 const (
 	ScheduleFact   FactKind = 1
 	AssignmentFact FactKind = 2
@@ -180,20 +181,21 @@ func (k FactKind) String() string {
 // Empty returns the zero value of the kind's type, or nil for an unknown kind.
 func (k FactKind) Empty() Content { return k.describe().empty }
 
-// ChangesLetters reports whether a letter may depend on a fact of the kind.
+// ChangesLetters reports whether facts of this kind directly affect attendance codes. It is false for roll calls and
+// lessons, which act through observations.
 func (k FactKind) ChangesLetters() bool { return !k.describe().keepsLetters }
 
-// IsPersonal reports whether a fact of the kind belongs to its subject. The subject then stays the same in a change,
-// may see its events, and is the only person whose letters may depend on it.
+// IsPersonal reports whether a fact of this kind belongs to its subject. If so, an update keeps the subject, the
+// subject may see the fact's events, and the fact affects only the subject's attendance codes.
 func (k FactKind) IsPersonal() bool { return k.describe().personal }
 
-// Dates are the days from First to Last. CheckDates admits at most MaxDates.
+// Dates is an inclusive range of days. CheckDates accepts at most MaxDates days.
 type Dates struct{ First, Last Day }
 
 // MaxDates is the number of days of a leap year.
 const MaxDates = 366
 
-// Days returns the dates as a period.
+// Days returns the dates as a half-open range.
 func (d Dates) Days() DayRange { return DayRange{d.First, d.Last + 1} }
 
 // CheckDates returns an invalid.Field named first or last for invalid dates.
@@ -201,13 +203,14 @@ func (d Dates) CheckDates() error {
 	return cmp.Or(CheckDay("first", d.First), checkRange("last", d.Last, d.First, min(d.First+MaxDates, Forever)-1))
 }
 
-// IsRuling reports whether a fact is a decision about its subject, which another person has to make.
+// IsRuling reports whether c is a decision that its subject may not make themselves, such as the approval of leave.
 func IsRuling(c Content) bool {
 	r, ok := c.(ruling)
 	return ok && r.isRuling()
 }
 
-// SetsLetters reports whether a fact is a ruling that sets letters of its subject, as a correction does.
+// SetsLetters reports whether c is a ruling (see [IsRuling]) that sets attendance codes: a correction or approved
+// leave.
 func SetsLetters(c Content) bool {
 	r, ok := c.(ruling)
 	return ok && r.setsLetters()
@@ -265,8 +268,9 @@ func DecodeFact(b []byte) (Fact, error) {
 	return decode(b, func(f *Fact, c codec) { *f, _ = f.canon(c).(Fact) })
 }
 
-// PutFact creates (ID 0) or replaces a fact; a schedule keeps its other versions. It is refused unless Seq is that of the
-// stored fact, on which the sender has based the change and checked its rights.
+// PutFact is the command that creates (ID 0) or replaces a fact. A schedule keeps its other versions. An update is
+// refused unless Seq matches the stored fact, because the sender prepared and authorized the change against that
+// version.
 type PutFact Fact
 
 // DeleteFact deletes a fact. Seq is as in PutFact.

@@ -9,10 +9,10 @@ import (
 // MaxGuardians bounds the guardians of one pupil.
 const MaxGuardians = 2
 
-// Relation is what a guardian is to the pupil. The values are append-only.
+// Relation is a guardian's relationship to the pupil. The values are append-only.
 type Relation uint8
 
-// The relations.
+// Relationships to a pupil.
 const (
 	Parent        Relation = 0 // not specified further
 	Father        Relation = 1

@@ -11,7 +11,7 @@ const sameShift Minute = 3 * 60
 // Version returns the version of the schedule that applies to the person on a day, or nil.
 func (f *JudgeInput) Version(day Day) *Version { return f.Schedule(f.Assigned(day)).On(day) }
 
-// Assigned returns the id of that schedule, or 0.
+// Assigned returns the id of the schedule that applies to the person on a day, or 0.
 func (f *JudgeInput) Assigned(day Day) uint64 { return f.Assignment(day).ScheduleID }
 
 // Assignment returns the assignment that applies to the person on a day; zero for none.
@@ -56,7 +56,7 @@ func (f *JudgeInput) hasClass(day Day) bool {
 	return false
 }
 
-// DaysAsClass returns those of some days on which a group is a class.
+// DaysAsClass returns the subset of days on which the group is a class.
 func (f *JudgeInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
 	if slices.Contains(f.Departments, group) {
 		for _, p := range f.OtherKind[group] {
@@ -70,7 +70,7 @@ func (f *JudgeInput) DaysAsClass(group uint64, days DaySet) (asClass DaySet) {
 	return days
 }
 
-// DaysWithoutClass returns the days of a period on which the person is in a department, and in no class.
+// DaysWithoutClass returns the days in p on which the person belongs to a department but to no class.
 func (f *JudgeInput) DaysWithoutClass(p DayRange) (days DaySet) {
 	for group, member := range f.Groups {
 		if slices.Contains(f.Departments, group) || f.OtherKind[group] != nil {
@@ -98,8 +98,8 @@ func (f *JudgeInput) Schedule(id uint64) Schedule {
 // Counts reports whether attendance counts on a day.
 func (f *JudgeInput) Counts(day Day) bool { return f.CountsFrom == 0 || day >= f.CountsFrom }
 
-// Sessions returns the sessions for which the person gets letters on a day: those of the Timetable, once attendance
-// counts.
+// Sessions returns the sessions for which the person gets attendance codes on a day. This is the
+// [JudgeInput.Timetable], or nil before CountsFrom.
 func (f *JudgeInput) Sessions(day Day) []Hours {
 	if sessions, ok := f.known.on(day); ok {
 		return sessions
@@ -110,14 +110,16 @@ func (f *JudgeInput) Sessions(day Day) []Hours {
 	return f.Timetable(day)
 }
 
-// Timetable returns the hours of the person on a day: those of Planned, unless the person leaves during the day.
+// Timetable returns the person's planned sessions on a day. If the person left all groups during that day, it omits the
+// remaining sessions.
 func (f *JudgeInput) Timetable(day Day) []Hours {
 	sessions, _ := f.Planned(day)
 	return f.beforeLeaving(day, sessions)
 }
 
-// Planned returns the sessions of a day, and reports whether a special day sets them. Special days replace those of the
-// week in the order of their entry, first those for all and then those for groups.
+// Planned returns the scheduled sessions of a day, and reports whether they come from a special day. Special days
+// override the weekly schedule. School-wide special days are applied first and those for groups second, each in the
+// order in which they were entered.
 func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
 	if v := f.Version(day); v != nil {
 		sessions = v.Week[day.Weekday()]
@@ -137,8 +139,10 @@ func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
 	return sessions, isSpecial
 }
 
-// KeepsOwnHours reports whether special hours for all leave out the person on a day, who usually starts more than
-// three hours before or after the site. A site without a week starts with the special hours.
+// KeepsOwnHours reports whether the person is exempt from the school-wide special hours s on a day. That is the case if
+// the person usually starts more than three hours before or after the site: a night guard who starts at 22:00 keeps
+// those hours when school starts at 08:00 instead of 07:00. If the site has no weekly schedule, the start of s is used
+// for the comparison.
 func (f *JudgeInput) KeepsOwnHours(s SpecialDay, day Day) bool {
 	if len(s.Sessions) == 0 || len(s.Groups) > 0 {
 		return false

@@ -23,8 +23,8 @@ const (
 	Dapodik    IdentifierKind = 8 // peserta_didik_id in the national register
 
 	PrintedCard IdentifierKind = 9  // random code on a card that the school has printed; see [User.Indexed]
-	Barcode     IdentifierKind = 10 // only of a check-in: the NIS or the NISN of its user
-	Ambiguous   IdentifierKind = 11 // only of a check-in: the card of one user, and the barcode of another
+	Barcode     IdentifierKind = 10 // check-ins only: the user's NIS or NISN
+	Ambiguous   IdentifierKind = 11 // check-ins only: matches one user's card and another user's barcode
 )
 
 // IdentifierKinds returns the kinds that people enter, in the order of their numbers.
@@ -64,8 +64,8 @@ type Identifier struct {
 	Value string
 }
 
-// ParseIdentifier returns the identifier that a person has written, or an invalid.Field named after the kind.
-// Numbers may have spaces. That of a card is decimal, or hexadecimal if it has a letter or begins with 0x.
+// ParseIdentifier parses an identifier that a person entered. The error is an invalid.Field named after the kind.
+// Numbers may contain spaces. A card number is decimal, or hexadecimal if it contains a letter or begins with 0x.
 func ParseIdentifier(kind IdentifierKind, text string) (Identifier, error) {
 	if kind != Email && kind != Login {
 		text = strings.ReplaceAll(text, " ", "")
@@ -95,8 +95,9 @@ func (id Identifier) check() error {
 	return err
 }
 
-// Key returns the form in which the identifier is unique. The kinds that sign in share one namespace, and each
-// other kind has its own. The key of an invalid identifier is "", so no text can reach another namespace.
+// Key returns the normalized form under which the identifier must be unique. The kinds used for signing in share one
+// namespace, in which a Barcode is also looked up. Every other kind has its own. Key returns "" for an invalid
+// identifier, so that crafted input cannot match in another namespace.
 func (id Identifier) Key() string {
 	switch {
 	case id.check() != nil:
@@ -107,7 +108,8 @@ func (id Identifier) Key() string {
 	return id.Kind.String() + " " + Fold(id.Value)
 }
 
-// ParseLogin returns an identifier with the key of what a person has typed to sign in, whatever its kind is.
+// ParseLogin parses the name that a person typed to sign in. The result's Key matches an identifier of any kind that is
+// used for signing in.
 func ParseLogin(text string) Identifier {
 	text = strings.ReplaceAll(text, " ", "")
 	if CheckEmail(text) == nil {
@@ -136,7 +138,8 @@ func (u User) Identifiers() (all []Identifier) {
 	return all
 }
 
-// HasBadge reports whether the user has a card, a printed card or a PIN at a machine.
+// HasBadge reports whether the user has a card or a machine PIN. It ignores the printed card, which [User.Identifiers]
+// omits.
 func (u User) HasBadge() bool {
 	return slices.ContainsFunc(u.Identifiers(), func(id Identifier) bool { return id.Kind.IsBadge() })
 }

@@ -8,11 +8,11 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// SecretPrefix begins the names of the items whose values are sealed.
+// SecretPrefix is the name prefix of items whose values are encrypted.
 const SecretPrefix = "secret/"
 
-// NoStaffItem names the item of a school that keeps no attendance of its staff. From StaffLevel on, the state machine
-// notes the days on which it exists, and they give the staff no letters.
+// NoStaffItem is the name of the item that disables staff attendance. From StaffLevel on, the state machine records the
+// days on which the item exists. Staff get no attendance codes on those days.
 const NoStaffItem = "no-staff-attendance"
 
 // Limits of items.
@@ -45,7 +45,8 @@ type PutItem struct {
 	Version uint64
 }
 
-// IfVersion returns the command for an item that still has a version. Version 0 means that it does not exist.
+// IfVersion returns a copy of the command that succeeds only if the item still has the given version. Version 0
+// requires that the item does not exist.
 func (b PutItem) IfVersion(version uint64) PutItem {
 	b.Compare, b.Version = true, version
 	return b

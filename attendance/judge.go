@@ -4,7 +4,7 @@ import (
 	"slices"
 )
 
-// JudgeInput is everything that the letters of one person depend on.
+// JudgeInput contains all the data needed to compute one person's attendance codes.
 type JudgeInput struct {
 	Zone    Zone
 	Groups  map[uint64]DaySet // days of membership, by group
@@ -12,12 +12,12 @@ type JudgeInput struct {
 	Records []Sighting
 	Claims  []Claim // ascending by time
 
-	Observations Observations // with those that follow from roll calls; see [RollCall.Observation]
+	Observations Observations // includes those derived by [RollCall.Observation]
 
-	LastDays  []LastDay // on which the person left between two sessions
-	Classless DaySet    // on which the person is a pupil in clubs alone, and need not attend
+	LastDays  []LastDay // days on which the person left all groups between two sessions
+	Classless DaySet    // days on which a pupil is only in clubs, and need not attend
 
-	Departments []uint64          // the groups that are no classes
+	Departments []uint64          // the groups that are not classes
 	OtherKind   map[uint64]DaySet // days on which a department was a class, or a class a department
 	CountsFrom  Day               // see Params
 
@@ -25,9 +25,9 @@ type JudgeInput struct {
 	settles bool       // is set only within Settle
 }
 
-// Sighting is the time of an arrival or a departure.
+// Sighting is an arrival or a departure, reduced to the fields that the attendance rules need.
 type Sighting struct {
-	Seq     uint64 // of its event; 0 for none
+	Seq     uint64 // seq of the check-in's event; 0 for none
 	At      Millis
 	Kind    Kind
 	Offline bool
@@ -36,8 +36,11 @@ type Sighting struct {
 	IsBare     bool // see [Evidence.IsBare]
 }
 
-// Judge returns the letters of a person on a day; docs/school/letters.md and docs/integrate/rules.md have the rules.
-// All facts count, also those after asOf, which only decides whether a deadline has passed.
+// Judge computes a person's attendance codes for a day. The rules are described in docs/school/letters.md and
+// docs/integrate/rules.md.
+//
+// All data in f counts, including data dated after asOf. asOf only determines whether a deadline has passed: with
+// AbsentFrom at 08:00, a pupil without a check-in is NotYet as of 07:59, and Absent as of 08:00.
 func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	if !f.IsMember(day) {
 		return Verdict{}
@@ -62,8 +65,8 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	return v
 }
 
-// NeedsPerson reports whether a person has to decide a claim for a day: it would change a letter, or there is no
-// schedule to judge it by. f must cover the two adjacent days, too.
+// NeedsPerson reports whether a claim for a day needs a manual review: either it would change an attendance code, or
+// there is no schedule to evaluate it against. f must also cover the two adjacent days.
 func (f *JudgeInput) NeedsPerson(claim uint64, day Day) bool {
 	if !f.IsMember(day) || f.Version(day) == nil {
 		return true
@@ -73,7 +76,7 @@ func (f *JudgeInput) NeedsPerson(claim uint64, day Day) bool {
 	})
 }
 
-// ArrivalAt returns the event of the record or the claim of an arrival at a time, or 0.
+// ArrivalAt returns the seq of the record or claim for an arrival at exactly t, or 0.
 func (f *JudgeInput) ArrivalAt(t Millis) (seq uint64) {
 	if i := slices.IndexFunc(f.Records, func(x Sighting) bool { return x.Kind == In && x.At == t }); i >= 0 {
 		return f.Records[i].Seq
@@ -84,7 +87,7 @@ func (f *JudgeInput) ArrivalAt(t Millis) (seq uint64) {
 	return 0
 }
 
-// IsMember reports whether the person is a member of a group on a day.
+// IsMember reports whether the person is a member of any group on a day.
 func (f *JudgeInput) IsMember(day Day) bool {
 	for _, days := range f.Groups {
 		if days.Overlaps(day.Only()) {
@@ -99,11 +102,11 @@ func (f *JudgeInput) InAny(day Day, groups ...uint64) bool {
 	return slices.ContainsFunc(groups, func(g uint64) bool { return f.Groups[g].Overlaps(day.Only()) })
 }
 
-// Reach returns the days whose records and claims can matter during a period. A stay may end on the next day, and the
-// days are more if a session is open at midnight.
+// Reach returns the days whose records and claims can affect the results for p. It always includes the following day,
+// on which a stay may end. If a session is open at midnight, it includes two more days on each side of p.
 //
-// The day before counts if its departure is corrected. A correction to 14:00 replaces a check-out at 00:30, unless the
-// person had come back at 18:30.
+// The previous day is included if its departure was corrected. For example, a correction to 14:00 replaces a check-out
+// at 00:30, unless the person had returned at 18:30.
 func (f *JudgeInput) Reach(p DayRange) DayRange {
 	usual := withNextDay(p)
 	for session := range uint8(MaxSessions) {

@@ -34,8 +34,8 @@ func (n *Note) isOnNextMorning(sessions []Hours) bool {
 	return earliest < first.Start+first.Opens && earliest+DayMinutes <= last.End && n.Until.At <= first.Start
 }
 
-// NoteOn returns the part of a note that is about a session of a day, and reports whether there is one. Its times
-// count from the midnight that begins that day. A day without the session has only parts without hours.
+// NoteOn returns the part of n that applies to a session of a day, and reports whether any part does. Its times are
+// counted from the start of that day. If the day has no such session, only a part without hours applies.
 func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 	if day < n.First-1 || day > n.Last { // This saves finding the sessions.
 		return Note{}, false
@@ -57,7 +57,8 @@ func (f *JudgeInput) NoteOn(n Note, day Day, number uint8) (Note, bool) {
 	return part, ok
 }
 
-// Spans reports whether a note is about a time in a session of a day, whatever its state is. Its end counts.
+// Spans reports whether n covers the time at in a session, regardless of the note's state. The note's end time is
+// inclusive.
 func (f *JudgeInput) Spans(n Note, day Day, session uint8, at Millis) bool {
 	n, ok := f.NoteOn(n, day, session)
 	if !ok || session == 0 || int(session) > len(f.Sessions(day)) {
@@ -67,14 +68,14 @@ func (f *JudgeInput) Spans(n Note, day Day, session uint8, at Millis) bool {
 	return !n.HasHours() || (f.Zone.At(day, hours.from) <= at && at <= f.Zone.At(day, hours.until))
 }
 
-// Leave is the approved leave of a person in one session. The clocks of lateness, absence and an early departure stand
-// still during its hours.
+// Leave is a person's approved leave in one session. Minutes of leave do not count towards lateness, absence or an
+// early departure.
 //
-// Leave fills a session if it excuses a person who stays away, as a note without hours always does. It then excuses
-// every minute of a person who comes, too: with leave until 13:15 of a session that ends at 14:15, an arrival at 14:00
-// is not late.
+// Leave fills a session if it excuses a person who never arrives, which a note without hours always does. Such leave
+// also excuses the whole session for a person who does arrive. For example, with leave until 13:15 in a session that
+// ends at 14:15, an arrival at 14:00 is not late.
 type Leave struct {
-	Excuse Note // whose letter a person gets who stays away; zero unless the leave fills the session
+	Excuse Note // supplies the code of a person who stays away; zero unless the leave fills the session
 
 	session    Hours
 	parts      []interval // of the notes with hours: within the session, ascending and apart
@@ -213,7 +214,7 @@ func merged(all []interval) []interval {
 	return union
 }
 
-// Between returns the minutes of leave by the hour from one time up to before another.
+// Between returns the number of minutes in [from, until) that notes with hours cover.
 func (l *Leave) Between(from, until Minute) (sum Minute) {
 	for _, part := range l.parts {
 		sum += max(0, min(part.until, until)-max(part.from, from))
@@ -288,15 +289,15 @@ func (j *judge) isSentHome(l *Leave, fix *Corrections, arrived Millis) bool {
 	return fix.Code == 0 || (fix.Code <= Late && l.home.rank > fix.codeAfter)
 }
 
-// Illness is when a person was sent home ill. The zero value means never.
+// Illness records when a person was sent home ill. The zero value means that the person was not sent home.
 type Illness struct {
 	At         Millis
-	Session    uint8 // the first that it has ended
+	Session    uint8 // the first session affected
 	ByGuardian bool  // a guardian has requested it
 }
 
-// SentHomeIll returns when the person was sent home ill on a day. marks are those of the day: after a correction to H,
-// the note no longer counts.
+// SentHomeIll returns when the person was sent home ill on a day. marks must be the person's results for that day. The
+// note is ignored unless the code is still Sick, so a correction to Present cancels it.
 func (f *JudgeInput) SentHomeIll(day Day, marks []Mark) Illness {
 	for _, fact := range slices.Backward(f.Entered) {
 		n, ok := fact.Content.(Note)

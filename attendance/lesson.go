@@ -12,21 +12,21 @@ import (
 
 // Limits of lessons.
 const (
-	MaxLessons      = 40  // of a group on one day
-	MaxLessonPupils = 200 // in the three lists together
+	MaxLessons      = 40  // per group and day
+	MaxLessonPupils = 200 // in Present, Late and Missing together
 	MaxPeriod       = 20  // the highest number of a period; the lowest is 0
 	MaxSubject      = 40  // characters
 	MaxTopic        = 300 // characters
 )
 
-// LessonState is what became of a lesson. The values are append-only.
+// LessonState specifies whether a lesson took place. The values are append-only.
 type LessonState uint8
 
-// The states.
+// Lesson states.
 const (
 	LessonHeld      LessonState = 1
-	LessonTask      LessonState = 2 // the class was left with work
-	LessonCancelled LessonState = 3 // it has no pupils
+	LessonTask      LessonState = 2 // the class was given work to do on its own
+	LessonCancelled LessonState = 3 // the lesson lists no pupils
 )
 
 // String returns the name used in the API.
@@ -34,7 +34,7 @@ func (s LessonState) String() string { return nameOf(lessonStateNames, s) }
 
 var lessonStateNames = map[LessonState]string{LessonHeld: "held", LessonTask: "task", LessonCancelled: "cancelled"}
 
-// Slot is who teaches which group, and when.
+// Slot is the teacher, group and time of a lesson.
 type Slot struct {
 	GroupID, TeacherID uint64
 	Day                Day
@@ -51,11 +51,11 @@ func (s Slot) Repeats(other Slot) bool {
 	return s.GroupID == other.GroupID && s.TeacherID == other.TeacherID && s.Overlaps(other)
 }
 
-// Lesson is a teacher's entry about a lesson or an activity, such as a prayer. It refers to no timetable. Letters read
-// its observations, and never the lesson. [JudgeLesson] computes the marks of its pupils.
+// Lesson is a teacher's entry for a lesson or an activity, such as a prayer. It is independent of any timetable. A
+// lesson affects attendance codes only through its observations. [JudgeLesson] computes each pupil's lesson attendance.
 type Lesson struct {
 	Slot
-	HasPeriods  bool  // an activity has none
+	HasPeriods  bool  // false for an activity
 	First, Last uint8 // the numbers of its periods
 	Title       string
 	Topic       string
@@ -66,10 +66,10 @@ type Lesson struct {
 	// The lists are ascending and disjoint. A pupil in none of them is not part of the lesson.
 	Present, Late, Missing []uint64
 
-	// Reports are ascending by user. Only a command has them: the state machine stores them as requests for leave.
+	// Reports is ascending by user, and set only in a command. The state machine stores each report as a leave request.
 	Reports []LeaveReport
 
-	// Observations are only in a command, too. The receiving node sets them.
+	// Observations is set only in a command, by the receiving node.
 	Observations ObservationChanges
 }
 
@@ -79,7 +79,7 @@ type LeaveReport struct {
 	Code   Code // Sick or Excused
 
 	// The receiving node sets these.
-	Session  uint8 // of the pupil, as in [JudgeInput.SessionOf]
+	Session  uint8 // the pupil's session; see [JudgeInput.SessionOf]
 	InNight  bool  // that session began on the day before the lesson
 	AtSchool bool  // the pupil has come on the day of that session
 }
@@ -109,7 +109,7 @@ func (l Lesson) NamedGroups() []uint64 { return []uint64{l.GroupID} }
 // Group implements GroupContent.
 func (l Lesson) Group() uint64 { return l.GroupID }
 
-// HasPeriod reports whether the period with a number is one of the lesson.
+// HasPeriod reports whether the lesson includes the numbered period.
 func (l Lesson) HasPeriod(number uint8) bool {
 	return l.HasPeriods && l.First <= number && number <= l.Last
 }
@@ -128,7 +128,7 @@ func (l Lesson) Periods() string {
 // Pupils returns the users of all three lists, ascending.
 func (l Lesson) Pupils() []uint64 { return Union(l.Present, Union(l.Late, l.Missing)) }
 
-// Without returns the lesson without some pupils and their reports.
+// Without returns a copy of the lesson without the given pupils and their reports.
 func (l Lesson) Without(users []uint64) Lesson {
 	l.Present, l.Late = Minus(l.Present, users), Minus(l.Late, users)
 	l.Missing = Minus(l.Missing, users)
@@ -138,7 +138,7 @@ func (l Lesson) Without(users []uint64) Lesson {
 	return l
 }
 
-// Observation returns what the lesson has seen of a pupil at a look.
+// Observation returns the observation that the lesson records for a pupil at the time of look.
 func (l Lesson) Observation(user uint64, look Look) Observation {
 	o := look.Observation(user, l.GroupID, l.Listed(user))
 	if o.Saw == Absent {
@@ -148,7 +148,7 @@ func (l Lesson) Observation(user uint64, look Look) Observation {
 	return o
 }
 
-// Listed returns Present, Late or Absent for the list that has a user, and 0 for none.
+// Listed returns Present, Late or Absent, depending on which list contains the user, or 0 if the user is not listed.
 func (l Lesson) Listed(user uint64) Code {
 	switch {
 	case slices.Contains(l.Present, user):
@@ -161,8 +161,9 @@ func (l Lesson) Listed(user uint64) Code {
 	return 0
 }
 
-// Request returns the request for leave that a report becomes. It is for the whole day, unless the pupil has come: a
-// pupil who came at 06:55 and lies in the sick room from 08:45 to 10:15 gets a request for those hours.
+// Request converts a report to a leave request. The request covers the whole day, or only the lesson if the pupil has
+// come to school. For example, a pupil who arrived at 06:55 and spends the lesson from 08:45 to 10:15 in the sick room
+// gets a request for those hours.
 func (l Lesson) Request(r LeaveReport) Note {
 	day := r.day(l.Slot)
 	n := Note{UserID: r.UserID, Dates: Dates{day, day}, Code: r.Code, State: Requested, Text: l.Title}
@@ -173,8 +174,8 @@ func (l Lesson) Request(r LeaveReport) Note {
 	return n
 }
 
-// IsKnownFrom reports whether a note makes the request of a report needless: the note has the session and the hours of
-// the lesson, and waits, is approved, or was refused with the same letter.
+// IsKnownFrom reports whether n makes a leave request for r redundant. That is the case if n applies to the session,
+// overlaps the lesson, and is pending, approved, or refused with the same code.
 func (l Lesson) IsKnownFrom(n Note, r LeaveReport) bool {
 	day := r.day(l.Slot)
 	hours := l.within(day)
@@ -301,8 +302,8 @@ func (l Lesson) chosen() Content {
 	return l
 }
 
-// DecodeSlot reads only the slot from the stored form of a lesson's fact. It allocates nothing, so that a reader can
-// pass over the lessons of a year.
+// DecodeSlot reads only the slot from an encoded lesson fact. It does not allocate, so scanning a year of lessons is
+// cheap.
 func DecodeSlot(b []byte) (Slot, error) {
 	r := Reader{b: b}
 	s := r.slot()
@@ -319,8 +320,7 @@ func (r *Reader) slot() Slot {
 	return Slot{r.Uint(), r.Uint(), Day(r.Int32()), Minute(r.Int32()), Minute(r.Int32())}
 }
 
-// WasAttended reports whether the stored form of a lesson's fact has one of some users as present or late. Like
-// DecodeSlot, it allocates nothing.
+// WasAttended reports whether an encoded lesson fact lists any of the users as present or late. It does not allocate.
 func WasAttended(b []byte, users []uint64) (bool, error) {
 	r := Reader{b: b}
 	r.slot()

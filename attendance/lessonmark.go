@@ -9,28 +9,31 @@ import (
 type LessonMark struct {
 	Code Code // Present, Late, Sick, Excused, OnDuty, Skipped or Absent; 0 for a pupil who is not part of the lesson
 
-	// Unsure is set on Skipped and Absent if the other one may be right. A teacher has seen that the pupil was missing,
-	// but it is in doubt whether the pupil was at school, or has leave.
+	// Unsure is set if the choice between Skipped and Absent is uncertain: the teacher marked the pupil missing, but it
+	// is unclear whether the pupil was at school, or has leave.
 	Unsure bool
 }
 
-// HasSkipped reports whether the mark is a sure B.
+// HasSkipped reports whether the pupil has certainly skipped the lesson.
 func (m LessonMark) HasSkipped() bool { return m.Code == Skipped && !m.Unsure }
 
 // walk is the time that a pupil may need from the gate to the room.
 const walk Millis = 10 * 60_000
 
-// JudgeLesson returns the mark of a pupil in a lesson. f are the facts of the pupil for the day of the lesson, and
-// others are the lessons of that day that have ticked the pupil. The first rule that applies decides:
+// JudgeLesson computes a pupil's attendance in a lesson. f must cover the day of the lesson, and others contains that
+// day's lessons in which the pupil was marked present or late. The first matching rule applies:
 //
-//  1. A pupil in none of the lists has no mark.
-//  2. A pupil who is present or late, here or in a lesson that covers half of this one, has that mark.
-//  3. A corrected S, I or D is the mark. So is leave that covers half of the lesson, or the teacher's look.
-//  4. A pupil who was seen by the start plus the tolerance, and before the teacher looked, has skipped the lesson.
-//  5. Any other pupil is absent, or has the S, I or D of the session.
+//   - A pupil whom the lesson does not list has no code.
+//   - A pupil who was marked present or late, in this lesson or in one that overlaps at least half of it, gets that
+//     code.
+//   - A correction to Sick, Excused or OnDuty sets the code. So does leave that covers at least half of the lesson, or
+//     the time at which the teacher took attendance.
+//   - A pupil who was at school by the lesson's start plus the tolerance, and before the teacher took attendance, has
+//     Skipped.
+//   - Any other pupil gets the session's code if that is Sick, Excused or OnDuty, and Absent otherwise.
 //
-// For a lesson from 08:45 to 10:15, a missing pupil who came at 06:55 has skipped it, and one who came at 09:30 is
-// absent. The result does not depend on the class, so the caller sets Unsure if the letter is unknown.
+// For a lesson from 08:45 to 10:15, a missing pupil who arrived at 06:55 has skipped it, and one who arrived at 09:30
+// is absent. JudgeLesson ignores the rest of the class, so the caller must set Unsure if the session's code is Unknown.
 func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMark {
 	if code := l.Listed(user); code != Absent {
 		return LessonMark{Code: code}
@@ -186,11 +189,11 @@ func (s Slot) within(day Day) interval {
 
 func (a interval) overlaps(b interval) bool { return a.from < b.until && b.from < a.until }
 
-// SessionOf returns the session of the person that has most of a slot, and reports whether there is one. Tuesday from
-// 01:00 to 02:00 is during Monday's night.
+// SessionOf returns the person's session that overlaps s the most, and reports whether any session overlaps it. For
+// example, a slot on Tuesday from 01:00 to 02:00 belongs to Monday's night session.
 //
-// For a slot outside all sessions, such as a prayer at 18:00, it returns the last session of the day that has started,
-// or else the first. On a day without sessions the result has only that day.
+// For a slot outside all sessions, such as a prayer at 18:00, it returns the day's last session that has started, or
+// else the first. On a day without sessions, only the result's Day is set.
 func (f *JudgeInput) SessionOf(s Slot) (session DatedSession, isDuring bool) {
 	session.Day = s.Day
 	var most Minute

@@ -15,14 +15,14 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Limits of the tries with which devices open a link. They also bound the events that the holder of a link can cause.
+// Limits on attempts to open a guardian link. They also limit the number of events that the holder of a link can cause.
 const (
-	MaxWrongTries = 5  // in a row; the link then stays locked until a teacher unlocks it
-	MaxDailyTries = 30 // right or wrong; the link then stays locked for the rest of the day
+	MaxWrongTries = 5  // consecutive failures; the link is then locked until a teacher unlocks it
+	MaxDailyTries = 30 // successful or not; the link is then locked for the rest of the day
 )
 
-// MaxOutsideMisses bounds the wrong tries in a row of all visitors from outside. Each of them has MaxWrongTries, so it
-// takes four visitors to lock the link for the others. At school it stays open.
+// MaxOutsideMisses limits the consecutive failed attempts of all internet clients together. Each client has
+// MaxWrongTries, so it takes four clients to lock out the others. The link remains usable on the school's network.
 const MaxOutsideMisses = 4 * MaxWrongTries
 
 // visitorLen is the length of a visitor's tag. Its 15 bits keep a few visitors apart, and are too few for an address.
@@ -38,7 +38,7 @@ const (
 // LinkChange is what a command does to a link. The values are append-only.
 type LinkChange uint8
 
-// The changes.
+// Changes to a link.
 const (
 	LinkIssued   LinkChange = 1 // creates the link of a pupil who has none
 	LinkReplaced LinkChange = 2 // creates it, or sets a new secret
@@ -57,18 +57,18 @@ var linkChangeNames = map[LinkChange]string{
 
 func (c LinkChange) isTry() bool { return c == LinkOpened || c == LinkMissed }
 
-// Link is the secret address at which the guardians of a pupil see that pupil. A pupil has at most one. A command has
+// Link is the secret URL at which guardians view a pupil's attendance. A pupil has at most one link. A command sets
 // only the first four fields, and [Link.With] applies it.
 type Link struct {
 	UserID  uint64     // the pupil
-	Change  LinkChange // the last one
+	Change  LinkChange // the most recent change
 	Secret  string
-	Visitor string // of a try from outside, from [Link.Tag]; it is not stored
+	Visitor string // the [Link.Tag] of an attempt from the internet; not kept in the state
 
-	Wrong  uint8  // tries at school since the last right one
-	Day    Day    // of the last try
-	Tries  uint8  // on that day, without wrong ones from outside
-	Misses string // the tag of each wrong try from outside since the last right one
+	Wrong  uint8  // failed attempts on the school's network since the last success
+	Day    Day    // day of the last attempt
+	Tries  uint8  // attempts on Day, excluding failures from the internet
+	Misses string // concatenated tags of the failures from the internet since the last success
 }
 
 // IsIssued reports whether the link exists. A pupil without a link has the zero value.
@@ -78,7 +78,7 @@ var linkDescriptor = descriptor{
 	name: "guardian_link", empty: Link{}, level: GuardianLevel, keepsLetters: true, immutable: true, permanent: true,
 }
 
-// NewLinkSecret returns a secret for a link. random must be cryptographic.
+// NewLinkSecret generates a secret for a link. random must be cryptographically secure.
 func NewLinkSecret(random io.Reader) (string, error) {
 	var b [linkSecretLen]byte
 	if _, err := io.ReadFull(random, b[:]); err != nil {
@@ -94,7 +94,7 @@ func linkSecretOf(random [linkSecretLen]byte) string {
 	return string(random[:])
 }
 
-// Code returns the part of the address that names the link: the secret and the pupil's id, in groups.
+// Code returns the part of the URL that identifies the link: the secret and the pupil's id, in hyphen-separated groups.
 func (l Link) Code() string {
 	var groups []string
 	for group := range slices.Chunk(strconv.AppendUint([]byte(l.Secret), l.UserID, 10), linkGroupLen) {
@@ -121,30 +121,32 @@ func (l Link) HasSecret(text string) bool {
 	return l.Secret != "" && hmac.Equal([]byte(l.Secret), []byte(text))
 }
 
-// Session returns the id that the devices of the guardian with a number share. It changes with the secret and with the
-// number, which ends those devices.
+// Session returns the session id shared by all devices of the guardian with the given phone number. Changing the secret
+// or the number changes the id, which signs those devices out.
 func (l Link) Session(phone PhoneNumber) SessionID {
 	mac := hmac.New(sha256.New, []byte(l.Secret))
 	mac.Write([]byte(phone))
 	return SessionID(binary.BigEndian.Uint64(mac.Sum(nil)))
 }
 
-// IsLocked reports whether the link refuses all further tries on a day. Devices that have opened it keep working.
+// IsLocked reports whether the link refuses all further attempts today. Devices that have already opened it keep
+// working.
 func (l Link) IsLocked(today Day) bool {
 	return l.Wrong >= MaxWrongTries || (l.Day == today && l.Tries >= MaxDailyTries)
 }
 
-// Tag returns the Visitor of the tries that come from a network outside.
+// Tag returns a short hash of an internet client's network, for use as Visitor.
 func (l Link) Tag(network string) string {
 	mac := hmac.New(sha256.New, []byte(l.Secret))
 	mac.Write([]byte("visitor " + network))
 	return linkSecretOf([linkSecretLen]byte(mac.Sum(nil)))[:visitorLen]
 }
 
-// WrongTries returns the number of wrong tries since the last right one, at school and from outside.
+// WrongTries returns the number of failed attempts since the last success, from all networks.
 func (l Link) WrongTries() int { return int(l.Wrong) + len(l.Misses)/visitorLen }
 
-// TriesLeft returns how many wrong tries a visitor has left today; "" is the school's network.
+// TriesLeft returns how many more failed attempts a client may make today. visitor is a [Link.Tag], or "" for the
+// school's network.
 func (l Link) TriesLeft(visitor string, today Day) int {
 	switch {
 	case l.IsLocked(today):
@@ -162,7 +164,7 @@ func (l Link) TriesLeft(visitor string, today Day) int {
 	return min(MaxWrongTries-own, MaxOutsideMisses-len(l.Misses)/visitorLen)
 }
 
-// IsLockedAnywhere reports whether the link refuses the tries at school, or those of a visitor.
+// IsLockedAnywhere reports whether the link is locked for the school's network or for any internet client.
 func (l Link) IsLockedAnywhere(today Day) bool {
 	for tag := range slices.Chunk([]byte(l.Misses), visitorLen) {
 		if l.TriesLeft(string(tag), today) == 0 {

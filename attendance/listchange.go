@@ -9,18 +9,18 @@ import (
 type ListChange struct {
 	Day    Day
 	At     Millis
-	Named  bool     // the command named the day as the first one
-	Before []uint64 // the groups of the person until At, ascending; none for a deactivated one
+	Named  bool     // the command explicitly specified Day as its first day
+	Before []uint64 // the person's groups until At, ascending; empty if the person was deactivated
 
-	// Stood has the notes, corrections and observations of the person as they were at At. Later ones must not move the
-	// day to other groups.
+	// Stood contains the person's notes, corrections and observations as of At. Later edits must not move the day to
+	// other groups.
 	Stood []Fact
 }
 
-// IsAboutLetters reports whether a fact is a note or a correction.
+// IsAboutLetters reports whether the fact is a note or a correction, the two kinds that set attendance codes directly.
 func (f Fact) IsAboutLetters() bool { return f.Kind() == NoteFact || f.Kind() == CorrectionFact }
 
-// Settled is what counts for a person on a day with changes.
+// Settled contains the groups and sessions that count for a person on a day when their memberships changed.
 type Settled struct {
 	Groups   []uint64
 	Sessions int // number of sessions that the person had before leaving all groups; 0 for all
@@ -42,12 +42,16 @@ func (f *JudgeInput) beforeLeaving(day Day, sessions []Hours) []Hours {
 	return sessions
 }
 
-// Settle returns what counts on the day of some changes, which are ascending by time. f.Groups has the lists after the
-// last one, and the other facts must also cover the earlier groups. docs/integrate/rules.md has the rules.
+// Settle determines which groups and sessions count on a day when the person's memberships changed. For example, a
+// pupil who attends in the morning and moves to a class with other hours at noon counts for the old class on that day.
+// docs/integrate/rules.md describes the rules.
 //
-// The direction of a card follows from the result, so a change needs a command level; see testdata/settled.golden.
-// For that reason Settle judges by the rules of level 14: leave excuses only the hours that it names, and the note that
-// was changed last gives the letter. Both decide which claims count. f has no Classless days.
+// changes must be non-empty and ascending by time. f.Groups must contain the memberships after the last change, the
+// other facts must also cover the earlier groups, and f.Classless must be empty.
+//
+// The direction of a card scan depends on the result, so changing these rules requires a new command level; see
+// testdata/settled.golden. Settle therefore keeps two rules of level 14, which affect which claims count: leave excuses
+// only its own hours, and the most recently changed note sets the attendance code.
 func (f *JudgeInput) Settle(changes []ListChange) Settled {
 	day := changes[0].Day
 	settled := Settled{Groups: changes[0].Before}
@@ -130,7 +134,8 @@ func (f *JudgeInput) withGroups(day Day, groups []uint64) JudgeInput {
 	return other
 }
 
-// WithGroups returns the days of a person in each group, with exactly these groups on one day.
+// WithGroups returns a copy of a person's membership days by group, in which the person belongs to exactly the given
+// groups on day.
 func WithGroups(days map[uint64]DaySet, day Day, groups []uint64) map[uint64]DaySet {
 	changed := make(map[uint64]DaySet, len(days))
 	for g, periods := range days {

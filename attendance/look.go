@@ -2,8 +2,8 @@ package attendance
 
 import "slices"
 
-// Look is the moment about which a roll or a lesson speaks, for one person. The forms of both follow from it: which
-// rows begin ticked, which of them "all present" ticks, and what a row stores.
+// Look is the time at which a roll call or a lesson takes one person's attendance. It determines which rows of the
+// teacher's form are preselected, which rows "all present" selects, and what each row stores.
 type Look struct {
 	Session    DatedSession
 	At         Millis // see [Observation.At]
@@ -14,13 +14,13 @@ type Look struct {
 	leaveAt Millis
 }
 
-// LookAtRoll returns the look of a roll that is saved now. The person must have the session.
+// LookAtRoll returns the Look for a roll call that is saved at now. s must be one of the person's sessions.
 func (f *JudgeInput) LookAtRoll(s DatedSession, now Millis) Look {
 	return f.look(s, interval{s.Start, s.End}, now)
 }
 
-// LookAtLesson returns the look of a lesson that is saved now, and reports whether the lesson is during a session. A
-// lesson from 08:45 that is saved at 08:35 is about 08:45.
+// LookAtLesson returns the Look for a lesson that is saved at now, and reports whether the lesson overlaps a session. A
+// lesson that starts at 08:45 and is saved at 08:35 takes attendance as of 08:45.
 func (f *JudgeInput) LookAtLesson(slot Slot, now Millis) (Look, bool) {
 	s, isDuring := f.SessionOf(slot)
 	if !isDuring {
@@ -39,7 +39,7 @@ func (f *JudgeInput) look(s DatedSession, hours interval, now Millis) Look {
 	return Look{Session: s, At: until, Afterwards: true, leaveAt: (from + until) / 2}
 }
 
-// Observation returns what a teacher of a group has seen of a user.
+// Observation returns the observation that the group's teacher marked the user with the code saw.
 func (l Look) Observation(user, group uint64, saw Code) Observation {
 	return Observation{
 		UserID: user, Day: l.Session.Day, Session: l.Session.Number, Saw: saw, At: l.At, Afterwards: l.Afterwards,
@@ -47,18 +47,18 @@ func (l Look) Observation(user, group uint64, saw Code) Observation {
 	}
 }
 
-// Expectation is what is known about a person before the teacher answers.
+// Expectation is what is known about a person's whereabouts before the teacher takes attendance.
 type Expectation uint8
 
-// The expectations.
+// Expectation values.
 const (
-	ExpectUnknown Expectation = iota // Only such a row is ticked by "all present".
-	ExpectInside                     // The row begins ticked, and its tick is not stored.
-	ExpectAway                       // by leave, a request, a correction, a check-out or a miss
+	ExpectUnknown Expectation = iota // "all present" selects only these rows
+	ExpectInside                     // preselected as present; confirming that stores nothing
+	ExpectAway                       // because of leave, a request, a correction, a check-out or an absent mark
 )
 
-// Expect returns what is known about the person at a look. Like the evacuation list, it asks [JudgeInput.Presence]. A
-// remote arrival shows nothing, so the teacher has to answer.
+// Expect returns what is known about the person at the time of l. Like the evacuation list, it uses
+// [JudgeInput.Presence]. It ignores remote arrivals, so the teacher has to confirm them.
 func (f *JudgeInput) Expect(l Look) Expectation {
 	s, then := l.Session, f.until(l.At)
 	then = then.WithoutRemote(In)
@@ -87,8 +87,9 @@ func (f *JudgeInput) Expect(l Look) Expectation {
 	return ExpectUnknown
 }
 
-// Confirms reports whether a miss at a look matters although the person was missed before: it is the first from
-// "absent from" on, and so ends the doubts about check-ins that are on their way.
+// Confirms reports whether marking the person absent again at l adds information. It does if it is the first such mark
+// at or after AbsentFrom, because a delayed check-in can then no longer disprove the absence. For example, with
+// AbsentFrom at 08:00, a mark at 08:49 confirms a mark from 07:19.
 func (f *JudgeInput) Confirms(l Look) bool {
 	s := l.Session
 	if !f.IsOverdue(l) || Judge(*f, s.Day, l.At).Marks[s.Number-1].Code != Absent {
@@ -98,7 +99,7 @@ func (f *JudgeInput) Confirms(l Look) bool {
 	return a.IsStated && !a.IsConfirmed
 }
 
-// IsOverdue reports whether a person who has not come by a look is absent.
+// IsOverdue reports whether a person who has not arrived by the time of l counts as absent.
 func (f *JudgeInput) IsOverdue(l Look) bool {
 	leave := f.Leave(l.Session)
 	return l.At >= f.Zone.At(l.Session.Day, leave.AbsentFrom())
@@ -113,21 +114,21 @@ func (f *JudgeInput) until(t Millis) JudgeInput {
 	return then
 }
 
-// Save is the act of a teacher who saves a roll or a lesson.
+// Save describes a teacher's submission of a roll call or a lesson.
 type Save struct {
 	UserID   uint64
-	Of       Slot   // the group and the hours of the roll or the lesson
-	At       Millis // on her phone, if it has waited there
-	AtSchool bool   // it has arrived on the school's network
+	Of       Slot   // the group and hours of the roll call or lesson
+	At       Millis // when it was saved; for a form queued on a phone, the time on the phone
+	AtSchool bool   // the request came from the school's network
 }
 
-// AtWork returns the observation that a save adds about its teacher, when it arrives now. It is about her session that
-// has the roll or the lesson. ok is false if it adds nothing: the save repairs another day, she has no session, or as
-// much is known already.
+// AtWork returns the observation that a submission adds about the teacher who made it. now is the time of receipt. The
+// observation belongs to the teacher's session that contains the roll call or lesson. ok is false if the submission is
+// for another day, the teacher has no session, or the observation adds no information.
 //
-// It is a tick if it is saved, and arrives at school, between the opening and the closing of that session. A roll of
-// Monday that arrives from outside, at 19:00 or on Tuesday does not show that she was at work. Saw is then Unknown,
-// which turns her A into ?.
+// Saw is Present if the form came from the school's network, and was both saved and received while that session was
+// open. Otherwise, Saw is Unknown, which changes the teacher's code from Absent to Unknown. For example, Monday's roll
+// call does not prove presence if it is received from the internet, at 19:00, or on Tuesday.
 func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	s, _ := f.SessionOf(x.Of)
 	isOpen := func(t Millis) bool {
@@ -150,11 +151,11 @@ func (f *JudgeInput) AtWork(x Save, now Millis) (o Observation, ok bool) {
 	return o, !hasCome && !slices.ContainsFunc(f.Observations.In(s.Day, s.Number), isKnown)
 }
 
-// Rows counts the rows of a roll or a lesson, for the guards of their form.
+// Rows counts the rows of a roll call or lesson form, for the checks that prevent accidental entries.
 type Rows struct {
 	All     int
-	Unknown int // with ExpectUnknown
-	Missed  int // of those, the ones that the teacher has left without a tick or a reason
+	Unknown int // rows with ExpectUnknown
+	Missed  int // unknown rows that the teacher neither marked present nor gave a reason for
 }
 
 // Add counts a row.
@@ -169,11 +170,12 @@ func (r *Rows) Add(e Expectation, isMissed bool) {
 	}
 }
 
-// IsMostlyUnknown reports whether the form offers "all present". At a working gate, that button would only tick the few
-// who are absent.
+// IsMostlyUnknown reports whether more than half of the rows are unknown, in which case the form offers "all present".
+// When the gate works, that button would only mark the few absent pupils present.
 func (r Rows) IsMostlyUnknown() bool { return 2*r.Unknown > r.All }
 
-// MissesMany reports whether the form asks before it saves: it would newly miss over a quarter, or all.
+// MissesMany reports whether the form must ask for confirmation, because it would newly mark more than a quarter of the
+// people absent (see [ExceedsQuarter]), or all of them.
 func (r Rows) MissesMany() bool {
 	return ExceedsQuarter(r.Missed, r.All) || (r.Missed > 0 && r.Missed == r.All)
 }

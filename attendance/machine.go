@@ -19,36 +19,36 @@ const FileUploadedAction = "machine.file_uploaded"
 
 // Limits of attendance machines.
 const (
-	MaxMachineLines = 100     // of a command
+	MaxMachineLines = 100     // per command
 	MaxPIN          = 24      // bytes, as in the machines
 	MaxStamp        = 32      // bytes
-	MaxBundle       = 500_000 // lines; more than the memory of a machine
+	MaxBundle       = 500_000 // lines that await approval; more than a machine can store
 )
 
 // CheckSerial returns an invalid.Field named serial unless s can be the serial number of a machine.
 func CheckSerial(s string) error { return checkWord("serial", s, MaxIdentifier) }
 
-// CheckStamp returns an invalid.Field named stamp unless s can be the stamp of a machine.
+// CheckStamp returns an invalid.Field named stamp unless s is a valid upload cursor; see [Upload.Stamp].
 func CheckStamp(s string) error { return checkWord("stamp", s, MaxStamp) }
 
 // MachineHash returns the Token.Hash of a machine. No secret of another device has this hash.
 func MachineHash(serial string) [32]byte { return sha256.Sum256([]byte("machine " + serial)) }
 
-// MachineLine is one check-in in the memory of a machine.
+// MachineLine is one check-in in the log of an attendance machine.
 type MachineLine struct {
 	PIN  string
 	Wall Millis // the machine's wall clock, read as UTC
-	Kind Kind   // of the button that was pressed; 0 for none
+	Kind Kind   // the button that was pressed; 0 for none
 }
 
 // buttons are the statuses of a line: arrival and departure, start and end of a break, and of overtime.
 var buttons = map[string]Kind{"0": In, "1": Out, "2": Out, "3": In, "4": In, "5": Out}
 
-// ButtonOf returns the type that the status of a line means, or 0.
+// ButtonOf returns the check-in type for the status field of a line, or 0 for an unknown status.
 func ButtonOf(status string) Kind { return buttons[status] }
 
-// UnreadableLine returns the line that stands for a text without a PIN or a time. It has the time 0, and as its PIN
-// the beginning of the text and a hash of the whole.
+// UnreadableLine returns a placeholder for an uploaded text that lacks a readable PIN or time. Its time is 0, and its
+// PIN consists of the beginning of the text and a hash of the whole text.
 func UnreadableLine(text string) MachineLine {
 	hash := fmt.Sprintf("~%08x", crc32.ChecksumIEEE([]byte(text)))
 	beginning := []byte(text[:min(len(text), MaxPIN-len(hash))])
@@ -70,7 +70,7 @@ func (l MachineLine) Unreadable() (beginning string, is bool) {
 	return unreadableHash.ReplaceAllString(l.PIN, ""), true
 }
 
-// BarePIN returns a PIN of digits without its leading zeros, and any other in lower case.
+// BarePIN normalizes a PIN. It strips the leading zeros from a numeric PIN, and converts any other PIN to lower case.
 func BarePIN(pin string) string {
 	if !isNumber(pin) {
 		return Fold(pin)
@@ -105,10 +105,10 @@ func (l MachineLine) Key(machine Token) string {
 	return fmt.Sprintf("%s-%x-%x-%x", LineKeyPrefix(l.Wall), sum[:2], sum[2:4], sum[4:10])
 }
 
-// LineKeyPrefix returns how the keys of all lines with a time begin.
+// LineKeyPrefix returns the common prefix of the keys of all lines with the given time.
 func LineKeyPrefix(wall Millis) string { return fmt.Sprintf("%08x-%04x", wall>>16, wall&0xffff) }
 
-// Check returns an error unless a command can have the line.
+// Check returns an error if the line is not valid in a command.
 func (l MachineLine) Check() error {
 	if !inRange(l.Wall) || l.Kind > Out {
 		return errors.New("time or type of a line is out of range")
@@ -118,46 +118,46 @@ func (l MachineLine) Check() error {
 
 func (l *MachineLine) canon(c codec) { c.fields(&l.PIN, &l.Wall, (*uint8)(&l.Kind)) }
 
-// MemoryStage is how far a machine has come with a request for its whole memory.
+// MemoryStage is the progress of a request that a machine resend its full log.
 type MemoryStage uint8
 
 // The stages, in their order. The numbers are stored.
 const (
 	MemoryWanted    MemoryStage = 0
 	MemoryRefused   MemoryStage = 1 // the machine cannot carry out the command
-	MemoryCommanded MemoryStage = 2 // the machine has confirmed the command
-	MemoryRewound   MemoryStage = 3 // a handshake has given the machine the stamp 0, but its response may be lost
-	MemoryRepeated  MemoryStage = 4 // so the machine gets the command, and the stamp 0 in each handshake
-	MemoryTaken     MemoryStage = 5 // after a handshake it has answered the command, or repeated old lines
+	MemoryCommanded MemoryStage = 2 // the machine has acknowledged the command
+	MemoryRewound   MemoryStage = 3 // a handshake reset the stamp to 0, but the response may have been lost
+	MemoryRepeated  MemoryStage = 4 // retrying: the machine gets the command, and stamp 0 in each handshake
+	MemoryTaken     MemoryStage = 5 // after a handshake, the machine answered the command or resent old lines
 )
 
 // NeverAsked is the Memory.Request of a machine that was just added. No request has this number.
 const NeverAsked = math.MaxUint32
 
-// Memory is the state of the last request for the whole memory of a machine.
+// Memory is the state of the last request that a machine resend its full log.
 type Memory struct {
 	Request       uint64 // its number; 0 for none
 	Stage         MemoryStage
-	AccessControl bool // the mode of the machine, which decides the command
+	AccessControl bool // the machine is in access-control mode, which needs a different command
 }
 
-// Upload adds lines to the bundle of the machine that sends it, and sets its stamp. Lines that are in the bundle or were
-// decided have no effect.
+// Upload is the command that adds lines to the sending machine's bundle, the set of lines that await approval, and
+// updates the machine's upload cursor. It ignores lines that are already pending or decided.
 type Upload struct {
 	Lines []MachineLine
-	Stamp string // how far the machine has sent its memory, in a form of its own; "" keeps the present one
-	// Memory replaces the stored one, unless it is zero or an earlier stage of it. MemoryRewound and each later
-	// stage delete the stamp.
+	Stamp string // the machine's opaque upload cursor; "" keeps the stored cursor
+	// Memory replaces the stored request state, unless it is zero or an earlier stage of the same request.
+	// MemoryRewound and later stages clear the stored stamp.
 	Memory Memory
 }
 
-// DecideLines takes lines out of the bundle of a machine, for good. With Accept each becomes a check-in of its Kind,
-// and those that cannot stay in the bundle.
+// DecideLines is the command that accepts or discards lines that await approval, and removes them from the machine's
+// bundle. With Accept, each line becomes a check-in of its Kind. A line that cannot be accepted stays in the bundle.
 type DecideLines struct {
-	MachineID uint64 // of its token
+	MachineID uint64 // id of the machine's token
 	Accept    bool
 	Lines     []MachineLine
-	Shift     Millis // added to the time of each accepted line, for a wrong clock. The line keeps its key
+	Shift     Millis // time correction added to each accepted line; the line keeps its key
 }
 
 func (b Upload) check() error {
@@ -210,8 +210,8 @@ func (b DecideLines) canon(c codec) {
 	}
 }
 
-// CanAccept reports whether a person can accept a line with a time: it is in the past, within the school years that
-// are kept, and far enough above the floor for the rule.
+// CanAccept reports whether a line dated t can be accepted manually. t must not be in the future, must lie within the
+// retained school years, and must be far enough above the floor to check for duplicates.
 func (p Params) CanAccept(level uint32, t, clock, floor Millis) bool {
 	today, _ := p.Zone.Day(clock)
 	return t <= clock && t >= p.Zone.StartFor(level, p.FirstKeptDay(today)) && p.NeighboursKept(t, floor)

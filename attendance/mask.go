@@ -8,8 +8,8 @@ const (
 	cardEnd = 4
 )
 
-// Masked returns the identifier in a form that checks no one in: a card as ******7489, and a PIN as ******. It returns
-// other kinds, and the lack of an identifier, unchanged.
+// Masked returns the identifier in a form that cannot be used to check in: a card as ******7489, and a PIN as ******.
+// Other kinds and empty identifiers are returned unchanged.
 func (id Identifier) Masked() Identifier {
 	switch {
 	case id.Value == "":

@@ -8,13 +8,13 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Forever is the day after all days that are accepted.
+// Forever is the day after the last valid day. It marks a range without an end.
 const Forever = Day(MaxMillis/DayMillis + 1)
 
-// DayRange is the days from Since up to the day before Until.
+// DayRange is the half-open range of days [Since, Until).
 type DayRange struct{ Since, Until Day }
 
-// Only returns the range of this day alone.
+// Only returns the range that contains only d.
 func (d Day) Only() DayRange { return DayRange{d, d + 1} }
 
 // Onwards returns the range that begins on this day and has no end.
@@ -40,8 +40,8 @@ func (p DayRange) Len() int { return max(0, int(p.Until-p.Since)) }
 // IsEmpty reports whether the range has no day.
 func (p DayRange) IsEmpty() bool { return p.Since >= p.Until }
 
-// DaySet is a set of days. Its ranges are ascending and have at least one day in and between them, so one set has
-// one form. Methods leave the receiver unchanged.
+// DaySet is a set of days. Its ranges are ascending, non-empty and non-adjacent, so each set has exactly one
+// representation. Methods leave the receiver unchanged.
 type DaySet []DayRange
 
 // Within returns the days that are also in p.
@@ -96,8 +96,9 @@ func merge(periods []DayRange) (set DaySet) {
 	return set
 }
 
-// Join sets how long users belong to a group from Since on; earlier days stay as they are. So an empty period makes
-// them leave on that day. Members who join a class leave all other classes for the period.
+// Join is the command that replaces the users' membership in a group from Since on with the given range. Earlier days
+// are unchanged, so an empty range makes the users leave on Since. Members who join a class leave all other classes for
+// the same days.
 type Join struct {
 	GroupID    uint64
 	Users      []uint64
@@ -113,8 +114,8 @@ type Promote struct {
 	On     Day
 	Except []uint64 // users who stay
 
-	// Once also keeps back those whom a promotion on another day within NearDays has moved. The receiving node finds
-	// them, too, but misses a promotion that is decided at the same time. It is false below OnceLevel.
+	// Once also excludes the users that a promotion on another day within NearDays has moved. The receiving node
+	// excludes them, too, but cannot see a concurrent promotion. Once is false below OnceLevel.
 	Once bool
 }
 
@@ -131,7 +132,7 @@ type BeginDay struct{}
 type Promotion struct {
 	From, To uint64
 	On       Day
-	Users    []uint64 // who were moved, ascending
+	Users    []uint64 // the users who were moved, ascending
 }
 
 func (b Join) check() error {

@@ -16,7 +16,7 @@ const NoteDaysBack = 7
 // NoteState is the state of a request for leave. The values are append-only.
 type NoteState uint8
 
-// The states. Only an approved note changes a letter.
+// Note states. Only an approved note affects attendance codes.
 const (
 	Requested NoteState = 1
 	Approved  NoteState = 2
@@ -31,13 +31,13 @@ var noteStateNames = map[NoteState]string{
 	Requested: "requested", Approved: "approved", Refused: "refused", Withdrawn: "withdrawn",
 }
 
-// NoteReason refines the letter of a note. The values are append-only, and 0 is none.
+// NoteReason refines the attendance code of a note. The values are append-only, and 0 means no reason.
 type NoteReason uint8
 
-// The reasons.
+// Reasons for leave.
 const (
-	AnnualLeave    NoteReason = 1 // cuti
-	OfficialTravel NoteReason = 2 // dinas luar
+	AnnualLeave    NoteReason = 1 // Indonesian: cuti
+	OfficialTravel NoteReason = 2 // Indonesian: dinas luar
 	SentHome       NoteReason = 3 // the person left at From on the first day
 	Permit         NoteReason = 4 // the person left at From, and is to be back by Until if that is set
 )
@@ -57,7 +57,7 @@ var reasonCodes = map[NoteReason][]Code{
 	AnnualLeave: {Excused}, OfficialTravel: {OnDuty}, SentHome: {Sick, Excused}, Permit: {Excused, OnDuty},
 }
 
-// Code returns the usual letter of a note with the reason; 0 for none.
+// Code returns the default attendance code for a note with this reason, or 0.
 func (r NoteReason) Code() Code {
 	if codes := reasonCodes[r]; len(codes) > 0 {
 		return codes[0]
@@ -106,37 +106,37 @@ func (b Bound) check(field string) error {
 	return nil
 }
 
-// Note explains why a user is away or late on some days.
+// Note is a leave note or a leave request. It explains why a user is away or late on a range of dates.
 type Note struct {
 	UserID uint64
 	Dates
 	Session uint8 // counted from 1; 0 for all
-	Code    Code  // Sick, Excused or OnDuty; or Late, which changes no letter
+	Code    Code  // Sick, Excused or OnDuty; or Late, which does not affect attendance codes
 	State   NoteState
 	Text    string
 
-	// These are zero below LeaveLevel.
+	// The following fields are zero below LeaveLevel.
 	From, Until Bound // limit the leave to some hours; see [Note.In]
 	Reason      NoteReason
-	Batch       uint64 // id of the first of the notes that were entered as one; 0 for a note of its own
-	Rank        uint64 // orders the note among others in place of its seq; see [Note.RankAfter]
+	Batch       uint64 // id of the first note of the same [PutBatch]; 0 for an individual note
+	Rank        uint64 // if set, replaces the seq in the order of precedence; see [Note.RankAfter]
 	ByGuardian  bool   // a guardian has requested it
 
-	// These are false below SpanLevel.
+	// The following fields are false below SpanLevel.
 	Continuous bool // From is on the first day and Until on the last; otherwise both apply on each day
-	Yields     bool // the note gives its letter only to minutes that no other note has, as on a trip of a whole class
-	Announced  bool // a guardian's request is to be confirmed to the guardians' numbers
+	Yields     bool // the note applies only to minutes that no other note covers, as for a class trip
+	Announced  bool // a confirmation of the guardian's request is to be sent to the guardians' phones
 }
 
-// IsOneSpan reports whether the hours of the note apply once over all its days. A person who was sent home is away for
-// all of the following days.
+// IsOneSpan reports whether the note is one continuous interval, instead of the same hours on each day. A SentHome note
+// is continuous: it covers its remaining days in full.
 func (n Note) IsOneSpan() bool { return n.Continuous || n.Reason == SentHome }
 
-// In returns the part of the note that is about a session, and reports whether there is one. Of a span from Monday
-// 11:00 until Wednesday 09:00, Monday has leave from 11:00, Tuesday has no hours, and Wednesday has leave until 09:00.
+// In returns the part of the note that applies to a session, and reports whether any part does. For example, a note
+// from Monday 11:00 until Wednesday 09:00 covers Monday from 11:00, all of Tuesday, and Wednesday until 09:00.
 //
-// The dates of a continuous note are those of the calendar. So Tuesday 02:00 is in Monday's night, whether the span
-// begins or ends then, and the part has it as 26:00.
+// A continuous note uses calendar dates. A start or an end on Tuesday at 02:00 therefore falls in Monday's night
+// session, and is returned as 26:00.
 func (n Note) In(s DatedSession) (Note, bool) {
 	part, ok := n, n.Covers(s.Day, s.Number)
 	part.Dates, part.Continuous = Dates{s.Day, s.Day}, false
@@ -161,7 +161,8 @@ func (n Note) In(s DatedSession) (Note, bool) {
 	return part, ok && hours.from < hours.until
 }
 
-// PlaceUntil moves an end that was given as on a clock to the next day, if [EndAfter] does so for a session.
+// PlaceUntil moves Until to the next day where [EndAfter] would, so that 22:00–02:00 ends at 26:00. It leaves a
+// continuous note unchanged.
 func (n *Note) PlaceUntil() {
 	if n.From.Set && n.Until.Set && !n.Continuous {
 		n.Until.At = EndAfter(n.From.At, n.Until.At)
@@ -177,7 +178,7 @@ func (n Note) Entered() Note {
 	return n
 }
 
-// MovesOnlyEnd reports whether a change shortens or extends the note, and changes nothing else but the text.
+// MovesOnlyEnd reports whether changed has a different last day than n, and is otherwise the same, apart from its text.
 func (n Note) MovesOnlyEnd(changed Note) bool {
 	moves := n.Last != changed.Last
 	n.Text = changed.Text
@@ -193,9 +194,12 @@ func (n Note) withLastOf(other Note) Note {
 	return n
 }
 
-// RankAfter returns the Rank of the note after a change, given its seq and that of the change. Of several notes the one
-// that was changed last counts, but a new end or text wins no day that the note had lost. Of the approved notes, only
-// one that was just entered or decided has no Rank.
+// RankAfter returns the Rank that the note has after an update. seq is the note's current seq, and next is the seq of
+// the update.
+//
+// Where notes overlap, the most recently changed note takes precedence, but changing only the end or the text keeps the
+// old rank. For example, extending a sick note does not override a newer note for one of its days. The result is 0 if
+// the update approves a request, or leaves the note unapproved.
 func (n Note) RankAfter(changed Note, seq, next uint64) uint64 {
 	if changed.State != Approved || n.State == Requested || n.State == Refused {
 		return 0
@@ -207,7 +211,7 @@ func (n Note) RankAfter(changed Note, seq, next uint64) uint64 {
 	return next
 }
 
-// HasHours reports whether the note is limited to some hours.
+// HasHours reports whether the note has a start time or an end time.
 func (n Note) HasHours() bool { return n.From.Set || n.Until.Set }
 
 var noteDescriptor = descriptor{name: "note", empty: Note{}, level: SchoolDayLevel, personal: true}

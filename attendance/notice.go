@@ -9,17 +9,17 @@ import (
 // NoticeState is the state of a notice. The values are append-only.
 type NoticeState uint8
 
-// The states.
+// Notice states.
 const (
 	NoticeWaiting   NoticeState = 1
 	NoticeSending   NoticeState = 2 // a leader may be passing it to the gateway
 	NoticeSent      NoticeState = 3
-	NoticeFailed    NoticeState = 4 // it waits for a person
-	NoticeWithdrawn NoticeState = 5 // its reason has ended; it waits again if that returns
-	NoticeDiscarded NoticeState = 6 // by a person
+	NoticeFailed    NoticeState = 4 // needs manual action
+	NoticeWithdrawn NoticeState = 5 // its cause no longer applies; it is queued again if the cause returns
+	NoticeDiscarded NoticeState = 6 // a person chose not to send it
 	NoticeExpired   NoticeState = 7
-	NoticeTold      NoticeState = 8 // a person has told the guardians instead
-	NoticeUsed      NoticeState = 9 // a phone has used the key that the message had; only for KeyTopic
+	NoticeTold      NoticeState = 8 // staff informed the guardians directly instead
+	NoticeUsed      NoticeState = 9 // the one-time link in the message was used; only for KeyTopic
 )
 
 // String returns the name used in the API.
@@ -45,12 +45,12 @@ type NoticeKey struct {
 	Day      Day
 	Session  uint8 // counted from 1
 	About    Code  // Absent or Late
-	Retracts bool  // the notice that has the same key otherwise
+	Retracts bool  // this notice retracts the notice with an otherwise equal key
 	Phone    PhoneNumber
 
 	// A bulletin has these instead of About and Retracts.
 	Topic  Topic
-	Number uint64 // the id of the request, or the count of the day's bulletins of its kind to the phone
+	Number uint64 // id of the leave request, or a daily counter per kind of bulletin and phone
 }
 
 // Retraction returns the key of the notice that retracts this one.
@@ -76,28 +76,28 @@ func (k NoticeKey) Type() string {
 	return k.About.String()
 }
 
-// Notice is a message to one phone about the letter of a pupil in one session, or a bulletin; see [Topic]. Only nodes
-// create it.
+// Notice is the stored state of a message to one guardian's phone. It reports a pupil's attendance code in one session,
+// or is a bulletin; see [Topic]. Only nodes create notices.
 //
-// A notice without a number is never sent. It records that a person has dealt with an absence.
+// A notice without a phone number is never sent. It records that staff have followed up an absence.
 type Notice struct {
 	NoticeKey
 	GroupID uint64 // the class of the pupil on that day
-	Code    Code   // the letter that it reports; 0 in a retraction for a pupil without one
+	Code    Code   // the reported code; 0 in a retraction if the pupil has no code
 	State   NoticeState
 
-	Due     Millis // since when the letter calls for it
+	Due     Millis // when the attendance code first required the message
 	Expires Millis
 	At      Millis // time of the last decision; 0 in a command
 
-	// Overdue notices need a person: they were created long after Due, the pupil joined after it, or they may repeat
-	// a retraction from before a restore.
+	// Overdue marks a notice that needs manual approval: it was created long after Due, the pupil joined after Due, or
+	// it may repeat a retraction from before a restore.
 	Overdue  bool
-	Released bool // a person has lifted its hold
+	Released bool // a person has approved sending it despite a hold
 
-	Tries  uint32 // attempts that have ended without a success
-	Unsure uint32 // those of them in which the gateway may have taken it
-	Fault  string // of the last such attempt, as a gateway.Fault
+	Tries  uint32 // number of failed attempts
+	Unsure uint32 // failed attempts in which the gateway may have accepted the message
+	Fault  string // error of the last failed attempt, as a gateway.Fault
 }
 
 // A notice is not personal in the sense of [FactKind.IsPersonal]: the pupil does not see its events.
@@ -117,12 +117,13 @@ func (n Notice) Days() DayRange { return n.Day.Only() }
 // NamedGroups implements Content. A notice outlives its class.
 func (Notice) NamedGroups() []uint64 { return nil }
 
-// MayHaveArrived reports whether the gateway has taken the message, or may have.
+// MayHaveArrived reports whether the gateway has accepted the message, or may have accepted it.
 func (n Notice) MayHaveArrived() bool {
 	return n.State == NoticeSent || n.State == NoticeSending || n.Unsure > 0
 }
 
-// MayBecome reports whether a stored notice may change to a state. A sent one stays as it is, but a key is used once.
+// MayBecome reports whether a stored notice may change to the state next. NoticeSent may change only to NoticeUsed,
+// which is final.
 func (n Notice) MayBecome(next NoticeState) bool {
 	return n.State != NoticeUsed && (n.State != NoticeSent || next == NoticeUsed)
 }

@@ -6,46 +6,48 @@ import (
 	"slices"
 )
 
-// NewRulesItem names the item of a school that has letters from below ObservationLevel. It exists from the upgrade
-// until an administrator has confirmed that the open months are judged by new rules.
+// NewRulesItem is the name of the item that marks a school with attendance data from below ObservationLevel. It exists
+// from the upgrade until an administrator acknowledges that new rules apply to the open months.
 const NewRulesItem = "new-rules"
 
-// Observation is what a teacher has seen of one person in one session. Only a roll or a lesson stores one.
+// Observation records that a teacher marked one person present, late or absent in one session. Only roll calls and
+// lessons create observations. Identifiers call a present or late mark a tick, and an absent mark a miss.
 type Observation struct {
 	UserID  uint64
-	Day     Day   // of the session
+	Day     Day   // the day on which the session starts
 	Session uint8 // counted from 1
 
-	// Saw is Present or Late for a tick, which means "here by then", and Absent for a miss. It is Unknown for a teacher
-	// who has saved at an unknown place, and 0 only in the result of [RollCall.Observation].
+	// Saw is the teacher's mark: Present or Late if the person had arrived by At, or Absent. It is Unknown for a
+	// teacher whose own submission does not prove presence, and 0 only in the result of [RollCall.Observation].
 	Saw Code
 
-	At         Millis // the time of saving, kept within the lesson and the session
-	Afterwards bool   // it was entered after their end, as from paper
+	At         Millis // when the form was saved, clamped to the lesson and the session
+	Afterwards bool   // entered after the lesson or session ended, for example from paper
 
-	// These name the source. Both are 0 for a teacher who is seen because she saves a roll or a lesson.
+	// These and LessonID identify the source. Both are 0 if the observation is about the teacher who saved the form;
+	// see [Observation.IsOwn].
 	GroupID  uint64
-	LessonID uint64 // 0 for a roll, and in a command
+	LessonID uint64 // 0 for a roll call, and in a command
 
-	SavedFor uint64 // the group whose roll or lesson such a teacher has saved; 0 for any other person
+	SavedFor uint64 // if IsOwn: the group whose form the teacher saved; otherwise 0
 
 	Origin
 }
 
 // Origin describes the answer from which an observation comes. It is zero below SavedAtLevel.
 type Origin struct {
-	Yields Yielding // in a roll call
+	Yields Yielding // set only for a roll call
 
 	// From and Until are the hours of a lesson that has marked the person absent, counted from the midnight that
 	// begins the day of the session.
 	From, Until Minute
 }
 
-// Yielding names the earlier answers that an answer in a roll call leaves in force. It is stored because an earlier
-// answer may reach the server later. The values are append-only.
+// Yielding specifies which earlier answers take precedence over an answer in a roll call. It is stored because an
+// earlier answer may reach the server later. The values are append-only.
 type Yielding uint8
 
-// The kinds of yielding.
+// Yielding values.
 const (
 	YieldsToNothing Yielding = 0 // The teacher has answered for this person.
 	YieldsToReasons Yielding = 1 // The answer replaces present and absent, but neither sick, excused nor late.
@@ -56,13 +58,14 @@ func (o *Origin) originFields(c codec) {
 	c.fields((*uint8)(&o.Yields), (*int32)(&o.From), (*int32)(&o.Until))
 }
 
-// IsTick reports whether the teacher has found the person.
+// IsTick reports whether the person was marked present or late.
 func (o Observation) IsTick() bool { return o.Saw == Present || o.Saw == Late }
 
-// IsOfRoll reports whether the roll of a group is the source.
+// IsOfRoll reports whether the observation comes from a group's roll call.
 func (o Observation) IsOfRoll() bool { return o.GroupID != 0 && o.LessonID == 0 }
 
-// IsOwn reports whether the person has saved the source; see [JudgeInput.AtWork].
+// IsOwn reports whether the observation is about the teacher who saved the roll call or lesson; see
+// [JudgeInput.AtWork].
 func (o Observation) IsOwn() bool { return o.GroupID == 0 }
 
 var observationDescriptor = descriptor{
@@ -121,10 +124,10 @@ type Observed struct {
 	Observation
 }
 
-// Observations are those of one person, ascending by day, session and time.
+// Observations is a list of one person's observations, ascending by day, session and time.
 type Observations []Observed
 
-// ObservationsIn returns the observations among some facts.
+// ObservationsIn extracts the observations from facts, and sorts them.
 func ObservationsIn(facts []Fact) (all Observations) {
 	for _, f := range facts {
 		if o, ok := f.Content.(Observation); ok {
@@ -135,14 +138,14 @@ func ObservationsIn(facts []Fact) (all Observations) {
 	return all
 }
 
-// Sort restores the order.
+// Sort sorts the observations by day, session and time. The sort is stable.
 func (all Observations) Sort() {
 	slices.SortStableFunc(all, func(a, b Observed) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Session, b.Session), cmp.Compare(a.At, b.At))
 	})
 }
 
-// In returns those of one session. The result shares their memory.
+// In returns the observations of one session, as a subslice of all.
 func (all Observations) In(day Day, session uint8) Observations {
 	if len(all) == 0 {
 		return nil
@@ -158,8 +161,8 @@ func (all Observations) In(day Day, session uint8) Observations {
 	return all[first:end:end]
 }
 
-// ObservationChanges is what a roll or a lesson does to the observations. The receiving node derives it, so the state
-// machine judges no letter.
+// ObservationChanges lists the observations that a roll call or a lesson deletes and adds. The receiving node derives
+// them, so that the state machine need not compute attendance codes.
 type ObservationChanges struct {
 	Deleted []uint64 // ids, ascending
 	Added   []Observation

@@ -3,7 +3,7 @@ package attendance
 // Op is the code of an operation. Codes are append-only and never reused.
 type Op uint8
 
-// The operations.
+// Operation codes.
 const (
 	OpCheckIn          Op = 1
 	OpPutUser          Op = 2
@@ -42,8 +42,8 @@ const (
 	OpPutClockRun      Op = 35
 )
 
-// Quiet reports whether the operation has no event of its own. Nodes propose such operations in the
-// background, or as steps of a bundle or a shift.
+// Quiet reports whether the operation produces no decision event. Nodes propose such operations in the background, or
+// as steps in processing a machine's uploads or a time correction.
 func (op Op) Quiet() bool {
 	switch op {
 	case OpSetLevel, OpExportMark, OpPrune, OpVerify, OpBeginDay, OpListSession, OpUpload, OpDecideLines, OpPutShift,

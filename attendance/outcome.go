@@ -3,14 +3,14 @@ package attendance
 // Status is the kind of a decision. The values are append-only.
 type Status uint8
 
-// The statuses.
+// Decision statuses.
 const (
 	AcceptedStatus  Status = 1 // a new record
-	DuplicateStatus Status = 2 // less than W away from a record, which it names
-	ReviewStatus    Status = 3 // a person has to decide
+	DuplicateStatus Status = 2 // less than Params.Window away from an existing record
+	ReviewStatus    Status = 3 // needs a manual review
 	RejectedStatus  Status = 4 // refused for Reason
 	DoneStatus      Status = 5 // a command other than a check-in took effect
-	SkippedStatus   Status = 6 // applied before: no caller waits for the outcome
+	SkippedStatus   Status = 6 // the entry was already applied, and no caller awaits the outcome
 )
 
 // String returns the name used in the API.
@@ -25,11 +25,11 @@ var statusNames = map[Status]string{
 // events: they are append-only.
 type Reason uint8
 
-// The reasons.
+// Reasons for a review or a refusal.
 const (
 	NoReason        Reason = 0
-	TooOld          Reason = 1 // review: older than D, or near the floor
-	ClockSuspect    Reason = 2 // review: the time is in the future or in doubt; refusal: a given time does not fit
+	TooOld          Reason = 1 // review: older than Params.Deferral, or near the floor
+	ClockSuspect    Reason = 2 // review: a future or unreliable time; refusal: an invalid Resolve.At
 	UnknownUser     Reason = 3 // rejected; review if it waited in an outbox
 	InactiveUser    Reason = 4 // rejected; review if it waited in an outbox
 	KeyReused       Reason = 5 // same key, different body
@@ -44,7 +44,7 @@ const (
 	LevelFalls      Reason = 14 // SetLevel only raises the level
 	UnknownReview   Reason = 15 // no open review has that seq
 	FloorFalls      Reason = 16 // Prune only raises the floor
-	TooRecent       Reason = 17 // Prune would delete what the rule still needs
+	TooRecent       Reason = 17 // Prune would delete data that the duplicate rule still needs
 	NotExported     Reason = 18 // Prune would delete what an export target still needs
 	TooMany         Reason = 19 // limit on the number of targets, secrets, facts, claims or lines
 	UnknownSeq      Reason = 20 // no such event, or no checkpoint at it
@@ -58,7 +58,7 @@ const (
 	UnknownFact     Reason = 28
 	FactChanged     Reason = 29 // another command has changed the fact or item first
 	UnknownSchedule Reason = 30
-	ScheduleInUse   Reason = 31 // an assignment names it
+	ScheduleInUse   Reason = 31 // an assignment refers to the schedule
 	OwnCase         Reason = 32 // users cannot decide about themselves
 	UnknownCard     Reason = 33 // review: the badge has no holder
 	OtherGroup      Reason = 34 // review: the holder of the badge is outside the groups of the device
@@ -68,10 +68,11 @@ const (
 	NeedsSession    Reason = 38 // an API token cannot make this change
 	SessionEnded    Reason = 39 // the [Sender] is deactivated or signed out
 	RoleChanged     Reason = 40 // the [Sender] has another role
-	LessonExists    Reason = 41 // the teacher has a lesson with the group at that time; the refusal names it
+	LessonExists    Reason = 41 // overlaps a lesson of the same teacher and group; Outcome.ID is that lesson
 )
 
-// IsRevocation reports whether the sender of a command had lost the rights with which it was admitted.
+// IsRevocation reports whether the command was refused because its sender's permissions ended after a node had
+// authorized it.
 func (r Reason) IsRevocation() bool {
 	return r == RevokedToken || r == SessionEnded || r == RoleChanged
 }
@@ -104,9 +105,9 @@ const (
 	MaxTargets        = 16
 	MaxSecrets        = 8
 
-	MaxFacts    = 5_000 // with one subject
-	MaxRequests = 50    // recent and future facts about a user, from which on only others can add one
-	MaxClaims   = 8     // of one user and day, without a session; a person has to decide further ones
+	MaxFacts    = 5_000 // per subject
+	MaxRequests = 50    // with this many recent and future facts, a user cannot add their own
+	MaxClaims   = 8     // claims without a session, per user and day; further claims need a review
 )
 
 // Outcome is the result of one command. It depends only on the event that it names and on the
@@ -114,12 +115,12 @@ const (
 type Outcome struct {
 	Status    Status
 	Reason    Reason
-	Seq       uint64  // of the event; 0 if the operation leaves none
-	ID        uint64  // of the user, group, token or fact that was created or changed
+	Seq       uint64  // seq of the decision event; 0 if the operation has none
+	ID        uint64  // id of the user, group, token or fact that was created or changed
 	DecidedAt Millis  // replicated clock at the decision
 	At        Millis  // decision time of a check-in
 	Record    *Record // accepted: the new record; duplicate: the existing one
-	Delta     Millis  // duplicate: At less the time of Record; negative if it was earlier
+	Delta     Millis  // duplicate: At minus the time of Record; negative if it was earlier
 	Replayed  bool    // decided earlier under the same key
 }
 

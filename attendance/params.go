@@ -11,10 +11,10 @@ import (
 // Params are the replicated parameters. Only a SetParams command changes them: the configuration of
 // a single node must not influence a decision.
 type Params struct {
-	Window       Millis // W: minimum distance between accepted check-ins of one (user, type)
-	Skew         Millis // S: maximum lead of a wall clock over the replicated clock
-	Deferral     Millis // D: maximum age of a check-in that is decided without a person
-	KeyRetention Millis // K: lifetime of an idempotency key; D + W + S ≤ K
+	Window       Millis // minimum distance between accepted check-ins of the same user and type
+	Skew         Millis // how far a wall clock may be ahead of the replicated clock
+	Deferral     Millis // maximum age of a check-in that is decided without a review
+	KeyRetention Millis // lifetime of an idempotency key; at least Deferral + Window + Skew
 	ExportMargin uint64 // number of events kept behind the slowest export target
 	Zone         Zone
 	School       string // name on pages and prints; "" for none
@@ -26,7 +26,8 @@ type Params struct {
 	CountsFrom Day // first day on which attendance counts; 0 for all days, or Undecided
 }
 
-// Undecided is the value of Params.CountsFrom while no day counts, because the school has yet to choose the first.
+// Undecided is the value of Params.CountsFrom until the school chooses a start date. Until then, attendance counts on
+// no day.
 const Undecided = Forever
 
 // The names of the values of Params.CountsFrom that are no dates.
@@ -55,7 +56,7 @@ func ParseCountsFrom(s string) (d Day, ok bool) {
 	return d, err == nil && CheckDay("", d) == nil
 }
 
-// LocationDays returns for how many days the coordinates of a check-in are kept, including that of its decision.
+// LocationDays returns for how many days a check-in's coordinates are kept, including the day of its decision.
 func (p Params) LocationDays() uint32 { return cmp.Or(p.CoordinateDays, CoordinateDays) }
 
 // FirstLocatedDay returns the first day whose check-ins keep their coordinates.
@@ -69,7 +70,7 @@ func (p Params) FirstKeptDay(today Day) Day {
 	return DateOf(today.FirstOfSchoolYear().Time().AddDate(-int(p.Years()), 0, 0))
 }
 
-// FirstOfSchoolYear returns the last 1 July up to this day.
+// FirstOfSchoolYear returns the most recent 1 July on or before d.
 func (d Day) FirstOfSchoolYear() Day {
 	year, month, _ := d.Time().Date()
 	if month < time.July {

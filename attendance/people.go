@@ -25,8 +25,8 @@ type PutUser struct {
 	Active       *bool // nil creates an inactive user
 	PasswordHash string
 	Sex          Sex
-	Identifiers  []Identifier // to set, by kind; an empty value removes one
-	NonTeaching  *bool        // a user with another role than Teacher loses the mark
+	Identifiers  []Identifier // identifiers to set, sorted by kind; an empty value removes one
+	NonTeaching  *bool        // cleared for any role other than Teacher
 	Nickname     *string      // "" removes it
 }
 
@@ -77,11 +77,11 @@ func (b PutUser) extended() bool {
 	return b.Sex != 0 || len(b.Identifiers) > 0 || b.NonTeaching != nil || b.Nickname != nil
 }
 
-// DeactivateUser ends the rights and sessions of a user. Earlier records stay.
+// DeactivateUser is the command that revokes a user's permissions and login sessions. Existing records are kept.
 type DeactivateUser struct{ UserID uint64 }
 
-// EraseUser deletes the personal data of a deactivated user for good, also from earlier events. Records and
-// memberships stay under the id.
+// EraseUser is the command that permanently deletes a deactivated user's personal data, including the data in past
+// events. Records and memberships are kept under the user's id.
 type EraseUser struct{ UserID uint64 }
 
 // SetPassword replaces the password and ends the user's sessions. A password that another user sets, here or by

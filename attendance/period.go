@@ -19,8 +19,9 @@ func (t *timetable) on(day Day) ([]Hours, bool) {
 // daysPerBatch is the number of days that JudgeDays judges with one selection of facts.
 const daysPerBatch = 14
 
-// JudgeDays returns the results of Judge and of [JudgeInput.OwnTurnouts] for each day of a period. For a semester it is
-// several times faster: it finds the sessions of each day once, and looks only at the facts that are near.
+// JudgeDays returns the attendance codes and the [JudgeInput.OwnTurnouts] for each day in p. For a semester, it is
+// several times faster than calling [Judge] for each day, because it computes each day's sessions once, and examines
+// only the facts near that day.
 func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts) {
 	letters, turnouts := make([]Letters, p.Len()), make([]OwnTurnouts, p.Len())
 	near, known := f, timetable{days: make([][]Hours, 0, daysPerBatch+2)}

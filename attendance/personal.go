@@ -9,11 +9,11 @@ import (
 	"slices"
 )
 
-// Salt is random data that is hashed with personal data, so that nobody can guess the data from the
-// hash. The zero value belongs to entries below saltLevel, whose events have a single part.
+// Salt is random data that is hashed with personal data, so that the data cannot be guessed from the hash. It is zero
+// in entries of command level 1, whose events have no separate part for personal data.
 type Salt [16]byte
 
-// NewEntry returns an entry without commands. random must be cryptographic.
+// NewEntry returns an entry without commands. random supplies the salt, and must be cryptographically secure.
 func NewEntry(level uint32, cluster ClusterID, proposedAt Millis, random io.Reader) (Entry, error) {
 	e := Entry{Level: level, Cluster: cluster, ProposedAt: proposedAt}
 	if level < saltLevel {
@@ -25,7 +25,7 @@ func NewEntry(level uint32, cluster ClusterID, proposedAt Millis, random io.Read
 	return e, nil
 }
 
-// Of returns the salt of one event of the entry. It reveals no other one.
+// Of derives the salt of one event from the salt of its entry. The result does not reveal the salt of any other event.
 func (s Salt) Of(seq uint64) Salt {
 	if s == (Salt{}) {
 		return s
@@ -114,8 +114,9 @@ func encodeErased(public []byte, sum Hash) []byte {
 	return w.Data()
 }
 
-// EraseUsers returns the stored form of an event without its personal data, if that belongs to one of the users, which
-// are ascending. Otherwise it returns nil. subjectOf is [Event.DataSubject], or a function that knows more.
+// EraseUsers returns an encoded event without its personal data, if that data belongs to one of the users. Otherwise,
+// it returns nil. users must be ascending. subjectOf determines whose data an event contains, as [Event.DataSubject]
+// does.
 func EraseUsers(event []byte, users []uint64, subjectOf func(Event) uint64) ([]byte, error) {
 	e, err := DecodeEvent(event)
 	if err != nil {
@@ -127,7 +128,7 @@ func EraseUsers(event []byte, users []uint64, subjectOf func(Event) uint64) ([]b
 	return e.Erased(event), nil
 }
 
-// Erased returns stored, which is the stored form of e, without its personal data. It returns nil if there is none.
+// Erased returns stored, the encoding of e, without its personal data. It returns nil if there is nothing to erase.
 func (e Event) Erased(stored []byte) []byte {
 	switch stored[0] {
 	case erasedLayout:

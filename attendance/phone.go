@@ -6,10 +6,11 @@ type PhoneID uint64
 // PhoneStatus is how the phone of a check-in relates to its user. The values are append-only.
 type PhoneStatus uint8
 
-// The statuses. The zero value means that the check-in has no signature, and its user no own phone in use.
+// Phone statuses. The zero value means that the check-in is unsigned, and that the user has not recently used a phone
+// of their own.
 const (
-	KnownPhone  PhoneStatus = 1 // the user's own, which is the first that was not shared
-	NewPhone    PhoneStatus = 2 // the user's own phone has not signed it
+	KnownPhone  PhoneStatus = 1 // the user's own phone: the first one used that was not shared
+	NewPhone    PhoneStatus = 2 // the check-in was not signed by the user's own phone
 	SharedPhone PhoneStatus = 3 // another user owns the phone, or has used it on that day
 )
 
@@ -21,7 +22,7 @@ func (s PhoneStatus) IsDoubtful() bool { return s == NewPhone || s == SharedPhon
 
 var phoneNames = map[PhoneStatus]string{0: "none", KnownPhone: "known", NewPhone: "new", SharedPhone: "shared"}
 
-// PhoneDays is after how many days without use a new phone replaces a user's own.
+// PhoneDays is the number of days that a user's own phone must be unused before a new phone replaces it.
 const PhoneDays = 7
 
 // PhoneUse is the last day on which a user checked in with a phone.
@@ -30,7 +31,7 @@ type PhoneUse struct {
 	Day Day
 }
 
-// Phones are the user's own phone and the last other one; zero for none.
+// Phones contains a user's own phone and the most recently used other phone. Either may be zero.
 type Phones struct{ Own, Other PhoneUse }
 
 // Holds reports whether the user owns a phone or has used it today. It is then shared for all other users.
@@ -38,14 +39,14 @@ func (p Phones) Holds(id PhoneID, today Day) bool {
 	return p.Own.ID == id || p.Other == PhoneUse{id, today}
 }
 
-// OwnInUse reports whether the user has recently checked in with an own phone. The days ahead are bounded, too, because
-// a clock may have been wrong.
+// OwnInUse reports whether the user's own phone was last used less than PhoneDays from today. The limit applies in both
+// directions, because a wrong clock may have dated the last use in the future.
 func (p Phones) OwnInUse(today Day) bool {
 	return p.Own.ID != 0 && max(today-p.Own.Day, p.Own.Day-today) < PhoneDays
 }
 
-// Use returns the status of a check-in with a phone, and the phones after it. shared is whether another user holds
-// that phone.
+// Use returns the status of a check-in from the phone id, and the user's updated phones. shared is whether another user
+// holds that phone; see [Phones.Holds].
 func (p Phones) Use(id PhoneID, today Day, shared bool) (PhoneStatus, Phones) {
 	status, use := KnownPhone, PhoneUse{id, today}
 	switch {

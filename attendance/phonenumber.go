@@ -9,7 +9,7 @@ type PhoneNumber string
 // Indonesia is the country code of the numbers that are written with a leading 0.
 const Indonesia = "62"
 
-// Bounds of the digits of a number. E.164 sets the upper one.
+// Limits on the number of digits in a phone number. The maximum is from E.164.
 const (
 	MinPhoneDigits = 8
 	MaxPhoneDigits = 15

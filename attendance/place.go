@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Place is an area of the site: a circle around one point, or a polygon.
+// Place is a geofence of the school: a circle around one point, or a polygon.
 type Place struct {
 	Name    string
 	Points  []Point // the centre, or the corners in their order along the edge

@@ -1,25 +1,26 @@
 package attendance
 
-// Presence is where a person is. It may differ from the letter: a pupil who is present may have gone home.
+// Presence describes a person's current whereabouts. It may differ from the attendance code: a pupil whose code is
+// Present may have gone home.
 type Presence struct {
 	AtSchool    bool
-	MayHaveLeft bool   // the person came and has not checked out, but leave or a corrected letter says "away"
+	MayHaveLeft bool   // arrived and not checked out, but away according to leave or a corrected code
 	OnLeave     bool   // the person came, and is now within the hours of a leave
-	Since       Millis // the last arrival, departure or tick; 0 for none
+	Since       Millis // time of the last arrival, departure or present mark; 0 for none
 	NextChange  Millis // when leave next begins or ends; 0 for never
 
-	Tick Observation // if that is the last; otherwise zero
+	Tick Observation // the teacher's present mark, if it is the latest of these; otherwise zero
 }
 
-// Presence returns where the person is now. day is today, or the day of the running session.
+// Presence returns the person's whereabouts at now. day is today, or the day of the running session.
 //
-// The last arrival, departure or tick decides, and then corrected letters and leave. An arrival at 06:55 without a
-// departure holds until midnight. An arrival for a night from 22:00 to 06:00 holds until that session closes at 10:00.
-// A corrected time counts once it has come: with a departure that is corrected to 11:00, the person is still at school
-// at 10:59.
+// The result follows from the last arrival, departure or present mark, and is then adjusted for corrected codes and
+// leave. An arrival at 06:55 without a departure is valid until midnight. An arrival for a session from 22:00 to 06:00
+// is valid until that session closes at 10:00. A corrected time applies once it is reached: if the departure is
+// corrected to 11:00, the person is still at school at 10:59.
 //
-// An evacuation relies on the result, so a doubt means "at school": an undecided claim counts, and so does an arrival
-// at 19:00 that earns no letter.
+// The evacuation list relies on the result, so uncertain cases count as at school. These include an undecided claim,
+// and an arrival at 19:00 that affects no attendance code.
 func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	var near [maxNear]session
 	j := newJudge(f, day, now, near[:0])

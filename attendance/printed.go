@@ -14,7 +14,7 @@ const (
 	printedDigits = 26 // after the prefix: 86 random bits
 )
 
-// NewPrintedCard returns a printed card with a new code. random must be cryptographic.
+// NewPrintedCard returns a printed card with a new code. random must be cryptographically secure.
 func NewPrintedCard(random io.Reader) (Identifier, error) {
 	var b [32]byte // so many that the remainder has no bias
 	if _, err := io.ReadFull(random, b[:]); err != nil {
@@ -43,8 +43,8 @@ func (u User) HasNumber(text string) bool {
 	return text != "" && (u.Has(Identifier{NIS, text}) || u.Has(Identifier{NISN, text}))
 }
 
-// Indexed returns the identifiers by which the user is found: Identifiers, and the printed card. The code of that card
-// is a secret, so it belongs on the card and in the store only.
+// Indexed returns all identifiers under which the store indexes the user: [User.Identifiers] and the printed card. The
+// printed card's code is a secret, and must appear only on the card and in the store.
 func (u User) Indexed() []Identifier {
 	if u.PrintedCard == "" {
 		return u.Identifiers()

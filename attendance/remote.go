@@ -2,16 +2,18 @@ package attendance
 
 import "slices"
 
-// IsRemote reports whether a check-in has come from outside with nothing that proves its place.
+// IsRemote reports whether the check-in came from the internet with neither a gate code nor a location inside the
+// school.
 func (e Evidence) IsRemote() bool { return e.FromOutside && !e.GateCode && e.Place != Inside }
 
-// Remoteness is what suggests that a check-in was made away from school; 0 for nothing. It changes no letter.
+// Remoteness is the reason to suspect that a check-in was made away from school, or 0 if there is none. It does not
+// affect attendance codes.
 type Remoteness uint8
 
 // The kinds of remoteness.
 const (
 	OverInternet Remoteness = 1 // see [Evidence.IsRemote]
-	OutsideArea  Remoteness = 2 // by the location of the phone, without a gate code
+	OutsideArea  Remoteness = 2 // the phone's location is outside the school, and there is no gate code
 )
 
 // String returns the name of the kind; "" for none.
@@ -19,7 +21,7 @@ func (r Remoteness) String() string { return nameOf(remotenessNames, r) }
 
 var remotenessNames = map[Remoteness]string{0: "", OverInternet: "remote", OutsideArea: "outside"}
 
-// Remoteness returns what suggests that the check-in was made away from school.
+// Remoteness returns the reason to suspect that the check-in was made away from school, or 0.
 func (e Evidence) Remoteness() Remoteness {
 	switch {
 	case e.IsRemote():
@@ -30,30 +32,31 @@ func (e Evidence) Remoteness() Remoteness {
 	return 0
 }
 
-// IsBare reports whether a user has sent her own check-in without a gate code or a place inside.
+// IsBare reports whether the user sent their own check-in with neither a gate code nor a location inside the school.
 func (e Evidence) IsBare(user uint64) bool {
 	return e.By == Principal{UserPrincipal, user} && !e.GateCode && e.Place != Inside
 }
 
-// With returns the sighting of a user with what some evidence shows of its place.
+// With returns x with Remoteness and IsBare set from the evidence of the user's check-in.
 func (x Sighting) With(e Evidence, user uint64) Sighting {
 	x.Remoteness, x.IsBare = e.Remoteness(), e.IsBare(user)
 	return x
 }
 
-// Refutes reports whether the sighting shows that a person is at school after a remote check-in. A bare one has come
-// over the school's network if the other has come through a tunnel. Against a location it shows nothing: the pupil may
-// only have turned the location off.
+// Refutes reports whether x proves that the person is at school, despite another check-in with the remoteness r.
+//
+// A bare check-in (see [Evidence.IsBare]) that is not remote itself refutes OverInternet, because it came from the
+// school's network. It does not refute OutsideArea, because the pupil may simply have turned location off.
 func (x Sighting) Refutes(r Remoteness) bool {
 	return x.Remoteness == 0 && (!x.IsBare || r == OverInternet)
 }
 
-// RemoteTimes has the remoteness of the two times of a [Mark].
+// RemoteTimes contains the remoteness of the arrival and the departure of a [Mark].
 type RemoteTimes struct {
 	In, Out Remoteness
 
-	// IsUnconfirmed means that only remote check-ins show that the person has come. A check-in or a check-out that
-	// refutes them, a teacher's tick or a corrected letter ends that.
+	// IsUnconfirmed is set if remote check-ins are the only evidence of the arrival. It is cleared by a check-in or
+	// check-out that refutes them, by a teacher's present mark, or by a corrected code.
 	IsUnconfirmed bool
 }
 
@@ -69,7 +72,7 @@ func (j *judge) isConfirmed(i int, r Remoteness, steps []step) bool {
 		slices.ContainsFunc(j.observed(i), Observed.IsTick)
 }
 
-// RemoteCheckIns returns the records and the claims that have a remoteness.
+// RemoteCheckIns returns the records and claims that may have been made away from school.
 func (f *JudgeInput) RemoteCheckIns() (all []Sighting) {
 	for _, x := range f.Records {
 		if x.Remoteness != 0 {
@@ -84,8 +87,8 @@ func (f *JudgeInput) RemoteCheckIns() (all []Sighting) {
 	return all
 }
 
-// WithoutRemote returns the facts without the remote check-ins of some kinds. An arrival goes with an earlier remote
-// one of its day that it does not refute.
+// WithoutRemote returns a copy of f without the remote check-ins of the given kinds. It also removes an arrival that
+// follows a remote arrival on the same day without refuting it; see [Sighting.Refutes].
 func (f *JudgeInput) WithoutRemote(kinds ...Kind) JudgeInput {
 	rest, remote := *f, f.RemoteCheckIns()
 	if len(remote) == 0 {

@@ -19,8 +19,8 @@ const (
 	afterRestoreTime  = " by "
 )
 
-// RestoreNote returns the note of the audit event about a restore or a recovery, in at most MaxNote bytes. Only the
-// note has the time at which that happened: the event itself has the replicated clock of the old state.
+// RestoreNote formats the note of the audit event for a restore or a recovery, truncated to MaxNote bytes. The note
+// includes the time of the restore, because the event itself is dated by the replicated clock of the old state.
 func RestoreNote(details string, at time.Time, by string) string {
 	note := details + beforeRestoreTime + at.UTC().Format(time.RFC3339) + afterRestoreTime + by
 	if len(note) <= MaxNote {
@@ -29,11 +29,11 @@ func RestoreNote(details string, at time.Time, by string) string {
 	return strings.ToValidUTF8(note[:MaxNote], "")
 }
 
-// RestoredAt returns the time that RestoreNote has written, to the second. isRestore is false for an event that is
-// about neither a restore nor a recovery.
+// RestoredAt parses the time that RestoreNote wrote, to the second. isRestore is false unless the event records a
+// restore or a recovery.
 //
-// If the note has no readable time, the result is now: the latest time at which the restore can have happened. So a
-// caller that reads such a note at 08:00 distrusts the whole morning.
+// If the time is unreadable, RestoredAt returns now, the latest possible time of the restore. A caller that reads such
+// a note at 08:00 therefore treats the morning up to 08:00 as possibly incomplete.
 func (n AuditNote) RestoredAt(now Millis) (at Millis, isRestore bool) {
 	if n.Action != RestoredAction && n.Action != RecoveredAction {
 		return 0, false
@@ -48,7 +48,8 @@ func (n AuditNote) RestoredAt(now Millis) (at Millis, isRestore bool) {
 	return MillisOf(written), true
 }
 
-// LostIntervals are the times from which a state may lack decisions: from each restored backup to its restore.
+// LostIntervals lists the intervals whose decisions may be missing from the state. Each lasts from the time of a backup
+// until its restore.
 type LostIntervals []Span
 
 // Overlap reports whether one of the intervals overlaps a span.

@@ -13,12 +13,12 @@ import (
 // maxRollCommand holds the lists of a PutRoll with MaxMissing of the longest ids each, and their observations.
 const maxRollCommand = 96 << 10
 
-// PutRoll stores a roll call with its observations, corrections and notes, in one decision. Each fact has its own
-// event. That of the roll call is the last, and is the decision.
+// PutRoll is the command that atomically stores a roll call with its observations, corrections and notes. Each fact
+// gets its own event. The roll call's event comes last, and is the decision.
 //
-// The receiving node derives the command from a teacher's request and from the state as of Seq, so the state machine
-// judges no letter. It refuses the command if the roll call, or a fact about one of the people on that day, is newer.
-// That refusal leaves the idempotency key unused, and the node derives the command again.
+// The receiving node derives the command from the teacher's request and the state as of Seq, so that the state machine
+// need not compute attendance codes. The command is refused if the roll call, or a fact about one of its people on that
+// day, has changed since Seq. That refusal leaves the idempotency key unused, and the node derives the command again.
 type PutRoll struct {
 	Request [sha256.Size]byte // hash of the teacher's request
 	Seq     uint64
@@ -26,24 +26,24 @@ type PutRoll struct {
 	Call      RollCall
 	Letters   []RollLetter // ascending by user
 	Withdrawn []uint64     // ids of notes, ascending
-	Reason    string       // of the corrections
+	Reason    string       // the reason stored in the corrections
 
 	Observations ObservationChanges // only if Call.IsObserved
 }
 
-// RollLetter is what a roll enters about one member.
+// RollLetter contains the changes that a roll call makes to one member's attendance code.
 type RollLetter struct {
 	UserID    uint64
-	Corrected Code // the letter of a correction; 0 for none
-	Clears    bool // a correction takes the corrected letter back
-	Note      Code // Sick or Excused, the letter of an approved note; 0 for none
+	Corrected Code // code of a new correction; 0 for none
+	Clears    bool // reverts a previously corrected code
+	Note      Code // code of a new approved note: Sick or Excused; 0 for none
 }
 
 // Op implements Body.
 func (PutRoll) Op() Op { return OpPutRoll }
 
-// Facts returns the correction and the note of a member, if it has them, in the order of their entry. after is the
-// newest event.
+// Facts returns the correction and the note that l requires, if any, in the order in which to store them. after becomes
+// [Correction.After].
 func (b PutRoll) Facts(l RollLetter, after uint64) (all []Content) {
 	day := b.Call.Day
 	if l.Corrected != 0 || l.Clears {

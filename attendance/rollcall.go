@@ -8,10 +8,11 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// MaxMissing bounds the users of a roll call, so that it fits in a command.
+// MaxMissing limits each list of users in a roll call, so that it fits in a command.
 const MaxMissing = 1_000
 
-// RollCall lists the members of a group who were not in the room. It replaces the earlier one of its session.
+// RollCall lists the members of a group who were not in the room. It replaces the group's earlier roll call for the
+// same session.
 type RollCall struct {
 	GroupID uint64
 	Day     Day
@@ -19,27 +20,30 @@ type RollCall struct {
 	At      Millis   // time of the decision; 0 in a command
 	Missing []uint64 // ascending
 
-	// Afterwards marks a roll call that was entered after its session had ended, as from paper. At then says nothing
-	// about the room, so it gives no remark.
+	// Afterwards marks a roll call that was entered after its session had ended, for example from paper. At is then not
+	// the time when attendance was taken, so the roll call does not set the flag NotInClass.
 	Afterwards bool
 
-	// ByName marks a roll call that has given a letter to each member who was found in the room. It says nothing
-	// about a member whom it has not shown. Any other roll call speaks of the whole group.
+	// ByName marks a roll call that assigned an attendance code to each member in the room. It makes no statement about
+	// members who were not on the form. Any other roll call applies to the whole group.
 	ByName bool
 
-	// IsObserved marks a roll call whose rows are stored as observations, so that letters skip it.
+	// IsObserved marks a roll call whose rows are stored as observations. Attendance codes then depend only on those
+	// observations.
 	IsObserved bool
 
-	// Present lists the members whom the form of an observed roll call has found in the room, ascending. It stores no
-	// tick for one who is known to be inside, so a shift to another day needs the list.
+	// Present lists the members who were marked present, ascending, if IsObserved. No observation is stored for a
+	// member who is already known to be at school, so a time correction needs this list to move the roll call to
+	// another day.
 	Present []uint64
 
-	// SavedAt is when the teacher saved the form of an observed roll call on her phone; 0 if that is unknown.
+	// SavedAt is when the teacher saved the form on the phone, if IsObserved. It is 0 if unknown.
 	SavedAt Millis
 }
 
-// Observation returns the one about a member that follows from a roll call without stored ones. It is a miss for
-// one who is listed. A roll call without letters states the absence of any other member, too; then Saw is 0.
+// Observation derives a member's observation from a roll call that has no stored observations. Saw is Absent for a
+// member in Missing. For any other member, Saw is 0, which means that attendance was taken, so a missing check-in
+// counts as an absence. ok is false if IsObserved is set, or if ByName is set and the member is not in Missing.
 func (r RollCall) Observation(user uint64) (o Observation, ok bool) {
 	o = Observation{UserID: user, Day: r.Day, Session: r.Session, At: r.At, Afterwards: r.Afterwards}
 	o.GroupID = r.GroupID
@@ -68,8 +72,8 @@ func (r RollCall) NamedGroups() []uint64 { return []uint64{r.GroupID} }
 // Group implements GroupContent.
 func (r RollCall) Group() uint64 { return r.GroupID }
 
-// Note returns the note that makes a member sick or excused at the roll call. Like that of a button on the class's
-// page, it lasts for the whole day, unless it begins with the second session.
+// Note returns the approved note for a member who is marked sick or excused in the roll call. Like a note entered on
+// the class page, it covers the whole day, unless it begins with the second session.
 func (r RollCall) Note(user uint64, code Code) Note {
 	n := Note{UserID: user, Dates: Dates{r.Day, r.Day}, Code: code, State: Approved}
 	if r.Session > 1 {

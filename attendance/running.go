@@ -4,28 +4,29 @@ import "slices"
 
 // DatedSession is one session of one day.
 type DatedSession struct {
-	Day    Day   // on which it starts
+	Day    Day   // the day on which the session starts
 	Number uint8 // counted from 1; 0 on a day without sessions
 	Hours
 }
 
-// Is reports whether the session is the one with a day and a number.
+// Is reports whether s has the given day and number.
 func (s DatedSession) Is(day Day, number uint8) bool { return s.Day == day && s.Number == number }
 
-// Slot returns the hours of the session as those of a group's roll. For a night, they reach beyond the day.
+// Slot returns the slot for a group's roll call in this session. For a night session, Until exceeds 24:00.
 func (s DatedSession) Slot(group uint64) Slot {
 	return Slot{GroupID: group, Day: s.Day, From: s.Start, Until: s.End}
 }
 
-// Running returns the session that pages, buttons and rights mean at a time. It is the first of these that exists:
+// Running returns the session that pages, buttons and permission checks treat as current at t. It is the first of the
+// following that exists:
 //
-//  1. the session that has started and not ended; of two, the later one
-//  2. the next session, once it is open for arrivals
-//  3. the last session of the day before, until it closes or a session of the day has started
-//  4. the next session of the day, or else its last
+//   - the session that has started and not ended; if there are two, the later one
+//   - the next session, once it is open for arrivals
+//   - the previous day's last session, until it closes or one of today's sessions starts
+//   - today's next session, or else today's last session
 //
-// On a day without sessions the result has only that day. f must cover the two adjacent days, too. Days on which a
-// member of groups is in none of them have no sessions.
+// On a day without sessions, only the result's Day is set. If f.Groups is not empty, days on which the person is in no
+// group have no sessions. f must also cover the two adjacent days.
 func (f *JudgeInput) Running(t Millis) DatedSession {
 	today, _ := f.Zone.Day(t)
 	var current, ended, next DatedSession
@@ -60,8 +61,8 @@ func (f *JudgeInput) Running(t Millis) DatedSession {
 	return DatedSession{Day: today}
 }
 
-// HasNights reports whether a schedule or a special day has a session that is open at midnight. Without one, each
-// running session is of its calendar day.
+// HasNights reports whether any schedule or special day has a session that is open at midnight. If not, the running
+// session always belongs to the current calendar day.
 func (f *JudgeInput) HasNights() bool {
 	for _, fact := range f.Entered {
 		switch c := fact.Content.(type) {

@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Minute is a time on the wall clock in minutes after the midnight that begins a day, or a number of minutes. It passes
-// 24:00 in the following night.
+// Minute is a wall-clock time in minutes since the start of a day, or a duration in minutes. Times on the following day
+// exceed 24:00: 06:00 on the next morning is 30:00.
 type Minute int32
 
 // DayMinutes is the length of a day on the wall clock.
@@ -29,8 +29,8 @@ func ParseMinute(s string) (Minute, bool) {
 
 // Limits of schedules and special days.
 const (
-	MaxSessions      = 2   // of a day
-	MaxVersions      = 200 // of a schedule
+	MaxSessions      = 2   // per day
+	MaxVersions      = 200 // per schedule
 	MaxSpecialGroups = 200
 
 	maxMargin = DayMinutes / 2 // of Opens and Closes
@@ -91,13 +91,13 @@ func checkSessions(field string, sessions []Hours) error {
 	return nil
 }
 
-// Week has the sessions of each weekday, Monday first.
+// Week contains the sessions of each weekday, Monday first.
 type Week [7][]Hours
 
 // Weekday returns the index of the day in a Week.
 func (d Day) Weekday() int { return (int(d)%7 + 10) % 7 } // day 0 is a Thursday
 
-// Version is the week of a schedule from a day on, until the next version.
+// Version is the weekly schedule that applies from Since until the next version begins.
 type Version struct {
 	Since  Day
 	Week   Week
@@ -111,7 +111,7 @@ func (v *Version) canon(c codec) {
 	}
 }
 
-// Schedule is a named week with its history. It applies to people through an Assignment.
+// Schedule is a named weekly schedule with all of its versions. It applies to people through an Assignment.
 type Schedule struct {
 	Name     string
 	Versions []Version // ascending by Since
@@ -141,7 +141,8 @@ func (s Schedule) On(day Day) *Version {
 	return nil
 }
 
-// With returns the schedule with the name and the versions of a change. Its versions of other days stay.
+// With returns s with the name of change, and with the versions of change merged in. A new version replaces a version
+// with the same Since.
 func (s Schedule) With(change Schedule) Schedule {
 	all := slices.Concat(change.Versions, s.Versions)
 	slices.SortStableFunc(all, func(a, b Version) int { return cmp.Compare(a.Since, b.Since) })

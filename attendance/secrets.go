@@ -15,7 +15,7 @@ import (
 // PrintedSecret is a kind of secret that the school hands out on paper. The values are append-only.
 type PrintedSecret uint8
 
-// The kinds.
+// Kinds of printed secret.
 const (
 	GuardianLinks PrintedSecret = 1
 	PrintedCards  PrintedSecret = 2
@@ -32,10 +32,11 @@ func (k PrintedSecret) ShownAction() string { return k.String() + ".shown" }
 // ReplacedAction returns the action of the audit event that ends a ReplaceSecrets.
 func (k PrintedSecret) ReplacedAction() string { return k.String() + ".replaced" }
 
-// Holders are those whose secrets an audit event is about: one user, or else some members of a group.
+// Holders identifies whose secrets an audit event is about: one user or, if User is 0, members of a group.
 type Holders struct{ Group, User uint64 }
 
-// String returns the subject of the event, such as user:7 or group:3. It has no name, so erasure need not find it.
+// String returns the subject of the audit event, such as user:7 or group:3. It contains no name, so it need not be
+// erased.
 func (h Holders) String() string {
 	if h.User != 0 {
 		return fmt.Sprint("user:", h.User)
@@ -59,8 +60,8 @@ func (d AuditNote) Holders() (h Holders) {
 	return Holders{}
 }
 
-// ReplaceSecrets replaces the links or the printed cards of a group's people, in one decision. Each user has an event
-// of their own, and a user without such a secret gets none. The last event is the decision.
+// ReplaceSecrets is the command that atomically replaces the guardian links or printed cards of a group's people. Each
+// replacement gets its own event, and users without such a secret are skipped. The last event is the decision.
 type ReplaceSecrets struct {
 	GroupID uint64
 	Kind    PrintedSecret

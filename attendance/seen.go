@@ -28,7 +28,8 @@ func (j *judge) firstTick(i int, leave *Leave) Observed {
 	return Observed{}
 }
 
-// IsTicked reports whether a session has a tick, and no note for all of it. It needs no schedule.
+// IsTicked reports whether the person was marked present or late in a session, and has no leave note for the whole
+// session. It does not require a schedule.
 func (f *JudgeInput) IsTicked(day Day, session uint8) bool {
 	if !slices.ContainsFunc(f.Observations.In(day, session), Observed.IsTick) {
 		return false
@@ -125,9 +126,12 @@ func (j *judge) lastTick() (step, Observed) {
 // lostAfter is the time between two misses from which on they show more than one errand.
 const lostAfter Millis = 30 * 60_000
 
-// LostSince returns the first miss after the person was seen in a session, if another one follows at least half an hour
-// later. Otherwise it returns 0. A pupil who checks in at 06:50, and is missed at 07:19 and at 08:49, may have lent the
-// card or run away. m is the mark of the session.
+// LostSince detects a person who has disappeared after arriving. It returns when the person was first marked absent
+// after being seen in the session, provided that another absent mark follows at least 30 minutes later. Otherwise, it
+// returns 0. m is the person's result for the session.
+//
+// For example, it returns 07:19 for a pupil who checks in at 06:50, and is marked absent at 07:19 and 08:49. That pupil
+// may have lent out the card, or left the school.
 func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
 	if len(f.Observations.In(s.Day, s.Number)) < 2 || (m.Code != Present && m.Code != Late) {
 		return 0
@@ -162,8 +166,9 @@ func (j *judge) hasSaved(i int, steps []step) bool {
 	return false
 }
 
-// SeenAtWork returns the teacher's own observation that explains a mark of a session, or zero. That is her tick for an
-// H or a T without a check-in, and her save at an unknown place while she has not come.
+// SeenAtWork returns the teacher's own observation (see [JudgeInput.AtWork]) that explains m, or the zero value. It
+// applies only without a check-in. For Present or Late, it is the observation that proved presence. For NotYet or
+// Unknown, it is a submission that did not prove presence.
 func (f *JudgeInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
 	if m.ArrivedAt != 0 {
 		return Observation{}

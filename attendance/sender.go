@@ -2,13 +2,13 @@ package attendance
 
 import "errors"
 
-// Sender is the session on whose rights a node has admitted a change. That node may be behind, so the state machine
-// checks the session again. The idempotency key does not protect it, because a retry may come from another session.
-// That of a guardian has only Session, which is a [Link.Session], and Secret.
+// Sender is the login session under which a node authorized a command. That node's state may be stale, so the state
+// machine checks the session again. The sender is excluded from the body hash, because a retry may come from another
+// session. For a guardian, only Session (see [Link.Session]) and Secret are set.
 type Sender struct {
 	Role    Role
 	Session SessionID
-	Epoch   uint64 // of the user's sessions
+	Epoch   uint64 // epoch of the user's sessions
 	Global  uint64 // epoch of all sessions
 	Secret  uint64 // id of the secret that signs sessions
 }

@@ -7,27 +7,27 @@ import (
 
 // Limits of the stored sessions of one user.
 const (
-	// MaxListedSessions bounds the list. Older sessions stay valid.
+	// MaxListedSessions limits the sessions that are listed for a user. Older sessions stay valid.
 	MaxListedSessions = 50
-	// MaxEndedSessions bounds those that were ended before they expire. One more ends all sessions of the user.
+	// MaxEndedSessions limits the sessions that were ended but have not expired yet. Exceeding it ends all of the
+	// user's sessions.
 	MaxEndedSessions = 1_000
 )
 
-// MaxSessionLife is how long a token of a session lasts at most.
+// MaxSessionLife is the maximum lifetime of a session token.
 const MaxSessionLife = 30 * DayMillis
 
-// SessionID distinguishes the sessions of a user. It is random, and no secret.
+// SessionID identifies one of a user's login sessions. It is random, but not secret.
 type SessionID uint64
 
 // String returns the id in hexadecimal, as in the API.
 func (id SessionID) String() string { return fmt.Sprintf("%016x", uint64(id)) }
 
-// SignIn is one sign-in of a user, which the API calls a session. Its signed token makes it valid, so it needs no
-// command.
+// SignIn is a user's login session. Its signed token is enough to make it valid, so signing in requires no command.
 type SignIn struct {
 	UserID  uint64
 	ID      SessionID
-	Epoch   uint64 // of the user's sessions
+	Epoch   uint64 // epoch of the user's sessions
 	Global  uint64 // epoch of all sessions
 	Issued  Millis // the time of the sign-in, also after an extension
 	Expires Millis
@@ -46,8 +46,9 @@ func (s SignIn) check() error {
 	return errors.Join(need("user id", s.UserID), CheckText("device", s.Device, MaxName))
 }
 
-// ListSession adds a session to the list of its user, unless it has ended. From ExtensionLevel on, a later expiry
-// extends a stored session, and an ended one stays ended for that long.
+// ListSession is the command that adds a login session to its user's list, unless the session has ended. From
+// ExtensionLevel on, a later expiry extends a stored session. An ended session then remains revoked until the new
+// expiry.
 type ListSession SignIn
 
 // EndSession ends one session, listed or not.

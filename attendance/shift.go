@@ -7,38 +7,40 @@ import (
 	"github.com/hadir-school/hadir/attendance/pb"
 )
 
-// MaxShifts is the number of shifts that the state keeps. A further one replaces the oldest offer.
+// MaxShifts is the maximum number of stored time corrections. Adding another drops the oldest proposed correction.
 const MaxShifts = 8
 
-// Shift describes times that a wrong clock has given.
+// Shift is a time correction: it selects the events that were dated by a wrong clock, and specifies how far to move
+// their times. It is unrelated to a work shift.
 //
-// A server starts at 06:40 with a clock that shows 13:40, and is corrected five minutes later. The shift then has the
-// span from 13:40 to 13:45, and By is minus seven hours.
+// For example, a server starts at 06:40 with a clock that shows 13:40, and the clock is fixed five minutes later. Span
+// is then 13:40 to 13:45, and By is minus seven hours. A check-in that was dated 13:42 moves to 06:42.
 type Shift struct {
-	First, Last uint64 // the events that may have such times
-	Span               // by the wrong clock
-	By          Millis // the right time less the wrong one
+	First, Last uint64 // seqs of the first and the last event that may be affected
+	Span               // the affected times, as the wrong clock showed them
+	By          Millis // the correct time minus the wrong time
 	State       ShiftState
 }
 
-// ShiftState is how far a shift has come.
+// ShiftState is the state of a time correction.
 type ShiftState uint8
 
-// The states.
+// States of a time correction.
 const (
-	ShiftOffered  ShiftState = 1 // it waits for a person
-	ShiftRunning  ShiftState = 2 // the events before First are done
-	ShiftDeclined ShiftState = 3 // it is not stored, and removes its offer
+	ShiftOffered  ShiftState = 1 // proposed; an administrator must accept or decline it
+	ShiftRunning  ShiftState = 2 // being applied; the events before First are done
+	ShiftDeclined ShiftState = 3 // only in a command, which removes the proposed correction
 )
 
-// ShiftedAction is the action of the audit event that follows the last step of a shift.
+// ShiftedAction is the action of the audit event that marks the completion of a time correction.
 const ShiftedAction = "clock.shifted"
 
-// Covers reports whether the wrong clock has given the time of an event, or of its check-in.
+// Covers reports whether e, or the check-in that e records, was dated by the wrong clock.
 //
-// A check-in that was received at 06:35 and waited until 06:40 is dated by its age. So a leader that shows 13:40 dates
-// it 13:35, before the span. A card that a kiosk has kept with its own time of 06:35 is not covered, nor is
-// a time that a person has given.
+// A queued check-in is dated by subtracting its age from the leader's clock, so it may be covered although its time is
+// outside the span. In the example at [Shift], a check-in that is received at 06:35 and proposed at 06:40 is dated
+// 13:35, and is covered. A card scan that a kiosk dated 06:35 with its own clock is not covered. Neither is a time that
+// a reviewer entered.
 func (s Shift) Covers(e Event) bool {
 	has := func(t Millis) bool { return s.From <= t && t < s.Until }
 	hasEvent := func(seq uint64) bool { return s.First <= seq && seq <= s.Last }
@@ -58,26 +60,30 @@ func (s Shift) Covers(e Event) bool {
 	return has(tap.At) && !s.confirms(tap)
 }
 
-// confirms reports whether a device with its own clock has shown the right time of receipt, within two minutes.
+// confirms reports whether the device dated tap correctly with its own clock: its time is within two minutes of the
+// corrected time of receipt, and nearer to that time than to the uncorrected one.
 func (s Shift) confirms(tap Tap) bool {
 	wrong, right := (tap.At - tap.Claim).Duration().Abs(), (tap.At - tap.Claim - s.By).Duration().Abs()
 	return right < min(wrong, 2*time.Minute)
 }
 
-// AcceptsReview reports whether an event decides the check-in of a review under the rule.
+// AcceptsReview reports whether the event type records that a reviewer accepted a check-in. The check-in then became
+// either a record or a duplicate.
 func (t EventType) AcceptsReview() bool { return t == ReviewAccepted || t == ReviewDuplicate }
 
-// Answers reports whether s replaces an offer.
+// Answers reports whether offer is a proposed correction that s accepts, declines or replaces. The two match if they
+// have the same Last and From.
 func (s Shift) Answers(offer Shift) bool {
 	return offer.State == ShiftOffered && offer.Last == s.Last && offer.From == s.From
 }
 
-// Fields returns the fields of a stored row.
+// Fields returns pointers to the stored fields, for [EncodeRow] and [DecodeRow].
 func (s *Shift) Fields() []any {
 	return []any{&s.First, &s.Last, &s.From, &s.Until, &s.By, (*uint8)(&s.State)}
 }
 
-// PutShift stores a shift, and does the next step of the first one that runs. The zero value only does the step.
+// PutShift is the command that proposes, starts or declines a time correction. It then applies the next step of the
+// first running correction. The zero value only applies that step.
 type PutShift struct{ Shift }
 
 // Op implements Body.
@@ -117,8 +123,9 @@ func decodeShift(m *pb.PutShift) (Body, error) {
 	return PutShift{Shift{m.FirstSeq, m.LastSeq, span, Millis(m.ByMs), ShiftState(m.State)}}, nil
 }
 
-// DatedToday returns the groups and users whose memberships an event has changed as of its own day, which is today.
-// The deletion of a group has no users, and changes all of its memberships.
+// DatedToday returns the groups and users whose memberships e changed with immediate effect. A time correction must
+// move such changes to the correct day. today is the local day of e. For the deletion of a group, users is empty, and
+// all of the group's memberships are affected.
 func (e Event) DatedToday(today Day) (groups, users []uint64) {
 	switch d := e.Detail.(type) {
 	case GroupChange:
@@ -139,8 +146,11 @@ func (e Event) DatedToday(today Day) (groups, users []uint64) {
 	return nil, nil
 }
 
-// EntersToday reports whether an event has changed a fact for its own day, which is today, so that a shift moves it.
-// Rolls, lessons and departures follow the time of day, too. The other facts move only with the day.
+// EntersToday reports whether e changed a fact for what was then the current day, so that a time correction must move
+// the fact. today is the local day of e, and changesDay is whether the correction moves e to another day.
+//
+// Roll calls, lessons, observations and departure notes contain a time of day, so they move even within a day. Any
+// other [Note], and a manual [Correction], moves only if changesDay is true.
 func (e Event) EntersToday(today Day, changesDay bool) bool {
 	f, _ := e.Detail.(Fact)
 	isNew := changesDay && e.Type == FactCreated

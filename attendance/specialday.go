@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// SpecialDay replaces the sessions of the week on some days.
+// SpecialDay overrides the weekly schedule for a range of dates, with days off or with different hours.
 type SpecialDay struct {
 	Name string
 	Dates
@@ -21,10 +21,11 @@ type SpecialDay struct {
 	Ends Ends
 }
 
-// Ends has the time at which special hours end on each weekday, Monday first. With 0, they end as their sessions do.
+// Ends contains the end time of special hours for each weekday, Monday first. 0 keeps the end of SpecialDay.Sessions.
 type Ends [7]Minute
 
-// Exception is the author of a special day, for whom it must change no letter before a day. It is zero for none.
+// Exception exempts the author of a special day from it before Until, so that the author's own attendance codes for
+// those days do not change. The zero value exempts no one.
 type Exception struct {
 	UserID uint64
 	Until  Day
@@ -78,7 +79,8 @@ func (s SpecialDay) Admits(end Minute) bool {
 	return len(s.Sessions) > 0 && s.Sessions[0].Start < end && end <= s.Sessions[0].Start+DayMinutes
 }
 
-// For returns the special day with only the dates on which it may apply to a user. They may be empty.
+// For returns the special day with its dates limited by the user's [Exception], if any. The resulting range may be
+// empty.
 func (s SpecialDay) For(user uint64) SpecialDay {
 	if s.Except.UserID == user {
 		s.First = max(s.First, s.Except.Until)

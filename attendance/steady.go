@@ -15,10 +15,11 @@ func (s Span) around(t, boundary Millis) Span {
 	return s
 }
 
-// Steady returns a span around t in which the passing of time changes neither the running session nor the verdict or
-// the presence on a day. The span may be shorter than it could be.
+// Steady returns an interval around t in which the running session, and the person's [Verdict] and [Presence] for day,
+// stay the same unless the data changes. Caches use it to expire results. The interval may be shorter than necessary.
 //
-// Each rule that reads the time needs its boundary here. TestKeptRollsEqualFreshOnes finds a missing one.
+// Every rule that depends on the current time must add its boundary here. TestKeptRollsEqualFreshOnes detects a missing
+// boundary.
 func (f *JudgeInput) Steady(day Day, t Millis) Span {
 	hasOwnTimes := slices.ContainsFunc(f.Entered, func(fact Fact) bool {
 		n, isNote := fact.Content.(Note)

@@ -16,7 +16,8 @@ type PutToken struct {
 	Groups  []uint64
 	Scope   TokenScope // a change keeps the present one
 
-	// Of a new token with MachineScope; see [Token]. A revoked one with the same hash becomes valid again.
+	// Serial and OwnDirection apply to a new token with MachineScope; see [Token]. A revoked machine token with the
+	// same hash is reactivated.
 	Serial       string
 	OwnDirection bool
 }

@@ -1,9 +1,9 @@
 package attendance
 
-// Letters are the codes of the sessions of one day, followed by zeros.
+// Letters contains the attendance code of each session of one day, padded with zeros.
 type Letters [MaxSessions]Code
 
-// Letters returns the letters of the marks.
+// Letters returns the [Mark.Letter] of each session.
 func (v Verdict) Letters() (l Letters) {
 	for i, m := range v.Marks {
 		l[i] = m.Letter()
@@ -11,7 +11,7 @@ func (v Verdict) Letters() (l Letters) {
 	return l
 }
 
-// Judged returns the letters with Absent in place of Unknown.
+// Judged returns the codes with Absent in place of Unknown.
 func (l Letters) Judged() Letters {
 	for i, code := range l {
 		l[i] = code.Judged()
@@ -19,7 +19,7 @@ func (l Letters) Judged() Letters {
 	return l
 }
 
-// Codes returns the letters without the zeros.
+// Codes returns the codes without the padding.
 func (l Letters) Codes() []Code {
 	n := 0
 	for n < len(l) && l[n] != 0 {
@@ -28,7 +28,7 @@ func (l Letters) Codes() []Code {
 	return l[:n]
 }
 
-// Halves is a number of half days. Each of two sessions is one half.
+// Halves is a number of half days. On a day with two sessions, each session counts as one half.
 type Halves int
 
 // WholeDay is the weight of a day with one session.
@@ -37,10 +37,10 @@ const WholeDay Halves = 2
 // Days returns the number in whole days.
 func (h Halves) Days() float64 { return float64(h) / float64(WholeDay) }
 
-// Totals are the days with each code.
+// Totals counts half days by attendance code.
 type Totals [Unknown + 1]Halves
 
-// Add counts some days.
+// Add adds the given days to the totals.
 func (t *Totals) Add(days ...Letters) {
 	for _, day := range days {
 		switch {
@@ -56,11 +56,11 @@ func (t *Totals) Add(days ...Letters) {
 // Absences returns the days that are sick, excused or absent. A day on duty counts as attended.
 func (t Totals) Absences() Halves { return t[Sick] + t[Excused] + t[Absent] }
 
-// SchoolDays returns the days whose letter is decided and known.
+// SchoolDays returns the days that count as attended or as absences. It excludes NotYet, NoSchool and Unknown.
 func (t Totals) SchoolDays() Halves { return t[Present] + t[Late] + t[OnDuty] + t.Absences() }
 
-// Rate returns the absences in a number of school days, such as 100. As on paper forms, one half and more is rounded
-// up. It is 0 without school days.
+// Rate returns the number of absences per the given number of school days, so Rate(100) is a percentage. As on paper
+// forms, halves are rounded up. It returns 0 if there are no school days.
 func (t Totals) Rate(per int) int {
 	days := int(t.SchoolDays())
 	if days == 0 {

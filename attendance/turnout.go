@@ -2,22 +2,25 @@ package attendance
 
 import "slices"
 
-// Absence is what is known about a person who has the code Absent in a session. It is A if a person has stated it. If
-// not, it is A if the gate has worked and has no trace of the person, and the session overlaps none of the
-// [LostIntervals]. Any other absence is [Unknown].
+// Absence contains the evidence about a session for which [Judge] returned Absent. It determines whether the person is
+// reported as [Absent] or as [Unknown].
+//
+// The person is Absent if staff have recorded the absence. Otherwise, the person is Absent only if the gate worked (see
+// [Turnout.GateWorked]), there is no trace of the person, and the session overlaps none of the [LostIntervals]. For
+// example, if the card reader is broken and no roll call is taken, the whole class is Unknown.
 type Absence struct {
 	Session DatedSession
-	Groups  []uint64 // whose gate counts: see [JudgeInput.MainGroups]
-	InClass bool     // those are classes; for any other person, the gate of any class counts, too
+	Groups  []uint64 // the groups whose turnout counts; see [JudgeInput.MainGroups]
+	InClass bool     // Groups are classes; otherwise, the turnout of any class also counts
 
-	IsCorrected bool // a correction names the letter, or discards the arrival
-	IsStated    bool // by that, a miss or a roll call without letters
-	IsConfirmed bool // by a correction, or by a miss from "absent from" on; no check-in on its way can disprove it
-	IsUnlisted  bool // a roll call without letters states it, but has not missed the person
-	HasTrace    bool // a lone check-out, a claim that waits, a stay of the morning that has not ended, or a saved roll
+	IsCorrected bool // a correction sets Absent, or discards the arrival
+	IsStated    bool // recorded by a correction, an absent mark, or a roll call of the whole group
+	IsConfirmed bool // corrected, or marked absent from AbsentFrom on; delayed check-ins cannot disprove it
+	IsUnlisted  bool // stated only by a roll call of the whole group that does not list the person as missing
+	HasTrace    bool // a lone check-out, a pending claim, an unfinished morning stay, or a saved roll call
 }
 
-// Absence returns what is known about an absence. The person must have that session.
+// Absence returns the evidence about the person's absence from a session. The session must exist for that person.
 func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 	a := Absence{Groups: f.MainGroups(day), InClass: f.hasClass(day)}
 	var near [maxNear]session
@@ -74,19 +77,20 @@ func (j *judge) hasTrace(i int, steps []step) bool {
 	return last.At != 0 && (i == j.first || last.Kind == In || isBack)
 }
 
-// Turnout counts those members of a group who have one session with the same "absent from".
+// Turnout counts how many of a group's members checked in for a session. Members with a different AbsentFrom are
+// counted separately.
 //
-// It reads their check-ins as they were recorded, and nothing else. Members on leave count as lacking one. So a note,
-// an observation, a correction or a late arrival never changes the letter of a classmate.
+// It uses only the check-ins as they were recorded, and members on leave count as not checked in. A note, an
+// observation, a correction or an arrival after AbsentFrom therefore never changes a classmate's attendance code.
 type Turnout struct {
 	Session    uint8 // counted from 1; 0 in the zero value
 	AbsentFrom Minute
 	Members    int32
-	CheckedIn  int32 // by AbsentFrom
+	CheckedIn  int32 // members who arrived by AbsentFrom
 }
 
-// GateWorked reports whether a missing check-in means an absence: one member has checked in, and at most a quarter have
-// not. In a class of 30, that takes 22 check-ins.
+// GateWorked reports whether enough members checked in for a missing check-in to imply an absence. At least one member
+// must have checked in, and at most a quarter, rounded up, may be missing. A class of 30 needs 22 check-ins.
 func (t Turnout) GateWorked() bool {
 	return t.CheckedIn > 0 && !ExceedsQuarter(int(t.Members-t.CheckedIn), int(t.Members))
 }
@@ -94,7 +98,7 @@ func (t Turnout) GateWorked() bool {
 // ExceedsQuarter reports whether a part is more than a quarter of all, rounded up.
 func ExceedsQuarter(part, all int) bool { return part > (all+3)/4 }
 
-// OwnTurnouts is what one person adds to the turnouts of a day, by session.
+// OwnTurnouts is one person's contribution to the turnouts of a day, by session.
 type OwnTurnouts [MaxSessions]Turnout
 
 // OwnTurnouts returns what the person adds to the turnouts of a day.
@@ -129,7 +133,7 @@ func (j *judge) turnouts(steps []step) (own OwnTurnouts) {
 	return own
 }
 
-// Turnouts are those of one group on one day.
+// Turnouts contains the turnouts of one group on one day.
 type Turnouts []Turnout
 
 // Add counts a member.
@@ -173,7 +177,7 @@ func (f *JudgeInput) MainGroups(day Day) []uint64 {
 	return f.GroupsOn(day)
 }
 
-// InClass reports whether the person is a member of a group on a day on which that is a class.
+// InClass reports whether, on the given day, the group is a class and the person is a member of it.
 func (f *JudgeInput) InClass(day Day, group uint64) bool {
 	return f.InAny(day, group) && !f.isDepartment(day, group)
 }

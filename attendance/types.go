@@ -18,7 +18,7 @@ func (m Millis) Time() time.Time { return time.UnixMilli(int64(m)).UTC() }
 // Duration returns the duration.
 func (m Millis) Duration() time.Duration { return time.Duration(m) * time.Millisecond }
 
-// Abs returns the size of a difference.
+// Abs returns the absolute value of m.
 func (m Millis) Abs() Millis { return max(m, -m) }
 
 // MillisOf returns t, rounded down to a millisecond.
@@ -31,8 +31,8 @@ const (
 	DayMillis           = 24 * HourMillis
 )
 
-// Kind is the type of a check-in: arrival or departure. The client always sends it; it is never
-// derived from earlier check-ins.
+// Kind is the type of a check-in: arrival or departure. It comes from the client or, with [CheckIn.BySchedule], from
+// the schedule. It is never derived from earlier check-ins.
 type Kind uint8
 
 // The types of check-in.
@@ -49,10 +49,10 @@ func ParseKind(s string) (Kind, bool) { return parseName(kindNames, s) }
 
 var kindNames = map[Kind]string{In: "in", Out: "out"}
 
-// Role is the role of a user. Package httpapi defines the rights of each role.
+// Role is the role of a user. Package school/access defines the permissions of each role.
 type Role uint8
 
-// The roles.
+// User roles.
 const (
 	Student Role = 1
 	Teacher Role = 2
@@ -151,10 +151,10 @@ func (p Principal) valid() bool {
 	return known && (p.ID == 0) == (p.Kind == SystemPrincipal)
 }
 
-// Sex is the sex of a person, as the lists of a school have it. The zero value means that it is not known.
+// Sex is a person's sex, as recorded in the school's lists. The zero value means unknown.
 type Sex uint8
 
-// The sexes.
+// Values of Sex.
 const (
 	Male   Sex = 1
 	Female Sex = 2
@@ -178,7 +178,7 @@ type User struct {
 	Active       bool
 	NonTeaching  bool   // the user has the role Teacher, and enters no lessons: a clerk, or the watchman
 	Erased       bool   // see [User.Erase]
-	SessionEpoch uint64 // sessions signed under a smaller one are invalid
+	SessionEpoch uint64 // sessions signed with a lower epoch are invalid
 	CreatedAt    Millis
 	UpdatedAt    Millis
 
@@ -200,10 +200,10 @@ type Group struct {
 	UpdatedAt Millis
 }
 
-// TokenScope is what a device may do. Package httpapi defines the rights of each scope.
+// TokenScope determines what the holder of a token may do. Package school/access defines the permissions of each scope.
 type TokenScope uint8
 
-// The scopes.
+// Token scopes.
 const (
 	CheckInScope TokenScope = 0 // checks people in
 	DisplayScope TokenScope = 1 // shows counts on a wall
@@ -224,7 +224,7 @@ var scopeNames = map[TokenScope]string{
 	APIScope: "api",
 }
 
-// NeedsPairing reports whether the device is a browser, which gets its secret for a short code.
+// NeedsPairing reports whether the device is a browser, which obtains its secret in exchange for a short pairing code.
 func (s TokenScope) NeedsPairing() bool {
 	return s == DisplayScope || s == KioskScope || s == GateScope
 }
@@ -240,18 +240,18 @@ type Token struct {
 	Hash      [32]byte
 	Groups    []uint64 // groups that it may check in or show; empty for all
 	Scope     TokenScope
-	PairBy    Millis // end of the pairing code, while Hash is that of the code; else 0
+	PairBy    Millis // expiry of the pairing code, while Hash is the code's hash; otherwise 0
 	SetBack   Millis // how far the clock had been set back when the code was created
 	Revoked   bool
 	CreatedAt Millis
 	UpdatedAt Millis
 
-	Owner uint64 // of an API token: the administrator for whom it acts
+	Owner uint64 // for an API token: the administrator for whom it acts
 
-	// Of a machine.
+	// The following fields apply only to attendance machines.
 	Serial       string // takes the place of the secret; see [MachineHash]
 	OwnDirection bool   // its in and out buttons count, instead of the schedule
-	Salt         Salt   // of the keys of its lines
+	Salt         Salt   // salts the idempotency keys of the machine's lines
 }
 
 // CanPair reports whether the pairing code is valid at a time of the replicated clock. Setting that
@@ -273,10 +273,10 @@ type Secret struct {
 	At       Millis // time of the last rotation
 }
 
-// Accepted is the time of an accepted check-in, as the rule needs it.
+// Accepted identifies an accepted check-in and its decision time, for the duplicate rule.
 type Accepted struct {
 	At  Millis
-	Seq uint64 // of the event that accepted it: the record's id
+	Seq uint64 // seq of the accepting event, which is the record's id
 }
 
 // Record is an attendance record: the event that accepted a check-in, with the first_seen_at that

@@ -21,8 +21,8 @@ type RotateSecret struct {
 	DropPrevious bool
 }
 
-// BumpSessionEpoch ends the sessions of a user, or of all users (UserID 0). If it names another user than the
-// sender, it also deletes the [Phones] of that user.
+// BumpSessionEpoch is the command that ends the login sessions of a user, or of all users (UserID 0). If it specifies a
+// user other than the sender, it also deletes that user's [Phones].
 type BumpSessionEpoch struct{ UserID uint64 }
 
 // ExportMark reports the progress of an export target.
@@ -42,8 +42,8 @@ type Prune struct {
 // does the next step of all deletions that are due.
 func (b Prune) Daily() bool { return b == Prune{} }
 
-// Verify has the chain hash after an event. A node with another hash at that event has diverged and
-// stops.
+// Verify is the command that carries the expected chain hash after event Seq. A node with a different hash has
+// diverged, and stops.
 type Verify struct {
 	Seq  uint64
 	Hash Hash
@@ -56,8 +56,8 @@ type Audit struct {
 	Note    string
 }
 
-// FoundedAction is the action of the first event of a cluster that is founded below RetentionLevel, because a founder
-// is down. It distinguishes that cluster from one of a program that deleted nothing.
+// FoundedAction is the action of the first event of a cluster that starts below RetentionLevel because a founding node
+// is down. It distinguishes such a cluster from one created by an old release that never deleted data.
 const FoundedAction = "cluster.founded"
 
 func (b SetParams) check() error { return b.Params.Validate() }

@@ -1,9 +1,9 @@
 package attendance
 
-// Code is the letter of a person for one session. The values are append-only.
+// Code is a person's attendance code for one session. The values are append-only.
 type Code uint8
 
-// The codes.
+// Attendance codes.
 const (
 	Present  Code = 1
 	Late     Code = 2
@@ -14,14 +14,15 @@ const (
 	NotYet   Code = 7
 	NoSchool Code = 8
 
-	// Unknown stands in Letters for an absence with the flag NotTaken. No Mark has it as its code.
+	// Unknown represents an absence with the flag NotTaken in [Letters]. It never occurs in Mark.Code.
 	Unknown Code = 9
 
-	// Skipped is only a mark in a lesson: the pupil was at school, and missing. See [JudgeLesson].
+	// Skipped means that the pupil was at school but missed the lesson. It occurs only in a [LessonMark].
 	Skipped Code = 10
 )
 
-// Judged returns the code that Judge has for a letter: Absent for Unknown. The API and SQL show that one.
+// Judged returns the code as [Judge] computes it, with Absent in place of Unknown. The API and the SQL export use this
+// form.
 func (c Code) Judged() Code {
 	if c == Unknown {
 		return Absent
@@ -40,21 +41,21 @@ var codeNames = map[Code]string{
 	NotYet: "not_yet", NoSchool: "no_school", Unknown: "not_taken", Skipped: "skipped",
 }
 
-// Flags is a set of remarks beside a letter.
+// Flags is a bit set of remarks that accompany an attendance code.
 type Flags uint16
 
-// The flags.
+// Flags of a [Mark].
 const (
 	LeftEarly  Flags = 1 << iota
-	NoCheckOut       // the session has closed
+	NoCheckOut       // the session closed without a check-out
 	CameAlthoughExcused
 	Offline // a time is from a client that had no connection
 	Corrected
-	ClaimPending // a claim would change the letter, and waits for a person
+	ClaimPending // a claim that awaits a review would change the code
 	NotInClass   // the person was at school, and missing at the roll call
 	OnLeave      // the person has leave for some hours of the session
-	WasSentHome  // in place of OnLeave, if that decides the letter
-	NotTaken     // the absence is unknown; see Absence. It depends on the class, so Judge never sets it
+	WasSentHome  // being sent home determines the code; replaces OnLeave
+	NotTaken     // the code is Unknown; Judge never sets it, as it depends on the class
 )
 
 var flagNames = [...]string{
@@ -73,19 +74,20 @@ func (f Flags) Names() []string {
 	return names
 }
 
-// Mark is the result for one session.
+// Mark is a person's attendance in one session: the code, with its times and flags.
 type Mark struct {
 	Code              Code
 	Remote            RemoteTimes
 	Flags             Flags
 	Late              Minute // counted from the start, without leave; 0 unless the code is Late
 	LeftEarly         Minute // counted to the end, without leave
-	Leave             Minute // of the session, by notes with hours
+	Leave             Minute // minutes of the session that notes with hours cover
 	ArrivedAt, LeftAt Millis // 0 for none
 	NotInClassAt      Millis // time of the roll call; 0 without the flag NotInClass
 }
 
-// Letter returns the code that is shown and counted: Unknown for an absence in a session that is not taken.
+// Letter returns the attendance code to display and count. It is m.Code, except that an absence with the flag NotTaken
+// is Unknown; see [Absence].
 func (m Mark) Letter() Code {
 	if m.Code == Absent && m.Flags&NotTaken != 0 {
 		return Unknown
@@ -93,10 +95,11 @@ func (m Mark) Letter() Code {
 	return m.Code
 }
 
-// Verdict is the result for one person and day.
+// Verdict is one person's attendance on one day, as computed by [Judge].
 type Verdict struct {
-	// Marks has one for each session, a single one on a day without school, and none for a person without a group.
+	// Marks contains one mark per session, or a single mark on a day without school. It is empty for a person without a
+	// group.
 	Marks      []Mark
 	NextChange Millis   // when NotYet next becomes Absent; 0 for never
-	Pending    []uint64 // seqs of the claims that would change a letter
+	Pending    []uint64 // seqs of the claims that would change a code
 }

@@ -12,9 +12,9 @@ import (
 
 // Errors of DecodeEntry. A node that finds one in a committed entry stops.
 var (
-	// ErrUnknownLevel means that the entry needs a newer program.
+	// ErrUnknownLevel means that the entry needs a newer binary.
 	ErrUnknownLevel = errors.New("unknown command level")
-	// ErrUnknownOp means that this program does not know an operation of the entry.
+	// ErrUnknownOp means that the entry contains an operation that this binary does not know.
 	ErrUnknownOp = errors.New("unknown operation")
 	// ErrMalformed means that the bytes are not an entry, or exceed a limit.
 	ErrMalformed = errors.New("malformed entry")
@@ -24,8 +24,8 @@ type message = proto.Message
 
 var marshal = proto.MarshalOptions{Deterministic: true}
 
-// EncodeEntry returns the bytes of an entry. It returns an error for every entry that DecodeEntry
-// refuses, so this program never commits one.
+// EncodeEntry encodes an entry. It rejects every entry that DecodeEntry would reject, so a node never commits an entry
+// that it cannot decode.
 func EncodeEntry(e Entry) ([]byte, error) {
 	m := &pb.Entry{Level: e.Level, ClusterId: e.Cluster[:], ProposedAtMs: int64(e.ProposedAt)}
 	if e.Level >= saltLevel {

@@ -4,23 +4,25 @@ import (
 	"cmp"
 )
 
-// Work is the time that a person has spent at school for one session, or on a day without one. The section
-// "Hours worked" of docs/integrate/reports.md has the rules.
+// Work is the time that a person spent at school in one session, or on a day without sessions. The rules are described
+// under "Hours worked" in docs/integrate/reports.md.
 type Work struct {
-	Stays []Span // from an arrival to a departure, in whole minutes; no two of a person overlap
+	Stays []Span // from arrival to departure, in whole minutes; a person's stays never overlap
 	Break Minute // the part of the stays that is deducted
 
 	In, Out Millis // the first arrival, and the last departure unless the person has returned; 0 for none
 
-	// Of an arrival without a departure, one of these is set. It adds no time.
+	// An arrival without a departure adds no time. Running is then set until the session closes, and NoCheckOut
+	// afterwards, unless leave covers the end of the session.
 	Running, NoCheckOut bool
 
 	// Mark is the mark that the session would have if the inferred directions were stored. Its code means nothing
 	// on a day off.
 	Mark Mark
 
-	// These check-ins need a look. The inferred ones count with the other direction, which is their Kind here. The
-	// uncounted ones lie outside all stays, and have their stored Kind.
+	// Inferred and Uncounted list the check-ins that staff should verify. An inferred check-in counts in the opposite
+	// of its stored direction, and Kind is the direction used. An uncounted check-in lies outside all stays, and keeps
+	// its stored Kind.
 	Inferred, Uncounted []Sighting
 }
 
@@ -37,14 +39,15 @@ const minuteMillis Millis = 60_000
 // WorkMinutes are the minutes that a timesheet sums up.
 type WorkMinutes struct{ Worked, Late, Early Minute }
 
-// Add counts further minutes.
+// Add adds more to m.
 func (m *WorkMinutes) Add(more WorkMinutes) {
 	m.Worked += more.Worked
 	m.Late += more.Late
 	m.Early += more.Early
 }
 
-// Count returns the minutes of a session that has a mark of Judge, or the zero mark on a day in no group.
+// Count returns the minutes that the session adds to a timesheet. m is the session's result from [Judge], or the zero
+// value if the person is in no group on that day.
 func (w Work) Count(m Mark) WorkMinutes {
 	if m.Code == Present || m.Code == Late {
 		m.LeftEarly = w.Mark.LeftEarly
@@ -62,8 +65,9 @@ func MinutesOn(f JudgeInput, day Day, asOf Millis, edition uint32) (sum WorkMinu
 	return sum
 }
 
-// Worked returns the work of a person for each session of a day, or one for a day without school. It counts the same
-// check-ins and corrections as Judge, and the stays that have ended by asOf. f must cover the two days before, too.
+// Worked returns one Work for each of a person's sessions on a day, or a single Work for a day without school. It uses
+// the same check-ins and corrections as [Judge], and counts the stays that have ended by asOf. f must also cover the
+// two previous days.
 //
 // From RollHoursEdition on, the result of [JudgeInput.ArrivalByRoll] counts as a check-in.
 func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
@@ -98,8 +102,8 @@ func Worked(f JudgeInput, day Day, asOf Millis, edition uint32) []Work {
 	return all
 }
 
-// NotesOn returns the approved leave for a session, with the hours of that day. The note that gives the letter comes
-// first. Of several notes without hours, the result has only the one that counts.
+// NotesOn returns the approved leave notes for a session, with their hours on that day. The note that determines the
+// attendance code comes first. Any other note without hours is omitted.
 func (f *JudgeInput) NotesOn(day Day, session uint8) (all []Note) {
 	var excuse Note
 	if sessions := f.Sessions(day); session > 0 && int(session) <= len(sessions) {

@@ -2,14 +2,15 @@ package attendance
 
 import "slices"
 
-// RollHoursEdition is the first edition in which a teacher's own roll call or lesson starts her hours worked.
+// RollHoursEdition is the first [Edition] in which saving a roll call or a lesson starts a teacher's hours worked.
 const RollHoursEdition uint32 = 17
 
-// ArrivalByRoll returns the teacher's own observation that is her arrival for a session, or zero. m is the mark of that
-// session.
+// ArrivalByRoll returns the teacher's own observation that counts as the arrival for a session, or the zero value. m is
+// the teacher's result for that session.
 //
-// A roll call that she saves at school at 07:31 is her arrival, even if she checks in at 09:00. An earlier check-in and
-// a corrected arrival take precedence. A roll call that she saves after the session has no time, and is no arrival.
+// For example, a teacher who saves a roll call at school at 07:31 and checks in at 09:00 has arrived at 07:31. An
+// earlier check-in or a corrected arrival takes precedence. A roll call that is saved after the session has ended does
+// not count as an arrival, because it does not show when the teacher came.
 func (f *JudgeInput) ArrivalByRoll(day Day, session uint8, m Mark) Observed {
 	hasCome := m.Code == Present || m.Code == Late || m.Flags&WasSentHome != 0 || m.LeftAt != 0
 	if !hasCome || f.Corrections(day, session).in.Set {

@@ -80,7 +80,7 @@ func (z Zone) Day(t Millis) (Day, int) {
 // Start returns the time at which a local day begins.
 func (z Zone) Start(d Day) Millis { return z.At(d, 0) }
 
-// Bounds returns the times at which a period begins and ends.
+// Bounds returns the times at which a range of days begins and ends.
 func (z Zone) Bounds(p DayRange) (from, until Millis) { return z.Start(p.Since), z.Start(p.Until) }
 
 // At returns the first time at which the wall clock has reached a minute of a local day. For a minute that the clock
@@ -90,8 +90,9 @@ func (z Zone) At(d Day, m Minute) Millis {
 	return reached
 }
 
-// Instant returns the first time at which a clock shows a date and a time, which are read as UTC. A time that the
-// zone skips is from a clock that has not been put forward yet.
+// Instant converts a local date and time, encoded as if it were UTC, to an instant. If the time occurs twice, it
+// returns the first occurrence. A time that the zone skips is assumed to come from a clock that has not been put
+// forward yet.
 func (z Zone) Instant(wall Millis) Millis {
 	_, shown := z.resolve(wall)
 	return shown

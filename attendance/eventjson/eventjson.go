@@ -40,7 +40,7 @@ func AppendData(dst []byte, e attendance.Event) []byte {
 	return w.b
 }
 
-// AppendUnmasked appends the data of an event with whole cards and PINs, as versions up to 0.3.0 write it.
+// AppendUnmasked is like AppendData, but leaves card numbers and PINs unmasked, as releases up to 0.3.0 did.
 func AppendUnmasked(dst []byte, e attendance.Event) []byte {
 	change, isAboutUser := e.Detail.(attendance.UserChange)
 	if !isAboutUser {

@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// AppendFact appends the JSON object of a fact, as the API and the events about it have it.
+// AppendFact appends the JSON object of a fact, as it appears in the API and in events.
 func AppendFact(dst []byte, f attendance.Fact) []byte {
 	w := writer{dst}
 	w.open()

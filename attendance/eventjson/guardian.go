@@ -2,8 +2,8 @@ package eventjson
 
 import "github.com/hadir-school/hadir/attendance"
 
-// AppendGuardian appends the fact of a guardian with the name and the number, which events lack. The number has its
-// plus sign, because a foreign one could otherwise be read back as an Indonesian one.
+// AppendGuardian appends the JSON object of a guardian, including the name and phone number that events omit. The
+// number starts with a plus sign, so that a foreign number is not parsed as Indonesian when it is read back.
 func AppendGuardian(dst []byte, f attendance.Fact, g attendance.Guardian) []byte {
 	object := AppendFact(dst, f)
 	w := writer{object[:len(object)-len("}")]}

@@ -1,4 +1,4 @@
-// Package grade reads the school year in the names of classes, such as X-1, XI IPA 2, VIIA or Kelas 7B.
+// Package grade parses and sorts class names by the grade that they contain, as in X-1, XI IPA 2, VIIA or Kelas 7B.
 package grade
 
 import (
@@ -61,18 +61,18 @@ func key(name string) string {
 	return strings.Join(all, " ")
 }
 
-// Sort sorts items by their names, in the order of a school: VIII-2, VIII-10, IX-1. It is stable.
+// Sort sorts items by class name in natural order: VIII-2, VIII-10, IX-1. The sort is stable.
 func Sort[T any](items []T, name func(T) string) {
 	names.SortByKey(items, func(item T) string { return key(name(item)) })
 }
 
-// Class is the meaning of a name. Two spellings of a name have the same one.
+// Class is a parsed class name. Different spellings, such as 7a and VII-A, yield equal values.
 type Class struct {
-	Year int // 0 if the name begins with none
+	Year int // the grade; 0 if the name does not begin with one
 	rest string
 }
 
-// Parse returns the meaning of a name.
+// Parse parses a class name.
 func Parse(name string) Class {
 	k := key(name)
 	first, rest, _ := strings.Cut(k, " ")
@@ -83,7 +83,7 @@ func Parse(name string) Class {
 	return Class{year, rest}
 }
 
-// Fits reports whether a search finds a name: as a part of it, or as another spelling, such as 7a for VII-A.
+// Fits reports whether search matches a class name, either as a substring or as another spelling, such as 7a for VII-A.
 func Fits(search, name string) bool {
 	return names.Find(names.Key(search), names.Key(name)) != names.None || key(search) == key(name)
 }
@@ -91,5 +91,5 @@ func Fits(search, name string) bool {
 // Next returns the same class one year later.
 func (c Class) Next() Class { return Class{c.Year + 1, c.rest} }
 
-// MayGraduate reports whether the year is the last one of some kind of school.
+// MayGraduate reports whether the grade can be a school's final grade: 6, 9, or 12 and above.
 func (c Class) MayGraduate() bool { return c.Year == 6 || c.Year == 9 || c.Year >= 12 }

@@ -1,10 +1,10 @@
-// Package invalid describes invalid fields of commands, requests and files by code. It has the
-// English texts; other languages translate the codes.
+// Package invalid defines validation errors for the fields of commands, requests and imported files. Each error has a
+// [Code] and an English message. Translations are looked up by code.
 package invalid
 
 import "fmt"
 
-// Field is an invalid field. It is an error.
+// Field is an error that describes an invalid field.
 type Field struct {
 	Name string // "" for the whole body, query or line
 	Code Code
@@ -28,7 +28,7 @@ func (f Field) Text() string { return fmt.Sprintf(texts[f.Code], f.Args...) }
 // Code identifies an error.
 type Code string
 
-// Codes of any field. The comments name the arguments.
+// Codes for any field. Here and below, a comment beside a code lists the arguments of its message.
 const (
 	Missing    Code = "missing"
 	Unknown    Code = "unknown"
@@ -53,14 +53,14 @@ const (
 	Cursor     Code = "cursor"
 )
 
-// Codes of a lesson.
+// Codes for lessons.
 const (
 	ManyCharacters Code = "many_characters" // maximum
 	NotBegun       Code = "not_begun"
 	NotInGroup     Code = "not_in_group" // id
 )
 
-// Codes of a value of the wrong type.
+// Codes for a value of the wrong type.
 const (
 	NotJSON    Code = "not_json"
 	NotObject  Code = "not_object"
@@ -78,7 +78,7 @@ const (
 	BadItem    Code = "bad_item"
 )
 
-// Codes of a template.
+// Codes for templates.
 const (
 	Placeholder Code = "placeholder" // the unknown one, the known ones
 	NotURL      Code = "not_url"
@@ -130,7 +130,7 @@ const (
 	Crossing   Code = "crossing"
 )
 
-// Codes of a file with tables. The package table describes the limits.
+// Codes for spreadsheet files. Package table describes the limits.
 const (
 	NotText          Code = "not_text"
 	OtherFormat      Code = "other_format" // format
@@ -172,12 +172,12 @@ const (
 	NoTableOnSheet Code = "no_table_on_sheet"
 )
 
-// Codes of a file of users.
+// Codes for user imports.
 const (
 	EmptyFile    Code = "empty_file"
 	Encoding     Code = "encoding"
 	Quotes       Code = "quotes"
-	Columns      Code = "columns"      // of the line, of the header
+	Columns      Code = "columns"      // number in the line, number in the header
 	TwoColumns   Code = "two_columns"  // name
 	OtherColumn  Code = "other_column" // title
 	NoColumn     Code = "no_column"    // name
@@ -198,7 +198,7 @@ const (
 	Refused      Code = "refused"    // reason
 )
 
-// Codes about the meaning of titles and cells in a file of users.
+// Codes for the column titles and cells of a user import.
 const (
 	NoNameColumn   Code = "no_name_column"
 	NoIDColumn     Code = "no_id_column"
@@ -242,7 +242,7 @@ const (
 	TooManyMissing Code = "too_many_missing" // number now, number in the preview
 )
 
-// Codes of a file of an attendance machine.
+// Codes for files exported by an attendance machine.
 const (
 	NoLines     Code = "no_lines"
 	NoLineTime  Code = "no_line_time"

@@ -1,8 +1,8 @@
-// Package names orders, compares and searches names, whatever their case, accents, apostrophes and spaces are. Package
-// grade builds the order of classes on it.
+// Package names sorts, compares and searches names, ignoring case, accents, apostrophes and spacing. Package grade uses
+// it to sort classes.
 //
-// All of it works on keys, which are plain strings. So it has no state, and is safe for concurrent use. A key may
-// change with the version of Unicode: it must not be stored, and the state machine must not depend on it.
+// All functions work on normalized strings, called keys. The package has no state, and is safe for concurrent use. A
+// key may change with the Unicode version, so it must not be stored, and the state machine must not depend on it.
 package names
 
 import (
@@ -23,8 +23,8 @@ var plain = map[rune]string{
 	'ß': "ss", 'æ': "ae", 'œ': "oe", 'þ': "th", 'ø': "o", 'đ': "d", 'ð': "d", 'ħ': "h", 'ı': "i", 'ł': "l", 'ς': "σ",
 }
 
-// Key returns the words of a name in small letters, without accents and apostrophes, with one space between them.
-// Two spellings of a name have the same key, and keys are in alphabetical order.
+// Key normalizes a name: lower case, without accents and apostrophes, and with single spaces between words. Names that
+// differ only in these respects have the same key, and keys sort alphabetically.
 func Key(name string) string {
 	key := make([]byte, 0, 64)
 	for _, r := range name {
@@ -80,10 +80,10 @@ func SortByKey[T any](items []T, key func(T) string) {
 	}
 }
 
-// Fit is how well a name fits a search. Better ones are greater.
+// Fit is the quality of a search match. A greater value is a better match.
 type Fit uint8
 
-// The fits.
+// Match qualities, worst first.
 const (
 	None      Fit = iota
 	Inside        // "ani" in Rani
@@ -91,7 +91,7 @@ const (
 	Whole
 )
 
-// Find returns how well a name fits a search. Both are keys. The empty search fits no name.
+// Find returns how well name matches search. Both must be results of [Key]. An empty search matches nothing.
 func Find(search, name string) Fit {
 	switch search {
 	case "":

@@ -1,6 +1,7 @@
-// Package phonenumber reads telephone numbers as people in Indonesia write them, and as spreadsheets leave them.
+// Package phonenumber parses telephone numbers as people in Indonesia write them, including numbers that a spreadsheet
+// has reformatted.
 //
-// A wrong number tells a stranger about a child. So a text that could be two different numbers is refused.
+// Ambiguous input is rejected, because a wrong number would send information about a child to the wrong person.
 package phonenumber
 
 import (
@@ -32,7 +33,7 @@ func Parse(field, text string) (attendance.PhoneNumber, error) {
 	return all[0], nil
 }
 
-// ParseAll parses a text that may have several numbers. It returns them only if it understands all of them.
+// ParseAll parses a text that may contain several numbers. It fails if any of them is invalid.
 func ParseAll(field, text string) (all []attendance.PhoneNumber, err error) {
 	if len(text) > MaxText {
 		return nil, invalid.New(field, invalid.NotPhone)
