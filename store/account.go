@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// SignIn is a stored sign-in: one that is listed or has ended.
+// SignIn is a stored login session. A session is stored if it is listed for its user, or was ended before its expiry.
 type SignIn struct {
 	attendance.SignIn
 	Ended bool

@@ -28,7 +28,7 @@ func (r *ReadTx) AnyGroup(id uint64) (attendance.Group, error) {
 	return r.Group(id)
 }
 
-// GroupDuring returns a group, or ErrNotFound. An archived one is found only if it had members on those days.
+// GroupDuring returns a group, or ErrNotFound. An archived group is returned only if it had members during p.
 func (r *ReadTx) GroupDuring(id uint64, p attendance.DayRange) (attendance.Group, error) {
 	if !r.IsArchived(id) {
 		return r.Group(id)
@@ -40,7 +40,7 @@ func (r *ReadTx) GroupDuring(id uint64, p attendance.DayRange) (attendance.Group
 	return r.AnyGroup(id)
 }
 
-// GroupsDuring returns all groups, and the archived ones that had members in a period, by id.
+// GroupsDuring returns all current groups, and the archived groups that had members during p, sorted by id.
 func (r *ReadTx) GroupsDuring(p attendance.DayRange) ([]attendance.Group, error) {
 	groups, errGroups := r.AllGroups()
 	archived, err := r.ArchivedGroups()
@@ -60,7 +60,7 @@ func (r *ReadTx) GroupsDuring(p attendance.DayRange) ([]attendance.Group, error)
 	return groups, nil
 }
 
-// HasHistory reports whether a group has had a member on a day that is kept, up to today, or has a lesson.
+// HasHistory reports whether a group had a member on any retained day up to today, or has a retained lesson.
 func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 	first, err := r.firstDay()
 	if err != nil {
@@ -80,8 +80,8 @@ func (r *ReadTx) HasHistory(group uint64, today attendance.Day) (bool, error) {
 	return false, nil
 }
 
-// ArchiveGroup deletes a group, and keeps a copy with its memberships before today. The members may still have a letter
-// for today, so the teachers keep that day, too.
+// ArchiveGroup deletes a group, and archives a copy with its memberships before today. The teachers' memberships also
+// include today, because the members may still have attendance codes for it.
 func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 	all, err := t.MembershipsIn(g.ID)
 	if err := errors.Join(err, t.DeleteGroup(g.ID)); err != nil {
@@ -101,8 +101,9 @@ func (t *Tx) ArchiveGroup(g attendance.Group, today attendance.Day) error {
 	return t.put(bucketArchive, keySeq(g.ID), g.Encode())
 }
 
-// DropHistory deletes at most limit rows about changes before the oldest kept day, or else some archived groups
-// without a later member. It returns how many.
+// DropHistory deletes at most limit rows about membership changes before the oldest retained day. If there are none, it
+// deletes a bounded number of archived groups that no longer have a history. It returns the number of rows or groups
+// deleted.
 func (t *Tx) DropHistory(today attendance.Day, limit int) (int, error) {
 	first, errFirst := t.firstDay()
 	archived, err := t.ArchivedGroups()

@@ -48,7 +48,7 @@ type Header struct {
 	Epoch   uint64
 	Level   uint32
 	Index   uint64 // applied raft index
-	Term    uint64 // of Index
+	Term    uint64 // Raft term of the entry at Index
 	Seq     uint64 // last event
 	Clock   attendance.Millis
 	Chain   attendance.Hash
@@ -106,8 +106,8 @@ func (s *State) Snapshot() (*Snapshot, error) {
 // Release closes the snapshot after Write has returned. It may be called more than once.
 func (s *Snapshot) Release() { s.tx.end() }
 
-// Write streams the snapshot to w as a backup. It stops between two chunks when ctx ends. It writes nothing
-// unless Check passes: the digest would vouch for whatever the disk has returned.
+// Write streams the snapshot to w as a backup, and stops between chunks if ctx is canceled. It runs Check first, and
+// writes nothing if that fails, so that corrupt data never gets a valid digest.
 func (s *Snapshot) Write(ctx context.Context, w io.Writer) error {
 	if err := s.Check(ctx); err != nil {
 		return err
@@ -176,7 +176,7 @@ func (c *chunkWriter) length(n int) error {
 	return err
 }
 
-// ReadHeader reads the header of a backup. The digest, which proves it, is at the end.
+// ReadHeader reads the header of a backup. It does not verify the digest, which is at the end of the backup.
 func ReadHeader(r io.Reader) (Header, error) {
 	start := make([]byte, len(backupMagic)+4)
 	if _, err := io.ReadFull(r, start); err != nil {
@@ -246,8 +246,8 @@ func Receive(ctx context.Context, r io.Reader, dir string, opts Options) (path s
 	return f.Name(), in.header, nil
 }
 
-// Verify reads a whole backup, checks its digest, and returns the header and the digest. Of a plain backup it also
-// checks length and compression. Only Receive checks the content.
+// Verify reads a whole backup, verifies its digest, and returns the header and the digest. For an unencrypted backup,
+// it also verifies the length and the compression. Only Receive checks the content.
 func Verify(ctx context.Context, r io.Reader) (Header, attendance.Hash, error) {
 	in, err := openBackup(ctx, r)
 	switch {

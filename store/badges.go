@@ -42,8 +42,8 @@ func (r *ReadTx) UserOf(b attendance.CheckIn) (uint64, error) {
 	return r.HolderID(b.Badge)
 }
 
-// HolderID returns the user who has a badge, or 0. A PIN that no user has belongs to the only one whose PIN differs
-// from it by leading zeros.
+// HolderID returns the id of the user who holds a badge, or 0. A PIN without an exact match is compared without leading
+// zeros, and must then match exactly one user. For example, 007 finds the user with PIN 7, unless another user has 07.
 func (r *ReadTx) HolderID(badge attendance.Identifier) (uint64, error) {
 	return r.HolderIDFor(r.meta.Level, badge)
 }
@@ -62,7 +62,7 @@ func (r *ReadTx) HolderIDFor(level uint32, badge attendance.Identifier) (uint64,
 	return 0, nil
 }
 
-// PINHolders returns the users who have a PIN with any number of leading zeros.
+// PINHolders returns the users whose PIN equals pin, ignoring leading zeros.
 func (r *ReadTx) PINHolders(pin string) (users []uint64) {
 	index := r.tx.Bucket(bucketIdentifiers)
 	for spelling := range attendance.PINSpellings(pin) {
@@ -87,7 +87,8 @@ func (r *ReadTx) SharedPINs() (sets [][]uint64) {
 	return sets
 }
 
-// Direction returns what a card means at a time by the schedule of a user, or by that of the site for user 0.
+// Direction returns whether a card scan at the given time is an arrival or a departure, according to the user's
+// schedule. For user 0, it uses the site's schedule.
 func (r *ReadTx) Direction(user uint64, at attendance.Millis) (_ attendance.Kind, err error) {
 	var u attendance.User
 	if user != 0 {
@@ -110,8 +111,8 @@ func (r *ReadTx) TakesPart(user uint64, groups []uint64) bool {
 	})
 }
 
-// UnknownBadges yields the badge and the seq of each check-in of a day that waits for a holder, by badge and seq. A
-// badge other than the zero value selects only its own.
+// UnknownBadges yields the badge and seq of each open check-in of a day whose badge had no holder, sorted by badge and
+// seq. If only is not the zero value, it yields only that badge's check-ins.
 func (r *ReadTx) UnknownBadges(day attendance.Day, only attendance.Identifier) iter.Seq2[attendance.Identifier, uint64] {
 	prefix := badgePrefix(day, only)
 	return func(yield func(attendance.Identifier, uint64) bool) {
@@ -126,8 +127,8 @@ func (r *ReadTx) UnknownBadges(day attendance.Day, only attendance.Identifier) i
 	}
 }
 
-// DataSubject returns the user whose personal data an event has. For an unknown badge it returns the user of the later
-// decision.
+// DataSubject returns the user whose personal data an event contains. For a check-in with an unknown badge, that is the
+// user to whom a later decision attributed it.
 func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	if tap, _ := e.Detail.(attendance.Tap); tap.ByBadge() && tap.UserID == 0 {
 		if by, resolved := r.ResolvedBy(e.Seq); resolved {
@@ -138,7 +139,7 @@ func (r *ReadTx) DataSubject(e attendance.Event) uint64 {
 	return e.DataSubject()
 }
 
-// OpenBadge opens the review of the check-in of an unknown badge.
+// OpenBadge opens a review for a check-in with an unknown badge.
 func (t *Tx) OpenBadge(seq uint64, tap attendance.Tap) error {
 	return errors.Join(t.put(bucketOpen, keySeq(seq), appendDay(nil, tap.Day)), t.put(bucketCards, keyBadge(seq, tap), []byte{}))
 }

@@ -84,9 +84,9 @@ func (p *progress) advance(tx *transaction) error {
 	return nil
 }
 
-// Check reads the whole snapshot, once, and returns ErrCorrupt for the first damage: in bbolt's pages, in the events
-// and their chain, or in rows that cannot be decoded or contradict others. Most rows other than events have no
-// checksum, so a changed name or counter passes. Other errors are those of ctx.
+// Check reads the whole snapshot once, and returns ErrCorrupt at the first corruption: in bbolt's pages, in the events
+// or their hash chain, or in rows that cannot be decoded or contradict other rows. Most rows other than events have no
+// checksum, so an altered name or counter goes undetected. The only other error is ctx.Err().
 func (s *Snapshot) Check(ctx context.Context) error {
 	for !s.checked.done() {
 		if err := errors.Join(ctx.Err(), s.tx.file.damaged()); err != nil {
@@ -154,8 +154,8 @@ func (f *file) damaged() error {
 	return nil
 }
 
-// Damage returns the first damage that was found in the current file, or nil. It is an ErrCorrupt. A damaged file yields
-// no snapshots. The mark is in memory, and ends with Replace.
+// Damage returns the first corruption found in the current file, as an ErrCorrupt, or nil. Snapshots of a damaged file
+// cannot be written. This status is kept only in memory, and Replace clears it.
 func (s *State) Damage() error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
@@ -181,8 +181,8 @@ func (s *State) MarkDamaged(cause error) {
 // in this file.
 func (s *State) Suspected() bool { return s.suspected.Swap(false) }
 
-// Guard runs f, which uses a transaction. It returns ErrCorrupt for what damaged pages and rows cause: a fault on
-// mapped memory, and a panic of bbolt or of this package. Other panics continue.
+// Guard runs f, which uses a transaction, and converts the symptoms of corruption to ErrCorrupt: a fault on mapped
+// memory, or a panic in bbolt or in this package. Other panics propagate.
 func Guard(f func() error) (err error) {
 	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {

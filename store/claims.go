@@ -14,7 +14,7 @@ func keyClaim(user uint64, at attendance.Millis, seq uint64) []byte {
 	return slices.Concat(appendMillis(keySeq(user), at), keySeq(seq))
 }
 
-// Claims returns the open claims of a user from a time up to before another, by time.
+// Claims returns a user's open claims that are dated in [from, until), sorted by time.
 func (r *ReadTx) Claims(user uint64, from, until attendance.Millis) (all []attendance.Claim, err error) {
 	for k, v := range r.rows(bucketClaims, keyClaim(user, from, 0), idLen) {
 		c := attendance.Claim{At: millisOf(k[idLen:]), Seq: seqOf(k[len(k)-idLen:])}

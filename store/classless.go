@@ -91,7 +91,8 @@ func (g *Register) daysWithClasses() (attendance.DaySet, error) {
 	return days, nil
 }
 
-// InClasses returns by id whether a user is a member of a class. One cursor reads all of them.
+// InClasses returns a slice, indexed by user id, that reports whether each user is a member of a class. It reads all
+// memberships in one scan.
 func (r *ReadTx) InClasses() ([]bool, error) {
 	var site attendance.JudgeInput
 	if err := r.readGroupKinds(&site); err != nil {

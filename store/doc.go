@@ -1,100 +1,102 @@
-// Package store keeps hadir's data in two bbolt files. state.db has the replicated state, which only
-// package fsm writes; node.db has the data of one node. The package defines their layouts and
-// transactions. The attendance rule, raft, clocks and the network belong to other packages.
+// Package store keeps hadir's data in two bbolt files, and defines their layouts and transactions. state.db contains
+// the replicated state, which only package fsm writes. node.db contains one node's local data. Attendance rules, Raft,
+// clocks and networking belong to other packages.
 //
 // # state.db
 //
-//	meta         one row of scalars (clock, floor, seq, chain, applied …), schema, params, day,
-//	             progress and hold of deletions, raft configuration, one Loss for each restore
-//	events       seq → event, with personal data in a part of its own; an attendance record is the event that accepted it
-//	chain        seq → chain hash, every 1 000 events, never deleted
-//	recent       seq → chain hash, at the end of each entry, for the last 10 000 events
-//	days         local day, time, seq → type, user, node: the records of a day and their filters
-//	times        UTC day, user, type, time → seq: neighbours for the rule, and the records of a user
-//	keys         day of decision, principal, key → command hash, time of decision, seq: idempotency of commands that are no check-ins
-//	overlay      seq → first_seen_at, updated_at of records that changed
-//	trail        record, seq → (empty): later events about a record
-//	open         seq → day of a claim or an unknown badge, else empty: events that wait for a review
-//	resolved     seq → seq of the event that resolved the review, or that decided the check-in again
-//	stats        day, class, … → count
-//	emails       key of an identifier of any kind → user
-//	members      group, part, user → (empty): memberships in effect; bucket memberships has them by user
-//	periods      group, part, user → days of the membership; bucket user_periods has the keys by user
-//	promotions   group → its last promotion, until that is undone
-//	sessions     user, id → a session that is listed, or was ended before it expires
-//	facts        subject or group, end, kind, id → fact; bucket fact_ids has the keys by id. Lessons are by day,
-//	             and the observations of a person lie apart from the other facts
-//	claims       user, claimed time, seq → type, time of delivery: the claims among the open reviews
-//	cards        local day, badge, seq → (empty): the unknown badges among the open reviews
-//	machines     token → stamp, size of the bundle, last request for its memory
-//	bundles      token, key of a line → a line that waits for a person
-//	lines        key of a line → 1 if it was decided, 2 if it came ahead of its time and was discarded
-//	phones       user → own phone and last other one, with their last days; bucket phone_users has the users by phone
-//	inactive     user → days of deactivation, as of the user's last change
-//	archive      group → a deleted group with a history; its past memberships stay in periods
-//	list_changes user, day, seq → time of a change, the groups until then, the notes and corrections that stood
-//	former_members group, day, user → (empty): the groups in list_changes
-//	other_kinds  group → days on which it had the other kind
-//	items        name → version, value, checksum
-//	shifts       position → times of a wrong clock, which are offered for a shift or being shifted
-//	stretches    position → one of the last starts and steps of the clock
-//	withdrawn    seq → 1: records that a shift has withdrawn; they have no rows in days and times
-//	datings      seq → time, day and session that a shift has given the event of a fact
-//	saves        seq → the events from which a shift has derived that version of a fact
-//	users passwords temporary_passwords groups tokens token_hashes secrets marks
+// The table lists each bucket with its key and value. A seq is an event's sequence number, and a [Part] is a user's
+// role in a group.
 //
-// The history is partitioned by day through the leading bytes of the keys. Compared with nested
-// buckets, the rows of a day are as close together, and ranges over days need no special case. The
-// cost of a check-in does not depend on the number of records. The rule uses UTC days, which stay the
-// same when the time zone of the site changes; lists use the local day in the event.
+//	meta            one row of scalars (see Meta), schema, parameters, current day, progress and suspension of
+//	                deletions, Raft configuration, one Loss per restore
+//	events          seq → event, with personal data in a separate part; a record is the event that accepted it
+//	chain           seq → chain hash, every 1 000 events; never deleted
+//	recent          seq → chain hash at the end of each entry, for the last 10 000 events
+//	days            local day, time, seq → type, user, node: lists and filters the records of a day
+//	times           UTC day, user, type, time → seq: serves the duplicate rule, and lists a user's records
+//	keys            day of decision, principal, idempotency key → command hash, time of decision, seq;
+//	                for commands other than check-ins
+//	overlay         seq → first_seen_at, updated_at of a record that has changed
+//	trail           record, seq → (empty): later events about a record
+//	open            seq → day of a claim or an unknown badge, otherwise empty: events that await a review
+//	resolved        seq → seq of the event that resolved the review, or decided the check-in again
+//	stats           day, kind of counter, … → count
+//	emails          normalized identifier of any kind → user
+//	members         group, part, user → (empty): current memberships; indexed by user in memberships
+//	periods         group, part, user → days of the membership; indexed by user in user_periods
+//	promotions      group → its last promotion, unless that was undone
+//	sessions        user, id → a login session that is listed, or was ended before its expiry
+//	facts           subject or group, end day, kind, id → fact; indexed by id in fact_ids. Lessons are ordered by
+//	                day, and a person's observations are stored apart from their other facts
+//	claims          user, claimed time, seq → type, delivery time: offline check-ins that await a review
+//	cards           local day, badge, seq → (empty): check-ins with an unknown badge that await a review
+//	machines        token → upload cursor, number of pending lines, last request for the machine's full log
+//	bundles         token, line key → an uploaded check-in (line) that awaits approval
+//	lines           line key → 1 if the line was decided, 2 if it was dated in the future and discarded
+//	phones          user → own phone and last other phone, with the day of last use; indexed in phone_users
+//	inactive        user → days on which the user was deactivated, as of the user's last change
+//	archive         group → a deleted group with a history; its past memberships stay in periods
+//	list_changes    user, day, seq → time of a membership change, and the groups, notes and corrections before it
+//	former_members  group, day, user → (empty): index of list_changes by group
+//	other_kinds     group → days on which a class was a department, or the reverse
+//	items           name → version, value, checksum
+//	shifts          position → a proposed or running time correction
+//	stretches       position → a recent start or step of the clock
+//	withdrawn       seq → 1: a record withdrawn by a time correction; it has no rows in days and times
+//	datings         seq → time, day and session that a time correction assigned to the event of a fact
+//	saves           seq → the events from which a time correction derived that version of a fact
 //
-// A check-in has three rows: event, day entry and accepted time. The first two are appended. The third has
-// a random key: it stays in memory first and is written later, many to a page (memtable.go). Counters and
+// The remaining buckets are users, passwords, temporary_passwords, groups, tokens, token_hashes, secrets and marks
+// (export watermarks).
+//
+// The history is partitioned by day through a key prefix. This keeps a day's rows as close together as nested buckets
+// would, and a scan across days needs no special case. The cost of a check-in does not depend on the number of records.
+// The duplicate rule uses UTC days, which are unaffected by a change of the school's time zone. Lists use the local day
+// stored in the event.
+//
+// An accepted check-in writes one row each to events, days and times. The first two are appended. Keys in times arrive
+// in random order, so those rows are buffered in memory and written later, many per page (memtable.go). Counters and
 // the meta row are written once per transaction.
 //
 // # node.db
 //
-// This file has the node's identity, its journal of refused requests, and its outbox: check-ins that
-// are recorded and wait for their decision (outbox.go). An entry keeps its position until the
-// transaction that stores its decision. Decisions are kept for a while to answer retries under the
-// same key. The body hash of an entry is computed from it instead of stored.
+// This file contains the node's identity, its journal of refused requests, and its [Outbox], a queue of check-ins that
+// await a decision. An entry keeps its queue position until the transaction that stores its decision. Decisions are
+// kept for a while, to answer retries under the same idempotency key. An entry's body hash is computed on demand.
 //
 // # Invariants
 //
-//   - Data, chain hash, applied index and applied term change in one transaction ([Tx.Commit]),
-//     which is synced before it returns.
-//   - meta.Seq is the seq of the last event; FirstSeq … Seq have no gap.
-//   - Every record at or above the floor has its row in times, in the file or in memory, unless it was withdrawn.
-//   - The age of a decision decides whether its key is valid. Deletion lags behind on purpose, by a
-//     bounded number of rows per entry, and changes no outcome.
-//   - An event stays as long as its key is valid.
-//   - Every read hides the personal data of an erased user at once. Its deletion from the stored events lags behind,
-//     and changes no result.
-//   - Coordinates leave the events in the order of their seq, by a step of the daily Prune (locations.go).
-//   - Data that leaves a transaction is a copy, never memory of the database.
-//   - A page has at most [MaxPage] items, and the search for them reads a bounded number of rows. A
-//     page that ends at that bound is short and has a cursor.
+//   - The data, the chain hash, and the applied index and term change in one transaction, which [Tx.Commit] syncs
+//     before it returns.
+//   - [Meta.Seq] is the seq of the last event. The events from [Meta.FirstSeq] to Meta.Seq have no gaps.
+//   - Every record at or above [Meta.Floor] has a row in times, on disk or in memory, unless it was withdrawn.
+//   - Whether an idempotency key is valid depends only on the age of its decision. Expired keys are deleted lazily, a
+//     bounded number per log entry, which changes no outcome.
+//   - An event is kept at least as long as its idempotency key is valid.
+//   - Reads hide an erased user's personal data immediately. The data is deleted from the stored events later, which
+//     changes no result.
+//   - The daily Prune command erases coordinates from events in seq order (locations.go).
+//   - Data that leaves a transaction is a copy, and never points into the database's memory.
+//   - A page of results contains at most [MaxPage] items, and a query examines a bounded number of rows. A query that
+//     reaches that bound returns a short page and a cursor.
 //
-// # Files
+// # Integrity
 //
-// Opening a file checks its schema, its length, and that the last events lead to the chain hash. The
-// error for a damaged or foreign file is one line that includes the remedy. [State.Replace] replaces
-// the state with a verified file and does everything that can fail before the rename.
+// Opening a file verifies its schema and its length, and that the last events match the chain hash. The error for a
+// damaged or foreign file is a single line that includes the remedy. [State.Replace] installs a verified file, and
+// performs the steps that can fail before it renames the file.
 //
-// [Snapshot.Check] reads everything: bbolt's pages (pages.go), the events against their chain, and rows against
-// each other (rowcheck.go). It runs before a snapshot or backup is written, and after one is received. [State.Scrub]
-// does the same in short transactions. A file in which either finds damage is marked until it is replaced.
-//
-// state.db stores its freelist, unlike raft.db: this keeps opening fast at any size, and the freelist
-// is small because only retention frees many pages.
+// [Snapshot.Check] verifies everything: bbolt's pages (pages.go), the hash chain, and the consistency between rows
+// (rowcheck.go). It runs before a snapshot or backup is written, and after one is received. [State.Scrub] performs the
+// same checks in short transactions. If either finds corruption, the file is marked as damaged until it is replaced.
 //
 // # Trade-offs
 //
-//   - Each commit is synced. Leaving that to the operating system would need a rebuild after each
-//     unclean boot.
-//   - Idempotency keys are found through an index in memory (keyindex.go), about 25 bytes for each valid
-//     key, and their events. Opening the file reads the events of the last eight days, about 2 s for a
-//     million.
-//   - Backups are copies of the file instead of dumps of its rows: they are read sequentially and need
-//     no rebuilt trees, but include free pages. [State.Wipe] overwrites those after a deletion.
+//   - Each commit is synced. Otherwise, the state would have to be rebuilt after each unclean shutdown.
+//   - Unlike raft.db, state.db stores its freelist, so that it opens quickly at any size. The freelist is small,
+//     because only the deletion of old data frees many pages.
+//   - An in-memory index maps idempotency keys to events (keyindex.go), at about 25 bytes per valid key. Opening the
+//     file builds it from the events of the last eight days, which takes about 2 s per million events.
+//   - A backup is a copy of the file, not a dump of its rows. It is read sequentially and restored without rebuilding
+//     trees, but includes free pages. [State.Wipe] overwrites those pages after a deletion.
 package store

@@ -27,7 +27,7 @@ func (f Fingerprint) String() string { return hex.EncodeToString(f[:]) }
 // workFactor is the lowest cost of scrypt. The key is the passphrase of the age file, and too random to guess.
 const workFactor = 1
 
-// WriteEncrypted writes a backup that is encrypted with a random key of 32 bytes.
+// WriteEncrypted is like Write, but encrypts the backup with key, which must be 32 random bytes.
 func (s *Snapshot) WriteEncrypted(ctx context.Context, w io.Writer, key []byte) error {
 	recipient, err := age.NewScryptRecipient(hex.EncodeToString(key))
 	if err != nil {
@@ -48,8 +48,8 @@ func (s *Snapshot) WriteEncrypted(ctx context.Context, w io.Writer, key []byte) 
 	})
 }
 
-// Decrypt returns the plain form of a backup that is plain, or encrypted with one of the keys. Reading it fails where
-// the backup is damaged. Errors: ErrBackupKey, ErrBackup, ErrFutureSchema.
+// Decrypt returns a reader of the unencrypted backup. The input may be unencrypted, or encrypted with one of the keys.
+// Reading fails when it reaches damaged data. Errors include ErrBackupKey, ErrBackup and ErrFutureSchema.
 func Decrypt(ctx context.Context, r io.Reader, keys [][]byte) (io.Reader, error) {
 	buffered := bufio.NewReader(r)
 	magic, err := buffered.Peek(len(encryptedMagic))

@@ -79,14 +79,14 @@ func (r *ReadTx) Fact(kind attendance.FactKind, id uint64) (attendance.Fact, err
 	return get(r.tx, bucketFacts, key, attendance.DecodeFact)
 }
 
-// FactRow is what the index has of a fact.
+// FactRow contains the fields of a fact that can be read from the index alone.
 type FactRow struct {
 	ID, Subject uint64
-	Group       uint64 // of an attendance.GroupContent; else 0
+	Group       uint64 // set only for an attendance.GroupContent
 	Until       attendance.Day
 }
 
-// FactRows yields the facts of a kind from an id on.
+// FactRows yields the index rows of the facts of a kind, starting at the id from.
 func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRow] {
 	bit := factBits[kind]
 	_, ofGroup := kind.Empty().(attendance.GroupContent)
@@ -109,7 +109,7 @@ func (r *ReadTx) FactRows(kind attendance.FactKind, from uint64) iter.Seq[FactRo
 	}
 }
 
-// FactsAbout returns the facts with a subject that apply on some day of a period, by their last day.
+// FactsAbout returns the facts about a subject that apply on any day in p, sorted by their last day.
 func (r *ReadTx) FactsAbout(subject uint64, p attendance.DayRange) (all []attendance.Fact, err error) {
 	for _, v := range r.rows(bucketFacts, keyFact(subject, p.Since+1, nil), idLen) {
 		f, err := decodeFact(v)
@@ -123,7 +123,7 @@ func (r *ReadTx) FactsAbout(subject uint64, p attendance.DayRange) (all []attend
 	return all, nil
 }
 
-// Batch returns the notes that are in a batch, by id. Those of erased users have lost their text, and are left out.
+// Batch returns the notes of a batch, sorted by id. It omits the notes of erased users, whose text has been deleted.
 func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 	for row := range r.FactRows(attendance.NoteFact, id) {
 		if id == 0 || row.ID-id >= attendance.MaxBatch {
@@ -147,7 +147,7 @@ func (r *ReadTx) Batch(id uint64) (notes []attendance.Fact, err error) {
 	return notes, nil
 }
 
-// RollCalls returns the roll calls of a group in a period, by day.
+// RollCalls returns a group's roll calls during p, sorted by day.
 func (r *ReadTx) RollCalls(group uint64, p attendance.DayRange) ([]attendance.Fact, error) {
 	return r.factsOfDays(rollCallBit|group, p)
 }
@@ -166,7 +166,7 @@ func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (atte
 	return attendance.Fact{}, ErrNotFound
 }
 
-// Closings returns the revisions of a group's months that have a day of a period, by month and revision.
+// Closings returns all revisions of a group's closed months that overlap p, sorted by month and revision.
 func (r *ReadTx) Closings(group uint64, p attendance.DayRange) (all []attendance.Closing, err error) {
 	facts, err := r.FactsAbout(closingBit|group, p)
 	if err != nil {
@@ -216,7 +216,7 @@ func decodeFact(v []byte) (attendance.Fact, error) {
 	return f, nil
 }
 
-// NewFactID returns an id that no fact of a kind has had. The first is 1.
+// NewFactID allocates the next id for a kind of fact. Ids start at 1, and are never reused.
 func (t *Tx) NewFactID(kind attendance.FactKind) (uint64, error) {
 	key := []byte{byte(kind)}
 	last, _ := binary.Uvarint(t.value(bucketFactIDs, key))

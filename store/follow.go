@@ -7,34 +7,34 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// EventFollower keeps an index in memory up to date with the events. It has no goroutine: each reader calls Follow with
-// its own transaction before it uses the index. The zero value is ready for use. One lock of the caller must guard both
-// the follower and the index.
+// EventFollower keeps an in-memory index up to date with the events. It is unrelated to a Raft follower. It runs no
+// goroutine: each reader calls Follow with its own transaction before it uses the index. The zero value is ready to
+// use. The caller must guard the follower and the index with the same lock.
 //
 // Follow passes each new event to the index once, in order. It rebuilds the index instead:
 //
-//   - at the first call, after Reset, and after an error;
-//   - for a state of another history, as after a restore or a recovery;
-//   - if events were pruned before the index had them;
-//   - if more than [Indexer.MaxLag] events are new;
-//   - at the end of a shift, whose steps move memberships and inactive days without an event.
+//   - on the first call, after Reset, and after an error;
+//   - if the state belongs to another history, as after a restore or a recovery;
+//   - if events were pruned before the index received them;
+//   - if there are more than [Indexer.MaxLag] new events;
+//   - after a time correction, which moves memberships and inactive days without events.
 //
-// An index never goes back within a history. If one reader has followed up to event 12, Follow changes nothing for a
-// reader whose state ends with event 10. That reader must ignore what the events 11 and 12 have added, or accept the
-// newer result.
+// Within one history, an index never moves backwards. If one reader has advanced it to event 12, Follow does nothing
+// for a reader whose transaction ends at event 10. That reader must either ignore the effects of events 11 and 12, or
+// accept the newer result.
 //
-// An index may also depend on something that changes without an event, such as the day, or the oldest event that is
-// kept. Its owner then compares that value at each read, and calls Reset.
+// An index may also depend on a value that changes without an event, such as the date or the oldest retained event. Its
+// owner must then compare that value on each read, and call Reset if it has changed.
 type EventFollower struct {
 	cluster attendance.ClusterID
 	epoch   uint64 // 0 until the index is built; no state has that epoch
 	seq     uint64
 }
 
-// Indexer has the functions with which an [EventFollower] maintains one index.
+// Indexer contains the callbacks and limits with which an [EventFollower] maintains one index.
 type Indexer struct {
-	// Rebuild replaces the index by one that is computed from tx, and returns the newest event that the new index
-	// covers. That is usually the last event of tx. After an earlier one, Apply gets all the rest.
+	// Rebuild recomputes the index from tx, and returns the seq of the newest event that it covers. That is usually the
+	// last event in tx. Any later events are then passed to Apply.
 	Rebuild func(tx *ReadTx) (seq uint64, err error)
 	// Apply adds an event to the index. tx may have later events, too.
 	Apply func(tx *ReadTx, e attendance.Event) error

@@ -11,7 +11,8 @@ func (r *ReadTx) Guardians(pupil uint64) ([]attendance.Fact, error) {
 	return r.FactsAbout(guardianBit|pupil, attendance.Always())
 }
 
-// GuardiansOf returns the contents of the facts that [ReadTx.Guardians] returns, in the order of their entry.
+// GuardiansOf is like [ReadTx.Guardians], but returns only the contents of the facts, in the order in which they were
+// created.
 func (r *ReadTx) GuardiansOf(pupil uint64) (all []attendance.Guardian, err error) {
 	facts, err := r.Guardians(pupil)
 	if err != nil {

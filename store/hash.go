@@ -14,10 +14,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// StateHash returns a hash over all rows of the replicated state in order. Nodes at the same applied
-// index have the same hash, even if their files differ. Left out are rows about the file itself, the
-// raft configuration, which is informative only, and expired keys, which each node deletes in its own
-// time. StateHash reads everything, which takes seconds per million records.
+// StateHash returns a hash of all rows of the replicated state, in order. Nodes at the same applied index have the same
+// hash, even if their files differ. The hash excludes rows about the file itself, the Raft configuration, which is only
+// informational, and expired idempotency keys, which nodes delete at different times. StateHash reads the whole state,
+// which takes seconds per million records.
 func (r *ReadTx) StateHash() (attendance.Hash, error) {
 	h := sha256.New()
 	for _, name := range bucketsOf(r.tx.Tx) {

@@ -2,8 +2,8 @@ package store
 
 import "github.com/hadir-school/hadir/attendance"
 
-// PredatesRetention reports whether the state has events from a program that deleted nothing, and is still at such a
-// command level.
+// PredatesRetention reports whether the state contains events from a release that never deleted data, and is still
+// below [attendance.RetentionLevel].
 func (r *ReadTx) PredatesRetention() (bool, error) {
 	if r.meta.Level >= attendance.RetentionLevel || r.meta.FirstSeq > r.meta.Seq {
 		return false, nil
@@ -16,11 +16,13 @@ func (r *ReadTx) PredatesRetention() (bool, error) {
 	return note.Action != attendance.FoundedAction, nil
 }
 
-// Hold suspends the expiry of coordinates and school years whenever Params.CoordinateDays is unset. The row stays
-// after a choice, so that parameters which were read before it cannot replace it with the defaults.
+// Hold suspends the automatic deletion of coordinates and school years whenever Params.CoordinateDays is unset. The
+// marker is permanent, so that writing back stale parameters cannot replace an administrator's choice with the default
+// retention.
 func (t *Tx) Hold() error { return t.tx.Bucket(bucketMeta).Put(rowHold, attendance.EncodeRow()) }
 
-// IsHeld reports whether coordinates and school years are kept until an administrator chooses for how long.
+// IsHeld reports whether the automatic deletion of coordinates and school years is suspended until an administrator
+// chooses how long to keep them.
 func (r *ReadTx) IsHeld() bool {
 	return r.params.CoordinateDays == 0 && r.tx.Bucket(bucketMeta).Get(rowHold) != nil
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// InspectState runs f on the state.db at path, which it opens for reading only. The error is
-// ErrLocked while the node runs; others are those of OpenState, of f, or the system's.
+// InspectState opens the state.db at path read-only, and runs f on it. It returns ErrLocked while the node is running.
+// It can also return the errors of OpenState, of f, and of the operating system.
 func InspectState(path string, f func(*ReadTx) error) error {
 	return inspect(path, func(tx *bbolt.Tx) error {
 		if err := checkLength(path, tx); err != nil {
@@ -62,8 +62,8 @@ func ReadFileHeader(path string) (Header, error) {
 	return h, errors.Join(err, f.Close())
 }
 
-// HasEnd reports whether a backup of some size ends with an empty chunk and a digest. So it finds a file that was cut
-// off, without reading it.
+// HasEnd reports whether a backup of the given size ends with an empty chunk and a digest. It detects a truncated file
+// without reading all of it.
 func HasEnd(backup io.ReaderAt, size int64) bool {
 	var length [4]byte
 	_, err := backup.ReadAt(length[:], size-sha256.Size-int64(len(length)))
@@ -76,12 +76,12 @@ type NodeInfo struct {
 	Incarnation string
 	Generation  uint64 // number of times the file was opened
 	Cluster     attendance.ClusterID
-	Epoch       uint64            // of the membership
+	Epoch       uint64            // membership epoch; see [Node.Epoch]
 	Member      bool              // has had a log and may have voted
 	Seen        map[string]uint64 // highest known generation of other servers, by server id
 }
 
-// InspectNode reads the node.db at path without raising its generation. Errors are those of
+// InspectNode reads the node.db at path without incrementing its generation. It returns the same errors as
 // InspectState.
 func InspectNode(path string) (info NodeInfo, err error) {
 	err = inspect(path, func(tx *bbolt.Tx) error {

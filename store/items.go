@@ -17,7 +17,7 @@ func encodeItem(item attendance.Item) []byte {
 	return w.Data()
 }
 
-// Item returns an item. One that does not exist has version 0 and no value.
+// Item returns the named item. If the item does not exist, the result has version 0 and no value.
 func (r *ReadTx) Item(name string) (attendance.Item, error) {
 	item := attendance.Item{Name: name}
 	row := r.value(bucketItems, []byte(name))
@@ -45,7 +45,7 @@ func (r *ReadTx) ItemNames(prefix string) (names []string) {
 	return names
 }
 
-// PutItem stores an item, or deletes one without a value.
+// PutItem stores an item, or deletes it if its value is empty.
 func (t *Tx) PutItem(item attendance.Item) error {
 	if len(item.Value) == 0 {
 		return t.delete(bucketItems, []byte(item.Name))

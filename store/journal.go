@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// JournalRow is a request that this node refused, or answered from an earlier decision. Only this
-// node has it. New decisions are events instead.
+// JournalRow records a request that this node refused, or answered from an earlier decision. The journal is not
+// replicated. New decisions are recorded as events instead.
 type JournalRow struct {
 	No    uint64            // 1, 2, 3, … in this file; set by AppendJournal
 	First attendance.Millis // time by this node's clock

@@ -20,7 +20,7 @@ func (r *ReadTx) otherKinds() (all map[uint64]attendance.DaySet, err error) {
 	return all, nil
 }
 
-// KeepKind makes the days up to today keep their kind, for a group whose kind changes.
+// KeepKind records a group's current kind for the days up to and including today. Call it when the kind changes.
 func (t *Tx) KeepKind(group uint64, today attendance.Day) error {
 	old, err := decodeDaySet(t.value(bucketOtherKinds, keySeq(group)))
 	if err != nil {
@@ -33,7 +33,8 @@ func (t *Tx) KeepKind(group uint64, today attendance.Day) error {
 	return t.putOtherKind(group, days)
 }
 
-// EndOtherKinds gives all groups their present kind after a day, for a clock that was set back.
+// EndOtherKinds makes every group's current kind apply to all days after today. It is used after the clock was set
+// back.
 func (t *Tx) EndOtherKinds(today attendance.Day) error {
 	all, err := t.otherKinds()
 	if err != nil {

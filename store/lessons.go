@@ -16,26 +16,25 @@ func lessonsUnder(day attendance.Day, group uint64) uint64 {
 	return lessonBit | uint64(day)<<32 | group&lessonGroup
 }
 
-// Lessons yields the lessons of a period that keep selects, by day, group and id. It decodes only those, so it needs no
-// index of teachers. It ends after an error.
+// Lessons yields the lessons during p for which keep returns true, sorted by day, group and id. It fully decodes only
+// those lessons, so no index by teacher is needed. Iteration stops after an error.
 func (r *ReadTx) Lessons(p attendance.DayRange, keep func(attendance.Slot) bool) iter.Seq2[attendance.Fact, error] {
 	return decodeLessons(r.lessonRows(p), bySlot(keep))
 }
 
-// LessonsOf yields the lessons of some groups, whose ids must ascend, if keep accepts their slot. It reads no lesson of
-// another group.
+// LessonsOf is like Lessons, but reads only the lessons of the given groups, whose ids must be ascending.
 func (r *ReadTx) LessonsOf(
 	groups []uint64, p attendance.DayRange, keep func(attendance.Slot) bool,
 ) iter.Seq2[attendance.Fact, error] {
 	return decodeLessons(r.lessonRowsOf(groups, p), bySlot(keep))
 }
 
-// LessonsOfGroup yields all lessons of one group on some days.
+// LessonsOfGroup yields all of a group's lessons during p.
 func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.DayRange) iter.Seq2[attendance.Fact, error] {
 	return r.LessonsOf([]uint64{group}, p, func(attendance.Slot) bool { return true })
 }
 
-// LessonsAttended returns the lessons of a day that have one of some users as present or late.
+// LessonsAttended returns the lessons of a day that list any of the users as present or late.
 func (r *ReadTx) LessonsAttended(day attendance.Day, users []uint64) (all []attendance.Lesson, _ error) {
 	wasAttended := func(stored []byte) (bool, error) { return attendance.WasAttended(stored, users) }
 	for f, err := range decodeLessons(r.lessonRows(day.Only()), wasAttended) {

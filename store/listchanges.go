@@ -77,8 +77,8 @@ func (r *ReadTx) factsOfEvents(user uint64, c listChange) ([]attendance.Fact, er
 	return all, nil
 }
 
-// FormerMembers returns the users who were members of a group until a change on some day of a period, by id. The
-// Register decides for which groups such a day counts.
+// FormerMembers returns the users who were members of a group just before an [attendance.ListChange] during p, sorted
+// by id. [Register] determines which groups the day of such a change counts for.
 func (r *ReadTx) FormerMembers(group uint64, p attendance.DayRange) (users []uint64) {
 	for k := range r.rows(bucketFormerMembers, keyOnDay(group, p.Since, 0), idLen) {
 		if dayOf(k[idLen:]) >= p.Until {
@@ -89,7 +89,7 @@ func (r *ReadTx) FormerMembers(group uint64, p attendance.DayRange) (users []uin
 	return attendance.Union(users, nil)
 }
 
-// MembersDuring returns the users who may have a letter in a group on some day of a period, by id.
+// MembersDuring returns the users who may have an attendance code in a group on any day in p, sorted by id.
 func (r *ReadTx) MembersDuring(group uint64, p attendance.DayRange) ([]uint64, error) {
 	people, err := r.PeopleDuring(group, p)
 	if err != nil {
@@ -98,7 +98,7 @@ func (r *ReadTx) MembersDuring(group uint64, p attendance.DayRange) ([]uint64, e
 	return attendance.Union(people[Member], r.FormerMembers(group, p)), nil
 }
 
-// ListedGroups returns the groups whose lists have a user as a member on a day, by id.
+// ListedGroups returns the groups in which a user's stored membership includes day, sorted by id.
 func (r *ReadTx) ListedGroups(user uint64, day attendance.Day) (groups []uint64, err error) {
 	all, err := r.MembershipsOf(user)
 	if err != nil {
@@ -112,8 +112,8 @@ func (r *ReadTx) ListedGroups(user uint64, day attendance.Day) (groups []uint64,
 	return groups, nil
 }
 
-// AddListChange stores a change of a user after the earlier ones, with the notes, corrections and observations that
-// stand now. It belongs to the next event.
+// AddListChange appends a membership change for a user, together with the user's current notes, corrections and
+// observations. The change is stored under the seq of the next event.
 func (t *Tx) AddListChange(user uint64, c attendance.ListChange) error {
 	facts, err := t.FactsBySeq(user, c.Day.Only().Widen(1))
 	if err != nil {
@@ -144,7 +144,8 @@ func (t *Tx) putListChange(key []byte, c listChange) error {
 	return err
 }
 
-// OverruleListChanges makes a membership also hold before the changes of its user from a day on.
+// OverruleListChanges applies a backdated membership to the user's recorded changes from since on, so that each
+// change's previous groups agree with m.
 func (t *Tx) OverruleListChanges(m Membership, since attendance.Day) error {
 	var keys [][]byte
 	for k := range t.rows(bucketListChanges, keyOnDay(m.User, since, 0), idLen) {
@@ -167,7 +168,7 @@ func (t *Tx) OverruleListChanges(m Membership, since attendance.Day) error {
 	return nil
 }
 
-// DropListChanges deletes at most limit rows about changes in a period, and returns how many.
+// DropListChanges deletes at most limit rows about membership changes during p, and returns the number deleted.
 func (t *Tx) DropListChanges(p attendance.DayRange, limit int) (n int, err error) {
 	for _, bucket := range [][]byte{bucketListChanges, bucketFormerMembers} {
 		var keys [][]byte
@@ -227,8 +228,8 @@ func (g *Register) factsAround(
 	return f, err
 }
 
-// DaysIn returns the days of a period that a user spent in each group. A day with changes is judged, to find the groups
-// for which it counts.
+// DaysIn returns, by group, the days in p that count for a user. A day on which the memberships changed is attributed
+// by [attendance.JudgeInput.Settle].
 func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendance.DaySet, error) {
 	groups := make(map[uint64]attendance.DaySet)
 	all, errAll := r.MembershipsOf(user)
@@ -266,7 +267,7 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendan
 	return groups, nil
 }
 
-// UsersOf returns the users that an effect names, with the members of its groups, ascending. It ignores Everyone.
+// UsersOf returns x.Users and the members of x.Groups, ascending. It ignores x.Everyone.
 func (r *ReadTx) UsersOf(x attendance.Effect) ([]uint64, error) {
 	users := x.Users
 	for _, group := range x.Groups {

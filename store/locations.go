@@ -58,8 +58,9 @@ func (r *ReadTx) latestTimeOf(e attendance.Event) (attendance.Millis, error) {
 	return at, nil
 }
 
-// EraseLocations examines at most limit events that have become too old on a day, and erases their coordinates. It
-// returns a range that has none left, or zero if it has erased nothing. The nodes then purge their files.
+// EraseLocations examines at most limit events whose coordinates have expired as of today, and erases the coordinates.
+// It returns a range of events that now contains no coordinates, or the zero value if it erased nothing. After an
+// erasure, the nodes purge the data from their files.
 func (t *Tx) EraseLocations(today attendance.Day, limit int) (erased attendance.EventRange, err error) {
 	events, from := t.tx.Bucket(bucketEvents), t.locationsChecked()
 	checked := from

@@ -20,7 +20,7 @@ type Loss struct {
 	RestoredAt attendance.Millis // by the clock of the restoring machine, which may be wrong
 }
 
-// LossAfter returns the loss of everything after a state that is restored at a time.
+// LossAfter returns the Loss caused by restoring the state that m describes at restoredAt.
 func LossAfter(m Meta, restoredAt attendance.Millis) Loss {
 	return Loss{History: m.History(), Seq: m.Seq, Clock: m.Clock, SetBack: m.SetBack, RestoredAt: restoredAt}
 }

@@ -11,10 +11,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Machine is what an attendance machine has uploaded.
+// Machine is the upload state of an attendance machine.
 type Machine struct {
-	Stamp   string // "" before the first
-	Waiting uint64 // lines in its bundle
+	Stamp   string // upload cursor; "" before the first upload
+	Waiting uint64 // number of lines that await approval
 	Memory  attendance.Memory
 }
 
@@ -57,17 +57,17 @@ func (t *Tx) changeMachine(id uint64, change func(*Machine)) error {
 	return t.put(bucketMachines, keySeq(id), row)
 }
 
-// PutMemory stores the state of the last request for the memory of a machine.
+// PutMemory stores the state of the last request that a machine resend its full log.
 func (t *Tx) PutMemory(machine uint64, memory attendance.Memory) error {
 	return t.changeMachine(machine, func(m *Machine) { m.Memory = memory })
 }
 
-// PutStamp stores the stamp of a machine.
+// PutStamp stores a machine's upload cursor.
 func (t *Tx) PutStamp(machine uint64, stamp string) error {
 	return t.changeMachine(machine, func(m *Machine) { m.Stamp = stamp })
 }
 
-// WaitingLine is a line in a bundle.
+// WaitingLine is an uploaded check-in that awaits approval; see [ReadTx.Bundle].
 type WaitingLine struct {
 	attendance.MachineLine
 	Key      string
@@ -76,7 +76,7 @@ type WaitingLine struct {
 
 func (l *WaitingLine) fields() []any { return []any{&l.PIN, &l.Wall, (*uint8)(&l.Kind), &l.Received} }
 
-// CameAhead reports whether the line was received before its time.
+// CameAhead reports whether the line was dated more than p.Window in the future when it was received.
 func (l WaitingLine) CameAhead(p attendance.Params) bool {
 	return p.Zone.Instant(l.Wall) > l.Received+p.Window
 }
@@ -92,7 +92,8 @@ func decodeLine(k, v []byte) (WaitingLine, error) {
 	return l, nil
 }
 
-// Bundle yields the lines that wait for a person, by time, from a key on. An error ends it.
+// Bundle yields a machine's lines that await approval, sorted by time, starting at the key from. Iteration stops after
+// an error.
 func (r *ReadTx) Bundle(machine uint64, from string) iter.Seq2[WaitingLine, error] {
 	return func(yield func(WaitingLine, error) bool) {
 		for k, v := range r.rows(bucketBundles, keyLine(machine, from), idLen) {
@@ -123,17 +124,19 @@ var (
 	lineDismissed = []byte{2}
 )
 
-// LineDecided reports whether the line with a key was decided for good. Unlike Key, it does not expire.
+// LineDecided reports whether the line with the given key has a final decision. Unlike the result of [ReadTx.Key], this
+// outlasts the idempotency key.
 func (r *ReadTx) LineDecided(key string) bool {
 	return bytes.Equal(r.value(bucketLines, []byte(key)), lineDecided)
 }
 
-// KnowsLine reports whether the line with a key waits, or was decided or dismissed.
+// KnowsLine reports whether the line with the given key is pending, decided or dismissed.
 func (r *ReadTx) KnowsLine(machine uint64, key string) bool {
 	return r.value(bucketLines, []byte(key)) != nil || r.LineWaits(machine, key)
 }
 
-// LineCameAhead reports whether the line with a key was received before its time, and waits or was dismissed.
+// LineCameAhead reports whether the line with the given key is pending or dismissed, and was dated in the future when
+// it was received.
 func (r *ReadTx) LineCameAhead(machine uint64, key string) (bool, error) {
 	l, err := r.WaitingLine(machine, key)
 	if errors.Is(err, ErrNotFound) {
@@ -142,8 +145,8 @@ func (r *ReadTx) LineCameAhead(machine uint64, key string) (bool, error) {
 	return l.CameAhead(r.params), err
 }
 
-// AsKnown returns a line with the leading zeros under which it is known, or else unchanged. A machine writes them in
-// one way on the network, and in another in its files. The lines of two users stay apart.
+// AsKnown returns l with the PIN spelling under which the line is already stored, or l unchanged. A machine may send a
+// PIN as 7 over the network, and write it as 007 in its files. Lines of different users are never merged.
 func (r *ReadTx) AsKnown(
 	level uint32, machine attendance.Token, l attendance.MachineLine,
 ) (attendance.MachineLine, error) {
@@ -190,7 +193,8 @@ func (t *Tx) CloseLine(machine uint64, key string) error {
 	return t.closeLine(machine, key, lineDecided)
 }
 
-// DismissLine takes a line that came ahead of its time out of the bundle. The real one may follow under the same key.
+// DismissLine removes a line that was dated in the future from the bundle. A real check-in at that time can still use
+// the same key.
 func (t *Tx) DismissLine(machine uint64, key string) error {
 	return t.closeLine(machine, key, lineDismissed)
 }

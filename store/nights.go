@@ -6,10 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Nights are the running sessions that belong to another day than the calendar's, each once.
+// Nights is a set of running sessions that belong to a day other than the current calendar day. An example is Monday's
+// session from 22:00 to 06:00, on Tuesday at 01:00.
 type Nights []attendance.DatedSession
 
-// Nights returns those that the site, a group or a person has at a time.
+// Nights returns the running sessions of the site, its groups and its people that belong to a day other than the
+// calendar day of now.
 func (r *ReadTx) Nights(now attendance.Millis) (Nights, error) {
 	today := r.dayOf(now)
 	all, err := r.runningSessions(now)
@@ -62,8 +64,8 @@ func (n Nights) Has(day attendance.Day) bool {
 	return slices.ContainsFunc(n, func(s attendance.DatedSession) bool { return s.Day == day })
 }
 
-// PresentSince returns the time from which check-ins are those of the present: midnight, or the earlier opening of a
-// running session.
+// PresentSince returns the time from which check-ins count as current: the last midnight, or the opening of a running
+// session if that is earlier.
 func (r *ReadTx) PresentSince(now attendance.Millis) (attendance.Millis, error) {
 	zone := r.params.Zone
 	since := zone.Start(r.dayOf(now))
@@ -77,7 +79,7 @@ func (r *ReadTx) PresentSince(now attendance.Millis) (attendance.Millis, error) 
 	return since, nil
 }
 
-// Running returns the running session of a user at a time; for the user 0, that of the site.
+// Running returns a user's running session at the given time. For user 0, it returns the site's session.
 func (r *ReadTx) Running(user uint64, at attendance.Millis) (attendance.DatedSession, error) {
 	g, err := r.Register(r.dayOf(at).Only())
 	if err != nil {
@@ -99,7 +101,7 @@ func (r *ReadTx) dayOf(t attendance.Millis) attendance.Day {
 // HasNights reports whether anyone in the school may have a session that is open at midnight.
 func (g *Register) HasNights() bool { return g.site.HasNights() }
 
-// Schedule returns the facts that the sessions of a user depend on, or ErrNotFound; for the user 0, those of the site.
+// Schedule returns the data that determines a user's sessions, or ErrNotFound. For user 0, it returns the site's data.
 func (g *Register) Schedule(user uint64) (attendance.JudgeInput, error) {
 	if user == 0 {
 		return g.site, nil

@@ -27,7 +27,7 @@ type Node struct {
 	outbox  *Outbox
 }
 
-// NodeSchema is the layout of node.db that this program reads and writes.
+// NodeSchema is the version of the node.db layout that this binary reads and writes.
 const NodeSchema = 1
 
 var (
@@ -47,9 +47,9 @@ var (
 
 const incarnationBytes = 8
 
-// OpenNode opens or creates node.db. A new file gets a random incarnation, which distinguishes this
-// disk from every other with the same node name. Each opening raises the generation, synced, which
-// distinguishes this process from one on an old copy of the file. Errors are those of OpenState.
+// OpenNode opens or creates node.db. A new file gets a random incarnation, which distinguishes this disk from any other
+// disk with the same node name. Each call durably increments the generation, which distinguishes this process from one
+// that runs on an old copy of the file. It returns the same errors as OpenState.
 func OpenNode(path string, rand io.Reader) (*Node, error) {
 	n := &Node{path: path}
 	var err error
@@ -160,14 +160,14 @@ func clusterID(row []byte) attendance.ClusterID {
 	return attendance.ClusterID(row)
 }
 
-// SetCluster stores, synced, the cluster that this node is a member of.
+// SetCluster durably stores the cluster that this node is a member of.
 func (n *Node) SetCluster(id attendance.ClusterID) error {
 	return n.put(rowCluster, id[:])
 }
 
-// Epoch returns the membership epoch under which this node was admitted; 1 by default. A recovery
-// raises it, which separates the new members from the old ones. The epoch of the state is another
-// one: it identifies the history, and a restore raises it while the members stay.
+// Epoch returns the membership epoch under which this node was admitted, 1 by default. A recovery raises it, to
+// separate the new members from the old members. It differs from [Meta.Epoch], which identifies the history, and which
+// a restore raises without changing the members.
 func (n *Node) Epoch() (uint64, error) {
 	epoch, err := n.get(rowEpoch)
 	if err != nil {
@@ -176,7 +176,7 @@ func (n *Node) Epoch() (uint64, error) {
 	return max(1, uvarint(epoch)), nil
 }
 
-// SetEpoch stores, synced, the membership epoch of this node.
+// SetEpoch durably stores this node's membership epoch.
 func (n *Node) SetEpoch(epoch uint64) error {
 	return n.put(rowEpoch, binary.AppendUvarint(nil, epoch))
 }
@@ -190,7 +190,7 @@ func (n *Node) Purged() (uint64, error) {
 	return uvarint(index), nil
 }
 
-// SetPurged stores, synced, what Purged returns.
+// SetPurged durably stores the index that Purged returns.
 func (n *Node) SetPurged(index uint64) error {
 	return n.put(rowPurged, binary.AppendUvarint(nil, index))
 }
@@ -198,18 +198,17 @@ func (n *Node) SetPurged(index uint64) error {
 // Founding returns the founders that this node last agreed to, as passed to SetFounding, or nil.
 func (n *Node) Founding() ([]byte, error) { return n.get(rowFounding) }
 
-// SetFounding stores, synced, the founders that this node is about to agree to. The caller chooses
-// the encoding.
+// SetFounding durably stores the founders that this node is about to agree to. The caller chooses the encoding.
 func (n *Node) SetFounding(set []byte) error { return n.put(rowFounding, set) }
 
-// Member reports whether this node has had a log and may have voted. It stays true: if such a node
-// loses its log, it has lost its votes.
+// Member reports whether this node has ever had a Raft log, and so may have voted. It is never reset, because such a
+// node loses the record of its votes if it loses its log.
 func (n *Node) Member() (bool, error) {
 	member, err := n.get(rowMember)
 	return len(member) > 0, err
 }
 
-// SetMember records, synced, that this node has a log and may vote from now on.
+// SetMember durably records that this node has a Raft log, and may vote from now on.
 func (n *Node) SetMember() error { return n.put(rowMember, []byte{1}) }
 
 // Seen returns the highest known generation of each other server, by server id.
@@ -221,7 +220,7 @@ func (n *Node) Seen() (seen map[string]uint64, err error) {
 	return seen, err
 }
 
-// SetSeen stores, synced, a generation of another server unless a higher one is stored.
+// SetSeen durably stores another server's generation, unless a higher generation is already stored.
 func (n *Node) SetSeen(server string, generation uint64) error {
 	return n.db.Update(func(tx *bbolt.Tx) error {
 		seen := tx.Bucket(bucketSeen)
@@ -246,7 +245,7 @@ func readAddresses(identity *bbolt.Bucket, byID map[string]string) error {
 	return json.Unmarshal(raw, &byID)
 }
 
-// SetAddresses stores, synced, what Addresses returns.
+// SetAddresses durably stores the addresses of the other servers, by server id.
 func (n *Node) SetAddresses(byID map[string]string) error {
 	raw, err := json.Marshal(byID)
 	if err != nil {

@@ -42,7 +42,7 @@ func (r *ReadTx) Notice(id uint64) (Notice, error) {
 	return noticeOf(f), nil
 }
 
-// Notices returns the notices of a period by day, pupil and id. It omits the bulletins.
+// Notices returns the notices during p, sorted by day, pupil and id. It omits bulletins.
 func (r *ReadTx) Notices(p attendance.DayRange) ([]Notice, error) {
 	return r.notices(noticesUnder(max(p.Since, 0), 0), noticesUnder(p.Until, 0))
 }
@@ -65,7 +65,8 @@ func (r *ReadTx) Bulletins(pupil uint64) (all []Notice, err error) {
 	return all, nil
 }
 
-// DropPassages deletes the bulletins about a pupil before a day, except for the confirmations of requests.
+// DropPassages deletes a pupil's bulletins, such as arrival and departure messages, from before the given day. It keeps
+// the confirmations of leave requests.
 func (t *Tx) DropPassages(pupil uint64, before attendance.Day) error {
 	all, err := t.Bulletins(pupil)
 	if err != nil {

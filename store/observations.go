@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Observations returns the stored observations of a user on some days.
+// Observations returns a user's stored observations during p.
 func (r *ReadTx) Observations(user uint64, p attendance.DayRange) (attendance.Observations, error) {
 	facts, err := r.factsOfDays(observationBit|user, p)
 	if err != nil {
@@ -81,7 +81,7 @@ func (g *Register) rollCallsOf(group uint64) ([]attendance.RollCall, error) {
 	return calls, nil
 }
 
-// IsClosedFor reports whether a group for which a day of a user counts has closed the month of that day.
+// IsClosedFor reports whether the month of day is closed in any group that the user's day counts for.
 func (r *ReadTx) IsClosedFor(user uint64, day attendance.Day) (bool, error) {
 	groups, err := r.DaysIn(user, day.Only())
 	if err != nil {

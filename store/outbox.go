@@ -18,12 +18,12 @@ import (
 
 // Sentinel errors of the outbox. They all mean that nothing was recorded.
 var (
-	// ErrOutboxFull: a limit is reached. Each decision frees space.
+	// ErrOutboxFull means that the outbox has reached a limit. Each decision frees space.
 	ErrOutboxFull = errors.New("outbox is full")
-	// ErrOutboxBroken: an earlier write failed, and its effect on the file is unknown. Writes are
-	// refused until the file is reopened.
+	// ErrOutboxBroken means that an earlier write failed, and its effect on the file is unknown. Writes are refused
+	// until the file is reopened.
 	ErrOutboxBroken = errors.New("cannot write outbox")
-	// ErrKeyReused: the idempotency key was used with another body.
+	// ErrKeyReused means that the idempotency key was already used for a different request.
 	ErrKeyReused = errors.New("idempotency key was used for another request")
 )
 
@@ -51,12 +51,12 @@ func (s OutboxState) String() string {
 	return "unknown"
 }
 
-// Receipt is the time at which a node received a request, on several clocks: each may be the only
-// one that can still measure the age of the request.
+// Receipt is the time at which a node received a request. It is recorded on several clocks, because after a restart or
+// a clock change, only one of them may still yield the request's age.
 type Receipt struct {
 	Wall   attendance.Millis
 	Boot   attendance.Millis // since the machine started, including sleep
-	BootID string            // start of the machine that Boot refers to
+	BootID string            // identifies the boot that Boot is measured from
 	Origin string            // incarnation of the node that received it
 }
 
@@ -66,7 +66,7 @@ type OutboxEntry struct {
 	State   OutboxState
 	Command attendance.Command // a CheckIn; Receipt has its age
 	Receipt Receipt
-	Outcome attendance.Outcome // of a decided entry
+	Outcome attendance.Outcome // set for a decided entry
 	Reason  string             // cause of the failure
 	At      attendance.Millis  // time of the failure or decision
 	Damaged error              // cause if the row cannot be decoded; only N, State, Reason and At are valid then
@@ -106,8 +106,8 @@ func (e OutboxEntry) CheckIn() attendance.CheckIn {
 
 // OutboxOptions limit an outbox. The zero value is right for production.
 type OutboxOptions struct {
-	MaxRows     int   // waiting and failed entries; 0 means 1 000 000
-	MaxBytes    int64 // of these entries; 0 means 1 GiB
+	MaxRows     int   // limit on waiting and failed entries; 0 means 1 000 000
+	MaxBytes    int64 // limit on their total size; 0 means 1 GiB
 	KeepDecided int   // decided entries that are kept; 0 means 10 000
 	// Failpoint, if not nil, is called with the name of each point at which tests simulate a crash.
 	Failpoint func(name string)
@@ -209,8 +209,8 @@ func (d *OutboxDepth) fields() []any {
 // OutboxDepth is the size of an outbox.
 type OutboxDepth struct {
 	Waiting, Failed, Decided uint64
-	Bytes                    uint64 // of waiting and failed rows
-	Newest                   uint64 // n of the newest entry ever
+	Bytes                    uint64 // total size of the waiting and failed entries
+	Newest                   uint64 // the highest position ever assigned
 }
 
 // Depth returns the size of the outbox from memory.
@@ -234,10 +234,9 @@ func (o *Outbox) checkSpace(c OutboxDepth, size int) error {
 	return nil
 }
 
-// Put records a check-in, synced, and returns it with its position. For a key that the outbox has
-// with the same body, it returns the earlier entry, with the earlier receipt. Errors are
-// ErrOutboxFull, ErrOutboxBroken, ErrKeyReused, ErrClosed, or about an entry that is not a check-in
-// with a key.
+// Put durably queues a check-in, and returns the entry with its position. If the outbox already contains the same key
+// and body, Put returns that entry, with its original receipt. It fails with ErrOutboxFull, ErrOutboxBroken,
+// ErrKeyReused or ErrClosed, or if e is not a check-in with an idempotency key.
 func (o *Outbox) Put(e OutboxEntry) (OutboxEntry, error) {
 	if e.CheckIn().Subject() == 0 || e.Command.Key == "" {
 		return e, errors.New("outbox accepts only check-ins with a key and a user or a card")
@@ -277,8 +276,8 @@ type OutboxDecision struct {
 	At      attendance.Millis
 }
 
-// Decide removes an entry from the waiting ones and stores its decision, in one transaction. It
-// ignores entries that are unknown or decided already: the first decision counts.
+// Decide atomically removes an entry from the queue and stores its decision. It ignores unknown and already decided
+// entries, so the first decision wins.
 func (o *Outbox) Decide(d OutboxDecision) error {
 	return o.write(func(t *outboxTx) error {
 		row, err := t.removeWaiting(d.N)
@@ -293,8 +292,8 @@ func (o *Outbox) Decide(d OutboxDecision) error {
 	})
 }
 
-// Requeue returns entries to the waiting ones if the event of their decision comes after the given
-// one, and returns how many. It is for a state that has lost those events.
+// Requeue moves decided entries back to the queue if their event's seq is greater than after, and returns the number
+// moved. It is used when the state has lost those events.
 func (o *Outbox) Requeue(after uint64) (count int, err error) {
 	err = o.write(func(t *outboxTx) error {
 		b := t.tx.Bucket(bucketOutboxDecided)
@@ -321,8 +320,9 @@ func (o *Outbox) Requeue(after uint64) (count int, err error) {
 	return count, err
 }
 
-// Forget deletes the decided entries whose user the state has erased, or whose event it has deleted or is too old
-// for coordinates. The outcome of a duplicate has those of another event.
+// Forget deletes the decided entries whose personal data the state no longer keeps: the user was erased, the event was
+// deleted, or the event is too old to keep coordinates. This includes check-ins without a location, because the outcome
+// of a duplicate contains the coordinates of another event.
 func (o *Outbox) Forget(state *ReadTx) error {
 	decided, err := o.list(bucketOutboxDecided, OutboxDecided, 0, math.MaxInt)
 	expired := state.locationsChecked()
@@ -342,7 +342,7 @@ func (o *Outbox) Forget(state *ReadTx) error {
 	})
 }
 
-// Fail moves a waiting entry to the failed ones, with the reason.
+// Fail marks a waiting entry as failed, and stores the reason.
 func (o *Outbox) Fail(n uint64, reason string, at attendance.Millis) error {
 	return o.write(func(t *outboxTx) error {
 		row, err := t.removeWaiting(n)
@@ -387,12 +387,14 @@ func (o *Outbox) Dismiss(n uint64) (found bool, err error) {
 	return found, err
 }
 
-// Waiting returns at most limit waiting entries after n, in order, including damaged ones.
+// Waiting returns at most limit waiting entries with a position greater than after, in order. It includes damaged
+// entries.
 func (o *Outbox) Waiting(after uint64, limit int) ([]OutboxEntry, error) {
 	return o.list(bucketOutbox, OutboxWaiting, after, limit)
 }
 
-// Failed returns at most limit failed entries after n, in order, including damaged ones.
+// Failed returns at most limit failed entries with a position greater than after, in order. It includes damaged
+// entries.
 func (o *Outbox) Failed(after uint64, limit int) ([]OutboxEntry, error) {
 	return o.list(bucketOutboxFailed, OutboxFailed, after, limit)
 }
@@ -420,7 +422,7 @@ func (o *Outbox) Find(p attendance.Principal, key string) (e OutboxEntry, err er
 	return e, err
 }
 
-// Waits reports whether a waiting entry has a subject; see [attendance.CheckIn.Subject].
+// Waits reports whether any waiting entry has the given subject; see [attendance.CheckIn.Subject].
 func (o *Outbox) Waits(subject uint64) (waits bool, err error) {
 	if o.committed.Load().Waiting == 0 {
 		return false, nil
@@ -513,9 +515,8 @@ func (o *Outbox) commit(batch []*outboxWrite) error {
 	return nil
 }
 
-// ReadOutbox calls each with the waiting entries, then the failed ones, of a node that is stopped,
-// and returns the cluster that the node was a member of. It opens the file for reading only, so it
-// works on a read-only disk.
+// ReadOutbox reads the outbox of a stopped node. It calls each for every waiting entry and then for every failed entry,
+// and returns the node's cluster. It opens the file read-only, so it works on a read-only disk.
 func ReadOutbox(path string, each func(OutboxEntry) error) (id attendance.ClusterID, err error) {
 	err = inspect(path, func(tx *bbolt.Tx) error {
 		identity := tx.Bucket(bucketIdentity)

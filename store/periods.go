@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Membership is the days on which a user has a part in a group.
+// Membership contains the days on which a user is a member or a teacher of a group.
 type Membership struct {
 	Group uint64
 	Part  Part
@@ -17,8 +17,8 @@ type Membership struct {
 	Days  attendance.DaySet
 }
 
-// Day returns the local day whose memberships are in effect. dated is false until the first SetDay: memberships
-// have no periods before that, and the state has no buckets for them.
+// Day returns the local day whose memberships are in effect. dated is false until the first SetDay. Until then,
+// memberships have no dates, and the buckets for those dates do not exist.
 func (r *ReadTx) Day() (day attendance.Day, dated bool) {
 	v := r.value(bucketMeta, rowDay)
 	if v == nil {
@@ -48,7 +48,7 @@ func (t *Tx) SetDay(day attendance.Day) error {
 	return t.tx.Bucket(bucketMeta).Put(rowDay, appendDay(nil, day))
 }
 
-// Membership returns the membership of a user in a group, which may have no periods.
+// Membership returns a user's membership in a group. Its Days may be empty.
 func (r *ReadTx) Membership(group uint64, part Part, user uint64) (Membership, error) {
 	m := Membership{Group: group, Part: part, User: user}
 	var err error
@@ -108,7 +108,7 @@ func (r *ReadTx) memberships(bucket []byte, id uint64, read func(Part, uint64) (
 	return all, nil
 }
 
-// PeopleDuring returns the users who belong to a group on some day of a period, by part and id.
+// PeopleDuring returns the users who belong to a group on any day in p. Each part's list is sorted by id.
 func (r *ReadTx) PeopleDuring(group uint64, p attendance.DayRange) (map[Part][]uint64, error) {
 	users := make(map[Part][]uint64)
 	all, err := r.MembershipsIn(group)
@@ -135,7 +135,8 @@ func (r *ReadTx) Teaches(user uint64) (bool, error) {
 	}), nil
 }
 
-// PutMembership stores the periods of a membership, after SetDay. Join and Leave put them into effect.
+// PutMembership stores the days of a membership. SetDay must have been called. Join and Leave put the membership into
+// effect.
 func (t *Tx) PutMembership(m Membership) error {
 	periods, index := t.tx.Bucket(bucketPeriods), t.tx.Bucket(bucketUserPeriods)
 	key, indexKey := keyMember(m.Group, m.Part, m.User), keyMember(m.User, m.Part, m.Group)
@@ -188,12 +189,12 @@ func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
 	return list(r.tx, bucketPromotions, 0, math.MaxInt, attendance.DecodePromotion)
 }
 
-// PutPromotion replaces the last promotion of a group, after SetDay.
+// PutPromotion replaces the last promotion of a group. SetDay must have been called.
 func (t *Tx) PutPromotion(p attendance.Promotion) error {
 	return t.tx.Bucket(bucketPromotions).Put(keySeq(p.From), p.Encode())
 }
 
-// DeletePromotion deletes the last promotion of a group, after SetDay.
+// DeletePromotion deletes the last promotion of a group. SetDay must have been called.
 func (t *Tx) DeletePromotion(from uint64) error {
 	return t.tx.Bucket(bucketPromotions).Delete(keySeq(from))
 }

@@ -23,7 +23,7 @@ func (r *ReadTx) Phones(user uint64) (p attendance.Phones, err error) {
 	return p, nil
 }
 
-// OtherPhoneUser returns the first other user, by id, who holds a phone; 0 for none.
+// OtherPhoneUser returns the lowest id of another user who holds the phone, or 0; see [attendance.Phones.Holds].
 func (r *ReadTx) OtherPhoneUser(id attendance.PhoneID, user uint64, today attendance.Day) (uint64, error) {
 	for k := range r.rows(bucketPhoneUsers, keySeq(uint64(id)), idLen) {
 		other := seqOf(k[idLen:])

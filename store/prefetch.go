@@ -18,8 +18,8 @@ type prefetched struct {
 	rows  [][]timeRow         // by the index of the user
 }
 
-// Prefetch makes Read faster for some users, whose ids must ascend. The accepted times are ordered by day and user, so
-// Read alone seeks once for each day of a person, and Prefetch once for each day of a run of ids.
+// Prefetch speeds up Read for the given users, whose ids must be ascending. Records are indexed by day and user, so
+// Read alone needs one seek per day and user. Prefetch needs one seek per day and run of nearby ids.
 func (g *Register) Prefetch(users []uint64) {
 	const margin = 4 // days, for nights and zones
 	p := prefetched{days: g.period.Widen(margin), users: users, rows: make([][]timeRow, len(users))}

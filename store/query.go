@@ -26,7 +26,7 @@ const (
 type Query struct {
 	From, To attendance.Day  // local days, inclusive
 	UserID   uint64          // 0 for all
-	Among    []uint64        // the only users, ascending, if UserID is 0; nil for all
+	Among    []uint64        // if UserID is 0, limits the query to these users, ascending; nil for all
 	Kind     attendance.Kind // 0 for both
 	Node     string          // "" for all
 	Before   Cursor          // cursor of the previous page; zero for the first
@@ -35,15 +35,16 @@ type Query struct {
 
 // Cursor is a position in the order of a Query. It stays valid while records are added and removed.
 type Cursor struct {
-	Day attendance.Day // of the partition: a UTC day if the query has a UserID, else a local day
+	Day attendance.Day // a UTC day if the query has a UserID, otherwise a local day
 	At  attendance.Millis
 	Seq uint64
 }
 
-// IsZero reports whether the cursor is that of the first page.
+// IsZero reports whether c selects the first page.
 func (c Cursor) IsZero() bool { return c == Cursor{} }
 
-// Time returns the position of a cursor of a query with a UserID; 0 for the zero cursor.
+// Time returns the cursor's position as a time, or 0 for the zero cursor. The cursor must come from a query with a
+// UserID.
 func (c Cursor) Time() attendance.Millis {
 	return min(c.At, attendance.Millis(c.Day+1)*attendance.DayMillis)
 }
@@ -68,8 +69,8 @@ func ParseCursor(s string) (Cursor, error) {
 	return c, nil
 }
 
-// Attendances returns one page and the cursor of the next; zero at the end. A page may be short or
-// empty and still have a next one: the search for rare rows is split into bounded steps.
+// Attendances returns one page of records and the cursor of the next page, which is zero at the end. Each call examines
+// a bounded number of rows, so a short or empty page may still be followed by more.
 func (r *ReadTx) Attendances(q Query) (page []attendance.Record, next Cursor, err error) {
 	q.Limit = max(1, min(q.Limit, MaxPage))
 	q.From, q.To = max(q.From, -maxDay), min(q.To, maxDay)
@@ -193,7 +194,7 @@ func (r *ReadTx) userDay(day attendance.Day, user uint64, buffer []timeRow) []ti
 
 func (r timeRow) cursor() Cursor { return Cursor{Day: r.day, At: r.at, Seq: r.seq} }
 
-// RecordedSince returns by id whether a user has a record on a UTC day or later.
+// RecordedSince returns a slice, indexed by user id, that reports whether each user has a record on or after a UTC day.
 func (r *ReadTx) RecordedSince(day attendance.Day) []bool {
 	has := make([]bool, r.meta.NextUser)
 	r.times(timeRow{day: day}, func(row timeRow) bool {

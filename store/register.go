@@ -8,9 +8,10 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Register reads what attendance.Judge needs for the days of a period. It is valid as long as its transaction.
+// Register loads the input of [attendance.Judge] for a range of days. It is valid as long as its transaction.
 type Register struct {
-	// LettersOnly skips the events of check-ins, and so their remoteness. Codes and minutes late stay the same.
+	// LettersOnly speeds up reads that need only attendance codes. It skips the events of check-ins, so their
+	// remoteness is unavailable. Codes and minutes late are unaffected.
 	LettersOnly bool
 
 	tx     *ReadTx
@@ -30,7 +31,7 @@ type Register struct {
 	lastFacts  []attendance.Fact
 }
 
-// Register returns the register of a period.
+// Register returns a Register for the days in p.
 func (r *ReadTx) Register(p attendance.DayRange) (*Register, error) {
 	first, err := r.firstDay()
 	if err != nil {
@@ -48,8 +49,8 @@ func (r *ReadTx) Register(p attendance.DayRange) (*Register, error) {
 	return &Register{tx: r, period: p, site: site, first: first, staffPauses: pauses, rollCalls: rollCalls}, nil
 }
 
-// SiteFacts returns the facts about groups and the site for the days of a period.
-// A transaction that only reads keeps them, because a page needs them for many of its rows.
+// SiteFacts returns the facts about groups and the site for the days in p. A read-only transaction caches the result,
+// because a page needs it for many rows.
 func (r *ReadTx) SiteFacts(p attendance.DayRange) (f attendance.JudgeInput, err error) {
 	f, isKept := r.sites[p]
 	if !isKept {
@@ -88,7 +89,8 @@ func (r *ReadTx) readGroupKinds(f *attendance.JudgeInput) (err error) {
 	return err
 }
 
-// Departments returns the ids of the groups that are no classes, also the archived ones. They are read only.
+// Departments returns the ids of all groups that are not classes, including archived groups. The caller must not modify
+// the result.
 func (r *ReadTx) Departments() (ids []uint64, err error) {
 	for _, kept := range r.sites {
 		return kept.Departments, nil
@@ -111,7 +113,7 @@ func (r *ReadTx) Departments() (ids []uint64, err error) {
 	return ids, nil
 }
 
-// FactsBySeq returns the facts with a subject on some days, in the order of their last change.
+// FactsBySeq is like FactsAbout, but sorts the facts by their last change.
 func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance.Fact, error) {
 	all, err := r.FactsAbout(subject, p)
 	if err != nil {
@@ -123,7 +125,7 @@ func (r *ReadTx) FactsBySeq(subject uint64, p attendance.DayRange) ([]attendance
 
 func bySeq(a, b attendance.Fact) int { return cmp.Compare(a.Seq, b.Seq) }
 
-// Read returns a user with the facts, or ErrNotFound.
+// Read returns a user and the data needed to compute the user's attendance codes, or ErrNotFound.
 func (g *Register) Read(user uint64) (attendance.User, attendance.JudgeInput, error) {
 	u, err := g.tx.User(user)
 	if err != nil {
@@ -133,7 +135,8 @@ func (g *Register) Read(user uint64) (attendance.User, attendance.JudgeInput, er
 	return u, f, err
 }
 
-// ScheduleOf returns the facts that the sessions of a user in a period depend on; for the zero user, those of the site.
+// ScheduleOf returns the data that determines a user's sessions during p. For the zero user, it returns the site's
+// data.
 func (r *ReadTx) ScheduleOf(u attendance.User, p attendance.DayRange) (attendance.JudgeInput, error) {
 	g, err := r.Register(p)
 	if err != nil {
@@ -333,7 +336,7 @@ func (r *ReadTx) firstDay() (attendance.Day, error) {
 	return min(floor, day+1), nil
 }
 
-// InactiveDays returns the days at whose end a user was deactivated.
+// InactiveDays returns the days at the end of which the user's account was inactive.
 func (r *ReadTx) InactiveDays(u attendance.User) (attendance.DaySet, error) {
 	days, err := decodeDaySet(r.value(bucketInactive, keySeq(u.ID)))
 	if err != nil {

@@ -18,9 +18,9 @@ type Retention struct {
 	Due    attendance.Day // first day of the last announced deletion; 0 if there never was one
 
 	Erasing []uint64 // ascending: erased users whose data may still be in stored events
-	Scanned uint64   // events up to it have none
+	Scanned uint64   // events up to this seq contain no data of those users
 
-	Dropped    uint64 // events up to it were deleted when Prune last found no more work
+	Dropped    uint64 // events up to this seq had been deleted when Prune last finished
 	PurgeIndex uint64 // raft index of the last finished deletion; earlier entries and snapshots may have the data
 }
 
@@ -56,7 +56,8 @@ func (r *ReadTx) PruneDue(today attendance.Day) (bool, error) {
 	return last > r.meta.PruneThrough, err
 }
 
-// LastExpired returns the last event before the school years that are kept on a day, at least FirstSeq − 1.
+// LastExpired returns the seq of the last event before the school years that are retained as of today. It returns
+// FirstSeq − 1 if no event has expired, or if deletion is suspended.
 func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 	floor := r.params.Zone.StartFor(r.meta.Level, r.params.FirstKeptDay(today))
 	later := func(i int) bool {
@@ -74,8 +75,8 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 	return seq, err
 }
 
-// EraseUser deletes the password, the sessions, the phones, the guardians and the texts in the facts of a user, and
-// hides the user's personal data in all events. EraseEvents then deletes that.
+// EraseUser deletes a user's password, login sessions, phones, guardians, notices and guardian link, and the free text
+// in the user's facts. It also hides the user's personal data in all events, until EraseEvents deletes it.
 func (t *Tx) EraseUser(id uint64) error {
 	sessions, err := t.SignIns(id)
 	if err != nil {
@@ -128,11 +129,16 @@ func (t *Tx) EraseEvents(limit int) error {
 	return t.PutRetention(r)
 }
 
-// DropEvents deletes at most limit of the oldest events that Prune has released, with all their
-// rows. It stops before an event that is still needed: by an export target,
-// by the rule (a record above the floor), by an open review, or by a valid key whose outcome is in
-// the event or in a later one that refers to it. It checks this now instead of when Prune was
-// proposed, because marks may have fallen and the retention of keys may have been raised since.
+// DropEvents deletes at most limit of the oldest events that Prune has released, with all their rows. It stops at the
+// first event that is still needed by:
+//
+//   - an export target;
+//   - the duplicate rule, which needs the records at or above the floor;
+//   - an open review;
+//   - a valid idempotency key, whose outcome is in this event or in a later event that refers to it.
+//
+// These conditions are checked at deletion, because watermarks may have fallen and key retention may have been raised
+// since Prune was proposed.
 func (t *Tx) DropEvents(limit int) error {
 	through := t.meta.PruneThrough
 	if t.meta.FirstSeq > through {

@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Later contains the facts about a person that were saved after some time.
+// Later contains the facts about a person that were saved after the time passed to [ReadTx.Rewind].
 type Later struct {
 	Entered      []attendance.Fact
 	Observations attendance.Observations
@@ -85,7 +85,7 @@ func (r *ReadTx) decisionOf(seq uint64) (attendance.Event, error) {
 	return e, nil
 }
 
-// WithoutLessonReports returns some facts without the waiting requests for leave that lessons have stored.
+// WithoutLessonReports returns the facts without the pending leave requests that lessons created.
 func (r *ReadTx) WithoutLessonReports(all []attendance.Fact) ([]attendance.Fact, error) {
 	rest, _, err := partition(all, func(f attendance.Fact) (bool, error) {
 		if n, _ := f.Content.(attendance.Note); n.State != attendance.Requested || f.Seq < r.meta.FirstSeq {

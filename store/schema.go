@@ -7,28 +7,28 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Schema is the layout of state.db that this program reads and writes.
+// Schema is the version of the state.db layout that this binary reads and writes.
 //
-//	1 had all rows in the buckets times and keys
-//	2 had some of them in memory
-//	3 needs no keys of check-ins: files of older schemas keep theirs until they expire
+//   - Version 1 stored all rows of the buckets times and keys in the file.
+//   - Version 2 buffered some of those rows in memory.
+//   - Version 3 stores no rows in keys for check-ins. An upgraded file keeps its old rows until they expire.
 const Schema = 3
 
-// Sentinel errors. Those about files are wrapped with the cause and the remedy.
+// Sentinel errors. Errors about files are wrapped with the cause and the remedy.
 var (
-	// ErrCorrupt: the file is damaged or has impossible content.
+	// ErrCorrupt means that the file is damaged or inconsistent.
 	ErrCorrupt = errors.New("data file is damaged")
-	// ErrFutureSchema: a newer program wrote the file.
+	// ErrFutureSchema means that a newer release wrote the file.
 	ErrFutureSchema = errors.New("data file was written by a newer version of hadir")
-	// ErrLocked: another process has the file open.
+	// ErrLocked means that another process has the file open.
 	ErrLocked = errors.New("data file is in use by another process")
-	// ErrClosed: the store was closed.
+	// ErrClosed means that the store was closed.
 	ErrClosed = errors.New("store is closed")
-	// ErrNotFound: the row does not exist.
+	// ErrNotFound means that the row does not exist.
 	ErrNotFound = errors.New("not found")
-	// ErrBackup: the stream is not a backup, or differs from what was written.
+	// ErrBackup means that the stream is not a backup, or differs from what was written.
 	ErrBackup = errors.New("backup is damaged or incomplete")
-	// ErrBackupKey: the key of an encrypted backup is missing.
+	// ErrBackupKey means that the key of an encrypted backup is missing.
 	ErrBackupKey = errors.New("backup is encrypted with another cluster key")
 )
 
@@ -191,7 +191,7 @@ func keyPart(a uint64, part Part) []byte {
 // Part is the role of a user in a group.
 type Part byte
 
-// The parts.
+// Roles in a group.
 const (
 	Member      Part = 1
 	Responsible Part = 2 // teacher of the group
@@ -211,16 +211,16 @@ func keyStat(day attendance.Day, class byte, rest ...byte) []byte {
 	return append(b, rest...)
 }
 
-// Meta has the scalars of the replicated state.
+// Meta contains the scalar values of the replicated state.
 type Meta struct {
 	Cluster      attendance.ClusterID // zero until the first entry
-	Epoch        uint64               // of this history; 1 at first, raised by each restore and recovery
+	Epoch        uint64               // identifies the history; starts at 1, and rises with each restore or recovery
 	Level        uint32               // command level that may be proposed
 	Applied      uint64               // raft index of the last applied entry
-	Term         uint64               // of Applied
+	Term         uint64               // Raft term of the entry at Applied
 	Clock        attendance.Millis    // highest proposal time so far
 	SetBack      attendance.Millis    // total by which SetClock has set Clock back
-	KeyFloor     attendance.Millis    // by Elapsed; keys decided at or before it are expired
+	KeyFloor     attendance.Millis    // idempotency keys decided at or before this Elapsed time have expired
 	Floor        attendance.Millis    // accepted times below it may be deleted
 	PruneThrough uint64               // events up to it may be deleted
 	FirstSeq     uint64               // oldest stored event; Seq + 1 if there is none
@@ -233,7 +233,7 @@ type Meta struct {
 	Users        uint64
 	Groups       uint64
 	Records      uint64 // attendance records, deleted ones included
-	SessionEpoch uint64 // sessions with a smaller one are invalid
+	SessionEpoch uint64 // login sessions with a lower epoch are invalid
 }
 
 // History returns the name of the history that the state belongs to.

@@ -11,17 +11,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Shifts returns the shifts that are offered or running, the oldest first.
+// Shifts returns the proposed and running time corrections, oldest first.
 func (r *ReadTx) Shifts() ([]attendance.Shift, error) {
 	return readList(r, bucketShifts, (*attendance.Shift).Fields)
 }
 
-// PutShifts replaces all shifts.
+// PutShifts replaces all stored time corrections.
 func (t *Tx) PutShifts(all []attendance.Shift) error {
 	return putList(t, bucketShifts, all, attendance.MaxShifts, (*attendance.Shift).Fields)
 }
 
-// ClockRuns returns the last runs of the clock.
+// ClockRuns returns the most recent clock runs, oldest first.
 func (r *ReadTx) ClockRuns() (attendance.ClockRuns, error) {
 	return readList(r, bucketStretches, (*attendance.ClockRun).Fields)
 }
@@ -56,13 +56,14 @@ func putList[T any](t *Tx, bucket []byte, all []T, limit int, fields func(*T) []
 	return err
 }
 
-// FirstSince returns the first event since a time of the replicated clock, or Seq + 1. Events from before the clock was
-// set back count as earlier by that much.
+// FirstSince returns the seq of the first event at or after a time of the replicated clock, or Meta.Seq + 1 if there is
+// none. If the clock was set back by an hour, for example, the events before that change count as an hour earlier.
 func (r *ReadTx) FirstSince(at attendance.Millis) (uint64, error) {
 	return r.firstEvent(r.meta.FirstSeq, func(e attendance.Event) bool { return e.Elapsed()-r.meta.SetBack >= at })
 }
 
-// GapAt returns the times of the events before and after a time, as FirstSince counts them. It is zero without both.
+// GapAt returns the interval between the event that FirstSince finds and the preceding event. It returns the zero value
+// unless both events exist.
 func (r *ReadTx) GapAt(at attendance.Millis) (gap attendance.Span, err error) {
 	seq, err := r.FirstSince(at)
 	if err != nil || seq <= r.meta.FirstSeq || seq > r.meta.Seq {
@@ -89,7 +90,7 @@ func (r *ReadTx) firstEvent(from uint64, matches func(attendance.Event) bool) (s
 	return from + uint64(skipped), err
 }
 
-// Shifted yields the events that a shift would change, in their order. It ends after an error.
+// Shifted yields the events that the time correction s would affect, in order. Iteration stops after an error.
 func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] {
 	return func(yield func(attendance.Event, error) bool) {
 		for seq := max(s.First, r.meta.FirstSeq); seq <= min(s.Last, r.meta.Seq) && s.From < s.Until; seq++ {
@@ -137,7 +138,7 @@ func tapTime(e attendance.Event) attendance.Millis {
 	return tap.At
 }
 
-// FirstShifted returns the first event that a shift would change. ok is false if there is none.
+// FirstShifted returns the first event that the time correction s would affect. ok is false if there is none.
 func (r *ReadTx) FirstShifted(s attendance.Shift) (_ attendance.Event, ok bool, _ error) {
 	for e, err := range r.Shifted(s) {
 		return e, err == nil, err
@@ -173,12 +174,12 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 	return len(groups) > 0, nil
 }
 
-// Dating is when a person has stored a fact, and for which day and session.
+// Dating is the time at which a fact was saved, and the day and session that it applies to.
 type Dating struct {
 	At  attendance.Millis
 	Day attendance.Day
 
-	// Only a roll call has these.
+	// Session and Afterwards are set only for a roll call.
 	Session    uint8
 	Afterwards bool
 }
@@ -190,12 +191,12 @@ func decodeDating(b []byte) (d Dating, _ error) {
 	return d, err
 }
 
-// Dating returns what a shift has given the event of a fact, or ErrNotFound.
+// Dating returns the Dating that a time correction assigned to a fact's event, or ErrNotFound.
 func (r *ReadTx) Dating(seq uint64) (Dating, error) {
 	return get(r.tx, bucketDatings, keySeq(seq), decodeDating)
 }
 
-// PutDating stores what a shift gives the event of a fact.
+// PutDating stores the Dating that a time correction assigns to a fact's event.
 func (t *Tx) PutDating(seq uint64, d Dating) error {
 	return t.put(bucketDatings, keySeq(seq), attendance.EncodeRow(d.fields()...))
 }
@@ -205,18 +206,18 @@ func decodeSaves(b []byte) (seqs []uint64, _ error) {
 	return seqs, err
 }
 
-// Saves returns the events from which a shift has derived the version of a fact, ascending. It returns ErrNotFound for
-// a version that a person has stored.
+// Saves returns the seqs of the events from which a time correction derived a version of a fact, ascending. It returns
+// ErrNotFound for a version that a person saved directly.
 func (r *ReadTx) Saves(version uint64) ([]uint64, error) {
 	return get(r.tx, bucketSaves, keySeq(version), decodeSaves)
 }
 
-// PutSaves stores what Saves returns.
+// PutSaves stores the seqs of the events from which a time correction derived a version of a fact.
 func (t *Tx) PutSaves(version uint64, seqs []uint64) error {
 	return t.put(bucketSaves, keySeq(version), attendance.EncodeRow(&seqs))
 }
 
-// IsWithdrawn reports whether a shift has withdrawn a record.
+// IsWithdrawn reports whether a time correction has withdrawn a record.
 func (r *ReadTx) IsWithdrawn(id uint64) bool { return r.value(bucketWithdrawn, keySeq(id)) != nil }
 
 // Withdraw removes the record of an event from the indexes and counters. The event stays.
@@ -240,7 +241,7 @@ func (t *Tx) unlistRecord(e attendance.Event, tap attendance.Tap) error {
 	return errors.Join(t.deleteTime(e), t.tx.Bucket(bucketDays).Delete(keyDay(tap.Day, tap.At, e.Seq)))
 }
 
-// WasShifted reports whether a shift has replaced a record or a duplicate by another event.
+// WasShifted reports whether a time correction has replaced a record or a duplicate with another event.
 func (r *ReadTx) WasShifted(e attendance.Event) bool {
 	_, replaced := r.ResolvedBy(e.Seq)
 	return r.IsWithdrawn(e.Seq) || replaced && e.Type.IsDuplicate()

@@ -9,8 +9,8 @@ import (
 // staffPausesItem names the item with the result of StaffPauses. Only the state machine writes it.
 const staffPausesItem = "staff-pauses"
 
-// StaffPauses returns the days on which the school keeps no attendance of its staff. On them, a teacher or an
-// administrator is judged like a person in no department.
+// StaffPauses returns the days on which staff attendance is disabled. On those days, attendance codes ignore the
+// department memberships of teachers and administrators.
 func (r *ReadTx) StaffPauses() (attendance.DaySet, error) {
 	item, err := r.Item(staffPausesItem)
 	if err != nil {

@@ -6,16 +6,17 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Turnouts decides between A and ?; see [attendance.Absence]. It is valid as long as its transaction, and counts a
-// group on a day at most once, when an absence needs it. In a closed month, it follows what was signed.
+// Turnouts determines whether a missing person is Absent or Unknown; see [attendance.Absence]. In a closed month, it
+// follows the signed report. It computes a group's turnout on demand, at most once per day, and is valid as long as its
+// transaction.
 //
-// It checks no rights. About the classmates of a pupil, it returns only what follows for that pupil.
+// It checks no permissions. A pupil's result reveals nothing about classmates beyond their effect on that pupil's code.
 type Turnouts struct {
-	// Sheet is the group whose sheet is being read, or 0. A club may have signed another letter than the pupil's class.
-	// The club's letter holds on its own sheet, and that of the class everywhere else.
+	// Sheet is the group whose report is being read, or 0. A club and a class may have signed different codes for the
+	// same pupil. The club's code applies in the club's report, and the class's code everywhere else.
 	Sheet uint64
 
-	// Kept may return the turnouts of a group that the caller has in memory. It may be nil.
+	// Kept optionally returns a group's turnouts from the caller's cache. It may be nil.
 	Kept func(group uint64, day attendance.Day) (_ attendance.Turnouts, ok bool, _ error)
 
 	tx     *ReadTx
@@ -33,7 +34,7 @@ type Turnouts struct {
 	lost      attendance.LostIntervals      // nil until they are read
 }
 
-// Judged is a user with the letters of each day of a period.
+// Judged contains a user, the user's attendance code for each day of a range, and the data they were computed from.
 type Judged struct {
 	User    attendance.User
 	Facts   attendance.JudgeInput
@@ -52,7 +53,7 @@ type during struct {
 	days attendance.DayRange
 }
 
-// Turnouts returns the turnouts of a period, with the letters as of a time.
+// Turnouts returns a Turnouts that computes attendance codes for the days in p, as of asOf.
 func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnouts {
 	return &Turnouts{
 		tx: r, period: p, asOf: asOf, registers: make(map[attendance.DayRange]*Register),
@@ -62,8 +63,8 @@ func (r *ReadTx) Turnouts(p attendance.DayRange, asOf attendance.Millis) *Turnou
 	}
 }
 
-// Judge returns the letters of a person on a day, and sets the flag NotTaken on absences that are unknown. The day may
-// be outside the period.
+// Judge computes a person's attendance on a day like [attendance.Judge], and sets the flag NotTaken on unknown
+// absences. The day may be outside t's range.
 func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attendance.Day) (attendance.Verdict, error) {
 	v := attendance.Judge(f, day, t.asOf)
 	for i, m := range v.Marks {
@@ -82,8 +83,9 @@ func (t *Turnouts) Judge(u attendance.User, f attendance.JudgeInput, day attenda
 	return v, nil
 }
 
-// Letters returns some users, whose ids must ascend, with the letters that Judge returns for the period. The facts are
-// those of [Register.LettersOnly]. If the users are whole classes, each is judged once.
+// Letters computes the users' attendance codes for each day in t's range, as [Turnouts.Judge] does. The ids must be
+// ascending. The data is read with [Register.LettersOnly]. If users consists of whole classes, each user is evaluated
+// only once.
 func (t *Turnouts) Letters(users []uint64) ([]Judged, error) {
 	register, err := t.register(t.period)
 	if err != nil {
@@ -130,9 +132,16 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 	return nil
 }
 
-// IsUnknown reports whether the absence of a user is unknown. The first that applies decides: a correction, the last
-// revision of a closed month, a teacher's miss, a trace of the user at the gate, a restore, and whether the gate has
-// worked. After a restore at 09:00 from a backup of 06:45, a missing card proves nothing about that morning.
+// IsUnknown reports whether a user's absence is reported as Unknown instead of Absent. The first matching rule applies:
+//
+//   - A correction that states the absence makes it Absent.
+//   - In a closed month, the code in the last revision applies.
+//   - A teacher's statement of the absence makes it Absent.
+//   - A trace of the user, such as a lone check-out, makes it Unknown.
+//   - A restore that may have lost the arrival makes it Unknown. For example, after a backup from 06:45 is restored at
+//     09:00, a missing check-in proves nothing about that morning.
+//   - It is Unknown if the gate did not work, or if one of the user's check-ins awaits a review. Otherwise, it is
+//     Absent.
 func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 	if a.IsCorrected {
 		return false, nil
@@ -175,7 +184,8 @@ func (t *Turnouts) LostIntervals() (_ attendance.LostIntervals, err error) {
 	return t.lost, err
 }
 
-// GateWorked reports whether the gate has worked for the session of an absence.
+// GateWorked reports whether enough people checked in for the session of an absence; see
+// [attendance.Turnout.GateWorked].
 func (t *Turnouts) GateWorked(a attendance.Absence) (bool, error) {
 	for _, group := range a.Groups {
 		all, err := t.Of(group, a.Session.Day)
@@ -217,8 +227,9 @@ func (t *Turnouts) workedInAnyClass(day attendance.Day) (bool, error) {
 	return false, nil
 }
 
-// IsWaitingFor reports whether a check-in of a user for a session waits for a review. That is one from midnight, or
-// from an earlier opening, to the end of the session. The claims of phones are among the user's facts instead.
+// IsWaitingFor reports whether one of a user's check-ins for a session awaits a review. It considers check-ins from
+// midnight, or from the session's opening if that is earlier, until the session's end. It ignores claims, which are
+// part of the user's [attendance.JudgeInput].
 func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, error) {
 	if t.waiting == nil {
 		waiting := make(map[uint64][]attendance.Tap)
@@ -239,7 +250,7 @@ func (t *Turnouts) IsWaitingFor(user uint64, s attendance.DatedSession) (bool, e
 	return slices.ContainsFunc(t.waiting[user], isFor), nil
 }
 
-// ClassesDuring returns the ids of the groups that are classes on one of some days, ascending.
+// ClassesDuring returns the ids of the groups that are classes on any of the days, ascending.
 func (r *ReadTx) ClassesDuring(days attendance.DayRange) (ids []uint64, _ error) {
 	groups, err := r.GroupsDuring(days)
 	if err != nil {
@@ -258,7 +269,7 @@ func (r *ReadTx) ClassesDuring(days attendance.DayRange) (ids []uint64, _ error)
 	return ids, nil
 }
 
-// Of returns the turnouts of a group on a day, which may be outside the period.
+// Of returns a group's turnouts on a day, which may be outside t's range.
 func (t *Turnouts) Of(group uint64, day attendance.Day) (attendance.Turnouts, error) {
 	key := during{group, day.Only()}
 	if all, ok := t.counted[key]; ok {

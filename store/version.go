@@ -18,10 +18,10 @@ type version struct {
 	mem        *memtable
 }
 
-// Principals identifies a version of what requests are authenticated with: users, device tokens, secrets, ended
-// sessions and the epoch of all sessions. The pointer stays the same until one of them changes.
+// Principals identifies a version of the data that authenticates requests: users, device tokens, secrets, ended
+// sessions and the global session epoch. The store returns the same pointer until any of that data changes.
 type Principals struct {
-	NextUser     uint64 // users have smaller ids
+	NextUser     uint64 // all user ids are lower
 	SessionEpoch uint64
 }
 

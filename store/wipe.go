@@ -21,8 +21,9 @@ const (
 	fillerSize     = pageSize / (fillersPerPage + 1)
 )
 
-// Wipe overwrites the free pages of the file, which keep deleted data until they are used again. Other writes continue.
-// After any error other than ErrPagesInUse and that of ctx, the caller must stop the process; see Update.
+// Wipe overwrites the file's free pages, which would otherwise keep deleted data until they are reused. Other writes
+// may run concurrently. After any error other than ErrPagesInUse or ctx.Err(), the caller must stop the process; see
+// [State.Update].
 func (s *State) Wipe(ctx context.Context) error {
 	tx, err := s.Write()
 	if err != nil {
