@@ -1,157 +1,183 @@
-// Package fsm is the replicated state machine. It applies the raft log to the store, one command
-// after another, and returns the outcomes. It uses neither network nor clock, and only raft.go
-// depends on raft.
+// Package fsm implements the replicated state machine. It applies the commands in the Raft log to the store, in order,
+// and returns their outcomes. It uses neither the network nor the system clock, and only raft.go imports the Raft
+// library. Package attendance defines the terms used here.
 //
-// # How an entry is applied
+// # Applying entries
 //
-//  1. All entries of a batch are decoded. An entry that cannot be decoded stops the process before
-//     any change.
-//  2. The write transaction applies the batch. For each entry: a replay is skipped; the replicated
-//     clock advances to the proposal time, if that is later; each command is decided in order; a
-//     bounded share of expired data is deleted; applied index and term are set.
-//  3. The outcomes are returned. The log has the entries on the disks of a majority, so a crash
-//     cannot change them: the state on disk is an older one, and the log is applied again.
-//  4. The transaction is committed and synced: at once, or, if it has only check-ins, when
-//     Machine.Sync is called. Only then are the subscribers called, because they cannot undo what
-//     they do, and only then do readers see the changes.
+// [Machine.Apply] first decodes all entries of a batch. If one cannot be decoded, the process stops before anything
+// changes.
 //
-// # How a command is decided
+// It then applies the batch in the write transaction, skipping entries that were applied before. For each new entry, it
+// sets the applied index and term, advances the replicated clock to the proposal time if that is later, decides each
+// command in order, and deletes a bounded amount of expired data.
 //
-// [applier.apply] looks up the idempotency key and calls the handler of the operation. A handler
-// checks everything before it writes, because the database cannot undo a part of a transaction. It
-// ends with decide, which stores one event and its key, or refuse, which does the same for a
-// refusal. So every command that is not quiet has exactly one event of its own, and a replayed one has
-// none.
+// The outcomes are final even before the transaction is committed, because a majority of nodes has the entries on disk.
+// After a crash, the node applies the log to its older state again, and reaches the same outcomes.
+//
+// The transaction is committed and synced immediately, unless it contains only check-ins and machine uploads. In that
+// case, it may stay open until [Machine.Sync] is called. Readers see the changes only after the commit. Subscribers are
+// also called only then, because their actions cannot be undone.
+//
+// # Deciding a command
+//
+// The applier looks up the idempotency key, and calls the handler for the operation. A handler validates everything
+// before it writes, because the database cannot roll back part of a transaction. It ends by calling decide or refuse,
+// which store one event and its key.
+//
+// Every command therefore has exactly one decision event, except for retries and [attendance.Op.Quiet] operations,
+// which have none. A command may cause additional events, which carry no idempotency key.
 //
 // # Memberships
 //
-// A membership is a set of local days. Rights and exports never consult a clock: they use the memberships
-// that are in effect.
+// A membership is a set of local days. Permission checks and exports use the memberships that are in effect, and never
+// read a clock.
 //
-//   - Those in effect are exactly those that include the stored day. BeginDay moves that day to the one of the
-//     replicated clock, and so does every command that changes memberships, before it is decided.
-//   - Every change of what is in effect is in an event about the group. Events that a date causes have no
-//     idempotency key, and come before the command's own.
-//   - A command changes no day before the one that it names.
-//   - The clock changes no membership: when it is set back, those of that day are in effect again. So a promotion that
-//     a wrong clock has put into effect returns to its day. Below attendance.ClockLevel it stayed, dated today.
-//   - A change of a member or an account as of today also records the groups that the user had until then, and the
-//     notes and corrections that stood. Readers decide from that which groups count for the day.
-//   - A change of a group's kind records the old one for the days up to today.
-//   - A deleted group that has had members is archived: its members leave with yesterday and its teachers with today,
-//     and only a closing can name it anew. It goes with the last school year in which it had a member.
+//   - A membership is in effect if and only if it includes the stored current day. BeginDay sets that day from the
+//     replicated clock. So does every command that changes memberships, before it is decided.
+//   - Every change to the memberships in effect produces an event about the group. Events caused by a change of date
+//     precede the decision event.
+//   - A command never changes days before the day that it specifies.
+//   - The clock never changes the days of a membership. For example, a wrong clock shows 20 July in June, and puts a
+//     promotion planned for 15 July into effect. When the clock is set back, the promotion is planned for 15 July
+//     again. Below [attendance.ClockLevel], it stays in effect, and is dated today.
+//   - A change to a membership or an account that takes effect today also records the user's previous groups, notes and
+//     corrections. Readers use them to determine which groups the day counts for.
+//   - When a group's kind changes, the old kind is recorded for the days up to and including today.
+//   - A deleted group that has had members is archived. Its members' last day is yesterday, and its teachers' last day
+//     is today. A closing is the only new fact that can refer to it. The group is deleted with the last school year in
+//     which it had a member.
 //
 // # Facts and claims
 //
-// The state machine stores what letters depend on, and never stores one but a closing's. One decision depends on their
-// rules: the direction of a badge follows the holder's hours, and on the day of a change of the lists the letter until
-// then decides which hours these are. attendance/testdata/settled.golden pins that. A new rule that changes the file
-// needs a command level, or a replay would decide otherwise.
+// The state machine stores the inputs of attendance codes. It stores computed codes only as part of a closing.
 //
-//   - A change of a fact names the version that it replaces, and is refused if there is a newer one.
-//   - Users cannot decide about themselves, whatever their role is.
-//   - Every assignment names a schedule that exists.
-//   - A group has at most one roll call in a session. Its time is that of the replicated clock.
-//   - A roll stores its roll call, observations, notes and corrections together, or none of them.
-//   - A teacher has one lesson with a group at a time. It is stored with its observations and requests for leave, or
-//     not at all. The observations of a closed month never change.
-//   - The revisions of a group's month are numbered without gaps, and never change. Their letters are the sender's.
-//   - An offline check-in of a device is decided at its own time. That of a user is a claim: an open review that
-//     takes no part in the rule until a person accepts it.
-//   - A badge that follows the schedule gets its direction when its holder is known: at its decision, or at its review.
-//   - A claim expires by the time of its receipt. The wait for a quorum does not count.
-//   - A user has at most one open claim of each kind in a session. The receiving node names the session, so the rules of
-//     schedules can change without a new command level. Claims without one are bounded by MaxClaims.
-//   - The event that closes a replaced claim follows the command's own, and has no idempotency key.
+// One decision depends on the rules for codes. Whether a badge scan is an arrival or a departure follows from the
+// holder's hours. On a day when the holder changes groups, the code before the change determines which group's hours
+// apply. attendance/testdata/settled.golden pins this behaviour. A rule that changes that file needs a new command
+// level, because replaying the log would otherwise produce different decisions.
+//
+//   - An update of a fact specifies the version that it replaces, and is refused if a newer version exists.
+//   - Users cannot decide their own cases, regardless of their role.
+//   - Every assignment refers to an existing schedule.
+//   - A group has at most one roll call per session. The roll call is dated by the replicated clock.
+//   - A roll call is stored atomically with its observations, notes and corrections.
+//   - Lessons of the same teacher and group cannot overlap. A lesson is stored atomically with its observations and
+//     leave requests. The observations of a closed month never change.
+//   - The revisions of a group's closed month are immutable, and numbered without gaps. The sender computes their
+//     codes.
+//   - An offline check-in from a device counts at the device's time. An offline check-in from a user is a claim: an
+//     open review, which the duplicate rule ignores until a person accepts it.
+//   - If the direction of a badge scan follows the schedule, it is determined once the holder is known: at the
+//     decision, or at the review.
+//   - Whether a claim has expired depends on when a node received it. Time spent waiting for a quorum does not count.
+//   - A user has at most one open claim per type and session. The receiving node determines the session, so schedule
+//     rules can change without a new command level. [attendance.MaxClaims] limits the claims without a session.
+//   - The event that closes a replaced claim follows the decision event.
 //
 // # Badges
 //
-//   - A badge belongs to the user who has it when the check-in is decided. Outside the groups of the device, the
-//     check-in is a review.
-//   - The check-in of an unknown badge is an open review without a user. It keeps its time.
-//   - A command that sets the badge of a user also accepts that day's reviews of the badge, under the rule. Their events
-//     follow the command's own, and have no idempotency key. Those of other days wait for a person.
-//   - Users cannot gain a record by setting their own badge.
+//   - A check-in by badge belongs to the user who holds the badge at the decision. If that user is outside the device's
+//     groups, the check-in needs a review.
+//   - A check-in with an unknown badge becomes an open review without a user, and keeps its time.
+//   - Assigning a badge to a user also accepts today's reviews for that badge, subject to the duplicate rule. Their
+//     events follow the decision event. Reviews from other days need a manual decision.
+//   - Users cannot gain a record by assigning a badge to themselves.
 //
 // # Phones
 //
-//   - The status of a phone changes no decision. It is set once, in commit order and on the day of the replicated clock.
-//   - The state has at most two phones for each user, and none for an erased one. Events have the status, never the id.
-//   - A phone is the own one of at most one user.
-//   - Users cannot delete their own phones, so they cannot make a friend's phone known at once.
+//   - The phone status of a check-in never affects the decision. It is computed once, in commit order, for the day of
+//     the replicated clock.
+//   - The state stores at most two phones per user, and none for an erased user. Events contain the status, but never
+//     the phone's id.
+//   - A phone has at most one owner.
+//   - Users cannot delete their own phones. Otherwise, they could immediately register a friend's phone as their own.
 //
-// # Machines
+// # Attendance machines
 //
-//   - A line of a machine is decided at most once: as a check-in under its key, or by a person from the bundle. It is
+// A line is a check-in uploaded by a machine. The machine's bundle contains the lines that await approval.
+//
+//   - A line is decided at most once: as a check-in under its idempotency key, or manually from the bundle. The line is
 //     remembered until its school year is deleted.
-//   - A line leaves the bundle only with a decision, or when the holder of its PIN is erased.
-//   - Lines that a person accepts are subject to the rule. Their events have no idempotency key.
+//   - A line leaves the bundle only when it is decided, or when the holder of its PIN is erased.
+//   - Manually accepted lines are subject to the duplicate rule. Their events have no idempotency key.
 //   - Users cannot accept their own lines.
 //
 // # Senders
 //
-//   - A command with a Sender takes effect only if its user is active and has the same role, and its session has not
-//     ended. Nodes leave it out for check-ins, for a session's own sign-out and for their own commands.
-//   - A key that has a decision keeps it, whichever session retries. The refusal of a revoked sender uses no key.
+//   - A command with an [attendance.Sender] takes effect only if the user is still active, has the same role, and is
+//     still signed in. Nodes omit the sender from check-ins, from a session's own sign-out, and from their own
+//     commands.
+//   - A retry gets the first decision under its key, whichever session sends it. The refusal of a revoked sender leaves
+//     the key unused.
 //   - A revoked device can neither upload nor pair.
 //
 // # API tokens
 //
-//   - A command with an API token is one of its owner. Its events name the token, too.
-//   - A valid token has an owner who is an active administrator. Whatever ends that, or all sessions of the owner,
-//     revokes the token for good.
+//   - A command with an API token acts as the token's owner. Its events also identify the token.
+//   - The owner of a valid token is an active administrator. The token is permanently revoked when the owner loses that
+//     status, or when all of the owner's sessions are ended.
 //   - A command that is decided after the revocation is refused, unless it is a check-in.
-//   - A token can neither create another one, nor create or change an administrator.
+//   - A token cannot create another API token, nor create or change an administrator.
 //
-// # Shifts
+// # Time corrections
 //
-// A [attendance.Shift] corrects the times that a wrong clock has given. The leader proposes its steps, and the progress
-// is in the state.
+// A time correction ([attendance.Shift]) moves data that was dated by a wrong clock. It runs in steps that the leader
+// proposes, and its progress is part of the state.
 //
-//   - Events never change. A record is withdrawn by an event, and its check-in is decided again under the rule, at the
-//     right time and for the first sender. So are duplicates, and open reviews after their rejection.
-//   - A check-in is replaced at most once, so a shift may be repeated. Its replacement can be shifted again.
-//   - The new events have no idempotency key: a retry gets the first decision.
-//   - A record stays if its device has shown the right time, or if a correction discards it and its day is right.
-//   - A change of memberships as of the wrong day gets the right day. So does the deletion of a group, and a
-//     deactivation that was dated ahead. Planned changes keep their days.
-//   - From attendance.ClockRunLevel on, the rolls, lessons, notes and corrections of that day move (shiftfacts.go). The
-//     state then has the last runs of the clock, and adds the offers that follow from them (clockrun.go).
-//   - A roll call, a lesson or a note is derived again from all its saves, each with the dating that it has by then. So
-//     the order of several shifts does not matter (shiftsaves.go).
+//   - Existing events never change. A new event withdraws the record, and the check-in is decided again under the
+//     duplicate rule, with the corrected time and the original sender. Duplicates are also decided again. Open reviews
+//     are rejected, and then decided again.
+//   - A check-in is replaced at most once, so repeating a time correction is safe. The replacement can itself be
+//     corrected.
+//   - The new events have no idempotency key, so a retry of the check-in gets the original decision.
+//   - A record is left unchanged if its device reported the correct time, or if its day is correct and an
+//     [attendance.Correction] discards it.
+//   - A membership change that took effect on the wrong day moves to the correct day. So does the deletion of a group,
+//     and a deactivation that was dated in the future. Planned changes keep their dates.
+//   - From [attendance.ClockRunLevel] on, that day's roll calls, lessons, notes and corrections move, too
+//     (shiftfacts.go). The state also stores the recent starts and steps of the clock, and the state machine derives
+//     further proposed corrections from them (clockrun.go).
+//   - A roll call, lesson or note is rebuilt from all of its saved versions, each with its most recently corrected
+//     time. The order of several time corrections therefore does not matter (shiftsaves.go).
 //
 // # Retention and erasure
 //
-// Deletions take many entries. The leader proposes the daily Prune while [store.ReadTx.PruneDue], and each does a
-// bounded step. The progress is in the state, so any leader continues.
+// A deletion spans many log entries. The leader proposes the daily Prune command while [store.ReadTx.PruneDue] reports
+// true, and each command performs a bounded step. The progress is part of the state, so a new leader can continue.
 //
-//   - EraseUser takes effect with its event: from then on reads and new events lack the user's personal data.
-//   - Erasure keeps the chain hash, all counters, and the decision under every key.
-//   - The SetLevel that takes old data from below RetentionLevel to ChoiceLevel also holds it: coordinates and school
-//     years expire only after a SetParams with CoordinateDays. Erasure on request works as always.
-//   - A school year is deleted only if it was due on two days that are at least a week apart.
-//   - Every check-in is decided before it is deleted: an open review is rejected first, with an event. A claim or
-//     an unknown badge is deleted like a record.
+//   - EraseUser takes effect with its event. From then on, reads and new events omit the user's personal data.
+//   - Erasure preserves the chain hash, all counters, and the decision under every idempotency key.
+//   - When SetLevel raises existing data from below RetentionLevel to ChoiceLevel or higher, automatic deletion is
+//     suspended. Coordinates and school years then expire only after a SetParams command has set CoordinateDays.
+//     Erasure on request still works.
+//   - A school year is deleted only if it was found to be due on two days that are at least a week apart.
+//   - An open review is rejected, with an event, before it is deleted. Claims and check-ins with an unknown badge are
+//     deleted without an event, like records.
 //
-// # What stops the process
+// # Fatal errors
 //
-// A node that cannot follow the committed log must stop, or its state would diverge unnoticed.
-// Machine.halt is called once, with one line that says what to do, for an entry that cannot be
-// decoded, an unknown operation or level, an entry of another cluster or history, a chain hash that
-// differs from the leader's, and every database error. A refusal is an outcome, not an error.
+// A node that cannot apply the committed log must stop, or its state would silently diverge. [Options.Halt] is called
+// once, with a one-line error that includes the remedy, for:
+//
+//   - an entry that cannot be decoded, or has an unknown operation or level;
+//   - an entry from another cluster or history;
+//   - a chain hash that differs from the leader's;
+//   - a database error. With [Options.Repairable], corruption suspends the machine until it is repaired instead.
+//
+// A refused command is an outcome, not an error.
 //
 // # Replays
 //
-// The applied index is in the same transaction as the effects, so raft may deliver any entry again
-// after a restart. An entry with index ≤ applied and term ≤ applied term is a replay and is
-// skipped. A greater term at such an index, or a smaller one at a new index, means that log and
-// state do not belong together, and stops the process.
+// The applied index is stored in the same transaction as an entry's effects, so Raft may safely deliver any entry again
+// after a restart. An entry is skipped if neither its index nor its term exceeds the applied one. A higher term at an
+// applied index, or a lower term at a new index, shows that the log and the state do not belong together, and stops the
+// process.
 //
 // # Trade-offs
 //
-//   - Check-ins of many entries share a transaction, so that each page is written once for all. In
-//     return, a reader who needs the newest state has to wait for a commit.
-//   - Expired data is deleted while entries are applied, so that all nodes have the same content.
-//     The work for each entry is bounded by its size.
-//   - Each refused command of an administrator has an event: an audit trail must show failures, too.
+//   - The check-ins of many entries share a transaction, so that each page is written only once. In return, a reader
+//     that needs the newest state must wait for a commit.
+//   - Expired data is deleted while entries are applied, so that all nodes have the same content. The work per entry is
+//     bounded by the entry's size.
+//   - An administrator's refused command also produces an event, because an audit trail must show failures.
 package fsm

@@ -87,9 +87,9 @@ func (a *applier) storedGuardian(old attendance.Fact, g attendance.Guardian) att
 	return g
 }
 
-// CheckGuardian returns the reason to refuse a command from a device of a pupil's guardian, or NoReason. The session
-// ends with the link, with the guardian's number and with the secret of sessions, and is suspended while the pupil is
-// deactivated.
+// CheckGuardian returns the reason to refuse a command from a device of a pupil's guardian, or NoReason. The guardian's
+// session ends when the link, the guardian's phone number or the session secret changes. It is suspended while the
+// pupil is deactivated.
 func CheckGuardian(tx *store.ReadTx, pupil uint64, s attendance.Sender) (attendance.Reason, error) {
 	link, ok, errLink := found(OpenLink(tx, pupil))
 	secret, _, errSecret := found(tx.Secret(attendance.SessionSecret))

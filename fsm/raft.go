@@ -16,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// IndexGap is the distance by which the raft index jumps when a restore or a recovery replaces a
-// history. Indexes of lost decisions that clients still hold are then in the past.
+// IndexGap is how far the Raft index jumps when a restore or a recovery replaces a history. Clients may still hold the
+// indexes of lost decisions, and the jump puts those indexes in the past.
 const IndexGap = 1 << 20
 
 // Raft adapts a Machine to hashicorp/raft.
@@ -26,9 +26,9 @@ type Raft struct {
 	// Throttle, if set, is called before each write of a snapshot with the number of bytes. It may
 	// block, so that a snapshot does not delay the sync of the log.
 	Throttle func(bytes int)
-	// Writing, if set, aborts the writing of snapshots when it ends. raft passes no context.
+	// Writing, if set, aborts snapshot writes when it is canceled. The Raft library passes no context of its own.
 	Writing context.Context
-	// Covered is the index of the newest snapshot at the start. raft delivers only later entries.
+	// Covered is the index of the newest snapshot at startup. Raft delivers only later entries.
 	Covered uint64
 	// Refused, if set, is called when Restore has found damage in a snapshot.
 	Refused func(reason error)
@@ -36,8 +36,8 @@ type Raft struct {
 	lastReceived atomic.Uint64 // last index that raft delivered
 }
 
-// ErrReplaying reports that no snapshot is possible yet: after a restart, raft delivers applied
-// entries again, and labels a snapshot with the last entry that it has delivered.
+// ErrReplaying means that a snapshot cannot be taken yet. After a restart, Raft redelivers applied entries, and would
+// label the snapshot with the last delivered index, although the state is newer.
 var ErrReplaying = errors.New("the log is still being replayed")
 
 var (
@@ -160,7 +160,8 @@ func (r *Raft) Restore(in io.ReadCloser) error {
 	return r.install(path)
 }
 
-// Delivered returns the last entry that the state has or that raft has delivered. All entries up to it are committed.
+// Delivered returns the index of the last entry that was applied to the state or delivered by Raft. All entries up to
+// that index are committed.
 func (r *Raft) Delivered() (index uint64, err error) {
 	err = r.state.View(func(tx *store.ReadTx) error {
 		index = max(tx.Meta().Applied, r.lastReceived.Load())
@@ -169,9 +170,9 @@ func (r *Raft) Delivered() (index uint64, err error) {
 	return index, err
 }
 
-// Repair replaces the state by the copy that store.Receive has put at path. It first applies the entries to the copy
-// that were delivered since, so the state never goes back, and is never ahead of the log. raft notices nothing.
-// After an error the file at path is the caller's.
+// Repair replaces a damaged state with the copy that [store.Receive] wrote to path. It first applies the entries
+// delivered since the copy was made, so the state neither moves backwards nor gets ahead of the log. The repair is
+// transparent to Raft. After an error, the caller remains responsible for the file at path.
 func (r *Raft) Repair(path string, h store.Header, logs raft.LogStore) error {
 	delivered, err := r.Delivered()
 	if err := cmp.Or(err, r.checkCluster(h)); err != nil {
@@ -259,14 +260,16 @@ func DecodeConfiguration(raw []byte) (c raft.Configuration, err error) {
 var (
 	// ErrLogMissing means that this node has data, but its log is missing or older.
 	ErrLogMissing = errors.New("the raft log (raft.db, raft.wal) is missing or older than the rest")
-	// ErrStateBehind means that the log does not continue from the state.
+	// ErrStateBehind means that entries are missing between the state and the start of the log.
 	ErrStateBehind = errors.New("state.db is behind")
 )
 
-// CheckStart checks, before raft starts, that state, log and snapshots belong together. logExisted
-// reports whether the file of the log existed before this start. restore reports whether raft has
-// to restore the newest snapshot first. It must do so only if the state is older: a restore would
-// replace a newer state, and without one raft assumes that the snapshot's entries are applied.
+// CheckStart verifies that the state, the log and the snapshots belong together. Call it before starting Raft.
+// logExisted is whether the log file existed before this start.
+//
+// restore reports whether Raft must restore the newest snapshot first, which is the case only if the state is older
+// than that snapshot. Restoring would overwrite a newer state. Without a restore, Raft assumes that the snapshot's
+// entries are applied.
 func CheckStart(state *store.State, logExisted bool, logs raft.LogStore, snapshots raft.SnapshotStore) (restore bool, err error) {
 	var m store.Meta
 	if err := state.View(func(tx *store.ReadTx) error { m = tx.Meta(); return nil }); err != nil {

@@ -16,7 +16,8 @@ func (a *applier) admit() (attendance.Reason, error) {
 	return a.admitToken()
 }
 
-// CheckSender returns the reason to refuse the changes of a user's session in a state, or NoReason.
+// CheckSender checks a user's login session against the state. It returns SessionEnded or RoleChanged if the session's
+// commands must be refused, and NoReason otherwise.
 func CheckSender(tx *store.ReadTx, user uint64, s attendance.Sender) (attendance.Reason, error) {
 	u, _, err := found(tx.User(user))
 	if err != nil {
