@@ -1,29 +1,32 @@
-// Package demo runs a cluster on this machine: real node processes, a load balancer (package front),
-// a school (package sample), controls to kill and freeze nodes, and a school morning that sends check-ins and
-// shows that none is lost.
+// Package demo runs a demonstration cluster on the local machine. It consists of real node processes, a load balancer
+// (package front), a sample school (package sample), and controls that kill and freeze nodes. A simulated school
+// morning sends check-ins, and shows that no check-in is lost.
 //
-//   - supervisor (run.go) starts and stops everything. No process is left when it ends.
-//   - layout has the ports and directories of the nodes. It is stored in the demo's directory, so that
-//     a second start uses the same ports: raft remembers the addresses of its members.
-//   - control receives requests from the nodes to kill, freeze, thaw and start nodes, on loopback
-//     and with a token that only the nodes have. A request may pass through the node that it
-//     kills, so control responds first and acts a moment later.
-//   - routes puts the demo's own routes before the load balancer. They work while no node runs, because
-//     admins remembers the administrators. outagePage is what a browser gets then.
-//   - services are the SQL exports and Redis. Passwords reach the nodes in files.
-//   - Morning sends check-ins through the load balancer, and repeats each under its key until it is
-//     decided. It measures the gap after a fault. After each fault and return of a node, and at the
-//     end, it compares the nodes with the decisions (compare.go).
-//   - gateway takes the messages to guardians, and shows them on a page.
-//   - crowd chooses who checks in when: everyone arrives within three minutes, then everyone leaves.
-//   - senders chooses how: at the gate, or by phone with the person's own session and a location.
+// # Components
+//
+//   - supervisor (run.go) starts and stops everything. It leaves no process running when it exits.
+//   - layout holds the ports and directories of the nodes. It is saved in the demo's directory, because Raft
+//     remembers the addresses of its members, and a restart must reuse the same ports.
+//   - control serves the nodes' requests to kill, freeze, thaw or start a node. It listens on loopback, and requires
+//     a token that only the nodes know. A request may arrive through the node that it kills, so control responds
+//     first and acts shortly afterwards.
+//   - routes serves the demo's own routes, and passes other requests to the load balancer. The demo's routes work
+//     even when all nodes are down, because admins caches who is an administrator. Browsers then receive outagePage.
+//   - services manages the SQL exports and Redis. Passwords are passed to the nodes in files.
+//   - [Morning] sends check-ins through the load balancer, and retries each under its idempotency key until it is
+//     decided. It measures how long decisions pause after a fault. It compares the nodes' state with the decisions
+//     after each fault, after each recovery, and at the end (compare.go).
+//   - gateway receives the messages to guardians, and displays them on a page instead of sending them.
+//   - crowd schedules the check-ins: all people arrive within three minutes, and then all leave.
+//   - senders chooses the source of each check-in: the gate, or a phone with the person's own session and a location.
 //
 // # In containers
 //
 // Under Compose, the container engine runs the nodes, and nginx is the load balancer. [RunCompose] replaces the
-// supervisor, and serves the same control, routes, morning and gateway.
+// supervisor, and reuses control, routes, Morning and gateway.
 //
-//   - watcher probes a node. The demo learns of all faults in this way, so it needs no access to the engine.
-//   - containers keeps the states that the watchers report, and passes actions on to the buttons service.
-//   - [RunButtons] is that service. It is optional and runs in its own container, because it needs the engine's socket.
+//   - watcher probes a node. The demo detects all faults by probing, so it needs no access to the container engine.
+//   - containers tracks the states that the watchers report, and forwards actions to the buttons service.
+//   - [RunButtons] implements that service. It is optional, and runs in a separate container because it needs the
+//     engine's socket.
 package demo

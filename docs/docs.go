@@ -1,4 +1,4 @@
-// Package docs holds the part of the manual that the program serves.
+// Package docs embeds the part of the manual that the binary serves.
 package docs
 
 import "embed"

@@ -1,95 +1,102 @@
-// Package export copies the events to SQL databases, where people query attendance: MySQL 8.0 and
-// MariaDB, written by the leader, and SQLite, where every node writes its own full copy. hadir never
-// reads these copies back. A lost database only causes lag: its rows are exported again.
+// Package export copies events to SQL databases, so that people can query attendance with SQL. The leader writes to
+// MySQL 8.0 or MariaDB. With SQLite, every node writes its own full copy. hadir never uses these copies as a data
+// source, so losing a database causes only lag while its rows are exported again.
 //
 // # How it works
 //
-// A target is one database. Each has a runner (runner.go), which is a cursor over the events in this
-// node's state:
+// A target is one database. Its watermark is the sequence number (seq) of the last event exported to it. For each
+// target, a runner (runner.go) reads the events in this node's state:
 //
-//  1. attach: migrate the schema, read the target's watermark, and check that it belongs to this
-//     history (attach.go).
-//  2. batch: read up to 500 events, and write their rows and the new watermark in one SQL
-//     transaction (batch.go). The rows depend on the events alone (plan.go).
-//  3. after any error: forget the position and start at 1.
+//  1. It migrates the schema, reads the watermark, and verifies that the watermark belongs to this cluster's history
+//     (attach.go).
+//  2. It repeatedly reads a batch of up to 500 events, and writes their rows and the new watermark in one SQL
+//     transaction (batch.go). The rows depend only on the events (plan.go).
+//  3. After any error, it discards its position and returns to step 1.
 //
-// The watermark in the target is authoritative. The mark in the replicated state lags behind it, and
-// keeps Prune from removing events that a target still needs.
+// The watermark in the target is authoritative. The replicated state stores a lagging copy, called the mark, which
+// prevents Prune from deleting events that a target still needs.
 //
-// # The fence
+// # Fencing
 //
-// The first statement of a batch is a compare-and-set:
+// The first statement of a batch is a compare-and-set, with the Raft term as its fencing token:
 //
 //	UPDATE hadir_watermark SET seq = to, fence = term …
 //	WHERE cluster = … AND epoch = … AND seq = from AND fence <= term
 //
-// If it matches no row, the batch is rolled back and the watermark is read again. So only one of two
-// concurrent exporters wins each batch. A former leader that continues after a pause cannot write,
-// because its successor has raised the fence. After a lost response to COMMIT, the watermark shows
-// whether the batch was committed. SQLite has one writer, its node, and fence 0.
+// If the statement matches no row, the runner rolls back and rereads the watermark. Thus only one of two concurrent
+// exporters commits each batch. For example, if the leader of term 4 pauses, and its successor raises the fence to 5,
+// the former leader cannot write when it resumes. If the response to COMMIT is lost, the watermark shows whether the
+// batch was committed. A SQLite file is written only by its own node, so its fence is always 0.
 //
-// # Letters
+// # Attendance codes
 //
-// attendance_days is derived from the state, not from single events, and has a cursor of its own in hadir_days
-// (days.go): the days up to through reflect all events up to seq. After each batch that is not full, one step
+// The table attendance_days is computed from the state rather than from individual events. Its cursor is a pair
+// (through, seq) in hadir_days: all days up to "through" reflect all events up to seq (days.go). After each batch
+// that is not full, the runner performs one step:
 //
-//  1. examines new events. A note, a correction, an observation or a new role has the days of its person judged again.
-//     Any other change of the past lowers through, because the flag not_taken depends on the check-ins of classmates.
-//  2. judges some days after through, up to the last finished one, and writes the rows that differ.
+//  1. It examines new events. A note, a correction, an observation or a role change causes that person's days to be
+//     recomputed. Any other change to the past moves "through" back, because the not_taken flag depends on the
+//     check-ins of classmates.
+//  2. It computes a bounded number of days after "through", up to the last finished day, and writes the rows that
+//     changed.
 //
-// Rows and cursor change in one fenced transaction. A step may be repeated, and a missing cursor starts at the first day.
-// The table is outside the invariants below: it may lag behind the watermark, or be ahead of it.
+// The rows and the cursor are updated in one fenced transaction. Steps are idempotent, and a missing cursor starts at
+// the first day. The invariants below do not apply to this table, which may be behind or ahead of the watermark.
 //
 // # Invariants
 //
-//   - In a target, every seq up to the watermark is in exactly one of attendance_logs, export_failures
-//     (parked: the database refused the event) and export_gaps (pruned: deleted by the retention, or never
-//     exported). No table has a seq above the watermark.
-//   - The transaction that exports the erasure of a user removes the personal data from all earlier rows. The same
-//     holds for expired coordinates.
-//   - Rows depend only on the events and their order, not on the exporter's clock or configuration. Two
-//     exporters write the same rows.
-//   - A position is used only until the first error.
-//   - An event is skipped only by parking it with the reason, in the transaction that moves the
-//     watermark past it.
-//   - Values are always parameters of a statement; names of tables and columns are constants of this
-//     package.
-//   - User and password of a URL never appear in names, log lines, errors or responses.
+//   - Every seq up to a target's watermark is in exactly one of three tables: attendance_logs, export_failures
+//     (parked events, which the database rejected) or export_gaps (pruned events, which the retention policy deleted
+//     or which were never exported). No table contains a seq above the watermark.
+//   - The transaction that exports a user's erasure also removes the user's personal data from all earlier rows.
+//     Expired coordinates are removed in the same way.
+//   - Rows depend only on the events and their order, not on the exporter's clock or configuration. Any two exporters
+//     write identical rows.
+//   - A runner never reuses its position after an error.
+//   - An event is skipped only by parking it, with the reason, in the transaction that advances the watermark past
+//     it.
+//   - Values are always passed as statement parameters. Table and column names are constants in this package.
+//   - The credentials in a URL never appear in names, logs, errors or responses.
 //
 // # When a target fails
 //
-// Down: the target cannot be reached. It is retried after 250 ms … 30 s. Stopped: the target responds,
-// but cannot be written to for a [report.Reason]. It is retried at least every five seconds, so a repair needs
-// no restart. Both are reported once, in the log and as an event. After a deadlock or a lock timeout
-// the whole batch is retried.
+// After a deadlock or a lock timeout, the whole batch is retried. An unreachable target is "down", and is retried
+// with a backoff from 250 ms to 30 s. A reachable target that cannot be written to is "stopped". It is retried at
+// least every five seconds, so a repair takes effect without a restart. Both states are reported once, in the log and
+// as an event. A [report.Reason] explains why a target is stopped:
 //
-//   - schema: a newer hadir has written the schema.
-//   - drift: a table or column is missing or was changed.
-//   - privileges, read_only, disk_full, packet: as named.
-//   - gap: the next events were pruned. An administrator decides with hadir export reset.
-//   - ahead: the target has events that this history lacks, or belongs to another cluster or epoch
-//     (after a restore). An administrator decides.
-//   - parked: a thousand events were refused, so the cause is the database, not single events.
+//   - schema: a newer version of hadir has migrated the schema.
+//   - drift: a table or column is missing or was altered.
+//   - privileges, read_only, disk_full: the database rejects writes for the named reason.
+//   - packet: an event exceeds max_allowed_packet.
+//   - damaged: the file is corrupt, or is not a database.
+//   - gap: the next events were pruned. An administrator resolves this with hadir export reset.
+//   - ahead: the target contains events that this history lacks, or belongs to another cluster or, after a restore,
+//     to another epoch. An administrator must resolve this, too.
+//   - parked: the database has rejected 1,000 events, which indicates a problem with the database itself.
+//   - copy: this cluster was restored from a backup, and an administrator has yet to confirm that it replaces the
+//     original.
 //
 // # Reset
 //
-// [Exporter.Reset] writes a decision into the target's watermark row, and the node that exports to the
-// target applies it (reset.go). Either the target keeps its rows and continues (its newest event belongs
-// to this history, or only pruned events are missing), or it is emptied and everything is exported again.
-// Rows that may be another school's are deleted only if the administrator asks for an empty target.
+// [Exporter.Reset] writes the administrator's decision into the target's watermark row, and the exporting node
+// applies it (reset.go). The target can keep its rows if its newest event belongs to this history, or if only pruned
+// events are missing. Otherwise it is emptied, and everything is exported again. Rows that may belong to another
+// school are deleted only if the administrator explicitly requests an empty target.
 //
 // # Trade-offs
 //
-//   - Prune respects MySQL targets only. With a mark for each node's SQLite file, a node that never
-//     returns would keep all history for ever. Such a file may stop with gap instead; it is meant for
-//     development and analysis.
-//   - The pause between two batches is half a second, unless the last one was full: two transactions a
-//     second do not slow down check-ins, and the lag stays far below five seconds.
-//   - Prepared statements with many rows are used instead of LOAD DATA: they work on both dialects and
-//     are fast enough (TestThroughputAndLag in tests/export measures them).
-//   - Both dialects share one set of migrations; comments mark lines for one dialect (migrate.go). Each
-//     file has one statement, because MySQL commits after each: an interrupted migration can be repeated.
-//   - Outages within ten seconds of each other are reported as one: the key of the event contains the
-//     replicated mark, which moves every ten seconds. So a leader that takes over during an outage does
-//     not report it again.
+//   - Prune waits only for MySQL targets. If each node's SQLite file had a mark, a node that never returned would
+//     block pruning forever. A SQLite target may therefore stop with the reason gap; it is intended for development
+//     and analysis.
+//   - The runner pauses for half a second after a batch that is not full. Two transactions per second do not slow
+//     down check-ins, and the lag stays well below five seconds.
+//   - Rows are written with multi-row prepared statements rather than LOAD DATA. They work in both SQL dialects, and
+//     are fast enough (see TestThroughputAndLag in tests/export).
+//   - Both dialects share one set of migrations, in which comments mark dialect-specific lines (migrate.go). MySQL
+//     commits after every schema change, so each file contains one statement, and an interrupted migration can be
+//     rerun.
+//   - Outages less than ten seconds apart are reported as one outage, because the event's idempotency key contains
+//     the mark, which advances every ten seconds. In return, a leader that takes over during an outage does not
+//     report it again.
 package export

@@ -1,27 +1,28 @@
-// Package httpapi serves hadir's HTTP interface: the JSON API, the stream and the web pages.
+// Package httpapi serves hadir's HTTP interface: the JSON API, the WebSocket stream and the web pages.
 //
-// A handler decodes a request, calls a package of school, and encodes the result. The packages import each other in
-// one direction:
+// A handler decodes a request, calls a package under school, and encodes the result. The subpackages form layers, and
+// imports point downwards:
 //
-//	httpapi    route table, server, dispatch of jobs
-//	  pages    HTML handlers, the only importer of ui
-//	  rest     JSON handlers
-//	  zkteco   handlers for attendance machines, on a listener of their own
-//	    live   what the stream sends: cluster, presence, numbers, progress
-//	      auth routes, sign-in, cookies, limits
-//	        web one request and its response
+//	httpapi      route table, server, job dispatch
+//	  pages      HTML handlers; the only subpackage that imports ui
+//	  rest       JSON handlers
+//	  zkteco     handlers for attendance machines, on a separate listener
+//	    live     stream topics: cluster state, presence, totals, progress
+//	      auth   routes, sign-in, cookies, rate limits
+//	        web  a single request and its response
 //
-// journal, metrics, openapi and stream are leaves. The black-box tests of all these packages are in tests/http.
+// Package selfcheck verifies the public URL. The packages journal, metrics, openapi and stream import none of these
+// layers. The black-box tests of all these packages are in tests/http.
 //
-// No decision depends on what another node keeps here: sessions are signed texts, and everything else is in the
-// replicated state.
+// No decision depends on another node's HTTP state. Sessions are signed tokens, and everything else is replicated.
 //
 // # Invariants
 //
-//   - Invalid input is answered with a 4xx status before anything is proposed.
-//   - "Nothing was recorded" is said only if it is certain. Otherwise the response is
-//     unknown_outcome, and the client repeats the request under the same key.
-//   - At the outside listener a route is closed unless its row has FromHome or FromAnywhere. The tests list those
-//     routes. Administrators and tokens are guests there.
-//   - Nothing secret is logged: no password, token or key, and no body.
+//   - Invalid input is rejected with a 4xx status before any command is proposed.
+//   - A response states that nothing was recorded only if that is certain. Otherwise it reports unknown_outcome, and
+//     the client retries under the same idempotency key.
+//   - The outside listener, which receives requests from the internet through a tunnel, serves only routes that are
+//     marked FromHome or FromAnywhere. The tests list these routes. On that listener, administrators and token
+//     holders are treated as unauthenticated.
+//   - Passwords, tokens, keys and bodies are never logged.
 package httpapi

@@ -1,9 +1,8 @@
-// Package redis is a node's connection to Redis, shared by all that use it, and runs asynq's
-// workers.
+// Package redis provides a node's shared Redis client, and runs the asynq workers.
 //
-// Redis never holds up a request: every call has a short timeout, the first one without a reply opens
-// a circuit breaker for all callers, and a probe closes it again. While it is open, calls fail at once
-// with [ErrDown].
+// A Redis outage never blocks requests. Every call has a short timeout, and the first call that gets no reply opens a
+// circuit breaker for all callers. Calls then fail immediately with [ErrDown], until a successful probe closes the
+// breaker.
 package redis
 
 import (

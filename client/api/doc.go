@@ -1,5 +1,5 @@
-// Package api is a client of hadir's HTTP API for the commands, the load generators and the tests.
+// Package api implements a client of hadir's HTTP API for the command-line tools, the load generators and the tests.
 //
-// It uses the documented API and none of the server's packages. Do returns every response,
-// whatever its status, and net/http repeats no request.
+// It relies only on the documented API, and imports no server packages. [Client.Do] returns every response,
+// regardless of its status. The automatic retries of net/http are disabled.
 package api

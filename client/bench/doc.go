@@ -1,11 +1,11 @@
-// Package bench measures a cluster: [Run] how fast it decides check-ins, [Fanout] how fast clients of
-// the stream receive them.
+// Package bench measures the performance of a cluster. [Run] measures how fast the cluster decides check-ins, and
+// [Fanout] measures how fast stream clients receive them.
 //
-// Run is a closed loop: each client sends its next check-in after the response to the last one. This
-// hides waiting, because no further requests are sent during a slow one. The percentiles are those of
-// the measured requests, and lower than those that people would see at a steady rate.
+// Run generates closed-loop load: each client waits for a response before it sends its next check-in. A slow response
+// therefore reduces the load (coordinated omission), and the reported latency percentiles are lower than users would
+// see at a constant request rate.
 //
-// A person is accepted once in five minutes for each kind, so with few people most check-ins of a
-// measurement are duplicates. A duplicate costs the cluster as much as an acceptance, one decision in
-// the log and one event on every disk, so both count as answered. The result has the number of each.
+// The cluster accepts one check-in per person and type in five minutes, so a run with few people produces mostly
+// duplicates. A duplicate costs as much as an accepted check-in: one decision in the log and one event on every disk.
+// Both count as answered, and the result reports the two counts separately.
 package bench

@@ -1,18 +1,20 @@
-// Package chaos injects faults into a cluster under load and checks that no check-in was lost
-// or counted twice. The command hadir chaos, the demo and the system tests use it.
+// Package chaos injects faults into a cluster under load, and verifies that no check-in is lost or counted twice. It
+// is used by the hadir chaos command, the demo and the system tests.
 //
-//   - plan makes a schedule of faults from a seed;
-//   - target injects them into the processes of a demo or the containers of a Compose project;
-//   - load sends check-ins, reads and follows the event stream meanwhile, and records every response;
-//   - revoke takes rights away and erases people meanwhile, and checks that neither comes back;
-//   - judge compares the responses with the state of the nodes after the cluster has recovered;
+// Its subpackages divide the work:
+//
+//   - plan generates a fault schedule from a seed.
+//   - target injects the faults into the processes of a demo or the containers of a Compose project.
+//   - load sends check-ins and reads, follows the event stream, and records every response.
+//   - revoke revokes permissions and erases people during the faults, and verifies that these changes persist.
+//   - judge compares the responses with the state of the nodes after the cluster has recovered.
 //   - report writes the result.
 //
 // # Invariants
 //
-//   - Every run, however it ends, first undoes all faults.
-//   - Every phase has a time limit.
-//   - A check that cannot be made counts as failed.
+//   - A run undoes all faults before it returns, even if it fails or is canceled.
+//   - Every phase has a timeout.
+//   - A check that cannot be performed counts as failed.
 package chaos
 
 import (

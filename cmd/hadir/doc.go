@@ -1,11 +1,16 @@
-// Command hadir contains everything in one binary: a node, a demo of several nodes, and the tools
-// to manage a cluster.
+// Command hadir is an attendance system for schools. The single binary contains the server, a multi-node demo, and
+// the tools that manage a cluster.
 //
-// Each subcommand is one struct in one file. It reads its flags, and calls the package that does the work:
-// node/serve for one server, demo for the sample school, and client for the tools that use a cluster from outside.
+// Each subcommand is a struct that holds its flags and calls the package that does the work: node/serve for a server,
+// demo for the sample school, and the packages under client for tools that access a cluster from outside.
 //
-// Every flag can also be set by an environment variable, HADIR_ and its name in capitals, and every
-// flag that holds a secret has a variant that names a file. Exit codes: 0 success, 1 failure, 2 wrong
-// usage, 3 a retired node, which must not be restarted. An error is one line on standard error that
-// says what to do.
+// Every flag can also be set by an environment variable, named HADIR_ followed by the flag's name in upper case.
+// Every flag that takes a secret has a variant that reads the secret from a file.
+//
+// An error is printed as one line on standard error, and includes a remedy. The exit codes are:
+//
+//	0  success
+//	1  failure
+//	2  invalid usage
+//	3  the node is retired, and must not be restarted
 package main

@@ -1,17 +1,16 @@
-// Package front is the load balancer of the demo: one address for all nodes.
+// Package front implements the demo's load balancer, which serves all nodes at one address.
 //
-// It distributes requests over the nodes in turn. /n/{id}/… reaches one node by name. It replaces
-// nginx only in the demo: it has no TLS, limits or cache, and does not consider which node leads.
+// It distributes requests round robin, regardless of which node leads. The path /n/{id}/… addresses a specific node.
+// It is a substitute for nginx in the demo only, and provides no TLS, rate limits or caching.
 //
-//   - After a connection failure, a timeout, 502 or 503, it retries GET, HEAD and check-ins with an
-//     Idempotency-Key on the next node, so that users do not notice a killed node. It never retries
-//     other requests: the first node may have carried them out.
-//   - A retry has the same body. Bodies up to 64 KiB are kept for this; a larger one goes to one node
-//     only.
-//   - There is no retry after the response has started.
-//   - A node that failed a request is down until its /healthz responds. If all nodes are down, all
-//     are tried: that state may be outdated.
-//   - A frozen node accepts connections and never responds. After SetFrozen it gets only requests
-//     by name. Otherwise the first request that it receives waits for RetryTimeout before the retry.
-//     Requests without retry wait much longer, because giving up would not undo them.
+//   - After a connection failure, a timeout, or status 502 or 503, it retries on the next node, so users do not
+//     notice a killed node. It retries only GET, HEAD, and check-ins with an Idempotency-Key. Other requests are
+//     unsafe to retry, because the first node may have executed them.
+//   - Request bodies of up to 64 KiB are buffered for retries. A larger request is sent to only one node.
+//   - A request is never retried once its response has started.
+//   - A node that fails a request is marked down until its /healthz responds. If all nodes are marked down, all are
+//     tried anyway, because the marks may be stale.
+//   - A frozen node accepts connections but never responds. After SetFrozen, it receives only requests that address
+//     it by id. Without that call, the first request to the node waits for RetryTimeout before it is retried. A
+//     request that cannot be retried waits much longer, because abandoning it would not undo it.
 package front

@@ -1,11 +1,10 @@
-// Package proc manages a set of child processes: it starts, stops, kills, freezes and thaws them.
+// Package proc manages a set of child processes. It starts, stops, kills, freezes and thaws them.
 //
-//   - Each child is in its own process group. Ctrl-C at a terminal reaches only the parent, which then
+//   - Each child runs in its own process group. Ctrl-C in a terminal therefore signals only the parent, which then
 //     stops the children.
-//   - On Linux the kernel kills the children when the parent dies for any reason. On other systems
-//     they survive a parent that is killed with SIGKILL.
-//   - Signals are sent only to children that have not been waited for, because the system may give the
-//     pid of an ended process to another one.
-//   - Close returns when every child has ended. It wakes frozen children, and kills those that do not
-//     end in time.
+//   - On Linux, the kernel kills the children when the parent exits for any reason. On other systems, they outlive a
+//     parent that is killed with SIGKILL.
+//   - A child is never signaled after it has been reaped, because the system may have reused its pid.
+//   - Close returns after every child has exited. It thaws frozen children, and kills children that do not exit in
+//     time.
 package proc

@@ -1,5 +1,5 @@
-// Package exporttest provides a cluster without a network for the tests of export: a real state
-// machine and state, in which each proposal is one entry, and a generator of events of all kinds.
+// Package exporttest provides an in-process cluster for testing package export. It uses the real state machine and
+// store, applies each proposal as one log entry, and can generate events of all kinds.
 package exporttest
 
 import (

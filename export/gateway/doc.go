@@ -1,29 +1,38 @@
-// Package gateway sends a text to a phone through a service of the school's choice, such as a WhatsApp gateway.
+// Package gateway sends text messages to phones through a service that the school chooses, such as a WhatsApp
+// gateway.
 //
-// An [Endpoint] describes the request of the service as templates, and [Endpoint.Send] makes one attempt. The caller
-// decides about order, pace and retries by the class of the error:
+// An [Endpoint] describes the service's HTTP request as templates. [Endpoint.Send] makes a single attempt. The caller
+// is responsible for ordering, pacing and retries, based on the class of the error:
 //
-//	ErrUnavailable  not sent; the next message would probably fail, too
-//	ErrRefused      not sent; only this message is concerned, and a retry needs a person
-//	ErrUnknown      perhaps sent: the response was lost, is an error that can follow a delivery, or is not understood
+//	ErrUnavailable  not sent, and the next message would probably fail too
+//	ErrRefused      not sent; other messages are unaffected, and a person must decide whether to retry
+//	ErrUnknown      possibly sent: the response was lost, unrecognized, or an error that can occur after delivery
 //
-// A response is read by answer.go, and judged in this order: is it a proxy's (proxy.go), is it a refusal (response.go,
-// whatsapp.go), has it the sign of a success (sign.go)?
+// A response is parsed (answer.go) and then classified by three checks, in this order: whether it came from a proxy
+// (proxy.go), whether it is a rejection (response.go, whatsapp.go), and whether it indicates success (sign.go).
+//
+// # Recognizing success
+//
+// Status 200 is not enough, because common gateways also return it when the quota is exhausted. The response must
+// match either the success indicator of the gateway's preset, or the shape of the response to a test message whose
+// arrival a person has confirmed. Until that confirmation, common words such as "sent" are accepted.
+//
+// A shape is a digest of the status values in a response, so it contains no secrets or personal data. For example,
+// {"code": 200, "id": "A1"} has the same shape as {"code": 200, "id": "B2"}, but a response with code 1005 differs.
 //
 // # Invariants
 //
-//   - A value is escaped for its place, and is never searched for placeholders. So a name cannot change the request.
-//   - Success needs a sign, because the usual gateways report an empty quota with the status 200. The sign is that of
-//     the preset, or the shape of a trial that a person has confirmed. Until then, common words such as "sent" count.
-//   - A shape is a digest of statuses, so it has neither a secret nor personal data.
-//   - A message counts as not sent only if the response says so. An error of the server alone does not.
-//   - An error has neither the token nor the phone number, the text, its link or the URL.
-//   - The rules of package outbound apply.
+//   - Each value is escaped for its context in the template, and is never scanned for placeholders. A person's name
+//     therefore cannot alter the request.
+//   - A response counts as "not sent" only if it states that. A server error alone leaves the outcome unknown.
+//   - Errors never contain the token, the phone number, the message, its link or the URL.
+//   - Requests follow the rules of package outbound.
 //
 // # Trade-offs
 //
-//   - Success means that the gateway has queued the message. Its delivery to the phone is not followed.
-//   - An endpoint from 0.4.0 or from the API needs no sign until its trial is confirmed, unless it has the host of a
-//     preset. So an upgrade stops nothing.
-//   - Each message has its own connection. A reused one may be closed just then, and the outcome would be unknown.
+//   - Success means that the gateway has queued the message. Delivery to the phone is not tracked.
+//   - An endpoint that was configured in 0.4.0 or through the API needs no success indicator until a test message is
+//     confirmed, unless its host matches a preset. This keeps existing endpoints working after an upgrade.
+//   - Each message uses a new connection. The server might close an idle connection just as it is reused, which would
+//     leave the outcome unknown.
 package gateway

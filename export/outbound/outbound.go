@@ -1,7 +1,8 @@
-// Package outbound has the rules for requests to an address that a person has configured, such as a webhook.
+// Package outbound restricts HTTP requests to user-configured URLs, such as webhooks, to prevent server-side request
+// forgery.
 //
-// Redirects are not followed, and proxies are not used. The address is checked after the lookup of its name, because a
-// public name may have a private address.
+// Requests follow no redirects and use no proxies. The IP address is checked after DNS resolution, because a public
+// name may resolve to a private address.
 package outbound
 
 import (

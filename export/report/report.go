@@ -1,5 +1,5 @@
-// Package report describes export targets: their state, what a verification found, and
-// what an administrator may decide. It imports no database driver.
+// Package report defines the types that describe export targets: their status, verification results, and the actions
+// available to an administrator. It imports no database driver.
 package report
 
 import (

@@ -1,10 +1,10 @@
-// Package webhook posts committed events to other programs: each event of the types that a hook wants is sent to its
-// URL, signed, at least once.
+// Package webhook delivers committed events to external HTTP endpoints. Each event of a type that a hook subscribes
+// to is signed and posted to the hook's URL at least once.
 //
-// Hooks are configured on each node in the same way. The leader delivers. The progress of a hook is a replicated mark,
-// like that of an export, from which another leader continues.
+// All nodes must have the same hook configuration, but only the leader delivers. As with SQL exports, a replicated
+// mark records each hook's progress, and a new leader resumes from that mark.
 //
-// # A delivery
+// # Request format
 //
 //	POST /hook HTTP/1.1
 //	Content-Type: application/json
@@ -16,29 +16,30 @@
 //	Webhook-Timestamp: 1795388294
 //	Webhook-Signature: v1,<HMAC-SHA256 of id, ".", timestamp, ".", body, in base64>
 //
-// The last three headers are those of Standard Webhooks. The older signature stays for the receivers that check it.
-// The body is the event as in GET /logs. Any status 2xx confirms it.
+// The last three headers follow the Standard Webhooks specification. X-Hadir-Signature is kept for existing
+// receivers. The body is the event in the format of GET /logs. Any 2xx status acknowledges it.
 //
 // # Failures
 //
-//   - No answer within ten seconds, or 408, 425, 429, 502, 503 and 504: the endpoint is unavailable. The same event is
-//     retried, with pauses of up to a minute.
-//   - Any other status is about this event. After three of them the event becomes a job, which retries it and then waits
-//     for a person (GET /queue), and the next event follows. The audit trail records it.
-//   - The leader changes: events after the last mark are delivered again. Receivers detect that by the id.
-//   - The history is restored: a hook continues from the mark in the backup. Jobs from before are dropped: their seq
-//     belongs to another event now. A restored copy delivers nothing until it is confirmed.
+//   - If the endpoint does not respond within ten seconds, or returns 408, 425, 429, 502, 503 or 504, it is
+//     considered unavailable. The same event is retried with a backoff of up to a minute.
+//   - Any other status rejects only this event. After three rejections, the event is handed to a background job, and
+//     delivery continues with the next event. The job retries the event, and then waits for an administrator (GET
+//     /queue). The audit log records this.
+//   - After a leader change, the events after the last mark are delivered again. Receivers deduplicate them by id.
+//   - After a restore, a hook resumes from the mark in the backup. Earlier jobs are dropped, because their sequence
+//     numbers now refer to other events. A restored copy delivers nothing until an administrator confirms it.
 //
 // # Invariants
 //
-//   - The mark passes an event only when it was delivered, has become a job, or is not wanted.
-//   - Events are delivered in their order, except those that have become jobs.
-//   - Redirects are not followed, proxies not used, and 64 KiB of an answer are read at most. Only hooks marked as private
-//     connect to addresses that are not public.
-//   - Audit events of this package are never delivered, because each would cause another one.
+//   - The mark advances past an event only if the event was delivered, handed to a job, or filtered out.
+//   - Events are delivered in order, except for events that were handed to jobs.
+//   - Requests follow no redirects and use no proxies, and at most 64 KiB of a response is read. Only hooks marked as
+//     private may connect to non-public addresses.
+//   - This package's own audit events are never delivered, because each failed delivery would create another event.
 //
 // # Trade-offs
 //
-//   - A new hook begins with the next event, not with the first.
-//   - One delivery at a time for each hook: order is more important than throughput.
+//   - A new hook starts with the next event, and receives no history.
+//   - Each hook delivers one event at a time, which favors order over throughput.
 package webhook

@@ -1,25 +1,27 @@
-// Package auth finds the caller of an HTTP request: sign-in, cookies, tickets and limits. Package access has the
-// rights, and the commands that list and end sessions.
+// Package auth authenticates HTTP requests. It handles sign-in, cookies, tickets and rate limits. Package access
+// defines permissions, and lists and revokes sessions.
 //
 // # Invariants
 //
-//   - Each route is one row of the route table, with who may use it (access.Access). That is
-//     checked before the handler runs, and again in the read transaction that returns
-//     data about a person (access.Scope), because rights may change in between.
-//   - Signing in needs no quorum: everything is read from this node's state. Before a node with a leader refuses a
-//     password, a token or a serial number, it catches up once.
-//   - Failed sign-ins limit only their own source, and there only the accounts that they name.
-//   - The listener decides which routes and accounts are open (web.Request.IsOutside). The exposure decides the limits
-//     on wrong passwords and digits, and whether a guessable password counts (home.MayBeStranger).
+//   - Each route is a row in the route table, and declares who may use it ([access.Access]). Permissions are checked
+//     before the handler runs. Because they may change in the meantime, they are checked again in the read
+//     transaction that returns personal data ([access.Scope]).
+//   - Signing in reads only the local state, so it works without a quorum. Before rejecting a password, a token or a
+//     serial number, a node that has a leader catches up once. For example, a password that was just set through
+//     another node works immediately.
+//   - Failed sign-ins throttle only the source that sent them, and only for the accounts that it tried.
+//   - The listener that received a request determines which routes and accounts are available
+//     (web.Request.IsOutside). The server's exposure to the internet determines the limits on wrong passwords and
+//     phone number digits, and whether a guessable password is accepted ([home.MayBeStranger]).
 //   - Passwords, tokens and keys are never logged.
 //
 // # Trade-offs
 //
-//   - Only the pages insist that a temporary or guessable password is changed. To refuse API requests would protect
-//     nothing: every holder of the password can change it.
-//   - A new browser looks like an attacker at the same address. Guessing is therefore slowed down for each account,
-//     and an address is never blocked as a whole.
-//   - Each node counts for itself, so three nodes allow three times as much.
-//   - A pairing code is short enough to guess, so each node limits all attempts together. A
-//     flood of attempts can therefore delay a pairing, but never a sign-in.
+//   - Only the web pages force a user to change a temporary or guessable password. Rejecting API requests would add
+//     no protection, because any client that knows the password can change it.
+//   - A new browser cannot be distinguished from an attacker at the same IP address. Password guessing is therefore
+//     throttled per account, and an address is never blocked entirely.
+//   - Rate limits are per node, so three nodes allow three times as many attempts.
+//   - A pairing code is short enough to guess, so each node applies one limit to all pairing attempts. A flood of
+//     attempts can delay a pairing, but never a sign-in.
 package auth

@@ -1,9 +1,8 @@
-// Package journal records the requests that a node refused, failed sign-ins and repeated
-// decisions.
+// Package journal records a node's rejected requests, failed sign-ins and replayed decisions.
 //
-// None of them is an event: raft would replicate the requests of every stranger. Each node
-// has its own journal, bounded in rate and size. A crash may lose the last half second, and the
-// last hour of the counts from outside.
+// These entries are not events, because any untrusted client could then make Raft replicate data. Each node keeps its
+// own journal, which is limited in write rate and size. A crash may lose the last half second of entries, and the
+// last hour of the counts of external requests.
 package journal
 
 import (

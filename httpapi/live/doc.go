@@ -1,7 +1,6 @@
-// Package live sends what changes to the clients of the stream.
+// Package live publishes live status updates to WebSocket clients.
 //
-// Package stream serves the connections. This package feeds its topics: the state of the
-// cluster, who is connected, the numbers of the day and of the queues, and the progress of
-// check-ins and jobs. Nodes publish their part of it to each other, so every node can
-// show all of it. What a topic shows is also what the JSON API returns, from the same types.
+// Package stream manages the connections, and this package supplies the topics: the cluster state, the connected
+// users, today's totals, queue sizes, and the progress of check-ins and jobs. Nodes exchange their local data, so any
+// node can serve the cluster-wide view. The topics and the JSON API return the same data, using the same types.
 package live

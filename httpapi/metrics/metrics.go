@@ -1,4 +1,4 @@
-// Package metrics holds the measurements of a node for Prometheus.
+// Package metrics defines a node's Prometheus metrics.
 package metrics
 
 import (

@@ -1,17 +1,20 @@
-// Package openapi holds the description of the HTTP API, an OpenAPI 3.1 document.
+// Package openapi provides the OpenAPI 3.1 description of the HTTP API.
 //
-// openapi.yaml is written by hand. The tests in tests/http check every response
-// that they receive against it, and the route table against its paths.
+// The file openapi.yaml is maintained by hand. The tests in tests/http validate every response against it, and
+// compare its paths with the route table.
 //
-// Only schemas that no response uses have "additionalProperties: false", because later releases add fields to
-// responses. An open object can match several alternatives, so a choice between objects is an anyOf.
+// Later releases may add fields to responses, so "additionalProperties: false" appears only in schemas that no
+// response uses. An object that allows extra fields can match several schemas, so alternatives use anyOf.
 //
-// Two keys are extensions. x-access lists the roles that may use an operation, and whose
-// data they reach: own, group or all, or allowed if it is not about other people.
-// x-problems lists the problem codes that are particular to the operation. Those of the
-// response Problem may come from any operation.
+// The document uses two extensions:
 //
-// A field with a language has "enum: [id, en]". The served description lists each language of ui/texts there.
+//   - x-access lists the roles that may use an operation, and whose data each role may access: "own", "group" or
+//     "all". The value is "allowed" if the operation does not concern other people.
+//   - x-problems lists the problem codes that are specific to an operation. Any operation may also return the codes
+//     of the shared Problem response.
+//
+// Language fields are declared as "enum: [id, en]". The served document replaces this list with all languages in
+// ui/texts.
 package openapi
 
 import (

@@ -1,5 +1,5 @@
-// Package rest serves the JSON API that openapi.yaml describes: it decodes requests, calls
-// the packages of school, and encodes responses.
+// Package rest implements the JSON API that openapi.yaml describes. Its handlers decode requests, call the packages
+// under school, and encode responses.
 package rest
 
 import (

@@ -1,5 +1,5 @@
-// Package selfcheck has both ends of the request that a school sends to its own public address. Package home judges
-// the response.
+// Package selfcheck tests a school's public URL by sending a request to it. It implements both the client and the
+// handler of that request. Package home evaluates the response.
 package selfcheck
 
 import (

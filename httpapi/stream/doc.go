@@ -1,29 +1,29 @@
-// Package stream sends stored events, and the state of other topics, to the clients of a node.
+// Package stream pushes stored events and topic updates to a node's WebSocket clients.
 //
-// Events are numbered without gaps, and a connection is a cursor over them. The newest events are
-// kept in memory once, encoded as WebSocket frames, and all clients are served from these bytes.
-// One write sends everything between a cursor and the newest event, so writes get larger under
-// load. A cursor older than the memory reads from the store until it has caught up. A commit only
-// sends a signal; a goroutine of this package reads the events and wakes the clients. Without clients
-// it reads nothing, and the next one starts after the events of that time were read.
+// Events are numbered without gaps, and each connection keeps a cursor into that sequence. Recent events are encoded
+// as WebSocket frames once, in a buffer that all clients share. A single write sends everything from a cursor to the
+// newest event, so writes become larger under load. A client whose cursor is older than the buffer reads from the
+// store until it catches up.
 //
-// The package is independent of HTTP, sessions and the cluster. The caller provides the events,
-// the audience of each client, and the state of the other topics.
+// A commit only signals a goroutine in this package, which reads the new events and wakes the clients. The goroutine
+// reads nothing while no client is connected. It catches up before the next client starts.
+//
+// The package is independent of HTTP, sessions and the cluster. The caller supplies the events, what each client may
+// see, and the state of the other topics.
 //
 // # Invariants
 //
-//   - A subscriber who sees everything gets exactly after+1, after+2, …. If the node cannot send
-//     these, it resets the position or closes the connection (4010).
-//   - mark{n} is sent to a filtered subscriber after every event up to n that it may see.
-//   - An event is filtered by rights at least as new as itself: a client that loses a right by
-//     event n gets no event after n because of it.
-//   - Events are never skipped for a slow client: it is closed (4008) and resumes.
-//   - Every write ends at the end of a frame, and all frames, control frames too, go through the
-//     one writer of their connection.
+//   - An unfiltered subscriber that resumes after event n receives exactly n+1, n+2, and so on. If the node cannot
+//     send these events, it resets the position or closes the connection with code 4010.
+//   - A filtered subscriber receives mark{n} only after all events up to n that it may see.
+//   - An event is filtered by permissions that are at least as recent as the event. For example, if event 100 revokes
+//     a permission, that permission gives the client no access to event 101.
+//   - Events are never skipped for a slow client. Its connection is closed with code 4008, and the client resumes.
+//   - Every write ends at a frame boundary. All frames, including control frames, pass through the connection's
+//     single writer.
 //
 // # Trade-offs
 //
-//   - A connection costs one goroutine, which reads. The writing one runs only while there is
-//     something to write.
+//   - An idle connection costs one goroutine, its reader. The writer goroutine runs only while there is data to send.
 //   - Events are not compressed, so that all clients can share the same bytes.
 package stream

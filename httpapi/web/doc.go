@@ -1,12 +1,12 @@
-// Package web reads HTTP requests and writes their responses.
+// Package web reads HTTP requests and writes responses.
 //
-// It knows neither callers nor the state of the cluster. Package auth adds the caller,
-// and the packages above it the handlers.
+// It is independent of authentication and of the cluster state. Package auth identifies the caller, and the higher
+// layers provide the handlers.
 //
 // # Invariants
 //
-//   - Each error becomes a status in one place, problem.Of.
-//   - Every response has X-Request-Id, X-Hadir-Node and X-Hadir-Index, and every error
-//     response of the API is a problem document (RFC 9457).
-//   - Bodies have a size limit, a deadline and one media type.
+//   - [problem.Of] is the only place that maps errors to HTTP statuses.
+//   - Every response includes the headers X-Request-Id, X-Hadir-Node and X-Hadir-Index. Every API error is a problem
+//     document (RFC 9457).
+//   - Every request body is subject to a size limit and a deadline, and must be of the expected media type.
 package web

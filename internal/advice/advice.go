@@ -1,5 +1,5 @@
-// Package advice has the remedies that end the errors of several packages. Each is right for the only server of a
-// school, too: a node with damaged files cannot know whether it has peers.
+// Package advice defines the recovery instructions that several packages append to their errors. Each instruction is
+// also valid for a single-server school, because a node with corrupt files cannot determine whether it has peers.
 package advice
 
 const (

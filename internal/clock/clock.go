@@ -1,5 +1,5 @@
-// Package clock is the source of time that hadir's packages are given, so that tests and
-// simulations can move it.
+// Package clock defines the time source that is injected into hadir's packages, so that tests and simulations can
+// control time.
 package clock
 
 import (

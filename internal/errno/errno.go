@@ -1,5 +1,5 @@
-// Package errno names the errors of the operating system that hadir acts on. Use it instead of package syscall, whose
-// constants compile for Windows but match no error there.
+// Package errno defines portable names for the operating system errors that hadir handles. Use it instead of package
+// syscall, whose constants compile on Windows but never match an error there.
 package errno
 
 // Errors for errors.Is.

@@ -1,4 +1,4 @@
-// Package fsync makes files and changes of directories durable.
+// Package fsync flushes files and directory changes to disk, so that they survive a crash.
 package fsync
 
 import (

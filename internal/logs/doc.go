@@ -1,10 +1,15 @@
-// Package logs writes hadir's log in two formats.
+// Package logs writes hadir's log as text or as JSON.
 //
-// Text is for people: time, level, message, then key=value, one line for each record, with colours on a
-// terminal. JSON is for log collectors and comes from log/slog. Both escape their values, so that input
-// from outside cannot forge a line.
+// The text format is for people. Each record is one line with the time, level, message and key=value pairs, in color
+// on a terminal. The JSON format is for log collectors, and is produced by log/slog. Both formats escape values, so
+// untrusted input cannot forge a log line.
 //
-// Levels: error, a person has to act; warn, a problem that ends by itself or that the cluster
-// tolerates; info, what changed; debug, details for troubleshooting. From info on, the same line is
-// written at most once a minute.
+// The levels are:
+//
+//	error  an operator must act
+//	warn   a problem that resolves itself, or that the cluster tolerates
+//	info   a change of state
+//	debug  details for troubleshooting
+//
+// At level info and above, identical lines are written at most once a minute.
 package logs

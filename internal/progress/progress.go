@@ -1,5 +1,5 @@
-// Package progress shows the progress of a long operation: a bar on a terminal, and otherwise a line
-// every few seconds, for logs and mails.
+// Package progress displays the progress of a long operation. On a terminal, it draws a progress bar. Otherwise it
+// prints a line every few seconds, which suits logs and email.
 package progress
 
 import (

@@ -1,7 +1,7 @@
-// Package release lists the releases of hadir, and names the version of the running program.
+// Package release lists hadir's releases, and reports the version of the running binary.
 //
-// Two promises hold for every release in the list: a program that was written against it works with all later
-// versions, and what it has stored opens whole in all later versions. tests/compat/promises checks both.
+// Every listed release carries two compatibility guarantees: a client written for it works with all later versions,
+// and all later versions can read all data that it stored. The tests in tests/compat/promises verify both.
 package release
 
 // Release is a released commit with the formats that its program writes.

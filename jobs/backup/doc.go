@@ -1,17 +1,18 @@
-// Package backup makes the nightly backups of a node, and keeps them in a folder.
+// Package backup creates a node's nightly backups, and manages the folder that stores them.
 //
-// Every node writes its own files from its own state, also without a leader. So the loss of one machine leaves the
-// files of the others, and a folder is a setting of one machine, which is stored in its data directory.
+// Every node backs up its own state, even without a leader, so losing one machine leaves the other machines' backups
+// intact. The folder is therefore a per-machine setting, stored in the node's data directory.
 //
 // # Invariants
 //
-//   - A file gets its name after it was synced, read back, and checked as a restore checks it. Before that it ends
-//     in .part. It is called good after it was synced under that name, too.
-//   - A node reads and deletes only regular files whose names have its own name and its cluster's id.
-//   - Old files are deleted only after a new one has its name, and the new one always stays. But if a disk lacks
-//     room for the new one, the oldest go first: never the Latest good ones, and only if the new one then fits.
-//   - A chosen folder has a random mark, and is created only when it is chosen. The empty mount point of an
-//     unplugged disk lacks the mark, and so receives no backup.
-//   - Unencrypted data stays in the data directory.
-//   - A backup stops before the disk of the data directory has less room than the node needs.
+//   - A backup is written with the suffix .part. It is renamed only after it has been synced, read back, and
+//     validated as for a restore. It counts as good only after it has also been synced under its final name.
+//   - A node reads and deletes only regular files whose names contain its node name and its cluster id.
+//   - Old backups are deleted only after the new backup has its final name, and the new backup is always kept. As an
+//     exception, if the disk is too full for the new backup, the oldest backups are deleted first, provided that this
+//     frees enough space. The [Latest] most recent good backups are never deleted for that purpose.
+//   - A custom folder is created only when it is selected, and receives a random marker. If its disk is unplugged,
+//     the empty mount point lacks the marker, so no backup is written there.
+//   - Unencrypted data never leaves the data directory.
+//   - A backup is aborted before it uses up the free space that the node needs on its data disk.
 package backup

@@ -1,14 +1,15 @@
-// Package choices stores what /setup or hadir join chose for this machine, so that hadir serve needs no flags.
+// Package choices stores the configuration that /setup or hadir join selected for this machine, so that hadir serve
+// can start without flags.
 //
 // # Files
 //
-// They are in the data directory, have mode 0600, and are written completely or not at all.
+// These files in the data directory are written atomically, with mode 0600:
 //
-//	setup.json    the [Pass], while the machine waits for its setup
+//	setup.json    the Pass, while the machine awaits setup
 //	cluster.key   the cluster key, in the format of --cluster-key-file
-//	choices.json  the [Choices]
+//	choices.json  the Choices
 //
-// [Create] writes choices.json after the key: a crash before that leaves a machine that still waits for its setup.
+// [Create] writes choices.json after the key. If the machine crashes between the two writes, it still awaits setup.
 package choices
 
 import (

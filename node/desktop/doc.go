@@ -1,8 +1,9 @@
-// Package desktop runs a node on Windows: in the window of a double click, or as a service.
+// Package desktop runs a node on Windows, either in a console window after a double click, or as a service.
 //
-// Both use [DataDir], so the service continues the school that a double click has set up. Both hold [Lock], so a second
-// double click only opens the browser.
+// Both modes use [DataDir], so the service takes over a school that was set up in a window. Both hold [Lock], so a
+// second double click only opens the browser.
 //
-// A node that halts must end at once, and its last line must stay readable. So a window runs the node as a child
-// process, and the service writes a file. Windows restarts a service whose process ends without a report.
+// A node that halts must exit immediately, but its last message must remain readable. The window therefore runs the
+// node as a child process, and the service logs to a file. Windows restarts the service if its process exits without
+// reporting that it has stopped.
 package desktop

@@ -1,20 +1,24 @@
-// Package host runs many schools on one machine: a process of the template hadir@.service for each, behind one nginx.
-// It has no daemon. Its functions write files, call systemctl, nginx and rclone, and ask the schools through package
-// local.
+// Package host runs many schools on one machine. Each school is an instance of the systemd template hadir@.service,
+// behind a shared nginx.
+//
+// There is no management daemon. The functions in this package write files, run systemctl, nginx and rclone, and
+// communicate with the schools through package local.
 //
 // # Files
 //
-//	/etc/hadir/host.json                  the [Settings]
-//	/etc/hadir/host.env                   the same for the template
-//	/etc/hadir/operator.key               seals the keys of the schools in the copies
-//	/etc/hadir/claim                      this host's claim to the remote: TERM-ID
-//	/etc/hadir/replaced                   why this host has stopped its schools; absent on a host in use
-//	/etc/hadir/schools/NAME.env           the operator's own flags for one school; optional
-//	/var/lib/hadir-host/schools/NAME/     the list of schools: a link to the program, and the last copy's result
-//	/var/lib/hadir-host/programs/         the programs that schools run
-//	/var/lib/private/hadir-schools/NAME/  the data directory, which systemd hands to the school's own user
+// The host copies backups to off-site storage, an rclone remote. A claim records which host may write to the remote.
 //
-// The remote of rclone has:
+//	/etc/hadir/host.json                  the Settings
+//	/etc/hadir/host.env                   the same settings, for the systemd template
+//	/etc/hadir/operator.key               encrypts the schools' keys in the off-site copies
+//	/etc/hadir/claim                      this host's claim to the remote, as TERM-ID
+//	/etc/hadir/replaced                   why this host has stopped its schools; absent on an active host
+//	/etc/hadir/schools/NAME.env           the operator's optional flags for one school
+//	/var/lib/hadir-host/schools/NAME/     registers a school: a link to its binary, and the last copy's result
+//	/var/lib/hadir-host/programs/         the binaries that the schools run
+//	/var/lib/private/hadir-schools/NAME/  the data directory, which systemd assigns to the school's own user
+//
+// The remote contains the following files. The suffix .sealed marks an encrypted and authenticated file.
 //
 //	host.sealed                           the Settings
 //	claims/TERM-ID                        a host's claim; the highest one owns the remote
@@ -26,14 +30,15 @@
 //
 // # Invariants
 //
-//   - A host checks its claim before each change of the remote. rclone has no conditional write, so one change may
-//     overlap a takeover. The owner's next copy names its own backup as the newest again.
-//   - A host stops its schools only for the authentic claim of a later restore, and never for an error.
-//   - A copy is complete when its sealed file exists. That file is written last, and belongs to one backup. So a school
-//     that has lost its data, or has a new key, leaves its older copies readable.
-//   - Copies are deleted only after a newer one of the same school is complete.
-//   - No function deletes the data of a school. [Host.Remove] and [Host.Restore] move it aside.
-//   - Each function may be repeated after an interruption, and then does what is left.
-//   - A school's process may write anything into its data directory. So a file that is copied from there is opened
-//     without following links out of that directory.
+//   - A host verifies its claim before each change to the remote. Because rclone lacks conditional writes, one change
+//     may still race with a takeover. The new owner's next copy marks its own backup as the newest again.
+//   - A host stops its schools only when it finds an authentic claim from a later restore, and never because of an
+//     error. For example, the schools keep running while the remote is unreachable.
+//   - A copy is complete once its .sealed file exists. That file is written last, and belongs to a single backup.
+//     Older copies therefore remain readable after a school loses its data or changes its key.
+//   - A copy is deleted only after a newer copy of the same school is complete.
+//   - A school's data is never deleted. [Host.Remove] and [Host.Restore] move it aside.
+//   - Every operation can be rerun after an interruption, and then completes the remaining steps.
+//   - A school's process can write anything into its data directory. When the host copies a file from there, it never
+//     follows links that lead outside the directory.
 package host

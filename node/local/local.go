@@ -1,8 +1,9 @@
-// Package local lets the owner of a node's data directory act without signing in: set a password, read the verdict,
-// make a backup, and answer questions about the clock. That owner can read all secrets of the cluster already.
+// Package local lets the owner of a node's data directory administer the node without signing in. The owner can set a
+// password, read the health status, create a backup, and resolve clock problems. This grants no new privileges,
+// because the owner can already read all of the cluster's secrets.
 //
-// The node listens on a loopback port, and writes its address and a random token to a file of mode 0600. A Unix socket
-// would limit the length of the directory's path, and break programs that copy the directory.
+// The node listens on a loopback port, and writes the address and a random token to a file with mode 0600. It avoids
+// a Unix socket, which would limit the length of the directory's path and break tools that copy the directory.
 package local
 
 import (

@@ -1,12 +1,12 @@
-// Package sample has the school of the demo. The names are made up. The email addresses end in .example, which cannot
-// be registered.
+// Package sample generates the demo's sample school. All names are fictional, and all email addresses use the
+// reserved domain .example.
 //
-// The demo writes a [School] to a file. The first leader reads it, and proposes its [School.Commands].
+// The demo writes a [School] to a file. The first leader reads the file, and proposes [School.Commands].
 //
 // # Invariants
 //
-//   - The history consists of ordinary commands with past times, in their order. The state machine decides them by the
-//     usual rules, and refuses none.
-//   - What a person did on a day depends only on person and day, so another leader can continue the setup.
-//   - At any time of any day, a pupil outside the last year who checks in at once is on time.
+//   - The history consists of ordinary commands with past timestamps, in chronological order. The state machine
+//     applies its usual rules, and accepts all of them.
+//   - A person's attendance on a day is a function of the person and the day, so a new leader can resume the setup.
+//   - Whenever the demo starts, a pupil who checks in immediately is on time, unless the pupil is in the final year.
 package sample

@@ -1,33 +1,35 @@
-// Package serve runs one node. It uses the real clock, the real random source and the exit of the
-// process; the packages below receive them.
+// Package serve assembles and runs one node. It injects the real clock, the real random source and the process's exit
+// function into the lower layers.
 //
-// # Start
+// # Startup
 //
-//  1. Everything that can be wrong is checked before anything is changed: options, key file, time zone,
-//     administrator, certificate. Wrong usage exits with code 2.
-//  2. The HTTP and debug addresses are bound, so that a taken port is reported before the data directory
-//     is created. From here on, browsers and /readyz get the answer "starting". Other requests wait.
-//  3. cluster.Start opens the data directory and starts peer RPC, gossip and raft.
-//  4. The node takes the requests: /healthz and the cluster page work while the node waits for the others, and
-//     /readyz reports when it can decide.
+//  1. The options, key file, time zone, administrator account and certificate are validated before anything is
+//     changed. Invalid usage exits with code 2.
+//  2. The HTTP and debug listeners are bound, so a port conflict is reported before the data directory is created.
+//     Browsers and /readyz now receive a "starting" response, and other requests wait.
+//  3. [cluster.Start] opens the data directory, and starts peer RPC, gossip and Raft.
+//  4. The node begins to serve requests. /healthz and the cluster page work while it waits for its peers, and /readyz
+//     reports when it can get check-ins decided.
 //
 // # Shutdown
 //
-// A shutdown on SIGTERM or SIGINT takes three seconds at most. A second signal ends the process at once.
+// SIGTERM or SIGINT starts a graceful shutdown, which takes at most three seconds. A second signal terminates the
+// process immediately.
 //
-//  1. /readyz fails, new connections are refused, and stream clients are told to reconnect to another
-//     node (close code 4001).
-//  2. Current requests have half of the time to finish. The journal of refused requests is written.
-//     Exports finish their batch, or are interrupted and rolled back. Jobs, webhooks and the queue stop;
-//     undecided check-ins stay on the disk, and the next leader delivers the remaining webhooks.
-//  3. cluster.Node.Shutdown transfers leadership and closes the files.
-//  4. The exit code is 0, or 1 with an error if the time was not enough. All files are crash-safe.
+//  1. /readyz fails, and new connections are refused. Stream clients receive close code 4001, which asks them to
+//     reconnect to another node.
+//  2. In-flight requests get half of the time to finish. The journal of rejected requests is flushed. Exports finish
+//     their batch, or are interrupted and rolled back. Jobs, webhooks and the queue stop. Undecided check-ins remain
+//     on disk, and the next leader delivers the remaining webhooks.
+//  3. [cluster.Node.Shutdown] transfers leadership and closes the files.
+//  4. The process exits with code 0, or with code 1 and an error if the shutdown timed out. All files are crash-safe
+//     in either case.
 //
-// HTTP stops before the cluster, because current requests still need decisions. A leader that transferred
-// leadership first would send them to another node.
+// HTTP stops before the cluster, because in-flight requests still need decisions. A leader that transferred
+// leadership first would have to forward them to another node.
 //
 // # Halt
 //
-// A node whose disk, log or state cannot be trusted prints one line on standard error and exits with code
-// 1 at once. It flushes nothing: the next start recovers from exactly that.
+// If a node cannot trust its disk, log or state, it prints one line on standard error and exits immediately with code
+// 1. It flushes nothing, and the next start recovers as it would after a crash.
 package serve

@@ -1,21 +1,25 @@
-// Package setup is the small server that runs before a node has data. It asks what the machine is for, stores the
-// answer with package choices, and hands its port to the node. [Starting] answers there while a node opens its files.
+// Package setup serves the first-run setup pages of a node that has no data yet. It asks how the machine will be
+// used, saves the answer with package choices, and hands its listener to the node. [Starting] responds on that
+// listener while the node opens its files.
 //
-// # Ways
+// # Setup modes
 //
-// The first page lists the ways of [ways]. Each is a handler of /setup/NAME in its own file. It gets only requests that
-// hold the link and come from these pages, reads its form, and ends with [Server.propose] and [Server.finish].
+// The first page offers the modes that the variable ways lists. Each mode is a handler for /setup/NAME in its own
+// file. A handler receives only requests that carry the secret of the setup link and originate from the setup pages.
+// It reads its form, and then calls Server.propose and Server.finish.
 //
 // # Invariants
 //
-//   - Only the holder of the link sees a form or changes anything. The secret has 130 bits. The first request moves it
-//     from the URL into a cookie.
-//   - A setup ends once. Of two browsers, the second learns that it came too late.
-//   - After a crash at any point, the next start runs the setup with the same link, or the node with all choices.
-//   - The port stays open until the node serves it, so the last page appears when the node is up. [Welcome] serves it.
+//   - Viewing a form or changing anything requires the setup link, which contains a 130-bit secret. The first request
+//     moves the secret from the URL into a cookie.
+//   - Setup completes only once. If two browsers submit it, the second is informed that setup has already finished.
+//   - After a crash at any point, the next start either resumes setup with the same link, or runs the node with its
+//     complete configuration.
+//   - The listener stays open during the handover, so the final page appears as soon as the node is running.
+//     [Welcome] serves that page.
 //
 // # Trade-offs
 //
-// The setup speaks plain HTTP. A certificate that no browser knows would begin the installation with a warning, and
-// would not prove more than the link does. Behind a proxy with HTTPS, the link leads there: see [Front].
+// Setup uses plain HTTP. An untrusted certificate would start the installation with a browser warning, and would
+// prove no more than the link does. Behind an HTTPS proxy, the link points to the proxy; see [Front].
 package setup

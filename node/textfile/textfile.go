@@ -1,7 +1,7 @@
-// Package textfile reads the small files that flags name, as editors and shells save them: with a byte order mark, in
-// UTF-16, and with any line ends.
+// Package textfile reads small text files that are named by flags. It accepts the variations that editors and shells
+// produce: a byte order mark, UTF-16, and any line endings.
 //
-// Errors never quote a file, because most hold a secret.
+// Errors never include a file's content, because most of these files contain secrets.
 package textfile
 
 import (

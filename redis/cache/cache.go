@@ -1,12 +1,10 @@
-// Package cache shares files of records between nodes through Redis.
+// Package cache stores downloads of attendance records in Redis, so that nodes can share them.
 //
-// A request never waits long for Redis: Get returns within 100 ms, and results are stored in the
-// background.
+// A slow Redis barely delays a request: Get returns within 100 ms, and values are stored in the background.
 //
-// The caller derives each key from everything that the result depends on, so a hit is never out of
-// date. Values are sealed in Redis: they hold personal data, and a value written by another program
-// must not be served. A value has at most 4 MiB and lives for a minute; a node stores at most 16 MiB
-// in each minute.
+// The caller derives each key from all inputs of the result, so a cache hit is never stale. Values are encrypted and
+// authenticated, because they contain personal data, and because a value written by another Redis client must never
+// be served. A value is limited to 4 MiB, and expires after a minute. Each node stores at most 16 MiB per minute.
 package cache
 
 import (

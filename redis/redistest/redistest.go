@@ -1,4 +1,4 @@
-// Package redistest starts a Redis for a test, if it is installed.
+// Package redistest starts a Redis server for a test, provided that Redis is installed.
 package redistest
 
 import (

@@ -1,5 +1,5 @@
-// Package sealed encrypts and authenticates a cluster's data in Redis: AES-256-GCM with keys derived from the
-// cluster's, for one cluster and one use.
+// Package sealed encrypts and authenticates the data that a cluster stores in Redis. It uses AES-256-GCM with keys
+// derived from the cluster key, and binds the data to one cluster and one purpose.
 package sealed
 
 import (

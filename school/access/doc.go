@@ -1,40 +1,43 @@
-// Package access decides who a caller is and what they may do.
+// Package access determines who a caller is and what the caller may do.
 //
-// A [Caller] is the only way from a use case to the cluster. It reads through a [Scope], which has its rights in that
-// state, and it names itself in each command that it proposes.
+// A use case accesses the cluster only through a [Caller]. The caller reads through a [Scope], which combines a
+// consistent view of the state with the caller's permissions. Every command that it proposes carries its identity.
 //
-// # Rights
+// # Permissions
 //
-// One table, in rights.go, has the rights of each capacity: whom a caller reaches, on which days, and for which action.
-// A use case names its action and its days, as in [Scope.ToView], and gets a scope with the sum of the rights that fit.
-// A new capacity needs a constant, a row, and a line in Caller.capacities that says to whom it applies.
+// A capacity is a source of permissions, such as front desk duty. The table in rights.go defines the people, days and
+// actions that each capacity covers. A use case states its action and days, as in [Scope.ToView], and receives a
+// scope with the union of the matching permissions. To add a capacity, add a constant, a table row, and a line in
+// Caller.capacities that determines who holds it.
 //
 // # Invariants
 //
-//   - A handler of a route about people that does not consult its scope can neither send
-//     a response nor propose a command.
-//   - Callers are kept in memory until a user, device token, secret or session epoch changes or a session ends,
-//     so a lost right has no effect on any request after the change.
-//   - This node may be behind, so its state alone permits no change other than a check-in. From SenderLevel the
-//     command names the session, and the state machine checks it. Below, a strong read precedes each command. Duties,
-//     groups and actions without a command are checked after a strong read at every level.
-//   - Sees and Need are about people, and follow the lists in effect. Whatever belongs to a day needs DaysOf, which
-//     follows the groups of that day.
-//   - A duty widens a scope only for the days that a handler names (ToView, ToChange). It ends at midnight, or with
-//     the night of its day, by the clock of the node, also without a quorum.
-//   - A caller's reads show the writes that this node has answered, or are stale. A request waits for them once: a
-//     GET before it is admitted, a check-in or an upload never, any other at its first read.
-//   - An API token is its owner to every handler, and each command names it. It opens no page. The state machine
-//     refuses the changes with which it could outlive its revocation, also those of its jobs.
-//   - A guardian is admitted only to the routes of the own child's page. Each read checks the session again, and so
-//     does the state machine.
-//   - A pairing code yields one secret, and authenticates no request itself.
+//   - On a route that concerns people, a handler must consult its scope before it can respond or propose a command.
+//   - Callers are cached until a user, device token, secret or session epoch changes, or a session ends. A revoked
+//     permission therefore applies to no later request.
+//   - The local state may be stale, so it alone authorizes only check-ins. From [attendance.SenderLevel] on, other
+//     commands carry the session, and the state machine validates it. At lower command levels, a strong read precedes
+//     each command. Duties, groups, and actions without a command are always checked after a strong read.
+//   - [Scope.Sees] and [Scope.Need] authorize access to people, based on current memberships. Data about a day
+//     requires [Scope.DaysOf], which uses the memberships of that day. For example, if a pupil moves from 7A to 7B on
+//     Wednesday, the teacher of 7A still sees the days up to Tuesday.
+//   - A duty widens a scope only for the days that a handler passes to ToView or ToChange. It expires at midnight, or
+//     when that day's overnight session ends. Expiry uses the node's clock, and needs no quorum.
+//   - A read either reflects all writes that this node has acknowledged, or is marked as stale. A request waits for
+//     those writes at most once: a GET waits before admission, check-ins and uploads never wait, and other requests
+//     wait at their first read.
+//   - Handlers treat an API token as its owner, and each command records the token. A token cannot open pages. The
+//     state machine rejects changes that would let a token's access outlast its revocation, even from the token's
+//     jobs.
+//   - A guardian may use only the routes of their own child's page. Each read revalidates the session, as does the
+//     state machine.
+//   - A pairing code can be exchanged for one secret. The code itself authenticates no request.
 //
 // # Trade-offs
 //
-//   - Sessions are signed texts that every node can check. Signing out replicates the id of one, and a new epoch
-//     ends all sessions of a user. The list of sessions is filled in the background, and may lack some.
-//   - A device token names no person: its holder may check in everyone in its groups or, with
-//     the scope display, see their counts. That of a kiosk needs a card, and reveals a short name for it. That of a
-//     gate screen reads the screen's key. A token allows nothing else.
+//   - Sessions are signed tokens that any node can verify. Signing out replicates the session's id, and a new session
+//     epoch ends all of a user's sessions. The session list is updated in the background, and may be incomplete.
+//   - A device token identifies no person. Its holder may check in any member of its groups or, with the "display"
+//     scope, view their totals. A kiosk token requires a card, and reveals the cardholder's short name. A gate screen
+//     token reads the screen's key. Device tokens permit nothing else.
 package access

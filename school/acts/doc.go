@@ -1,13 +1,12 @@
-// Package acts turns the events into the rows of the activity log: who did what to whom.
+// Package acts builds the activity log from events. Each row states who did what to whom.
 //
-// An act is what one request or one job has done. It has one or more commands, and a command has its decision and the
-// events that it has caused, such as the observations of a roll. The commands of an act are found by their idempotency
-// keys, so other events may lie between them. An act stands at its newest event, whatever the page is.
+// An act is the work of one request or job, and consists of one or more commands. Each command comprises its decision
+// and the resulting events, such as the observations of a roll call. Commands are grouped by idempotency key, so
+// unrelated events may lie between them. An act is listed at its newest event, regardless of pagination.
 //
-// A sentence states only what the events prove. An event has no former value, so a row shows one only if the earlier
-// event is near enough to be read. People, groups and devices have their present names.
+// A row states only what the events prove. Events do not store previous values, so a row shows a previous value only
+// if the earlier event is close enough to be read. People, groups and devices appear under their current names.
 //
-// The sentences are the texts deed.NAME. NAME is the type of the event, the kind of the fact with its change, or the
-// action of an audit note. {0} is the actor, and {1} the object. The text deed.NAME.own is for an actor who is the
-// object.
+// The sentences are the texts with the key deed.NAME, where NAME is an event type, a fact kind with its change, or an
+// audit action. {0} is the actor, and {1} is the object. If the actor is also the object, deed.NAME.own applies.
 package acts

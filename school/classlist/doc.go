@@ -1,12 +1,12 @@
-// Package classlist decides who belongs to a class or a department in a period, and computes what a backdated change of
-// membership would alter. It only reads the state, and checks no permissions.
+// Package classlist determines who belongs to a class or department in a date range, and computes the impact of
+// backdated membership changes. It only reads the state, and checks no permissions.
 //
-// [Belongs] is the rule for reports, head counts, promotions and a teacher's choice of classes.
+// [Belongs] defines membership for reports, head counts, promotions, and the classes that a teacher can select.
 //
-// A [Draft] collects changes before they are proposed. Its [Impact] names the people whose past school days would
+// A [Draft] collects changes before they are proposed. Its [Impact] lists the people whose past school days would
 // change, and the closed months that contain those days. A page saves a change only after a [Confirmation] covers its
-// impact. The API saves it at once, and reports the closed months.
+// impact. The API saves it immediately, and reports the affected closed months.
 //
-// The state machine does not repeat this check. If a month is closed between the check and the change, its report shows
-// that it differs from its last revision.
+// The state machine does not repeat this check. If a month is closed between the check and the change, its report is
+// marked as differing from its last revision.
 package classlist

@@ -1,12 +1,15 @@
-// Package facts reads and changes the facts of school days for a caller: schedules, assignments, special days, notes,
-// corrections, duties, roll calls, lessons, places and guardians. Each [Kind] has a file with its reader, rights and
-// filters, and a row in kinds.go. The reader takes the bodies of the API, and the [Form] of a page.
-// Observations have no reader: they follow from rolls and lessons.
+// Package facts reads and changes facts on behalf of a caller. Facts are the data stored beside people and check-ins:
+// schedules, assignments, special days, notes, corrections, duties, roll calls, lessons, places and guardians.
+//
+// Each [Kind] is registered in kinds.go, and its own file defines its input reader, permissions and filters. The
+// reader accepts both API request bodies and a page's [Form]. Observations need no reader, because they are derived
+// from roll calls and lessons.
 //
 // # Invariants
 //
-//   - The caller needs the right to a fact both as it was and as it will be.
-//   - The command names the version that was checked. If another change comes first, it is refused.
-//   - A retry gets the first decision, and proposes only revisions that are missing.
-//   - A note or a correction in a closed month needs an administrator and a reason.
+//   - The caller needs permission for both the old and the new version of a fact. For example, moving a note from
+//     Monday to Tuesday requires permission for both days.
+//   - A command carries the version that was checked, and is rejected if the fact has changed since.
+//   - A retry returns the original decision, and proposes only the revisions of closed months that are still missing.
+//   - A note or correction in a closed month requires an administrator and a reason.
 package facts

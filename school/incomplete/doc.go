@@ -1,20 +1,22 @@
-// Package incomplete answers whether check-ins may be missing from what this node shows, and why.
+// Package incomplete reports whether check-ins may be missing from this node's data, and why.
 //
-// A check-in that was answered with "queued" is in no letter until it is decided. Pages, files and responses with
-// letters take the [Doubts] before they read, and report the reasons for the days that they show. The reasons of
-// [Monitor] apply to all days. A pending time correction applies only to the days in the [ShiftIndex].
+// A queued check-in affects no attendance code until it is decided, so a pupil may wrongly appear absent. Code that
+// shows attendance codes therefore obtains the [Doubts] before it reads, and reports the reasons that apply to the
+// days shown. The reasons from [Monitor] apply to all days. A pending time correction applies only to the days in the
+// [ShiftIndex].
 //
 // # Invariants
 //
-//   - An answer asks no other node, no disk and no Redis. It uses what the probes between the nodes have brought.
-//   - A healthy cluster has no reason at any load: it decides check-ins without a queue.
-//   - A reason ends only when this node has applied everything that was decided while it held.
-//   - Only members count. A node that was removed is not away.
+//   - Querying the Monitor involves no network, disk or Redis access. It uses the results of the probes between
+//     nodes.
+//   - A healthy cluster reports no reason under any load, because it decides check-ins without queueing them.
+//   - A reason is cleared only after this node has applied everything that was decided while the reason held.
+//   - Only current members count. A removed node is not reported as unreachable.
 //
 // # Trade-offs
 //
-//   - A node is away or behind after two seconds. The queue of another node is known within a second.
-//   - A node that is away counts even if its queue was empty: it may be cut off, and still take check-ins.
-//   - Redis counts only while it answers, because it is optional.
-//   - Check-ins that a phone, a kiosk or a machine has yet to send are unknown to the cluster.
+//   - An unreachable or lagging node is detected after two seconds. Another node's queue is known within one second.
+//   - An unreachable node counts even if its queue was empty, because a partitioned node may still queue check-ins.
+//   - Redis is optional, so it is considered only while it responds.
+//   - The cluster cannot know about check-ins that a phone, kiosk or attendance machine has not sent yet.
 package incomplete

@@ -1,7 +1,7 @@
-// Package input reads the fields of a JSON object or a form ([Body]) and the parameters of a query ([Query]).
+// Package input parses request input: the fields of a JSON object or form ([Body]), and query parameters ([Query]).
 //
-// Unknown fields and parameters are errors, never ignored. All errors of a request are reported together.
+// Unknown fields and parameters are errors. All errors in a request are reported together.
 //
-// JSON objects are read field by field instead of into structs, because encoding/json ignores case and repeated
-// fields, and stops at the first mistake.
+// JSON is read field by field rather than into structs, because encoding/json ignores case, accepts duplicate fields,
+// and reports only the first error.
 package input

@@ -1,23 +1,25 @@
-// Package lessons lets teachers enter lessons and activities with their attendance. It needs no timetable.
+// Package lessons lets teachers record lessons and activities with their attendance, without a timetable.
 //
-// A pupil's mark in a lesson is a letter, or B for a skipped lesson. A B is sure if the pupil is known to have been at
-// school. A course is what one teacher teaches to one group in one subject; it is derived from the earlier lessons.
+// A pupil's mark in a lesson is an attendance code, or B for a skipped lesson. A B is certain if the pupil is known
+// to have been at school. A course is a combination of teacher, group and subject, and is inferred from earlier
+// lessons.
 //
-// A teacher gets [Suggestions] from the last two school weeks, or picks one of the [Groups]. [NewDraft] and [ReadDraft]
-// fill the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and [OfPupil] returns those
-// of one pupil. The [Bells] only fill forms and show which period runs.
+// A teacher chooses from [Suggestions], which are based on the last two school weeks, or from [Groups]. [NewDraft]
+// and [ReadDraft] fill in the form, and [Save] stores it. [List] and [Find] return lessons with their marks, and
+// [OfPupil] returns one pupil's lessons. The bell times ([Bells]) only prefill forms and identify the current period.
+//
+// A caller that displays marks must also display [access.Caller.Incomplete], as it does for attendance codes.
 //
 // # Invariants
 //
-//   - Lessons are off until the school has bell times. Until then no teacher gains a right.
-//   - A mark is computed at each read, by [attendance.JudgeLesson]. So a late note or check-in repairs it.
-//   - Totals count time, not entries: a pupil has one mark for two teachers in one lesson. See [Counted].
-//   - A substitute's lesson belongs to the course of the teacher whom it names.
-//   - A lesson changes letters only through its observations, which follow each change and go with the lesson. They
-//     overrule no check-in, note or correction, so a subject teacher needs no right to correct.
-//   - A result has the names of pupils and their letters of one day, and the last observation of each. It has no note,
-//     check-in, number or guardian.
-//   - A change names the version that its form has shown, and is refused if another change came first.
-//
-// A caller that shows marks also shows [access.Caller.Incomplete], as it does for letters.
+//   - Lessons, and the permissions that they grant to teachers, are disabled until the school sets bell times.
+//   - [attendance.JudgeLesson] computes marks on every read, so a late note or check-in corrects them.
+//   - Totals count time rather than entries. If two teachers record the same lesson, each pupil counts once; see
+//     [Counted].
+//   - A substitute's lesson belongs to the course of the teacher who was replaced.
+//   - A lesson affects attendance codes only through its observations, which are updated and deleted with it. They
+//     never override a check-in, note or correction, so a subject teacher needs no permission to make corrections.
+//   - Results contain the pupils' names, their attendance codes for one day, and their latest observations. They
+//     expose no notes, check-ins, identifiers or guardians.
+//   - A change carries the version that its form displayed, and is rejected if the lesson has changed since.
 package lessons

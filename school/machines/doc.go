@@ -1,32 +1,34 @@
-// Package machines takes the uploads of attendance machines on the wall. Package zkteco speaks their protocol.
+// Package machines processes uploads from wall-mounted attendance machines. Package zkteco implements their protocol.
 //
-// A machine is a device token whose credential is its serial number. It uploads lines with a PIN and a local time, and
-// repeats them until an upload succeeds. After a restart, old firmware sends everything that is newer than the stored
-// stamp. A machine is asked for its whole memory when it is new, after a restore, and on demand (memory.go).
+// A machine is a device token whose credential is its serial number. It uploads lines, each of which is a check-in
+// with a PIN and a local time, and resends them until an upload succeeds. The server stores the machine's upload
+// cursor, called the stamp. After a restart, old firmware resends everything after the stamp. The server requests a
+// machine's entire memory when the machine is new, after a restore, and on demand (memory.go).
 //
-// # Where a line goes
+// # Handling a line
 //
-//	condition                                                 action
-//	it came ahead of its time, and now comes in its time      check it in; see areReal
-//	it was decided, or is in the bundle                       drop it
-//	its time is unreadable, too old, or in the future         add it to the machine's bundle
-//	it is from an earlier day, and would be a review          add it to the machine's bundle
-//	else                                                      check it in at its own time
+// Doubtful lines are collected in the machine's bundle, where they await an administrator's decision. A job executes
+// that decision, which may correct the times from a wrong clock. The first matching condition applies:
 //
-// A bundle waits for a decision of an administrator, which a job carries out. It may shift the lines of a wrong clock.
+//	condition                                                     action
+//	it first arrived future-dated, and now arrives at that time   check it in; see areReal
+//	it is already decided, or in the bundle                       drop it
+//	its time is unreadable, too old, or in the future             add it to the bundle
+//	it is from an earlier day, and would need a review            add it to the bundle
+//	otherwise                                                     check it in at its own time
 //
 // # Invariants
 //
-//   - An upload succeeds only after each of its lines is decided, in the bundle, or in the outbox on disk.
-//   - An upload ends with its request. The lines that it has stored stay, so a repeated one continues.
-//   - The stamp is stored last, and only while the outbox of this node is empty.
-//   - The idempotency key of a line depends only on machine, PIN and time. So any node may get any line again.
-//     A shift keeps the key, and other leading zeros of the PIN lead to it.
-//   - A request for the memory ends only in the replicated state. So any node may serve any of its steps.
-//   - A decision about a bundle covers only lines that had arrived by the time that it names.
-//   - An unknown machine changes no replicated state. It is remembered in bounded memory.
+//   - An upload succeeds only after every line is decided, in the bundle, or in the on-disk outbox.
+//   - Processing stops when the request ends. Stored lines are kept, so a retry continues from there.
+//   - The stamp is stored last, and only while this node's outbox is empty.
+//   - A line's idempotency key depends only on the machine, PIN and time, so any line can be resent to any node. A
+//     time correction preserves the key, and a PIN with different leading zeros resolves to the same key.
+//   - The progress of a memory request is replicated, so any node can serve any of its steps.
+//   - A decision about a bundle includes a cutoff time, and covers only the lines that had arrived by then.
+//   - An unknown machine changes no replicated state. It is tracked in a bounded in-memory list.
 //
 // # Trade-offs
 //
-//   - Bundles are written and decided in small commands, one at a time, so check-ins pass in between.
+//   - Bundles are written and decided in small sequential commands, so that they do not block live check-ins.
 package machines

@@ -1,9 +1,8 @@
-// Package people lists and changes users, groups and device tokens.
+// Package people manages users, groups and device tokens.
 //
-// Its functions act for a caller and know no HTTP: the JSON API, the pages and background
-// jobs use them alike. Every change goes through the replicated log under an idempotency
-// key, so a repeated request returns the first decision.
+// Its functions act on behalf of a caller and are independent of HTTP, so the API, the pages and background jobs
+// share them. Every change is committed under an idempotency key, so a retry returns the original decision.
 //
-// One command has a maximum size. A larger change is made in steps, of which the last has
-// the request's key: until that is decided, the same request continues where it stopped.
+// A change that exceeds the maximum command size is split into steps, and only the last step uses the request's key.
+// Until that step is decided, a retry resumes where the previous attempt stopped.
 package people

@@ -1,7 +1,7 @@
-// Package problem names what can go wrong for a caller.
+// Package problem defines the errors that are reported to callers.
 //
-// A [Problem] is an error with a stable code, an explanation for people and the fields that are invalid. [Of] finds
-// the problem of any error, and one table has the status and the title of each code.
+// A [Problem] is an error with a stable code, a human-readable explanation and a list of invalid fields. [Of]
+// converts any error to a Problem. A single table maps each code to its HTTP status and title.
 package problem
 
 import (

@@ -1,9 +1,12 @@
-// Package resend relates a form on a teacher's phone to the state after a restore.
+// Package resend reconciles the forms that teachers' phones resend after a restore with the restored state.
 //
-// A phone keeps the roll calls and lessons that a server has confirmed, and sends them again when the epoch changes.
-// The restored state may contain such a form already: see [FindDecision]. It also gives out the ids and event numbers
-// of the lost interval a second time, so an id in the form proves nothing. A user or a group is the same if it is older
-// than the form: see [Origin]. A lesson is the same if the same request has stored it: see [LessonVersion].
+// A phone keeps acknowledged roll calls and lessons, and resends them when the cluster's epoch changes.
+// [FindDecision] detects a form that the restored state already contains.
 //
-// The package only reads, and checks no permissions. The form is then saved like any other.
+// A restored cluster reuses the ids and sequence numbers of the lost interval, so an id in a form may now refer to
+// something else. For example, if user 42 was created after the backup, a different person may become user 42 after
+// the restore. A user or group is considered the same only if it is older than the form; see [Origin]. A lesson is
+// the same only if the same request stored it; see [LessonVersion].
+//
+// The package only reads, and checks no permissions. The caller then saves the form as usual.
 package resend

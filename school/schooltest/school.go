@@ -1,7 +1,7 @@
-// Package schooltest is the fixture for the tests under school: the real state machine and store on one node, without
-// raft, a network or HTTP, and with a clock that the test moves.
+// Package schooltest provides the test fixture for the packages under school. It runs the real state machine and
+// store on one node with a manual clock, and without Raft, a network or HTTP.
 //
-// A test builds its school with commands, and then calls the code under test as one of its people:
+// A test builds its school with commands, and then calls the code under test as one of the users:
 //
 //	s := schooltest.New(t)
 //	s.AddSchedule(0, facts.UsualWeek())
@@ -11,8 +11,8 @@
 //	s.CheckIn(attendance.In, ani)
 //	rolls, err := schooltest.Read(s, teacher, new(register.Rolls).All)
 //
-// [EachFault] fails each read and write of an operation in turn, and [School.Damage] makes stored rows unreadable. For
-// any other failure, a test embeds the School in a type of its own and overrides a method.
+// [EachFault] makes each read and write of an operation fail in turn, and [School.Damage] corrupts stored rows. To
+// inject other failures, embed School in another type and override a method.
 package schooltest
 
 import (

@@ -1,4 +1,4 @@
-// Package settings has the one list of what an administrator chooses for the whole school.
+// Package settings defines the school-wide settings that an administrator can change, in a single list.
 package settings
 
 import (

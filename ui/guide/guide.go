@@ -1,8 +1,8 @@
-// Package guide turns docs/school into the pages below /guide.
+// Package guide renders the Markdown files in docs/school as the pages under /guide.
 //
-// The Markdown files are written to be read in the repository, too, so their links name files and the anchors that
-// GitHub derives from headings. Here a heading has its English anchor in every language: the nth heading of a
-// translation is the nth of the original. One address therefore leads to the same section for every reader.
+// The files must also be readable in the repository, so their links use file names and GitHub-style heading anchors.
+// On the rendered pages, headings use their English anchors in every language: the nth heading of a translation gets
+// the anchor of the nth English heading. A URL therefore points to the same section for every reader.
 package guide
 
 import (

@@ -1,8 +1,8 @@
-// Package texts has the words of hadir: those of pages, of reports and of the messages to parents.
+// Package texts provides the translated texts of hadir's pages, reports and messages to guardians.
 //
-// A language is one file in this folder, which has its tag as its name, such as en.txt. The head of each file explains
-// the format to the translator. The package imports nothing of ours, so the pages, the API and package school all read
-// the same files.
+// Each language is one file in this directory, named after its language tag, such as en.txt. A comment at the top of
+// each file explains the format to translators. The package imports no other hadir package, so the pages, the API and
+// the packages under school can all use it.
 package texts
 
 import (

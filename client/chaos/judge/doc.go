@@ -1,6 +1,6 @@
-// Package judge compares the responses that clients received with the state of the nodes, after the
-// cluster has recovered. Collect reads the state. Judge only computes: equal evidence gives an
-// equal verdict.
+// Package judge evaluates a chaos run. After the cluster has recovered, it compares the responses that clients
+// received with the state of the nodes. [Collect] reads that state. [Judge] is a pure function: the same evidence
+// always produces the same result.
 //
-// It relies on the documented API only. State that cannot be read is an error, never a silent pass.
+// The package relies only on the documented API. Unreadable state is reported as an error, never as a pass.
 package judge

@@ -1,13 +1,13 @@
-// Package plan makes the schedule of faults of a run. It is deterministic: equal options make equal
-// plans. Every fault of a plan ends before the plan does.
+// Package plan generates the fault schedule of a chaos run. The same options always produce the same plan, and every
+// fault ends before the plan ends.
 //
-// A plan is a sequence of episodes, each in one time slot or a few. All faults of an episode begin
-// at about the same time. After the last of them ends, the cluster has time to elect a leader and
-// to catch up. Nodes have roles, which are assigned when an episode begins: a fault of the leader
-// goes to the node that leads at that time.
+// A plan is a sequence of episodes, each of which occupies one or a few time slots. The faults of an episode begin at
+// about the same time. After its last fault ends, the cluster gets time to elect a leader and catch up. Faults refer
+// to nodes by role, and roles are resolved when the episode begins. For example, a leader fault affects the node that
+// leads at that moment.
 //
-// The fault of a single node among three or more stays until the others have decided a check-in, which may be later
-// than planned. Every plan for such a cluster ends with one.
+// In a cluster of three or more nodes, a single-node fault lasts until the other nodes have decided a check-in, even
+// if that takes longer than planned. Every plan for such a cluster ends with a single-node fault.
 package plan
 
 import (

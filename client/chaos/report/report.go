@@ -1,5 +1,5 @@
-// Package report writes the result of a chaos run: a JSON document, and an HTML page with the
-// timeline. The page has no scripts and loads nothing.
+// Package report writes the result of a chaos run as a JSON document, and as an HTML page with a timeline. The page
+// is self-contained and uses no JavaScript.
 package report
 
 import (

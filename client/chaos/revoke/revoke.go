@@ -1,8 +1,8 @@
-// Package revoke takes rights away and erases people during the faults of a run, and checks on every node that neither
-// comes back.
+// Package revoke tests that revocations and erasures survive faults. During a chaos run, it revokes permissions and
+// erases people. It then verifies on every node that neither the permissions nor the erased data reappear.
 //
-// The people exist before the load, and those to erase are deactivated by then. So no erasure changes an event that
-// the run compares.
+// Its test users are created before the load starts, and the users to be erased are deactivated by then. An erasure
+// therefore never changes an event that the run compares.
 package revoke
 
 import (

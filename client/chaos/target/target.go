@@ -1,12 +1,12 @@
-// Package target injects faults into the nodes of a running hadir demo, or into the containers of a
-// Compose project.
+// Package target injects faults into the nodes of a running hadir demo, or into the containers of a Compose project.
+// Each such node or container is called a part.
 //
 // # Invariants
 //
-//   - A Target touches only parts that ran when it was created, by the name or id that they
-//     had then.
-//   - End of the part, or Heal, undoes every fault, even one that failed half way. Heal may be
-//     called at any time and repeatedly.
+//   - A [Target] affects only the parts that were running when it was created. It addresses them by the names or ids
+//     that they had at that time.
+//   - [Target.End] undoes the faults of one part, and [Target.Heal] undoes the faults of all parts, including faults
+//     whose injection failed halfway. Heal is idempotent, and may be called at any time.
 package target
 
 import (

@@ -1,4 +1,4 @@
-// Package gatewaytest is a gateway on loopback for tests.
+// Package gatewaytest provides a fake messaging gateway on loopback for tests.
 package gatewaytest
 
 import (

@@ -1,11 +1,11 @@
-// Package machinetest simulates an attendance machine with the habits that the vendor's protocols and captured traffic
-// show:
+// Package machinetest simulates an attendance machine for tests. Its behavior follows the vendor's protocols and
+// captured traffic:
 //
-//   - It repeats lines until the response confirms them in the form that its [Firmware] expects.
-//   - It sets its clock by the header Date and the option TimeZone. After a power cut the clock shows 1970.
-//   - It asks for commands, carries out those that it knows, and reports the result.
-//   - It sends an empty Content-Type, and opens a connection for each request.
-//   - Its in and out buttons are often wrong.
+//   - It resends check-ins until a response acknowledges them in the format that its [Firmware] expects.
+//   - It sets its clock from the Date header and the TimeZone option. A power cut resets the clock to 1970.
+//   - It polls for commands, executes the commands that it supports, and reports the results.
+//   - It sends an empty Content-Type, and opens a new connection for each request.
+//   - It often reports the wrong direction (in or out).
 package machinetest
 
 import (

@@ -1,4 +1,4 @@
-// Package clocktest has a clock for tests that does not depend on the real date.
+// Package clocktest provides a test clock that is independent of the real date.
 package clocktest
 
 import (

@@ -1,9 +1,10 @@
-// Package acme orders one certificate from an ACME authority, with certmagic. When to order, and which node does it,
-// is the matter of package https. Nothing of certmagic runs before the first order.
+// Package acme orders a certificate from an ACME certificate authority (CA), using certmagic. Package https decides
+// when to order, and on which node. certmagic is not started until the first order.
 //
-// The account and the open HTTP-01 challenge are in an item, so that any node can order, and any node can answer.
+// The ACME account and the pending HTTP-01 challenge are replicated, so any node can place an order, and any node can
+// answer the challenge.
 //
-// Every request passes a [Guard] first, so a test cannot reach a real authority, DNS provider or resolver.
+// A [Guard] checks every request first, so tests cannot contact a real CA, DNS provider or resolver.
 package acme
 
 import (

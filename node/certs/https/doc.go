@@ -1,26 +1,33 @@
-// Package https provides the certificates of a node that was set up, and moves plain HTTP to HTTPS.
+// Package https manages the TLS certificates of a node that was configured through the setup pages, and redirects
+// HTTP to HTTPS.
 //
-// # The school's own authority
+// # The school's certificate authority
 //
-// The first node creates it as a sealed item, so all nodes have the same one, and a restore brings it back. Each node
-// signs a certificate for its own names and addresses, again when they change or a third of its life is left. It keeps
-// that in its data directory, because a browser remembers an exception for one certificate.
+// The first node creates the certificate authority (CA), and stores it as an encrypted item in the replicated state.
+// All nodes therefore share the CA, and a restore recovers it. Each node issues a certificate for its own names and
+// addresses, and renews it when they change or when a third of its lifetime remains. The node saves the certificate
+// in its data directory, because a browser's security exception applies to one specific certificate.
 //
-// An administrator can replace the authority. Each node finds the new one when it next reads the items. An authority
-// is created or replaced only from [attendance.AuthorityLevel] on, when no node can go back to 0.3.0.
+// An administrator can replace the CA. Each node picks up the new CA when it next reads the items. Creating or
+// replacing a CA requires [attendance.AuthorityLevel], at which no node can roll back to 0.3.0.
 //
-// # A domain
+// # A public domain
 //
-// Its certificate is an item, too, and is served to clients that ask for that name. All other clients get the node's
-// own, so a domain that fails locks no administrator out. A node orders only after it has set [domain.OrderItem] by
-// compare and set. That lock ends by itself, in case the node dies. Failed orders are repeated with growing pauses,
-// which stay within the limits of public authorities. A restored copy orders nothing, and changes no DNS record.
+// The domain's certificate is also a replicated item, and is served to clients that request that name. All other
+// clients receive the node's own certificate, so a broken domain cannot lock administrators out.
+//
+// Before ordering a certificate, a node acquires a lease by a compare-and-set on [domain.OrderItem]. The lease
+// expires in case the node dies. Failed orders are retried with a backoff that respects the rate limits of public
+// CAs. An unconfirmed restored copy neither orders certificates nor changes DNS records.
 //
 // # Trade-offs
 //
-//   - No response has Strict-Transport-Security. It would close /certificate, and the way past a browser's warning.
-//   - Redirects are temporary: a browser must reach the plain setup of a machine that starts anew.
-//   - The ports 80 and 443 are opened only for a domain. A school's PC often has another program that needs them.
-//   - A port that another program has on some addresses is served on the others: see [Open].
-//   - Behind a proxy the node still has its certificates, because the proxy and the commands may connect with TLS.
+//   - The main listener never sends Strict-Transport-Security. The header would block /certificate, and prevent users
+//     from continuing past a browser's certificate warning.
+//   - Redirects are temporary, because a browser must be able to reach the plain HTTP setup pages after a machine is
+//     reset.
+//   - Ports 80 and 443 are opened only for a domain, because other software on a school's PC often needs them.
+//   - If another process has bound a port on some addresses, the node listens on the remaining addresses; see [Open].
+//   - A node behind a proxy keeps its certificates, because the proxy and the command-line tools may connect with
+//     TLS.
 package https

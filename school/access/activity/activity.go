@@ -1,8 +1,8 @@
-// Package activity remembers when each session has reached a node. A phone that claims to have been offline may have
-// been online since. [Devices] does the same for kiosks, screens and machines.
+// Package activity tracks when each login session contacted a node. This reveals whether a phone that claims to have
+// been offline was in fact online. [Devices] tracks the same for kiosks, screens and attendance machines.
 //
-// Each node has its own [Log], in memory: a replicated one would turn every read into a write. So a time that it
-// returns is certain, and one is missing if its node has restarted or does not answer.
+// Each node keeps its own [Log] in memory, because replicating it would turn every read into a write. A reported
+// contact is therefore certain, but a contact may be missing if its node has restarted or is unreachable.
 package activity
 
 import (

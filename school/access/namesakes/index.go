@@ -1,4 +1,4 @@
-// Package namesakes finds pupils with the same name, and chooses the label that tells them apart.
+// Package namesakes finds pupils who share a name, and chooses labels that distinguish them.
 package namesakes
 
 import (

@@ -1,8 +1,8 @@
-// Package password hashes and verifies passwords with Argon2id, and limits how many are hashed at a
-// time, so that many sign-ins at once leave processor time for other requests.
+// Package password hashes and verifies passwords with Argon2id. It limits concurrent hashing, so that a burst of
+// sign-ins leaves CPU time for other requests.
 //
-// A hash contains its parameters in the usual text form, so that the cost of new passwords can be
-// raised while old hashes stay valid.
+// Each hash includes its parameters in the standard encoding, so the cost can be raised without invalidating existing
+// hashes.
 package password
 
 import (

@@ -1,8 +1,8 @@
-// Package area compares locations with the places of the site.
+// Package area determines whether a location lies within one of the school's places.
 //
-// It uses floats, whose results may differ between machines. So only the node that receives a check-in calls
-// [Locate], and the command carries the result. Each place is projected on a plane at its first point: places are
-// small, and the error grows only where the result is clear.
+// Floating-point results may differ between machines, so only the node that receives a check-in calls [Locate], and
+// the command carries the result. Each place is projected onto a plane at its first point. Places are small, so the
+// projection error is significant only for locations that are clearly outside.
 package area
 
 import (

@@ -1,14 +1,14 @@
-// Package proof verifies what a phone sends with its user's own check-in: a gate code and a signature.
-// ui/src/lib/proof.ts creates both. Every function is pure.
+// Package proof verifies the gate code and the signature that a phone sends with its user's check-in. Both are
+// created by ui/src/lib/proof.ts. All functions are pure.
 //
 // # Invariants
 //
-//   - A gate code counts only while it is fresh by the clock of the receiving node. So a photo of it is useless later,
-//     whatever time the phone claims.
-//   - The key of a screen reveals no other key, and no secret of the cluster.
-//   - A signature covers the idempotency key and the gate code, so one with a code cannot be made in advance. It omits
-//     the user: a page that is still open from the last user must also reveal its phone.
-//   - An invalid proof is like a missing one. It never causes a refusal.
+//   - A gate code expires by the receiving node's clock. An old photo of a code is useless, whatever time the phone
+//     claims.
+//   - A screen's key reveals no other key and no cluster secret.
+//   - A signature covers the idempotency key and the gate code, so a check-in with a code cannot be signed in
+//     advance. It omits the user, so that a page left open by the previous user still identifies the phone.
+//   - An invalid proof is treated as missing. It never causes a check-in to be rejected.
 package proof
 
 import (

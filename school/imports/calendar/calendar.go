@@ -1,7 +1,7 @@
-// Package calendar reads days off from iCalendar files and from tables, as people save them.
+// Package calendar reads school holidays from iCalendar files and spreadsheets.
 //
-// It guesses nothing silently. A file that has no single meaning is refused with a Diagnostic. An entry has a Flaw if
-// it cannot be a day off, and a Doubt if a person has to decide. The Diagnostics of a Calendar state each assumption.
+// It never guesses silently. An ambiguous file is rejected with a diagnostic. An entry carries a Flaw if it cannot be
+// a holiday, and a Doubt if a person must decide. The resulting Calendar lists every assumption that was made.
 package calendar
 
 import (

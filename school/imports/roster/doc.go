@@ -1,45 +1,51 @@
-// Package roster imports the people of a school from a CSV or XLSX file, such as an export of Dapodik or EMIS.
+// Package roster imports a school's people from a CSV or XLSX file, such as an export from Dapodik or EMIS,
+// Indonesia's national school databases.
 //
-// An import is a job. It parses the file, plans all changes on one state, and applies them: users, their
-// groups, and last the users whom the file lacks. A dry run takes the same path and proposes nothing.
+// An import runs as a job. It parses the file, and plans all changes against one snapshot of the state. It then
+// updates users, their groups, and finally the users who are missing from the file. A dry run follows the same path
+// without proposing commands.
 //
-// Package table finds the tables of a file. This package knows what they mean: titles (columns.go), headings
-// (headings.go), cells (cells.go, classes.go) and lines (entry.go). A Mapping overrides the first two. A new column
-// needs a row in fields, and its reader in readEntry. Guardians have titles of their own (guardiancolumns.go).
+// Package table locates the tables in a file. This package interprets their column titles (columns.go,
+// guardiancolumns.go), the headings above them (headings.go), cells (cells.go, classes.go) and rows (entry.go). A
+// [Mapping] overrides titles and headings. To support a new column, add it to the fields table, and read it in
+// readEntry.
 //
-// A basic import (basic.go) makes the same run while its request waits, by the rules of release 0.1.0: the file has
-// only the columns name, email, role, password and groups, the address alone identifies a user, and groups must exist.
-// It is not queued, because its report must say which rows were applied when it stops.
+// A basic import (basic.go) follows the rules of release 0.1.0: the only columns are name, email, role, password and
+// groups; the email address identifies a user; and groups must already exist. It runs within its request, because its
+// report must state which rows were applied if it stops early.
 //
 // # Invariants
 //
-//   - A run changes only what differs from the file. So a second import changes nothing, and a job that was
-//     interrupted continues by running again.
-//   - A user is created with all identifiers by one command, and a group under a key derived from its name. So
-//     neither is created twice, even by two runs at the same time.
-//   - Generated passwords are derived from a secret of the job. Every run of the job reports the same ones.
-//   - Only ReplacePasswords changes the password of a user who has one, and only the column class ends a membership.
-//   - An empty cell keeps what the user has, except the class in a complete list.
-//   - Users are deactivated only if every sheet was read and every row accepted: the others may be about them.
-//   - A number that a spreadsheet has changed never makes a second user (match.go). With the same name it finds the
-//     user, and with another it refuses the row.
-//   - A row whose numbers match no user is matched by a name that is unique in its class (byname.go). A row without
-//     a number creates no user, because a second run could not recognise that user.
-//   - A row renames a user only if enough else shows that both are one person (identity.go).
-//   - A user whose stored identifier has an invalid shape is still matched by it, and keeps it.
-//   - A number is taken only if its title or the Mapping says whose it is. An import removes no number, and replaces
-//     a guardian by another person only if the file has the name of the first.
-//   - New teachers, and those in a list of teachers, join the staff's department unless they have had one. A basic
-//     import leaves that out.
-//   - The role of a list applies to new users only, and is never that of an administrator. So does the post, which
-//     shows who teaches (posts.go).
+//   - An import changes only what differs from the file. It is therefore idempotent, and an interrupted job resumes
+//     by running again.
+//   - One command creates a user with all identifiers, and a group is created under an idempotency key derived from
+//     its name. Even concurrent imports therefore create no duplicates.
+//   - Generated passwords are derived from a per-job secret, so every run of a job reports the same passwords.
+//   - An existing password changes only with ReplacePasswords. Only the class column can end a membership.
+//   - An empty cell keeps the stored value, except for the class in a file that is imported as a complete list.
+//   - Missing users are deactivated only if every sheet was read and every row was accepted, because an unread row
+//     might refer to them.
+//   - An identifier that a spreadsheet has altered, for example by dropping leading zeros, never creates a second
+//     user (match.go). The row matches the existing user if the names agree, and is rejected otherwise.
+//   - If a row's identifiers match no user, the row is matched by name, provided that the name is unique in its class
+//     (byname.go). A row without an identifier creates no user, because a later import could not recognize that user.
+//   - A row renames a user only if enough other data confirms that they are the same person (identity.go).
+//   - A malformed identifier that is already stored still matches its user, and is kept.
+//   - A phone number is imported only if its column title or the Mapping identifies its owner. An import never
+//     removes a phone number, and replaces a guardian only if the file contains the existing guardian's name.
+//   - New teachers, and teachers in a teacher list, join the staff department unless they have already belonged to a
+//     department. A basic import skips this step.
+//   - A list's default role applies only to new users, and is never administrator. The job title, which determines
+//     who teaches, also applies only to new users (posts.go).
 //
 // # Trade-offs
 //
-//   - Each row is refused on its own, so that one wrong number keeps no school out.
-//   - An invalid optional cell is a warning. Role, password and class refuse the row, because they decide what the user
-//     may do and where the user is counted. A hash or a short password is only left out.
-//   - The NUPTK is stored as the login of a user without one. It needs no kind of its own in the log.
-//   - An identifier that one row frees is available to another row only in the next import.
-//   - The result of the job has the generated passwords, for as long as package jobs keeps it.
+//   - Rows are rejected individually, so one wrong identifier does not block the whole import.
+//   - An invalid optional cell causes a warning. An invalid role, password or class rejects the row, because these
+//     determine what the user may do and where the user is counted. A password that is a hash or is too short is
+//     merely omitted.
+//   - The NUPTK, a national teacher id, is stored as the login of a user who has no login. It thus needs no new
+//     identifier kind in the log.
+//   - An identifier that one row releases becomes available to another row only in the next import.
+//   - The job's result contains the generated passwords for as long as package jobs retains it.
 package roster

@@ -1,7 +1,7 @@
-// Package table reads the tables in files as people save them: lists of people, calendars, and the exports of
-// attendance machines. It knows how a table is written. What its titles and cells mean belongs to the caller.
+// Package table extracts tables from loosely formatted files, such as rosters, calendars and the exports of
+// attendance machines. It handles file formats and layout, and leaves the meaning of titles and cells to the caller.
 //
-// [Read] finds the tables of a file by the titles that the caller knows:
+// [Read] locates tables by the column titles that the caller recognizes:
 //
 //	titles := table.Titles{"name": {"nama", "nama siswa"}, "nis": {"nomor induk"}}
 //	file, err := table.Read(content, table.Schema{
@@ -15,27 +15,28 @@
 //		}
 //	}
 //
-// [Scan] returns the lines of a file without a header. [Decode] returns the text of a file that is no table.
+// [Scan] reads the lines of a file that has no header. [Decode] returns the text of a file that is not a table.
 //
 // # Formats
 //
-// The content decides the format: XLSX, HTML, or text with separators. Any other format is refused by name.
+// The format is detected from the content: XLSX, HTML or delimited text. Other formats are rejected with an error
+// that names the format.
 //
-// A workbook is read as a stream, by a reader of this package. A node may have no temporary directory, excelize holds
-// each part in memory, and encoding/xml allocates for each tag, of which a small file can have tens of millions.
+// The package streams workbooks with its own reader. A node may lack a temporary directory, excelize loads each part
+// into memory, and encoding/xml allocates for every tag, although a small file can contain tens of millions of tags.
 //
 // # Invariants
 //
-// Each line with content is a header, a [Row], or a [Skip] with its reason, unless its whole [Sheet] is ignored with a
-// reason. A line with a key like those of the rows above it is a Row, whatever its words are. In doubt a line is a
-// Row, so that the caller refuses it with a message.
+// Every non-empty line becomes a header, a [Row], or a [Skip] with a reason, unless its whole [Sheet] is ignored with
+// a reason. A line whose key resembles the keys of the rows above it is a Row, regardless of its text. An ambiguous
+// line is also a Row, so that the caller rejects it with a message.
 //
-// Time and memory are linear in the size of the file, and bounded by the limits. Of a row, Read keeps only the cells
-// of known columns.
+// Time and memory are linear in the file size, and bounded by the package's limits. Read retains only the cells of
+// known columns, and of columns marked Keep.
 //
 // # Errors
 //
-// An error of Read or Scan concerns the whole file. It is a *problem.Problem with one invalid.Field named "file",
-// which it also wraps. Its code is problem.CodeTooLarge for a limit. The error of a single line is an invalid.Field
-// without a name. The package ui translates all codes.
+// An error from Read or Scan applies to the whole file. It is a *problem.Problem that contains and wraps one
+// invalid.Field named "file". Its code is problem.CodeTooLarge if a limit was exceeded. An error in a single line is
+// an unnamed invalid.Field. Package ui translates all error codes.
 package table

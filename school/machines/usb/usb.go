@@ -1,8 +1,8 @@
-// Package usb reads the files that attendance machines write to a USB stick.
+// Package usb parses the log files that attendance machines write to a USB drive.
 //
-// 1_attlog.dat has no header. Its columns are PIN, time, number of the machine and status. AGL_001.TXT has a header,
-// whose columns differ between machines, and so have the logs that their PC programs export. All may have passed
-// through a spreadsheet.
+// 1_attlog.dat has no header, and its columns are PIN, time, machine number and status. AGL_001.TXT and the exports
+// of the vendors' PC software start with a header, and their columns vary. Any of these files may have been resaved
+// by a spreadsheet.
 package usb
 
 import (

@@ -1,27 +1,30 @@
-// Package link lets the guardians of a pupil see that pupil and request leave, through a secret link.
+// Package link lets guardians view a pupil's attendance and request leave through a secret link.
 //
-// Teachers issue, print, replace and unlock links. A device opens a link with the last four digits of a guardian's
-// number, and gets a token. With it, the device is an [access.Caller] of the kind Guardian.
+// Teachers issue, replace and unlock links, and print them on paper slips. To open a link, a guardian enters the last
+// four digits of a guardian's phone number. The device receives a token, which authenticates it as an [access.Caller]
+// of the kind Guardian.
 //
-// A device without a slip gets the same tokens for a key, which package notices sends to a guardian's number.
+// A guardian without a slip obtains the same tokens with a one-time key, which package notices sends to the
+// guardian's phone.
 //
 // # Invariants
 //
-//   - The secret is random, and part of the state. It depends on no key, class or node, so a slip stays valid until its
-//     link is replaced. No JSON of an event, log line or error has it.
-//   - A link is shown to the staff only after an event has recorded that.
-//   - Each try is decided in the log before the device learns its result. So parallel tries, other nodes and restarts
-//     share one limit. A locked link causes no further event.
-//   - A lock stops only new devices, and only those with a slip.
-//   - A key is spent in the log, so all nodes together accept it once. It shows nothing of the link's secret.
-//   - A token ends with the link, the guardian's number or the secret of sessions. The state machine checks that again
-//     for each request for leave.
-//   - While check-ins may be missing, the running day is never shown as absent.
+//   - The secret is random, and is stored in the replicated state. It is independent of keys, classes and nodes, so a
+//     slip stays valid until its link is replaced. It never appears in event JSON, logs or errors.
+//   - Staff see a link only after an event has recorded the access.
+//   - Each attempt to open a link is committed before the device learns the result, so one limit holds across
+//     concurrent attempts, nodes and restarts. Attempts on a locked link create no events.
+//   - A lock blocks only new devices that use the slip.
+//   - The use of a one-time key is committed to the log, so the cluster accepts the key once. The key reveals nothing
+//     about the link's secret.
+//   - A token becomes invalid when the link, the guardian's phone number or the session secret changes. The state
+//     machine rechecks this for every leave request.
+//   - While check-ins may be missing, the current day is never shown as an absence.
 //
 // # Trade-offs
 //
-//   - Reading needs no quorum, so a node that is cut off accepts a replaced link's devices until it returns.
-//   - The first opening needs a quorum.
-//   - The holder of a slip can lock its link for new devices.
-//   - A restore brings back the links of the backup, also one that was replaced since.
+//   - Reads need no quorum, so a partitioned node accepts the tokens of a replaced link until it reconnects.
+//   - Opening a link for the first time requires a quorum.
+//   - Any holder of a slip can lock its link for new devices.
+//   - A restore reinstates the links in the backup, including links that were replaced later.
 package link

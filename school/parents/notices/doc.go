@@ -1,52 +1,54 @@
-// Package notices sends messages to guardians, through the school's gateway for WhatsApp or SMS. It has their texts and
-// settings, decides which ones are due, and shows teachers whose parents have not been told.
+// Package notices sends messages to guardians through the school's WhatsApp or SMS gateway. It manages the texts and
+// settings, determines which messages are due, and shows teachers which guardians have not been notified.
 //
-// In the normal case a pupil is missing at 08:00 and so gets the letter A. The leader stores a notice for each phone of
-// the guardians, waits 30 seconds for check-ins that are on their way, and sends the message. If the pupil comes at
-// 08:20, a second message corrects the first. Most of the code is about the cases in which the A may be wrong.
+// The examples in this package use a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00, and ends
+// at 14:00. A pupil who is missing at the cut-off is either absent (attendance code A) or unknown; see
+// [attendance.Absence].
 //
-// The examples in this package have a session that opens at 05:30, starts at 07:00, has its cut-off at 08:00 and ends
-// at 14:00. A pupil who is missing at the cut-off has A, or an unknown absence; see [attendance.Absence].
+// Typically, a pupil gets an A at 08:00. The leader stores a notice for each guardian's phone, waits 30 seconds for
+// check-ins in transit, and sends the message. If the pupil arrives at 08:20, a second message corrects the first.
+// Most of the code handles cases in which the A may be wrong.
 //
 // # Terms
 //
-//	gateway      the service that sends the messages
-//	gate         a kiosk, an attendance machine or a card reader at which pupils check in
-//	link, slip   the secret address at which guardians see a pupil and request leave; the paper that has it
-//	notice       the stored state of one message to one phone; most are about one pupil's letter in one session
-//	open notice  one that is waiting, sending or failed
-//	retraction   a notice that corrects an earlier message
-//	hold         a reason to delay a message, mostly because a check-in may still be on its way
-//	release      a person's decision to send a message despite its holds, or again after a failure
-//	reservation  the state "sending", which gives one leader the right to one attempt
-//	open item    a pupil's session that needs a person, because the parents were not told; see [Status.IsOpen]
-//	bulletin     a notice about something other than a letter, such as an illness; it has no hold and no open item
-//	passage      an arrival or a departure, which a bulletin reports to the guardians who have chosen that
-//	confirmation a bulletin that tells a guardian that leave was requested through the link
-//	key          in keys.go, a link that opens the guardians' pages once; elsewhere an [attendance.NoticeKey]
+//	gateway       the service that delivers messages
+//	gate          a kiosk, attendance machine or card reader at which pupils check in
+//	link, slip    the secret URL of a pupil's page for guardians; the paper on which it is printed
+//	notice        the stored state of one message to one phone, usually about one pupil's code in one session
+//	open notice   a notice in the state waiting, sending or failed
+//	retraction    a notice that corrects an earlier message
+//	hold          a reason to delay a message, usually that a check-in may be in transit
+//	release       a person's decision to send a held message, or to retry a failed message
+//	reservation   the state "sending", which entitles one leader to one attempt
+//	open item     a pupil's session that staff must follow up, as no guardian was notified; see Status.IsOpen
+//	bulletin      a notice about another matter, such as an illness; it never causes a hold or an open item
+//	passage       a bulletin about an arrival or departure, for guardians who have opted in
+//	confirmation  a bulletin that informs a guardian of a leave request made through the link
+//	key           in keys.go, a one-time link to the guardians' pages; elsewhere an attendance.NoticeKey
 //
-// # Parts
+// # Files
 //
 // The [Sender] runs on the leader, and repeats these steps (sender.go):
 //
 //	upgrade.go          adopt the decisions of an older release
-//	watch.go            follow the events, and find the pupils whose letters may have changed
-//	plan.go             compare their letters with their notices; put.go proposes the changes
-//	hold.go             find the holds, from counts.go, gates.go and usage.go; report.go publishes them to all nodes
-//	bulletins.go        find the bulletins that are due: those of confirm.go, senthome.go and passage.go
-//	keys.go             answer the requests for a key, which opens the guardians' pages without a slip
-//	night.go, pace.go   find the time of the next attempt
-//	deliver.go          reserve one notice, pass its message to the gateway, and record the result
+//	watch.go            follow the events, and find the pupils whose attendance codes may have changed
+//	plan.go             compare their codes with their notices; put.go proposes the changes
+//	hold.go             compute holds from counts.go, gates.go and usage.go; report.go publishes them to all nodes
+//	bulletins.go        collect due bulletins from confirm.go, senthome.go and passage.go
+//	keys.go             answer requests for one-time keys
+//	night.go, pace.go   schedule the next attempt
+//	deliver.go          reserve one notice, send its message, and record the result
 //
-// The other files serve people, on any node:
+// These files serve users on any node:
 //
-//	status.go           whether the parents of a pupil were told, and whether that needs a person
-//	open.go             the contact statuses and the open items of a caller, with their index
-//	desk.go, answer.go  teachers list notices, and decide about some of them or about one pupil
-//	backlog.go          failed notices appear in the administrator's list of what waits
-//	settings.go         the gateway and the school's own texts; trial.go tries the gateway
-//	choice.go           a guardian starts or stops the passages
-//	message.go          the message of each kind, from texts.go and phrases.go
+//	status.go           whether a pupil's guardians were notified, and whether staff must follow up
+//	open.go             the contact statuses and open items that a caller sees, and their index
+//	desk.go, answer.go  the teachers' list of notices, and their decisions about notices or a pupil
+//	backlog.go          failed notices in the administrator's backlog
+//	settings.go         the gateway settings and custom texts; trial.go sends a test message
+//	choice.go           a guardian's subscription to passages
+//	message.go          the text of each kind of message, built from texts.go and phrases.go
+//	question.go         texts that a teacher sends manually
 //
 // # States
 //
@@ -54,50 +56,57 @@
 //	   ↑         ↓
 //	   └───── failed         a person releases it
 //
-// A notice that waits or has failed becomes withdrawn when its reason ends, expired when it is too old, and discarded
-// or told by a person. "Held" is never stored: it is the leader's latest judgement of a waiting notice.
+// A waiting or failed notice becomes "withdrawn" when its reason ends, and "expired" when it is too old. A person can
+// mark it as "discarded" or "told". "Held" is never stored; the leader computes it for each waiting notice.
 //
 // # Invariants
 //
-//   - The state machine stores one notice for each pupil, day, session, type and phone, and changes it only from the
-//     version that the proposer has read. So two leaders cannot both reserve a notice.
-//   - A notice is reserved in the log before each attempt. Between reservation and attempt, a strong read judges the
-//     letter again, and the node checks that it still leads.
-//   - A reservation without a result, or with an unclear one, counts as perhaps sent. The message is repeated under the
-//     same id, or retracted. After three such attempts, or one 2xx response that shows neither a success nor a
-//     refusal, only a person starts another.
-//   - A message goes only to a number that a guardian has now, and at night only while its session is running. A key
-//     is also sent at night.
-//   - Reserving a notice that had to pass the holds proves that no node had a check-in in its queue. If the first
-//     message of 08:00 is reserved at 08:00:30 and a node fails at 08:01, the other messages of 08:00 are still sent.
-//   - Each A has a message, a hold or an open item. An A that arises after its session gets a notice that is expired
-//     at once, for up to seven days.
-//   - An unknown absence has no notice: a teacher is asked for the roll. If an A becomes unknown, its message is
-//     retracted only until the session closes.
-//   - A retraction follows only a message that may have arrived. It waits 15 seconds, and then goes first.
-//     It waits longer only for the morning, and for a clock that may have stood still.
-//   - A restore alone causes no retraction. A retraction that the old server may have sent is held for a person.
-//   - A request from the link prevents a notice only for a phone that was sent its confirmation.
-//   - No message reports an arrival or a departure from a remote check-in; see [attendance.Remoteness].
-//   - A passage waits while another notice is ready. The school's pause after a passage delays only the next passage.
+//   - The state machine stores one notice per pupil, day, session, type and phone, and updates it by compare-and-set.
+//     Two leaders therefore cannot both reserve a notice.
+//   - A reservation is committed before each attempt. Before sending, the node recomputes the attendance code with a
+//     strong read, and verifies that it is still the leader.
+//   - A reservation with a missing or unclear result counts as possibly sent. The message is resent under the same
+//     id, or retracted. Automatic retries stop after three such attempts, or after one 2xx response that indicates
+//     neither success nor rejection.
+//   - Messages go only to a guardian's current phone number. At night, a message is sent only while its session is
+//     running. One-time keys are sent at any hour.
+//   - The reservation of a notice that was subject to holds proves that no node had a queued check-in. If the first
+//     message due at 08:00 is reserved at 08:00:30, and a node fails at 08:01, the other messages due at 08:00 are
+//     still sent.
+//   - Every A results in a message, a hold or an open item. An A that arises up to seven days after its session gets
+//     a notice that expires immediately.
+//   - An unknown absence creates no notice; a teacher is asked for a roll call instead. If an A becomes unknown, its
+//     message is retracted only until the session closes.
+//   - A message is retracted only if it may have been delivered. The retraction waits 15 seconds, and then takes
+//     priority. It waits longer only at night, or if the clock may have stopped.
+//   - A restore alone causes no retraction. A retraction that the old server may already have sent is held until a
+//     person decides.
+//   - A leave request made through the link suppresses a notice only for phones that were sent its confirmation,
+//     because the pupil may know the link. If the confirmation to the father fails at 07:30, he still gets the
+//     absence message at 08:00.
+//   - A remote check-in never triggers an arrival or departure message; see [attendance.Remoteness].
+//   - Passages yield to all other notices that are ready. The configured pause after a passage delays only the next
+//     passage.
 //   - An upgrade alone causes neither a message nor a retraction.
-//   - A restored copy neither creates nor sends notices. When a person confirms that it is now the school, the releases
-//     in the backup become void, and the messages of the sessions that have opened by then are held.
-//   - The settings are one encrypted item, so the token of the gateway is readable neither in the log nor in a backup.
-//   - Logs have the ids of notices, and neither phone numbers nor texts.
+//   - A restored copy neither creates nor sends notices until a person confirms that it replaces the original. The
+//     confirmation voids the releases in the backup, and holds the messages of sessions that have already opened.
+//   - The settings are stored as one encrypted item, so the gateway token cannot be read from the Raft log or a
+//     backup.
+//   - Log messages contain notice ids, but no phone numbers or message texts.
 //
 // # Trade-offs
 //
-//   - The gateway cannot take part in a decision. If its response is lost, a guardian may get a message twice.
-//   - Each message is retracted at most once. If a pupil is reported at 08:00, corrected to present at 08:20 and to
-//     absent again at 09:00, the guardian gets no third message. The desk must call.
-//   - A reader that uses the API has no heartbeat. If it sends a check-in at 06:30 and fails at 06:35, it causes no
-//     hold until it begins to deliver its backlog.
-//   - A guardian's open request for leave prevents a notice. Any other request only holds the notice, so the desk sees
-//     it.
-//   - A passage is lost rather than repeated: after an unclear response, and if its leader dies after the reservation.
-//   - One attempt runs at a time. A retraction that arises during the attempt of a passage waits for its end.
-//   - An unassigned card causes no hold. Otherwise any card in a wallet could stop all messages of the day.
-//   - The sender judges only the pupils whom the new events concern. It judges the whole school at each cut-off, and
-//     after a change of hours, classes or settings.
+//   - Sending is not atomic with the log. If the gateway's response is lost, a guardian may receive a message twice.
+//   - A message is retracted at most once. If a pupil is reported absent at 08:00, corrected to present at 08:20, and
+//     to absent again at 09:00, no third message is sent. The front desk must call the guardian.
+//   - A card reader that uses the API sends no heartbeat. If it sends a check-in at 06:30 and fails at 06:35, it
+//     causes no hold until it starts to deliver its backlog.
+//   - A guardian's pending leave request suppresses a notice. Any other request only holds the notice, so that the
+//     front desk sees it.
+//   - Passages are delivered at most once. They are not retried after an unclear response, or if the leader dies
+//     after the reservation.
+//   - Only one attempt runs at a time, so even a retraction waits for a passage that is already being sent.
+//   - An unassigned card causes no hold. Otherwise any card in a wallet could stop all of the day's messages.
+//   - The sender reevaluates only the pupils affected by new events. It evaluates the whole school at each cut-off,
+//     and after a change to hours, classes or settings.
 package notices

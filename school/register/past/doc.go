@@ -1,16 +1,17 @@
-// Package past caches the letters of days that are over, so that a report about a semester judges only its last days.
+// Package past caches the attendance codes of past days, so that a report over a semester needs to compute only the
+// most recent days.
 //
 // # Invariants
 //
-//   - The results of an [Index] equal those of a new one. The exception is while the times of a wrong clock are being
-//     shifted: cached days may lack the latest corrections. A report then warns that check-ins may be missing.
-//   - A cached letter changes neither with time nor with a check-in of today.
+//   - An [Index] returns the same results as a newly built index. The exception is during a time correction, when
+//     cached days may lack the latest changes. Reports then warn that check-ins may be missing.
+//   - Neither the passage of time nor today's check-ins can change a cached code.
 //
 // # Trade-offs
 //
-//   - An event about an earlier day discards that day and all later ones for everyone. So the index need not know whose
-//     letters depend on whom, as an absence does on the class and sometimes on the school. A late note for last Monday
-//     makes the next report judge that week again for the whole school.
-//   - A change of a person, a group or a schedule discards all days.
-//   - Signed sheets and files of the recap do not use the index.
+//   - An event about a past day invalidates that day and all later days, for all people. The index thus avoids
+//     tracking dependencies, such as an absence's dependency on the class or school. For example, after a late note
+//     for last Monday, the next report recomputes that week for the whole school.
+//   - A change to a person, group or schedule invalidates all days.
+//   - The signed sheets and files of package recap never use the index.
 package past

@@ -1,12 +1,14 @@
-// Package untaken finds the sessions for which attendance was not taken: neither a gate nor a teacher has shown who was
-// there, so a pupil has the letter [attendance.Unknown]. The pages ask a person to enter each of them.
+// Package untaken finds the sessions in which attendance was not taken, so that the pages can ask staff to enter it.
+// In such a session, neither a gate nor a teacher has recorded who was present, and a pupil's attendance code is
+// [attendance.Unknown].
 //
-// A homeroom teacher is asked for the days that teachers may still enter. The administrator is asked for all days whose
-// month is open. If no class was taken on a day, the administrator first says whether there was school at all.
+// A homeroom teacher is asked about the days that teachers may still edit. The administrator is asked about all days
+// in open months. If no class has attendance for a day, the administrator first states whether it was a school day.
 //
 // # Invariants
 //
-//   - An [Index] is only a cache: its results equal those of a new one.
-//   - No one is asked about a closed month. Its sheet names the days that were not taken.
-//   - The answer "no school" is an entry in the calendar. It is refused for a day on which a class has been taken.
+//   - An [Index] is only a cache, and returns the same results as a newly built index.
+//   - Closed months cause no prompts. Their reports list the days without attendance.
+//   - The answer "no school" creates a calendar entry. It is rejected if attendance was taken in any class on that
+//     day.
 package untaken

@@ -1,16 +1,17 @@
-// Package monthend leads a school from the end of a month to its signed sheets.
+// Package monthend implements the month-end workflow: resolving outstanding tasks, closing the month, and printing
+// its reports for signature.
 //
-// [ReadProgress] finds out cheaply whether a month waits. [Read] returns the [Month] with what is still [Open], [Close]
-// closes all its groups, and [ReadPapers] returns what is printed.
+// [ReadProgress] cheaply checks whether a month needs closing. [Read] returns the [Month] with its outstanding tasks
+// ([Open]). [Close] closes the month for all groups, and [ReadPapers] returns the documents to print.
 //
 // # Invariants
 //
-//   - The package stores nothing of its own. The state of a month follows from the revisions of its groups, so closing
-//     may be repeated, run twice at once, or continued after a failure.
-//   - Only a group without a revision has open things. A closed one can merely differ from its revision.
+//   - The package stores no state of its own. A month's status is derived from its groups' revisions, so closing can
+//     be repeated, run concurrently, or resumed after a failure.
+//   - Only a group without a revision can have outstanding tasks. A closed group can only differ from its revision.
 //
 // # Trade-offs
 //
-//   - Progress reads schedules and judges no letter. It asks the first member who was in a group for the whole month,
-//     so it misses a group in which only the others had school.
+//   - ReadProgress reads schedules instead of computing attendance codes. It samples the first member who belonged to
+//     a group for the whole month, so it overlooks a group in which only other members had school days.
 package monthend

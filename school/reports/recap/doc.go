@@ -1,26 +1,31 @@
-// Package recap sums up the letters of groups over a month or a semester, and closes months.
+// Package recap builds the monthly and semester attendance reports of groups, and closes months. Closing a month
+// stores its results as a revision.
 //
-// [Read] returns a [Sheet] for each group. [Sheet.Table] lays it out, and screen, print, XLSX and CSV show the cells of
-// that one table. [RunReport] writes a large file in a job, and [ReadList] lists the groups of a large school.
-// [SchoolOf] sums up the classes.
+// [Read] returns a [Sheet] per group. [Sheet.Table] produces the single table behind the screen, print, XLSX and CSV
+// views. [RunReport] writes a large file in a job, [ReadList] lists the groups of a large school, and [SchoolOf]
+// totals the classes.
 //
 // # Invariants
 //
-//   - A sheet lists the pupils for whom [classlist.Belongs] holds. In a closed month, a change of membership on days
-//     off changes neither rows nor cells.
-//   - A day is on the sheet of a group if the person was a member on that day. A report card adds the earlier days.
-//   - A teacher's sheet has only the days that the teacher may see. If that leaves a letter out, it says so, and has
-//     neither revisions nor signatures.
-//   - A sheet is computed from the facts, also for a closed month. It carries a revision only if its figures equal the
-//     stored ones, so a printed revision and fingerprint always belong to stored figures.
-//   - The figures are the letters. A revision of a department with staff also has the minutes of each timesheet,
-//     unless it was stored below [attendance.MinutesLevel].
-//   - Between A and an unknown letter, the last revision decides in every view; see [store.SignedAbsences].
-//   - Revisions never change. Closing a month whose figures are unchanged stores nothing, so it may be repeated.
+//   - A sheet lists the pupils selected by [classlist.Belongs]. In a closed month, a membership change on days
+//     without school alters no rows or cells.
+//   - A person's day appears on a group's sheet if the person was a member on that day. A report card also includes
+//     earlier days.
+//   - A teacher's sheet contains only the days that the teacher may see. If this omits an attendance code, the sheet
+//     says so, and shows no revisions or signatures.
+//   - A sheet is always computed from the facts, even for a closed month. It shows a revision only if the computed
+//     results equal the stored results, so a printed revision and fingerprint always refer to stored data.
+//   - A revision stores attendance codes. From [attendance.MinutesLevel] on, the revision of a department with staff
+//     also stores the minutes of each timesheet.
+//   - In a closed month, the last revision determines whether an absence is A or unknown, in every view; see
+//     [store.Turnouts].
+//   - Revisions are immutable. Closing an unchanged month stores nothing, so closing is idempotent.
 //
 // # Trade-offs
 //
-//   - A note or a correction and its revision are two commands. If the second is lost, the sheet shows that it differs
-//     from its last revision. So it does after other late changes, such as a holiday or a check-in from a device.
-//   - The API refuses changes of closed days, not the state machine. One that races with the closing has the same result.
+//   - A note or correction and the resulting revision are separate commands. If the second command is lost, the sheet
+//     is marked as differing from its last revision. Other late changes, such as a new holiday or a device's
+//     check-in, have the same effect.
+//   - Changes to closed days are rejected by the API rather than the state machine. A change that races with the
+//     closing also marks the sheet as differing.
 package recap

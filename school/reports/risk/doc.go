@@ -1,19 +1,21 @@
-// Package risk finds the pupils whose attendance has reached a limit of the school, and sums up classes by week.
+// Package risk finds the pupils whose attendance has reached one of the school's warning thresholds, and computes
+// weekly totals per class.
 //
-// A [Reader] returns the pupils at risk and the weeks of classes, and [ReadSummons] the content of a letter to the
-// guardians of a pupil. Nothing is stored but the [Limits].
+// A [Reader] returns both reports. [ReadSummons] returns the content of a summons, a formal letter to a pupil's
+// guardians. The package stores only the thresholds ([Limits]).
 //
 // # Invariants
 //
-//   - Under [SchoolRule] a pupil has the same reasons whether a day is S or H. No summons is about sick days.
-//   - The totals of a pupil equal those of the report card for the same days: they follow the pupil through classes.
-//   - The weeks of a class add up to the totals of its recap: a day belongs to the class of that day.
-//   - A pupil is listed once, in the class of their last day in the period. A teacher must see that day.
+//   - Under [SchoolRule], a sick day (S) counts like a day present (H). Illness never causes a summons.
+//   - A pupil's totals span class changes, and equal the report card's totals for the same days.
+//   - Each day counts for the pupil's class on that day, so a class's weeks add up to its totals in package recap.
+//   - A pupil is listed once, under the class of their last day in the date range. A teacher needs permission for
+//     that day.
 //
 // # Trade-offs
 //
-//   - A school is judged in several short transactions, so that a large one does not hold an old state for seconds.
-//     Each pupil is read in one of them, and all are judged at the same time. A change during the request may show for
-//     some pupils only.
-//   - Each request judges the last three days, and sums up all. The earlier letters come from a [past.Index].
+//   - A school is evaluated in several short transactions, to avoid holding an old snapshot for seconds. Each pupil
+//     is read in one transaction, and all are evaluated as of the same time. A concurrent change may appear for only
+//     some pupils.
+//   - Each request computes the last three days and all totals. Earlier attendance codes come from a [past.Index].
 package risk

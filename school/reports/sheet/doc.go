@@ -1,7 +1,7 @@
-// Package sheet has the table of a report, and writes it as CSV and XLSX.
+// Package sheet defines the table model of reports, and encodes it as CSV or XLSX.
 //
-// A report lays out a [Table], column by column. The pages render that table for screen and print. [Encode] returns it
-// as a file, and a [Writer] streams a long list in parts.
+// A report builds a [Table] column by column, and the pages render it for screen and print. [Encode] returns the
+// table as a file, and a [Writer] streams a long table in parts.
 //
 //	t := sheet.Table{Title: "Club", Len: len(pupils), Columns: []sheet.Column{
 //		{Class: "name", Title: "Name", Width: 32, Cell: func(i int) sheet.Cell { return sheet.Text(pupils[i].Name) }},
@@ -11,14 +11,15 @@
 //
 // # Invariants
 //
-//   - A cell knows its kind, so a spreadsheet guesses nothing. A user's text never becomes a formula or a value.
-//   - A CSV file has the titles and the rows, and nothing else.
+//   - Cells are typed, so a spreadsheet never interprets user text as a formula or a value. For example, the name
+//     "=1+1" remains text.
+//   - A CSV file contains only the column titles and the rows.
 //   - A Writer holds one row in memory.
-//   - The package imports nothing of ours, so package ui may import it.
+//   - The package imports no other hadir package, so package ui can import it.
 //
 // # Trade-offs
 //
-//   - This package writes the XML of a workbook itself. Excelize keeps all rows until the end, in memory or in a
-//     temporary file. The tests use it as an independent reader.
-//   - A cell is computed each time that it is read.
+//   - The package writes workbook XML itself, because excelize buffers all rows in memory or in a temporary file. The
+//     tests use excelize as an independent reader.
+//   - A cell is recomputed on every read.
 package sheet

@@ -1,15 +1,15 @@
-// Package teaching has the journal of lessons (jurnal mengajar), and the sheet of a subject.
+// Package teaching builds the teaching journal (jurnal mengajar) and the attendance sheet of a subject.
 //
-// [Read] returns the [Journal] of a teacher or a class, and [Journal.Table] lays it out in one of two views.
-// [ReadIndex] lists the journals of a period.
+// [Read] returns the [Journal] of a teacher or class, and [Journal.Table] lays it out in either view. [ReadIndex]
+// lists the journals in a date range.
 //
 // # Invariants
 //
-//   - A journal has only the lessons that were entered. It knows no timetable, so it counts nothing as missing.
-//   - A period of a teacher counts once, also if two classes sat together. A period of a class counts once, also if
-//     two teachers shared it, and so does the mark of each pupil.
-//   - A substitute's lesson is on the subject's sheet of the teacher whom it names, and not among her periods.
-//   - The signatures are those of the last day.
-//   - An unsure A or B has a question mark, and counts against no pupil.
-//   - A journal that may lack lessons of other teachers is marked as an extract, and has no signatures.
+//   - A journal contains only recorded lessons. There is no timetable, so no lesson counts as missing.
+//   - A period counts once for a teacher, even if two classes were combined. It counts once for a class and for each
+//     pupil, even if two teachers shared it.
+//   - A substitute's lesson appears on the replaced teacher's subject sheet, but not among that teacher's periods.
+//   - The signatories are determined as of the last day.
+//   - An uncertain A (absent) or B (skipped) is shown with a question mark, and does not count against the pupil.
+//   - A journal that may omit other teachers' lessons is marked as an extract, and shows no signatures.
 package teaching

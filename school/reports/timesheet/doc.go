@@ -1,23 +1,24 @@
-// Package timesheet reports the working time of the staff in a month, or between any dates.
+// Package timesheet reports staff working time for a month or any other date range.
 //
-// [Read] returns a [Report] with a [Sheet] for each selected person. A sheet has a [Day] for each date, and [Totals].
+// [Read] returns a [Report] with a [Sheet] per selected person. A sheet contains a [Day] per date, and [Totals].
 // [Report.Summary], [Report.Table] and [Report.FileTable] lay them out for screen, print and download.
 //
 // # Invariants
 //
-//   - The letters are those of the recap: both come from [store.Turnouts], and a day after today has none.
-//   - Time is counted only between an arrival and a departure; see [attendance.Worked]. A teacher's own roll call or
-//     lesson can be the arrival, but adds no minutes late.
-//   - A closed month keeps its rules for hours; see [recap.HoursEdition].
-//   - Each check-in that no correction discards is on a sheet, or lies within a stay.
-//   - A sheet names a revision only if its letters, and its minutes if that has any, equal the stored ones.
-//   - Only the principal's duty widens a teacher's rights. A sheet that lacks days for that reason has no signatures.
+//   - Attendance codes match package recap, because both use [store.Turnouts]. Future days have no code.
+//   - Only the time between an arrival and a departure counts; see [attendance.Worked]. A teacher's own roll call or
+//     lesson can serve as the arrival, but adds no late minutes.
+//   - A closed month keeps the working-time rules under which it was closed; see [recap.HoursEdition].
+//   - Unless a correction discards it, every check-in appears on a sheet or falls between an arrival and a departure.
+//   - A sheet shows a revision only if it matches the revision's attendance codes and any stored minutes.
+//   - Only the principal's duty extends a teacher's permissions. A sheet that omits days for lack of permission shows
+//     no signatures.
 //
 // # Trade-offs
 //
-//   - A sheet may infer the direction of a check-in, and marks it then. Its times and its minutes early can thus
-//     differ from those of the person's day.
-//   - A revision has each person's sums of minutes, and no times of day. One from below [attendance.MinutesLevel] has
-//     only letters, and its sheets say that their minutes are computed.
-//   - A sheet shows the kind of leave, and never the text of a note.
+//   - A sheet may infer whether a check-in was an arrival or a departure, and marks it as inferred. Its times and
+//     early-departure minutes can then differ from the person's daily attendance.
+//   - A revision stores each person's total minutes, but no times of day. A revision from before
+//     [attendance.MinutesLevel] stores only attendance codes, and its sheets label their minutes as computed.
+//   - A sheet shows the kind of leave, but never the text of a note.
 package timesheet

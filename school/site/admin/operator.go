@@ -1,9 +1,9 @@
-// Package admin performs the actions of administrators on the cluster: leadership,
-// membership, parameters, backups, queues, exports and the processes of a demo.
+// Package admin implements cluster administration: leadership, membership, parameters, backups, queues, exports and
+// the demo's processes.
 //
-// An action is written to the audit log before it is performed. One that cannot be recorded
-// is not performed. Two actions are recorded in the log of the node only: a backup without a leader, and the acts
-// of the demo, which may kill more nodes than the quorum allows.
+// An action runs only after it has been recorded in the audit log. Two kinds of action must work without a quorum,
+// and are recorded only in the node's own log: a backup without a leader, and the demo's controls, which may kill a
+// majority of the nodes.
 package admin
 
 import (

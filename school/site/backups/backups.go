@@ -1,5 +1,6 @@
-// Package backups performs the actions of administrators on the nightly backups, hands out the recovery sheet, and
-// keeps a restored copy quiet ([Restore]). Each action is written to the audit log first.
+// Package backups lets administrators manage nightly backups and obtain the recovery sheet. It also keeps a restored
+// copy from acting on external systems until it is confirmed; see [Restore]. Every action is recorded in the audit
+// log first.
 package backups
 
 import (

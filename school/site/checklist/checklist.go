@@ -1,5 +1,6 @@
-// Package checklist computes from the state how far a school has come with its setup, and with each new school year.
-// Nothing is ticked by hand, but a school can put aside a step that it does not want, and say that it has no gate.
+// Package checklist computes a school's progress through its initial setup and the start of each school year.
+// Progress is derived from the state rather than checked off manually, but a school can dismiss a step, or declare
+// that it has no gate.
 package checklist
 
 import (

@@ -1,5 +1,5 @@
-// Package domain has the school's domain, and the state of its certificates. The nodes share both as items.
-// Administrators change the settings here; node/certs/https acts on them.
+// Package domain stores the school's domain settings and certificate status as replicated items. Administrators
+// change the settings through this package, and node/certs/https applies them.
 package domain
 
 import (

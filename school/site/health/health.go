@@ -1,11 +1,11 @@
-// Package health computes the one verdict on whether the school's system is in order. The dot of every page, the start
-// pages, the page of the servers and hadir health all show it.
+// Package health computes the system's overall health status. The indicator on every page, the start pages, the
+// Servers page and hadir health all display this status.
 //
 // # Invariants
 //
-//   - The verdict has a finding whenever this node would refuse or queue a check-in, as far as its probes have shown:
-//     that takes up to two seconds.
-//   - It needs no leader, and no readable state. What cannot be read is a finding itself.
+//   - The status includes a finding whenever this node would reject or queue a check-in. Its probes may take up to
+//     two seconds to detect that.
+//   - Computing the status requires neither a leader nor readable state. A failed read is itself a finding.
 package health
 
 import (

@@ -1,7 +1,7 @@
-// Package home has the way by which people reach the school from the internet, and the check of its public address.
+// Package home manages remote access to the school from the internet, and verifies the school's public URL.
 //
-// The usual way is a tunnel that points at the outside listener of a node. Slips and messages carry the public address
-// only after a check has proved that it leads to this school.
+// Remote access usually runs through a tunnel to a node's outside listener. Printed slips and messages include the
+// public URL only after a check has confirmed that it leads to this school.
 package home
 
 import (

@@ -1,4 +1,5 @@
-// Package hosting describes a school that an operator runs beside others, on a machine that is not the school's.
+// Package hosting defines the configuration of a hosted school, which an operator runs on a machine shared with other
+// schools.
 package hosting
 
 import "strings"

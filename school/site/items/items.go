@@ -1,13 +1,9 @@
-// Package items adds types to the named values that all nodes share ([attendance.Item]), and seals the secret ones.
+// Package items provides typed access to small replicated values ([attendance.Item]), and encrypts secret values.
 //
 //	var letterhead = items.Plain[Letterhead]("letterhead")
 //
-//	value, version, err := letterhead.Get(tx)
-//	put, err := letterhead.Put(value)
-//	_, err = caller.Change(ctx, key, put.IfVersion(version))
-//
-// [Of.Update] does these steps until no other change comes between them. Each change is an event of the audit trail,
-// with the name of the item and without its value, so an item is no place for what changes every minute.
+// [Of.Update] performs these steps, and retries if a concurrent change intervenes. Every change adds an audit event
+// with the item's name but not its value, so items are unsuitable for frequently changing data.
 package items
 
 import (

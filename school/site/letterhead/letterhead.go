@@ -1,7 +1,7 @@
-// Package letterhead keeps the school's logo and the lines that stand on its prints.
+// Package letterhead stores the logo and header lines of the school's printed documents.
 //
-// An uploaded picture is never stored or served: it is decoded within bounds, scaled down and encoded anew. That also
-// removes what a phone records about the place and the person.
+// An uploaded image is never stored or served as received. It is decoded within size limits, scaled down and
+// re-encoded, which also strips metadata such as the location and author.
 package letterhead
 
 import (

@@ -1,7 +1,7 @@
-// Package servers lets administrators grow a cluster by tokens, and reports what a failure would mean.
+// Package servers lets administrators add servers with join tokens, and reports the cluster's fault tolerance.
 //
-// Package join has the exchange with a new server. The tokens are one item of the replicated state, which is changed
-// by compare and set, so a token is used once whichever nodes are asked. The item has only hashes.
+// Package join implements the protocol with the new server. The tokens are stored as hashes in one replicated item.
+// The item is updated by compare-and-set, so each token can be used only once across all nodes.
 package servers
 
 import (

@@ -1,4 +1,4 @@
-// Package acmetest runs an ACME authority (Pebble) and its DNS server on loopback.
+// Package acmetest runs an ACME certificate authority (Pebble) and its DNS server on loopback for tests.
 package acmetest
 
 import (
