@@ -24,7 +24,8 @@ import (
 
 var namedRemote = Source{From: testSettings.CopyTo}
 
-// backUp gives smp1 a backup of a day, and a fake node that offers it. It returns the backup's path.
+// backUp creates a backup of the school smp1, dated the given day of January 2020, and returns its path. It also
+// starts a fake node that responds to backup requests with that path.
 func (p provider) backUp(h *Host, day int) string {
 	t, dir := p.t, h.dataDir("smp1")
 	state, err := store.OpenState(filepath.Join(t.TempDir(), "state.db"), store.Options{})

@@ -45,7 +45,7 @@ func nodeURL(page string) string {
 	return regexp.MustCompile(`(https?://[^"]+)/setup/enter`).FindStringSubmatch(page)[1]
 }
 
-// backUp makes a backup on the page, and returns its download.
+// backUp creates a backup through the Backups page, downloads it, and returns its content.
 func (b *setupBrowser) backUp(node string) []byte {
 	b.Helper()
 	page := b.send(node+"/admin/backups/now", nil, "Pencadangan dijalankan")

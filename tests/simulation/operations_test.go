@@ -104,7 +104,8 @@ func (w *world) transfer(through []*machine) error {
 	return nil
 }
 
-// backUp takes a backup on one of the machines. It must be readable, and have all that was decided before.
+// backUp takes a backup on a random healthy machine. It verifies that the backup is readable, and contains an
+// event that was committed just before.
 func (w *world) backUp(healthy []*machine) error {
 	var file bytes.Buffer
 	var decided attendance.Outcome

@@ -32,7 +32,8 @@ const (
 	hostMonitor   = schoolAddress + ":8098"
 	sharedAddress = "127.0.0.1"
 
-	// plugScript gives the process $0 the address $1 on the bridge of isolateHosts, once it has its own network.
+	// plugScript connects the network namespace of process $0 to the bridge that isolateHosts creates, and assigns it
+	// the IP address $1. The process must already have its own network namespace.
 	plugScript = `number=${1##*.}; ip link delete host$number 2>/dev/null || true
 ip link add host$number master hosts up type veth peer name eth0 address 02:00:00:00:00:0$number netns $0
 nsenter --net --target $0 sh -ec "ip link set lo up; ip link set eth0 up; ip addr add $1/24 dev eth0

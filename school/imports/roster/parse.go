@@ -13,19 +13,21 @@ import (
 	"github.com/hadir-school/hadir/school/imports/table"
 )
 
-// Limits of a file.
+// Limits on an imported file.
 const (
 	MaxBytes = table.MaxBytes
 	maxRows  = 50_000
-	// maxColumns bounds the ignored columns in a report, whose form has a field for each.
+	// maxColumns limits the ignored columns in a report, because the mapping form shows an input for each column.
 	maxColumns = 200
 )
 
-// parser collects the content of a file, and how it was understood.
+// parser converts the rows of a file into entries, and records for the import report how it interpreted the file.
+// It maps each column title to a field, the attribute that the column contains: for example, "Nama Siswa" maps to
+// the name. A field is "stated" if the user has chosen it in the Mapping.
 type parser struct {
 	Mapping
-	stated map[string]string // Mapping.Columns by titleKey
-	seen   map[string]int    // position in columns by titleKey; -1 beyond maxColumns
+	stated map[string]string // the fields of Mapping.Columns, keyed by titleKey
+	seen   map[string]int    // index into columns, keyed by titleKey; -1 if omitted because of maxColumns
 
 	entries       []entry
 	tables        []Table
@@ -33,12 +35,14 @@ type parser struct {
 	examples      map[string]string
 	skipped       []Diagnostic
 	ignoredSheets []string
-	phoneColumns  []string     // titles of numbers without an owner
-	unread        []Diagnostic // see checkColumns
-	fault         *Diagnostic  // of a header; only with KeepFile
+	phoneColumns  []string     // titles of phone columns whose owner is unknown
+	unread        []Diagnostic // warnings about ignored columns; see checkColumns
+	fault         *Diagnostic  // the header error; set only with KeepFile
 }
 
-// parse reads a file. An error concerns the file as a whole.
+// parse parses a roster file. It returns an error only if the whole file is unusable; row errors are stored in
+// the entries. With o.KeepFile, an invalid header of several columns is reported in the result instead, so that
+// the user can map the columns manually.
 func parse(content []byte, o Options) (*parser, error) {
 	p := &parser{
 		Mapping: o.Mapping, stated: make(map[string]string), seen: make(map[string]int),
@@ -65,9 +69,11 @@ func parse(content []byte, o Options) (*parser, error) {
 	return p, err
 }
 
+// hasWords reports whether a column's title contains more than separators and spaces.
 func hasWords(c table.Column) bool { return strings.Trim(c.Title, ",; ") != "" }
 
-// field implements table.Schema.
+// field implements table.Schema.Field. It returns the field for a title, table.Ignore for a column about a
+// relative, or "" for an unknown title. The Mapping takes precedence.
 func (p *parser) field(title string) string {
 	if len(p.stated) > 0 {
 		if field := p.stated[titleKey(title)]; field != "" && field != Ignore {
@@ -75,7 +81,7 @@ func (p *parser) field(title string) string {
 		}
 	}
 	switch field := meaningOf(title).field; {
-	case field == maleField || field == femaleField: // These titles are values, too.
+	case field == maleField || field == femaleField: // These titles also occur as values in data rows.
 		return ""
 	case field == "" && isAboutOther(title):
 		return table.Ignore
@@ -84,18 +90,22 @@ func (p *parser) field(title string) string {
 	}
 }
 
+// isHeader reports whether the columns suffice to identify people.
 func (p *parser) isHeader(found table.Columns) bool {
-	l, _ := newLayout(p.resolve(found)) // A field in two columns is reported later.
+	l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
 	return l.check() == nil
 }
 
-// fitsRelative reports whether the columns lack the numbers that only a pupil or an employee has.
+// fitsRelative reports whether the columns could describe a relative, because they include no pupil or employee
+// identifier.
 func (p *parser) fitsRelative(found table.Columns) bool {
-	l, _ := newLayout(p.resolve(found)) // A field in two columns is reported later.
+	l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
 	return !l.hasPupilNumbers() && !l.has("nip", nuptkField, nipNUPTKField)
 }
 
-// adjust has the cells of all columns kept that may have a field.
+// adjust assigns the final fields to a table's columns before its rows are read. Guardian columns, and unmapped
+// columns that later checks inspect, are marked Keep: their cells are retained, but do not make a line count as a
+// row.
 func (p *parser) adjust(t *table.Table) {
 	for i, c := range p.resolve(t.Columns) {
 		if t.Columns[i].Field = c.field; c.field == Ignore || isGuardianField(c.field) {
@@ -106,7 +116,8 @@ func (p *parser) adjust(t *table.Table) {
 	}
 }
 
-// resolve returns the unique title and the meaning of each column.
+// resolve returns each column with a unique title and its meaning. It tries the Mapping, the known titles, the
+// guardian titles, and finally the field that package table derived from a two-row header.
 func (p *parser) resolve(found table.Columns) []column {
 	columns := nameColumns(found)
 	for i, c := range found {
@@ -120,7 +131,8 @@ func (p *parser) resolve(found table.Columns) []column {
 	return columns
 }
 
-// read reads the tables of a file. An error concerns a header, and leaves the columns complete.
+// read converts all tables of a file into entries. It returns an error if a header is invalid, or if the Mapping
+// names a title that the file lacks. Even then, p.columns lists the columns of all tables.
 func (p *parser) read(file *table.File) (wrong error) {
 	sheet := func(name string) string {
 		if len(file.Sheets) > 1 {
@@ -165,18 +177,20 @@ func (p *parser) read(file *table.File) (wrong error) {
 	return wrong
 }
 
-// list is a table of people.
+// list is one table of people, with the interpretation of its columns and of the headings above it.
 type list struct {
 	*table.Table
 	layout
 	headings
 	columns   []column
-	role      attendance.Role // 0 unless the list as a whole shows it
+	role      attendance.Role // the default role; 0 if the list implies no role
 	needsRole bool
 
-	phoneOwner attendance.Relation // of the numbers whose titles name none
+	phoneOwner attendance.Relation // the owner of phone numbers whose column title names no owner
 }
 
+// readTable appends an entry for each row of t, and adds t to the report. If the header is invalid, it records
+// only the columns and returns the error.
 func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
 	l := list{Table: t, headings: h, columns: p.resolve(t.Columns)}
 	var err error
@@ -215,7 +229,9 @@ var (
 	teacherTitle = regexp.MustCompile(`^(namalengkap|nama)?(guru|ptk|gtk|pegawai|pendidik|dosen|walikelas|teacher)`)
 )
 
-// findRole finds out whom a list is about.
+// findRole sets the list's default role. A stated role takes precedence. Otherwise the role is teacher if the
+// headings and columns indicate only teachers, as the title "Nama Guru" does. If the list may contain staff but
+// is ambiguous, findRole sets needsRole instead.
 func (l *list) findRole(statedRole attendance.Role) {
 	title := ""
 	if at, found := l.layout[nameField]; found {
@@ -234,7 +250,9 @@ func (l *list) findRole(statedRole attendance.Role) {
 	}
 }
 
-// dropUnfit drops the fields that mean something else in this list than their titles suggest. Stated ones stay.
+// dropUnfit unmaps columns whose titles are misleading in this list, such as a "Status" column without any known
+// status value. Stated fields are kept. It also discards the class from the headings if the list contains
+// teachers, or if its rows name their own classes.
 func (l *list) dropUnfit() {
 	drop := func(fields ...string) {
 		for _, field := range fields {
@@ -249,7 +267,7 @@ func (l *list) dropUnfit() {
 	if l.has(sexField) || !l.has(maleField) || !l.has(femaleField) {
 		drop(maleField, femaleField)
 	}
-	// In a list of pupils, the homeroom teacher is a name.
+	// In a pupil list, the homeroom column contains a teacher's name rather than a class to assign.
 	isStaff := l.role == attendance.Teacher || (l.role == 0 && !l.hasPupilNumbers() && l.has("nip", roleField))
 	if !isStaff {
 		drop(homeroomField, dutyField)
@@ -270,12 +288,14 @@ func (l *list) dropUnfit() {
 	}
 }
 
-// hasValue reports whether f accepts a cell of a field.
+// hasValue reports whether f returns true for any cell in the field's column.
 func (l *list) hasValue(field string, f func(string) bool) bool {
 	at, found := l.layout[field]
 	return found && slices.ContainsFunc(l.Rows, func(row table.Row) bool { return f(row.At(l.Columns[at]).Text) })
 }
 
+// readRow converts a row into an entry. It applies what the list as a whole specifies: the role, the class, and
+// whether its people have left the school.
 func (l *list) readRow(row table.Row) entry {
 	c := make(cells, len(l.layout))
 	for field, at := range l.layout {
@@ -307,7 +327,8 @@ func (l *list) readRow(row table.Row) entry {
 	return e
 }
 
-// addColumns adds the columns of a list to those of the report, which has each title once.
+// addColumns adds a list's columns to the report, with a sample value for each column except passwords. A title
+// that occurs in several tables is reported once, with the first field that it maps to.
 func (p *parser) addColumns(l list) {
 	fields := make(map[int]string)
 	for field, at := range l.layout {
@@ -336,7 +357,8 @@ func (p *parser) addColumns(l list) {
 	}
 }
 
-// question returns the warning that numbers are left out until their owner is named, if there are any.
+// question returns a warning if phone numbers were skipped because their owner is unknown. The user resolves it
+// by setting Mapping.PhoneOwner.
 func (p *parser) question() []Diagnostic {
 	if len(p.phoneColumns) == 0 || p.PhoneOwner != "" {
 		return nil
@@ -345,6 +367,7 @@ func (p *parser) question() []Diagnostic {
 	return []Diagnostic{newDiagnostic("", 0, "", why)}
 }
 
+// ignoredColumns returns the titles of the columns that map to no field.
 func (p *parser) ignoredColumns() (titles []string) {
 	for _, c := range p.columns {
 		if c.Field == Ignore {
