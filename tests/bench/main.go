@@ -1,9 +1,9 @@
-// Command bench measures the state machine with different numbers of records. It measures all sizes
-// in turn, in several rounds, so that their ratios are right even if the speed of the machine changes.
+// Command bench measures how the state machine scales with the number of records. It interleaves the sizes over
+// several rounds, so their ratios remain valid even if the machine's speed varies.
 //
 //	go run ./tests/bench -records 10000,1000000,10000000 -dir DIR
 //
-// It uses the data that an earlier run has left in DIR.
+// It reuses any data that an earlier run left in DIR.
 package main
 
 import (

@@ -1,10 +1,10 @@
-// Package browser_test tests the pages of hadir in a real Chromium, with real processes.
+// Package browser_test tests hadir's pages in a real Chromium, against real server processes.
 //
 //	HADIR_BIN=path               use this binary instead of building one
 //	HADIR_TEST_REQUIRE=chromium  fail without Chromium instead of skipping the tests
 //
-// Most tests share a demo and a browser, and must leave them healthy. Every test has its own
-// devices and users without check-ins.
+// Most tests share one demo and one browser, and must leave both healthy. Each test gets its own devices, and its own
+// users who have not checked in yet.
 package browser_test
 
 import (

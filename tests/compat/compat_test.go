@@ -1,12 +1,12 @@
-// Package compat_test checks that old data stays readable. For each command level there is golden
-// data from the time when the level was new: a log, the resulting state.db, and the outcomes. Later
-// versions must get the same bytes from the same log.
+// Package compat_test verifies that old data remains readable. Golden data was recorded when each command level was
+// introduced: a log, the resulting state.db, and the outcomes. Later versions must produce the same bytes from that
+// log.
 //
-// The golden data of a release is frozen: see release_test.go. A new level gets a new directory, which is written by
+// Released golden data is frozen; see release_test.go. To create the directory for a new level, run:
 //
 //	go test ./tests/compat -update
 //
-// state-schema1.db.zst has the same state as state.db.zst, as it was stored with schema 1.
+// state-schema1.db.zst contains the same state as state.db.zst, stored in schema 1.
 package compat_test
 
 import (

@@ -1,5 +1,5 @@
-// Package deploy_test tests the files in deploy/: the nginx configuration with failing nodes, the
-// rules and the dashboard with the metrics of a node, and the Compose file with a container engine.
+// Package deploy_test tests the files in deploy/. It runs the nginx configuration against failing nodes, checks the
+// Prometheus rules and the dashboard against a node's metrics, and runs the Compose file in a container engine.
 //
 //	HADIR_TEST_REQUIRE=nginx,promtool  fail without these programs instead of skipping tests
 //	HADIR_TEST_REQUIRE=docker          also run the tests with containers, which take minutes

@@ -1,2 +1,2 @@
-// Package docs has no code. Its tests compare the manual with the program and with the files of the repository.
+// Package docs checks that the manual is consistent with the binary and the repository. It contains only tests.
 package docs

@@ -1,5 +1,4 @@
-// Package export_test tests package export with real databases: SQLite, and a MariaDB that the tests
-// start.
+// Package export_test tests package export against real databases: SQLite, and a MariaDB server that the tests start.
 //
 //	HADIR_TEST_REQUIRE=mysql  fail instead of skipping the tests that need MariaDB
 //	HADIR_MYSQLD=PATH         start this MySQL server instead of MariaDB

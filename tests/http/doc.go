@@ -1,10 +1,10 @@
 // Package http contains the black-box tests of package httpapi: the JSON API, the stream and the pages.
 //
-// A test calls newWorld or newSchool. Both serve the real handlers and the real state machine on one fake node, within
-// the test's process. Every JSON response is checked against openapi.yaml. After a full run, TestMain fails if the
-// tests have left a part of that contract uncovered. This check needs one test binary, so the tests form one package.
+// A test calls newWorld or newSchool, which run the real handlers and state machine on one fake in-process node.
+// Every JSON response is validated against openapi.yaml. After a full run, TestMain fails if any part of that
+// contract was not exercised. This check requires a single test binary, so all tests are in one package.
 //
-// The prefix of a file names its area:
+// File names are prefixed by area:
 //
 //	access_    sign-in, sessions, passwords, API tokens and permissions
 //	admin_     settings, the setup checklist, the audit log and retention
@@ -24,4 +24,5 @@
 //	schedule_  school hours and special hours
 //	server_    cluster members, health, certificates, backups, jobs, exports and hosting
 //	stream_    the WebSocket stream
+//	year_      class lists and reports across a change of the school year
 package http

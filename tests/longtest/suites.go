@@ -1,8 +1,11 @@
-// Package longtest lists the tests that are too long for make test and make test-system, in suites. A suite takes a
-// few minutes on two cores with a warm build cache, and names the folders that it checks. make test-long runs the
-// suites whose folders have changed, CI runs those that .ci/run names, and make test-full runs them all.
+// Package longtest defines the suites of tests that are too slow for make test and make test-system.
 //
-// A long test calls [Only], or [Enabled] to choose its size. Both fail a test that is in no suite.
+// Each suite takes a few minutes on two cores with a warm build cache, and lists the directories that it covers. make
+// test-long runs the suites whose directories have changed, CI runs the suites listed in .ci/run, and make test-full
+// runs all suites.
+//
+// A long test calls [Only], or calls [Enabled] to choose its size. Both functions fail a test that belongs to no
+// suite.
 package longtest
 
 import (

@@ -1,13 +1,14 @@
-// Command mutants checks that the tests detect mistakes. It makes each mistake of mutants.go in an overlay that
-// leaves the source unchanged, and the tests of the named packages must fail.
-//
-// The run fails if a mutant survives, does not compile, or is stale: the text that it replaces must
-// occur exactly once. A mutant may make its named tests wait for ever. If a whole package runs out of
-// time, the run fails, too: the machine may be slow, and no test has detected anything.
-//
-// With -simulation it runs only the mutants that tests/simulation must find by itself, and only that test.
+// Command mutants runs mutation tests. Each mutant is a deliberate bug, defined in this package and applied through a
+// build overlay that leaves the source unchanged. The tests of the packages that the mutant names must then fail.
 //
 //	go run ./tests/mutants [-list] [-check] [-only name,…] [-share i/n] [-simulation]
+//
+// The run fails if a mutant survives, does not compile, or is stale. A mutant is stale unless the text that it
+// replaces occurs exactly once. A mutant that makes its named tests hang counts as detected. A timeout of a whole
+// package fails the run, because it may only mean that the machine is slow.
+//
+// With -simulation, the command runs only tests/simulation, against the mutants that the simulation must detect on
+// its own.
 package main
 
 import (

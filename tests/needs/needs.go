@@ -1,8 +1,9 @@
-// Package needs skips tests that need more than Go: another program, root, the git history, or a built hadir.
+// Package needs skips tests whose external requirements are missing: another program, root privileges, the git
+// history, or a hadir binary.
 //
-// With -short, all of these tests are skipped, so go test -short runs the same tests on every machine. Without -short,
-// a test is skipped only if its requirement is missing. It fails instead if the comma-separated list in
-// HADIR_TEST_REQUIRE contains the name of the requirement. CI lists everything that it installs.
+// With -short, all such tests are skipped, so go test -short runs the same tests on every machine. Without -short, a
+// test is skipped only if its requirement is missing. It fails instead if the comma-separated list in
+// HADIR_TEST_REQUIRE names the requirement. CI lists everything that it installs.
 package needs
 
 import (

@@ -1,6 +1,5 @@
-// Package ports finds free ports for servers that tests start, kill and restart. A port stays
-// reserved while its server is down: all ports are below those that the system uses for outgoing
-// connections, and each test program has its own range.
+// Package ports allocates free ports for servers that tests start, kill and restart. A port stays available while its
+// server is down, because all ports lie below the system's ephemeral range, and each test process uses its own range.
 package ports
 
 import (

@@ -1,5 +1,5 @@
-// Package released builds the programs of hadir's releases from the git history, for tests of upgrades. The programs
-// have no scripts for their pages, and [timeshift.Env] shifts their clock.
+// Package released builds the binaries of past releases from the git history, for upgrade tests. The binaries omit
+// the pages' JavaScript, and [timeshift.Env] offsets their clock.
 package released
 
 import (

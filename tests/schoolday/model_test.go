@@ -1,8 +1,8 @@
-// Package schoolday_test compares attendance.Judge with the reference model judge.py, on 5 000 days.
-// As a long test, it covers 200 000.
+// Package schoolday_test compares attendance.Judge with the reference model judge.py on 5,000 generated days, or on
+// 200,000 days as a long test.
 //
 //	HADIR_TEST_REQUIRE=python  fail without python3 instead of skipping the test
-//	HADIR_SEED=n               other days
+//	HADIR_SEED=n               generate the days from this seed
 package schoolday_test
 
 import (

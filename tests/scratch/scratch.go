@@ -1,5 +1,5 @@
-// Package scratch provides directories in memory for tests that do not test the disk, which may be
-// slow.
+// Package scratch provides memory-backed temporary directories, so that a slow disk does not delay tests that are
+// unrelated to disk behavior.
 package scratch
 
 import (

@@ -1,68 +1,75 @@
-// Package simulation tests the whole core in one process: one, three or five nodes with the real raft, TLS, state
-// machine, files and outbox, at their default timeouts. The network is in memory, gossip is a stand-in, and time is
-// virtual (testing/synctest), so no bound depends on the speed of the machine. Only the scrub is more frequent than by
-// default.
+// Package simulation tests a whole cluster in one process, under injected faults and operator mistakes.
 //
-// A seed selects two plans with faults (plan_test.go). While clients send check-ins, cards, lines, claims, facts and
-// strong reads (workload_test.go), their steps inject faults (faults_test.go), administer the cluster
-// (operations_test.go) and force rare states (stories_test.go, addresses_test.go). Each passes a midnight that deletes
-// a school year and a day of coordinates.
+// It runs one, three or five nodes with the real Raft, TLS, state machine, files and outbox. All timeouts are at
+// their defaults, but the background corruption scan (scrub) runs more often. The network is in memory, gossip is
+// faked, and time is virtual (testing/synctest), so no time limit depends on the machine's speed.
+//
+// A seed selects two fault plans (plan_test.go). Clients send check-ins, card scans, machine uploads, offline
+// check-ins, facts and strong reads (workload_test.go). Meanwhile, the plan injects faults (faults_test.go),
+// administers the cluster (operations_test.go), and forces rare states (stories_test.go, addresses_test.go). Each
+// plan crosses a midnight at which retention deletes a school year and one day of coordinates.
 //
 // # Checks
 //
-//   - While the faults of a minority stay, each other node gets a check-in decided and serves a strong read within
-//     30 s. After the faults, all nodes do. No node sees more than 20 leaders in ten seconds.
-//   - A leader behind a firewall is replaced within 7 s, if the others can elect one (firewall_test.go).
-//   - Whatever the clocks show (clocks_test.go), the letters of past days and the planned lists stay, and each
-//     check-in counts within minutes of its true time in the end.
-//   - What was acknowledged has exactly one event, and every response matches it. What failed for certain has none.
-//   - Records are a window apart, and each duplicate is within the window of one.
+//   - While a minority of nodes is faulty, every other node gets a check-in decided and serves a strong read within
+//     30 s. After the faults end, this holds for all nodes. No node sees more than 20 leaders in ten seconds.
+//   - A leader behind a firewall is replaced within 7 s, if the other nodes can elect a leader (firewall_test.go).
+//   - Wrong clocks (clocks_test.go) change neither past attendance codes nor planned class lists. Every check-in is
+//     eventually dated within minutes of its true time.
+//   - Every acknowledged command produces exactly one event, which matches every response. A command that definitely
+//     failed produces no event.
+//   - Records are at least one duplicate window apart, and every duplicate lies within a record's window.
 //   - Decisions and strong reads are linearizable.
-//   - A dismissed administrator changes nothing.
-//   - A flipped bit is repaired, and reaches no other node.
-//   - In the end all states are equal, and no file has an erased name.
-//   - A node halts only for a fault of its own disk, for its removal, or for hashicorp/raft#696.
+//   - A dismissed administrator cannot change anything.
+//   - A flipped bit is repaired, and never spreads to another node.
+//   - At the end, all nodes' states are equal, and no file contains an erased name.
+//   - A node halts only after a fault of its own disk, after its removal, or because of hashicorp/raft#696.
 //
-// # People who err
+// # Human error
 //
-// A seed also selects four plans of two or three school days, without faults (erring_test.go). Their acts come in any
-// order: a clock is set wrongly, a year is mistyped, clocks stand still in a power cut or overnight, and the time is
-// set right by the clocks, a person, a restart or a time source. Meanwhile pupils use kiosks that take their time from
-// the nodes, and a teacher takes the roll (people_test.go). The world knows each true time (truth_test.go).
+// A seed also selects four plans of two or three school days without injected faults (erring_test.go). Their steps
+// occur in any order: a clock is set wrongly, a year is mistyped, or clocks stop during a power cut or overnight. The
+// time is then corrected by the clocks, a person, a restart or a time source. Meanwhile, pupils use kiosks that get
+// their time from the nodes, and a teacher takes roll calls (people_test.go). The simulation tracks the true time of
+// everything (truth_test.go).
 //
-// The administrator knows it, too, but can do only what /admin/clock allows (offers_test.go). She declines an offer, or
-// accepts it with the true time of its earliest check-in. She moves other check-ins only for the mistakes that may get
-// no offer (sitetime_test.go): one that was mended while all nodes were off, one that began before an upgrade, and one
-// that another mistake has followed before her answer. Clocks that stand still several times are one mistake.
+// The simulated administrator also knows the true times, but can do only what /admin/clock allows (offers_test.go).
+// She rejects a proposed time correction, or accepts it with the true time of its earliest check-in. She moves other
+// check-ins only after mistakes for which hadir may propose no correction (sitetime_test.go): a mistake that was
+// fixed while all nodes were off, began before an upgrade, or was followed by another mistake before she responded.
+// Repeated clock stops count as one mistake.
 //
-//   - No check-in moves, unless she accepts an offer or a time source has answered.
-//   - One answer is right for all that an offer moves, and the true answer is not refused.
-//   - In the end each check-in counts within 11 minutes of its true time, or waits in review. Each letter is that of
-//     the true times, and past days and planned lists are unchanged.
-//   - After a clock is set right by up to two hours, the nodes decide without further help.
+// These plans check that:
 //
-// # How repeatable a seed is
+//   - A check-in moves only if she accepts a proposed correction, or a time source has responded.
+//   - A single answer is correct for all data in a proposed correction, and hadir accepts the true answer.
+//   - At the end, every check-in is dated within 11 minutes of its true time, or awaits review. Attendance codes
+//     match the true times, and past days and planned class lists are unchanged.
+//   - After a clock is corrected by up to two hours, the nodes resume deciding without intervention.
 //
-// The plan is always the same. The order of goroutines and the random timeouts of raft are not, so each run of a seed
-// has other leaders and another history. A failure that a story forces returns in most runs; one that needs a race may
-// take hundreds. The log of the failed run is therefore saved.
+// # Reproducibility
+//
+// A seed determines the plan, but not goroutine scheduling or Raft's random timeouts. Leaders and histories therefore
+// differ between runs of one seed. A failure that a scripted step forces recurs in most runs, but a race may take
+// hundreds of runs, so the log of a failed run is saved.
 //
 // # Limits
 //
-//   - A crash returns each file to its last commit. Torn sectors are tested in package raftlog.
-//   - Bits flip only in snapshots and in the events of state.db. Packages store and cluster test other places.
-//   - No code of an older release runs. One node of three stays away until its upgrade, and so keeps the others at the
-//     command level of that release. That covers the old rules of the state machine, but not an old leader, its probes
-//     or its files. Package tests/system has those. Before the upgrade no roll is taken, and no power cut comes within
+//   - A crash reverts each file to its last commit. Package raftlog tests torn sectors.
+//   - Bits flip only in snapshots and in the events in state.db. Packages store and cluster test other locations.
+//   - No code from older releases runs. Instead, one of three nodes stays down until its upgrade, which holds the
+//     other nodes at the old command level. This covers the state machine's old rules, while tests/system covers an
+//     old leader, its probes and its files. Before the upgrade, no roll call is taken, and no power cut occurs within
 //     a second of a check-in.
-//   - Idle minutes and nights are skipped: all clocks move ahead at once, and no timer fires for that time.
-//   - A minute that a mended clock has passed twice has right and wrong check-ins, which "Move other check-ins" cannot
-//     separate. Their times and letters are not judged. Nor are the letters of a pupil who waits in review.
-//   - After the nodes have gone from one wrong time to another, no device with a different time is used: neither a
-//     kiosk that still has the first one, nor a terminal that is right. A node cannot know which clock it has. In a
-//     doubt that follows a wrong time, no device with a clock is used. A kiosk keeps no wrong time over a restart that
-//     mends it.
-//   - The HTTP API and Redis are absent. Votes are written without passing the simulated disk.
-//   - Virtual time stands still while a goroutine waits for a mutex. A lock that is held while its holder waits for the
-//     disk, the network or a timer must be a channel. Otherwise the test ends with the stacks of all goroutines.
+//   - Idle minutes and nights are skipped. All clocks jump forward together, and no timers fire for the skipped time.
+//   - A clock that is set back passes some minutes twice. "Move other check-ins" cannot separate the correct from the
+//     misdated check-ins in those minutes, so their times and attendance codes are not checked. The codes of a pupil
+//     who awaits review are not checked either.
+//   - A node cannot determine which clock a device follows. After the nodes go from one wrong time to another, the
+//     plans therefore avoid devices with a different time, such as a kiosk with the first wrong time or a terminal
+//     with the true time. While the nodes doubt the time after a wrong time, the plans use no device with a clock. A
+//     kiosk never keeps a wrong time across a restart that corrects it.
+//   - The HTTP API and Redis are not covered. Raft votes bypass the simulated disk.
+//   - Virtual time stops while a goroutine waits for a mutex. A lock that is held while waiting for the disk, the
+//     network or a timer must therefore be a channel. Otherwise the test aborts with a dump of all goroutines.
 package simulation

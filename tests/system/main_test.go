@@ -1,11 +1,11 @@
-// Package system_test tests hadir from outside, with real processes, HTTP and signals. The
-// processes have the race detector if the tests have it.
+// Package system_test contains black-box tests that use real processes, HTTP and signals. If the tests run with the
+// race detector, so do the processes.
 //
 //	HADIR_BIN=path            use this binary instead of building one
-//	HADIR_DIST=path           use these files of make dist instead of building them
-//	HADIR_IDLE=5m             report the memory of the package's node after this pause
-//	HADIR_TRIALS=20           how often the leader is killed (2)
-//	HADIR_TEST_REQUIRE=netns  fail tests without this requirement instead of skipping them
+//	HADIR_DIST=path           use this output of make dist instead of building it
+//	HADIR_IDLE=5m             report the memory of the packaged node after this idle time
+//	HADIR_TRIALS=20           the number of times that the leader is killed (default 2)
+//	HADIR_TEST_REQUIRE=netns  fail instead of skipping tests if this requirement is missing
 package system_test
 
 import (

@@ -1,6 +1,6 @@
-// Package texts has no code. Its tests compare the keys in ui/texts with those that templates, scripts and Go use,
-// and add a language from one file.
+// Package texts checks that the keys in ui/texts match the keys that templates, JavaScript and Go code use, and that
+// a language can be added with a single file. It contains only tests.
 //
-// A key is used if the source has it as a string, or if the source composes it, as in printf "role.%s". Each such
-// pattern has a row in composed_test.go, which names the declaration that has its values.
+// A key counts as used if it appears as a string literal, or if the source builds it from a pattern such as printf
+// "role.%s". composed_test.go lists each pattern with the declaration that defines its values.
 package texts

@@ -1,4 +1,4 @@
-// Package timeshift builds programs in which time.Now is shifted. Their source and the system's clock stay as they are.
+// Package timeshift builds binaries in which time.Now is offset, without changing their source or the system clock.
 package timeshift
 
 import (

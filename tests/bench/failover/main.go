@@ -1,15 +1,14 @@
-// Command failover measures how long clients get no decisions after the leader ends.
+// Command failover measures how long clients wait for decisions after the leader exits.
 //
 //	go run ./tests/bench/failover [-trials 20] [-rate 200] [-mode kill|term|idle] [-bin path]
 //
-// In the modes kill and term it runs three nodes with fsync on this machine, and sends check-ins to
-// all of them at a fixed rate. Each trial ends the leader with SIGKILL or SIGTERM and starts it
-// again. The output has the longest time between two decisions (201 or 409) of any client, how long
-// the process took to end, and finally the acknowledged check-ins that are missing on a node or
-// recorded twice.
+// The modes kill and term run three local nodes with fsync, and send check-ins to all nodes at a fixed rate. Each
+// trial stops the leader with SIGKILL or SIGTERM, and restarts it. The command reports the longest gap between two
+// decisions (status 201 or 409) across all clients, the time that the process took to exit, and any acknowledged
+// check-ins that are missing on a node or recorded twice.
 //
-// The mode idle measures memory and processor time of each node without load, the time from the
-// start of three empty nodes to the first decision, and the age of the data in responses.
+// The mode idle measures each node's memory and CPU time without load, the time from starting three empty nodes to
+// the first decision, and the staleness of responses.
 package main
 
 import (

@@ -1,9 +1,10 @@
-// Command faults measures what users experience while one part of a deployment is faulty. It runs on Linux as root, in
-// network and mount namespaces of its own.
+// Command faults measures what users experience while one component of a deployment fails. It requires Linux and
+// root, and runs in its own network and mount namespaces.
 //
-// Each fault gets a new deployment: three nodes behind nginx with the configuration of deploy/nginx, Redis, MariaDB,
-// and a dashboard in Chromium. Users check in, sign in, load a page and save roll calls throughout. The command prints
-// a table in Markdown, which docs/develop/performance.md explains. It fails if anything is lost or doubled.
+// Each fault is injected into a fresh deployment: three nodes behind nginx (configured from deploy/nginx), Redis,
+// MariaDB, and a dashboard in Chromium. Simulated users continuously check in, sign in, load a page and save roll
+// calls. The command prints a Markdown table, which docs/develop/performance.md explains. It fails if any data is
+// lost or duplicated.
 package main
 
 import (

@@ -1,5 +1,6 @@
-// Command machine measures check-ins at three nodes while an attendance machine uploads 30 000 old lines in one
-// request, in turns with times without an upload. It then accepts one upload.
+// Command machine measures how a large upload from an attendance machine affects check-ins on three nodes. It
+// alternates between phases with and without an upload of 30,000 old lines in one request. Finally, it approves one
+// upload.
 package main
 
 import (

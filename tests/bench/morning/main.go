@@ -1,10 +1,11 @@
-// Command morning measures a school's morning on real processes: a year of history, cards at four gates, notes, and
-// open pages that refresh as browsers do. It prints the processor time and the memory of the nodes, the time from a
-// card to the teacher's screen, and the cost of single requests. It requests every GET route as each role, and
-// prints the dearest. It runs on Linux.
+// Command morning benchmarks a school morning with real processes, on Linux. The workload includes a year of history,
+// card scans at four gates, leave notes, and open pages that refresh as in a browser.
 //
-// With several programs it measures them in turns, each on its own copy of the school. The first program
-// decides which addresses are the dearest. Figures are medians of the rounds.
+// It reports the nodes' CPU time and memory, the latency from a card scan to the teacher's screen, and the cost of
+// individual requests. It also requests every GET route in every role, and lists the most expensive routes.
+//
+// Given several binaries, it measures them alternately, each on its own copy of the school. The first binary
+// determines which routes are listed. All results are medians over the rounds.
 package main
 
 import (

@@ -1,9 +1,9 @@
-// Command queue measures how fast a node without a quorum queues check-ins, and how fast they are
-// decided when the quorum is back.
+// Command queue measures how fast a node without a quorum queues check-ins, and how fast the queue drains once the
+// quorum returns.
 //
 //	go run ./tests/bench/queue [-queued 10000] [-rate 200] [-seconds 20]
 //
-// It builds hadir, runs three nodes on this machine, kills two, and writes one JSON object.
+// It builds hadir, starts three local nodes, and kills two of them. It prints the results as one JSON object.
 package main
 
 import (

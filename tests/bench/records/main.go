@@ -1,14 +1,14 @@
-// Command records measures the live records page in Chromium, on a demo of three nodes. It runs on Linux.
+// Command records benchmarks the live records page in Chromium against a three-node demo. It requires Linux.
 //
-// One follower receives check-ins at a fixed rate, and the other follower serves the pages. The phases have one, no and
-// many open pages. Each phase prints:
+// One follower receives check-ins at a fixed rate, and the other follower serves the pages. The three phases run with
+// one, zero and many open pages. Each phase reports:
 //
-//   - the delay from sending a check-in until the frame that draws its row on the first page;
-//   - the check-ins whose row never appeared, which count as an infinite delay;
-//   - the largest number of rows on the first page;
-//   - the requests of a page per second. If many pages make fewer than one does, the browser was short of CPU time,
-//     and the cost of the pages is too low;
-//   - the CPU time of the node that serves the pages, in percent of one core.
+//   - the latency from sending a check-in to the frame that draws its row on the first page;
+//   - the check-ins whose row never appeared, which count as infinite latency;
+//   - the maximum number of rows on the first page;
+//   - the requests per page and second. If this rate drops with many pages, the browser was CPU-bound, and the result
+//     underestimates the cost of the pages;
+//   - the CPU usage of the node that serves the pages, as a percentage of one core.
 package main
 
 import (

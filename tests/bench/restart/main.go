@@ -1,11 +1,10 @@
-// Command restart measures the processor time that a node with the history of a school takes from its start to its
-// first decision.
+// Command restart measures the CPU time that a node with years of history needs from startup to its first decision.
 //
 //	go run ./tests/bench/restart -pupils 1500 -years 4 -weeks 3
 //
-// It runs one node in this process, with fsync. The years are stored in batches. The last weeks come as from a gate,
-// with one check-in in each entry, and without a snapshot, as 0.4.0 has stored them. After some starts, further days
-// make the log as long as a node lets it become.
+// It runs one in-process node with fsync. Most of the history is stored in batches. The last weeks are stored as
+// release 0.4.0 stored check-ins from a gate: one per log entry, without a snapshot. After several starts, the
+// command adds days until the log reaches the maximum length that a node allows.
 package main
 
 import (

@@ -1,10 +1,9 @@
-// Package chromium controls a real Chromium: devices with their own storage, pages, clicks, the
-// location, and the connection. The browser tests, the screenshots and the measurement of frames
-// share it.
+// Package chromium drives a real Chromium for the browser tests, screenshots and frame measurements. It simulates
+// devices with separate storage, and controls their pages, clicks, geolocation and connectivity.
 //
 // # Invariants
 //
-//   - Two devices share nothing: no cookie, no storage, no service worker.
-//   - Conditions are awaited with a deadline. No call sleeps for a fixed time.
-//   - Exceptions and violations of the content security policy are kept, so that tests can check for them.
+//   - Devices share no cookies, storage or service workers.
+//   - Calls wait for a condition with a deadline, and never sleep for a fixed time.
+//   - JavaScript exceptions and content security policy violations are recorded for tests to check.
 package chromium

@@ -1,11 +1,12 @@
-// Command gate measures kiosks in Chromium against a demo: the time from a card's last digit to its result.
+// Command gate measures kiosk latency in Chromium against a demo, from the last digit of a card number to the
+// displayed result.
 //
 //	go run ./tests/browser/gate                                   four kiosks, 1 200 pupils in 8 minutes
 //	go run ./tests/browser/gate -kiosks 1 -cards 40 -in 1m -kill  the leader is killed at half time
 //	go run ./tests/browser/gate -kiosks 1 -cards 80 -in 2m -cut   the network is cut for the middle half
 //	go run ./tests/browser/gate -uneven                           each kiosk has another kind of uneven reader
 //
-// The command fails unless each card has a result and exactly one record.
+// The command fails unless every card scan produces a result and exactly one record.
 package main
 
 import (

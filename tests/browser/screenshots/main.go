@@ -2,16 +2,15 @@
 //
 //	go run ./tests/browser/screenshots [-dir screenshots] [-lang en,id] [-manual]
 //
-// It runs a demo with a simulated school morning on this machine. It captures each page that a link
-// leads to, 390 px and 1440 px wide, in Indonesian and English, with light and dark colours, and at
-// full height unless the page is very long. Then it captures the receipts of check-ins, and the
-// cluster page while nodes are down. It fails when a page scrolls sideways or has an error.
+// It runs a local demo with a simulated school morning. The clocks of the demo and the browser always show about
+// 07:20 on a school day.
 //
-// The subdirectory seen has the part of each page that is visible without scrolling.
+// Every linked page is captured at widths of 390 px and 1440 px, in Indonesian and English, and in the light and dark
+// themes. Pages are captured at full height unless they are very long; the subdirectory "seen" contains the part that
+// is visible without scrolling. The command also captures check-in receipts, and the cluster page while nodes are
+// down. It fails if a page scrolls horizontally or reports an error.
 //
-// With -manual it captures only the pictures of the manual and the README, into the folders that docs has for them.
-//
-// Whenever it runs, the clocks of the demo and of the browser show about 07:20 of a school day.
+// With -manual, it captures only the images for the manual and the README, into their folders under docs.
 package main
 
 import (

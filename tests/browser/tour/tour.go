@@ -1,5 +1,5 @@
-// Package tour finds all pages of the site by following links, so that new pages are tested and
-// captured without being listed.
+// Package tour discovers the site's pages by following links, so that tests and screenshots cover new pages
+// automatically.
 package tour
 
 import (

@@ -1,7 +1,7 @@
-// Package webdriver controls the Firefox and the WebKitGTK of Debian, each with one window and an empty profile.
+// Package webdriver drives Debian's Firefox and WebKitGTK, each with one window and an empty profile.
 //
-// Both take the commands of W3C WebDriver. WebKitWebDriver takes them over HTTP. Debian has no geckodriver, so Firefox
-// takes them over its own protocol, Marionette.
+// Both browsers accept W3C WebDriver commands. WebKitWebDriver receives them over HTTP. Debian does not ship
+// geckodriver, so Firefox receives them over its native protocol, Marionette.
 package webdriver
 
 import (

@@ -1,19 +1,19 @@
-// Package promises_test holds this source to the two promises of a release:
+// Package promises_test verifies the two compatibility guarantees of every release:
 //
-//  1. A program that was written against the release keeps working.
-//  2. What the release has stored opens whole.
+//  1. A client written for the release keeps working.
+//  2. All data that the release stored remains readable.
 //
-// The released program and the current one each live through the same story of a school, and their responses are
-// compared. Then the current program restores the backup of the release, and starts on its data directories.
-// Beside that, a school that was set up in the browser is upgraded, and is restored from its nightly backup.
-// A hosted school is upgraded with the keys that it has sent to a guardian.
-// Differences fail the test unless they are in the list of exceptions. A closed month has none, and
-// the letters of an open one may differ only in A and ?.
-// HADIR_UPGRADE_FROM chooses the releases.
+// The tests run the same scenario, called the story, against the released binary and the current binary, and compare
+// the responses. The current binary then restores the release's backup, and starts on the release's data directories.
+// Further tests upgrade a school that was set up in the browser, restore it from its nightly backup, and upgrade a
+// hosted school that has sent one-time keys to a guardian. HADIR_UPGRADE_FROM selects the releases.
 //
-// The story is the client that was written against the releases. It uses no type of the server, and it only grows:
-// a request that has to change is a broken promise. The test fails if the story lacks a route, a type of event or a
-// kind of fact that the newest release describes.
+// Any difference fails the test unless it is a listed exception. Closed months allow no exceptions. In an open month,
+// attendance codes may differ only between absent (A) and unknown (?).
+//
+// The story represents a client written for the releases. It uses no server types, and may only be extended: if a
+// request must change, compatibility is broken. The test fails if the story omits a route, event type or fact kind
+// that the newest release documents.
 package promises_test
 
 import (

@@ -1,22 +1,24 @@
-// Package presstest follows every link and submits every form that the pages of a site offer to a visitor, and reports
-// the offers that end in an error. It knows HTML, and nothing of hadir's routes.
+// Package presstest crawls a site as a visitor. It follows every link, submits every form, and reports the actions
+// that end in an error. It relies only on HTML, and is independent of hadir's routes.
 //
-// # What is pressed
+// # Coverage
 //
-// A page offers its links, the files that it loads, the parts that its scripts poll, and each button of its forms. A
-// button is pressed with the form's own values, then with the visitor's [Visitor.Answers] in the blank fields, and
-// in a wide crawl with each other choice of a list. Redirects are followed, and the resulting page is treated like
-// any other.
+// The actions on a page are called offers: its links, the files that it loads, the fragments that its JavaScript
+// polls, and every form button. A form is submitted with its default values, and then with [Visitor.Answers] in the
+// blank fields. A wide crawl also tries every other option in each list. Redirects are followed, and the resulting
+// page is crawled too.
 //
-// Each POST goes to a fork of the site. So a form that signs out or erases something changes only what follows it.
+// Each POST is sent to a fork of the site, so a form that signs out or deletes data affects only its own branch of
+// the crawl.
 //
-// Offers are a family if they stand on the same kind of page and differ only in values with digits, such as ids and
-// days. Only a few of each family are pressed, so the crawl ends. A [Router] checks that the others have a route.
+// Offers form a family if they appear on the same kind of page and differ only in values that contain digits, such as
+// ids and dates. To keep the crawl finite, only a few offers per family are tried. A [Router] verifies that the
+// remaining offers match a route.
 //
-// A test that takes one way through the pages uses a [Browser], which reads and sends forms as the crawl does.
+// To follow one specific path through the pages, use a [Browser], which reads and submits forms as the crawler does.
 //
 // # Invariants
 //
-//   - A request goes to the site's handler, never to a socket. Links to other hosts are left alone.
-//   - The order of the requests depends only on the pages.
+//   - Requests go directly to the site's handler, never to a socket. Links to other hosts are ignored.
+//   - The order of requests depends only on the pages.
 package presstest

@@ -1,14 +1,12 @@
-// Package harness runs hadir as its users do: as processes on free loopback ports, which are called
-// over HTTP and are killed, frozen and restarted. The system tests, the browser tests and the
-// benchmarks share it.
+// Package harness runs hadir as real processes for the system tests, browser tests and benchmarks. It starts the
+// processes on free loopback ports, calls them over HTTP, and kills, freezes and restarts them.
 //
-// It uses the documented API and none of the server's packages, except for the hash of a password
-// in the file of sample users.
+// It relies on the documented API, and uses server code only to hash the password in the file of sample users.
 //
 // # Invariants
 //
-//   - A process has its own process group and, on Linux, ends with this process.
-//   - A signal is sent only to a process that has not been waited for, or whose start time was checked:
-//     a process id may be in use again.
-//   - Conditions are awaited with a deadline. No call sleeps for a fixed time.
+//   - Each child runs in its own process group and, on Linux, exits with the test process.
+//   - Pids can be reused, so a process is signaled only if it has not been reaped, or if its start time has been
+//     verified.
+//   - Calls wait for a condition with a deadline, and never sleep for a fixed time.
 package harness

@@ -1,4 +1,4 @@
-// Package command runs other programs for the tools.
+// Package command runs external commands for the development tools.
 package command
 
 import (

@@ -1,4 +1,4 @@
-// Package gittest sets up git repositories for the tests of tools. It works in the working directory.
+// Package gittest creates git repositories in the working directory, for testing the development tools.
 package gittest
 
 import (

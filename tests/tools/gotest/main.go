@@ -1,16 +1,16 @@
-// Command gotest runs go test and adds a summary: skipped tests with the reason, the slowest
-// tests, failed tests, and the time. Without -v, go test shows skipped tests like passed ones.
+// Command gotest runs go test, and prints a summary of the skipped tests with their reasons, the slowest tests, the
+// failures and the elapsed time. Plain go test reveals skipped tests only with -v.
 //
 //	gotest [-only plain|system] [-date 2031-03-01|future] -- [go test flags] './... -./except more patterns'
 //
-// A package is of the kind system if its tests start a server or a browser, and otherwise plain. A pattern with a minus
-// sign removes packages.
+// A package is a "system" package if its tests start a server or a browser, and "plain" otherwise. A pattern that
+// starts with a minus sign excludes packages.
 //
-// With -date the tests run on that day: time.Now is shifted by whole days. Only plain packages run then, because a
-// server reads the real clock.
+// With -date, time.Now is offset by whole days, so the tests run as if on that date. Only plain packages run, because
+// a server reads the real clock.
 //
-// gotest reads the stream of go test -json and keeps no log of its own, so results from
-// the test cache are listed too. A run with a system package or a date does without that cache.
+// gotest reads the output of go test -json rather than keeping its own log, so the summary includes cached results. A
+// run with a system package or -date bypasses the test cache.
 package main
 
 import (

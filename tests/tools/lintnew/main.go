@@ -1,12 +1,13 @@
-// Command lintnew checks the rules for new and changed lines that no stock linter covers: the form of assignments and
-// guards in Go, and the width of templates.
+// Command lintnew checks new and changed lines against the rules that no standard linter covers: the form of
+// assignments and guards in Go, and the line width of templates.
 //
 //	lintnew COMMIT
 //
-// It runs at the top of a clone and reads the files as they are, committed or not. A line is old if any file of
-// COMMIT has a line with the same text, so code that has only moved stays old. Findings on old lines are ignored. A
-// finding that spans several lines is old only if COMMIT has them in the same order.
-// One finding counts on old lines, too: a result that the program uses before it has checked the error.
+// Run it at the repository root. It reads the working tree, including uncommitted changes, and ignores findings on
+// old lines. A line is old if any file in COMMIT contains the same text, so moved code stays old. A multi-line
+// finding is old only if COMMIT contains its lines in the same order.
+//
+// One rule also applies to old lines: product code must check an error before it uses the result.
 package main
 
 import (

@@ -1,15 +1,16 @@
-// Command runlong runs the suites of package longtest, at the top of a clone.
+// Command runlong runs the test suites that package longtest defines. Run it at the repository root.
 //
 //	runlong [-list | -debian | -resume] [-since COMMIT] NAME|due|all|full …
 //
-// The word due selects the suites whose files have changed. Without -since, the changes are those that the upstream
-// branch lacks. The word full selects every suite and the other steps of make test-full.
+// The argument "due" selects the suites whose files have changed since COMMIT or, by default, relative to the
+// upstream branch. The argument "full" selects all suites and the other steps of make test-full.
 //
-// With -list it prints the suites with their folders, and with -debian the packages that they need. Otherwise it runs
-// all of them, also after a failure, and prints their results and times. A suite that lacks a program is reported as
-// left out. It has not passed, but it does not fail the run.
+// The command runs every selected suite, even after a failure, and prints the results and durations. A suite that
+// needs a missing program is reported as left out, and counts as neither passed nor failed.
 //
-// With -resume it records each suite that passes, and skips the suites that have passed on the same source tree.
+// With -list, it only prints the suites and their directories. With -debian, it prints the Debian packages that they
+// need. With -resume, it records each suite that passes, and skips suites that have already passed on the same source
+// tree.
 package main
 
 import (
