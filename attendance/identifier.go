@@ -138,10 +138,9 @@ func (u User) Identifiers() (all []Identifier) {
 	return all
 }
 
-// HasBadge reports whether the user has a card or a machine PIN. It ignores the printed card, which [User.Identifiers]
-// omits.
+// HasBadge reports whether the user has a card, a printed card or a machine PIN.
 func (u User) HasBadge() bool {
-	return slices.ContainsFunc(u.Identifiers(), func(id Identifier) bool { return id.Kind.IsBadge() })
+	return slices.ContainsFunc(u.Indexed(), func(id Identifier) bool { return id.Kind.IsBadge() })
 }
 
 // OtherIdentifiers returns the identifiers except the email address, which has a field of its own in JSON.

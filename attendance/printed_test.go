@@ -60,3 +60,13 @@ func TestScannedBadgesNeedTheirLevelAndCannotBeEntered(t *testing.T) {
 		}
 	}
 }
+
+// Absence messages wait for a failed gate only in classes whose pupils have badges.
+func TestPrintedCardIsABadge(t *testing.T) {
+	if !(User{PrintedCard: "code"}).HasBadge() {
+		t.Error("a pupil with a printed card has no badge")
+	}
+	if (User{NIS: "1001"}).HasBadge() {
+		t.Error("a pupil with only a number has a badge")
+	}
+}

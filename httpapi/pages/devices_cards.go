@@ -106,7 +106,7 @@ func cardGroup(g people.Coming) ui.CardGroup {
 func holderOf(u attendance.User, kind attendance.IdentifierKind) ui.CardHolder {
 	badge := uiBadge(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})
 	return ui.CardHolder{
-		ID: u.ID, Name: u.Name, Badge: badge, IsPrinted: u.PrintedCard != "", HasCard: people.HasCard(u),
+		ID: u.ID, Name: u.Name, Badge: badge, IsPrinted: u.PrintedCard != "", HasCard: u.HasBadge(),
 	}
 }
 

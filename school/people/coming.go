@@ -110,16 +110,11 @@ func turnover(all []store.Membership, today attendance.Day) attendance.Day {
 	return day
 }
 
-// HasCard reports whether a user can check in at a gate: with a printed card, an enrolled one, or the PIN of a machine.
-func HasCard(u attendance.User) bool {
-	return u.PrintedCard != "" || u.Card != "" || u.MachinePIN != ""
-}
-
 // WithoutCard returns the ids of the people in some groups who have no card.
 func WithoutCard(groups ...Coming) (ids []uint64) {
 	for _, g := range groups {
 		for _, u := range g.People {
-			if !HasCard(u) {
+			if !u.HasBadge() {
 				ids = append(ids, u.ID)
 			}
 		}
@@ -153,7 +148,7 @@ func (r *Readiness) add(tx *store.ReadTx, pupil attendance.User) error {
 	}
 
 	r.Pupils++
-	if HasCard(pupil) {
+	if pupil.HasBadge() {
 		r.Cards++
 	}
 	if isReached {

@@ -53,7 +53,7 @@ func ReadLacks(tx *store.ReadTx, today attendance.Day, groups []Coming) (Lacks, 
 		if !isReached {
 			lacks[u.ID] = append(lacks[u.ID], NoPhone)
 		}
-		if hasGate && !HasCard(u) {
+		if hasGate && !u.HasBadge() {
 			lacks[u.ID] = append(lacks[u.ID], NoCard)
 		}
 	}
