@@ -405,7 +405,7 @@ func finish(dir string) (done Recovery, begun bool, err error) {
 	}
 	before, work := filepath.Join(dir, m.Before), filepath.Join(dir, workDir)
 	if err := os.MkdirAll(before, 0o700); err != nil {
-		return done, true, err
+		return done, true, fmt.Errorf("%w: %w: run it again", datadir.ErrInterrupted, err)
 	}
 	for _, name := range files {
 		if err := replace(filepath.Join(dir, name), filepath.Join(work, name), filepath.Join(before, name)); err != nil {
