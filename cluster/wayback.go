@@ -19,7 +19,7 @@ func (n *Node) noteMigration(schema uint64, level uint32) {
 		"from_schema", schema, "to_schema", store.Schema, "level", level)
 	migration := datadir.Migration{Schema: schema, Level: level}
 	if err := datadir.WriteMarker(n.cfg.DataDir, datadir.MigrationMarker, migration); err != nil {
-		n.log.Warn("cannot keep the way back to the older program: only a backup leads back", "error", err)
+		n.log.Warn("cannot keep the files for a rollback: a downgrade will need a backup", "error", err)
 	}
 }
 
@@ -27,7 +27,7 @@ func (n *Node) noteMigration(schema uint64, level uint32) {
 func (n *Node) loadMigration() {
 	var err error
 	if n.migration, err = datadir.ReadMigration(n.cfg.DataDir); err != nil {
-		n.log.Warn("cannot keep the way back to the older program: only a backup leads back", "error", err)
+		n.log.Warn("cannot keep the files for a rollback: a downgrade will need a backup", "error", err)
 	}
 }
 
@@ -41,11 +41,11 @@ func (n *Node) snapshotDue(grown int64) bool {
 
 	switch {
 	case n.level() > n.migration.Level:
-		n.log.Info("stopped keeping the way back to the older program", "reason", "the command level has risen")
+		n.log.Info("stopped keeping the files for a rollback", "reason", "the command level has risen")
 	case n.newestSnapshotSchema() > n.migration.Schema: // from a purge, a repair, a restore or the leader
-		n.log.Info("stopped keeping the way back to the older program", "reason", "a snapshot has the new schema")
+		n.log.Info("stopped keeping the files for a rollback", "reason", "a snapshot has the new schema")
 	case due && !n.hasRoomToPostpone():
-		n.log.Warn("stopped keeping the way back to the older program", "reason", "too little disk space for the log")
+		n.log.Warn("stopped keeping the files for a rollback", "reason", "too little disk space for the log")
 	default:
 		return false
 	}

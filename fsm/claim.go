@@ -12,7 +12,7 @@ func (a *applier) claim(tap attendance.Tap, session attendance.Span) (attendance
 	if tap.At < session.From-w || tap.At >= session.Until+w { // none, or from a node with a wrong clock
 		return a.claimOfDay(tap)
 	}
-	// As with records, two claims less than W apart are one.
+	// As with records, two claims less than Params.Window apart are one.
 	open, err := a.Claims(tap.UserID, min(session.From, tap.At-w+1), max(session.Until, tap.At+w))
 	if err != nil {
 		return attendance.Outcome{}, err

@@ -142,8 +142,9 @@ type Copy struct {
 // CheckIn returns the cluster's decision about a check-in. If none is available within Config.Budget, it stores the
 // check-in durably and returns it as queued. Storing adds one disk sync and the mirror's timeout to the budget.
 //
-// After an error, the check-in is not queued. If the error is cluster.ErrUnknown, it may still have been decided, and
-// the client should retry under the same key. Other errors come from [Node.Propose] or from the outbox.
+// After an error, the check-in is not in the outbox, and the client should retry under the same key. It may be decided
+// all the same, after cluster.ErrUnknown or through a copy in the mirror. Errors come from [Node.Propose] or from the
+// outbox.
 func (q *Queue) CheckIn(ctx context.Context, req cluster.Request) (Answer, error) {
 	ctx, cancel := context.WithTimeout(ctx, q.cfg.Budget)
 	defer cancel()

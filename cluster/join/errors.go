@@ -32,7 +32,7 @@ var (
 	ErrNotNow       = &Error{Code: "not_now"}       // the cluster is temporarily unavailable; retry later
 )
 
-const newToken = "create a new one on the page of the servers"
+const newToken = "create a new one on the Servers page"
 
 // advice has the text of each code. ADDR stands for the address.
 var advice = map[Code]string{

@@ -34,7 +34,7 @@ func (n *running) backUpBeforeUpgrade(ctx context.Context) {
 		err = backup.BeforeUpgrade(ctx, n.backupConfig(n.machine, keys[0]), n.NodeID)
 	}
 	if err != nil {
-		n.log.Error("cannot make a backup before the upgrade: the way back is the last nightly one", "error", err)
+		n.log.Error("cannot make a backup before the upgrade: a rollback needs the last nightly backup", "error", err)
 	}
 }
 

@@ -38,7 +38,7 @@ type Service struct {
 	Activity *activity.Log
 	// Devices tracks which devices are still uploading a backlog.
 	Devices *activity.Devices
-	// Count is called with the status or the problem code of each authorized check-in, for metrics.
+	// Count is called with the status or the problem code of each submitted check-in, for metrics.
 	Count func(outcome string, replayed bool)
 }
 
@@ -67,7 +67,7 @@ type Request struct {
 // CheckIn authorizes a check-in, attaches its evidence, and returns the decision or the queued entry. A duplicate or a
 // rejection is a decision, not an error.
 //
-// After any error, it is safe to retry under the same key. Once the caller is authorized, every error is a
+// After any error, it is safe to retry under the same key. Once the command is submitted, every error is a
 // [problem.Problem] that contains the key.
 func (svc *Service) CheckIn(ctx context.Context, c *access.Caller, req Request) (queue.Answer, error) {
 	svc.noteDevice(c, req)

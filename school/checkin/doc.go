@@ -4,8 +4,8 @@
 // [Service.CheckIn] is the entry point. It handles a request in four steps:
 //
 //  1. Identify the subject: the caller, another user, or a badge, such as a card that a kiosk has scanned.
-//  2. Attach evidence: whether the location is at school, a code scanned from a screen at the gate, the phone that
-//     signed the request, and what supports the time of an offline check-in.
+//  2. Attach evidence: the location, a code scanned from a screen at the gate, the phone that signed the request,
+//     and what supports the time of an offline check-in.
 //  3. Check that the caller may check in the subject, and that a remote check-in carries any required proof.
 //  4. Pass the command to package queue, which returns the cluster's decision or stores the check-in for later.
 //
