@@ -183,7 +183,7 @@ func (c *credentials) base(peer x509.ExtKeyUsage) *tls.Config {
 
 func (c *credentials) server() *tls.Config {
 	cfg := c.base(x509.ExtKeyUsageClientAuth)
-	cfg.NextProtos = []string{string(ProtocolRaft), string(ProtocolRPC)}
+	cfg.NextProtos = append(ProtocolRaft.names(), ProtocolRPC.names()...)
 	cfg.ClientAuth = tls.RequireAnyClientCert
 	return cfg
 }
@@ -192,7 +192,7 @@ func (c *credentials) server() *tls.Config {
 // alert would report a bad certificate to the other side, which suggests a wrong key.
 func (c *credentials) client(p Protocol) *tls.Config {
 	cfg := c.base(x509.ExtKeyUsageServerAuth)
-	cfg.NextProtos = []string{string(p)}
+	cfg.NextProtos = p.names()
 	// VerifyConnection replaces the standard verification: nodes are identified by server id, not
 	// by host name.
 	cfg.InsecureSkipVerify = true

@@ -6,9 +6,10 @@ import (
 	"time"
 )
 
-// Conn is a connection that has completed the TLS handshake and the preamble. It is safe for concurrent use.
+// Conn is a connection that has completed the TLS handshake and the preamble. One Read, one Write and Close may run
+// concurrently.
 type Conn struct {
-	net.Conn // the *tls.Conn
+	net.Conn // the *tls.Conn, with the framing of its protocol
 	peer     Peer
 	raw      net.Conn
 	l        *Listener

@@ -11,7 +11,8 @@
 //     so the dialler sees the reason instead of "connection reset" ([RefusedError]).
 //   - A guest is a new server that does not have the key yet. It authenticates the node by a [Pin], and can reach only
 //     the [Config.Guest] handler (guest.go).
-//   - [RaftTransport] implements the transport interface of hashicorp/raft.
+//   - [RaftTransport] implements the transport interface of hashicorp/raft. A repeated message, such as a heartbeat,
+//     is sent as one byte (repeat.go).
 //
 // # Non-goals
 //

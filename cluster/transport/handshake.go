@@ -17,7 +17,7 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 		return nil, explainTLS(err)
 	}
 	state := conn.ConnectionState()
-	proto := Protocol(state.NegotiatedProtocol)
+	proto := protocolNamed(state.NegotiatedProtocol)
 	if proto == "" {
 		// A client that offers no ALPN at all passes TLS.
 		return nil, fmt.Errorf("%w: no protocol was negotiated", ErrBadPreamble)
@@ -56,7 +56,7 @@ func (l *Listener) serverHandshake(ctx context.Context, raw net.Conn) (*Conn, er
 		peer.ID = certID
 		return nil, &RefusedError{Code: code, Peer: peer}
 	}
-	return &Conn{Conn: conn, raw: raw, peer: peer, l: l}, nil
+	return &Conn{Conn: withFraming(conn), raw: raw, peer: peer, l: l}, nil
 }
 
 // check checks the peer at the other end of a connection. The dialler wants to reach the server id
@@ -138,5 +138,13 @@ func (l *Listener) clientHandshake(ctx context.Context, raw net.Conn, proto Prot
 	if code := l.check(local, peer, certID, target.ID, peer.ID); code != CodeOK {
 		return nil, &RefusedError{Code: code, Peer: peer}
 	}
-	return &Conn{Conn: conn, raw: raw, peer: peer, l: l}, nil
+	return &Conn{Conn: withFraming(conn), raw: raw, peer: peer, l: l}, nil
+}
+
+// withFraming adds the framing of the negotiated protocol to a connection whose preambles have been exchanged.
+func withFraming(conn *tls.Conn) net.Conn {
+	if conn.ConnectionState().NegotiatedProtocol == protocolRaftRepeats {
+		return newRepeatConn(conn)
+	}
+	return conn
 }

@@ -27,6 +27,25 @@ const (
 	ProtocolRPC  Protocol = "hadir-rpc/2"
 )
 
+// protocolRaftRepeats is the ALPN name of ProtocolRaft with the framing of a repeatConn. 0.5.0 does not know it.
+const protocolRaftRepeats = "hadir-raft/2"
+
+// names returns the ALPN names under which a protocol is offered, the preferred name first.
+func (p Protocol) names() []string {
+	if p == ProtocolRaft {
+		return []string{protocolRaftRepeats, string(p)}
+	}
+	return []string{string(p)}
+}
+
+// protocolNamed returns the protocol with an ALPN name.
+func protocolNamed(name string) Protocol {
+	if name == protocolRaftRepeats {
+		return ProtocolRaft
+	}
+	return Protocol(name)
+}
+
 // Cluster describes a node's cluster membership.
 type Cluster struct {
 	// ID is the cluster id, empty before bootstrap or join.
