@@ -150,7 +150,7 @@ func (r *refusal) Error() string { return r.reason }
 // confirmMember answers a member that asks whether it still is one. Only a leader that has
 // just proven its leadership may deny it, and only after the removal is committed.
 func (n *Node) confirmMember(ctx context.Context, id string) admission {
-	if _, err := n.leaderIndex(ctx, false); err != nil {
+	if _, err := n.leaderIndex(ctx, false, witness{}); err != nil {
 		return admission{verdict: later, reason: err.Error()}
 	}
 	c, err := n.configuration()

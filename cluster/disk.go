@@ -24,7 +24,7 @@ const (
 func (n *Node) watchDisk(ctx context.Context) {
 	for {
 		n.measureDisk()
-		if n.pause(ctx, diskEvery, nil) != nil {
+		if n.awaitTick(ctx, diskEvery, nil) != nil {
 			return
 		}
 	}

@@ -578,7 +578,7 @@ func TestStrongReadShowsWhatAFollowerHasShown(t *testing.T) {
 	propose(3)
 	g.await("the follower has applied more", func() bool { return f.Applied() > last })
 	shown := f.Applied()
-	if index, err := l.leaderIndex(g.ctx(), true); err != nil || index < shown {
+	if index, err := l.leaderIndex(g.ctx(), true, witness{}); err != nil || index < shown {
 		t.Errorf("a strong read at the leader needs only entry %d, but entry %d was shown: %v", index, shown, err)
 	}
 }
@@ -663,7 +663,7 @@ func TestNodeWithoutAClusterRefusesCommands(t *testing.T) {
 	if len(n.entries.queue) > 0 {
 		t.Error("refused commands remain in the queue")
 	}
-	if _, err := n.leaderIndex(g.ctx(), true); !errors.Is(err, ErrNotLeader) {
+	if _, err := n.leaderIndex(g.ctx(), true, witness{}); !errors.Is(err, ErrNotLeader) {
 		t.Errorf("read index: %v", err)
 	}
 	if s := n.Status(); s.Quorum != 0 || s.CanLose != 0 || len(s.Nodes) != 0 || s.Leader != "" {

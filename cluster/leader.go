@@ -99,7 +99,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 				verified, at = seq, now
 			}
 		}
-		if l.pause(ctx, leaderEvery, nil) != nil {
+		if l.awaitTick(ctx, leaderEvery, nil) != nil {
 			return
 		}
 	}

@@ -70,6 +70,27 @@ func (p *prover) run() {
 // errNotProven means that no majority of the voters has confirmed the term.
 var errNotProven = errors.New("cannot prove leadership")
 
+// witness is a follower that requests a read index, with the term that it had after its read began. That term is as
+// good as a response to askTerm. The zero value confirms nothing.
+type witness struct {
+	id   string
+	term uint64
+}
+
+// confirms reports whether the witness and this node, the leader of a term, are a majority of the voters in that term.
+func (w witness) confirms(term uint64, servers []server) bool {
+	return w.term == term && isMajority(servers, func(s server) bool { return s.self || s.target.ID == w.id })
+}
+
+// proveLeadership proves that no leader of a later term existed when a read began. Among three voters, the reader and
+// the leader are already a majority, so the leader sends no request.
+func (n *Node) proveLeadership(ctx context.Context, term uint64, reader witness) error {
+	if reader.confirms(term, n.servers()) {
+		return nil
+	}
+	return n.proof.await(ctx)
+}
+
 // proveByTerms proves leadership by the terms of the voters. A voter that answers with this
 // term has not voted in a later one before the question. If a majority does, no other leader
 // can have been elected in a later term.
@@ -117,6 +138,13 @@ func (n *Node) askTerm(ctx context.Context, s raft.Server) uint64 {
 	if err != nil {
 		return 0
 	}
+	return decodeTerm(raw)
+}
+
+func encodeTerm(term uint64) []byte { return strconv.AppendUint(nil, term, 10) }
+
+// decodeTerm returns 0, which is no leader's term, if raw does not contain a term.
+func decodeTerm(raw []byte) uint64 {
 	term, err := strconv.ParseUint(string(raw), 10, 64)
 	if err != nil {
 		return 0
@@ -130,5 +158,5 @@ func (n *Node) serveTerm() ([]byte, error) {
 	if !n.member() {
 		return nil, errForeign
 	}
-	return strconv.AppendUint(nil, n.raft.CurrentTerm(), 10), nil
+	return encodeTerm(n.raft.CurrentTerm()), nil
 }

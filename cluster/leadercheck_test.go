@@ -2,9 +2,11 @@ package cluster
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
+	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -86,4 +88,31 @@ func TestLateResponsesDoNotConfirmLeadership(t *testing.T) {
 	}
 	proxies[next].hold(0)
 	proxies[other].hold(0)
+}
+
+func TestWitnessConfirmsOnlyWithAMajorityInTheLeadersTerm(t *testing.T) {
+	const term = 7
+	for _, tc := range []struct {
+		name   string
+		voters int // n0 is the leader, and the servers after the voters are read replicas
+		reader witness
+		want   bool
+	}{
+		{"one of three voters", 3, witness{"n1", term}, true},
+		{"later term", 3, witness{"n1", term + 1}, false},
+		{"earlier term", 3, witness{"n1", term - 1}, false},
+		{"request of 0.5.0", 3, witness{"n1", decodeTerm(nil)}, false},
+		{"read replica", 3, witness{"n3", term}, false},
+		{"removed server", 3, witness{"n9", term}, false},
+		{"the leader itself", 3, witness{"n0", term}, false},
+		{"one of four voters", 4, witness{"n1", term}, false},
+	} {
+		servers := make([]server, 5)
+		for i := range servers {
+			servers[i] = server{target: transport.Target{ID: fmt.Sprint("n", i)}, voter: i < tc.voters, self: i == 0}
+		}
+		if got := tc.reader.confirms(term, servers); got != tc.want {
+			t.Errorf("%s: got %t, want %t", tc.name, got, tc.want)
+		}
+	}
 }

@@ -63,7 +63,7 @@ func (n *Node) serve(peer transport.Peer) rpc.Handler {
 		case methodPropose:
 			return n.servePropose(ctx, body)
 		case methodReadIndex, methodStrongIndex:
-			index, err := n.leaderIndex(ctx, method == methodStrongIndex)
+			index, err := n.leaderIndex(ctx, method == methodStrongIndex, witness{peer.ID, decodeTerm(body)})
 			return indexResponse{code: codeOf(err), index: index}.encode(), nil
 		case methodCompare:
 			return n.serveCompare(ctx, body)

@@ -89,7 +89,7 @@ func (n *Node) probeLoop(ctx context.Context) {
 		n.peers.keep(func(id string) bool {
 			return slices.ContainsFunc(servers, func(s server) bool { return s.target.ID == id })
 		})
-		if n.pause(ctx, probeEvery, nil) != nil {
+		if n.awaitTick(ctx, probeEvery, nil) != nil {
 			return
 		}
 	}

@@ -97,7 +97,7 @@ func (n *Node) watchRemoval(ctx context.Context) {
 				}
 			}
 		}
-		if n.pause(ctx, applyEvery, n.leaders.changed()) != nil {
+		if n.awaitTick(ctx, applyEvery, n.leaders.changed()) != nil {
 			return
 		}
 	}

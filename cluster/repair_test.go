@@ -289,7 +289,7 @@ func TestDamagedSingleNodeKeepsItsFilesAndGoesOn(t *testing.T) {
 	if err := <-done; !errors.Is(err, ErrUnknown) {
 		t.Errorf("a check-in that needs the damaged row: %v", err)
 	}
-	if _, err := n.leaderIndex(g.ctx(), false); err == nil {
+	if _, err := n.leaderIndex(g.ctx(), false, witness{}); err == nil {
 		t.Error("a suspended leader vouches for its state")
 	}
 

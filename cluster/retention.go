@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster/siteclock"
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -34,7 +35,7 @@ func (l *leaderLoop) prune(ctx context.Context) {
 		if step != nil && err == nil {
 			err = l.proposeSystem(ctx, step)
 		}
-		wait = leaderEvery
+		wait = clock.UntilTick(l.clock, leaderEvery)
 		if err != nil {
 			l.log.Debug("cannot prune yet", "error", err)
 		} else if step != nil {

@@ -44,7 +44,7 @@ func (n *Node) scrub(ctx context.Context) {
 	// Time is counted in polls, so that a step of the clock changes nothing.
 	left, idle := quiet, time.Duration(0)
 	compared, applied := true, n.Applied()
-	for n.pause(ctx, poll, nil) == nil {
+	for n.awaitTick(ctx, poll, nil) == nil {
 		left, idle = left-poll, idle+poll
 		if now := n.Applied(); now != applied {
 			applied, idle = now, 0

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/gossip"
 	"github.com/hadir-school/hadir/cluster/rpc"
 	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 const (
@@ -27,10 +28,16 @@ var ErrOwnAddress = errors.New("the address is that of this node")
 // a former address.
 func (n *Node) search(ctx context.Context) {
 	for all := true; ; all = false {
-		if _, err := n.meetAll(ctx, n.searchAddrs(all)); err != nil {
+		addrs := n.searchAddrs(all)
+		if _, err := n.meetAll(ctx, addrs); err != nil {
 			n.log.Debug("cannot meet a member", "error", err)
 		}
-		if n.pause(ctx, searchEvery, nil) != nil {
+
+		wait := searchEvery
+		if len(addrs) == 0 {
+			wait = clock.UntilTick(n.clock, watchEvery)
+		}
+		if n.pause(ctx, wait, nil) != nil {
 			return
 		}
 	}

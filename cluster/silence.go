@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 	"time"
+
+	"github.com/hadir-school/hadir/internal/clock"
 )
 
 // A follower gives up a leader that has been silent for the heartbeat timeout. But raft compares the times only at
@@ -22,6 +24,7 @@ func (n *Node) watchSilence(ctx context.Context) {
 		wait = timeout
 		role, _, leader := n.role()
 		if role != Follower || leader == "" {
+			wait = clock.UntilTick(n.clock, timeout)
 			continue
 		}
 		place := n.placeAfter(leader)
@@ -30,7 +33,7 @@ func (n *Node) watchSilence(ctx context.Context) {
 		switch {
 		case place < 0:
 		case silence < due:
-			wait = min(due-silence, due)
+			wait = min(due-silence, clock.UntilTick(n.clock, watchEvery)) // a tick needs no wake-up of its own
 		default:
 			if err := n.checkContact(); err != nil {
 				n.log.Error("cannot check the contact with the leader", "error", err)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster/datadir"
 	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
@@ -123,7 +124,7 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 				grown.idle = lullAfter
 			}
 		}
-		wait := snapshotEvery
+		wait := clock.UntilTick(n.clock, snapshotEvery)
 		if err := n.mendSnapshot(); err != nil && ctx.Err() == nil {
 			n.log.Warn("cannot replace a damaged snapshot yet", "error", err)
 			wait = snapshotAgain

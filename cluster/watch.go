@@ -131,7 +131,7 @@ func (n *Node) watchLeader(ctx context.Context) {
 			seen = v
 			n.changes.wake()
 		}
-		if n.pause(ctx, leaderPoll, changed) != nil {
+		if n.awaitTick(ctx, leaderPoll, changed) != nil {
 			return
 		}
 	}

@@ -48,7 +48,7 @@ func (q *Queue) Run(ctx context.Context) {
 			d.fill()
 			d.start(ctx)
 		}
-		over, stop := clock.After(q.cfg.Clock, retryPause)
+		over, stop := clock.After(q.cfg.Clock, d.untilRetry())
 		select {
 		case r := <-d.results:
 			d.finish(r)
@@ -61,6 +61,14 @@ func (q *Queue) Run(ctx context.Context) {
 	for len(d.inFlight) > 0 {
 		d.finish(<-d.results)
 	}
+}
+
+// untilRetry returns the time until the pause after a failure ends, or else until the next periodic check.
+func (d *drain) untilRetry() time.Duration {
+	if left := d.pausing.Sub(d.cfg.Clock.Now()); left > 0 {
+		return min(left, retryPause)
+	}
+	return clock.UntilTick(d.cfg.Clock, retryPause)
 }
 
 func (d *drain) mayStart() bool {

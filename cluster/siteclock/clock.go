@@ -61,6 +61,11 @@ func (c *Clock) AfterFunc(d time.Duration, f func()) (stop func() bool) {
 	return c.machine.AfterFunc(d, f)
 }
 
+// UntilTick returns the time until the next tick of the machine's clock. See [clock.UntilTick].
+func (c *Clock) UntilTick(interval time.Duration) time.Duration {
+	return clock.UntilTick(c.machine, interval)
+}
+
 // Boot returns the machine's boot id and the time since it booted. The id is empty if this information is unavailable.
 func (c *Clock) Boot() (id string, since time.Duration) {
 	if m, ok := c.machine.(booted); ok {

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/metrics"
 	"github.com/hadir-school/hadir/httpapi/stream"
 	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/register"
@@ -137,27 +138,22 @@ func (l *Live) Close(ctx context.Context) {
 // Hub returns the connections of the stream.
 func (l *Live) Hub() *stream.Hub { return l.hub }
 
-// repeat calls f after each signal of wake or of the channel that f has returned, and at least
-// once in an interval, but never more often than once in gap, until Close.
+// repeat calls f at each tick of an interval, until Close. It also calls f after a signal on wake, or on the channel
+// that f has returned. It first waits for gap then, so that one call serves a burst of signals.
 func (l *Live) repeat(interval, gap time.Duration, wake <-chan struct{}, f func() (changed <-chan struct{})) {
-	ticker := time.NewTicker(interval)
-	defer ticker.Stop()
-	pause := time.NewTimer(gap)
-	defer pause.Stop()
+	var system clock.System
 	for {
 		changed := f()
 		select {
 		case <-l.ctx.Done():
 			return
-		case <-ticker.C:
+		case <-time.After(system.UntilTick(interval)):
+			continue
 		case <-wake:
 		case <-changed:
 		}
-		pause.Reset(gap)
-		select {
-		case <-l.ctx.Done():
+		if clock.Sleep(l.ctx, system, gap, nil) != nil {
 			return
-		case <-pause.C:
 		}
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
 )
@@ -75,7 +76,7 @@ func (o *outside) follow(ctx context.Context, stopping <-chan struct{}) {
 	for {
 		o.update(ctx)
 		select {
-		case <-time.After(outsideEvery):
+		case <-time.After(clock.System{}.UntilTick(outsideEvery)):
 		case <-stopping:
 			return
 		}

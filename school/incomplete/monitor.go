@@ -58,7 +58,7 @@ func (m *Monitor) Run(ctx context.Context) {
 		m.publish(setAsideTopic, depth.Failed)
 		m.publish(WaitingTopic, depth.Waiting)
 		m.Reasons()
-		if clock.Sleep(ctx, m.cfg.Clock, interval, nil) != nil {
+		if clock.AwaitTick(ctx, m.cfg.Clock, interval, nil) != nil {
 			return
 		}
 	}

@@ -39,7 +39,7 @@ type shiftResult struct {
 func (m *ShiftMonitor) Run(ctx context.Context) {
 	for {
 		m.Update(ctx)
-		if clock.Sleep(ctx, m.Clock, interval, nil) != nil {
+		if clock.AwaitTick(ctx, m.Clock, interval, nil) != nil {
 			return
 		}
 	}
