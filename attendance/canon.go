@@ -103,6 +103,11 @@ func (r *Reader) Version(newest uint64) uint64 {
 
 // Uint reads an unsigned integer.
 func (r *Reader) Uint() uint64 {
+	if len(r.b) > 0 && r.b[0] < 0x80 { // Most integers take one byte.
+		v := r.b[0]
+		r.b = r.b[1:]
+		return uint64(v)
+	}
 	v, n := binary.Uvarint(r.b)
 	if n <= 0 || (n > 1 && r.b[n-1] == 0) { // a last byte 0 is a longer form of the same value
 		r.fail("bad integer")

@@ -121,8 +121,16 @@ func (f *JudgeInput) Timetable(day Day) []Hours {
 // override the weekly schedule. School-wide special days are applied first and those for groups second, each in the
 // order in which they were entered.
 func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
-	if v := f.Version(day); v != nil {
+	return f.plannedBy(f.Version(day), day)
+}
+
+// plannedBy is Planned for a caller that already knows the version of the day.
+func (f *JudgeInput) plannedBy(v *Version, day Day) (sessions []Hours, isSpecial bool) {
+	if v != nil {
 		sessions = v.Week[day.Weekday()]
+	}
+	if !slices.ContainsFunc(f.Entered, isSpecialDay) {
+		return sessions, false
 	}
 	for _, target := range []Target{ToSite, ToGroup} {
 		for _, fact := range f.Entered {
@@ -137,6 +145,11 @@ func (f *JudgeInput) Planned(day Day) (sessions []Hours, isSpecial bool) {
 		}
 	}
 	return sessions, isSpecial
+}
+
+func isSpecialDay(f Fact) bool {
+	_, ok := f.Content.(SpecialDay)
+	return ok
 }
 
 // KeepsOwnHours reports whether the person is exempt from the school-wide special hours s on a day. That is the case if

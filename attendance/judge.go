@@ -114,7 +114,7 @@ func (f *JudgeInput) Reach(p DayRange) DayRange {
 			usual.Since = p.Since - 1
 		}
 	}
-	if p.Len() > daysPerBatch && !f.HasNights() { // saves finding the sessions of each day
+	if p.Len() > 1 && !f.HasNights() { // saves finding the sessions of each day
 		return usual
 	}
 	for day := p.Since - 1; day <= p.Until; day++ {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"slices"
+	"sort"
 )
 
 // NewRulesItem is the name of the item that marks a school with attendance data from below ObservationLevel. It exists
@@ -131,7 +132,7 @@ type Observations []Observed
 func ObservationsIn(facts []Fact) (all Observations) {
 	for _, f := range facts {
 		if o, ok := f.Content.(Observation); ok {
-			all = append(all, Observed{f.ID, f.Seq, o})
+			all = append(slices.Grow(all, len(facts)-len(all)), Observed{f.ID, f.Seq, o})
 		}
 	}
 	all.Sort()
@@ -140,9 +141,21 @@ func ObservationsIn(facts []Fact) (all Observations) {
 
 // Sort sorts the observations by day, session and time. The sort is stable.
 func (all Observations) Sort() {
-	slices.SortStableFunc(all, func(a, b Observed) int {
-		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Session, b.Session), cmp.Compare(a.At, b.At))
-	})
+	if len(all) < 2 {
+		return
+	}
+	sort.SliceStable(all, func(i, j int) bool { return all[i].Precedes(&all[j].Observation) })
+}
+
+// Precedes reports whether o is sorted before another observation.
+func (o *Observation) Precedes(other *Observation) bool {
+	switch {
+	case o.Day != other.Day:
+		return o.Day < other.Day
+	case o.Session != other.Session:
+		return o.Session < other.Session
+	}
+	return o.At < other.At
 }
 
 // In returns the observations of one session, as a subslice of all.
@@ -151,14 +164,20 @@ func (all Observations) In(day Day, session uint8) Observations {
 		return nil
 	}
 
-	first, _ := slices.BinarySearchFunc(all, day, func(o Observed, day Day) int {
-		return cmp.Or(cmp.Compare(o.Day, day), cmp.Compare(o.Session, session))
-	})
+	first := all.before(day)
+	for first < len(all) && all[first].Day == day && all[first].Session < session {
+		first++
+	}
 	end := first
 	for end < len(all) && all[end].Day == day && all[end].Session == session {
 		end++
 	}
 	return all[first:end:end]
+}
+
+// before returns the number of observations before a day. Package slices would copy an observation for each comparison.
+func (all Observations) before(day Day) int {
+	return sort.Search(len(all), func(i int) bool { return all[i].Day >= day })
 }
 
 // ObservationChanges lists the observations that a roll call or a lesson deletes and adds. The receiving node derives

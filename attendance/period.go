@@ -24,26 +24,43 @@ const daysPerBatch = 14
 // only the facts near that day.
 func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts) {
 	letters, turnouts := make([]Letters, p.Len()), make([]OwnTurnouts, p.Len())
-	near, known := f, timetable{days: make([][]Hours, 0, daysPerBatch+2)}
-	near.Entered, near.Records, near.known = make([]Fact, 0, len(f.Entered)), nil, &known
+	near, known := f, timetable{days: make([][]Hours, 0, min(p.Len(), daysPerBatch)+2)}
+	near.Entered, near.known = make([]Fact, 0, len(f.Entered)), &known
+	near.Records = make([]Sighting, 0, min(len(f.Records), 2*daysPerBatch))
+	member, arrivals := f.daysAsMember(), f.ordinaryArrivals(p)
 	for since := p.Since; since < p.Until; since += daysPerBatch {
 		days := DayRange{since, min(since+daysPerBatch, p.Until)}
 		near.selectFrom(&f, days)
 		for day := days.Since; day < days.Until; day++ {
-			letters[day-p.Since], turnouts[day-p.Since] = near.letters(day, asOf)
+			if !member.Overlaps(day.Only()) {
+				continue
+			}
+			i, sessions := day-p.Since, near.Sessions(day)
+			switch {
+			case len(sessions) == 0:
+				letters[i][0] = NoSchool
+			case near.isOnTime(day, sessions, arrivals[i]):
+				letters[i][0] = Present
+				turnouts[i][0] = Turnout{Session: 1, AbsentFrom: sessions[0].AbsentFrom, Members: 1, CheckedIn: 1}
+			default:
+				letters[i], turnouts[i] = near.letters(day, asOf)
+			}
 		}
 	}
 	return letters, turnouts
 }
 
-// letters returns the letters of one day, and the turnouts to which the person counts on it.
+// daysAsMember returns the days on which the person is a member of any group.
+func (f *JudgeInput) daysAsMember() DaySet {
+	var all []DayRange
+	for _, days := range f.Groups {
+		all = append(all, days...)
+	}
+	return merge(all)
+}
+
+// letters returns a member's attendance codes on a school day, and the turnouts to which the member counts.
 func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) {
-	if !f.IsMember(day) {
-		return l, own
-	}
-	if len(f.Sessions(day)) == 0 {
-		return Letters{NoSchool}, own
-	}
 	var near [maxNear]session
 	var records [usualSteps]Sighting
 	var buffer [usualSteps]step
@@ -60,7 +77,7 @@ func (f *JudgeInput) letters(day Day, asOf Millis) (l Letters, own OwnTurnouts) 
 	return l, j.turnouts(steps)
 }
 
-// selectFrom replaces the entered facts, the records and the timetable with those of all that some days depend on.
+// selectFrom replaces the facts, records, observations and timetable with the parts of all that some days depend on.
 func (f *JudgeInput) selectFrom(all *JudgeInput, days DayRange) {
 	adjacent := days.Widen(1)
 	f.Entered = f.Entered[:0]
@@ -78,8 +95,43 @@ func (f *JudgeInput) selectFrom(all *JudgeInput, days DayRange) {
 		}
 	}
 
-	f.known.since, f.known.days = adjacent.Since, f.known.days[:0]
-	for day := adjacent.Since; day < adjacent.Until; day++ {
-		f.known.days = append(f.known.days, f.Sessions(day))
+	f.Observations = all.Observations[all.Observations.before(adjacent.Since):all.Observations.before(adjacent.Until)]
+
+	f.fillTimetable(adjacent)
+}
+
+// fillTimetable replaces f.known with the sessions of some days.
+func (f *JudgeInput) fillTimetable(days DayRange) {
+	f.known.since, f.known.days = days.Since, f.known.days[:0]
+	version, isSteady := f.Version(days.Since), f.keepsVersion(days)
+	for day := days.Since; day < days.Until; day++ {
+		if !isSteady {
+			version = f.Version(day)
+		}
+		var sessions []Hours
+		if f.Counts(day) {
+			sessions, _ = f.plannedBy(version, day)
+		}
+		f.known.days = append(f.known.days, f.beforeLeaving(day, sessions))
 	}
+}
+
+// keepsVersion reports whether everything that [JudgeInput.Version] reads stays the same throughout some days.
+func (f *JudgeInput) keepsVersion(days DayRange) bool {
+	isInside := func(day Day) bool { return days.Since < day && day < days.Until }
+	beginsOrEnds := func(p DayRange) bool { return isInside(p.Since) || isInside(p.Until) }
+	for group, member := range f.Groups {
+		if slices.ContainsFunc(member, beginsOrEnds) || slices.ContainsFunc(f.OtherKind[group], beginsOrEnds) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(f.Entered, func(fact Fact) bool {
+		switch c := fact.Content.(type) {
+		case Assignment:
+			return beginsOrEnds(c.DayRange)
+		case Schedule:
+			return c.On(days.Since) != c.On(days.Until-1)
+		}
+		return false
+	})
 }

@@ -1,6 +1,8 @@
 package attendance
 
 import (
+	"cmp"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -34,4 +36,69 @@ func TestJudgeDaysEqualsJudge(t *testing.T) {
 			}
 		}
 	})
+}
+
+// Exceptions are rare here, so that JudgeDays takes its shortcut on many days, and beside each kind of exception.
+func TestJudgeDaysEqualsJudgeOnOrdinaryDays(t *testing.T) {
+	shortcuts := 0
+	rapid.Check(t, func(t *rapid.T) {
+		f, _ := anyPupil(t)
+		days := DayRange{storyDay - 3, storyDay + 2*daysPerBatch}
+		hours := NewHours(7*60, 14*60)
+		f.assignDaily([]Hours{hours}, Assignment{GroupID: ownClass, DayRange: days.Since.Onwards()})
+		minutes := rapid.OneOf(
+			rapid.SampledFrom([]Minute{hours.Start, hours.LateFrom() - 1, hours.LateFrom(), hours.AbsentFrom, 0}),
+			rapid.Map(rapid.IntRange(0, 24*60-1), func(m int) Minute { return Minute(m) }),
+		)
+		for day := days.Since; day < days.Until; day++ {
+			for range rapid.IntRange(1, 3).Draw(t, "check-ins") {
+				kind := rapid.SampledFrom([]Kind{In, In, Out}).Draw(t, "kind")
+				f.Records = append(f.Records, Sighting{Seq: 1, Kind: kind, At: f.Zone.At(day, minutes.Draw(t, "at"))})
+			}
+			addException(t, &f, day, minutes.Draw(t, "time of the exception"))
+		}
+		f.Observations.Sort()
+		slices.SortFunc(f.Claims, func(a, b Claim) int { return cmp.Compare(a.At, b.At) })
+
+		now := f.Zone.Start(days.Until - 2)
+		letters, turnouts := JudgeDays(f, days, now)
+		for i, arrival := range f.ordinaryArrivals(days) {
+			day := days.Since + Day(i)
+			if want := Judge(f, day, now).Letters(); letters[i] != want || turnouts[i] != f.OwnTurnouts(day) {
+				t.Fatalf("%s has %v and %v, want %v and %v", day, letters[i], turnouts[i], want, f.OwnTurnouts(day))
+			}
+			if f.isOnTime(day, f.Sessions(day), arrival) {
+				shortcuts++
+			}
+		}
+	})
+	if shortcuts == 0 {
+		t.Error("no day took the shortcut")
+	}
+}
+
+// addException adds at most one fact, claim or observation that may change a day.
+func addException(t *rapid.T, f *JudgeInput, day Day, minute Minute) {
+	at, last := f.Zone.At(day, minute), f.Records[len(f.Records)-1]
+	note := Note{Dates: Dates{day, day}, Code: Sick, State: Approved}
+	switch rapid.IntRange(0, 20).Draw(t, "exception") {
+	case 4, 5, 6:
+		saw := rapid.SampledFrom([]Code{Present, Late, Absent}).Draw(t, "saw")
+		o := Observation{Day: day, Session: 1, Saw: saw, At: at, GroupID: ownClass}
+		f.Observations = append(f.Observations, Observed{Observation: o})
+	case 7:
+		note.Reason, note.From = SentHome, Bound{Set: true, At: minute}
+		f.enter(note)
+	case 8:
+		note.Reason = OfficialTravel
+		f.enter(note)
+	case 9:
+		f.enter(Correction{Day: day, Session: 1, In: Override{true, minute}})
+	case 10:
+		f.enter(Correction{Day: day - 1, Session: 1, After: 1, Discards: []Discard{{last.Kind, last.At}}})
+	case 11:
+		f.Claims = append(f.Claims, Claim{Seq: 99, Kind: In, At: at, Delivered: at + 60_000})
+	case 12:
+		f.enter(SpecialDay{Dates: Dates{day, day}, Sessions: []Hours{NewHours(7*60, 11*60), NewHours(12*60, 16*60)}})
+	}
 }

@@ -2,6 +2,7 @@ package attendance
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -70,7 +71,7 @@ func (e Event) split() (public, personal []byte) {
 // DecodeEvent reads what Encode or Erase returned. Personal fields that were erased are zero.
 func DecodeEvent(b []byte) (Event, error) {
 	if len(b) == 0 || b[0] == singleLayout {
-		return decode(b, (*Event).canon)
+		return decodeEvent(b, nil)
 	}
 	r := NewReader(b)
 	erased := r.Version(erasedLayout) == erasedLayout
@@ -84,15 +85,22 @@ func DecodeEvent(b []byte) (Event, error) {
 	} else if personal.fields(salt[:]); salt == (Salt{}) || len(r.b) == 0 {
 		r.fail("salt or personal data is missing")
 	}
-	e, err := decode(event, func(e *Event, c codec) {
-		c.personal = &personal
-		e.canon(c)
-		e.Salt = salt
-	})
-	if first := r.Err(); first != nil {
-		return Event{}, first
+	e, err := decodeEvent(event, &personal)
+	if err := cmp.Or(r.Err(), err); err != nil {
+		return Event{}, err
 	}
-	return e, err
+	e.Salt = salt
+	return e, nil
+}
+
+// decodeEvent is like decode, but keeps the event off the heap. personal is nil for an event with a single part.
+func decodeEvent(b []byte, personal *codec) (e Event, _ error) {
+	r := NewReader(b)
+	e.canon(codec{r: r, personal: personal})
+	if err := r.Err(); err != nil {
+		return Event{}, err
+	}
+	return e, nil
 }
 
 // Erase returns the stored form of an event without its personal data.

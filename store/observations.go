@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -39,29 +40,38 @@ func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet
 		return nil, err
 	}
 
-	stored := len(all)
-	for group, days := range groups {
+	for _, group := range slices.Sorted(maps.Keys(groups)) { // simultaneous roll calls are ordered by group
 		calls, err := g.rollCallsOf(group)
 		if err != nil {
 			return nil, err
 		}
-		for i := range calls {
-			if o, ok := calls[i].Observation(user); ok && days.Overlaps(o.Days()) {
-				all = append(all, attendance.Observed{Observation: o})
-			}
-		}
-	}
-	if len(all) > stored {
-		// Sort is stable, so simultaneous roll calls would otherwise keep the random order of the map.
-		slices.SortStableFunc(all[stored:], func(a, b attendance.Observed) int {
-			return cmp.Compare(a.GroupID, b.GroupID)
-		})
-		all.Sort()
+		all = withRollCalls(all, calls, user, groups[group])
 	}
 	return all, nil
 }
 
-// rollCallsOf returns the roll calls of a group that have no stored observations.
+// withRollCalls merges sorted observations with those that sorted roll calls imply for a user on some days.
+func withRollCalls(
+	rest attendance.Observations, calls []attendance.RollCall, user uint64, days attendance.DaySet,
+) attendance.Observations {
+	if len(calls) == 0 {
+		return rest
+	}
+	all := make(attendance.Observations, 0, len(rest)+len(calls))
+	for i := range calls {
+		o, ok := calls[i].Observation(user)
+		if !ok || !days.Overlaps(o.Day.Only()) {
+			continue
+		}
+		for len(rest) > 0 && !o.Precedes(&rest[0].Observation) {
+			all, rest = append(all, rest[0]), rest[1:]
+		}
+		all = append(all, attendance.Observed{Observation: o})
+	}
+	return append(all, rest...)
+}
+
+// rollCallsOf returns the roll calls of a group that have no stored observations, by day, session and time.
 func (g *Register) rollCallsOf(group uint64) ([]attendance.RollCall, error) {
 	calls, isRead := g.rollCalls[group]
 	if isRead {
@@ -77,6 +87,9 @@ func (g *Register) rollCallsOf(group uint64) ([]attendance.RollCall, error) {
 			calls = append(calls, call)
 		}
 	}
+	slices.SortStableFunc(calls, func(a, b attendance.RollCall) int {
+		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Session, b.Session), cmp.Compare(a.At, b.At))
+	})
 	g.rollCalls[group] = calls
 	return calls, nil
 }

@@ -2,6 +2,7 @@ package store
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -46,11 +47,18 @@ func (g *Register) Prefetch(users []uint64) {
 
 // readRun appends the times of a day to the rows of some users.
 func readRun(tx *ReadTx, day attendance.Day, users []uint64, rows [][]timeRow) {
+	i := 0
 	tx.times(timeRow{day: day, user: users[0]}, func(row timeRow) bool {
 		if row.day != day || row.user > users[len(users)-1] {
 			return false
 		}
-		if i, ok := slices.BinarySearch(users, row.user); ok {
+		if row.user < users[i] { // The rows in memory start again with the first user.
+			i, _ = slices.BinarySearch(users, row.user)
+		}
+		for users[i] < row.user {
+			i++
+		}
+		if users[i] == row.user {
 			rows[i] = append(rows[i], row)
 		}
 		return true
@@ -81,4 +89,24 @@ func (g *Register) userDays(user uint64, first, last attendance.Day) (all []time
 		all = append(all, g.tx.userDay(day, user, all[len(all):])...)
 	}
 	return all
+}
+
+// seqRange is the half-open range of seqs [from, until).
+type seqRange struct{ from, until uint64 }
+
+// hasOverlay reports whether a later event has changed a record. Few records are changed, so one seek also answers the
+// question for all records up to the next changed one.
+func (g *Register) hasOverlay(seq uint64) bool {
+	if seq < g.overlayGap.from || seq > g.overlayGap.until || g.tx.tx.Writable() {
+		g.overlayGap = seqRange{seq, g.tx.nextOverlay(seq)}
+	}
+	return seq == g.overlayGap.until
+}
+
+// nextOverlay returns the first changed record from a seq on, or math.MaxUint64.
+func (r *ReadTx) nextOverlay(seq uint64) uint64 {
+	for k := range r.rows(bucketOverlay, keySeq(seq), 0) {
+		return seqOf(k)
+	}
+	return math.MaxUint64
 }

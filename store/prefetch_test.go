@@ -45,3 +45,20 @@ func TestPrefetchChangesNoTimes(t *testing.T) {
 		}
 	})
 }
+
+func TestHasOverlayFindsChangedRecordsInAnyOrder(t *testing.T) {
+	s, changed := newState(t), []uint64{3, 4, 8}
+	for _, seq := range changed {
+		update(t, s, func(tx *Tx) error { return tx.LowerFirstSeen(seq, testClock, testClock) })
+	}
+	view(t, s, func(tx *ReadTx) {
+		g := Register{tx: tx}
+		for n := range uint64(100) {
+			for _, seq := range []uint64{1 + n/10, 1 + n%10} {
+				if got := g.hasOverlay(seq); got != slices.Contains(changed, seq) {
+					t.Errorf("record %d in pair %d: got %t", seq, n, got)
+				}
+			}
+		}
+	})
+}

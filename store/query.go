@@ -31,6 +31,9 @@ type Query struct {
 	Node     string          // "" for all
 	Before   Cursor          // cursor of the previous page; zero for the first
 	Limit    int             // 1 … MaxPage
+
+	// Buffer is memory that the returned page may use. Optional.
+	Buffer []attendance.Record
 }
 
 // Cursor is a position in the order of a Query. It stays valid while records are added and removed.
@@ -74,7 +77,7 @@ func ParseCursor(s string) (Cursor, error) {
 func (r *ReadTx) Attendances(q Query) (page []attendance.Record, next Cursor, err error) {
 	q.Limit = max(1, min(q.Limit, MaxPage))
 	q.From, q.To = max(q.From, -maxDay), min(q.To, maxDay)
-	p := pager{tx: r, q: q}
+	p := pager{tx: r, q: q, page: q.Buffer[:0], events: r.tx.Bucket(bucketEvents).Cursor()}
 	if q.UserID != 0 {
 		next, err = p.ofUser()
 	} else {
@@ -92,6 +95,25 @@ type pager struct {
 	page     []attendance.Record
 	examined int
 	last     Cursor // of the last row examined
+
+	events   *bbolt.Cursor
+	eventKey []byte // the position of events; nil for none
+}
+
+// event is like [ReadTx.Event]. The records of a page usually have nearby ids, in descending order, so it steps back
+// from the previous event instead of seeking.
+func (p *pager) event(seq uint64) (attendance.Event, error) {
+	var value []byte
+	for p.eventKey != nil && seq < seqOf(p.eventKey) && seqOf(p.eventKey) <= seq+maxGap {
+		p.eventKey, value = p.events.Prev()
+	}
+	if value == nil || seqOf(p.eventKey) != seq {
+		p.eventKey, value = p.events.Seek(keySeq(seq))
+	}
+	if value == nil || seqOf(p.eventKey) != seq {
+		return attendance.Event{}, fmt.Errorf("event %d: %w", seq, ErrNotFound)
+	}
+	return decodeEvent(seq, p.tx.visible(value))
 }
 
 // visit examines a row of an index, and adds its record to the page if the row and the event match
@@ -105,7 +127,7 @@ func (p *pager) visit(at Cursor, matches bool) (more bool, err error) {
 	if !matches {
 		return true, nil
 	}
-	e, err := p.tx.Event(at.Seq)
+	e, err := p.event(at.Seq)
 	if err != nil {
 		return false, fmt.Errorf("%w: index refers to attendance %d: %w", ErrCorrupt, at.Seq, err)
 	}

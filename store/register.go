@@ -24,6 +24,7 @@ type Register struct {
 	rollCalls map[uint64][]attendance.RollCall // see rollCallsOf
 
 	prefetched prefetched
+	overlayGap seqRange          // see hasOverlay
 	classDays  attendance.DaySet // see daysWithClasses; nil until it is read
 
 	// The last argument and result of factsFor. The next person usually is in the same class.
@@ -251,8 +252,15 @@ func (g *Register) sightings(user uint64, from, until attendance.Millis) (all []
 	until += r.params.Window
 	rows := g.userDays(user, attendance.UTCDay(from), attendance.UTCDay(until))
 	all = make([]attendance.Sighting, 0, len(rows))
+	plain := attendance.Sighting{}.With(attendance.Evidence{}, user)
 	for _, row := range rows {
 		if row.at < from || row.at >= until {
+			continue
+		}
+		if g.LettersOnly && !g.hasOverlay(row.seq) {
+			plain.Seq, plain.Kind = row.seq, row.kind
+			plain.At = row.at
+			all = append(all, plain)
 			continue
 		}
 		record, err := g.record(row)
