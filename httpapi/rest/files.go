@@ -74,7 +74,7 @@ func fileLanguage(q *input.Query) string {
 
 // setFreshness describes the state from which a file was read.
 func setFreshness(r *auth.Request, fresh cluster.Freshness) {
-	r.Header().Set("X-Hadir-As-Of", fresh.AsOf.UTC().Format(input.TimeLayout))
+	r.Header().Set("X-Hadir-As-Of", input.FormatTime(fresh.AsOf))
 	r.Header().Set("X-Hadir-Stale", strconv.FormatBool(fresh.Stale))
 }
 
@@ -140,7 +140,7 @@ func (a *API) sendRecords(r *auth.Request, l register.List, form sheet.Form, how
 		b.Reset()
 		if next.IsZero() {
 			if !first && !whole.dropped { // a file of one part is never looked up
-				a.results.put(whole.key, whole.content)
+				a.results.put(whole.key, slices.Concat(whole.parts...))
 			}
 			return nil
 		}
@@ -174,15 +174,17 @@ func sendFile(r *auth.Request, file []byte) {
 // parts are from different states.
 type cachedFile struct {
 	key     resultKey
-	content []byte
+	parts   [][]byte
+	size    int
 	dropped bool
 }
 
 // add appends a part that was read under a key.
 func (f *cachedFile) add(key resultKey, part []byte) {
-	if f.dropped || key != f.key || len(f.content)+len(part) > maxResult {
-		f.dropped, f.content = true, nil
+	if f.dropped || key != f.key || f.size+len(part) > maxResult {
+		f.dropped, f.parts = true, nil
 		return
 	}
-	f.content = append(f.content, part...)
+	f.parts = append(f.parts, bytes.Clone(part))
+	f.size += len(part)
 }

@@ -6,7 +6,6 @@ import (
 	"io"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
@@ -23,9 +22,30 @@ const maxPartRows = 2_000
 
 // File writes records with the names of their people.
 type File struct {
-	out     sheet.Writer
-	people  map[uint64]namedPerson // read so far
-	missing incomplete.Reasons
+	out    sheet.Writer
+	people map[uint64]namedPerson // read so far
+
+	// All parts of the file use the same memory.
+	page []attendance.Record
+	rows []fileRow
+	part sheet.Table // of rows
+
+	// Adjacent records usually have the same date, and the timestamps of a record are usually equal.
+	dates      lastCell[attendance.Day]
+	timestamps lastCell[attendance.Millis]
+}
+
+// lastCell remembers the cell of the last value that was formatted.
+type lastCell[T comparable] struct {
+	value T
+	cell  sheet.Cell
+}
+
+func (l *lastCell[T]) of(value T, format func(T) sheet.Cell) sheet.Cell {
+	if value != l.value || l.cell.Text == "" {
+		l.value, l.cell = value, format(value)
+	}
+	return l.cell
 }
 
 type namedPerson struct{ name, email string }
@@ -34,26 +54,30 @@ type namedPerson struct{ name, email string }
 type fileRow struct {
 	*attendance.Record
 	namedPerson
-	local time.Time // at the site
+	local attendance.Millis // at the site
 }
 
 // NewFile returns an empty file. While check-ins may be missing, a last column says so.
 func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
-	return &File{out: sheet.NewWriter(to, form), people: make(map[uint64]namedPerson), missing: missing}
+	f := &File{out: sheet.NewWriter(to, form), people: make(map[uint64]namedPerson)}
+	f.page = make([]attendance.Record, store.MaxPage)
+	f.part = f.table(missing)
+	return f
 }
 
 // WritePage writes a page of a list, and returns where the next page starts and the number of records written.
 // After the last page it ends the file.
 func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, err error) {
-	l.Limit = maxPartRows
+	l.Limit, l.Buffer = maxPartRows, f.page
 	page, next, err := l.Page(s)
 	if err != nil {
 		return next, 0, err
 	}
 
 	zone := s.Params().Zone
-	all := make([]fileRow, len(page))
-	for i, r := range page {
+	f.rows = f.rows[:0]
+	for i := range page {
+		r := &page[i]
 		p, known := f.people[r.UserID]
 		if !known {
 			u, err := s.User(r.UserID)
@@ -63,10 +87,11 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 			p = namedPerson{u.Name, u.Email}
 			f.people[r.UserID] = p
 		}
-		all[i] = fileRow{&page[i], p, (r.At + zone.Offset(r.At)).Time()}
+		f.rows = append(f.rows, fileRow{r, p, r.At + zone.Offset(r.At)})
 	}
 
-	if err := f.out.Write(f.table(all)); err != nil {
+	f.part.Len = len(f.rows)
+	if err := f.out.Write(f.part); err != nil {
 		return next, 0, err
 	}
 	if next.IsZero() {
@@ -75,54 +100,53 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 	return next, len(page), err
 }
 
-// table returns a part of the file. Programs read it, so a new column comes last.
-func (f *File) table(rows []fileRow) sheet.Table {
-	t := sheet.Table{Len: len(rows)}
-	add := func(title string, width int, cell func(fileRow) sheet.Cell) {
+// table returns the columns of f.rows. API clients read the file, so a new column comes last.
+func (f *File) table(missing incomplete.Reasons) (t sheet.Table) {
+	add := func(title string, width int, cell func(*fileRow) sheet.Cell) {
 		t.Columns = append(t.Columns, sheet.Column{
-			Title: title, Width: float64(width), Cell: func(i int) sheet.Cell { return cell(rows[i]) },
+			Title: title, Width: float64(width), Cell: func(i int) sheet.Cell { return cell(&f.rows[i]) },
 		})
 	}
-	addIf := func(applies func(fileRow) bool, title string, width int, cell func(fileRow) sheet.Cell) {
-		add(title, width, func(r fileRow) sheet.Cell {
+	addIf := func(applies func(*fileRow) bool, title string, width int, cell func(*fileRow) sheet.Cell) {
+		add(title, width, func(r *fileRow) sheet.Cell {
 			if !applies(r) {
 				return sheet.Cell{}
 			}
 			return cell(r)
 		})
 	}
-	located := func(r fileRow) bool { return r.Location.Known }
-	unlocated := func(r fileRow) bool { return !r.Location.Known }
-	offline := func(r fileRow) bool { return r.Offline }
+	located := func(r *fileRow) bool { return r.Location.Known }
+	unlocated := func(r *fileRow) bool { return !r.Location.Known }
+	offline := func(r *fileRow) bool { return r.Offline }
 	const stamp = len(input.TimeLayout)
 
-	add("id", 8, func(r fileRow) sheet.Cell { return sheet.Number(float64(r.ID)) })
-	add("user_id", 0, func(r fileRow) sheet.Cell { return sheet.Number(float64(r.UserID)) })
-	add("name", 30, func(r fileRow) sheet.Cell { return sheet.Text(r.name) })
-	add("email", 28, func(r fileRow) sheet.Cell { return sheet.Text(r.email) })
-	add("type", 0, func(r fileRow) sheet.Cell { return word(r.Kind) })
-	add("date", 10, func(r fileRow) sheet.Cell { return sheet.Date(r.local) })
-	add("time", 8, func(r fileRow) sheet.Cell { return sheet.Time(r.local.Clock()) })
-	add("timestamp", stamp, func(r fileRow) sheet.Cell { return timestamp(r.At) })
-	add("first_seen_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.FirstSeenAt) })
-	addIf(located, "latitude", 11, func(r fileRow) sheet.Cell { return degrees(r.Location.LatE7) })
-	addIf(located, "longitude", 11, func(r fileRow) sheet.Cell { return degrees(r.Location.LonE7) })
-	addIf(located, "accuracy_m", 0, func(r fileRow) sheet.Cell { return metres(r.Location.AccuracyCM) })
-	addIf(unlocated, "location_error", 0, func(r fileRow) sheet.Cell { return word(r.Location.Error) })
-	add("offline", 0, func(r fileRow) sheet.Cell { return flag(r.Offline) })
-	addIf(offline, "claimed_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.ClaimedAt) })
-	addIf(offline, "claim_trusted", 0, func(r fileRow) sheet.Cell { return flag(r.ClaimTrusted) })
-	add("node_id", 0, func(r fileRow) sheet.Cell { return sheet.Text(r.Node) })
-	add("created_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.CreatedAt) })
-	add("updated_at", stamp, func(r fileRow) sheet.Cell { return timestamp(r.UpdatedAt) })
-	add("place", 10, func(r fileRow) sheet.Cell { return word(r.Evidence.Place) })
-	add("by", 8, func(r fileRow) sheet.Cell { return sheet.Word(fmt.Sprint(Sender(*r.Record))) })
-	add("gate_code", 0, func(r fileRow) sheet.Cell { return flag(r.Evidence.GateCode) })
-	add("device", 0, func(r fileRow) sheet.Cell { return word(r.Evidence.Phone) })
-	add("from_outside", 0, func(r fileRow) sheet.Cell { return flag(r.Evidence.FromOutside) })
-	if f.missing != 0 {
-		warning := "check-ins may be missing: " + strings.Join(f.missing.Names(), " ")
-		add("warning", len(warning), func(fileRow) sheet.Cell { return sheet.Word(warning) })
+	add("id", 8, func(r *fileRow) sheet.Cell { return sheet.Number(float64(r.ID)) })
+	add("user_id", 0, func(r *fileRow) sheet.Cell { return sheet.Number(float64(r.UserID)) })
+	add("name", 30, func(r *fileRow) sheet.Cell { return sheet.Text(r.name) })
+	add("email", 28, func(r *fileRow) sheet.Cell { return sheet.Text(r.email) })
+	add("type", 0, func(r *fileRow) sheet.Cell { return word(r.Kind) })
+	add("date", 10, func(r *fileRow) sheet.Cell { return f.dates.of(attendance.UTCDay(r.local), date) })
+	add("time", 8, func(r *fileRow) sheet.Cell { return sheet.Time(r.local.Time().Clock()) })
+	add("timestamp", stamp, func(r *fileRow) sheet.Cell { return f.timestamps.of(r.At, timestamp) })
+	add("first_seen_at", stamp, func(r *fileRow) sheet.Cell { return f.timestamps.of(r.FirstSeenAt, timestamp) })
+	addIf(located, "latitude", 11, func(r *fileRow) sheet.Cell { return degrees(r.Location.LatE7) })
+	addIf(located, "longitude", 11, func(r *fileRow) sheet.Cell { return degrees(r.Location.LonE7) })
+	addIf(located, "accuracy_m", 0, func(r *fileRow) sheet.Cell { return metres(r.Location.AccuracyCM) })
+	addIf(unlocated, "location_error", 0, func(r *fileRow) sheet.Cell { return word(r.Location.Error) })
+	add("offline", 0, func(r *fileRow) sheet.Cell { return flag(r.Offline) })
+	addIf(offline, "claimed_at", stamp, func(r *fileRow) sheet.Cell { return f.timestamps.of(r.ClaimedAt, timestamp) })
+	addIf(offline, "claim_trusted", 0, func(r *fileRow) sheet.Cell { return flag(r.ClaimTrusted) })
+	add("node_id", 0, func(r *fileRow) sheet.Cell { return sheet.Text(r.Node) })
+	add("created_at", stamp, func(r *fileRow) sheet.Cell { return f.timestamps.of(r.CreatedAt, timestamp) })
+	add("updated_at", stamp, func(r *fileRow) sheet.Cell { return f.timestamps.of(r.UpdatedAt, timestamp) })
+	add("place", 10, func(r *fileRow) sheet.Cell { return word(r.Evidence.Place) })
+	add("by", 8, senderCell)
+	add("gate_code", 0, func(r *fileRow) sheet.Cell { return flag(r.Evidence.GateCode) })
+	add("device", 0, func(r *fileRow) sheet.Cell { return word(r.Evidence.Phone) })
+	add("from_outside", 0, func(r *fileRow) sheet.Cell { return flag(r.Evidence.FromOutside) })
+	if missing != 0 {
+		warning := "check-ins may be missing: " + strings.Join(missing.Names(), " ")
+		add("warning", len(warning), func(*fileRow) sheet.Cell { return sheet.Word(warning) })
 	}
 	return t
 }
@@ -131,7 +155,19 @@ func word(v fmt.Stringer) sheet.Cell { return sheet.Word(v.String()) }
 
 func flag(b bool) sheet.Cell { return sheet.Word(strconv.FormatBool(b)) }
 
-func timestamp(m attendance.Millis) sheet.Cell { return sheet.Word(m.Time().Format(input.TimeLayout)) }
+func date(d attendance.Day) sheet.Cell {
+	return sheet.Date((attendance.Millis(d) * attendance.DayMillis).Time())
+}
+
+func timestamp(m attendance.Millis) sheet.Cell { return sheet.Word(input.FormatTime(m.Time())) }
+
+func senderCell(r *fileRow) sheet.Cell {
+	sender := Sender(*r.Record)
+	if name, ok := sender.(string); ok {
+		return sheet.Word(name)
+	}
+	return sheet.Word(fmt.Sprint(sender))
+}
 
 func degrees(e7 int32) sheet.Cell {
 	return sheet.Number(input.Decimal(int64(e7), checkin.DegreePlaces))

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 	"time"
 )
@@ -41,7 +42,17 @@ func Text(s string) Cell { return Cell{Text: s} }
 func Word(s string) Cell { return Cell{Text: s, kind: wordKind} }
 
 // Number returns a number that is written with a decimal point.
-func Number(n float64) Cell { return valueCell(numberKind, strconv.FormatFloat(n, 'f', -1, 64), n) }
+func Number(n float64) Cell {
+	return valueCell(numberKind, string(appendNumber(make([]byte, 0, 24), n)), n)
+}
+
+// appendNumber appends n without an exponent. Most numbers are counts and ids, which are faster to format as integers.
+func appendNumber(b []byte, n float64) []byte {
+	if 0 < n && n < 1e15 && n == math.Trunc(n) {
+		return strconv.AppendInt(b, int64(n), 10)
+	}
+	return strconv.AppendFloat(b, n, 'f', -1, 64)
+}
 
 // Decimal returns a number that a page shows in a language.
 func Decimal(l Language, n float64) Cell {
@@ -63,8 +74,16 @@ func Date(t time.Time) Cell {
 
 // Time returns a time of day.
 func Time(hour, minute, second int) Cell {
-	value := fmt.Sprintf("%02d:%02d:%02d", hour, minute, second)
+	value := twoDigits(hour) + ":" + twoDigits(minute) + ":" + twoDigits(second)
 	return valueCell(timeKind, value, float64((hour*60+minute)*60+second)/daySeconds)
+}
+
+// twoDigits formats n like %02d.
+func twoDigits(n int) string {
+	if 0 <= n && n < 10 {
+		return "00010203040506070809"[2*n:][:2]
+	}
+	return strconv.Itoa(n)
 }
 
 // Duration returns a span of time. A page shows 490 minutes as 8:10, and a CSV file has 8:10:00.
@@ -79,5 +98,5 @@ func valueCell(k kind, value string, number float64) Cell {
 	return Cell{Text: value, kind: k, value: value, number: number}
 }
 
-func (c Cell) isText() bool  { return c.kind == textKind || c.kind == wordKind }
-func (c Cell) isEmpty() bool { return c.isText() && c.Text == "" }
+func (c *Cell) isText() bool  { return c.kind == textKind || c.kind == wordKind }
+func (c *Cell) isEmpty() bool { return c.isText() && c.Text == "" }

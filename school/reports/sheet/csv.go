@@ -13,6 +13,11 @@ const (
 	maxLiteral    = 255 // characters of a string in a formula
 )
 
+var (
+	needsQuotes    = newByteSet(separators + `"`)
+	needsDisarming = newByteSet(formulaStarts + "\t\r")
+)
+
 type csvWriter struct {
 	to          io.Writer
 	spreadsheet bool
@@ -45,12 +50,12 @@ func (w *csvWriter) Write(t Table) error {
 
 // writeRow quotes a field with any usual separator, which encoding/csv does not: LibreOffice splits at all of them.
 func (w *csvWriter) writeRow(row []Cell) error {
-	for i, c := range row {
+	for i := range row {
 		if i > 0 {
 			w.line = append(w.line, w.separator)
 		}
-		field := w.field(c)
-		if strings.ContainsAny(field, separators+`"`) || strings.HasPrefix(field, " ") {
+		field := w.field(&row[i])
+		if needsQuotes.occursIn(field) || strings.HasPrefix(field, " ") {
 			field = quote(field)
 		}
 		w.line = append(w.line, field...)
@@ -62,7 +67,7 @@ func (w *csvWriter) writeRow(row []Cell) error {
 
 func (*csvWriter) Close() error { return nil }
 
-func (w *csvWriter) field(c Cell) string {
+func (w *csvWriter) field(c *Cell) string {
 	switch {
 	case c.kind == numberKind && w.spreadsheet:
 		return strings.Replace(c.value, ".", ",", 1)
@@ -87,11 +92,11 @@ var resemblesValue = regexp.MustCompile(`(?i)^([ (.,$€]*|rp[ .]*|` +
 // disarm puts an apostrophe wherever a spreadsheet could start a formula. That includes the place after a separator
 // other than the file's own: a spreadsheet that splits there ignores quotation marks in the middle of its field.
 func disarm(text string, own byte) string {
-	if !strings.ContainsAny(text, formulaStarts+"\t\r") {
+	if !needsDisarming.occursIn(text) {
 		return text
 	}
 	var b strings.Builder
-	if strings.IndexByte(formulaStarts+"\t\r", text[0]) >= 0 {
+	if needsDisarming[text[0]] {
 		b.WriteByte('\'')
 	}
 	for i, c := range []byte(text) {

@@ -24,7 +24,7 @@ const (
 // line is a row of a worksheet.
 type line struct {
 	cells []Cell
-	style func(column int, c Cell) style
+	style func(column int, c *Cell) style
 }
 
 // textLine returns a line with one text.
@@ -32,8 +32,8 @@ func textLine(text string, s style) line {
 	return line{[]Cell{Text(text)}, always(s)}
 }
 
-func always(s style) func(int, Cell) style {
-	return func(int, Cell) style { return s }
+func always(s style) func(int, *Cell) style {
+	return func(int, *Cell) style { return s }
 }
 
 var ruledHead = style{bold: true, ruled: true, centred: true}
@@ -66,7 +66,7 @@ func (t Table) linesAbove() []line {
 }
 
 // styleOf returns the style of a cell in the rows.
-func (t Table) styleOf(column int, c Cell) style {
+func (t *Table) styleOf(column int, c *Cell) style {
 	s := style{format: formats[c.kind]}
 	switch {
 	case t.Layout != Paper:
@@ -83,7 +83,7 @@ func (t Table) styleOf(column int, c Cell) style {
 }
 
 // footStyleOf returns the style of a cell in the row of totals.
-func (t Table) footStyleOf(column int, c Cell) style {
+func (t Table) footStyleOf(column int, c *Cell) style {
 	if t.Layout != Paper {
 		return t.styleOf(column, c)
 	}

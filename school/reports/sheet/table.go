@@ -1,7 +1,6 @@
 package sheet
 
 import (
-	"cmp"
 	"iter"
 	"strings"
 	"time"
@@ -87,8 +86,9 @@ func (t Table) Rows() iter.Seq[[]Cell] {
 	return func(yield func([]Cell) bool) {
 		row := make([]Cell, len(t.Columns))
 		for n := range t.Len {
-			for i, c := range t.Columns {
-				row[i] = c.classify(c.Cell(n))
+			for i := range row {
+				row[i] = t.Columns[i].Cell(n)
+				t.Columns[i].classify(&row[i])
 			}
 			if !yield(row) {
 				return
@@ -101,7 +101,8 @@ func (t Table) Rows() iter.Seq[[]Cell] {
 func (t Table) Foot() []Cell {
 	row := make([]Cell, len(t.Columns))
 	for i, c := range t.Columns {
-		row[i] = c.classify(c.Foot)
+		row[i] = c.Foot
+		c.classify(&row[i])
 	}
 	return row
 }
@@ -115,10 +116,11 @@ func (t Table) head() []Cell {
 	return row
 }
 
-// classify returns the cell with the class of the column, unless it has its own.
-func (c Column) classify(cell Cell) Cell {
-	cell.Class = cmp.Or(cell.Class, c.Class)
-	return cell
+// classify gives a cell the class of the column, unless it has its own.
+func (c *Column) classify(cell *Cell) {
+	if cell.Class == "" {
+		cell.Class = c.Class
+	}
 }
 
 // HasChanges reports whether a cell is marked as changed.

@@ -1,7 +1,6 @@
 package sheet
 
 import (
-	"bytes"
 	"encoding/xml"
 	"errors"
 	"fmt"
@@ -10,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/klauspost/compress/flate"
 	"github.com/klauspost/compress/zip"
 )
 
@@ -37,6 +37,15 @@ const rowHeight = `<sheetFormatPr defaultRowHeight="15"/>`
 // escapeLike matches the start of a text such as _x0041_, which means A unless its first character is escaped.
 var escapeLike = regexp.MustCompile(`_x[[:xdigit:]]{4}`)
 
+// needsEscaping contains the bytes that XML or escapeLike may treat specially: markup, and all but printable ASCII.
+var needsEscaping = func() *byteSet {
+	set := newByteSet("&<>_")
+	for b := range set {
+		set[b] = set[b] || b < ' ' || b > '~'
+	}
+	return set
+}()
+
 // workbook writes XLSX. It sends its rows as they come.
 type workbook struct {
 	archive *zip.Writer
@@ -47,11 +56,27 @@ type workbook struct {
 	sheet  io.Writer // the open worksheet, or nil
 	layout Layout    // of sheet
 	rows   int       // of sheet
-	row    bytes.Buffer
+	row    []byte
+	tags   []cellTag // the last tag in each column
 }
 
 func newWorkbook(to io.Writer, maxRows int) *workbook {
-	return &workbook{archive: zip.NewWriter(to), maxRows: maxRows, styles: styles{{}}}
+	archive := zip.NewWriter(to)
+	archive.RegisterCompressor(zip.Deflate, fastCompressor())
+	return &workbook{archive: archive, maxRows: maxRows, styles: styles{{}}}
+}
+
+// fastCompressor returns a compressor for the parts of one archive. At the default level, compression would take half
+// of the time of a large file.
+func fastCompressor() zip.Compressor {
+	deflate, err := flate.NewWriter(nil, flate.BestSpeed)
+	return func(part io.Writer) (io.WriteCloser, error) {
+		if err != nil {
+			return nil, err
+		}
+		deflate.Reset(part)
+		return deflate, nil
+	}
 }
 
 func (w *workbook) Write(t Table) error {
@@ -130,51 +155,67 @@ func (w *workbook) writeLines(t Table, lines ...line) error {
 		}
 		w.rows++
 
-		w.row.Reset()
-		number := strconv.Itoa(w.rows)
-		w.add(`<row r="`, number, `">`)
-		for i, c := range l.cells {
-			w.addCell(i, number, c, l.style(i, c))
-		}
-		w.add(`</row>`)
-		if _, err := w.sheet.Write(w.row.Bytes()); err != nil {
+		w.row = w.appendRow(w.row[:0], l)
+		if _, err := w.sheet.Write(w.row); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// add adds XML to the row. Package fmt would take half of the time of a large file.
-func (w *workbook) add(parts ...string) {
-	for _, part := range parts {
-		w.row.WriteString(part)
+// appendRow appends the XML of the current row. An empty cell is left out, unless it has rules to show. Package fmt
+// would take most of the time of a large file.
+func (w *workbook) appendRow(b []byte, l line) []byte {
+	number := strconv.Itoa(w.rows)
+	b = append(append(append(b, `<row r="`...), number...), `">`...)
+	for i := range l.cells {
+		c := &l.cells[i]
+		s := l.style(i, c)
+		if c.isEmpty() && !s.ruled {
+			continue
+		}
+		tag := w.tagOf(i, s)
+		b = appendContent(append(append(append(b, tag.beforeRow...), number...), tag.afterRow...), c)
 	}
+	return append(b, `</row>`...)
 }
 
-// addCell adds a cell to the row. An empty cell is left out, unless it has rules to show.
-func (w *workbook) addCell(column int, row string, c Cell, s style) {
-	if c.isEmpty() && !s.ruled {
-		return
+// cellTag is the start of a cell's tag, such as <c r="B7" s="1", without the row number.
+type cellTag struct {
+	style               style
+	beforeRow, afterRow string
+}
+
+// tagOf returns the tag of a cell. It is usually that of the cell above.
+func (w *workbook) tagOf(column int, s style) *cellTag {
+	for len(w.tags) <= column {
+		w.tags = append(w.tags, cellTag{beforeRow: `<c r="` + columnName(len(w.tags))})
 	}
-	w.add(`<c r="`, columnName(column), row, `" s="`, strconv.Itoa(w.styles.id(s)), `"`)
+	tag := &w.tags[column]
+	if tag.afterRow == "" || tag.style != s {
+		tag.style, tag.afterRow = s, `" s="`+strconv.Itoa(w.styles.id(s))+`"`
+	}
+	return tag
+}
+
+// appendContent ends the start tag of a cell, and appends the rest of the element.
+func appendContent(b []byte, c *Cell) []byte {
 	switch {
 	case c.isEmpty():
-		w.add(`/>`)
-	case c.isText():
-		w.add(` t="inlineStr"><is><t xml:space="preserve">`, escapeCell(c.Text), `</t></is></c>`)
+		return append(b, `/>`...)
+	case c.kind == numberKind:
+		return append(append(append(b, `><v>`...), c.value...), `</v></c>`...)
+	case !c.isText():
+		return append(appendNumber(append(b, `><v>`...), c.number), `</v></c>`...)
+	case needsEscaping.occursIn(c.Text):
+		b = append(b, ` t="inlineStr"><is><t xml:space="preserve">`...)
+		b = append(b, escapeXML(escapeLike.ReplaceAllString(c.Text, "_x005F${0}"))...)
+	case strings.Contains(c.Text, " "):
+		b = append(append(b, ` t="inlineStr"><is><t xml:space="preserve">`...), c.Text...)
 	default:
-		w.add(`><v>`, strconv.FormatFloat(c.number, 'f', -1, 64), `</v></c>`)
+		b = append(append(b, ` t="inlineStr"><is><t>`...), c.Text...)
 	}
-}
-
-// escapeCell returns a text as the content of a cell.
-func escapeCell(text string) string {
-	for _, r := range text {
-		if r < ' ' || r > '~' || r == '&' || r == '<' || r == '>' || r == '_' {
-			return escapeXML(escapeLike.ReplaceAllString(text, "_x005F${0}"))
-		}
-	}
-	return text
+	return append(b, `</t></is></c>`...)
 }
 
 // escapeXML returns a text as the content of an element or an attribute.
