@@ -209,6 +209,10 @@ func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err err
 		if err != nil || len(departments) == 0 {
 			return err
 		}
+		hasUnknown, err := timesheet.HasUnknown(tx, departments, days)
+		if err != nil || !hasUnknown {
+			return err
+		}
 		report, err := timesheet.Read(r.Context(), tx, timesheet.Selection{Days: days})
 		if err != nil {
 			return err

@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 	"fmt"
+	"runtime"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -15,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 	qr "github.com/piglig/go-qr"
+	"golang.org/x/sync/errgroup"
 )
 
 // linksPerSheet is how many slips fit on A4.
@@ -115,7 +117,7 @@ func selectedSlips(tx *access.Scope, sel people.Selection) ([]people.Coming, map
 	return groups, slips, nil
 }
 
-func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) (err error) {
+func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) error {
 	var issued []ui.LinkSlip
 	for _, slip := range slips {
 		drawn := ui.LinkSlip{Group: g.ID, User: slip.Pupil.ID, Name: slip.Pupil.Name}
@@ -129,13 +131,26 @@ func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) (err 
 			continue
 		}
 		drawn.Address = linkAt(d.Origin, slip.Link)
-		if drawn.Code, err = drawQR(drawn.Address, qr.Medium); err != nil {
-			return problem.NotFound("The name of the host is too long.")
-		}
 		issued = append(issued, drawn)
+	}
+	if err := drawCodes(issued); err != nil {
+		return problem.NotFound("The name of the host is too long.")
 	}
 	d.Sheets = append(d.Sheets, sheetsOf(g, issued, linksPerSheet)...)
 	return nil
+}
+
+// drawCodes sets the QR code of each slip. Choosing the most readable mask is slow, so it uses all cores.
+func drawCodes(slips []ui.LinkSlip) error {
+	var workers errgroup.Group
+	workers.SetLimit(runtime.GOMAXPROCS(0))
+	for i := range slips {
+		workers.Go(func() (err error) {
+			slips[i].Code, err = drawQR(slips[i].Address, qr.Medium)
+			return err
+		})
+	}
+	return workers.Wait()
 }
 
 // issueLinks makes the selected links that are missing, and shows the selection.

@@ -141,6 +141,33 @@ func (r reader) staff() (ids []uint64, err error) {
 	return staffAmong(r.ReadTx, ids)
 }
 
+// HasUnknown reports whether a member of the staff in some departments has the attendance code "?" on some days. It is
+// much cheaper than Read, and checks no permissions.
+func HasUnknown(s *access.Scope, departments []attendance.Group, days attendance.DayRange) (bool, error) {
+	var members []uint64
+	for _, g := range departments {
+		ids, err := s.MembersDuring(g.ID, days)
+		if err != nil {
+			return false, err
+		}
+		members = attendance.Union(members, ids)
+	}
+	staff, err := staffAmong(s.ReadTx, members)
+	if err != nil {
+		return false, err
+	}
+	judged, err := s.Turnouts(days, s.Now()).Letters(staff)
+	if err != nil {
+		return false, err
+	}
+
+	var unknown recap.NotTaken
+	for i := range judged {
+		unknown.Add(days.Since, judged[i].Letters...)
+	}
+	return len(unknown) > 0, nil
+}
+
 func staffAmong(tx *store.ReadTx, users []uint64) (staff []uint64, err error) {
 	for _, id := range users {
 		u, err := tx.User(id)
