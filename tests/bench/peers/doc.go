@@ -1,16 +1,16 @@
-// Command peers compares hadir with other systems on the same work, in turns on this machine:
+// Command peers compares hadir with other systems, which take turns at the same work on this machine:
 //
-//   - checkins: check-ins per second beside transactions of etcd
-//   - stream: how fast 1 000 clients of one node get events, beside a bare WebSocket server
-//   - failover: how long nothing is decided after the leader was killed, beside etcd
-//   - freeze: the same after the leader fell silent, as a machine does in a power cut
+//   - checkins: check-ins per second, compared with etcd transactions
+//   - stream: the latency of events to 1 000 clients of one node, compared with a bare WebSocket server
+//   - idle: the CPU time and traffic of a cluster without requests, compared with etcd
+//   - failover: the longest gap between decisions after the leader is killed, compared with etcd
+//   - freeze: the same gap after the leader stops responding, as in a power cut
 //
-// `make bench-peers` runs the first two, and PEERS="…" replaces its arguments.
+// `make bench-peers` runs the first three, and PEERS="…" replaces its arguments.
 //
-// Each system has three processes with fsync on, except for the bare server, which has one and keeps
-// nothing. Each check-in is another person's. In each round every system is measured once, with an
-// empty state. The speed of a machine changes within minutes, so only figures of one round are
-// compared: a ratio is the median of those of the rounds.
+// Each system runs three processes with fsync enabled, except the bare server, which is one process and stores nothing.
+// Each check-in is for a different person. In each round, every system is measured once, with an empty state. A
+// machine's speed changes within minutes, so ratios are computed within each round, and their median is reported.
 //
-// The program is a module of its own, because hadir does not depend on etcd.
+// The command is a separate module, so that hadir does not depend on etcd.
 package main

@@ -62,6 +62,7 @@ var measurements = []measurement{
 	{"stream", system{"bare server", startBare}, []string{"p99 ms", "p50 ms", "max ms"}, stream},
 	{"failover", system{"etcd", startEtcd}, []string{"longest gap ms", "failed requests"}, failover},
 	{"freeze", system{"etcd", startEtcd}, []string{"longest gap ms", "failed requests"}, freeze},
+	{"idle", system{"etcd", startEtcd}, []string{"CPU ms per second", "kB per second", "packets per second"}, idle},
 }
 
 // The names under which this program starts itself as a peer.
@@ -116,7 +117,7 @@ func compare(ctx context.Context) error {
 	flag.IntVar(&c.people, "people", 60_000, "people of hadir; each has two check-ins that are no duplicates")
 	flag.Parse()
 	if len(c.hadir) == 0 || c.rounds < 1 || flag.NArg() == 0 {
-		return errors.New("usage: peers -hadir PROGRAM [flags] checkins|stream|failover|freeze …")
+		return errors.New("usage: peers -hadir PROGRAM [flags] checkins|stream|failover|freeze|idle …")
 	}
 	tmp, err := os.MkdirTemp(c.dir, "hadir-peers-")
 	if err != nil {
@@ -127,7 +128,7 @@ func compare(ctx context.Context) error {
 	for _, name := range flag.Args() {
 		i := slices.IndexFunc(measurements, func(m measurement) bool { return m.name == name })
 		if i < 0 {
-			return fmt.Errorf("%s: want checkins, stream, failover or freeze", name)
+			return fmt.Errorf("%s: want checkins, stream, failover, freeze or idle", name)
 		}
 		if err := c.measure(ctx, measurements[i]); err != nil {
 			return err
