@@ -35,7 +35,8 @@ ARG COMMIT=
 ARG SOURCE_DATE=
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
     CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
-    go build -trimpath -buildvcs=false -ldflags "-s -w -X main.commit=$COMMIT -X main.date=$SOURCE_DATE" \
+    go build -trimpath -buildvcs=false -gcflags=all=-dwarf=false \
+    -ldflags "-s -w -X main.commit=$COMMIT -X main.date=$SOURCE_DATE" \
     -o /out/hadir ./cmd/hadir
 # An empty folder that belongs to the node: a new volume takes its owner from it.
 # An installation keeps its data in /data, and the demo in /demo.

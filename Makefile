@@ -48,8 +48,13 @@ HADIR_SEED ?= 1
 export HADIR_SEED
 export RAPID_SEED = $(HADIR_SEED)
 
-# With these flags one build cache serves every target and every clone. The commit goes in by -ldflags.
-export GOFLAGS := $(sort -buildvcs=false -trimpath $(GOFLAGS))
+# With these settings, one build cache serves build, test and dist in every clone. The commit goes in by -ldflags.
+# Stack traces and profiles need no DWARF data. For a debugger, build with the go command itself.
+export GOFLAGS := $(sort -buildvcs=false -gcflags=all=-dwarf=false -trimpath $(GOFLAGS))
+# Released binaries are built without cgo. Only the race detector needs it.
+export CGO_ENABLED := $(if $(RACE)$(filter -race,$(GOFLAGS)),1,0)
+# The compiler collects garbage less often, unless that would take more than this memory per process.
+FAST_COMPILER := GOGC=400 GOMEMLIMIT=1200MiB
 
 PKG      ?=
 RUN      ?= .
@@ -84,6 +89,7 @@ ifneq ($(HAVE_NPM),)
 assets: ui/dist/app.css ## Generator: build the JavaScript and CSS (needs Node)
 
 ui/node_modules/.installed: ui/package.json ui/package-lock.json
+	@echo "Downloading the tools that build the JavaScript and CSS."
 	cd ui && npm ci --silent --no-audit --no-fund
 	@touch $@
 
@@ -96,7 +102,8 @@ endif
 
 .PHONY: build
 build: assets ## Common: build bin/hadir
-	go build -ldflags '-X main.commit=$(STAMP) -X main.date=$(SOURCE_DATE)' -o bin/hadir ./cmd/hadir
+	@[ -e bin/hadir ] || echo "Compiling hadir. The first build downloads Go modules, and takes several minutes."
+	$(FAST_COMPILER) go build -ldflags '-w -X main.commit=$(STAMP) -X main.date=$(SOURCE_DATE)' -o bin/hadir ./cmd/hadir
 
 # What is handed out or installed must have its scripts: a kiosk does nothing without them.
 .PHONY: scripts
@@ -126,6 +133,7 @@ install: scripts build ## Common: install hadir into /usr/local/bin (PREFIX=~/.l
 
 .PHONY: demo
 demo: build ## Common: start three nodes and a sample school on this machine (DEMO: arguments)
+	@echo "Starting three nodes with a sample school."
 	@bin/hadir demo --full $(DEMO)
 
 # Tests often wait, so more of them run at once than there are cores. With the race detector they need the cores.
@@ -289,7 +297,7 @@ check-mutants:
 .PHONY: check-other-systems
 check-other-systems:
 	GOOS=darwin GOARCH=arm64 CGO_ENABLED=0 go build $$(find . -name '*_other.go' -exec dirname {} \; | sort -u)
-	@echo "GOOS=windows go vet"; GOOS=windows GOARCH=amd64 go vet $(PRODUCT)
+	@echo "GOOS=windows go vet"; GOOS=windows GOARCH=amd64 CGO_ENABLED=0 go vet $(PRODUCT)
 
 .PHONY: lint
 lint: lint-go lint-scripts ## Check: run golangci-lint (with go vet), eslint, shellcheck and ruff
@@ -405,7 +413,7 @@ bench-faults: build ## Benchmark: measure what users see during faults, through 
 
 .PHONY: bench-peers
 bench-peers: build ## Benchmark: compare hadir with etcd and a bare WebSocket server (PEERS: arguments)
-	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream)
+	go run -C tests/bench/peers . -hadir "$$PWD/bin/hadir" $(or $(PEERS),checkins stream idle)
 
 # Also the packages that only tests and benchmarks use.
 .PHONY: build-other-systems
