@@ -106,8 +106,11 @@ func (n *Node) proveByTerms() error {
 	ctx, cancel := context.WithTimeout(n.life, proofTimeout*time.Duration(n.cfg.RaftMultiplier))
 	var wg sync.WaitGroup
 	defer func() {
-		cancel() // ends the calls whose answers are not needed
-		wg.Wait()
+		// The remaining calls finish in the background. Cancelling one would cost another message.
+		go func() {
+			wg.Wait()
+			cancel()
+		}()
 	}()
 	quorum := c.voters()/2 + 1
 	answers, asked, agreed := make(chan bool, len(c.servers)), 0, 0

@@ -25,14 +25,14 @@ type members struct {
 	self    string
 	changed chan struct{}
 
-	mu   sync.Mutex
-	byID map[string]Member
+	mu     sync.Mutex
+	sorted []Member // by id
 }
 
 var _ memberlist.EventDelegate = (*members)(nil)
 
 func newMembers(self string, changed chan struct{}) *members {
-	return &members{self: self, changed: changed, byID: make(map[string]Member)}
+	return &members{self: self, changed: changed}
 }
 
 // NotifyJoin implements memberlist.EventDelegate.
@@ -44,26 +44,33 @@ func (m *members) NotifyUpdate(n *memberlist.Node) { m.put(n) }
 // NotifyLeave implements memberlist.EventDelegate. memberlist also calls it for dead nodes.
 func (m *members) NotifyLeave(n *memberlist.Node) {
 	m.mu.Lock()
-	delete(m.byID, n.Name)
+	m.remove(n.Name)
 	m.mu.Unlock()
 	m.wake()
 }
 
 func (m *members) put(n *memberlist.Node) {
 	meta, err := decodeMeta(n.Meta)
-	if err != nil {
+	if err != nil || meta.ID != n.Name {
 		// NotifyAlive accepted an earlier description of this node, so the node has changed it.
 		m.NotifyLeave(n)
 		return
 	}
 	m.mu.Lock()
-	m.byID[n.Name] = Member{
+	m.remove(n.Name)
+	m.sorted = append(m.sorted, Member{
 		Meta: meta,
 		Addr: net.JoinHostPort(n.Addr.String(), strconv.Itoa(int(n.Port))),
 		Self: n.Name == m.self,
-	}
+	})
+	slices.SortFunc(m.sorted, func(a, b Member) int { return cmp.Compare(a.ID, b.ID) })
 	m.mu.Unlock()
 	m.wake()
+}
+
+// remove removes a member. The caller holds m.mu.
+func (m *members) remove(id string) {
+	m.sorted = slices.DeleteFunc(m.sorted, func(member Member) bool { return member.ID == id })
 }
 
 // wake signals a change. At most one signal is pending.
@@ -78,15 +85,9 @@ func (m *members) wake() {
 // cluster id, it may still know nodes of several clusters.
 func (m *members) list(cluster string) []Member {
 	m.mu.Lock()
-	out := make([]Member, 0, len(m.byID))
-	for _, member := range m.byID {
-		if sameCluster(cluster, member.ClusterID) {
-			out = append(out, member)
-		}
-	}
-	m.mu.Unlock()
-	slices.SortFunc(out, func(a, b Member) int { return cmp.Compare(a.ID, b.ID) })
-	return out
+	defer m.mu.Unlock()
+	isForeign := func(member Member) bool { return !sameCluster(cluster, member.ClusterID) }
+	return slices.DeleteFunc(slices.Clone(m.sorted), isForeign)
 }
 
 // sameCluster reports whether two cluster ids are equal or one is unknown.

@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// aliveEvery is how often each end sends a frame of kind alive. A connection ends after maxSilent of
-	// these intervals without a byte, so after 7.5 to 10 s.
+	// aliveEvery is how often an end that has nothing else to send sends a frame of kind alive. A connection ends
+	// after maxSilent of these intervals without a byte, which is 7.5 to 10 s after the last byte.
 	aliveEvery = 2500 * time.Millisecond
 	maxSilent  = 3
 
@@ -55,6 +55,7 @@ type Conn struct {
 	end    context.CancelCauseFunc
 	wg     sync.WaitGroup
 	heard  atomic.Bool   // something was received since the last check
+	spoke  atomic.Bool   // a frame other than alive was queued since the last check
 	wake   chan struct{} // unsent has more
 
 	mu      sync.Mutex
@@ -252,6 +253,7 @@ func (c *Conn) queue(f frame) error {
 		return errBacklog
 	}
 	c.unsent = f.append(c.unsent)
+	c.spoke.Store(f.kind != alive)
 	select {
 	case c.wake <- struct{}{}:
 	default:
@@ -268,7 +270,9 @@ func (c *Conn) write() {
 		case <-c.life.Done():
 			return
 		}
-		runtime.Gosched() // goroutines that can run now may add frames
+		if c.isBusy() {
+			runtime.Gosched() // goroutines that can run now may add frames
+		}
 		c.mu.Lock()
 		b := c.unsent
 		c.unsent = spare[:0]
@@ -283,10 +287,17 @@ func (c *Conn) write() {
 	}
 }
 
+// isBusy reports whether other calls are in progress. Otherwise, yielding would only wake another thread.
+func (c *Conn) isBusy() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return len(c.sent) > 1 || len(c.serving) > 0
+}
+
 // watch sends frames of kind alive, and ends the connection when the other end is silent.
 func (c *Conn) watch() {
 	silent := 0
-	for clock.Sleep(c.life, c.clock, aliveEvery, nil) == nil {
+	for clock.AwaitTick(c.life, c.clock, aliveEvery, nil) == nil {
 		silent++
 		if c.heard.Swap(false) {
 			silent = 0
@@ -294,6 +305,9 @@ func (c *Conn) watch() {
 		if silent == maxSilent {
 			c.end(errSilent)
 			return
+		}
+		if c.spoke.Swap(false) {
+			continue
 		}
 		if err := c.send(frame{kind: alive}); err != nil {
 			c.end(err)

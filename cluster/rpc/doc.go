@@ -14,7 +14,7 @@
 //	response  body
 //	failure   error text
 //	cancel    empty; the caller has stopped waiting
-//	alive     empty; a periodic keepalive
+//	alive     empty; a keepalive, sent while there are no other frames
 //
 // Each response is sent as soon as it is ready, so responses may arrive in any order. Frames that are queued at the
 // same time are combined into one write.
