@@ -591,11 +591,15 @@ func encode(canon func(codec)) []byte {
 }
 
 func decode[T any](b []byte, canon func(*T, codec)) (T, error) {
-	var v, none T
-	r := NewReader(b)
-	canon(&v, codec{r: r})
-	if err := r.Err(); err != nil {
+	var state struct { // Both escape, and this takes one allocation.
+		value  T
+		reader Reader
+	}
+	state.reader.b = b
+	canon(&state.value, codec{r: &state.reader})
+	if err := state.reader.Err(); err != nil {
+		var none T
 		return none, err
 	}
-	return v, nil
+	return state.value, nil
 }

@@ -54,6 +54,9 @@ func JudgeDays(f JudgeInput, p DayRange, asOf Millis) ([]Letters, []OwnTurnouts)
 func (f *JudgeInput) daysAsMember() DaySet {
 	var all []DayRange
 	for _, days := range f.Groups {
+		if len(f.Groups) == 1 {
+			return days
+		}
 		all = append(all, days...)
 	}
 	return merge(all)

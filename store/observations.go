@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -40,7 +39,12 @@ func (g *Register) observations(user uint64, groups map[uint64]attendance.DaySet
 		return nil, err
 	}
 
-	for _, group := range slices.Sorted(maps.Keys(groups)) { // simultaneous roll calls are ordered by group
+	ids := make([]uint64, 0, 8) // on the stack, unlike the result of slices.Sorted
+	for group := range groups {
+		ids = append(ids, group)
+	}
+	slices.Sort(ids) // Simultaneous roll calls are ordered by group.
+	for _, group := range ids {
 		calls, err := g.rollCallsOf(group)
 		if err != nil {
 			return nil, err
