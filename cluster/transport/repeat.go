@@ -35,8 +35,8 @@ func (h *history) add(message []byte) {
 	h[0] = message
 }
 
-// repeatConn is a connection with the framing of protocolRaftRepeats. One Read may run beside one Write. After an error,
-// the connection must be closed.
+// repeatConn is a connection with the framing of protocolRaftRepeats. One Read may run beside one Write. After an
+// error, the connection must be closed.
 type repeatConn struct {
 	net.Conn
 	sent history

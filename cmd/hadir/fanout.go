@@ -19,7 +19,7 @@ type benchFanoutCmd struct {
 	On       string        `help:"Nodes that the clients connect to: leader, follower (one of them) or all." enum:"leader,follower,all" default:"all"`
 	Clients  int           `help:"Number of clients. They share one account: start the nodes with a large enough --stream-per-person." default:"200"`
 	Slow     int           `help:"How many of the clients never read." default:"0"`
-	Timed    int           `help:"About how many of the other clients read at once and measure delays. The rest read ten times a second, to leave CPU time for the nodes. 0: all." default:"100"`
+	Timed    int           `help:"Clients that measure delays; the rest read every 100 ms. 0: all." default:"100"`
 	Rate     int           `help:"Check-ins per second." default:"100"`
 	Duration time.Duration `help:"How long to send check-ins, first without clients and then again with them." default:"10s"`
 	JSON     bool          `help:"Write JSON."`

@@ -7,7 +7,7 @@ import (
 
 // Waking an idle process costs more than most periodic checks do. Periodic loops therefore wake at ticks: the multiples
 // of their interval since the process started. For example, ten loops with intervals of 250 ms, 500 ms and 1 s wake the
-// process four times per second in total. Each process has its own origin, so the schools on a host do not wake at once.
+// process four times per second in total. Each process has its own origin, so hosted schools do not all wake at once.
 
 // origin is the first tick of every interval.
 var origin = time.Now()
@@ -26,8 +26,8 @@ func UntilTick(c Clock, interval time.Duration) time.Duration {
 	return interval
 }
 
-// AwaitTick is like [Sleep], but waits for the next tick of an interval. That tick may be imminent, so use AwaitTick for
-// periodic work, and Sleep for a minimum pause.
+// AwaitTick is like [Sleep], but waits for the next tick of an interval. That tick may be imminent, so use AwaitTick
+// for periodic work, and Sleep for a minimum pause.
 func AwaitTick(ctx context.Context, c Clock, interval time.Duration, wake <-chan struct{}) error {
 	return Sleep(ctx, c, UntilTick(c, interval), wake)
 }
