@@ -112,7 +112,7 @@ func Next(t *testing.T) string {
 // nextLevel returns the overlay that raises the command level.
 func nextLevel(t *testing.T) string {
 	t.Helper()
-	source := filepath.Join(root(t), "attendance", "command.go")
+	source := filepath.Join(root(t), "attendance", "levels.go")
 	text, err := os.ReadFile(source)
 	must(t, err)
 	declaration := fmt.Sprintf("\nconst Level uint32 = %d", attendance.Level)
@@ -121,7 +121,7 @@ func nextLevel(t *testing.T) string {
 	}
 
 	dir := t.TempDir()
-	changed := filepath.Join(dir, "command.go")
+	changed := filepath.Join(dir, "levels.go")
 	must(t, os.WriteFile(changed, []byte(strings.Replace(string(text), declaration, declaration+" + 1", 1)), 0o600))
 	replaced, err := json.Marshal(map[string]any{"Replace": map[string]string{source: changed}})
 	must(t, err)
