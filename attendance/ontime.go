@@ -15,13 +15,15 @@ func (f *JudgeInput) ordinaryArrivals(p DayRange) []Millis {
 		if x.Kind != In {
 			continue
 		}
-		if day, _ := f.Zone.Day(x.At); p.Has(day) && (first[day-p.Since] == 0 || x.At < first[day-p.Since]) {
+		day, _ := f.Zone.Day(x.At)
+		if p.Has(day) && (first[day-p.Since] == 0 || x.At < first[day-p.Since]) {
 			first[day-p.Since] = x.At
 		}
 	}
 
 	exclude := func(days DayRange) {
-		if days = days.Within(p); !days.IsEmpty() {
+		days = days.Within(p)
+		if !days.IsEmpty() {
 			clear(first[days.Since-p.Since : days.Until-p.Since])
 		}
 	}

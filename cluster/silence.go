@@ -21,25 +21,32 @@ const turnPause = 40 * time.Millisecond
 func (n *Node) watchSilence(ctx context.Context) {
 	timeout := n.raftConfig(false).HeartbeatTimeout
 	for wait := timeout; n.pause(ctx, wait, nil) == nil; {
-		wait = timeout
-		role, _, leader := n.role()
-		if role != Follower || leader == "" {
-			wait = clock.UntilTick(n.clock, timeout)
-			continue
-		}
-		place := n.placeAfter(leader)
-		due := timeout + time.Duration(place*n.cfg.RaftMultiplier)*turnPause
-		silence := time.Since(n.raft.LastContact()) //nolint:forbidigo // raft reads the system's clock
-		switch {
-		case place < 0:
-		case silence < due:
-			wait = min(due-silence, clock.UntilTick(n.clock, watchEvery)) // a tick needs no wake-up of its own
-		default:
-			if err := n.checkContact(); err != nil {
-				n.log.Error("cannot check the contact with the leader", "error", err)
-			}
-		}
+		wait = n.checkSilence(timeout)
 	}
+}
+
+// checkSilence makes raft check its contact with the leader if it is this node's turn. It returns the time until the
+// next call. While the leader responds, that is the next tick, which needs no wake-up of its own.
+func (n *Node) checkSilence(timeout time.Duration) time.Duration {
+	untilTick := clock.UntilTick(n.clock, watchEvery)
+	role, _, leader := n.role()
+	if role != Follower || leader == "" {
+		return untilTick
+	}
+	place := n.placeAfter(leader)
+	if place < 0 {
+		return untilTick
+	}
+
+	due := timeout + time.Duration(place*n.cfg.RaftMultiplier)*turnPause
+	silence := time.Since(n.raft.LastContact()) //nolint:forbidigo // raft reads the system's clock
+	if silence < due {
+		return min(due-silence, untilTick)
+	}
+	if err := n.checkContact(); err != nil {
+		n.log.Error("cannot check the contact with the leader", "error", err)
+	}
+	return timeout
 }
 
 // placeAfter returns the position of this node among the voters other than a leader, or -1.
