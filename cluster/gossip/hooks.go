@@ -91,12 +91,10 @@ func (h *hooks) check(n *memberlist.Node) error {
 	if n.Name == self.ID {
 		return nil // memberlist handles descriptions of this node
 	}
-	meta, err := decodeMeta(n.Meta)
+	meta, err := metaOf(n)
 	switch {
 	case err != nil:
 		return err
-	case meta.ID != n.Name:
-		return errName
 	case h.loopback && !n.Addr.IsLoopback():
 		return errLoopback
 	case !sameCluster(self.ClusterID, meta.ClusterID):

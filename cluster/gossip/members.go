@@ -50,8 +50,8 @@ func (m *members) NotifyLeave(n *memberlist.Node) {
 }
 
 func (m *members) put(n *memberlist.Node) {
-	meta, err := decodeMeta(n.Meta)
-	if err != nil || meta.ID != n.Name {
+	meta, err := metaOf(n)
+	if err != nil {
 		// NotifyAlive accepted an earlier description of this node, so the node has changed it.
 		m.NotifyLeave(n)
 		return

@@ -117,6 +117,18 @@ func (m *Meta) check() error {
 	return nil
 }
 
+// metaOf returns the metadata of a node. It returns errName if the metadata describes another node.
+func metaOf(n *memberlist.Node) (Meta, error) {
+	meta, err := decodeMeta(n.Meta)
+	if err != nil {
+		return Meta{}, err
+	}
+	if meta.ID != n.Name {
+		return Meta{}, errName
+	}
+	return meta, nil
+}
+
 // decodeMeta accepts, in version 1, only bytes that encode to the same bytes again.
 func decodeMeta(b []byte) (Meta, error) {
 	const fixed = 2 + 4 + 8 + 8
