@@ -24,7 +24,7 @@ func TestLoopsWakeAtTheSameTicks(t *testing.T) {
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			origin = time.Now()
-			time.Sleep(tc.start)
+			time.Sleep(tc.start) // Under synctest, Sleep only advances the virtual clock.
 			var got []int64
 			for range tc.want {
 				if err := AwaitTick(t.Context(), tc.clock, tc.interval, nil); err != nil {

@@ -116,7 +116,7 @@ func (t Table) head() []Cell {
 	return row
 }
 
-// classify gives a cell the class of the column, unless it has its own.
+// classify sets the class of a cell to that of the column, unless the cell has its own.
 func (c *Column) classify(cell *Cell) {
 	if cell.Class == "" {
 		cell.Class = c.Class
