@@ -26,7 +26,11 @@ func TestQueuePage(t *testing.T) {
 	page := w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach", "800 ms · 99% at most 4 s", ">Ani ",
 		`name="pick.n1/17"`, `name="pick.redis/rubbish"`, queuedKey, `<option value="foreign">foreign (1)</option>`, "Events refused by a database: 1", "no</strong>",
 		`name="seq" value="7"`)
-	wantAbsent(t, page, "does not answer</span><dl")
+	_, silent, found := strings.Cut(page, "not responding</span>")
+	silent, _, _ = strings.Cut(silent, "</section>")
+	if !found || strings.Contains(silent, "<dl") {
+		t.Errorf("the card of the unreachable server is missing, or has figures: %s", silent)
+	}
 	page = w.wantPage(w.get(adminID, "/admin/queue?reason=foreign"), http.StatusOK, `name="pick.redis/rubbish"`, `<option value="foreign" selected>`,
 		`data-poll="/admin/queue/failed?reason=foreign"`, "dengan alasan ini")
 	wantAbsent(t, page, `name="pick.n1/17"`)

@@ -386,7 +386,8 @@ func TestMonthThatWasClosedWithoutUnknownLettersKeepsItsSheet(t *testing.T) {
 	for _, path := range []string{
 		"/at-risk?all=true&" + weekClass, "/weeks?" + weekClass, "/people/7/summons?" + weekDates,
 	} {
-		wantAbsent(t, wordsOf(s.page(adminID, path)), "not taken", "not marked", "Not recorded")
+		wantAbsent(t, wordsOf(s.page(adminID, path)),
+			"not taken", "No roll", "without a roll", "not marked", "Not recorded")
 	}
 }
 

@@ -93,13 +93,15 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 		Name: "Libur", Dates: attendance.Dates{First: mustDay(t, tuesday), Last: mustDay(t, tuesday)},
 	}})
 	s.setClock(tuesday, "07:12")
-	s.wantWords(principalID, "/dashboard/board", "There is no school today.", "!taken", "!No roll", "!not marked")
+	s.wantWords(principalID, "/dashboard/board", "There is no school today.",
+		"!taken", "!No roll", "!No staff attendance", "!not marked")
 
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	s.node.setUp(t, attendance.SetParams{Params: params})
 	s.setClock("2026-11-30", "07:12")
-	s.wantWords(principalID, "/dashboard/board", "does not count yet", "!taken", "!No roll", "!not marked", "!arrived")
+	s.wantWords(principalID, "/dashboard/board", "does not count yet",
+		"!taken", "!No roll", "!No staff attendance", "!not marked", "!arrived")
 	s.wantWords(teacherID, "/groups/1", "does not count yet", "!arrived")
 }
 
