@@ -33,8 +33,8 @@ func TestGoAloneInstallsAUsableProgram(t *testing.T) {
 	install := func(start, flags string) (program string) {
 		began := time.Now()
 		program = filepath.Join(t.TempDir(), "hadir")
-		m.run(recipe(t, "With Go alone", start),
-			"GOBIN="+filepath.Dir(program), "GOFLAGS=-trimpath -modcacherw -ldflags=-w "+flags)
+		m.run(recipe(t, "With Go alone", start), "GOBIN="+filepath.Dir(program),
+			"GOFLAGS=-trimpath -gcflags=all=-dwarf=false -modcacherw -ldflags=-w "+flags)
 		version := m.run(`"$program" version`, "program="+program)
 		wantText(t, version, "\ncommit "+commit[:12])
 		t.Logf("%s …: %s\n%s", start, time.Since(began).Round(time.Second), version)
@@ -72,13 +72,10 @@ func newGoMachine(t *testing.T) goMachine {
 	}))
 	t.Cleanup(proxy.Close)
 
-	// Without the user's C compiler, Go would turn cgo off and miss the build cache.
+	git, err := exec.LookPath("git")
+	must(t, err)
 	home, tools := t.TempDir(), t.TempDir()
-	for _, tool := range []string{"git", "gcc", "as", "ld"} {
-		if path, err := exec.LookPath(tool); err == nil {
-			must(t, os.Symlink(path, filepath.Join(tools, tool)))
-		}
-	}
+	must(t, os.Symlink(git, filepath.Join(tools, "git")))
 	must(t, os.Symlink(filepath.Join(goRoot, "bin", "go"), filepath.Join(tools, "go")))
 
 	return goMachine{t, []string{

@@ -87,7 +87,7 @@ func TestLargeImportFitsTheDefaultContainer(t *testing.T) {
 	}
 	const pupils, containerKiB = 28_000, 512 << 10
 	c := newCluster(t, harness.Options{Nodes: 1, Students: 1})
-	c.Nodes[0].SetProgram(bin, "GOMEMLIMIT=400MiB")
+	c.Nodes[0].SetProgram(bin, "GOMEMLIMIT=400MiB", "GOGC=100") // as in the container, whatever the caller has set
 	must(t, c.Up(within(t, longTimeout)))
 
 	file := wideList(t, pupils)
