@@ -101,7 +101,8 @@ func (m goMachine) run(script string, env ...string) string {
 }
 
 // publishWorkingTree commits the files that git does not ignore to a new repository at $url, and returns the commit.
-// It reads nothing of the clone's own repository. The same files give the same commit, so that the build cache serves.
+// It reads nothing of the clone's own repository. The commit is dated at the start of today: the same files then give
+// the same commit and hit the build cache, and hadir does not warn that it is old.
 func (m goMachine) publishWorkingTree() string {
 	m.t.Helper()
 	root, err := harness.ModuleRoot()
@@ -111,7 +112,7 @@ func (m goMachine) publishWorkingTree() string {
 		git --work-tree="$root" add --all
 		git --work-tree="$root" -c user.name=test -c user.email=test@system.example commit --quiet --message=Test
 		git rev-parse HEAD`
-	return m.run(script, "root="+root, "date=2026-01-01T00:00:00Z")
+	return m.run(script, "root="+root, "date="+time.Now().UTC().Format(time.DateOnly)+"T00:00:00Z")
 }
 
 // takeCheckInAndRoll founds a school with a program that has no scripts. Ani comes late, and the roll has Budi as sick.
