@@ -203,8 +203,8 @@ slots: list-long
 slot-packages: long-packages
 
 .PHONY: test-full
-test-full: ## Test: run all tests (takes hours; a second run skips those that passed)
-	@$(RUNLONG) -resume full
+test-full: ## Test: run all tests (takes hours; a second run skips those that passed; LONG: some steps)
+	@$(RUNLONG) -resume $(or $(LONG),full)
 
 .PHONY: test-go-alone
 test-go-alone: ## Test: run go test -short without root, git history, Node or any other program

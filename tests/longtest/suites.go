@@ -207,13 +207,13 @@ func (s Suite) checks(folders string) Suite {
 // ErrUnknown means that no suite has a name.
 var ErrUnknown = errors.New("no such long test: make list-long lists them")
 
-// Named returns the suite with a name or an alias, or ErrUnknown.
+// Named returns the step of [Full] with a name or an alias, or ErrUnknown.
 func Named(name string) (Suite, error) {
-	i := slices.IndexFunc(All, func(s Suite) bool { return s.Name == name || slices.Contains(s.Aliases, name) })
+	i := slices.IndexFunc(Full, func(s Suite) bool { return s.Name == name || slices.Contains(s.Aliases, name) })
 	if i < 0 {
 		return Suite{}, fmt.Errorf("%q: %w", name, ErrUnknown)
 	}
-	return All[i], nil
+	return Full[i], nil
 }
 
 // Names returns the names of some suites.
