@@ -222,9 +222,11 @@ func TestComposeTourOfTheREADME(t *testing.T) {
 
 	_, tour, _ := strings.Cut(file(t, "README.md"), "\n## A short tour\n")
 	tour, _, _ = strings.Cut(tour, "\n## ")
+	compose := "'" + strings.Join(s.compose, "' '") + "'"
+	local := strings.NewReplacer("http://127.0.0.1:8080", s.demoURL, "docker compose", compose)
 	var script strings.Builder
 	for _, block := range regexp.MustCompile("(?s)```sh\n(.*?)```").FindAllStringSubmatch(tour, -1) {
-		script.WriteString(strings.ReplaceAll(block[1], "http://127.0.0.1:8080", s.demoURL))
+		script.WriteString(local.Replace(block[1]))
 	}
 	out, err := s.command("bash", "-euo", "pipefail", "-c", script.String())
 	must(t, err)
