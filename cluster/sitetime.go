@@ -104,12 +104,18 @@ func (n *Node) isRecent(p peerProbe, now time.Time) bool {
 
 // leadersTime returns the time of the leader, and reports whether this node follows it. A voter follows only an agreed
 // time, because a leader that has just started may need the voter's time.
+//
+// The probe must be from the leader's term. In an earlier term that node may have been a follower that had yet to copy
+// a step, and following its time would undo the step.
 func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, bool) {
-	_, _, leader := n.role()
+	_, term, leader := n.role()
 	p := n.peers.get(leader)
+	if p.term < term || !n.isRecent(p, now) {
+		return siteclock.View{}, false
+	}
 	view := p.view(now)
 	isVoter := slices.ContainsFunc(servers, func(s server) bool { return s.self && s.voter })
-	return view, n.isRecent(p, now) && (view.Agreed || view.Doubt != "" && !isVoter)
+	return view, view.Agreed || view.Doubt != "" && !isVoter
 }
 
 // votersTime returns an agreed time that fits the last stored time. A voter may have missed a step or a restore.
