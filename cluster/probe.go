@@ -108,20 +108,9 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	if err != nil {
 		return false // the last answer gets older
 	}
-	var p probe
-	sections, err := decodeSections(raw, probeSections)
+	p, states, err := decodeProbeResponse(raw)
 	if err == nil {
-		p, err = decodeProbe(sections[sectionProbe])
-	}
-	if err == nil {
-		p.stall = decodeStall(sections[sectionStall])
-		p.reach = decodeReach(sections[sectionReach])
-		p.damaged = len(sections[sectionDamage]) > 0
-		p.paired = len(sections[sectionPaired]) > 0
-		err = p.decodeSite(sections[sectionTime], sections[sectionTimeDetails])
-	}
-	if err == nil {
-		err = n.peers.states.merge(s.target.ID, sections[sectionStates], start)
+		err = n.peers.states.merge(s.target.ID, states, start)
 	}
 	if err != nil {
 		n.log.Debug("cannot decode probe", "peer", s.target.ID, "error", err)
@@ -144,13 +133,36 @@ func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	if member {
 		states = n.peers.states.delta(n.own.Generation(), string(known))
 	}
-	own := n.ownProbe()
+	own := n.ownProbe() // Read before the time, so that the time is at least as recent as the clock term.
 	own.wall = n.reportedWall()
 	site, details := n.encodeSiteProbe()
 	return encodeSections(
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
-		[]byte{byte(n.reportReach(sender))},
+		[]byte{byte(n.reportReach(sender))}, attendance.EncodeRow(&own.clockTerm),
 	)
+}
+
+// decodeProbeResponse decodes the result of serveProbe. It returns the published states without decoding them.
+func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
+	sections, err := decodeSections(raw, probeSections)
+	if err != nil {
+		return probe{}, nil, err
+	}
+	if p, err = decodeProbe(sections[sectionProbe]); err != nil {
+		return probe{}, nil, err
+	}
+
+	p.stall = decodeStall(sections[sectionStall])
+	p.reach = decodeReach(sections[sectionReach])
+	p.damaged = len(sections[sectionDamage]) > 0
+	p.paired = len(sections[sectionPaired]) > 0
+	if err := p.decodeSite(sections[sectionTime], sections[sectionTimeDetails]); err != nil {
+		return probe{}, nil, err
+	}
+	if err := p.decodeClockTerm(sections[sectionClockTerm]); err != nil {
+		return probe{}, nil, err
+	}
+	return p, sections[sectionStates], nil
 }
 
 // flagSection returns a section that is empty for false, as is one that an older version did not send.
@@ -175,7 +187,7 @@ func (n *Node) ownProbe() probe {
 		var unhealthy map[string]bool
 		p.health, unhealthy = n.leader.health()
 		p.unhealthy = slices.Sorted(maps.Keys(unhealthy))
-		p.commit = n.raft.CommitIndex()
+		p.commit, p.clockTerm = n.raft.CommitIndex(), n.leader.clockTerm.Load()
 	}
 	p.role, p.term, p.leader = n.role()
 	return p
@@ -207,6 +219,7 @@ type probe struct {
 	damaged   bool        // in a section of its own
 	paired    bool        // in a section of its own
 	reach     reachReport // in a section of its own
+	clockTerm uint64      // the last term in which it compared the clocks as leader; in a section of its own
 
 	site *siteProbe // in a section of its own; nil for a node of 0.3.0
 }

@@ -105,12 +105,12 @@ func (n *Node) isRecent(p peerProbe, now time.Time) bool {
 // leadersTime returns the time of the leader, and reports whether this node follows it. A voter follows only an agreed
 // time, because a leader that has just started may need the voter's time.
 //
-// The probe must be from the leader's term. In an earlier term that node may have been a follower that had yet to copy
-// a step, and following its time would undo the step.
+// The leader must have compared the clocks in its current term. Until then it reports the time that it had as a
+// follower. That time may lack a step of the previous leader, and following it would undo the step.
 func (n *Node) leadersTime(servers []server, now time.Time) (siteclock.View, bool) {
 	_, term, leader := n.role()
 	p := n.peers.get(leader)
-	if p.term < term || !n.isRecent(p, now) {
+	if p.clockTerm < term || !n.isRecent(p, now) {
 		return siteclock.View{}, false
 	}
 	view := p.view(now)
@@ -217,6 +217,18 @@ func (p *probe) decodeSite(section, details []byte) error {
 		}
 	}
 	p.site.Checked = p.site.Trust == siteclock.ByPerson
+	return nil
+}
+
+// decodeClockTerm reads the last term in which the peer compared the clocks. Releases up to 0.5.0 do not send it, so
+// such a peer is assumed to have compared them if it is the leader. A leader reports [Stopping] during its handover.
+func (p *probe) decodeClockTerm(section []byte) error {
+	if len(section) > 0 {
+		return attendance.DecodeRow(section, &p.clockTerm)
+	}
+	if p.role == Leader || p.role == Stopping {
+		p.clockTerm = p.term
+	}
 	return nil
 }
 

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -25,6 +26,40 @@ func TestTimeOfAVoterMustBeAgreedAndFitTheStoredData(t *testing.T) {
 		voters := []peerProbe{{}, {probe: probe{site: &siteProbe{View: c.view}}, asked: now}}
 		if view, ok := votersTime(voters, stored, now); ok != c.want || ok && view != c.view {
 			t.Errorf("%s: %+v, %t", name, view, ok)
+		}
+	}
+}
+
+func TestNodeFollowsALeaderOnlyAfterItHasComparedTheClocks(t *testing.T) {
+	t.Parallel()
+	g, _ := newFaultyGroup(t)
+	g.awaitAllVoters()
+	for _, hasCompared := range []bool{true, false} {
+		g.await(fmt.Sprint("the node follows the leader: ", hasCompared), func() bool {
+			i := g.leader()
+			leader, follower := g.nodes[i], g.nodes[(i+1)%3]
+			if !hasCompared {
+				leader.leader.clockTerm.Store(leader.raft.CurrentTerm() - 1)
+			}
+
+			now := follower.clock.Now()
+			_, term, id := follower.role()
+			p := follower.peers.get(id)
+			follower.adjusting.Lock()
+			defer follower.adjusting.Unlock()
+			view, follows := follower.leadersTime(follower.servers(), now)
+			isCurrent := p.term == term && follower.isRecent(p, now) && p.view(now).Agreed
+			return isCurrent && follows == hasCompared && view.Agreed == hasCompared
+		})
+	}
+}
+
+func TestOlderReleaseCountsAsHavingComparedTheClocksOnlyWhileItLeads(t *testing.T) {
+	t.Parallel()
+	for role, want := range map[Role]uint64{Leader: 7, Stopping: 7, Candidate: 0, Follower: 0} {
+		p, _, err := decodeProbeResponse(encodeSections(probe{role: role, term: 7}.encode()))
+		if err != nil || p.clockTerm != want {
+			t.Errorf("%s: clock term %d, error %v; want %d", role, p.clockTerm, err, want)
 		}
 	}
 }

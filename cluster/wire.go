@@ -156,6 +156,7 @@ const (
 	sectionTime
 	sectionTimeDetails
 	sectionReach
+	sectionClockTerm
 	probeSections
 )
 

@@ -5,8 +5,9 @@
 // # Choosing the time
 //
 // Each node has one [Clock], which all of its components read. The Clock advances with the monotonic clock and is
-// adjusted twice a second. A follower copies the leader's time ([Clock.Follow]). Any other node compares the clocks of
-// the reachable voters, selects those with the highest [Trust], and uses their median ([Clock.Judge]).
+// adjusted twice a second. A follower copies the leader's time ([Clock.Follow]), once that leader has compared the
+// clocks in its term. Any other node compares the clocks of the reachable voters, selects those with the highest
+// [Trust], and uses their median ([Clock.Judge]).
 //
 // A clock is confirmed if a time source such as NTP synchronizes it, or if an operator has entered the time. An
 // unconfirmed clock is used only if it is plausible given the replicated clock, which is the latest timestamp that a
