@@ -158,6 +158,8 @@ const (
 
 // Level 17 belongs to release 0.6.0.
 const (
+	// LeaverLevel keeps [UndoPromotion] from bringing back a pupil who left the school before the promotion.
+	LeaverLevel = 17
 	// SavedAtLevel adds the time at which a teacher saved a roll call or a lesson, and the [Origin] of an observation.
 	SavedAtLevel = 17
 )

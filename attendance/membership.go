@@ -122,7 +122,8 @@ type Promote struct {
 // NearDays is how far apart two moves of a pupil may be, and still belong to one change of the school year.
 const NearDays = 60
 
-// UndoPromotion moves the users of a class's last promotion back, as of its day. Their later moves stay.
+// UndoPromotion moves the users of a class's last promotion back, as of its day. Their later moves stay, and
+// from [LeaverLevel] on, users who left the school before that day do not return.
 type UndoPromotion struct{ From uint64 }
 
 // BeginDay puts the memberships of the present local day into effect.

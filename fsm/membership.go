@@ -242,6 +242,9 @@ func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome,
 	if err != nil {
 		return attendance.Outcome{}, err
 	}
+	if p.Users, err = a.ReturningUsers(p, a.level); err != nil {
+		return attendance.Outcome{}, err
+	}
 	changes, err := a.transfer(p.Users, to.ID, p.From, p.On)
 	if err != nil {
 		return attendance.Outcome{}, err

@@ -164,6 +164,52 @@ func TestUndoKeepsLaterMoves(t *testing.T) {
 	}
 }
 
+func TestUndoDoesNotBringBackAPupilWhoLeftEarlier(t *testing.T) {
+	for name, tt := range map[string]struct {
+		level      uint32
+		to         uint64
+		leaves     []uint64 // the classes that pupil 1 leaves before the promotion takes effect
+		deleteNext bool
+		want       string
+	}{
+		"graduation":    {attendance.LeaverLevel, 0, []uint64{1}, false, "[[2] [3 4] [5 6]]"},
+		"promotion":     {attendance.LeaverLevel, 2, []uint64{1, 2}, false, "[[2] [3 4] [5 6]]"},
+		"deleted class": {attendance.LeaverLevel, 2, []uint64{1, 2}, true, "[[2] [] [5 6]]"},
+		"only a break":  {attendance.LeaverLevel, 2, []uint64{1}, false, firstLists},
+		"earlier level": {attendance.LeaverLevel - 1, 0, []uint64{1}, false, firstLists},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := newClasses(t, attendance.Level)
+			c.level = tt.level
+			on := c.today() + 9
+			c.done(attendance.Promote{From: 1, To: tt.to, On: on})
+			for _, class := range tt.leaves {
+				never := attendance.DayRange{Since: on - 1, Until: on - 1}
+				c.done(attendance.Join{GroupID: class, Users: []uint64{1}, DayRange: never})
+			}
+			if tt.deleteNext {
+				c.done(attendance.DeleteGroup{GroupID: tt.to})
+			}
+			c.done(attendance.UndoPromotion{From: 1})
+			c.want(on, tt.want)
+		})
+	}
+}
+
+func TestUndoOfAGraduationTellsANewClassFromOneThatEveryoneLeft(t *testing.T) {
+	c := newClasses(t, attendance.Level)
+	first := c.today()
+	c.done(attendance.Promote{From: 1, On: first})
+	c.done(attendance.UndoPromotion{From: 1})
+	c.want(first, firstLists)
+
+	c.done(attendance.Promote{From: 1, On: first + 9})
+	never := attendance.DayRange{Since: first, Until: first}
+	c.done(attendance.Join{GroupID: 1, Users: []uint64{1, 2}, DayRange: never})
+	c.done(attendance.UndoPromotion{From: 1})
+	c.want(first+9, "[[] [3 4] [5 6]]")
+}
+
 func TestPromotionToADeletedClassCanBeUndone(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	c.done(attendance.Promote{From: 1, To: 2, On: c.today() + 1})

@@ -189,6 +189,36 @@ func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
 	return list(r.tx, bucketPromotions, 0, math.MaxInt, attendance.DecodePromotion)
 }
 
+// ReturningUsers returns the users whom undoing a promotion moves back at the given command level. From
+// [attendance.LeaverLevel] on, it omits those who left the old class before the promotion and do not enter the new one.
+func (r *ReadTx) ReturningUsers(p attendance.Promotion, level uint32) (users []uint64, _ error) {
+	if level < attendance.LeaverLevel {
+		return p.Users, nil
+	}
+	class, err := r.AnyGroup(p.From)
+	if err != nil {
+		return nil, err
+	}
+	if created, _ := r.params.Zone.Day(class.CreatedAt); created == p.On {
+		return p.Users, nil // A class that is promoted on its first day needs no members on the day before.
+	}
+
+	for _, user := range p.Users {
+		from, err := r.Membership(p.From, Member, user)
+		if err != nil {
+			return nil, err
+		}
+		to, err := r.Membership(p.To, Member, user)
+		if err != nil {
+			return nil, err
+		}
+		if from.Days.Overlaps((p.On - 1).Only()) || to.Days.Overlaps(p.On.Only()) {
+			users = append(users, user)
+		}
+	}
+	return users, nil
+}
+
 // PutPromotion replaces the last promotion of a group. SetDay must have been called.
 func (t *Tx) PutPromotion(p attendance.Promotion) error {
 	return t.tx.Bucket(bucketPromotions).Put(keySeq(p.From), p.Encode())

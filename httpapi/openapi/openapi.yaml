@@ -3019,7 +3019,9 @@ paths:
       operationId: deleteGroupsIdPromotion
       tags: [People]
       summary: Undo the last promotion of a class
-      description: The users are in their old class again, from the day of the promotion. Their later moves stay.
+      description: >-
+        The users are in their old class again, from the day of the promotion. Their later moves stay. Users who left
+        the school before that day do not return.
       x-access: {admin: allowed}
       x-problems: [group_full, no_promotion]
       parameters:

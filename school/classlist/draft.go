@@ -177,12 +177,17 @@ func (d *Draft) undoPromotion(class uint64) error {
 	if err != nil {
 		return err
 	}
-	for _, p := range all {
-		if p.From == class {
-			return d.transfer(p.Users, p.To, p.From, p.On)
-		}
+	i := slices.IndexFunc(all, func(p attendance.Promotion) bool { return p.From == class })
+	if i < 0 {
+		return nil
 	}
-	return nil
+
+	p := all[i]
+	users, err := d.tx.ReturningUsers(p, d.tx.Meta().Level)
+	if err != nil {
+		return err
+	}
+	return d.transfer(users, p.To, p.From, p.On)
 }
 
 // transfer moves users between two classes from a day on, until the day on which another class follows. The id 0 stands
