@@ -127,6 +127,9 @@ func takeCheckInAndRoll(t *testing.T, program string) {
 		"password", pcPassword, "again", pcPassword,
 	), "The server is running")
 	admin := p.signIn()
+	// Home would warn about the unprinted recovery sheet, and later about a backup on the same disk as the data.
+	p.sheetKey()
+	p.submit("/admin/aside", "aside", "backup")
 	home := p.openWhole("/")
 	p.want(home, notice)
 	p.want(home, `id="healthy"`)
@@ -142,7 +145,7 @@ func takeCheckInAndRoll(t *testing.T, program string) {
 	if page := phone.openWhole("/"); strings.Contains(page, notice) {
 		t.Errorf("a pupil gets the administrator's notice:\n%s", page)
 	}
-	phone.want(phone.sendForm("/", "/check-in"), "Confirmed")
+	phone.want(phone.sendForm("/", "/check-in"), "Recorded at")
 
 	roll := fmt.Sprintf("/groups/%d/roll-call", class)
 	p.want(p.sendForm(roll, roll, fmt.Sprint("why.", budi), "sick"), "The roll call is saved.")
