@@ -38,43 +38,64 @@ func TestJudgeDaysEqualsJudge(t *testing.T) {
 	})
 }
 
-// Exceptions are rare here, so that JudgeDays takes its shortcut on many days, and beside each kind of exception.
 func TestJudgeDaysEqualsJudgeOnOrdinaryDays(t *testing.T) {
-	shortcuts := 0
-	rapid.Check(t, func(t *rapid.T) {
-		f, _ := anyPupil(t)
-		days := DayRange{storyDay - 3, storyDay + 2*daysPerBatch}
-		hours := NewHours(7*60, 14*60)
-		f.assignDaily([]Hours{hours}, Assignment{GroupID: ownClass, DayRange: days.Since.Onwards()})
-		minutes := rapid.OneOf(
-			rapid.SampledFrom([]Minute{hours.Start, hours.LateFrom() - 1, hours.LateFrom(), hours.AbsentFrom, 0}),
-			rapid.Map(rapid.IntRange(0, 24*60-1), func(m int) Minute { return Minute(m) }),
-		)
-		for day := days.Since; day < days.Until; day++ {
-			for range rapid.IntRange(1, 3).Draw(t, "check-ins") {
-				kind := rapid.SampledFrom([]Kind{In, In, Out}).Draw(t, "kind")
-				f.Records = append(f.Records, Sighting{Seq: 1, Kind: kind, At: f.Zone.At(day, minutes.Draw(t, "at"))})
-			}
-			addException(t, &f, day, minutes.Draw(t, "time of the exception"))
-		}
-		f.Observations.Sort()
-		slices.SortFunc(f.Claims, func(a, b Claim) int { return cmp.Compare(a.At, b.At) })
+	days := DayRange{storyDay - 3, storyDay + 2*daysPerBatch}
+	pupils := rapid.Custom(func(t *rapid.T) JudgeInput { return anyOrdinaryPupil(t, days) })
+	rapid.Check(t, func(t *rapid.T) { compareWithJudge(t, pupils.Draw(t, "pupil"), days) })
 
-		now := f.Zone.Start(days.Until - 2)
-		letters, turnouts := JudgeDays(f, days, now)
-		for i, arrival := range f.ordinaryArrivals(days) {
-			day := days.Since + Day(i)
-			if want := Judge(f, day, now).Letters(); letters[i] != want || turnouts[i] != f.OwnTurnouts(day) {
-				t.Fatalf("%s has %v and %v, want %v and %v", day, letters[i], turnouts[i], want, f.OwnTurnouts(day))
-			}
-			if f.isOnTime(day, f.Sessions(day), arrival) {
-				shortcuts++
-			}
+	// A few random cases may all miss the shortcut, so fixed examples show that the generator reaches it.
+	const examples = 40
+	reached := 0
+	for seed := range examples {
+		if compareWithJudge(t, pupils.Example(seed), days) > 0 {
+			reached++
 		}
-	})
-	if shortcuts == 0 {
-		t.Error("no day took the shortcut")
 	}
+	if reached < examples/4 {
+		t.Errorf("%d of %d examples took the shortcut, want at least a quarter", reached, examples)
+	}
+}
+
+// compareWithJudge fails unless JudgeDays agrees with Judge on each day. It returns how many days took the shortcut.
+func compareWithJudge(t rapid.TB, f JudgeInput, days DayRange) (shortcuts int) {
+	t.Helper()
+	now := f.Zone.Start(days.Until - 2)
+	letters, turnouts := JudgeDays(f, days, now)
+	for i, arrival := range f.ordinaryArrivals(days) {
+		day := days.Since + Day(i)
+		if want := Judge(f, day, now).Letters(); letters[i] != want || turnouts[i] != f.OwnTurnouts(day) {
+			t.Fatalf("%s has %v and %v, want %v and %v", day, letters[i], turnouts[i], want, f.OwnTurnouts(day))
+		}
+		if f.isOnTime(day, f.Sessions(day), arrival) {
+			shortcuts++
+		}
+	}
+	return shortcuts
+}
+
+// anyOrdinaryPupil returns a pupil with few exceptions, so that JudgeDays takes its shortcut on many days, and beside
+// each kind of exception.
+func anyOrdinaryPupil(t *rapid.T, days DayRange) JudgeInput {
+	f := JudgeInput{Zone: DefaultParams().Zone, Groups: map[uint64]DaySet{ownClass: {Always()}}}
+	if rapid.Bool().Draw(t, "other schedules") { // These usually rule out the shortcut.
+		f, _ = anyPupil(t)
+	}
+	hours := NewHours(7*60, 14*60)
+	f.assignDaily([]Hours{hours}, Assignment{GroupID: ownClass, DayRange: days.Since.Onwards()})
+	minutes := rapid.OneOf(
+		rapid.SampledFrom([]Minute{hours.Start, hours.LateFrom() - 1, hours.LateFrom(), hours.AbsentFrom, 0}),
+		rapid.Map(rapid.IntRange(0, 24*60-1), func(m int) Minute { return Minute(m) }),
+	)
+	for day := days.Since; day < days.Until; day++ {
+		for range rapid.IntRange(1, 3).Draw(t, "check-ins") {
+			kind := rapid.SampledFrom([]Kind{In, In, Out}).Draw(t, "kind")
+			f.Records = append(f.Records, Sighting{Seq: 1, Kind: kind, At: f.Zone.At(day, minutes.Draw(t, "at"))})
+		}
+		addException(t, &f, day, minutes.Draw(t, "time of the exception"))
+	}
+	f.Observations.Sort()
+	slices.SortFunc(f.Claims, func(a, b Claim) int { return cmp.Compare(a.At, b.At) })
+	return f
 }
 
 // addException adds at most one fact, claim or observation that may change a day.
