@@ -46,8 +46,7 @@ func TestAcceptanceAdministratorWatchesLeaderFailover(t *testing.T) {
 	value[bool](servers, watchVerdicts)
 	servers.press("Start a school morning")
 	dashboard.awaitLong(fmt.Sprintf("%s >= %d", filledCells, cellsBefore+30)) // The morning is under way.
-	d.healthy(t)
-	killed := servers.actOnLeader("Kill")
+	killed := d.failLeader(t, servers, "Kill", "Start")
 	servers.awaitText(".outcome h1", killed+" went down.")
 	servers.awaitText(".outcome h1", " took over.")
 	servers.awaitText(".took", "without recording")

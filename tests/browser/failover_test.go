@@ -42,16 +42,6 @@ func (p *tab) press(name string) {
 		(b.getAttribute("aria-label") ?? b.innerText.trim()) === %q && (b.click(), true))`, name))
 }
 
-// actOnLeader presses a button on the card of the leader, and returns its name.
-func (p *tab) actOnLeader(button string) string {
-	p.t.Helper()
-	p.await(fmt.Sprintf("%s === 'healthy' && (window.leader = document.querySelector(%q)?.dataset.end)",
-		verdict, leaderCard))
-	leader := value[string](p, "window.leader")
-	p.press(button + " " + leader)
-	return leader
-}
-
 // A school has no front, so its page has the view of one node. It must show that another node is down, and never that
 // all are.
 func TestClusterPageShowsDeadNode(t *testing.T) {
@@ -112,17 +102,17 @@ func TestPageShowsKillFreezeAndLostMajorityAndLosesNothing(t *testing.T) {
 	p.await(hasDots)
 
 	for _, fault := range []struct{ button, headline, remedy string }{
-		{"Kill", " went down.", "Start "},
-		{"Freeze", " froze.", "Unfreeze "},
+		{"Kill", " went down.", "Start"},
+		{"Freeze", " froze.", "Unfreeze"},
 	} {
-		leader := p.actOnLeader(fault.button)
+		leader := demo.failLeader(t, p, fault.button, fault.remedy)
 		p.awaitText(".outcome h1", leader+fault.headline)
 		p.awaitText(".story", "Check-ins were recorded again")
 		p.awaitText(".story", "became the leader")
 		demo.checkStory(t, p)
 		p.awaitText(".loss", "0 lost")
 		checkLooks("servers after " + fault.button)
-		p.press(fault.remedy + leader)
+		p.press(fault.remedy + " " + leader)
 		p.awaitText(".story", leader+" caught up")
 	}
 
@@ -239,9 +229,7 @@ func (s *demo) logged(t *testing.T, node string, after time.Time, messages ...st
 // checkStory compares the times of the story with the log of the winner. Each lies between two of its lines.
 func (s *demo) checkStory(t *testing.T, p *tab) {
 	t.Helper()
-	var morning struct{ Faults []struct{ At time.Time } }
-	must(t, s.admin.Get(within(t, 10*time.Second), "/demo/morning", &morning))
-	fault := morning.Faults[len(morning.Faults)-1].At
+	fault := s.awaitFault(t, time.Time{})
 	steps := value[[]string](p, "[...document.querySelectorAll('.story li')].map((li) => li.innerText)")
 	step := func(text string) string {
 		return steps[slices.IndexFunc(steps, func(step string) bool { return strings.Contains(step, text) })]
