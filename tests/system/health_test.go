@@ -137,8 +137,12 @@ func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
 	for began, last := time.Now(), false; !last; <-pace.C {
 		last = time.Since(began) > takesEffect
 		for _, n := range s.target.Nodes {
-			for first := (time.Time{}); s.isUndecided(n); <-pace.C {
-				undecided = true
+			for first := (time.Time{}); ; <-pace.C {
+				isUndecided, wasUnhealthy := s.watchCheckIn(n, pace.C)
+				undecided = undecided || isUndecided
+				if !isUndecided || wasUnhealthy {
+					break
+				}
 				asked := time.Now()
 				verdict := s.verdict(n)
 				if !strings.HasPrefix(verdict, "ok\n") {
@@ -156,6 +160,23 @@ func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
 	return undecided
 }
 
+// watchCheckIn sends a check-in, and reads the node's health status at each tick until the response arrives. Slow nodes
+// lose and elect a leader every second, so the status after the response may no longer show why the check-in waited.
+func (s sickDemo) watchCheckIn(n target.Node, ticks <-chan time.Time) (isUndecided, wasUnhealthy bool) {
+	response := make(chan bool, 1)
+	go func() { response <- s.isUndecided(n) }()
+	for {
+		select {
+		case isUndecided = <-response:
+			return isUndecided, false
+		case <-ticks:
+			if !strings.HasPrefix(s.verdict(n), "ok\n") {
+				return <-response, true
+			}
+		}
+	}
+}
+
 // isUndecided reports whether a node answers a check-in without a decision.
 func (s sickDemo) isUndecided(n target.Node) bool {
 	ctx, cancel := context.WithTimeout(s.t.Context(), 3*time.Second)
@@ -166,7 +187,7 @@ func (s sickDemo) isUndecided(n target.Node) bool {
 		return false
 	}
 	if r.Status/100 == 4 && r.Status != http.StatusConflict {
-		s.t.Fatalf("%s: a check-in has the status %d", n.ID, r.Status)
+		s.t.Errorf("%s: a check-in has the status %d", n.ID, r.Status)
 	}
 	return r.Status == http.StatusAccepted || r.Status >= http.StatusInternalServerError
 }
