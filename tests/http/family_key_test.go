@@ -60,7 +60,8 @@ func TestKeyIsSpentByItsButtonAndNotByAPreview(t *testing.T) {
 	code := s.sendKey(1)
 	path, before := "/family/key?k="+code, s.node.proposals()
 	for range 20 {
-		wantNone(t, s.newParent().open(path+"&fbclid=x", http.StatusOK, "The link works once."), "Ani", "Citra", "1111")
+		page := s.newParent().open(path+"&fbclid=x", http.StatusOK, "The link works once.")
+		wantNone(t, withoutIDs(page), "Ani", "Citra", "1111")
 	}
 	if s.node.proposals() != before {
 		t.Error("a preview has changed something")

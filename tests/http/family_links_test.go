@@ -111,22 +111,14 @@ func codeIn(r reply) string {
 	return code
 }
 
-func wantNone(t testing.TB, text string, parts ...string) {
-	t.Helper()
-	for _, part := range parts {
-		if strings.Contains(text, part) {
-			t.Errorf("%q is in:\n%s", part, text)
-		}
-	}
-}
-
 func TestFirstOpeningShowsNothingAndCostsNothing(t *testing.T) {
 	t.Parallel()
 	s, mother := newFamily(t)
 	before := s.node.proposals()
 	for range 40 {
 		r := s.do(0, "GET", "/family?fbclid=x&k="+anisLink.Code(), "", "Accept-Language", "en")
-		wantNone(t, mother.has(r, http.StatusOK, "The last 4 digits"), "Ani", "X-1", "Wagiyem", "7890", "<script")
+		page := mother.has(r, http.StatusOK, "The last 4 digits")
+		wantNone(t, withoutIDs(page), "Ani", "X-1", "Wagiyem", "7890", "<script")
 		for name, want := range map[string]string{
 			"Cache-Control": "no-store", "Referrer-Policy": "strict-origin", "Set-Cookie": "",
 			"X-Robots-Tag": "noindex, nofollow, noarchive",
@@ -303,7 +295,7 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 		"T Late by 150 min Arrived at 09:30 · Left at 14:20", "Guru Homeroom teacher", "phone (0266) 531-001",
 		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3",
 		"Please talk to the homeroom teacher about your child's attendance.")
-	wantNone(t, page, "internal", "<script", "Wagiyem", "7890")
+	wantNone(t, withoutIDs(page), "internal", "<script", "Wagiyem", "7890")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")
 	for _, target := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
 		if !regexp.MustCompile(`^(/family$|/family/3\b|/assets/|tel:)`).MatchString(target[1]) {

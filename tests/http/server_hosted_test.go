@@ -147,7 +147,7 @@ func wantNoMachine(t testing.TB, path string, response *httptest.ResponseRecorde
 		return
 	}
 
-	body := strings.ToLower(response.Body.String())
+	body := strings.ToLower(withoutIDs(response.Body.String()))
 	for _, word := range ofTheMachine {
 		isHistory := path == "/admin/audit" && word == "domain" // The school had one before it moved in.
 		if i := strings.Index(body, word); i >= 0 && !isHistory {

@@ -1,0 +1,37 @@
+package http_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// randomID matches a request id or the idempotency key of a form.
+var randomID = regexp.MustCompile(`\b([0-9a-f]{24}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})\b`)
+
+// withoutIDs masks the random ids in a response. Use it before checking that a short number is absent, because an id
+// can contain any digits by chance.
+func withoutIDs(text string) string { return randomID.ReplaceAllString(text, "(id)") }
+
+// wantNone checks that text contains none of the parts.
+func wantNone(t testing.TB, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if strings.Contains(text, part) {
+			t.Errorf("%q is in:\n%s", part, text)
+		}
+	}
+}
+
+func TestWithoutIDsMasksOnlyIDs(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		`"urn:hadir:request:74013e08875b3b4cc2e23c51"`: `"urn:hadir:request:(id)"`,
+		`value="018f0000-0000-7890-8000-000000000001"`: `value="(id)"`,
+		"127.0.0.1:7401 6281234567890 0812-3456-7890":  "127.0.0.1:7401 6281234567890 0812-3456-7890",
+	} {
+		if got := withoutIDs(text); got != want {
+			t.Errorf("withoutIDs(%q) = %q, want %q", text, got, want)
+		}
+	}
+}
