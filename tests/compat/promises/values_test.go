@@ -107,7 +107,31 @@ func reshaped(old, current []any, at string) (found []string) {
 		}
 		found = append(found, reshaped(values, currentFields[name], at+"."+name)...)
 	}
+	if strings.HasSuffix(at, ".holds") {
+		return append(found, reshapedHolds(oldItems, currentItems, at)...)
+	}
 	return append(found, reshaped(oldItems, currentItems, at+"[]")...)
+}
+
+// reshapedHolds compares the holds of notices. The fields of a hold depend on its reason, and the reasons depend on
+// the moment, so it compares only holds with the same reason.
+func reshapedHolds(old, current []any, at string) (found []string) {
+	byReason := func(holds []any) map[string][]any {
+		groups := map[string][]any{}
+		for _, hold := range holds {
+			reason := text(hold, "reason")
+			groups[reason] = append(groups[reason], hold)
+		}
+		return groups
+	}
+	was := byReason(old)
+	for reason, holds := range byReason(current) {
+		if reason == "" {
+			return []string{at + "[].reason is gone"}
+		}
+		found = append(found, reshaped(was[reason], holds, at+"["+reason+"]")...)
+	}
+	return found
 }
 
 // parts returns the fields of the objects, and the items of the lists, among some values.
@@ -156,6 +180,26 @@ func TestComparisonsAllowOnlyAdditions(t *testing.T) {
 		}
 		if got := strings.Join(reshaped([]any{old}, []any{c.current}, ""), "; "); got != c.view {
 			t.Errorf("view %v: %q, want %q", c.current, got, c.view)
+		}
+	}
+}
+
+func TestHoldsAreComparedByReason(t *testing.T) {
+	old := object{"holds": []any{object{"reason": "class_missing", "count": 14.0}}}
+	for _, c := range []struct {
+		holds []any
+		want  string
+	}{
+		{[]any{object{"reason": "overdue"}}, ""},
+		{[]any{object{"why": "overdue"}}, ".holds[].reason is gone"},
+		{
+			[]any{object{"reason": "class_missing"}, object{"reason": "undecided", "count": 1.0}},
+			".holds[class_missing].count is gone",
+		},
+	} {
+		found := reshaped([]any{old}, []any{object{"holds": c.holds}}, "")
+		if got := strings.Join(found, "; "); got != c.want {
+			t.Errorf("holds %v: %q, want %q", c.holds, got, c.want)
 		}
 	}
 }
