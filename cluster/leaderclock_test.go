@@ -473,3 +473,27 @@ func (g *group) countShifted(s attendance.Shift) (count int) {
 	}
 	return count
 }
+
+func TestLeaderDecidesNothingAtATimeThatNoQuorumHasAgreedOn(t *testing.T) {
+	t.Parallel()
+	g, _ := newFaultyGroup(t)
+	g.awaitAllVoters()
+	g.wantRightTime(g.leader(), 1, "before")
+	leader := g.leader()
+	n := g.nodes[leader]
+	e, err := n.storedEvidence(true)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	// A leader has such a time if its clock ends a doubt while it has no recent probes.
+	n.adjusting.Lock()
+	n.site.Follow(siteclock.View{Time: n.site.Status().Time}, e)
+	err = n.leader.checkPropose(anyEpoch)
+	n.adjusting.Unlock()
+	if !errors.Is(err, ErrNoLeader) {
+		t.Errorf("error %v, want %v", err, ErrNoLeader)
+	}
+
+	g.wantRightTime(leader, 2, "after the next comparison")
+}

@@ -248,6 +248,8 @@ func (l *leaderLoop) checkPropose(epoch uint64) error {
 	switch site := l.site.Status(); {
 	case site.Doubt != "":
 		return fmt.Errorf("%w: %w", ErrNoLeader, ErrTimeUnknown)
+	case !site.Agreed: // A time correction needs a clock run, and a run is stored only for an agreed time.
+		return fmt.Errorf("%w: the leader has not compared the clocks of a quorum", ErrNoLeader)
 	case site.Paused:
 		return errCorrecting
 	}

@@ -19,8 +19,8 @@
 // # Unknown time
 //
 // The time is unknown ([Doubt]) if no clock is usable, or if the clocks disagree during startup or a step. The leader
-// decides no commands while the time is unknown. Startup lasts until a quorum has agreed on a time ([View.Agreed]), or
-// until the node has copied an agreed time from a voter.
+// decides no commands during startup or while the time is unknown. Startup lasts until a quorum has agreed on a time
+// ([View.Agreed]), or until the node has copied an agreed time from a voter.
 //
 // After startup, unconfirmed clocks can cause a step or make the time unknown only if the system clock of a reachable
 // voter has been changed. Losing a voter or a time source therefore does not disturb the time. Every node tracks the

@@ -119,7 +119,10 @@ func (c *Clock) Follow(other View, e Evidence) {
 
 // Judge computes the cluster time as the median of the most trusted plausible clocks. If they do not determine a time,
 // it sets [View.Doubt]. For example, unconfirmed clocks at 07:00, 07:01 and 14:00 yield 07:01, but the first and the
-// last alone yield [Split] at startup. Without a quorum, a previously agreed time keeps running unchanged.
+// last alone yield [Split] at startup.
+//
+// Without a quorum, a previously agreed time keeps running unchanged. A [Split] also remains unless a clock is
+// confirmed, because the clocks that disagreed may be the absent ones.
 func (c *Clock) Judge(e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
@@ -128,7 +131,8 @@ func (c *Clock) Judge(e Evidence) {
 			s.Agreed = s.Agreed && e.History <= 1 // A restore is judged like a start.
 			s.CurrentRun = CurrentRun{Began: now, Floor: max(now, e.Stored), First: e.Seq + 1}
 		}
-		if s.Agreed && !e.Quorum {
+		needsQuorum := s.Agreed || s.Doubt == Split && greatestTrust(readings) == ByMachine
+		if needsQuorum && !e.Quorum {
 			return
 		}
 

@@ -204,3 +204,21 @@ func TestPauseOfOneWrongClockDoesNotLetTheWrongClocksWin(t *testing.T) {
 	n.wantDisputed(morning)
 	n.wantNoStep()
 }
+
+func TestLossOfTheQuorumDoesNotEndASplit(t *testing.T) {
+	alone := Evidence{Stored: evening, History: 1, Keeps: true}
+	for name, end := range map[string]func(*node){
+		"a quorum agrees":  func(n *node) { n.judge(clocks(morning)...) },
+		"a person sets it": func(n *node) { n.Set(morning); n.Judge(alone) },
+		"a source answers": func(n *node) { n.pc.synchronized = true; n.Judge(alone) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := start(t, morning, clocks(morning+2*hour, morning+7*hour)...)
+			n.Judge(alone)
+			n.want(evening, Split)
+
+			end(n)
+			n.want(morning, "")
+		})
+	}
+}

@@ -62,6 +62,7 @@ func TestRareClockErrors(t *testing.T) {
 	runPlan(t, "an error shrinks to drift", newErringPlans(179930498)[0], newCoverage())
 	runPlan(t, "a slow clock starts at the time of queued cards", newErringPlans(7102)[2], newCoverage())
 	runPlan(t, "the leader is replaced just after a step", newPlan(148674878), newCoverage())
+	runPlan(t, "nodes sleep while their clocks disagree", newErringPlans(281)[3], newCoverage())
 }
 
 func runSeed(t *testing.T, seed uint64, c *coverage) {
