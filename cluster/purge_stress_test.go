@@ -28,6 +28,7 @@ func TestPurgesUnderFaultsKeepEveryDecision(t *testing.T) {
 
 	var nodes [3]atomic.Pointer[Node]
 	var acknowledged [3]map[attendance.Command]uint64 // seq of the decision
+	var hasAcknowledged [3]atomic.Bool
 	load, stopLoad := context.WithCancel(t.Context())
 	var wg sync.WaitGroup
 	defer func() { stopLoad(); wg.Wait() }()
@@ -40,6 +41,7 @@ func TestPurgesUnderFaultsKeepEveryDecision(t *testing.T) {
 				request := checkIn(uint64(1+k%9), fmt.Sprint(i, "-", k))
 				if r, err := nodes[i].Load().Propose(ctx, request); err == nil {
 					acknowledged[i][request.Command] = r.Outcome.Seq
+					hasAcknowledged[i].Store(true)
 				}
 				cancel()
 			}
@@ -76,6 +78,9 @@ func TestPurgesUnderFaultsKeepEveryDecision(t *testing.T) {
 				t.Fatalf("round %d, fault of n%d: n%d stays at entry %d of %d", round, faulty+1, i+1, n.Applied(), want)
 			}
 		}
+	}
+	for i := range nodes { // A node that has just restarted may not have completed a request yet.
+		g.await(fmt.Sprintf("n%d has acknowledged a check-in", i+1), hasAcknowledged[i].Load)
 	}
 	stopLoad()
 	wg.Wait()
