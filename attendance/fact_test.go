@@ -90,7 +90,7 @@ func TestCounsellorNeedsALevelThatNoReleaseHas(t *testing.T) {
 
 // A node of an older release stops at a kind that it lacks, so a new kind needs a level that no release has.
 func TestKindsOfFactsHaveTheLevelOfTheirRelease(t *testing.T) {
-	const releasedLevel = 16
+	const releasedLevel = 17
 	released := map[FactKind]uint32{
 		ScheduleFact: 6, AssignmentFact: 6, SpecialDayFact: 6, NoteFact: 6, CorrectionFact: 6,
 		DutyFact: 7, RollCallFact: 7, ClosingFact: 8, PlaceFact: 11,

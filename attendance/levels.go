@@ -156,7 +156,7 @@ const (
 	StandInLevel = 16
 )
 
-// Level 17 belongs to release 0.6.0.
+// Level 17 was released in 0.6.0.
 const (
 	// LeaverLevel keeps [UndoPromotion] from bringing back a pupil who left the school before the promotion.
 	LeaverLevel = 17

@@ -39,10 +39,14 @@ var All = []Release{
 		Version: "0.5.0", Commit: "afeb15295431045dd64ff11343f52e1989123b06",
 		Schema: 3, Level: 16, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
 	},
+	{
+		Version: "0.6.0", Commit: "0980337641677ce36220213bee0e26ddc9ee8d87",
+		Schema: 3, Level: 17, Backup: "HADIRBK2", Log: "raft.wal", RPC: "hadir-rpc/2", Migration: 10,
+	},
 }
 
 // Current is the version of this source. Between two releases it is the next version with the suffix -dev.
-const Current = "0.6.0-dev"
+const Current = "0.7.0-dev"
 
 // Date is the day on which Current was released, as in the changelog. It is empty between two releases.
 const Date = ""

@@ -35,6 +35,7 @@ var frozen = map[uint32]string{
 	14: "69df1dad932e824ed3a281fa453517cdceaa3a31cb4ddc0f80955b5d56641e6b",
 	15: "155caee778cb06ac7e90dbe3fa37f709edc97cda194336527e7cf8b476aaa865",
 	16: "6b8200aac55bac656be7c78dd6cc8cfbf8c06714d3ac9c0c5d6ea6599df4aad7",
+	17: "deb4e610d91d465a29565625e69896b987c76759056cbace7c76c569f688cabd",
 }
 
 // checksum returns the SHA-256 of the names and contents of the files in a directory.
@@ -95,6 +96,7 @@ var releasedFeatures = map[uint32][]string{
 		"AtSchool", "BoundedLog", "ClockRun", "Doubt", "Ends", "Extension", "Gateway", "Key", "Minutes", "Nickname",
 		"NonTeaching", "Observation", "PasswordGuard", "SentHome", "Staff", "StandIn",
 	},
+	17: {"Leaver", "SavedAt"},
 }
 
 // featureLevel matches the declaration of the command level of a feature. In a block of constants it matches only
