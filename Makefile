@@ -196,11 +196,18 @@ list-long: ## Test: list the long tests and the folders that they check (LONG=du
 long-packages: ## Test: print the Debian packages that the long tests need (LONG: names, or all)
 	@$(RUNLONG) -debian $(or $(LONG),due)
 
-# These targets, and the variable SLOT, are aliases.
-.PHONY: slot slots slot-packages
+# Earlier releases have these targets and the variable SLOT, so they remain as aliases.
+.PHONY: slot slots slot-packages slot-names check-cross check-darwin check-windows fuzz-rotating mutants-rotating
 slot: test-long
 slots: list-long
 slot-packages: long-packages
+slot-names:
+	@$(RUNLONG) -list $(or $(LONG),due) | cut -d ' ' -f 1
+check-cross: build-other-systems
+check-darwin check-windows: check-other-systems
+fuzz-rotating mutants-rotating: SHARE = $(shell echo $$(($(HADIR_SEED) % 24 + 1)))/24
+fuzz-rotating: fuzz
+mutants-rotating: mutants
 
 .PHONY: test-full
 test-full: ## Test: run all tests (takes hours; a second run skips those that passed; LONG: some steps)

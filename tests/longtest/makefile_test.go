@@ -5,9 +5,11 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/hadir-school/hadir/internal/release"
 	"github.com/hadir-school/hadir/tests/needs"
 )
 
@@ -67,6 +69,35 @@ func TestHelpListsEveryDescribedTarget(t *testing.T) {
 	for _, target := range regexp.MustCompile(`(?m)^([a-z-]+):.*## `).FindAllStringSubmatch(read(t, "Makefile"), -1) {
 		if !strings.Contains(string(out), "\n  "+target[1]+" ") {
 			t.Errorf("make help lacks %s", target[1])
+		}
+	}
+}
+
+// commandTargets returns the names of a Makefile's targets, apart from files.
+func commandTargets(makefile string) (names []string) {
+	for _, rule := range regexp.MustCompile(`(?m)^([a-z][a-z0-9 -]*):(?:\s|$)`).FindAllStringSubmatch(makefile, -1) {
+		names = append(names, strings.Fields(rule[1])...)
+	}
+	return names
+}
+
+// Scripts may call any target, even one that make help does not list.
+func TestMakeTargetsOfReleasesStillExist(t *testing.T) {
+	current := commandTargets(read(t, "Makefile"))
+	for _, r := range release.All {
+		// In CI the clone belongs to another user. git cat-file executes nothing from it.
+		makefile, err := exec.CommandContext(t.Context(),
+			"git", "-C", root, "-c", "safe.directory=*", "cat-file", "blob", r.Commit+":Makefile").Output()
+		needs.Check(t, "history", err)
+
+		released := commandTargets(string(makefile))
+		if !slices.Contains(released, "build") {
+			t.Fatalf("cannot parse the Makefile of %s: found the targets %q", r.Version, released)
+		}
+		for _, target := range released {
+			if !slices.Contains(current, target) {
+				t.Errorf("make %s of %s is gone: keep it as an alias", target, r.Version)
+			}
 		}
 	}
 }
