@@ -77,6 +77,9 @@
 //   - copy: this cluster was restored from a backup, and an administrator has yet to confirm that it replaces the
 //     original.
 //
+// A panic in a database driver counts as an unreachable target. After 20 panics, a node stops connecting to that target
+// until it is restarted (guard.go).
+//
 // # Reset
 //
 // [Exporter.Reset] writes the administrator's decision into the target's watermark row, and the exporting node

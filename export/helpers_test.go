@@ -119,7 +119,7 @@ func wantComplete(t testing.TB, db *sql.DB, to uint64) {
 // sql runs f with a connection of its own to the target.
 func (r *testRunner) sql(f func(db *sql.DB)) {
 	r.t.Helper()
-	db, err := sqliteDialect{}.open(r.target, false)
+	db, err := sqliteDialect{newTestGuard()}.open(r.target, false)
 	must(r.t, err)
 	defer func() { must(r.t, db.Close()) }()
 	f(db)

@@ -16,7 +16,7 @@ import (
 )
 
 // mysqlDialect is the dialect of MySQL 8 and 9 and of MariaDB 10.11. Every statement works on all of them.
-type mysqlDialect struct{}
+type mysqlDialect struct{ guard *driverGuard }
 
 const (
 	// sessionTimeout is the time after which the server ends an idle session, and releases the
@@ -27,7 +27,7 @@ const (
 	strictMode         = "STRICT_ALL_TABLES,NO_ZERO_IN_DATE,NO_ZERO_DATE,ERROR_FOR_DIVISION_BY_ZERO,NO_ENGINE_SUBSTITUTION"
 )
 
-func (mysqlDialect) open(t Target, longRunning bool) (*sql.DB, error) {
+func (d mysqlDialect) open(t Target, longRunning bool) (*sql.DB, error) {
 	c := mysql.NewConfig()
 	c.Net, c.Addr, c.DBName, c.User, c.Passwd = "tcp", t.addr, t.database, t.user, t.password
 	c.TLSConfig = t.tls
@@ -52,7 +52,7 @@ func (mysqlDialect) open(t Target, longRunning bool) (*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
-	return limitPool(sql.OpenDB(connector)), nil
+	return d.guard.openDB(connector), nil
 }
 
 // lockName is global on a server, so it includes a hash of the database. All releases must agree on

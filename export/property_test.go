@@ -256,7 +256,7 @@ func (m *model) openTarget() bool {
 	}
 	if m.db == nil {
 		var err error
-		m.db, err = sqliteDialect{}.open(m.exporters[0].target, false)
+		m.db, err = sqliteDialect{newTestGuard()}.open(m.exporters[0].target, false)
 		must(m.t, err)
 	}
 	m.hasTables = m.hasTables || checkColumns(context.Background(), m.db) == nil

@@ -67,10 +67,11 @@ type targetEvent struct {
 }
 
 func newRunner(cfg Config, t Target) *runner {
-	var d dialect = mysqlDialect{}
+	guard := &driverGuard{log: cfg.Log.With("target", t.Name)}
+	var d dialect = mysqlDialect{guard}
 	term := cfg.Cluster.IsLeader
 	if t.Kind == report.SQLite {
-		d = sqliteDialect{}
+		d = sqliteDialect{guard}
 		term = func() (uint64, bool) { return 0, true } // each node writes its own
 	}
 	return &runner{

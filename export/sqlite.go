@@ -3,6 +3,7 @@ package export
 import (
 	"context"
 	"database/sql"
+	"database/sql/driver"
 	"errors"
 	"fmt"
 	"net/url"
@@ -17,10 +18,10 @@ import (
 )
 
 // sqliteDialect is the dialect of SQLite, for a file that only this node writes.
-type sqliteDialect struct{}
+type sqliteDialect struct{ guard *driverGuard }
 
 // open creates the file and its directory, readable by this account only.
-func (sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
+func (d sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
 	if err := os.MkdirAll(filepath.Dir(t.path), 0o700); err != nil {
 		return nil, err
 	}
@@ -31,12 +32,17 @@ func (sqliteDialect) open(t Target, _ bool) (*sql.DB, error) {
 	if err := f.Close(); err != nil {
 		return nil, err
 	}
-	db, err := sql.Open("sqlite", sqliteDSN(t))
-	if err != nil {
-		return nil, err
-	}
-	return limitPool(db), nil
+	return d.guard.openDB(sqliteConnector{sqliteDSN(t)}), nil
 }
+
+// sqliteConnector connects to one file. The driver provides no connector of its own.
+type sqliteConnector struct{ dsn string }
+
+// Connect implements driver.Connector.
+func (c sqliteConnector) Connect(context.Context) (driver.Conn, error) { return c.Driver().Open(c.dsn) }
+
+// Driver implements driver.Connector.
+func (sqliteConnector) Driver() driver.Driver { return &sqlite.Driver{} }
 
 // sqliteDSN returns the driver's name of the file. Transactions take the write lock when they
 // begin, because one that needs it later fails instead of waiting.
