@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"github.com/hadir-school/hadir/internal/latency"
 )
 
 var (
@@ -30,7 +32,8 @@ type disk struct {
 	opts    LogStoreOptions
 	step    uint64 // entries per DeleteRange of the backend
 	written atomic.Uint64
-	writes  atomic.Uint64 // see LogStore.Writes
+	writes  atomic.Uint64  // see LogStore.Writes
+	latency latency.Window // see LogStore.Latency
 
 	cause  atomic.Pointer[error]
 	closed atomic.Bool
@@ -79,7 +82,32 @@ func (d *disk) run(op string, call func() error) error {
 	}
 }
 
+// write is like run for a call that syncs the given number of times. It records the duration of one sync.
+func (d *disk) write(op string, syncs time.Duration, call func() error) error {
+	start := d.opts.Clock.Now()
+	err := d.run(op, call)
+	now := d.opts.Clock.Now()
+	d.latency.Add(now, now.Sub(start)/syncs)
+	return err
+}
+
+// set stores a value in raft.db.
+func (d *disk) set(op string, key, val []byte) error {
+	return d.write(op, boltSyncs, func() error {
+		d.opts.BeforeSet()
+		return d.backend.Set(key, val)
+	})
+}
+
+// Latency returns how long recent writes to the log have taken. A term or a vote counts as two writes.
+func (d *disk) Latency() latency.Estimate { return d.latency.Estimate(d.opts.Clock.Now()) }
+
 const (
+	// boltSyncs is the number of syncs in a bbolt transaction.
+	boltSyncs = 2
+	// maxSyncs bounds the syncs of one ordinary call. A write that begins a new segment needs the most.
+	maxSyncs = 10
+
 	// watchSteps is how many timers in a row a call must outlive to count as stalled.
 	watchSteps = 10
 	// watchLimits is how many limits a call may take on a node that is not replaceable.
@@ -94,14 +122,16 @@ func (d *disk) watch(op string) (stop func()) {
 	var next func(step int) func() bool
 	next = func(step int) func() bool {
 		return d.opts.Clock.AfterFunc(d.opts.StallAfter/watchSteps, func() {
-			switch {
-			case ended.Load():
-			case step < watchSteps || (step < watchSteps*watchLimits && !d.opts.Replaceable()):
-				next(step + 1)
-			default:
-				// The stuck caller gets the error when its call returns.
-				_ = d.halt(fmt.Errorf("%s: %w after %s", op, ErrStalled, time.Duration(step)*d.opts.StallAfter/watchSteps))
+			if ended.Load() {
+				return
 			}
+			took := time.Duration(step) * d.opts.StallAfter / watchSteps
+			if !d.isStalled(took) {
+				next(step + 1)
+				return
+			}
+			// The stuck caller gets the error when its call returns.
+			_ = d.halt(fmt.Errorf("%s: %w after %s", op, ErrStalled, took))
 		})
 	}
 	first := next(1)
@@ -109,6 +139,15 @@ func (d *disk) watch(op string) (stop func()) {
 		ended.Store(true)
 		first()
 	}
+}
+
+// isStalled reports whether a call that has taken this long must halt the node. A slow disk has not failed: at 300 ms
+// per sync, a call may take 3 s.
+func (d *disk) isStalled(took time.Duration) bool {
+	if took >= watchLimits*d.opts.StallAfter {
+		return true
+	}
+	return took >= max(d.opts.StallAfter, maxSyncs*d.Latency().Upper()) && d.opts.Replaceable()
 }
 
 func (d *disk) FirstIndex() (index uint64, err error) {
@@ -130,7 +169,7 @@ func (d *disk) StoreLog(log *raft.Log) error { return d.StoreLogs([]*raft.Log{lo
 func (d *disk) StoreLogs(logs []*raft.Log) error {
 	d.writes.Add(1)
 	defer d.writes.Add(1)
-	err := d.run("store_logs", func() error {
+	err := d.write("store_logs", 1, func() error {
 		if err := d.opts.BeforeWrite(); err != nil {
 			return err
 		}

@@ -56,7 +56,7 @@ type LogStoreOptions struct {
 	// not block.
 	Observe func(op string, d time.Duration)
 	// StallAfter is how long a disk operation may take before the store halts, provided that Replaceable returns true.
-	// Optional: DefaultStallAfter.
+	// The limit is longer after slow writes. Optional: DefaultStallAfter.
 	StallAfter time.Duration
 	// Replaceable reports whether the cluster could continue immediately without this node. While it returns false, an
 	// operation may take 15 times StallAfter, so that a pause of shared storage does not halt every node. Optional:
@@ -65,6 +65,8 @@ type LogStoreOptions struct {
 	// BeforeWrite is a hook for fault injection that is called before entries are written. If it returns an error, the
 	// write fails and the store halts. Optional.
 	BeforeWrite func() error
+	// BeforeSet is a hook that is called before a term or a vote is written. It may block. Optional.
+	BeforeSet func()
 	// Bolt stores the entries in raft.db, which takes two syncs per write. By default they are stored in segment files,
 	// which take one.
 	Bolt bool
@@ -86,6 +88,9 @@ func (o *LogStoreOptions) check() error {
 	}
 	if o.BeforeWrite == nil {
 		o.BeforeWrite = func() error { return nil }
+	}
+	if o.BeforeSet == nil {
+		o.BeforeSet = func() {}
 	}
 	if o.Log == nil {
 		o.Log = slog.New(slog.DiscardHandler)
@@ -224,7 +229,7 @@ func (s *LogStore) Set(key, val []byte) error {
 	if string(key) == keyVoteCand {
 		return s.storeVote(val)
 	}
-	return s.run("set", func() error { return s.backend.Set(key, val) })
+	return s.set("set", key, val)
 }
 
 // SetUint64 implements raft.StableStore. The term of a vote stays in memory until its candidate is
@@ -239,7 +244,13 @@ func (s *LogStore) SetUint64(key []byte, val uint64) error {
 		s.pending = &val
 		return nil
 	}
-	return s.Set(key, encodeUint64(val))
+
+	// Raft stores its term again whenever a candidate returns to its leader. The stored value is already durable.
+	stored, err := s.get(key)
+	if err == nil && bytes.Equal(stored, encodeUint64(val)) {
+		return nil
+	}
+	return s.Set(key, encodeUint64(val)) // This also returns a failure of the read, which has halted the store.
 }
 
 // Get implements raft.StableStore. The error for an unknown key has the text "not found", which
@@ -306,7 +317,7 @@ func (s *LogStore) storeVote(candidate []byte) error {
 		return s.halt(errVoteOrder)
 	}
 	v := vote{term: *s.pending, candidate: bytes.Clone(candidate)}
-	if err := s.run("vote", func() error { return s.backend.Set([]byte(keyVote), v.encode()) }); err != nil {
+	if err := s.set("vote", []byte(keyVote), v.encode()); err != nil {
 		return err
 	}
 	s.voted, s.pending = &v, nil

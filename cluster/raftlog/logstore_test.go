@@ -254,6 +254,40 @@ func TestStallLimitIsLongerWhileNotReplaceable(t *testing.T) {
 	}
 }
 
+func TestUnchangedTermIsNotWrittenAgain(t *testing.T) {
+	writes := 0
+	opts := LogStoreOptions{Clock: clock.System{}, Halt: newHaltRecorder().halt, BeforeSet: func() { writes++ }}
+	s, err := newLogStore(newFakeBackend(), opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = errors.Join(s.SetUint64(KeyTerm, 1), s.SetUint64(KeyTerm, 1), s.SetUint64(KeyTerm, 2))
+	if err != nil || writes != 2 {
+		t.Errorf("%d writes for two terms: %v", writes, err)
+	}
+}
+
+func TestStallLimitIsLongerOnASlowDisk(t *testing.T) {
+	backend, h, fake := newFakeBackend(), newHaltRecorder(), clocktest.New()
+	slowly := func() { fake.Advance(600 * time.Millisecond) }
+	s, err := newLogStore(backend, LogStoreOptions{Clock: fake, Halt: h.halt, BeforeSet: slowly})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := s.SetUint64(KeyTerm, 1); err != nil {
+		t.Fatal(err)
+	}
+	fake.Advance(time.Second) // This ends the watchdog of that write.
+	release, late := stuckWrite(t, s, backend, fake)
+	for range 2 * watchSteps {
+		fake.Advance(DefaultStallAfter / watchSteps)
+	}
+	close(release)
+	if err := <-late; !errors.Is(err, ErrStalled) || !strings.Contains(err.Error(), "timed out after 3s") {
+		t.Errorf("at 300 ms per sync: %v, want a timeout after 3s", err)
+	}
+}
+
 // TestStallHalts checks that the node halts while the call still hangs, that a late success does
 // not count, and that time in which the process was frozen does not count against the disk.
 func TestStallHalts(t *testing.T) {
