@@ -27,8 +27,8 @@ import (
 //
 // The snapshot may grow before raft reads the request. raft may then refuse it, and the leader's next one is rewritten.
 func (s *served) skipCovered(req *raft.AppendEntriesRequest) *raft.AppendEntriesRequest {
-	if req.PrevLogEntry == 0 && len(req.Entries) == 0 {
-		return req // a heartbeat
+	if isHeartbeat(req) {
+		return req
 	}
 	var prev raft.Log
 	if s.logs.GetLog(req.PrevLogEntry, &prev) == nil && prev.Term == req.PrevLogTerm {

@@ -12,7 +12,8 @@
 //   - A guest is a new server that does not have the key yet. It authenticates the node by a [Pin], and can reach only
 //     the [Config.Guest] handler (guest.go).
 //   - [RaftTransport] implements the transport interface of hashicorp/raft. A repeated message, such as a heartbeat,
-//     is sent as one byte (repeat.go).
+//     is sent as one byte (repeat.go). For slow disks and links, it extends deadlines (deadline.go) and the leader's
+//     lease (lease.go), and keeps candidates from splitting the vote (votes.go).
 //
 // # Non-goals
 //

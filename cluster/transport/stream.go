@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -14,7 +15,10 @@ import (
 var errRaftOpen = errors.New("transport: the listener already has a raft transport")
 
 // streamLayer is the Raft part of a Listener.
-type streamLayer struct{ *queue }
+type streamLayer struct {
+	*queue
+	slackNanos atomic.Int64 // see RaftTransport.SetSlack
+}
 
 var _ raft.StreamLayer = (*streamLayer)(nil)
 
@@ -27,7 +31,7 @@ func (l *Listener) openStream() (*streamLayer, error) {
 	if l.stream != nil {
 		return nil, errRaftOpen
 	}
-	l.stream = &streamLayer{l.newQueue()}
+	l.stream = &streamLayer{queue: l.newQueue()}
 	return l.stream, nil
 }
 
@@ -52,7 +56,7 @@ func (s *streamLayer) Dial(address raft.ServerAddress, timeout time.Duration) (n
 	if err != nil {
 		return nil, &dialError{err}
 	}
-	return conn, nil
+	return &progressConn{Conn: conn, clock: s.l.cfg.Clock, slack: s.slack}, nil
 }
 
 // Close stops accepting and dialling, and closes all raft connections in both directions. This ends

@@ -1,0 +1,98 @@
+package transport
+
+import (
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/hadir-school/hadir/internal/clock"
+)
+
+// On slow disks and links, one round of an election takes seconds. Two rules about pre-votes keep it from being wasted:
+//
+//   - A node refuses pre-votes while it takes part in a ballot. raft would grant them, and a second candidate would
+//     split the vote.
+//   - A candidate repeats a pre-vote request that has failed. raft would wait for the whole election timeout, which
+//     must be long enough for a ballot.
+//
+// A pre-vote binds no node, so neither rule affects safety.
+
+// preVoteEvery is the interval at which a failed pre-vote request is repeated. Config.Multiplier scales it.
+const preVoteEvery = 500 * time.Millisecond
+
+// anyPeer marks a step that concerns all peers.
+const anyPeer raft.ServerID = ""
+
+// ballots counts the steps of an election that are in progress on this node. It is safe for concurrent use.
+type ballots struct {
+	mu     sync.Mutex
+	byPeer map[raft.ServerID]int
+}
+
+// begin counts a step that concerns a peer, until end is called.
+func (b *ballots) begin(peer raft.ServerID) (end func()) {
+	b.add(peer, 1)
+	return func() { b.add(peer, -1) }
+}
+
+func (b *ballots) add(peer raft.ServerID, n int) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.byPeer[peer] += n
+}
+
+// concerns reports whether this node is storing a term or a vote, or waits for the vote of the peer. A request to
+// another peer does not count, because that peer may be down.
+func (b *ballots) concerns(peer raft.ServerID) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.byPeer[anyPeer] > 0 || b.byPeer[peer] > 0
+}
+
+// Voting records that this node is storing a term or a vote. It refuses pre-votes until end is called.
+func (t *RaftTransport) Voting() (end func()) { return t.ballots.begin(anyPeer) }
+
+// RequestVote sends an RPC to exactly this server id.
+func (t *RaftTransport) RequestVote(
+	id raft.ServerID, target raft.ServerAddress, args *raft.RequestVoteRequest, resp *raft.RequestVoteResponse,
+) error {
+	defer t.ballots.begin(id)()
+	return t.retryDead(func() error {
+		return t.NetworkTransport.RequestVote(id, t.route(id, target), args, resp)
+	})
+}
+
+// RequestPreVote sends an RPC to exactly this server id. It repeats the request until the server grants it or reports a
+// later term, or until the round is over.
+func (t *RaftTransport) RequestPreVote(
+	id raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
+) error {
+	t.round.Store(args)
+	for {
+		err := t.requestPreVoteOnce(id, target, args, resp)
+		if err == nil && (resp.Granted || resp.Term > args.Term) || !t.isRunning(args) {
+			return err
+		}
+		if clock.Sleep(t.closed, t.l.cfg.Clock, t.l.cfg.scale(preVoteEvery), nil) != nil || !t.isRunning(args) {
+			return err
+		}
+	}
+}
+
+func (t *RaftTransport) requestPreVoteOnce(
+	id raft.ServerID, target raft.ServerAddress, args *raft.RequestPreVoteRequest, resp *raft.RequestPreVoteResponse,
+) error {
+	if t.abstains.Load() {
+		return errAbstains
+	}
+	return t.retryDead(func() error {
+		return t.NetworkTransport.RequestPreVote(id, t.route(id, target), args, resp)
+	})
+}
+
+// isRunning reports whether raft still waits for the responses to a request. It creates one request for each round.
+func (t *RaftTransport) isRunning(round *raft.RequestPreVoteRequest) bool {
+	r := t.raft.Load()
+	return r != nil && r.State() == raft.Candidate && r.CurrentTerm() < round.Term && t.round.Load() == round
+}
