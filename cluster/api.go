@@ -180,6 +180,15 @@ type NodeStatus struct {
 
 	Paired     bool          // see Config.Paired
 	ClockAhead time.Duration // minimum offset of its system clock from the reporting node's; 0 if unreachable
+
+	// LogWrite is the typical duration of its recent log writes, including the sync. It is 0 if unknown: the member is
+	// unreachable, has been idle for ten minutes, or runs 0.6.0 or older.
+	LogWrite time.Duration
+	SlowDisk bool // whether LogWrite is 100 ms or more
+	// RoundTrip is the typical duration of the reporting node's recent probes of the member. It is 0 if unknown, and in
+	// the reporting node's own entry.
+	RoundTrip time.Duration
+	SlowLink  bool // whether RoundTrip is 200 ms or more
 }
 
 // Election describes a change of leader. A node first reports the times that it observed itself. It replaces them with

@@ -106,8 +106,12 @@
 // # Failover
 //
 // Raft replaces a leader after half a second without heartbeats, and the followers make Raft check that timeout as soon
-// as it expires (silence.go). If the leader's process has exited, the first follower to notice starts an election
+// as it expires (silence.go). If the leader's process has exited, the follower with the best log starts an election
 // immediately (failover.go). These mechanisms affect only when an election starts. Raft alone determines who may win.
+//
+// Each node measures the disks and links of the cluster (slow.go). Where they are slow, it lengthens its timeouts and
+// its lease, and each failed round doubles the election timeout (timeouts.go). A leader whose disk is slow transfers
+// leadership if another voter is much faster.
 //
 // Raft would keep a leader that sends heartbeats but decides nothing. A leader therefore resigns after five seconds
 // without progress, whatever the cause, if another voter with a responsive disk is reachable (stall.go). A commit to

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -9,16 +10,12 @@ import (
 	"github.com/hadir-school/hadir/internal/errno"
 )
 
-// Raft replaces a leader when its heartbeats have been missing for a while, because a slow network must
-// not depose it. A process that has ended needs no such patience: its connections end, and its machine
-// refuses new ones. The first follower that sees this starts an election at once.
+// Raft replaces a leader only after a timeout, because a slow network must not depose it. If the leader's process has
+// exited, there is no need to wait: its connections close, and its machine refuses new ones. The followers then compare
+// their logs, and the one that can win starts an election at once. If that fails, the timeout still applies.
 
-const (
-	// successionPause is how long each follower waits for the ones before it in the configuration, times
-	// Config.RaftMultiplier. If all of them started at once, each would vote for itself.
-	successionPause = 150 * time.Millisecond
-	refusalTimeout  = 500 * time.Millisecond
-)
+// refusalTimeout bounds the check whether the leader's process has exited.
+const refusalTimeout = 500 * time.Millisecond
 
 // noteLost notes that a connection from another server has ended. It does not block.
 func (n *Node) noteLost(p transport.Peer) {
@@ -69,21 +66,56 @@ func (n *Node) refuses(ctx context.Context, to transport.Target) bool {
 	}
 }
 
-// elect starts an election after the followers that come first have had their time, unless there is a new
-// leader.
+// elect starts an election if this node is the best successor of a leader whose process has exited. A follower may
+// still be storing that leader's last entries, so the comparison is repeated until an election begins.
 func (n *Node) elect(ctx context.Context, ended string) {
-	place := n.placeAfter(ended)
-	contact, pause := n.raft.LastContact(), successionPause*time.Duration(n.cfg.RaftMultiplier)
-	if place < 0 || n.pause(ctx, time.Duration(place)*pause, nil) != nil {
-		return
+	ctx, cancel := context.WithTimeout(ctx, n.raft.ReloadableConfig().HeartbeatTimeout)
+	defer cancel()
+	follows := func() bool {
+		role, _, leader := n.role()
+		return role == Follower && leader == ended && n.placeAfter(ended) >= 0
 	}
-	// Without a leader, this node is deciding about a vote for another one. A vote that it grants is a contact.
-	if _, _, leader := n.role(); leader == "" && n.pause(ctx, pause, nil) != nil {
-		return
+	for follows() {
+		if n.isSuccessor(ctx, ended) && follows() {
+			n.log.Info("process of the leader has ended: starting an election", "leader", transport.NodeName(ended))
+			n.transport.Elect()
+			return
+		}
+		if n.pause(ctx, retryPause, nil) != nil {
+			return
+		}
 	}
-	role, _, leader := n.role()
-	if role == Follower && (leader == "" || leader == ended) && n.raft.LastContact().Equal(contact) {
-		n.log.Info("process of the leader has ended: starting an election", "leader", transport.NodeName(ended))
-		n.transport.Elect()
+}
+
+// isSuccessor probes the other reachable voters, and reports whether this node must yield to none of them.
+func (n *Node) isSuccessor(ctx context.Context, ended string) bool {
+	own := n.ownProbe()
+	isLater := false
+	for _, s := range n.servers() {
+		isLater = isLater || s.self
+		id := s.target.ID
+		if s.self || !s.voter || id == ended || !n.answers(id) {
+			continue
+		}
+		if n.probe(ctx, s) && own.yieldsTo(n.peers.get(id).probe, isLater) {
+			return false
+		}
 	}
+	return ctx.Err() == nil
+}
+
+// yieldsTo reports whether another voter has begun an election, or is the better candidate. The more recent log wins,
+// because the other node would refuse its vote. Between equal logs, a healthy node wins, and then the node that is
+// later in the configuration. Raft asks the earlier nodes before it stores its own vote, so the writes overlap.
+func (p probe) yieldsTo(other probe, isLater bool) bool {
+	if other.role == Candidate || other.term > p.term {
+		return true
+	}
+	if order := cmp.Or(cmp.Compare(other.lastTerm, p.lastTerm), cmp.Compare(other.lastIndex, p.lastIndex)); order != 0 {
+		return order > 0
+	}
+	if other.canLead() != p.canLead() {
+		return other.canLead()
+	}
+	return isLater
 }

@@ -62,3 +62,23 @@ func TestRunningLeaderIsNotReplaced(t *testing.T) {
 		t.Errorf("term %d became %d", term, now)
 	}
 }
+
+func TestExactlyOneOfTwoFollowersStands(t *testing.T) {
+	for name, c := range map[string]struct {
+		earlier, later probe
+		laterStands    bool
+	}{
+		"equal logs":            {probe{lastIndex: 9}, probe{lastIndex: 9}, true},
+		"longer log":            {probe{lastIndex: 10}, probe{lastIndex: 9}, false},
+		"newer log":             {probe{lastTerm: 3, lastIndex: 8}, probe{lastTerm: 2, lastIndex: 9}, false},
+		"healthier":             {probe{}, probe{diskLow: true}, false},
+		"unhealthy, longer log": {probe{}, probe{diskLow: true, lastIndex: 1}, true},
+	} {
+		if c.earlier.yieldsTo(c.later, true) != c.laterStands || c.later.yieldsTo(c.earlier, false) == c.laterStands {
+			t.Errorf("%s: the wrong followers stand", name)
+		}
+	}
+	if !(probe{lastIndex: 10}).yieldsTo(probe{role: Candidate, lastIndex: 10}, false) {
+		t.Error("a follower stands against a candidate")
+	}
+}

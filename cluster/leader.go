@@ -22,6 +22,8 @@ type leaderLoop struct {
 	clockTerm atomic.Uint64 // term in which the clocks were compared: proposals may begin
 	genesis   []Dated       // not applied yet
 	founded   atomic.Bool   // see isFounded
+
+	slowDiskRetry time.Time // the earliest time of the next attempt to leave a slow disk
 }
 
 const (
@@ -87,6 +89,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 		l.checkTransfer()
 		l.leaveFullDisk(ctx)
 		l.leaveDamage(ctx)
+		l.leaveSlowDisk(ctx)
 		l.raiseLevel(ctx)
 		l.correctClock(ctx)
 		if l.level() == attendance.Level || round >= maxLevelRounds {
@@ -134,7 +137,7 @@ func (l *leaderLoop) checkTransfer() {
 	// Nothing may have been proposed since the entry that was refused.
 	l.noteApply(l.wait(l.raft.Barrier(barrierTimeout)))
 	since := l.refusedSince.Load()
-	limit := 2 * l.raftConfig(false).ElectionTimeout
+	limit := 2 * l.raft.ReloadableConfig().ElectionTimeout
 	if since != 0 && l.isLeader() && l.clock.Now().Sub(time.Unix(0, since)) > limit {
 		l.cfg.Halt(errors.New("raft refuses every entry after an interrupted leadership transfer (hashicorp/raft#696): restart this node"))
 	}

@@ -32,6 +32,7 @@ type membership struct {
 	leaders      *signal                          // wakes at each change of leader
 	readyTerm    atomic.Uint64                    // term whose barrier is applied: this leader may act
 	refusedSince atomic.Int64                     // see noteApply; 0 = nothing is refused
+	transfers    atomic.Int32                     // leadership transfers in progress
 	following    atomic.Pointer[leader]           // another node that leads; nil when none is known
 	successor    atomic.Pointer[transport.Target] // leader of the cluster that this server was removed from
 	changing     chan struct{}                    // holds one token: one change of the group at a time
@@ -297,10 +298,9 @@ func applyError(err error) error {
 	return fmt.Errorf("%w: %w", ErrUnknown, err)
 }
 
-// noteApply notes since when raft refuses every entry because of a leadership transfer that
-// never ends.
+// noteApply records since when Raft refuses every entry because of a leadership transfer that should have ended.
 func (m *membership) noteApply(err error) {
-	if !errors.Is(err, raft.ErrLeadershipTransferInProgress) {
+	if !errors.Is(err, raft.ErrLeadershipTransferInProgress) || m.transfers.Load() > 0 {
 		m.refusedSince.Store(0)
 		return
 	}
@@ -328,7 +328,11 @@ func (m *membership) transferTo(ctx context.Context, to transport.Target) error 
 
 func (m *membership) awaitTransfer(ctx context.Context, begin func() raft.Future) error {
 	done := make(chan error, 1)
-	go func() { done <- m.wait(begin()) }() // ends at the latest when raft does
+	m.transfers.Add(1)
+	go func() { // This ends at the latest when Raft does.
+		defer m.transfers.Add(-1)
+		done <- m.wait(begin())
+	}()
 	select {
 	case err := <-done:
 		return err

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/internal/latency"
 )
 
 // Each member probes the others. The answers are for people, for the watchdog, for autopilot and for the
@@ -37,6 +39,9 @@ type peerProbe struct {
 	doubt  attendance.Millis // half of the round trip
 	answer bool
 	behind bool // it lacked entries that were committed before the question
+
+	trips     *latency.Window  // shared by the successive probes of one peer
+	roundTrip latency.Estimate // of trips, when the response arrived
 }
 
 func (p *peers) put(id string, got peerProbe) {
@@ -120,9 +125,12 @@ func (n *Node) probe(ctx context.Context, s server) bool {
 	trip := now.Sub(start)
 	n.book.put(s.target)
 	n.peers.contacts.note(s.target.ID, outbound)
+	trips := cmp.Or(n.peers.get(s.target.ID).trips, new(latency.Window))
+	trips.Add(now, trip)
 	n.peers.put(s.target.ID, peerProbe{
 		probe: p, at: now, asked: start.Add(trip / 2), doubt: attendance.Millis(trip.Milliseconds()/2 + 1), answer: true,
 		behind: max(p.lastIndex, p.commit) < committed, // after a snapshot the log may end before the commit index
+		trips:  trips, roundTrip: trips.Estimate(now),
 	})
 	return true
 }
@@ -138,7 +146,7 @@ func (n *Node) serveProbe(sender string, member bool, known []byte) []byte {
 	site, details := n.encodeSiteProbe()
 	return encodeSections(
 		own.encode(), states, []byte(own.stall), flagSection(own.damaged), flagSection(own.paired), site, details,
-		[]byte{byte(n.reportReach(sender))}, attendance.EncodeRow(&own.clockTerm),
+		[]byte{byte(n.reportReach(sender))}, attendance.EncodeRow(&own.clockTerm), encodeLatency(own.logWrite),
 	)
 }
 
@@ -162,6 +170,9 @@ func decodeProbeResponse(raw []byte) (p probe, states []byte, err error) {
 	if err := p.decodeClockTerm(sections[sectionClockTerm]); err != nil {
 		return probe{}, nil, err
 	}
+	if p.logWrite, err = decodeLatency(sections[sectionLogWrite]); err != nil {
+		return probe{}, nil, err
+	}
 	return p, sections[sectionStates], nil
 }
 
@@ -180,7 +191,7 @@ func (n *Node) ownProbe() probe {
 		wall: attendance.MillisOf(n.cfg.Clock.Now()), version: n.cfg.Version, level: attendance.Level,
 		startedAt: attendance.MillisOf(n.started), http: *n.httpURL.Load(),
 		settled: n.settled.Load(), nonVoter: n.cfg.NonVoter, diskLow: n.disk.low.Load(), free: n.disk.free.Load(),
-		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired,
+		stall: n.stall.get(), damaged: n.damaged(), paired: n.cfg.Paired, logWrite: n.logs.Latency(),
 	}
 	if n.member() {
 		p.lastIndex, p.lastTerm = n.lastLog()
@@ -221,7 +232,8 @@ type probe struct {
 	reach     reachReport // in a section of its own
 	clockTerm uint64      // the last term in which it compared the clocks as leader; in a section of its own
 
-	site *siteProbe // in a section of its own; nil for a node of 0.3.0
+	site     *siteProbe       // in a section of its own; nil for a node of 0.3.0
+	logWrite latency.Estimate // in a section of its own
 }
 
 func (p probe) encode() []byte {

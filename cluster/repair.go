@@ -27,10 +27,10 @@ var errNoSource = errors.New("no other node with healthy data answers")
 func (r *replica) damaged() bool { return r.state.Damage() != nil }
 
 // fit reports whether a peer could lead, or send a copy of its state.
-func (p peerProbe) fit() bool { return p.stall == "" && !p.damaged }
+func (p probe) fit() bool { return p.stall == "" && !p.damaged }
 
 // canLead reports whether the server's state and disk give it no reason to transfer leadership again.
-func (p peerProbe) canLead() bool { return p.fit() && !p.diskLow }
+func (p probe) canLead() bool { return p.fit() && !p.diskLow }
 
 // repairer repairs the state of a node. It runs in takeSnapshots, so no snapshot or purge shortens the log meanwhile.
 type repairer struct {

@@ -11,7 +11,7 @@ func TestLookAtTheContactKeepsARunningLeader(t *testing.T) {
 	term := g.nodes[leader].raft.CurrentTerm()
 	for i, n := range g.nodes {
 		before := n.raft.ReloadableConfig()
-		if err := n.checkContact(); err != nil || n.raft.ReloadableConfig() != before {
+		if err := n.checkTimeouts(); err != nil || n.raft.ReloadableConfig() != before {
 			t.Errorf("n%d: %+v became %+v: %v", i+1, before, n.raft.ReloadableConfig(), err)
 		}
 	}

@@ -150,7 +150,7 @@ func (w *watchdog) starvesVoter(s progressSample) bool {
 
 // watchProgress samples this node and acts on the watchdog's findings, until ctx ends. It never waits for a disk.
 func (n *Node) watchProgress(ctx context.Context) {
-	w := watchdog{patience: n.cfg.patience, abstainFor: abstainElections * n.raftConfig(false).ElectionTimeout}
+	w := watchdog{patience: n.cfg.patience, abstainFor: abstainElections * n.cfg.baseTimeout()}
 	for n.awaitTick(ctx, watchEvery, nil) == nil {
 		s := n.sample()
 		v := w.judge(s)

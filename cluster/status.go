@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/internal/latency"
 )
 
 // Status returns this node's view of the cluster. It needs no leader and never waits for another node.
@@ -33,6 +34,7 @@ func (n *Node) Status() Status {
 		node := NodeStatus{ID: member.target.ID, Name: member.name(), Address: member.target.Addr, Voter: member.voter}
 		if member.self {
 			node.fill(own)
+			node.fillLatency(own.logWrite, latency.Estimate{})
 			node.Reachable = true
 			node.Blocked = n.isUnreachable(servers)
 		} else {
@@ -49,6 +51,7 @@ func (n *Node) Status() Status {
 				node.Damaged = false
 			} else {
 				node.ClockAhead = p.clockAhead(n.cfg.Clock.Now())
+				node.fillLatency(p.logWrite, p.roundTrip)
 			}
 		}
 		node.Healthy = !s.Health.Known || !slices.Contains(leader.unhealthy, node.ID)

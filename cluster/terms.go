@@ -9,12 +9,23 @@ import (
 	"github.com/hadir-school/hadir/cluster/raftlog"
 )
 
-// terms is raft's stable store. Raft panics if it cannot store a term, and that panic would race with the Halt of a log
-// that has failed. Such a log takes no vote and no entry, so nothing can depend on the term.
-type terms struct{ raft.StableStore }
+// terms is the store of Raft's term and vote.
+type terms struct {
+	raft.StableStore
+	voting func() (end func()) // called around each write; see transport.RaftTransport.Voting
+}
 
-// SetUint64 implements raft.StableStore.
+// Set implements raft.StableStore.
+func (t terms) Set(key, value []byte) error {
+	defer t.voting()()
+	return t.StableStore.Set(key, value)
+}
+
+// SetUint64 implements raft.StableStore. It hides the failure to store a term in a halted log, because Raft would
+// panic, and that panic would race with Config.Halt. Such a log accepts no vote and no entry, so nothing can depend on
+// the term.
 func (t terms) SetUint64(key []byte, value uint64) error {
+	defer t.voting()()
 	err := t.StableStore.SetUint64(key, value)
 	if errors.Is(err, raftlog.ErrHalted) && bytes.Equal(key, raftlog.KeyTerm) {
 		return nil

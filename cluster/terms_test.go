@@ -17,7 +17,9 @@ type failingStore struct {
 func (s failingStore) SetUint64([]byte, uint64) error { return s.err }
 
 func TestOnlyTheTermOfAHaltedLogFailsQuietly(t *testing.T) {
-	halted, closed := terms{failingStore{err: raftlog.ErrHalted}}, terms{failingStore{err: raftlog.ErrClosed}}
+	voting := func() func() { return func() {} }
+	halted := terms{failingStore{err: raftlog.ErrHalted}, voting}
+	closed := terms{failingStore{err: raftlog.ErrClosed}, voting}
 	if err := halted.SetUint64(raftlog.KeyTerm, 5); err != nil {
 		t.Errorf("raft would panic: %v", err)
 	}

@@ -157,6 +157,7 @@ const (
 	sectionTimeDetails
 	sectionReach
 	sectionClockTerm
+	sectionLogWrite
 	probeSections
 )
 

@@ -42,7 +42,7 @@ type disk struct {
 	mu      sync.Mutex
 	rand    *rand.Rand
 	files   map[string]fileFault
-	delay   time.Duration // of each write
+	delay   time.Duration // of each sync
 	low     bool          // it reports no free space
 	changed chan struct{} // closed at the next change
 }
@@ -78,12 +78,36 @@ func (d *disk) free() (uint64, error) {
 	return 1 << 40, nil
 }
 
+// setDelay sets how long each sync takes.
+func (d *disk) setDelay(delay time.Duration) { d.change(func() { d.delay = delay }) }
+
+// boltSyncs is the number of syncs in a bbolt transaction.
+const boltSyncs = 2
+
+// syncsOf returns the number of syncs in a write to a file.
+func syncsOf(file string) time.Duration {
+	if file == datadir.Log {
+		return 1
+	}
+	return boltSyncs
+}
+
+// vote returns when a process may write a term or a vote.
+func (d *disk) vote(p *process) {
+	d.mu.Lock()
+	delay := d.delay
+	d.mu.Unlock()
+	if delay > 0 {
+		sleep(p.life, boltSyncs*delay)
+	}
+}
+
 // write returns when a process may write to a file, or the error of that write.
 func (d *disk) write(p *process, file string) error {
 	for {
 		d.mu.Lock()
 		fault, changed := d.files[file], d.changed
-		takes := d.delay + between(d.rand, 200*time.Microsecond, 3*time.Millisecond)
+		takes := syncsOf(file)*d.delay + between(d.rand, 200*time.Microsecond, 3*time.Millisecond)
 		if fault.condition == crashes {
 			delete(d.files, file)
 		}

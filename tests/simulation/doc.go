@@ -14,6 +14,8 @@
 //   - While a minority of nodes is faulty, every other node gets a check-in decided and serves a strong read within
 //     30 s. After the faults end, this holds for all nodes. No node sees more than 20 leaders in ten seconds.
 //   - A leader behind a firewall is replaced within 7 s, if the other nodes can elect a leader (firewall_test.go).
+//   - A further plan slows all disks or links (slow_test.go). The cluster keeps its leader, and a connected majority
+//     replaces that leader after a failure.
 //   - Wrong clocks (clocks_test.go) change neither past attendance codes nor planned class lists. Every check-in is
 //     eventually dated within minutes of its true time.
 //   - Every acknowledged command produces exactly one event, which matches every response. A command that definitely
@@ -69,7 +71,7 @@
 //     plans therefore avoid devices with a different time, such as a kiosk with the first wrong time or a terminal
 //     with the true time. While the nodes doubt the time after a wrong time, the plans use no device with a clock. A
 //     kiosk never keeps a wrong time across a restart that corrects it.
-//   - The HTTP API and Redis are not covered. Raft votes bypass the simulated disk.
+//   - The HTTP API and Redis are not covered. The simulated disk can delay terms and votes, but not fail them.
 //   - Virtual time stops while a goroutine waits for a mutex. A lock that is held while waiting for the disk, the
 //     network or a timer must therefore be a channel. Otherwise the test aborts with a dump of all goroutines.
 package simulation

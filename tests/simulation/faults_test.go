@@ -53,7 +53,7 @@ var allFaults = []fault{
 	}),
 
 	machineFault("slow disk", func(w *world, m *machine) {
-		m.disk.change(func() { m.disk.delay = between(w.rand, 20*time.Millisecond, 400*time.Millisecond) })
+		m.disk.setDelay(between(w.rand, 20*time.Millisecond, 800*time.Millisecond))
 	}),
 	machineFault("disk nearly full", func(_ *world, m *machine) { m.disk.change(func() { m.disk.low = true }) }),
 	diskFault(datadir.State, hangs), diskFault(datadir.State, isFull), diskFault(datadir.State, crashes),

@@ -25,6 +25,8 @@ type link struct {
 	resets            float64 // share of the writes that are lost with their connection
 	maxWrite          int     // a longer write of this host is lost with its connection; 0 for no limit
 	firewall          firewall
+	loss              float64       // share of this host's writes that are lost once, and sent again
+	perByte           time.Duration // time that each byte of a connection needs to reach this host
 }
 
 // firewall filters connections by the side that has opened them, including established ones.
@@ -230,6 +232,7 @@ type conn struct {
 	err         error // of all further calls
 	deadline    time.Time
 	silentSince time.Time
+	busyUntil   time.Time // when the link has carried all earlier writes
 }
 
 // ends returns the host that has opened the connection, and the host that has accepted it.
@@ -248,7 +251,16 @@ func (c *conn) wakeUp() {
 }
 
 func (c *conn) send(data []byte) {
-	due := time.Now().Add(c.owner.latency(c.owner.host, c.peer.owner.host))
+	const retransmitAfter = 200 * time.Millisecond // in addition to a round trip
+	n := c.owner.network
+	from, to := c.owner.host, c.peer.owner.host
+	latency := n.latency(from, to)
+	if loss := n.links[from].loss; loss > 0 && n.rand.Float64() < loss {
+		latency += retransmitAfter + latency + n.latency(to, from)
+	}
+	sending := max(0, time.Until(c.busyUntil)) + time.Duration(len(data))*n.links[to].perByte
+	c.busyUntil = time.Now().Add(sending)
+	due := c.busyUntil.Add(latency)
 	c.peer.inbox = append(c.peer.inbox, packet{data, due})
 	c.peer.wakeUp()
 }

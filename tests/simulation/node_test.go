@@ -242,6 +242,7 @@ func (p *process) config(log *slog.Logger) cluster.Config {
 		Clock: m, Synchronized: m.synced.Load, Rand: rand.Reader, Halt: p.halt, Log: log, Observe: observer{p},
 		Network: p.endpoint, StartGossip: p.endpoint.startGossip,
 		Free: m.disk.free, BeforeWrite: func(file string) error { return m.disk.write(p, file) },
+		BeforeVote: func() { m.disk.vote(p) },
 	}
 }
 

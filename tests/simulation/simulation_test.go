@@ -68,6 +68,7 @@ func TestRareClockErrors(t *testing.T) {
 func runSeed(t *testing.T, seed uint64, c *coverage) {
 	runPlan(t, fmt.Sprint(seed), newPlan(seed), c)
 	runPlan(t, fmt.Sprint(seed, " alone"), newPlanAlone(seed), c)
+	runPlan(t, fmt.Sprint(seed, " slow"), newSlowPlan(seed), c)
 	for i, p := range newErringPlans(seed) {
 		runPlan(t, fmt.Sprint(seed, " erring ", i+1), p, c)
 	}
