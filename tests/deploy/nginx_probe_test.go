@@ -3,6 +3,7 @@ package deploy_test
 import (
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 )
 
@@ -52,6 +53,47 @@ func TestUploadOfAMachineGoesToAReadyNode(t *testing.T) {
 	lb.nodes[1].handleProbes(aliveButNotReady)
 	if node := lb.send(t, "POST", "/iclock/cdata", "line").header.Get("X-Hadir-Node"); node != "node-3" {
 		t.Errorf("%q has responded, want node-3", node)
+	}
+}
+
+func TestMostRequestsReachTheLastNodeWithoutProbingSilentNodes(t *testing.T) {
+	t.Parallel()
+	lb := startNginx(t)
+	var unanswered atomic.Int64
+	for _, n := range lb.nodes[:2] {
+		n.handleProbes(func(w http.ResponseWriter, r *http.Request) {
+			unanswered.Add(1)
+			hang(w, r)
+		})
+	}
+	lb.nodes[2].handleProbes(aliveButNotReady)
+
+	const requests = 60
+	for _, lb.url = range []string{lb.URL, lb.MachineURL} {
+		for range requests {
+			if node := lb.send(t, "POST", "/iclock/cdata", "").header.Get("X-Hadir-Node"); node != "node-3" {
+				t.Fatalf("%s: %q has responded, want node-3", lb.url, node)
+			}
+		}
+		if n := unanswered.Swap(0); n > requests/2 {
+			t.Errorf("%s: %d requests have waited for %d probes of silent nodes", lb.url, requests, n)
+		}
+	}
+}
+
+func TestLastNodeIsStillChosenAfterItFailsAProbe(t *testing.T) {
+	t.Parallel()
+	lb := startNginx(t)
+	for _, n := range lb.nodes {
+		n.handleProbes(breakConnection)
+	}
+	lb.send(t, "GET", "/", "")
+
+	lb.nodes[2].handleProbes(aliveButNotReady)
+	for range lb.nodes {
+		if node := lb.send(t, "GET", "/", "").header.Get("X-Hadir-Node"); node != "node-3" {
+			t.Errorf("%q has responded, want node-3", node)
+		}
 	}
 }
 
