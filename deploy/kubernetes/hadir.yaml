@@ -11,7 +11,7 @@
 # whole pod network instead, all pods that the NetworkPolicy below admits are trusted.
 #
 # The ingress terminates TLS and sets X-Forwarded-For. It may retry only
-# reads and check-ins with an Idempotency-Key (see deploy/nginx).
+# the requests that docs/operate/load-balancer.md lists.
 #
 # Attendance machines upload to the Service hadir-machines. Write their network in
 # both places that have 192.168.20.0/24, or delete that Service if there are none.

@@ -1,6 +1,7 @@
 package deploy_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -39,6 +40,7 @@ type receivedRequest struct {
 
 func (n *fakeNode) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
+	r.Body = io.NopCloser(bytes.NewReader(body))
 	handler := n.record(receivedRequest{r.Method, r.URL.RequestURI(), string(body), r.Header.Clone(), r.Host})
 	w.Header().Set("X-Hadir-Node", n.id)
 	if handler != nil {
