@@ -157,11 +157,15 @@ func (l *Live) sendCluster(now time.Time) {
 type statusFrame struct {
 	HasLeader bool `json:"has_leader"`
 	Stale     bool `json:"stale"`
-	Queued    int  `json:"queued"` // check-ins that wait on this node
+	Queued    *int `json:"queued,omitempty"` // check-ins that wait on this node; nil for a pupil
 }
 
 // status returns the answer to the message "status" of a client.
-func (l *Live) status() []byte {
+func (l *Live) status(isStaff bool) []byte {
 	s := l.Node.Status()
-	return l.encode("status", statusFrame{HasLeader: s.Leader != "", Stale: s.Fresh.Stale, Queued: l.queued()})
+	frame := statusFrame{HasLeader: s.Leader != "", Stale: s.Fresh.Stale}
+	if isStaff {
+		frame.Queued = new(l.queued())
+	}
+	return l.encode("status", frame)
 }

@@ -4066,8 +4066,8 @@ paths:
         changed: read again with that min_index. Its field after is the index of the frame before, and groups, if it is
         there, has the only groups that the facts since then are about.
 
-        A teacher or an administrator may send {"t":"status"}. The answer is a frame with that t, whose data has
-        has_leader, stale and queued of this node.
+        A client may send {"t":"status"}. The answer is a frame with that t, whose data has has_leader and stale of
+        this node. A teacher or an administrator also gets queued.
 
         A client may send {"t":"ping"}, which is answered with a mark, and up to 20 messages of 8 KiB in 10 s. Close
         codes: 4001 the node is shutting down, 4003 the permission has ended, 4008 the client reads too slowly, 4010 the

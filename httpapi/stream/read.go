@@ -122,12 +122,12 @@ func (c *client) readMessages(conn *websocket.Conn) error {
 	}
 }
 
-// sendStatus sends the status of the node, unless the client is a pupil.
+// sendStatus sends the status of the node.
 func (c *client) sendStatus() {
-	if c.hub.cfg.Status == nil || c.audience.Load().IsAlone() {
+	if c.hub.cfg.Status == nil {
 		return
 	}
-	data := c.hub.cfg.Status()
+	data := c.hub.cfg.Status(!c.audience.Load().IsAlone())
 	if data == nil {
 		return
 	}

@@ -1,6 +1,7 @@
 package browser_test
 
 import (
+	"errors"
 	"slices"
 	"syscall"
 	"testing"
@@ -17,6 +18,31 @@ func TestPageLeavesANodeThatIsCutOff(t *testing.T) {
 
 	user, r := d.arrive(t, d.nginx.URL)
 	p.awaitRow(user, r.Node, "Arrived")
+	d.setFaults(t, cutOff, faults.State{})
+}
+
+func TestPupilLeavesANodeThatIsCutOff(t *testing.T) {
+	d := sharedDeployment(t)
+	user := d.student(t)
+	p := d.phone(t, d.nginx.URL, user)
+	p.forbidReload()
+	var cutOff string
+	eventually(t, func() error {
+		cutOff = p.Stream()
+		if cutOff == "" {
+			return errors.New("the page has no stream")
+		}
+		return nil
+	})
+
+	d.setFaults(t, cutOff, faults.State{Mute: true})
+	eventually(t, func() error {
+		if node := p.Stream(); node == "" || node == cutOff {
+			return errors.New("the page has no stream from another node")
+		}
+		return nil
+	})
+	p.awaitEvent(d.decide(t, d.nginx.URL, user, "in").Seq)
 	d.setFaults(t, cutOff, faults.State{})
 }
 

@@ -25,6 +25,7 @@ let sockets: Fake[];
 let timers: Array<{ ms: number; work: () => void; off: boolean }>;
 let hidden: boolean;
 let readyNode: string | undefined;
+let searchedAt: number[];
 let now = 0;
 let seen: Array<number | string>;
 
@@ -53,7 +54,10 @@ function open(position?: Position, more: Watcher = {}, topic = "attendance"): St
       },
       hidden: () => hidden,
       now: () => now,
-      readyNode: () => Promise.resolve(readyNode),
+      readyNode: () => {
+        searchedAt.push(now);
+        return Promise.resolve(readyNode);
+      },
     },
   );
   stream.start();
@@ -64,6 +68,7 @@ const last = () => sockets.at(-1)!;
 const waits = () => timers.filter(({ off }) => !off).map(({ ms }) => ms);
 
 beforeEach(() => {
+  searchedAt = [];
   [sockets, timers, hidden, seen] = [[], [], false, []];
   readyNode = undefined;
 });
@@ -220,6 +225,16 @@ test.each([
   last().receive({ t: "status", data });
   await Promise.resolve();
   expect(last().closed).toBe(leaves);
+});
+
+test("searches for a ready node back off until the node has recovered", () => {
+  readyNode = undefined;
+  open();
+  last().receive(hello);
+  for (now = 0; now <= 56_000; now += 2000) {
+    last().receive({ t: "status", data: { has_leader: true, stale: now !== 50_000 } });
+  }
+  expect(searchedAt).toEqual([0, 2000, 6000, 14_000, 30_000, 46_000, 52_000, 54_000]);
 });
 
 test("a late answer about a ready node does not drop the next connection", async () => {

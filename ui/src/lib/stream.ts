@@ -28,7 +28,7 @@ export interface Socket {
 export interface NodeStatus {
   has_leader: boolean;
   stale: boolean;
-  queued: number;
+  queued?: number; // absent for a pupil
   roundTrip: number; // measured by this page, in milliseconds
 }
 
@@ -52,7 +52,7 @@ export interface Watcher {
   connected?(node: string | undefined): void;
   /** ended reports that the user may no longer read the stream, so that it will not be connected again. */
   ended?(): void;
-  /** status receives the status of the node regularly. Pupils receive none. */
+  /** status receives the status of the node regularly. */
   status?(status: NodeStatus): void;
 }
 
@@ -61,6 +61,7 @@ const forbidden = 4003; // close code: the user may not read the stream
 const abnormal = 1006; // close code: the connection has ended without a close frame
 const probeInterval = 2000; // A silent node is noticed within two intervals, so a page has recovered within 5 s.
 const helloTimeout = 2 * probeInterval; // of the first attempt
+const maxSearchPause = 16_000; // 1,500 open pages then send under 100 requests per second.
 
 export class Stream {
   private socket: Socket | undefined;
@@ -69,6 +70,7 @@ export class Stream {
   private node = ""; // that serves the socket
   private heard = false; // a frame has arrived since the last probe
   private askedAt: number[] = []; // of the status messages without an answer, oldest first
+  private search = { at: 0, pause: 0 }; // the next search for a ready node, and the pause before it
   private failed = 0;
   private ended = false;
 
@@ -123,8 +125,16 @@ export class Stream {
     this.cancelProbe = this.deps.later(ms, () => (this.heard ? this.probe() : this.drop()));
   }
 
-  /** leaveForReadyNode drops the connection if a load balancer offers another node that is ready. */
+  /**
+   * leaveForReadyNode drops the connection if a load balancer offers another node that is ready.
+   * The searches back off: without a quorum, the pages of a whole school would use up its rate limit for check-ins.
+   */
   private async leaveForReadyNode(): Promise<void> {
+    const now = this.deps.now();
+    if (now < this.search.at) return;
+    const pause = Math.min(2 * this.search.pause + probeInterval / 2, maxSearchPause);
+    this.search = { at: now + pause, pause };
+
     const { socket } = this;
     const ready = await this.deps.readyNode();
     if (ready && ready !== this.node && this.socket === socket) this.drop();
@@ -177,6 +187,7 @@ export class Stream {
     const askedAt = this.askedAt.shift();
     if (askedAt !== undefined) this.watcher.status?.({ ...status, roundTrip: this.deps.now() - askedAt });
     if (status.stale || !status.has_leader) void this.leaveForReadyNode();
+    else this.search = { at: 0, pause: 0 };
   }
 
   private hello(frame: Frame): void {

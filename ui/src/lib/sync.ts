@@ -26,7 +26,8 @@ export function indicatorOf({ node, status, hasEnded, asOf }: Connection, hasOne
   if (!status) return { state: "connected", text: joined(text("sync.connected"), !hasOneServer && text("sync.via", node)) };
   if (!status.has_leader) {
     const what = hasOneServer ? text("sync.not_deciding") : text("sync.no_quorum", node);
-    return { state: "no-quorum", text: joined(what, status.queued > 0 && text("sync.queued", status.queued)) };
+    const { queued = 0 } = status;
+    return { state: "no-quorum", text: joined(what, queued > 0 && text("sync.queued", queued)) };
   }
   if (status.stale) {
     return { state: "behind", text: joined(hasOneServer ? text("sync.not_deciding") : text("sync.behind", node), text("sync.as_of", asOf)) };
