@@ -28,7 +28,7 @@ type bareServer struct {
 // eventSize is about that of an accepted check-in in hadir's stream.
 const eventSize = 440
 
-func startBare(ctx context.Context, _ string) (*cluster, error) {
+func startBare(ctx context.Context, _ string, _ disks) (*cluster, error) {
 	port, err := ports.Free(1)
 	if err != nil {
 		return nil, err

@@ -16,8 +16,10 @@ const devices = 64
 
 // startHadir starts three nodes with their default settings, but for the number of stream clients
 // that one account may have.
-func startHadir(ctx context.Context, bin, dir string, people int) (*cluster, error) {
-	running, err := harness.New(harness.Options{Bin: bin, Dir: dir, Students: people, Args: []string{"--stream-per-person", "3000"}})
+func startHadir(ctx context.Context, bin, dir string, people int, on disks) (*cluster, error) {
+	running, err := harness.New(harness.Options{
+		Bin: bin, Dir: dir, Students: people, Args: []string{"--stream-per-person", "3000"}, Wrap: on.wrapper,
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -37,6 +39,7 @@ func startHadir(ctx context.Context, bin, dir string, people int) (*cluster, err
 	for _, n := range running.Nodes {
 		c.procs = append(c.procs, n.Proc())
 		c.nodes = append(c.nodes, running.At(n))
+		c.peerAddresses = append(c.peerAddresses, n.Peer, n.Gossip)
 	}
 	senders := make([]api.Client, devices)
 	for i := range senders {
@@ -57,6 +60,14 @@ func startHadir(ctx context.Context, bin, dir string, people int) (*cluster, err
 	c.send = func(clients int) func(context.Context, int) (int, error) {
 		all := slices.Repeat(senders, clients/devices+1)[:clients]
 		return bench.CheckIns(all, running.URLs(), next)
+	}
+	c.write = c.send(len(c.nodes)) // Client i stays with node i.
+	c.term = func(ctx context.Context, node int) (uint64, error) {
+		status, err := c.nodes[node].Cluster(ctx)
+		if err != nil {
+			return 0, err
+		}
+		return status.Term, nil
 	}
 	c.leader = func(ctx context.Context) (int, error) {
 		leader, _, err := running.Leader(ctx, "")

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -17,6 +18,7 @@ import (
 	"go.etcd.io/etcd/server/v3/etcdmain"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/bench/slow"
 	"github.com/hadir-school/hadir/tests/system/harness"
 )
 
@@ -27,13 +29,16 @@ type config struct {
 	clients  []int
 	duration time.Duration
 	people   int
+	rate     int
+	busy     int
 	hadir    []system
+	systems  []string
 }
 
 // system is what is compared.
 type system struct {
 	name  string
-	start func(ctx context.Context, dir string) (*cluster, error)
+	start func(ctx context.Context, dir string, on disks) (*cluster, error)
 }
 
 // cluster is a running system. Fields that the measurement does not use may be empty.
@@ -44,7 +49,13 @@ type cluster struct {
 	leader func(context.Context) (node int, err error)
 	// send returns a function for bench.Run with a number of clients.
 	send func(clients int) func(ctx context.Context, client int) (status int, err error)
-	stop func()
+	// write sends one write to a node, and may be called concurrently.
+	write func(ctx context.Context, node int) (status int, err error)
+	term  func(ctx context.Context, node int) (uint64, error)
+	stop  func()
+
+	peerAddresses []string // at which the nodes listen for each other
+	disks         disks
 }
 
 // measurement is one of those that this program can do.
@@ -53,16 +64,42 @@ type measurement struct {
 	peer    system
 	columns []string // the first one is compared
 	run     func(ctx context.Context, c config, running *cluster, dir string, add func(row string, values ...float64)) error
+
+	duration    time.Duration // replaces defaultDuration
+	needsDisks  bool
+	needsLink   bool
+	showsMaxima bool // for targets that must hold in every round
 }
 
+const defaultDuration = 5 * time.Second
+
+var etcd = system{"etcd", startEtcd}
+
 var measurements = []measurement{
-	{"checkins", system{"etcd", startEtcd}, []string{
+	{name: "checkins", peer: etcd, run: checkIns, columns: []string{
 		"per second", "p50 ms", "p99 ms", "CPU s per 1000", "MiB", "without files", "flushes each", "kB written each",
-	}, checkIns},
-	{"stream", system{"bare server", startBare}, []string{"p99 ms", "p50 ms", "max ms"}, stream},
-	{"failover", system{"etcd", startEtcd}, []string{"longest gap ms", "failed requests"}, failover},
-	{"freeze", system{"etcd", startEtcd}, []string{"longest gap ms", "failed requests"}, freeze},
-	{"idle", system{"etcd", startEtcd}, []string{"CPU ms per second", "kB per second", "packets per second"}, idle},
+	}},
+	{name: "stream", peer: system{"bare server", startBare}, run: stream, columns: []string{
+		"p99 ms", "p50 ms", "max ms",
+	}},
+	{name: "failover", peer: etcd, run: failover, columns: []string{"longest gap ms", "failed requests"}},
+	{name: "freeze", peer: etcd, run: freeze, columns: []string{"longest gap ms", "failed requests"}},
+	{name: "idle", peer: etcd, run: idle, columns: []string{
+		"CPU ms per second", "kB per second", "packets per second",
+	}},
+	slowFailover(30 * time.Millisecond),
+	slowFailover(100 * time.Millisecond),
+	slowFailover(300 * time.Millisecond),
+	slowLink("slow-link", 0),
+	slowLink("lossy-link", 0.01),
+	{
+		name: "slow-leader", peer: etcd, run: slowLeader, duration: time.Minute, needsDisks: true, showsMaxima: true,
+		columns: slices.Concat(steadyColumns, []string{"failed at fast nodes", "last of those sent at s"}),
+	},
+	{name: "checkins-10ms", peer: etcd, run: slowCheckIns, needsDisks: true, showsMaxima: true, columns: []string{
+		"per second", "p50 ms", "p99 ms", "syncs per write and node", "failed", "duplicates",
+	}},
+	{name: "busy", peer: etcd, run: busy, duration: 150 * time.Second, showsMaxima: true, columns: steadyColumns},
 }
 
 // The names under which this program starts itself as a peer.
@@ -72,6 +109,7 @@ const (
 )
 
 func main() {
+	slow.RunWrapper()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	var err error
@@ -98,9 +136,13 @@ func compare(ctx context.Context) error {
 		if !named {
 			name, bin = "hadir", s
 		}
-		c.hadir = append(c.hadir, system{name, func(ctx context.Context, dir string) (*cluster, error) {
-			return startHadir(ctx, bin, dir, c.people)
+		c.hadir = append(c.hadir, system{name, func(ctx context.Context, dir string, on disks) (*cluster, error) {
+			return startHadir(ctx, bin, dir, c.people, on)
 		}})
+		return nil
+	})
+	flag.Func("systems", "comma-separated systems; ratios refer to the first (default: all)", func(s string) error {
+		c.systems = strings.Split(s, ",")
 		return nil
 	})
 	flag.IntVar(&c.rounds, "rounds", 5, "number of rounds")
@@ -113,34 +155,81 @@ func compare(ctx context.Context) error {
 		}
 		return err
 	})
-	flag.DurationVar(&c.duration, "duration", 5*time.Second, "length of each measurement")
+	flag.DurationVar(&c.duration, "duration", 0, "length of each measurement (default: 5s, or up to 5m for a slow one)")
+	flag.IntVar(&c.rate, "rate", 10, "writes per second of a steady load")
+	flag.IntVar(&c.busy, "busy", 40, "number of CPU-bound processes in the measurement busy")
 	flag.IntVar(&c.people, "people", 60_000, "people of hadir; each has two check-ins that are no duplicates")
 	flag.Parse()
-	if len(c.hadir) == 0 || c.rounds < 1 || flag.NArg() == 0 {
-		return errors.New("usage: peers -hadir PROGRAM [flags] checkins|stream|failover|freeze|idle …")
+	if len(c.hadir) == 0 || c.rounds < 1 || c.rate < 1 || c.busy < 0 || c.duration < 0 || flag.NArg() == 0 {
+		return fmt.Errorf("usage: peers -hadir PROGRAM [flags] %s …", measurementNames())
 	}
+	return c.measureAll(ctx, flag.Args())
+}
+
+func measurementNames() string {
+	var names []string
+	for _, m := range measurements {
+		names = append(names, m.name)
+	}
+	return strings.Join(names, "|")
+}
+
+func (c config) measureAll(ctx context.Context, names []string) error {
+	var selected []measurement
+	for _, name := range names {
+		i := slices.IndexFunc(measurements, func(m measurement) bool { return m.name == name })
+		if i < 0 {
+			return fmt.Errorf("unknown measurement %q: want %s", name, measurementNames())
+		}
+		selected = append(selected, measurements[i])
+	}
+	if slices.ContainsFunc(selected, func(m measurement) bool { return m.needsLink }) {
+		if err := slow.IsolateNetwork(); err != nil {
+			return err
+		}
+	}
+
 	tmp, err := os.MkdirTemp(c.dir, "hadir-peers-")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(tmp)
 	c.dir = tmp
-	for _, name := range flag.Args() {
-		i := slices.IndexFunc(measurements, func(m measurement) bool { return m.name == name })
-		if i < 0 {
-			return fmt.Errorf("%s: want checkins, stream, failover, freeze or idle", name)
-		}
-		if err := c.measure(ctx, measurements[i]); err != nil {
+	for _, m := range selected {
+		if err := c.measure(ctx, m); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
+// systemsOf returns the systems that take part in a measurement.
+func (c config) systemsOf(m measurement) ([]system, error) {
+	all := append([]system{m.peer}, c.hadir...)
+	if c.systems == nil {
+		return all, nil
+	}
+	var selected []system
+	for _, name := range c.systems {
+		i := slices.IndexFunc(all, func(s system) bool { return s.name == name })
+		if i < 0 {
+			return nil, fmt.Errorf("unknown or repeated system %q: want %s or a name from -hadir", name, m.peer.name)
+		}
+		selected = append(selected, all[i])
+		all = slices.Delete(all, i, i+1)
+	}
+	return selected, nil
+}
+
 // measure runs all rounds of a measurement and prints the result.
 func (c config) measure(ctx context.Context, m measurement) error {
-	systems := append([]system{m.peer}, c.hadir...)
-	t := table{measurement: m}
+	systems, err := c.systemsOf(m)
+	if err != nil {
+		return err
+	}
+	c.duration = cmp.Or(c.duration, m.duration, defaultDuration)
+
+	t := table{measurement: m, reference: systems[0].name}
 	for round := range c.rounds {
 		for _, s := range systems {
 			fmt.Fprintf(os.Stderr, "%s, round %d of %d: %s\n", m.name, round+1, c.rounds, s.name)
@@ -153,13 +242,27 @@ func (c config) measure(ctx context.Context, m measurement) error {
 	return t.write(os.Stdout)
 }
 
-func (c config) measureOnce(ctx context.Context, m measurement, s system, t *table) error {
+func (c config) measureOnce(ctx context.Context, m measurement, s system, t *table) (err error) {
+	var on disks
+	if m.needsDisks {
+		on, err = newDisks()
+		if err != nil {
+			return err
+		}
+		defer func() { err = errors.Join(err, on.close()) }()
+	}
+
 	dir := filepath.Join(c.dir, "data")
 	defer os.RemoveAll(dir)
-	running, err := s.start(ctx, dir)
+	running, err := s.start(ctx, dir, on)
 	if err != nil {
 		return err
 	}
 	defer running.stop()
-	return m.run(ctx, c, running, dir, func(row string, values ...float64) { t.add(row, s.name, values) })
+	running.disks = on
+
+	return m.run(ctx, c, running, dir, func(row string, values ...float64) {
+		fmt.Fprintf(os.Stderr, "  %s: %.5g\n", row, values)
+		t.add(row, s.name, values)
+	})
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
+	"math"
 	"os"
 	"strings"
 	"sync"
@@ -113,6 +113,8 @@ const (
 	afterKill      = 4 * time.Second
 	attemptTimeout = time.Second
 	attemptPause   = 20 * time.Millisecond
+	// failoverTimeout ends the retries, which can keep a starved cluster overloaded indefinitely.
+	failoverTimeout = 30 * time.Second
 )
 
 // failover kills the leader's process. The kernel closes its connections, so the followers notice at once.
@@ -127,7 +129,7 @@ func freeze(ctx context.Context, _ config, running *cluster, _ string, add func(
 
 // longestGap sends a signal to the leader under load and measures the longest time between two decisions.
 func longestGap(ctx context.Context, running *cluster, signal syscall.Signal, add func(string, ...float64)) error {
-	leader, err := running.leader(ctx)
+	leader, err := running.awaitLeader(ctx)
 	if err != nil {
 		return err
 	}
@@ -139,12 +141,14 @@ func longestGap(ctx context.Context, running *cluster, signal syscall.Signal, ad
 	signalled := make(chan error, 1)
 	time.AfterFunc(beforeKill, func() { signalled <- running.procs[leader].Signal(signal) })
 	n := int((beforeKill + afterKill).Seconds() * failoverRate)
+	retrying, stop := context.WithTimeout(ctx, failoverTimeout)
+	defer stop()
 	_, err = harness.OpenLoop(failoverRate, n, func(i int) error {
-		for ; ctx.Err() == nil; i++ { // the next client uses the next node
+		for ; retrying.Err() == nil; i++ { // the next client uses the next node
 			attempt, cancel := context.WithTimeout(ctx, attemptTimeout)
 			status, err := send(attempt, i%failoverRate)
 			cancel()
-			if err == nil && (status == http.StatusCreated || status == http.StatusConflict) {
+			if err == nil && isDecision(status) {
 				mu.Lock()
 				defer mu.Unlock()
 				now := time.Now()
@@ -157,8 +161,12 @@ func longestGap(ctx context.Context, running *cluster, signal syscall.Signal, ad
 			failed.Add(1)
 			_ = clock.Sleep(ctx, clock.System{}, attemptPause, nil) // the loop checks ctx
 		}
-		return ctx.Err()
+		return retrying.Err()
 	})
-	add(fmt.Sprint(failoverRate), float64(longest.Milliseconds()), float64(failed.Load()))
-	return errors.Join(err, <-signalled, ctx.Err())
+	gap := float64(longest.Milliseconds())
+	if err != nil { // At least one check-in was never decided.
+		gap = math.Inf(1)
+	}
+	add(fmt.Sprint(failoverRate), gap, float64(failed.Load()))
+	return errors.Join(<-signalled, ctx.Err())
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"io"
+	"math"
 	"slices"
 	"strings"
 
@@ -12,7 +13,8 @@ import (
 // table collects the figures of all rounds.
 type table struct {
 	measurement
-	lines []line
+	reference string // the system that the ratios refer to
+	lines     []line
 }
 
 // line has the figures of one system, with one value for each round.
@@ -41,18 +43,18 @@ func (t *table) add(row, system string, values []float64) {
 	}
 }
 
-// write prints medians as a Markdown table. The first column is compared with that of the peer.
+// write prints medians as a Markdown table. The first column is compared with that of the reference.
 func (t *table) write(out io.Writer) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n| %s | system | %s | ratio to %s (lowest, highest) | %s |\n|--:|---|%s\n", t.name,
-		t.columns[0], t.peer.name, strings.Join(t.columns[1:], " | "), strings.Repeat("--:|", len(t.columns)+1))
+		t.columns[0], t.reference, strings.Join(t.columns[1:], " | "), strings.Repeat("--:|", len(t.columns)+1))
 	for _, first := range t.lines {
-		if first.system != t.peer.name {
+		if first.system != t.reference {
 			continue
 		}
 		for _, l := range t.lines {
 			if l.row == first.row {
-				l.write(&b, first)
+				t.writeLine(&b, l, first)
 			}
 		}
 	}
@@ -60,23 +62,36 @@ func (t *table) write(out io.Writer) error {
 	return err
 }
 
-func (l *line) write(b *strings.Builder, peer line) {
+func (t *table) writeLine(b *strings.Builder, l, reference line) {
 	var ratios []float64
 	for i, v := range l.columns[0] {
-		ratios = append(ratios, v/peer.columns[0][i])
+		ratios = append(ratios, v/reference.columns[0][i])
 	}
-	fmt.Fprintf(b, "| %s | %s | %s | %.2f (%.2f, %.2f) |", l.row, l.system, short(harness.Median(l.columns[0])),
+	fmt.Fprintf(b, "| %s | %s | %s | %.2f (%.2f, %.2f) |", l.row, l.system, t.cell(l.columns[0]),
 		harness.Median(ratios), slices.Min(ratios), slices.Max(ratios))
 	for _, c := range l.columns[1:] {
-		fmt.Fprintf(b, " %s |", short(harness.Median(c)))
+		fmt.Fprintf(b, " %s |", t.cell(c))
 	}
 	b.WriteString("\n")
+}
+
+// cell returns the median of the rounds. It adds a different maximum if the measurement shows maxima.
+func (t *table) cell(rounds []float64) string {
+	median, maximum := short(harness.Median(rounds)), short(slices.Max(rounds))
+	if !t.showsMaxima || median == maximum {
+		return median
+	}
+	return fmt.Sprintf("%s (max %s)", median, maximum)
 }
 
 // short rounds to three digits.
 func short(v float64) string {
 	switch {
-	case v >= 100:
+	case math.IsNaN(v):
+		return "unknown"
+	case math.IsInf(v, 1):
+		return "no decision"
+	case v >= 100 || v == math.Trunc(v):
 		return fmt.Sprintf("%.0f", v)
 	case v >= 10:
 		return fmt.Sprintf("%.1f", v)
