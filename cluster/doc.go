@@ -22,7 +22,8 @@
 //
 // A decision is final once a majority has stored the entry in its log, so Propose returns as soon as the state machine
 // has applied the entry. Each node flushes check-ins to state.db within about 50 ms (replica.go), and a read that needs
-// them waits for the flush. After a crash, Raft applies the unflushed entries again.
+// them waits for the flush. After a crash, Raft applies the unflushed entries again. The leader syncs its log while
+// the followers sync theirs (package raftlog), so a check-in waits for only one sync.
 //
 // # Reads
 //

@@ -116,6 +116,8 @@ func (l *leaderLoop) applyEarlierTerms(ctx context.Context, term uint64) bool {
 		l.noteApply(err)
 		l.checkTransfer()
 		if err == nil && l.raft.CurrentTerm() == term {
+			// As a follower, this node may have deferred a commit. On failure, the machine halts or suspends itself.
+			_ = l.machine.Sync()
 			l.readyTerm.Store(term)
 			return true
 		}

@@ -63,6 +63,20 @@ func (m *membership) member() bool {
 
 func (m *membership) isLeader() bool { return m.member() && m.raft.State() == raft.Leader }
 
+// leadsOthers reports whether this node is the leader, and needs another voter to commit an entry.
+func (m *membership) leadsOthers() bool {
+	if !m.isLeader() {
+		return false
+	}
+	c, err := m.configuration()
+	return err == nil && c.voters() > 1
+}
+
+// hasBacklog reports whether this node is a follower whose state machine has been handed entries after index.
+func (m *membership) hasBacklog(index uint64) bool {
+	return m.member() && m.raft.State() == raft.Follower && m.raft.AppliedIndex() > index
+}
+
 // IsLeader reports whether this node is the leader and has applied all entries from earlier terms. The result may
 // already be outdated when it is returned, so external side effects must use term as a fencing token. term is
 // meaningful only if ok is true. [Node.Changed] signals when to check again.

@@ -14,9 +14,9 @@
 // The outcomes are final even before the transaction is committed, because a majority of nodes has the entries on disk.
 // After a crash, the node applies the log to its older state again, and reaches the same outcomes.
 //
-// The transaction is committed and synced immediately, unless it contains only check-ins and machine uploads. In that
-// case, it may stay open until [Machine.Sync] is called. Readers see the changes only after the commit. Subscribers are
-// also called only then, because their actions cannot be undone.
+// The transaction is committed and synced immediately, unless it contains only check-ins and machine uploads, or a
+// follower has further entries to apply. In those cases, it may stay open until [Machine.Sync] is called. Readers see
+// the changes only after the commit. Subscribers are also called only then, because their actions cannot be undone.
 //
 // # Deciding a command
 //

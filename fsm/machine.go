@@ -22,6 +22,9 @@ type Options struct {
 	// Later, if set, lets check-ins share a database commit. It is called when the entries up to index are applied but
 	// uncommitted. The owner must call Sync soon, but not from within Later. If Later is nil, Apply always commits.
 	Later func(index uint64)
+	// Backlog, if set, reports whether further entries wait behind index, and no client waits for the outcomes. Commands
+	// of every kind then share a commit, so that a follower with a slow disk catches up. It needs Later.
+	Backlog func(index uint64) bool
 	// Repairable makes the machine suspend itself instead of halting when it finds the state corrupt. The owner must
 	// then call Raft.Repair.
 	Repairable bool
@@ -49,10 +52,11 @@ type Machine struct {
 	state *store.State
 	opts  Options
 
-	// writing guards open, and keeps commits in order. It is a channel because its holder may wait for a disk: virtual
-	// time (testing/synctest) stands still while a goroutine waits for a mutex.
+	// writing guards open and urgent, and keeps commits in order. It is a channel because its holder may wait for a disk:
+	// virtual time (testing/synctest) stands still while a goroutine waits for a mutex.
 	writing chan struct{}
 	open    *store.Tx     // contains the applied but uncommitted entries; nil if there are none
+	urgent  bool          // open contains more than check-ins
 	writes  atomic.Uint64 // see Writes
 
 	applying  chan struct{} // held during raft's calls, and by the last step of a repair
@@ -170,7 +174,8 @@ func (m *Machine) unlock() {
 	<-m.writing
 }
 
-// write runs change in the open transaction, and commits it unless mayDefer allows leaving that to Sync.
+// write runs change in the open transaction, and commits it. It leaves the commit to Sync if every change in the
+// transaction was made with mayDefer, or if there is a backlog.
 //
 // Any failure halts or suspends the machine, and discards the whole transaction. The deferred entries in it are not
 // lost: the log still contains them.
@@ -189,8 +194,10 @@ func (m *Machine) write(mayDefer bool, change func(*store.Tx) error) error {
 		return m.fail(m.explain(err))
 	}
 
-	if mayDefer && m.opts.Later != nil {
-		m.opts.Later(m.open.Meta().Applied)
+	m.urgent = m.urgent || !mayDefer
+	index := m.open.Meta().Applied
+	if m.opts.Later != nil && (!m.urgent || m.opts.Backlog != nil && m.opts.Backlog(index)) {
+		m.opts.Later(index)
 		return nil
 	}
 	return m.commit()
@@ -201,6 +208,7 @@ func (m *Machine) begin() error {
 	if m.open != nil {
 		return nil
 	}
+	m.urgent = false
 	return store.Guard(func() (err error) {
 		m.open, err = m.state.Write()
 		return err

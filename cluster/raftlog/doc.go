@@ -8,6 +8,8 @@
 //
 //   - After its first failure, a [LogStore] fails every read and write.
 //   - The term and the candidate of a vote are written atomically.
+//   - A leader may send entries while it is still writing them, but they are durable before they are committed, and
+//     before it stores a new term (overlap.go).
 //   - If raft.db or raft.wal is missing, truncated or outdated, [OpenLogStore] returns [ErrLogIncomplete]. To detect
 //     this, raft.db stores the list of segments and an index that the log is known to have reached. That index is
 //     updated for each new segment, at startup and at shutdown, but not on every write.

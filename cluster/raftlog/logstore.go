@@ -8,6 +8,7 @@ import (
 	"io"
 	"log/slog"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -67,6 +68,9 @@ type LogStoreOptions struct {
 	BeforeWrite func() error
 	// BeforeSet is a hook that is called before a term or a vote is written. It may block. Optional.
 	BeforeSet func()
+	// Overlap reports whether this node is the leader of several voters. StoreLogs then returns before the entries are
+	// durable, and the caller must use AwaitStored; see overlap.go. Optional: never.
+	Overlap func() bool
 	// Bolt stores the entries in raft.db, which takes two syncs per write. By default they are stored in segment files,
 	// which take one.
 	Bolt bool
@@ -107,7 +111,8 @@ func (o *LogStoreOptions) check() error {
 // raft.CommitTrackingLogStore.
 type LogStore struct {
 	*disk
-	logs *raft.LogCache
+	logs       *raft.LogCache
+	background atomic.Pointer[backgroundWrite] // nil if none is in progress
 
 	mu      sync.Mutex
 	voted   *vote   // on disk; nil: never voted
@@ -180,23 +185,40 @@ func (s *LogStore) GetLog(index uint64, log *raft.Log) error {
 	if err := s.err(); err != nil {
 		return err // the cache would still have the entry
 	}
+	if entry := s.unstored(index); entry != nil {
+		*log = *entry
+		return nil
+	}
 	return s.logs.GetLog(index, log)
 }
 
 // StoreLog implements raft.LogStore.
 func (s *LogStore) StoreLog(log *raft.Log) error { return s.StoreLogs([]*raft.Log{log}) }
 
-// StoreLogs stores the entries in one transaction. They are durable when it returns nil.
+// StoreLogs stores the entries in one transaction. They are durable when it returns nil, except with
+// [LogStoreOptions.Overlap]. Only one goroutine at a time may call it.
+func (s *LogStore) StoreLogs(logs []*raft.Log) error {
+	if err := s.flush(); err != nil {
+		return err
+	}
+	if !s.mayOverlap(logs) {
+		return s.store(logs)
+	}
+	s.storeInBackground(logs)
+	return nil
+}
+
+// store writes and syncs the entries.
 //
 // If the entries leave a gap, as they do after Raft has installed a snapshot, the older entries are deleted first. For
 // example, storing entry 101 in a log that ends at 40 deletes everything up to 40. Those entries may never have been
 // committed, and this node would replicate them if it became the leader.
-func (s *LogStore) StoreLogs(logs []*raft.Log) error {
+func (s *LogStore) store(logs []*raft.Log) error {
 	if len(logs) > 0 && logs[0].Index > 1 {
 		prev := logs[0].Index - 1
 		err := s.GetLog(prev, new(raft.Log)) // usually from the cache
 		if err != nil && IsNotFound(err) {
-			err = s.DeleteRange(0, prev)
+			err = s.logs.DeleteRange(0, prev)
 		}
 		if err != nil {
 			return err
@@ -210,7 +232,12 @@ func (s *LogStore) StoreLogs(logs []*raft.Log) error {
 
 // DeleteRange deletes the entries from lo to hi, both included, in several transactions if there
 // are many. A crash in between leaves no gap, see disk.DeleteRange.
-func (s *LogStore) DeleteRange(lo, hi uint64) error { return s.logs.DeleteRange(lo, hi) }
+func (s *LogStore) DeleteRange(lo, hi uint64) error {
+	if err := s.flush(); err != nil {
+		return err
+	}
+	return s.logs.DeleteRange(lo, hi)
+}
 
 // Purge deletes all entries below the index before, and erases their data from the segment files. A snapshot must cover
 // these entries. Other calls block while Purge rewrites up to two segments. With [LogStoreOptions.Bolt], the data
@@ -226,6 +253,9 @@ func (s *LogStore) Purge(before uint64) error {
 // Set implements raft.StableStore. The candidate of a vote is stored together with its term, in one
 // transaction.
 func (s *LogStore) Set(key, val []byte) error {
+	if err := s.flush(); err != nil {
+		return err
+	}
 	if string(key) == keyVoteCand {
 		return s.storeVote(val)
 	}
@@ -328,11 +358,12 @@ func (s *LogStore) storeVote(candidate []byte) error {
 // returns the error that matches ErrHalted without closing the backend, because the stuck call may
 // hold its locks. Close raft first.
 func (s *LogStore) Close() error {
+	failure := s.flush()
 	if s.closed.Swap(true) {
 		return nil
 	}
-	if err := s.err(); errors.Is(err, ErrStalled) {
-		return err
+	if errors.Is(failure, ErrStalled) {
+		return failure
 	}
 	var err error
 	if f, ok := s.backend.(finisher); ok && s.cause.Load() == nil {

@@ -408,7 +408,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "gap-kept", breaks: "a log accepts nothing after a snapshot was installed",
-		edits: []edit{{"cluster/raftlog/logstore.go", "err = s.DeleteRange(0, prev)", "err = nil"}},
+		edits: []edit{{"cluster/raftlog/logstore.go", "err = s.logs.DeleteRange(0, prev)", "err = nil"}},
 		pkgs:  raftlogTests, run: "TestCrashKeepsTheLog",
 	},
 
@@ -629,6 +629,31 @@ var mutants = append([]mutant{
 		name: "leftovers-committed", breaks: "a follower applies entries of a former leader after a snapshot",
 		edits: []edit{{"cluster/transport/covered.go", "CommitIndex = min(", "CommitIndex = max("}},
 		pkgs:  logTests, run: "TestSnapshotReplacesAConflictingLog",
+	},
+	{
+		name: "committed-before-stored", breaks: "an entry is committed while only one follower has it on disk",
+		edits: []edit{{"cluster/transport/raft.go", "r.logs.AwaitStored(t.closed, index)", "error(nil)"}},
+		pkgs:  []string{"./tests/simulation"}, run: "TestCheckInWaitsForExactlyOneSync",
+	},
+	{
+		name: "single-voter-overlaps", breaks: "a single server acknowledges a check-in that is not on its disk",
+		edits: []edit{{"cluster/membership.go", "c.voters() > 1", "c.voters() > 0"}},
+		pkgs:  []string{"./tests/simulation"}, run: "TestCheckInWaitsForExactlyOneSync",
+	},
+	{
+		name: "timeouts-fixed", breaks: "a leader loses its role on a slow link",
+		edits: []edit{{"cluster/timeouts.go", "c := n.measure()", "c := conditions{}"}},
+		pkgs:  []string{"./tests/simulation"}, run: "TestLeaderStaysOnSlowLinksWithLoss",
+	},
+	{
+		name: "deadline-fixed", breaks: "a snapshot never arrives over a thin link",
+		edits: []edit{{"cluster/transport/deadline.go", "if c.deadline.IsZero() {", "if true {"}},
+		pkgs:  []string{"./tests/simulation"}, run: "TestSnapshotArrivesOverAThinLink",
+	},
+	{
+		name: "backlog-committed-singly", breaks: "a follower with a slow disk falls further and further behind",
+		edits: []edit{{"cluster/node.go", "Backlog: n.hasBacklog", "Backlog: nil"}},
+		pkgs:  []string{"./tests/simulation"}, run: "TestFollowerWithASlowDiskKeepsUp",
 	},
 	{
 		name: "stalled-leader-stays", breaks: "a leader whose state.db hangs stops the cluster",
