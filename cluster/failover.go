@@ -67,18 +67,19 @@ func (n *Node) refuses(ctx context.Context, to transport.Target) bool {
 }
 
 // elect starts an election if this node is the best successor of a leader whose process has exited. A follower may
-// still be storing that leader's last entries, so the comparison is repeated until an election begins.
+// still be storing that leader's last entries, so the comparison is repeated for up to one election timeout.
 func (n *Node) elect(ctx context.Context, ended string) {
-	ctx, cancel := context.WithTimeout(ctx, n.raft.ReloadableConfig().HeartbeatTimeout)
+	ctx, cancel := context.WithTimeout(ctx, n.raft.ReloadableConfig().ElectionTimeout)
 	defer cancel()
 	follows := func() bool {
 		role, _, leader := n.role()
 		return role == Follower && leader == ended && n.placeAfter(ended) >= 0
 	}
 	for follows() {
-		if n.isSuccessor(ctx, ended) && follows() {
+		writes := n.logs.Writes() // A comparison counts only if this node's log was at rest throughout.
+		isBest := writes%2 == 0 && n.isSuccessor(ctx, ended) && n.logs.Writes() == writes
+		if isBest && follows() && n.transport.Elect() {
 			n.log.Info("process of the leader has ended: starting an election", "leader", transport.NodeName(ended))
-			n.transport.Elect()
 			return
 		}
 		if n.pause(ctx, retryPause, nil) != nil {
@@ -108,6 +109,9 @@ func (n *Node) isSuccessor(ctx context.Context, ended string) bool {
 // because the other node would refuse its vote. Between equal logs, a healthy node wins, and then the node that is
 // later in the configuration. Raft asks the earlier nodes before it stores its own vote, so the writes overlap.
 func (p probe) yieldsTo(other probe, isLater bool) bool {
+	if other.role == Stopping {
+		return false
+	}
 	if other.role == Candidate || other.term > p.term {
 		return true
 	}

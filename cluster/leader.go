@@ -23,6 +23,7 @@ type leaderLoop struct {
 	genesis   []Dated       // not applied yet
 	founded   atomic.Bool   // see isFounded
 
+	slowRounds    int       // consecutive rounds in which a voter was much faster
 	slowDiskRetry time.Time // the earliest time of the next attempt to leave a slow disk
 }
 
@@ -71,6 +72,7 @@ func (l *leaderLoop) lead(ctx context.Context) {
 	term := l.raft.CurrentTerm()
 	l.refusedSince.Store(0) // of an earlier term
 	l.genesis = nil
+	l.slowRounds = 0
 	l.founded.Store(false)
 	// The clocks come first, because every entry moves the replicated one.
 	if !l.askClocks(ctx) {
@@ -139,7 +141,7 @@ func (l *leaderLoop) checkTransfer() {
 	// Nothing may have been proposed since the entry that was refused.
 	l.noteApply(l.wait(l.raft.Barrier(barrierTimeout)))
 	since := l.refusedSince.Load()
-	limit := 2 * l.raft.ReloadableConfig().ElectionTimeout
+	limit := 2 * l.cfg.baseTimeout()
 	if since != 0 && l.isLeader() && l.clock.Now().Sub(time.Unix(0, since)) > limit {
 		l.cfg.Halt(errors.New("raft refuses every entry after an interrupted leadership transfer (hashicorp/raft#696): restart this node"))
 	}

@@ -314,7 +314,9 @@ func applyError(err error) error {
 
 // noteApply records since when Raft refuses every entry because of a leadership transfer that should have ended.
 func (m *membership) noteApply(err error) {
-	if !errors.Is(err, raft.ErrLeadershipTransferInProgress) || m.transfers.Load() > 0 {
+	// After a transfer has timed out, Raft still waits for its request to the target.
+	isRunning := m.transfers.Load() > 0 || m.transport.Transferring()
+	if !errors.Is(err, raft.ErrLeadershipTransferInProgress) || isRunning {
 		m.refusedSince.Store(0)
 		return
 	}

@@ -19,6 +19,8 @@ const (
 
 	// muchFaster is the factor by which a voter must be faster than a slow leader to take over.
 	muchFaster = 4
+	// minSlowRounds is for how many rounds of the leader loop that must hold. It outlasts a hiccup and an outdated probe.
+	minSlowRounds = 3
 	// A node waits this long after it has left its leadership because of its disk, and after an attempt that failed.
 	// Disks that are slow in turns would otherwise cause an election every few seconds.
 	pauseAfterLeaving = time.Minute
@@ -30,7 +32,12 @@ const (
 func (l *leaderLoop) leaveSlowDisk(ctx context.Context) {
 	own := l.logs.Latency()
 	to, ok := l.transferTarget(func(p peerProbe) bool { return p.canLead() && p.outpaces(own) })
-	if !ok || l.clock.Now().Before(l.slowDiskRetry) {
+	if !ok {
+		l.slowRounds = 0
+		return
+	}
+	l.slowRounds++
+	if l.slowRounds < minSlowRounds || l.clock.Now().Before(l.slowDiskRetry) {
 		return
 	}
 

@@ -31,7 +31,7 @@ const (
 	// watchEvery is the interval of the samples. A late sample still counts as one interval, so the time in which the
 	// process was frozen does not count as a stall.
 	watchEvery = 250 * time.Millisecond
-	// abstainElections is for how many election timeouts without a leader an unfit node stays out of elections. Then it
+	// abstainElections is for how many base timeouts without a leader an unfit node stays out of elections. Then it
 	// is a candidate again, because it may be the only node with the newest entries.
 	abstainElections = 10
 )

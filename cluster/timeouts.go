@@ -13,7 +13,7 @@ import (
 const (
 	// baseTimeout is the shortest heartbeat timeout, election timeout and lease. Config.RaftMultiplier scales it.
 	baseTimeout = 500 * time.Millisecond
-	// maxDoublings limits the backoff of the election timeout, and maxSlack limits the effect of a measurement.
+	// maxDoublings limits the backoff of the election timeout, and maxSlack limits timeouts.slack.
 	maxDoublings = 4
 	maxSlack     = baseTimeout << maxDoublings
 

@@ -22,8 +22,8 @@ type Options struct {
 	// Later, if set, lets check-ins share a database commit. It is called when the entries up to index are applied but
 	// uncommitted. The owner must call Sync soon, but not from within Later. If Later is nil, Apply always commits.
 	Later func(index uint64)
-	// Backlog, if set, reports whether further entries wait behind index, and no client waits for the outcomes. Commands
-	// of every kind then share a commit, so that a follower with a slow disk catches up. It needs Later.
+	// Backlog, if set, reports whether this node is a follower with further entries to apply after index. Commands of
+	// every kind then share a commit, so that a node with a slow disk catches up. It needs Later.
 	Backlog func(index uint64) bool
 	// Repairable makes the machine suspend itself instead of halting when it finds the state corrupt. The owner must
 	// then call Raft.Repair.
@@ -124,7 +124,7 @@ func decodeEntries(entries []Entry) ([]attendance.Entry, error) {
 }
 
 // onlyCheckIns reports whether entries contain only check-ins and uploads, whose commit may be deferred. Other commands
-// are committed immediately, so that a revoked permission ends at once and users see their own changes.
+// are committed as soon as there is no backlog, so that a revoked permission ends and users see their own changes.
 func onlyCheckIns(entries []attendance.Entry) bool {
 	for _, e := range entries {
 		for _, c := range e.Commands {

@@ -57,8 +57,7 @@ func (r *Raft) ApplyBatch(logs []*raft.Log) []any {
 		r.lastReceived.Store(logs[len(logs)-1].Index)
 	}
 	for start := 0; start < len(logs); {
-		// raft delivers only commands and configurations. Configurations are rare and have a
-		// transaction of their own.
+		// raft delivers only commands and configurations. Configurations are rare, and are applied one at a time.
 		if l := logs[start]; l.Type != raft.LogCommand {
 			if err := r.Configure(l.Index, l.Term, l.Data); err != nil {
 				out[start] = err

@@ -99,7 +99,7 @@ func (d *disk) set(op string, key, val []byte) error {
 	})
 }
 
-// Latency returns how long recent writes to the log have taken. A term or a vote counts as two writes.
+// Latency returns how long recent writes to the log have taken. A term or a vote counts with half its duration.
 func (d *disk) Latency() latency.Estimate { return d.latency.Estimate(d.opts.Clock.Now()) }
 
 const (

@@ -14,11 +14,11 @@ import (
 //   - The transport calls AwaitStored before it reports a follower's acknowledgement. Every majority of two or more
 //     voters includes a follower, so an entry is committed only after the leader has stored it.
 //   - A configuration is never written in the background, because it may make the leader the only voter.
-//   - Every other write waits for the background write. A node stores a new term before it votes or accepts another
+//   - Later writes wait for the background write. A node stores a new term before it votes or accepts another
 //     leader's entries, so by then its whole log is durable.
 //
-// A leader that crashes may lose an entry that a follower has stored. That entry was not committed, and the node never
-// leads the same term again, so no other entry can get its index and term.
+// A leader that crashes may lose an entry that a follower has stored. The next leader commits or discards it, like any
+// uncommitted entry. The crashed node never leads the same term again, so no other entry can get that index and term.
 
 // backgroundWrite is a write of consecutive entries for which StoreLogs has already returned.
 type backgroundWrite struct {

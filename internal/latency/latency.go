@@ -13,12 +13,14 @@ const (
 	// maxAge is how long a sample counts towards the median. Without this limit, a disk that was slow during the last
 	// writes of a day would count as slow all night.
 	maxAge = 10 * time.Minute
+	// maxLatestAge is how long a single sample, which may be an outlier, counts by itself.
+	maxLatestAge = 30 * time.Second
 )
 
 // Estimate summarizes recent operations. A zero duration means that it is unknown.
 type Estimate struct {
 	Typical time.Duration // the median, which ignores outliers
-	Latest  time.Duration // the duration of the last operation, however long ago that was
+	Latest  time.Duration // the duration of the last operation, if it was recent
 }
 
 // Upper returns the longer of the two durations. It rises with the first slow operation, so it suits timeouts.
@@ -60,5 +62,10 @@ func (w *Window) Estimate(now time.Time) Estimate {
 		}
 	}
 	slices.Sort(sorted[:])
-	return Estimate{Typical: sorted[samples/2], Latest: w.recent[0].took}
+
+	e := Estimate{Typical: sorted[samples/2]}
+	if last := w.recent[0]; now.Sub(last.end) <= maxLatestAge {
+		e.Latest = last.took
+	}
+	return e
 }

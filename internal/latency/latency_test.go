@@ -16,8 +16,9 @@ func TestEstimate(t *testing.T) {
 		"too few samples": {took: []time.Duration{slow, slow, slow}, want: Estimate{0, slow}},
 		"three outliers":  {took: []time.Duration{fast, fast, fast, fast, slow, slow, slow}, want: Estimate{fast, slow}},
 		"slowed down":     {took: []time.Duration{fast, fast, slow, slow, slow, slow, fast}, want: Estimate{slow, fast}},
-		"recovered":       {took: []time.Duration{slow, slow, slow, slow, fast, fast, fast, fast}, want: Estimate{fast, fast}},
-		"overnight":       {took: []time.Duration{slow, slow, slow, slow}, idle: 8 * time.Hour, want: Estimate{0, slow}},
+		"recovered":       {took: []time.Duration{slow, slow, slow, fast, fast, fast, fast}, want: Estimate{fast, fast}},
+		"overnight":       {took: []time.Duration{slow, slow, slow, slow}, idle: 8 * time.Hour},
+		"old outlier":     {took: []time.Duration{fast, fast, fast, slow}, idle: time.Minute, want: Estimate{fast, 0}},
 		"coarse clock":    {took: []time.Duration{0, 0, 0, 0}, want: Estimate{time.Microsecond, time.Microsecond}},
 	} {
 		var w Window

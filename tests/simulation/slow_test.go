@@ -150,6 +150,29 @@ func TestLeadershipLeavesASlowDisk(t *testing.T) {
 	})
 }
 
+// The failed transfer outlasts the time after which a leader would halt because of hashicorp/raft#696.
+func TestLeaderSurvivesATransferToASilentVoter(t *testing.T) {
+	runStory(t, "the target does not respond", 3, func(w *world, machines []*machine) error {
+		hardware{sync: slowest / 3}.installOn(machines...)
+		if err := w.passMidnight(); err != nil {
+			return err
+		}
+		w.idleUntil.Store(new(time.Now().Add(measuredWithin)))
+		sleep(w.ctx, measuredWithin)
+
+		leader := machines[0].running()
+		w.all(machines[0])[0].isolate() // raft chooses the first of the voters with equal logs.
+		if err := w.transfer(machines[:1]); err != nil {
+			return err
+		}
+		sleep(w.ctx, measuredWithin)
+		if leader.life.Err() != nil {
+			return errHalted
+		}
+		return nil
+	})
+}
+
 func TestSnapshotArrivesOverAThinLink(t *testing.T) {
 	runStory(t, "256 kbit per second", 3, func(w *world, machines []*machine) error {
 		follower := machines[1]
