@@ -6,8 +6,10 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"os"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/hadir-school/hadir/internal/clock"
@@ -80,7 +82,7 @@ func (g *Gossip) joinSeed(addrs []string) (joined bool) {
 		}
 		if err := g.Join(addr); err != nil {
 			g.cfg.Logger.Debug("seed not reached", "addr", addr, "error", err)
-			g.reportRefusal(addr)
+			g.reportRefusal(addr, err)
 			continue
 		}
 		joined = true
@@ -88,10 +90,20 @@ func (g *Gossip) joinSeed(addrs []string) (joined bool) {
 	return joined
 }
 
-// reportRefusal logs a warning when a seed that refused a join accepts TCP connections. With
-// another cluster key neither node can decrypt the other's packets, so the seed cannot send the
-// reason. The kernel also accepts connections for a paused seed.
-func (g *Gossip) reportRefusal(addr string) {
+// isUnanswered reports whether a join failed to connect or timed out, as it does during a partition. memberlist keeps
+// only the text of the cause.
+func isUnanswered(joinErr error) bool {
+	text := joinErr.Error()
+	return strings.Contains(text, "dial tcp") || strings.Contains(text, os.ErrDeadlineExceeded.Error())
+}
+
+// reportRefusal logs a warning if a seed has refused a join and is still running. With different cluster keys, neither
+// node can decrypt the other's packets, so the seed cannot send the reason.
+func (g *Gossip) reportRefusal(addr string, joinErr error) {
+	if isUnanswered(joinErr) {
+		return
+	}
+
 	ctx, cancel := context.WithTimeout(g.life, refusalDial)
 	defer cancel()
 	conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr)
@@ -102,8 +114,8 @@ func (g *Gossip) reportRefusal(addr string) {
 		g.cfg.Logger.Debug("cannot close the connection to a seed", "error", err)
 	}
 	if g.limit.Allow("refused by " + addr) {
-		g.cfg.Logger.Warn("seed accepts connections but no gossip, because it hangs or has another cluster key: "+
-			"check the seed, and use the same --cluster-key-file on every node", "addr", addr)
+		g.cfg.Logger.Warn("seed refuses gossip, probably because it has another cluster key: "+
+			"use the same --cluster-key-file on every node", "addr", addr)
 	}
 }
 
