@@ -318,6 +318,23 @@ func TestClockThatIsALittleBehindIsFollowedAtOnce(t *testing.T) {
 	g.wantRightTime(0, 3, "after")
 }
 
+func TestRestoreKeepsTheTimeAlthoughTheLeadersClockIsWrong(t *testing.T) {
+	t.Parallel()
+	backup, _ := newBackup(t)
+	g, all := newFaultyGroup(t, newSessionKeys)
+	g.awaitAllVoters()
+	leader := g.leader()
+	n := g.nodes[leader]
+	g.await("the cluster is founded", n.leader.isFounded)
+	all[leader].Set(faults.State{ClockSeconds: 7 * 3600})
+	g.await("the leader's clock is outvoted", func() bool { return !n.Clock().WasSet() })
+
+	if _, err := g.restore(leader, backup); err != nil {
+		t.Fatal(err)
+	}
+	g.wantRightTime(leader, 6, "after")
+}
+
 func TestRestoreInAnotherYearPutsTheTimeInDoubt(t *testing.T) {
 	t.Parallel()
 	backup, _ := newBackup(t)

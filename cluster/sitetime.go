@@ -57,7 +57,8 @@ func (n *Node) keepTime() {
 	now, servers := n.clock.Now(), n.servers()
 	n.noteSleep(now)
 	voters, quorum := n.respondingVoters(servers, now)
-	e.Quorum = quorum
+	_, others := countVoters(servers, func(s server) bool { return !s.self })
+	e.Voters, e.Quorum = others+1, quorum
 	for _, p := range voters {
 		e.Others = append(e.Others, p.voter(now))
 	}

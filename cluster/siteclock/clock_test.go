@@ -43,11 +43,12 @@ type node struct {
 	t      *testing.T
 	pc     *machine
 	stored attendance.Millis
+	voters int
 }
 
 func start(t *testing.T, shows attendance.Millis, others ...Reading) *node {
 	pc := &machine{origin: time.Now(), shows: shows}
-	n := &node{New(pc, func() bool { return pc.synchronized }), t, pc, evening}
+	n := &node{New(pc, func() bool { return pc.synchronized }), t, pc, evening, 1 + len(others)}
 	n.Judge(Evidence{Stored: evening, History: 1}) // before it knows the others
 	n.judge(others...)
 	return n
@@ -66,7 +67,7 @@ func voters(readings ...Reading) (all []Voter) {
 func (n *node) judge(others ...Reading) { n.judgeVoters(voters(others...)) }
 
 func (n *node) judgeVoters(others []Voter) {
-	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Quorum: true, Keeps: true})
+	n.Judge(Evidence{Stored: n.stored, History: 1, Others: others, Voters: n.voters, Quorum: true, Keeps: true})
 }
 
 // work lets time pass, and stores an entry if the time is known.
@@ -317,7 +318,7 @@ func TestRestoreIsJudgedLikeAStart(t *testing.T) {
 		doubt       Doubt
 	}{{in2010, evening, Behind}, {in2037, evening, Ahead}, {morning, morning, ""}} {
 		pc := &machine{origin: time.Now(), shows: c.shows}
-		n := &node{New(pc, nil), t, pc, 0}
+		n := &node{New(pc, nil), t, pc, 0, 1}
 		n.judge()
 		n.want(c.shows, "")
 		n.Judge(Evidence{Stored: evening, History: 2, Quorum: true})

@@ -22,9 +22,10 @@
 // decides no commands during startup or while the time is unknown. Startup lasts until a quorum has agreed on a time
 // ([View.Agreed]), or until the node has copied an agreed time from a voter.
 //
-// After startup, unconfirmed clocks can cause a step or make the time unknown only if the system clock of a reachable
-// voter has been changed. Losing a voter or a time source therefore does not disturb the time. Every node tracks the
-// voters' system clocks, because any voter may become the next leader.
+// After startup, an unconfirmed time yields to a majority of all voters whose clocks agree. Apart from that,
+// unconfirmed clocks can cause a step or make the time unknown only if the system clock of a reachable voter has been
+// changed. Losing a voter or a time source therefore does not disturb the time. Every node tracks the voters' system
+// clocks, because any voter may become the next leader.
 //
 // # Steps
 //

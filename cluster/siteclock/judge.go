@@ -93,6 +93,7 @@ type Evidence struct {
 	History uint64            // changes when a restore replaces the stored data
 	Gap     attendance.Span   // the interval without events that contains the time Stored - SettleFor
 	Others  []Voter           // the other reachable voters
+	Voters  int               // the number of voters, reachable or not; this node always counts
 	Quorum  bool              // whether the reachable voters, including this node, are a majority
 	Trusted bool              // the operator trusts the clocks: a gap of two years is plausible
 	Keeps   bool              // the command level allows steps to be stored
@@ -127,9 +128,16 @@ func (c *Clock) Judge(e Evidence) {
 	readings := append(slices.Clone(e.Others), c.self())
 	c.change(func(s *state, reading time.Time, now attendance.Millis) {
 		if s.history != e.History {
+			wasKnown := s.Agreed && s.Doubt == ""
 			s.history = e.History
 			s.Agreed = s.Agreed && e.History <= 1 // A restore is judged like a start.
 			s.CurrentRun = CurrentRun{Began: now, Floor: max(now, e.Stored), First: e.Seq + 1}
+
+			// The leader is the only voter during a restore, so a plausible agreed time replaces its own clock.
+			earliest, latest := s.plausibleRange(now, e, readings)
+			if wasKnown && !s.Agreed && earliest <= now && now <= latest {
+				readings[len(e.Others)].Reading = Reading{now, s.Trust}
+			}
 		}
 		needsQuorum := s.Agreed || s.Doubt == Split && greatestTrust(readings) == ByMachine
 		if needsQuorum && !e.Quorum {
@@ -156,13 +164,19 @@ func (c *Clock) Judge(e Evidence) {
 
 // vote returns the next time of the site, or the reason why it is unknown.
 //
-// Unconfirmed clocks overrule an agreed time only if one of them was set. Otherwise their median has changed because a
-// voter, a source or a person's time came or went, which is no evidence against the time. Neither is a clock that has
-// jumped away from that median, as that of a virtual machine does after a pause.
+// An unconfirmed time yields to the agreeing clocks of a majority of all voters, and of at least two. For example, if
+// the time is 14:00 and two of three voters show 07:00, it becomes 07:00.
+//
+// In all other cases, unconfirmed clocks overrule an agreed time only if one of them was set. Otherwise their median
+// has changed because a voter, a time source or an entered time came or went, which is no evidence against the time.
+// Neither is a clock that has jumped away from that median, as a virtual machine's clock does after a pause.
 func (c *Clock) vote(s *state, now attendance.Millis, all []Voter, e Evidence) (Reading, Doubt) {
 	to, doubt := s.median(now, all, e)
 	if !s.Agreed || greatestTrust(all) != ByMachine || doubt == "" && (to.Time-now).Abs() <= Tolerance {
 		return to, doubt
+	}
+	if !s.Checked && doubt == "" && countNear(all, to.Time, Tolerance) > max(e.Voters/2, 1) {
+		return to, ""
 	}
 
 	set := slices.DeleteFunc(slices.Clone(all), func(v Voter) bool {

@@ -37,13 +37,13 @@ func (n *node) follow(t attendance.Millis, others ...Reading) {
 }
 
 func (n *node) followView(v View, others ...Reading) {
-	n.Follow(v, Evidence{Stored: n.stored, History: 1, Others: voters(others...), Quorum: true})
+	n.Follow(v, Evidence{Stored: n.stored, History: 1, Others: voters(others...), Voters: n.voters, Quorum: true})
 }
 
 // successor returns a node that has just started, and has copied the time of n.
 func (n *node) successor(shows attendance.Millis, others ...Reading) *node {
 	pc := &machine{origin: time.Now(), shows: shows}
-	next := &node{New(pc, nil), n.t, pc, n.stored}
+	next := &node{New(pc, nil), n.t, pc, n.stored, n.voters}
 	next.Judge(Evidence{Stored: n.stored, History: 1})
 	next.followView(n.Status().View, others...)
 	return next
@@ -219,6 +219,73 @@ func TestLossOfTheQuorumDoesNotEndASplit(t *testing.T) {
 
 			end(n)
 			n.want(morning, "")
+		})
+	}
+}
+
+func TestUnconfirmedTimeYieldsToAMajorityOfAllVoters(t *testing.T) {
+	const wrong = morning + 7*hour
+	for name, c := range map[string]struct {
+		others    []Reading
+		confirmed bool
+		want      attendance.Millis
+	}{
+		"two of three":       {others: clocks(morning, morning), want: morning},
+		"three of five":      {others: clocks(morning, morning, morning, absent), want: morning},
+		"two of five":        {others: clocks(morning, morning, absent, absent), want: wrong},
+		"two that differ":    {others: clocks(morning, morning+20*minute), want: wrong},
+		"two flat batteries": {others: clocks(in2010, in2010), want: wrong},
+		"a confirmed time":   {others: clocks(morning, morning), confirmed: true, want: wrong},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := start(t, wrong)
+			n.pc.synchronized = c.confirmed
+			n.judge()
+			n.pc.synchronized = false
+
+			// The node meets each clock alone first, so that none counts as set later.
+			n.voters = 1 + len(c.others)
+			for _, v := range voters(c.others...) {
+				n.judgeVoters([]Voter{v})
+			}
+			n.want(wrong, "")
+			n.judge(c.others...)
+			n.want(c.want, "")
+		})
+	}
+}
+
+func TestAgreedTimeContinuesAcrossARestoreIfItIsPlausible(t *testing.T) {
+	for name, c := range map[string]struct {
+		own    attendance.Millis
+		others Reading
+	}{
+		"the leader is ahead":      {morning + 7*hour, Reading{Time: morning}},
+		"the leader is behind":     {morning - 7*hour, Reading{Time: morning}},
+		"the leader is in 2010":    {in2010, Reading{Time: morning}},
+		"the others have a source": {morning + 7*hour, Reading{morning, BySource}},
+		"the others are in 2010":   {morning, Reading{Time: in2010}},
+		"the others are in 2037":   {morning, Reading{Time: in2037}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			pc := &machine{origin: time.Now(), shows: c.own}
+			n := &node{New(pc, nil), t, pc, 0, 3}
+			n.Judge(Evidence{History: 1, Others: voters(c.others, c.others), Voters: 3, Quorum: true})
+			n.want(c.others.Time, "")
+
+			for _, back := range []int{0, 0, 1, 2} {
+				others := voters(c.others, c.others)[:back]
+				n.Judge(Evidence{
+					Stored: evening, History: 2, Others: others, Voters: 1 + back, Quorum: true, Keeps: true,
+				})
+				n.want(morning, "")
+			}
+			confirmed := c.others.Trust == BySource
+			want := attendance.ClockRun{Began: morning, After: evening, IsStart: true, Checked: confirmed}
+			if step, _ := n.NextStep(); step.Next != want {
+				t.Errorf("the restore begins the run %+v, want %+v", step.Next, want)
+			}
+			n.wantNoStep()
 		})
 	}
 }
