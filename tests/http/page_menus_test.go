@@ -121,7 +121,7 @@ func TestMenuDescribesTheBackups(t *testing.T) {
 		pc.wantMenuRow("/admin/settings", "/admin/backups", want)
 	}
 
-	pc.set(func(s *cluster.Status) { s.Leader = "" }, nil)
+	pc.set(func(s *cluster.Status) { s.Leader, s.Fresh.Stale = "", true }, nil)
 	line := pc.menuRows("/admin/settings")["/cluster"]
 	if !strings.HasPrefix(line, "bad: ") || jargon.MatchString(line) {
 		t.Errorf("a single PC that records nothing reads %q", line)

@@ -180,7 +180,7 @@ var pcStates = []struct {
 		row:     "checkins", want: stoppedRow,
 	},
 	{
-		name: "no leader", ofStatus: func(s *cluster.Status) { s.Leader = "" },
+		name: "no leader", ofStatus: func(s *cluster.Status) { s.Leader, s.Fresh.Stale = "", true },
 		verdict: stuckVerdict, row: "checkins", want: stoppedRow,
 	},
 	{

@@ -70,7 +70,8 @@ func TestHeaderLeavesTheStateToTheStage(t *testing.T) {
 	t.Parallel()
 	s := newServerPages(t)
 	s.setStatus(func(s *cluster.Status) {
-		s.Leader, s.Nodes[0].DiskFree = "", 900<<20
+		s.Leader, s.Fresh.Stale = "", true
+		s.Nodes[0].DiskFree = 900 << 20
 		s.Nodes[1].Reachable, s.Nodes[2].Reachable = false, false
 	})
 	s.node.set(func(n *fakeNode) { n.incomplete = incomplete.NoLeader | incomplete.Queued })

@@ -64,7 +64,7 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		about("no_quorum", Stopping, isMissed)
 	case slices.ContainsFunc(s.Nodes, isStuck):
 		about("stalled", Stopping, isStuck)
-	case s.Leader == "" || s.Fresh.Stale:
+	case s.Fresh.Stale: // A normal change of leader ends before the state becomes stale.
 		v.add("no_leader", Stopping)
 		fallthrough
 	default:

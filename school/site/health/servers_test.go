@@ -40,7 +40,7 @@ func TestBlockedServerIsNamedAndNotCalledDown(t *testing.T) {
 		},
 		"this node": {
 			func(s *cluster.Status) {
-				s.Leader = ""
+				s.Leader, s.Fresh.Stale = "", true
 				s.Nodes[0].Blocked, s.Nodes[0].State = true, cluster.Candidate
 				s.Refusals = []cluster.Refusal{
 					{Node: "n2", Cause: cluster.BlockedFrom}, {Node: "n3", Cause: cluster.BlockedFrom},
@@ -49,13 +49,33 @@ func TestBlockedServerIsNamedAndNotCalledDown(t *testing.T) {
 			Verdict{noLeader, {"blocked", Grave, []any{"n1", "n2, n3"}}},
 		},
 	} {
-		s := cluster.Status{Node: "n1", Leader: "n2", Quorum: 2}
-		for _, node := range []string{"n1", "n2", "n3"} {
-			s.Nodes = append(s.Nodes, cluster.NodeStatus{Name: node, Voter: true, Reachable: true})
-		}
+		s := healthyStatus()
 		c.change(&s)
 		if diff := cmp.Diff(c.want, ofStatus(s)); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
+	}
+}
+
+// healthyStatus returns the status of n1, which follows n2 in a cluster of three voters.
+func healthyStatus() cluster.Status {
+	s := cluster.Status{Node: "n1", Leader: "n2", Quorum: 2}
+	for _, node := range []string{"n1", "n2", "n3"} {
+		s.Nodes = append(s.Nodes, cluster.NodeStatus{Name: node, Voter: true, Reachable: true})
+	}
+	return s
+}
+
+func TestMissingLeaderIsReportedOnceTheStateIsStale(t *testing.T) {
+	t.Parallel()
+	s := healthyStatus()
+	s.Leader = ""
+	if v := ofStatus(s); len(v) > 0 {
+		t.Errorf("during a change of leader: %v, want no finding", v)
+	}
+
+	s.Fresh.Stale = true
+	if diff := cmp.Diff(Verdict{{Key: "no_leader", Level: Stopping}}, ofStatus(s)); diff != "" {
+		t.Errorf("with a stale state (-want +got):\n%s", diff)
 	}
 }
