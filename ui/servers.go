@@ -26,6 +26,9 @@ type Server struct {
 	// ClockAhead is how far its clock is ahead of the answering node's; 0 if that does no harm.
 	ClockAhead  time.Duration
 	HeldByClock bool // it gets no vote until its clock is set
+
+	SlowWrite     time.Duration // duration of a write to its disk; 0 unless the disk is slow
+	SlowRoundTrip time.Duration // round trip from the answering node; 0 unless the link is slow
 }
 
 // Role returns the last part of the key of its text serverrole.KEY.

@@ -35,6 +35,10 @@ type Node struct {
 	Started   time.Time
 	Stall     string // why its work stands still, if it does
 	Damaged   bool
+	LogWrite  time.Duration // 0 if unknown
+	SlowDisk  bool
+	RoundTrip time.Duration // from the answering node; 0 if unknown
+	SlowLink  bool
 }
 
 // Damaged returns a node whose data is damaged, or nil.

@@ -70,6 +70,10 @@ type Node struct {
 	Version       string   `json:"version"`
 	Stall         string   `json:"stall"` // why its work stands still
 	Damaged       bool     `json:"damaged"`
+	LogWriteMS    float64  `json:"log_write_ms"` // typical duration of a synced log write; 0 if unknown
+	SlowDisk      bool     `json:"slow_disk"`
+	RoundTripMS   float64  `json:"round_trip_ms"` // typical round trip from the responding node; 0 if unknown
+	SlowLink      bool     `json:"slow_link"`
 }
 
 // Election is an election that the node saw.

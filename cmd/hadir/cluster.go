@@ -179,6 +179,7 @@ func writeStatus(out io.Writer, v api.Cluster) error {
 	for _, refusal := range v.Refusals {
 		fmt.Fprintf(out, "warning: %s %v\n", v.NodeID, refusal)
 	}
+	writeSlowNodes(out, v)
 	fmt.Fprintln(out)
 	t := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(t, "NODE\tSTATE\tVOTER\tREACHABLE\tSEQ\tLAG\tAPPLIED\tLAST CONTACT\tVERSION\tHTTP")
@@ -197,6 +198,20 @@ func writeStatus(out io.Writer, v api.Cluster) error {
 			n.ID, n.State, vote(n), yes(n.Reachable), n.Seq, n.Lag, n.Applied, contact, n.Version, n.HTTP)
 	}
 	return t.Flush()
+}
+
+// writeSlowNodes writes a warning for each slow disk and each slow link.
+func writeSlowNodes(out io.Writer, v api.Cluster) {
+	for _, n := range v.Nodes {
+		if n.SlowDisk {
+			fmt.Fprintf(out, "warning: the disk of %s takes %.0f ms per write: find what else uses it, or use an SSD\n",
+				n.ID, n.LogWriteMS)
+		}
+		if n.SlowLink {
+			fmt.Fprintf(out, "warning: a round trip from %s to %s takes %.0f ms: check the network, and use cables\n",
+				v.NodeID, n.ID, n.RoundTripMS)
+		}
+	}
 }
 
 // explainWarning returns what a warning means and what to do. It returns unknown warnings, of a

@@ -127,3 +127,24 @@ func TestStatusStopsWaitingOnASignal(t *testing.T) {
 		t.Errorf("code %d: %s%s", code, out.String(), errs.String())
 	}
 }
+
+func TestStatusWarnsOfSlowNodesWithoutWaitingForThem(t *testing.T) {
+	v := api.Cluster{NodeID: "n1", LeaderID: "n1", Health: &api.Health{Healthy: true}, Nodes: []api.Node{
+		{ID: "n1", Voter: true, Reachable: true, LogWriteMS: 2},
+		{ID: "n2", Voter: true, Reachable: true, LogWriteMS: 700.2, SlowDisk: true, RoundTripMS: 1},
+		{ID: "n3", Voter: true, Reachable: true, RoundTripMS: 300, SlowLink: true},
+	}}
+	if err := missing(v); err != nil {
+		t.Errorf("--wait would wait: %v", err)
+	}
+
+	var out strings.Builder
+	if err := writeStatus(&out, v); err != nil {
+		t.Fatal(err)
+	}
+	for part, want := range map[string]int{"warning:": 2, "disk of n2 takes 700 ms": 1, "n1 to n3 takes 300 ms": 1} {
+		if got := strings.Count(out.String(), part); got != want {
+			t.Errorf("%q occurs %d times, want %d:\n%s", part, got, want, &out)
+		}
+	}
+}

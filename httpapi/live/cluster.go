@@ -34,6 +34,10 @@ type nodeView struct {
 	DiskFree      uint64   `json:"disk_free_bytes"`
 	Stall         string   `json:"stall,omitempty"`
 	Damaged       bool     `json:"damaged,omitempty"`
+	LogWriteMS    float64  `json:"log_write_ms,omitempty"`
+	SlowDisk      bool     `json:"slow_disk,omitempty"`
+	RoundTripMS   float64  `json:"round_trip_ms,omitempty"`
+	SlowLink      bool     `json:"slow_link,omitempty"`
 }
 
 type electionView struct {
@@ -91,6 +95,9 @@ func contact(d time.Duration) *int64 {
 	return new(d.Milliseconds())
 }
 
+// milliseconds returns d in milliseconds, with three decimals.
+func milliseconds(d time.Duration) float64 { return float64(d.Microseconds()) / 1000 }
+
 // ClusterView returns the present view. It needs neither a leader nor a readable state.
 func (l *Live) ClusterView() ClusterView {
 	now := l.Clock.Now() // The clock is read first, so that a delay never makes a contact seem newer than it is.
@@ -114,6 +121,8 @@ func (l *Live) ClusterView() ClusterView {
 			Lag: n.Lag, Connections: connections[n.Name], Outbox: queued[n.Name], Version: n.Version, Level: n.Level,
 			StartedAt: web.TimeOf(n.StartedAt), Replica: n.Replica, Healthy: n.Healthy, DiskLow: n.DiskLow, DiskFree: n.DiskFree,
 			Stall: string(n.Stall), Damaged: n.Damaged,
+			LogWriteMS: milliseconds(n.LogWrite), SlowDisk: n.SlowDisk,
+			RoundTripMS: milliseconds(n.RoundTrip), SlowLink: n.SlowLink,
 		}
 		if count, isKnown := received[n.Name]; isKnown {
 			node.Received = &count
@@ -132,8 +141,7 @@ func (l *Live) ClusterView() ClusterView {
 	return out
 }
 
-// sendCluster sends the view when it has changed, and once in viewInterval when only ages
-// have.
+// sendCluster sends the view when it has changed, and once in viewInterval if only ages or measured durations have.
 func (l *Live) sendCluster(now time.Time) {
 	if l.hub.DropUnused(stream.Cluster) {
 		l.view = nil
@@ -144,6 +152,7 @@ func (l *Live) sendCluster(now time.Time) {
 	v.Now, v.AsOf = 0, 0
 	for i := range v.Nodes {
 		v.Nodes[i].LastContactMS = nil
+		v.Nodes[i].LogWriteMS, v.Nodes[i].RoundTripMS = 0, 0
 	}
 	withoutAges := l.encode("cluster", v)
 	if full == nil || withoutAges == nil || (string(withoutAges) == string(l.view) && now.Sub(l.viewAt) < viewInterval) {

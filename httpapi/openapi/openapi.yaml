@@ -6466,6 +6466,26 @@ components:
           type: integer
           description: Free disk space in bytes; 0 if it is not monitored.
           examples: [53687091200]
+        log_write_ms:
+          type: number
+          description: >-
+            Typical duration of the node's recent synced log writes, in milliseconds. Absent if it is unknown, such as
+            for a node that is unreachable, is idle, or runs 0.6.0 or earlier.
+          examples: [1.85]
+        slow_disk:
+          type: boolean
+          description: Present and true while the node's log writes are slow. The node keeps working.
+          examples: [true]
+        round_trip_ms:
+          type: number
+          description: >-
+            Typical recent round trip from the responding node, in milliseconds. Absent if it is unknown, and for the
+            responding node itself.
+          examples: [0.42]
+        slow_link:
+          type: boolean
+          description: Present and true while round trips from the responding node are slow. The node keeps working.
+          examples: [true]
     NodeCount:
       type: object
       required: [node_id, in, out]

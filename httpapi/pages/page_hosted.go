@@ -47,6 +47,9 @@ func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) 
 		if v[i].IsOfTheSchool() {
 			text = w.HostedText(ui.English)
 		}
+		if w.Href == slowHelp { // Each school measures another time, but hadir host list merges only equal texts.
+			text = w.Sentences(ui.English).First + "."
+		}
 		text += " " + operatorRemedy(v[i])
 		all = append(all, OperatorFinding{Key: w.Key, Level: v[i].Level, Text: text})
 	}
@@ -63,6 +66,10 @@ func operatorRemedy(f health.Finding) string {
 		return "Run: hadir host clock"
 	case f.Key == "damaged" || f.Key == "unreadable":
 		return "Read journalctl -u hadir@NAME. If the damage stays, run: hadir host restore --school NAME"
+	case f.Key == "disk_slow":
+		return "Find what else uses the disk, or move the data to an SSD."
+	case f.Key == "link_slow":
+		return "Check the network between the hosts."
 	case f.Key == "old_program":
 		return "Install it, then run: hadir host upgrade"
 	}

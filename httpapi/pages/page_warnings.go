@@ -23,6 +23,7 @@ var remedies = map[string]string{
 	"time_upgrade": clockPath, "shift": clockPath,
 	"time_split": clockPath, "clocks_differ": clockPath,
 	"disk_full": diskHelp, "disk_low": diskHelp,
+	"disk_slow": slowHelp, "link_slow": slowHelp, "pc_disk_slow": slowHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
 	"backup_failed": backupsPath, "pc_backup_failed": backupsPath, "no_backup": backupsPath, "no_sheet": sheetPath,
@@ -40,6 +41,7 @@ const (
 	hostedHelp = "/guide/hosted"
 	ageHelp    = "/guide/trouble#the-program-is-old"
 	diskHelp   = "/guide/trouble#the-disk-is-full"
+	slowHelp   = "/guide/trouble#a-server-is-slow"
 	pcHelp     = "/guide/trouble#a-server-does-not-answer"
 )
 

@@ -67,7 +67,8 @@ func (s *Site) readCluster(r *request, d *ui.Cluster) error {
 		d.Nodes = append(d.Nodes, ui.Node{
 			Name: n.Name, URL: nodeURL(r, n), State: string(n.State), Reachable: n.Reachable || n.Name == status.Node,
 			Seq: n.Seq, Lag: n.Lag, Version: n.Version, Started: local(n.StartedAt), Stall: string(n.Stall),
-			Damaged: n.Damaged,
+			Damaged: n.Damaged, LogWrite: n.LogWrite, SlowDisk: n.SlowDisk,
+			RoundTrip: n.RoundTrip, SlowLink: n.SlowLink,
 		})
 	}
 	const elections = 10

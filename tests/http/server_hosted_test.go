@@ -285,6 +285,8 @@ func TestFaultOfTheMachineGoesToTheOperator(t *testing.T) {
 			health.Grave},
 		{func(s *cluster.Status) { s.Nodes[0].DiskFree, s.MinFree = 2, 1 }, "disk_low", "operator", "journalctl",
 			health.Warning},
+		{func(s *cluster.Status) { s.Nodes[0].LogWrite, s.Nodes[0].SlowDisk = time.Second, true }, "disk_slow",
+			"operator", "on server n1. Find what else uses the disk", health.Warning},
 	} {
 		w.node.set(func(n *fakeNode) { n.status = func(s *cluster.Status) { keepOneServer(s); c.fault(s) } })
 		page := w.englishPage("/admin", `data-warning="`+c.seen+`"`, smp1.Operator)

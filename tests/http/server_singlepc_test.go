@@ -144,6 +144,13 @@ var pcStates = []struct {
 		row: "disk", want: "warn: Low disk space 900 MB free",
 	},
 	{
+		name:     "slow disk",
+		ofStatus: func(s *cluster.Status) { s.Nodes[0].LogWrite, s.Nodes[0].SlowDisk = 200*time.Millisecond, true },
+		verdict: "warn: The disk is slow Check-ins are working. " +
+			"A write takes 200 ms. Close other programs on this PC, or install an SSD. See what to do",
+		row: "disk", want: "good: Enough disk space 68 GB free",
+	},
+	{
 		name: "full disk", ofStatus: func(s *cluster.Status) { s.Nodes[0].DiskLow, s.Nodes[0].DiskFree = true, 100e6 },
 		verdict: "bad: The disk is full New check-ins are refused, and earlier ones stay saved. " +
 			"Delete other files from this PC. See how",

@@ -75,6 +75,12 @@ func ofStatus(s cluster.Status) (v Verdict) {
 	about("disk_low", Warning, func(n cluster.NodeStatus) bool {
 		return n.Reachable && !n.DiskLow && n.DiskFree != 0 && n.DiskFree < diskMargin*s.MinFree
 	})
+	if names, longest := slowNodes(s, servers.SlowWrite); names != "" {
+		v.add("disk_slow", Warning, names, longest.Milliseconds())
+	}
+	if names, longest := slowNodes(s, servers.SlowRoundTrip); names != "" {
+		v.add("link_slow", Warning, names, longest.Milliseconds(), s.Node)
+	}
 	if s.Time.Doubt == "" && s.ClocksDiffer() {
 		v.add("clocks_differ", Warning)
 	} else if s.Time.Doubt == "" {
@@ -85,6 +91,18 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		})
 	}
 	return v.sorted()
+}
+
+// slowNodes returns the names of the nodes for which delay is positive, and the longest delay.
+func slowNodes(s cluster.Status, delay func(cluster.NodeStatus) time.Duration) (names string, longest time.Duration) {
+	var slow []string
+	for _, n := range s.Nodes {
+		if d := delay(n); d > 0 {
+			slow = append(slow, n.Name)
+			longest = max(longest, d)
+		}
+	}
+	return strings.Join(slow, ", "), longest
 }
 
 // addBlocked adds the connections that are blocked in one direction, from this node and to it.

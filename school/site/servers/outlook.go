@@ -81,6 +81,22 @@ func ClockDiffers(n cluster.NodeStatus, skew time.Duration) bool {
 	return n.ClockAhead.Abs() > max(skew, time.Second)
 }
 
+// SlowWrite returns the duration of a server's log writes if its disk is slow, or else 0.
+func SlowWrite(n cluster.NodeStatus) time.Duration {
+	if !n.SlowDisk {
+		return 0
+	}
+	return n.LogWrite
+}
+
+// SlowRoundTrip returns the round trip to a server if the link is slow, or else 0.
+func SlowRoundTrip(n cluster.NodeStatus) time.Duration {
+	if !n.SlowLink {
+		return 0
+	}
+	return n.RoundTrip
+}
+
 // Progress is done when the cluster has three voters. Its figure is the number of servers.
 func Progress(s cluster.Status) checklist.Progress {
 	voters := 0
