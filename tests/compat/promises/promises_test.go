@@ -193,7 +193,7 @@ func (g *guard) compareRestored(node *site) {
 		g.add(storage, "restore: the exported outbox is refused: %v: %s", err, out)
 	}
 	awaitUpkeep(node)
-	g.compareReads("restore", node, afterRestore(s.stored.reads))
+	g.compareReads("restore", node, afterRestore(s.stored.backedUp))
 	g.compareOpenMonth("restore", node)
 	g.compareAccess("restore", node, s.device)
 	g.compareScript("restore", node, http.StatusUnauthorized)
@@ -201,6 +201,8 @@ func (g *guard) compareRestored(node *site) {
 	g.compareOutside("restore", node)
 	g.compareStandIn("restore", node, accessOnDuty)
 	g.compareObservations("restore", node)
+	g.compareConfirmedEntries("restore", node)
+	g.compareQueuedForm("restore", node)
 }
 
 // upgrade starts the current program on the data directories of the release.
@@ -228,6 +230,7 @@ func (g *guard) upgrade() {
 	g.compareFamilies("upgrade", s.site)
 	g.compareOutside("upgrade", s.site)
 	g.compareStandIn("upgrade", s.site, accessOnDuty)
+	g.compareConfirmedEntries("upgrade", s.site)
 
 	// A deletion is announced a week before it begins.
 	s.stop()
@@ -237,6 +240,7 @@ func (g *guard) upgrade() {
 	g.compareTables("a week later")
 	g.compareStandIn("a week later", s.site, accessOffDuty)
 	g.compareObservations("a week later", s.site)
+	g.compareQueuedForm("a week later", s.site)
 	g.runCommands()
 	s.stop()
 }

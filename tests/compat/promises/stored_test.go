@@ -19,6 +19,7 @@ import (
 type stored struct {
 	at       time.Time      // the clock of the site moves on afterwards
 	reads    map[string]any // by path
+	backedUp map[string]any // the reads at the time of the backup
 	events   []any
 	settings object
 	pages    []page
@@ -70,6 +71,8 @@ func (s *school) store() {
 	s.stored.backup = filepath.Join(s.t.TempDir(), "backup")
 	_, err := s.command(s.program, "backup", s.stored.backup)
 	s.check(err)
+	s.stored.backedUp = maps.Clone(s.stored.reads)
+	s.confirmAfterBackup()
 	s.stored.tables = s.tables()
 	s.checkClassroomIsStored()
 }

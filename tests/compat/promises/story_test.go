@@ -20,6 +20,7 @@ type cast struct {
 	screens                      map[string]string // cookies by path
 	browsers                     map[string]string // cookies by role
 	room                         classroom
+	kept                         keptEntries
 	families
 }
 
@@ -77,6 +78,8 @@ func (s *school) live() {
 	s.decideReviews()
 	s.changePeople()
 	s.changeGroups()
+	s.backdate()
+	s.saveRollCalls()
 	s.importPeople()
 	s.closeMonth()
 	s.counsel()
@@ -85,6 +88,7 @@ func (s *school) live() {
 	s.tellParents()
 	s.comeFromHome()
 	s.readAsEveryone()
+	s.requestStatus()
 	s.operate()
 	s.readOwnWrites()
 

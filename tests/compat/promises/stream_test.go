@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gorilla/websocket"
+
 	"github.com/hadir-school/hadir/client/api"
 )
 
@@ -77,6 +79,24 @@ func (l *listener) close() {
 	for _, topic := range topics {
 		l.school.views["frame "+topic] = l.frames[topic]
 	}
+}
+
+// requestStatus requests the node's status over the stream, and keeps the frame as a view.
+func (s *school) requestStatus() {
+	if !since(s.release, "0.6.0") {
+		return
+	}
+	conn, err := s.Admin.Dial(within(s.t), websocket.Dialer{}, nil, nil)
+	s.check(err)
+	defer conn.Close()
+	must(s.t, conn.SetReadDeadline(time.Now().Add(patience)))
+	s.check(conn.WriteJSON(object{"t": "status"}))
+
+	var frame any
+	for text(frame, "t") != "status" {
+		s.check(conn.ReadJSON(&frame))
+	}
+	s.view("frame status", frame)
 }
 
 // position is a position in the stream, with the frames that follow it.
