@@ -86,6 +86,9 @@ type Freshness struct {
 
 	// HasNewLeader reports whether this node has just learned of a leader, and may soon confirm its freshness.
 	HasNewLeader bool
+	// Lags reports whether the state is stale by less than ten seconds although the leader responds, as on a follower
+	// with a slow disk. Such a node can still forward commands.
+	Lags bool
 }
 
 // Role is a node's role in the Raft group.

@@ -23,8 +23,9 @@
 //
 // If the node already has a decision for the key, it returns that decision instead of queueing the check-in.
 //
-// For these rules, a node counts as fresh for two seconds after it starts or learns of a new leader. A node that has
-// been removed from its cluster queues no further check-ins, but still drains its outbox.
+// For these rules, a node counts as fresh for two seconds after it starts or learns of a new leader, and while it
+// only lags behind a leader that responds ([cluster.Freshness.Lags]). A node that has been removed from its cluster
+// queues no further check-ins, but still drains its outbox.
 //
 // # Invariants
 //

@@ -72,7 +72,7 @@ func (d *drain) untilRetry() time.Duration {
 }
 
 func (d *drain) mayStart() bool {
-	fresh := d.leaving.Load() || !d.cfg.Node.Freshness().Stale
+	fresh := d.leaving.Load() || reachesLeader(d.cfg.Node.Freshness())
 	fresh = fresh && d.cfg.Time().Doubt == ""
 	return fresh && !d.cfg.Clock.Now().Before(d.pausing) && !errors.Is(d.cfg.Outbox.Usable(), store.ErrOutboxBroken)
 }

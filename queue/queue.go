@@ -226,8 +226,11 @@ func (q *Queue) degraded() bool {
 	if freshness.Age < 0 { // No leader has confirmed this node since its start.
 		return q.cfg.Clock.Now().Sub(q.started) > freshAtStart
 	}
-	return freshness.Stale && !freshness.HasNewLeader
+	return !reachesLeader(freshness) && !freshness.HasNewLeader
 }
+
+// reachesLeader reports whether the leader has recently confirmed that a node is up to date, or only a little behind.
+func reachesLeader(f cluster.Freshness) bool { return !f.Stale || f.Lags }
 
 // recordMode selects what record does once the check-in is stored.
 type recordMode uint8

@@ -221,6 +221,24 @@ func TestStaleNodeProposesToANewLeader(t *testing.T) {
 	})
 }
 
+// laggingNode is never fresh, like a follower with a slow disk under load.
+type laggingNode struct{ *proc }
+
+func (n laggingNode) Freshness() cluster.Freshness {
+	return cluster.Freshness{Age: 3 * time.Second, Stale: true, Lags: !n.proc.Freshness().Stale}
+}
+
+func TestLaggingNodeProposesAndDrains(t *testing.T) {
+	simulate(t, func(t *testing.T, s *testCluster) {
+		n := s.node("n1", func(c *Config) { c.Node = laggingNode{procOf(c)} })
+		defer n.stop()
+		n.setLink(false)
+		n.wantQueued(1, in, "a")
+		n.setLink(true)
+		n.wantDecided(1, in, "b", attendance.DuplicateStatus)
+	})
+}
+
 // While an entry of a user waits, the user's next check-in waits behind it, even on a fresh node.
 func TestCheckInsOfOneUserKeepTheirOrder(t *testing.T) {
 	simulate(t, func(t *testing.T, s *testCluster) {

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 	"time"
@@ -139,13 +140,17 @@ func (s *Site) checkInCard(r *auth.Request) error {
 
 	// After an error the kiosk sends the card again, and gets the same decision.
 	var result cardResultJSON
-	if _, err := r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *access.Scope) (err error) {
+	_, err = r.Read(cluster.Read{MinIndex: answer.Result.Index}, func(tx *access.Scope) (err error) {
 		if result, err = judgeCard(tx, answer.Result.Outcome); err != nil {
 			return err
 		}
 		result.Receipt, err = readCardReceipt(tx, answer.Result.Outcome)
 		return err
-	}); err != nil {
+	})
+	if errors.Is(err, cluster.ErrBehind) { // The card is decided, and a retry on this node would time out again.
+		return r.SendJSON(http.StatusAccepted, cardResultJSON{Look: "stored"})
+	}
+	if err != nil {
 		return err
 	}
 	return r.SendJSON(http.StatusCreated, result)

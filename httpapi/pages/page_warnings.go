@@ -23,7 +23,7 @@ var remedies = map[string]string{
 	"time_upgrade": clockPath, "shift": clockPath,
 	"time_split": clockPath, "clocks_differ": clockPath,
 	"disk_full": diskHelp, "disk_low": diskHelp,
-	"disk_slow": slowHelp, "link_slow": slowHelp, "pc_disk_slow": slowHelp,
+	"disk_slow": slowHelp, "link_slow": slowHelp, "pc_disk_slow": slowHelp, "lags": slowHelp,
 	"queued": queuePath, "set_aside": queuePath, "queue_broken": queuePath,
 	"backup": backupsPath, "same_disk": backupsPath, "sheet": sheetPath, "copy": restoredPath,
 	"backup_failed": backupsPath, "pc_backup_failed": backupsPath, "no_backup": backupsPath, "no_sheet": sheetPath,

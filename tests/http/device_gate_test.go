@@ -15,6 +15,7 @@ import (
 	"github.com/google/uuid"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -194,6 +195,23 @@ func TestCardWaitsWithoutAQuorum(t *testing.T) {
 	wantParts(t, s.page(adminID, "/desk/inside/list"), "Ani")
 	queued := s.must(deviceID, "POST /checkins", `{"type":"in","card":"7"}`)
 	s.want(s.get(deviceID, fmt.Sprint(queued.doc["status_url"])), http.StatusOK, "")
+}
+
+func TestDecidedCardIsStoredOnALaggingNode(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.pairKiosk()
+	s.giveCard(aniID, aniCard)
+	before := s.node.Applied()
+	lagAfterDecision := func(n *fakeNode) {
+		if n.applied > before {
+			n.readErr = cluster.ErrBehind
+		}
+	}
+	s.node.set(func(n *fakeNode) { n.onRead = func() { s.node.set(lagAfterDecision) } })
+	if got := s.readCard("06:55", "in", aniCard); !strings.HasPrefix(got, "stored") {
+		t.Errorf("kiosk: %s", got)
+	}
 }
 
 func TestKioskOfAGroupFollowsItsScheduleAndKnowsItsCards(t *testing.T) {

@@ -49,6 +49,9 @@ func TestFollowerWithASlowDiskKeepsUp(t *testing.T) {
 			}
 			sleep(w.ctx, 500*time.Millisecond)
 		}
+		if fresh := slow.running().node.Freshness(); fresh.Stale && !fresh.Lags {
+			return fmt.Errorf("%w: the follower would queue its check-ins: %+v", errNoProgress, fresh)
+		}
 		index := leader.running().node.Applied()
 		return w.awaitRecovery("the follower has caught up", func() bool { return slow.running().node.Applied() >= index })
 	})

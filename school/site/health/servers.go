@@ -64,6 +64,9 @@ func ofStatus(s cluster.Status) (v Verdict) {
 		about("no_quorum", Stopping, isMissed)
 	case slices.ContainsFunc(s.Nodes, isStuck):
 		about("stalled", Stopping, isStuck)
+	case s.Fresh.Lags:
+		v.add("lags", Warning)
+		about("server_out", Warning, isOut)
 	case s.Fresh.Stale: // A normal change of leader ends before the state becomes stale.
 		v.add("no_leader", Stopping)
 		fallthrough

@@ -79,3 +79,12 @@ func TestMissingLeaderIsReportedOnceTheStateIsStale(t *testing.T) {
 		t.Errorf("with a stale state (-want +got):\n%s", diff)
 	}
 }
+
+func TestLaggingNodeDoesNotReportAMissingLeader(t *testing.T) {
+	t.Parallel()
+	s := healthyStatus()
+	s.Fresh.Stale, s.Fresh.Lags = true, true
+	if diff := cmp.Diff(Verdict{{Key: "lags", Level: Warning}}, ofStatus(s)); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
+	}
+}
