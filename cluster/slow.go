@@ -19,7 +19,8 @@ const (
 
 	// muchFaster is the factor by which a voter must be faster than a slow leader to take over.
 	muchFaster = 4
-	// minSlowRounds is for how many rounds of the leader loop that must hold. It outlasts a hiccup and an outdated probe.
+	// minSlowRounds is for how many rounds of the leader loop that must hold. One round could see a brief pause
+	// of the disk, or an outdated probe.
 	minSlowRounds = 3
 	// A node waits this long after it has left its leadership because of its disk, and after an attempt that failed.
 	// Disks that are slow in turns would otherwise cause an election every few seconds.

@@ -8,7 +8,8 @@ import (
 func TestTimeoutsFollowTheHardware(t *testing.T) {
 	const ms = time.Millisecond
 	links := func(a, b time.Duration, isFollower bool) conditions {
-		return conditions{voters: 3, slowestTrip: max(a, b), typicalTrips: []time.Duration{a, b}, isFollower: isFollower}
+		trips := []time.Duration{a, b}
+		return conditions{voters: 3, slowestTrip: max(a, b), typicalTrips: trips, isFollower: isFollower}
 	}
 	for name, c := range map[string]struct {
 		conditions
@@ -26,7 +27,8 @@ func TestTimeoutsFollowTheHardware(t *testing.T) {
 		"many failed rounds":     {conditions{newTerms: 100}, 500 * ms, 8 * time.Second},
 	} {
 		if got := c.timeouts(baseTimeout); got.heartbeat != c.heartbeat || got.election != c.election {
-			t.Errorf("%s: heartbeat %s, election %s, want %s and %s", name, got.heartbeat, got.election, c.heartbeat, c.election)
+			t.Errorf("%s: heartbeat %s, election %s, want %s and %s",
+				name, got.heartbeat, got.election, c.heartbeat, c.election)
 		}
 	}
 }

@@ -52,8 +52,8 @@ type Machine struct {
 	state *store.State
 	opts  Options
 
-	// writing guards open and urgent, and keeps commits in order. It is a channel because its holder may wait for a disk:
-	// virtual time (testing/synctest) stands still while a goroutine waits for a mutex.
+	// writing guards open and urgent, and keeps commits in order. It is a channel because its holder may wait for a
+	// disk: virtual time (testing/synctest) stands still while a goroutine waits for a mutex.
 	writing chan struct{}
 	open    *store.Tx     // contains the applied but uncommitted entries; nil if there are none
 	urgent  bool          // open contains more than check-ins

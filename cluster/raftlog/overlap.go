@@ -28,8 +28,11 @@ type backgroundWrite struct {
 
 // mayOverlap reports whether the entries may be written in the background.
 func (s *LogStore) mayOverlap(entries []*raft.Log) bool {
+	if len(entries) == 0 || s.opts.Overlap == nil {
+		return false
+	}
 	isConfiguration := func(l *raft.Log) bool { return l.Type == raft.LogConfiguration }
-	return len(entries) > 0 && s.opts.Overlap != nil && !slices.ContainsFunc(entries, isConfiguration) && s.opts.Overlap()
+	return !slices.ContainsFunc(entries, isConfiguration) && s.opts.Overlap()
 }
 
 // storeInBackground starts a write. No other may be in progress.

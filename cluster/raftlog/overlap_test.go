@@ -52,7 +52,8 @@ func TestCallsWaitForTheBackgroundWrite(t *testing.T) {
 				s, results := overlappingStore(t)
 				defer close(results)
 				var entry raft.Log
-				if err := errors.Join(s.StoreLogs(newEntries(1, 1, 2)), s.GetLog(2, &entry)); err != nil || entry.Index != 2 {
+				err := errors.Join(s.StoreLogs(newEntries(1, 1, 2)), s.GetLog(2, &entry))
+				if err != nil || entry.Index != 2 {
 					t.Fatalf("during the write: entry %d, %v", entry.Index, err)
 				}
 				done := startWaiting(t, name, func() error { return call(s) })

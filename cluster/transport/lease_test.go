@@ -26,7 +26,8 @@ func TestLeaseIsExtendedOnlyByTheSlack(t *testing.T) {
 				extended = time.Since(p.answered)
 			}
 			if extended != want || sent.Load() != 1 {
-				t.Errorf("slack %s: extended by %s with %d heartbeats, want %s and 1", slack, extended, sent.Load(), want)
+				t.Errorf("slack %s: extended by %s with %d heartbeats, want %s and 1",
+					slack, extended, sent.Load(), want)
 			}
 			if err := p.beat(clock.System{}, slack, silent).err; !errors.Is(err, os.ErrDeadlineExceeded) {
 				t.Errorf("slack %s: the next heartbeat returned %v, want its timeout", slack, err)

@@ -11,7 +11,10 @@ import (
 func TestPreVoteIsRefusedDuringABallot(t *testing.T) {
 	keys := mustKeys(t, testKeys(t, 1)...)
 	first, second := startNode(t, keys, "n1"), startNode(t, keys, "n2")
-	book := addressBook{"n1": raft.ServerAddress(first.Addr().String()), "n2": raft.ServerAddress(second.Addr().String())}
+	book := addressBook{
+		"n1": raft.ServerAddress(first.Addr().String()),
+		"n2": raft.ServerAddress(second.Addr().String()),
+	}
 	candidate, rival := mustRaftTransport(t, first, book), mustRaftTransport(t, second, book)
 	respond(t, candidate, func(any) any { return &raft.RequestPreVoteResponse{Granted: true} })
 	check := func(when, sender string, want bool) {

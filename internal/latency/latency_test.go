@@ -7,19 +7,20 @@ import (
 
 func TestEstimate(t *testing.T) {
 	const fast, slow = time.Millisecond, time.Second
+	type series []time.Duration
 	for name, c := range map[string]struct {
-		took []time.Duration
+		took series
 		idle time.Duration
 		want Estimate
 	}{
 		"empty":           {},
-		"too few samples": {took: []time.Duration{slow, slow, slow}, want: Estimate{0, slow}},
-		"three outliers":  {took: []time.Duration{fast, fast, fast, fast, slow, slow, slow}, want: Estimate{fast, slow}},
-		"slowed down":     {took: []time.Duration{fast, fast, slow, slow, slow, slow, fast}, want: Estimate{slow, fast}},
-		"recovered":       {took: []time.Duration{slow, slow, slow, fast, fast, fast, fast}, want: Estimate{fast, fast}},
-		"overnight":       {took: []time.Duration{slow, slow, slow, slow}, idle: 8 * time.Hour},
-		"old outlier":     {took: []time.Duration{fast, fast, fast, slow}, idle: time.Minute, want: Estimate{fast, 0}},
-		"coarse clock":    {took: []time.Duration{0, 0, 0, 0}, want: Estimate{time.Microsecond, time.Microsecond}},
+		"too few samples": {took: series{slow, slow, slow}, want: Estimate{0, slow}},
+		"three outliers":  {took: series{fast, fast, fast, fast, slow, slow, slow}, want: Estimate{fast, slow}},
+		"slowed down":     {took: series{fast, fast, slow, slow, slow, slow, fast}, want: Estimate{slow, fast}},
+		"recovered":       {took: series{slow, slow, slow, fast, fast, fast, fast}, want: Estimate{fast, fast}},
+		"overnight":       {took: series{slow, slow, slow, slow}, idle: 8 * time.Hour},
+		"old outlier":     {took: series{fast, fast, fast, slow}, idle: time.Minute, want: Estimate{fast, 0}},
+		"coarse clock":    {took: series{0, 0, 0, 0}, want: Estimate{time.Microsecond, time.Microsecond}},
 	} {
 		var w Window
 		now := time.Unix(0, 0)

@@ -53,6 +53,8 @@ func TestFollowerWithASlowDiskKeepsUp(t *testing.T) {
 			return fmt.Errorf("%w: the follower would queue its check-ins: %+v", errNoProgress, fresh)
 		}
 		index := leader.running().node.Applied()
-		return w.awaitRecovery("the follower has caught up", func() bool { return slow.running().node.Applied() >= index })
+		return w.awaitRecovery("the follower has caught up", func() bool {
+			return slow.running().node.Applied() >= index
+		})
 	})
 }
