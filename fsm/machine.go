@@ -124,7 +124,7 @@ func decodeEntries(entries []Entry) ([]attendance.Entry, error) {
 }
 
 // onlyCheckIns reports whether entries contain only check-ins and uploads, whose commit may be deferred. Other commands
-// are committed as soon as there is no backlog, so that a revoked permission ends and users see their own changes.
+// are committed immediately, or at the end of a backlog, so that a change such as a revoked permission takes effect.
 func onlyCheckIns(entries []attendance.Entry) bool {
 	for _, e := range entries {
 		for _, c := range e.Commands {

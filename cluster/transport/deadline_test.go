@@ -27,7 +27,7 @@ func TestDeadlineAdvancesWithProgress(t *testing.T) {
 			near, far := net.Pipe()
 			go func() {
 				for range c.seconds {
-					time.Sleep(time.Second)
+					time.Sleep(time.Second) // This sets the link's rate, in virtual time.
 					if _, err := io.CopyN(io.Discard, far, perSecond); err != nil {
 						t.Error(err)
 					}

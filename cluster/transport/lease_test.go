@@ -11,6 +11,8 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
+// The sleeps in these tests advance virtual time. They model the link, and raft's pause between heartbeats.
+
 func TestLeaseIsExtendedOnlyByTheSlack(t *testing.T) {
 	for slack, want := range map[time.Duration]time.Duration{0: 0, time.Second: time.Second - heartbeatWait} {
 		synctest.Test(t, func(t *testing.T) {
@@ -51,6 +53,6 @@ func TestSlowResponsesRenewTheLease(t *testing.T) {
 			}
 			time.Sleep(70 * time.Millisecond)
 		}
-		time.Sleep(roundTrip)
+		time.Sleep(roundTrip) // The last heartbeat must end before the test does.
 	})
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// withSlowNodes gives n2 and n3 slow disks, and n3 a slow link.
+// withSlowNodes marks the disks of n2 and n3, and the link to n3, as slow.
 func withSlowNodes(s *cluster.Status) {
 	s.Nodes[0].LogWrite, s.Nodes[1].RoundTrip = 1500*time.Microsecond, 400*time.Microsecond
 	s.Nodes[1].LogWrite, s.Nodes[1].SlowDisk = 700*time.Millisecond, true
