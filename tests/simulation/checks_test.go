@@ -38,9 +38,18 @@ var (
 )
 
 // checkProgress demands that each of the machines gets a check-in decided and serves a strong read.
+//
+// It sends no new check-in while its previous one is queued. A node drains one person's check-ins one at a time, so on
+// a slow link, the attempts of a few seconds without a leader would delay the next one by half a minute.
 func (w *world) checkProgress(healthy []*machine) error {
+	lastKey := map[*process]string{}
 	return w.awaitEach(healthy, "a check-in is decided and read", func(p *process) bool {
-		out, err := w.send(p, w.command(user(head), attendance.CheckIn{UserID: head, Kind: attendance.In}))
+		if e, err := p.queue.Find(user(head), lastKey[p]); err == nil && e.State == store.OutboxWaiting {
+			return false
+		}
+		c := w.command(user(head), attendance.CheckIn{UserID: head, Kind: attendance.In})
+		lastKey[p] = c.Key
+		out, err := w.send(p, c)
 		return err == nil && out.Seq != 0 && w.readStrong(p, firstPupil)
 	})
 }
