@@ -66,11 +66,10 @@ func (s *NodeStatus) fillLatency(logWrite, roundTrip latency.Estimate) {
 	s.RoundTrip, s.SlowLink = roundTrip.Typical, roundTrip.Typical >= slowTrip
 }
 
+// encodeLatency encodes a section of a probe, in microseconds.
 func encodeLatency(e latency.Estimate) []byte {
-	w := attendance.NewWriter(nil)
-	w.Int(e.Typical.Microseconds())
-	w.Int(e.Latest.Microseconds())
-	return w.Data()
+	typical, latest := uint64(e.Typical.Microseconds()), uint64(e.Latest.Microseconds())
+	return attendance.EncodeRow(&typical, &latest)
 }
 
 // decodeLatency decodes a section of a probe. A node of 0.6.0 or older omits it, and its latency is unknown.
@@ -78,10 +77,10 @@ func decodeLatency(section []byte) (latency.Estimate, error) {
 	if len(section) == 0 {
 		return latency.Estimate{}, nil
 	}
-	r := attendance.NewReader(section)
-	e := latency.Estimate{
-		Typical: time.Duration(r.Int()) * time.Microsecond,
-		Latest:  time.Duration(r.Int()) * time.Microsecond,
-	}
-	return e, r.Err()
+	var typical, latest uint64
+	err := attendance.DecodeRow(section, &typical, &latest)
+	return latency.Estimate{
+		Typical: time.Duration(typical) * time.Microsecond,
+		Latest:  time.Duration(latest) * time.Microsecond,
+	}, err
 }
