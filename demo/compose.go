@@ -63,7 +63,7 @@ func RunCompose(ctx context.Context, cfg ComposeConfig) (err error) {
 	if err != nil {
 		return fmt.Errorf("cannot write the files for the nodes: %w", err)
 	}
-	d := newComposeDemo(cfg)
+	d := newComposeDemo(cfg, school)
 	defer func() { err = errors.Join(err, d.close()) }()
 	if err := d.serve(); err != nil {
 		return err
@@ -100,7 +100,7 @@ func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	return school, fsync.WriteFile(path, fmt.Appendln(nil, key))
 }
 
-func newComposeDemo(cfg ComposeConfig) *composeDemo {
+func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	buttons := &Parent{url: "http://" + buttonsAddr, token: cfg.Token, http: &http.Client{Timeout: buttonTimeout}}
 	d := &composeDemo{cfg: cfg, client: &http.Client{Timeout: tryTimeout}, nodes: newContainers(composeNodes, buttons)}
 
@@ -109,7 +109,7 @@ func newComposeDemo(cfg ComposeConfig) *composeDemo {
 		nodes = append(nodes, InfoNode{ID: name, URL: "http://" + name + httpPort})
 	}
 	d.morning = NewMorning(MorningConfig{
-		Front: nginxURL, Nodes: nodes, Log: cfg.Log,
+		Front: nginxURL, Nodes: nodes, Accounts: school.Accounts, Log: cfg.Log,
 		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
 		Compose: func() *ComposeReport { return &ComposeReport{Buttons: d.nodes.hasButtons.Load()} },
 	})

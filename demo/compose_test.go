@@ -21,6 +21,7 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/target"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/node/sample"
 	"github.com/hadir-school/hadir/node/setup"
 	"github.com/hadir-school/hadir/school/site/admin"
 	"github.com/hadir-school/hadir/school/site/hosting"
@@ -91,7 +92,7 @@ func watchFakes(t *testing.T) (*composeDemo, map[string]*fakeContainer) {
 	dial := func(ctx context.Context, _, addr string) (net.Conn, error) {
 		return fakes[strings.TrimSuffix(addr, httpPort)].dial(ctx)
 	}
-	d := newComposeDemo(ComposeConfig{Log: quiet()})
+	d := newComposeDemo(ComposeConfig{Log: quiet()}, &sample.School{})
 	for _, w := range d.watchers(dial) {
 		go w.run(t.Context())
 	}
@@ -185,7 +186,7 @@ func TestDemoActsOnContainersOnlyWhileTheButtonsServiceRuns(t *testing.T) {
 }
 
 func TestNodeLearnsThatTheButtonsServiceIsMissing(t *testing.T) {
-	d := newComposeDemo(ComposeConfig{Token: "right", Log: quiet()})
+	d := newComposeDemo(ComposeConfig{Token: "right", Log: quiet()}, &sample.School{})
 	d.nodes.observe(0, proc.Running, time.Now())
 	s := httptest.NewServer(d.control)
 	defer s.Close()

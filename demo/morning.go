@@ -6,7 +6,6 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
-	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -15,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/client/chaos/load"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/node/sample"
+	"github.com/hadir-school/hadir/school/site/admin"
 )
 
 const (
@@ -31,6 +31,8 @@ type MorningConfig struct {
 	Nodes []InfoNode // to compare; only ID and URL are used
 	Log   *slog.Logger
 	Done  func(Report) // gets the result
+	// Accounts are those of the sign-in page. The demo never checks them in.
+	Accounts []admin.Account
 	// Compose returns that field of a Report. Optional.
 	Compose func() *ComposeReport
 }
@@ -41,8 +43,9 @@ var ErrRunning = errors.New("a morning is already running")
 // Morning sends check-ins for the sample people and compares the nodes at the end. Its methods may
 // be called concurrently.
 type Morning struct {
-	cfg  MorningConfig
-	http *http.Client
+	cfg    MorningConfig
+	http   *http.Client
+	ledger *ledger
 
 	mu     sync.Mutex
 	report Report             // without the faults, the gap and the counts of the load
@@ -74,7 +77,7 @@ type outage struct {
 
 // NewMorning returns a morning that has not started.
 func NewMorning(cfg MorningConfig) *Morning {
-	m := &Morning{cfg: cfg, http: api.NewHTTP(nil), report: Report{State: Idle}, outdate: func() {}}
+	m := &Morning{cfg: cfg, http: api.NewHTTP(nil), ledger: newLedger(), report: Report{State: Idle}, outdate: func() {}}
 	m.life, m.kill = context.WithCancel(context.Background())
 	return m
 }
@@ -208,15 +211,11 @@ func (m *Morning) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	users, err := admin.Users(ctx)
+	users, err := m.simulatedPeople(ctx, admin)
 	if err != nil {
 		return err
 	}
 	people, err := api.PeopleOf(users)
-	if err != nil {
-		return err
-	}
-	away, err := admin.OnLeave(ctx)
 	if err != nil {
 		return err
 	}
@@ -226,7 +225,7 @@ func (m *Morning) run(ctx context.Context) error {
 	}
 	m.mu.Lock()
 	if m.crowd == nil {
-		m.crowd = newCrowd(slices.DeleteFunc(people, func(id uint64) bool { return away[id] }))
+		m.crowd = newCrowd(people, m.ledger)
 	}
 	senders := newSenders(gate, users, m.crowd.upcoming())
 	running := load.Start(load.Config{

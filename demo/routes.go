@@ -17,7 +17,7 @@ func (s *supervisor) serve(l net.Listener) error {
 		return err
 	}
 	s.morning = NewMorning(MorningConfig{
-		Front: s.url(), Nodes: s.info().Nodes, Log: s.cfg.Log,
+		Front: s.url(), Nodes: s.info().Nodes, Accounts: s.school.Accounts, Log: s.cfg.Log,
 		Done: func(r Report) { fmt.Fprintln(s.cfg.Out, "School morning:", r) },
 	})
 	if err := s.serveControl(); err != nil {
@@ -38,6 +38,7 @@ func (s *supervisor) serve(l net.Listener) error {
 // to judge.
 func routes(nodes http.Handler, m *Morning, outage *outagePage) http.Handler {
 	morning := outage.admins.only(m)
+	pupils := outage.admins.only(http.HandlerFunc(m.servePupils))
 	actions := outage.admins.only(nodeActions{control: outage.control, report: m.Report})
 	resume := http.NewCrossOriginProtection().Handler(http.HandlerFunc(outage.resume))
 	gateway := newGateway(outage.site)
@@ -45,6 +46,8 @@ func routes(nodes http.Handler, m *Morning, outage *outagePage) http.Handler {
 		switch path := r.URL.Path; {
 		case strings.HasPrefix(strings.TrimPrefix(path, "/api/v1")+"/", "/demo/morning/"):
 			morning.ServeHTTP(w, r)
+		case path == pupilsPath:
+			pupils.ServeHTTP(w, r)
 		case strings.HasPrefix(path, nodesPath):
 			actions.ServeHTTP(w, r)
 		case strings.HasPrefix(path, gatewayPath):

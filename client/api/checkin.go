@@ -1,6 +1,8 @@
 package api
 
 import (
+	"context"
+	"net/url"
 	"time"
 
 	"github.com/google/uuid"
@@ -29,6 +31,12 @@ type Attendance struct {
 	FirstSeenAt time.Time `json:"first_seen_at"`
 	Node        string    `json:"node_id"`
 	Seq         uint64    `json:"seq"`
+}
+
+// RecordsSince returns the records from a time on, newest first.
+func (c Client) RecordsSince(ctx context.Context, since time.Time) ([]Attendance, error) {
+	isOlder := func(a Attendance) bool { return a.Timestamp.Before(since) }
+	return list(ctx, c, "/api/v1/attendances", url.Values{"limit": {"200"}}, isOlder)
 }
 
 // Decision is the response to a check-in.
