@@ -73,6 +73,9 @@ type Task struct {
 
 	APIToken uint64            // id of the token that acted for Owner; 0 for none
 	Sender   attendance.Sender // session from which Owner started it; zero for none
+
+	// FailOnce makes the job fail with ErrStaged until a person retries it. Only the demo sets it.
+	FailOnce bool `json:",omitempty"`
 }
 
 // Result is the result of a job.
@@ -152,6 +155,7 @@ func New(c Config) *Jobs {
 
 // Run runs jobs until ctx ends.
 func (j *Jobs) Run(ctx context.Context, r Runner) {
+	r = stagingRunner{jobs: j, next: r}
 	var wg sync.WaitGroup
 	wg.Go(func() { j.memory.run(ctx, r) })
 	if j.shared != nil {

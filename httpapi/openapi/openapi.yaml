@@ -4523,6 +4523,20 @@ paths:
           content:
             application/json: {schema: {$ref: '#/components/schemas/Accounts'}}
         default: {$ref: '#/components/responses/Problem'}
+  /api/v1/demo/failing-job:
+    post:
+      operationId: postDemoFailingJob
+      tags: [Demo]
+      summary: Start a job that fails once
+      description: Starts a report of today's records. Its first attempt fails, and POST /queue/retry completes it.
+      x-access: {admin: allowed}
+      responses:
+        '202':
+          description: The job was started.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/Job'}}
+        default: {$ref: '#/components/responses/Problem'}
   '/api/v1/demo/{node}/{act}':
     post:
       operationId: postDemoNodeAct

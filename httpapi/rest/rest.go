@@ -270,6 +270,7 @@ func (a *API) Routes() []auth.Route {
 	}
 	if len(a.Accounts) > 0 {
 		table = append(table, get("/demo/accounts", access.Anyone, a.getDemoAccounts))
+		table = append(table, post("/demo/failing-job", access.Admins, a.postFailingJob))
 	}
 	return table
 }

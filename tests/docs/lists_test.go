@@ -90,9 +90,7 @@ func TestListOfJobsHasExactlyTheRoutesThatStartOne(t *testing.T) {
 
 	var got []string
 	for _, row := range strings.Split(tableOf(t, read(t, jobsPage), "| kind of job |"), "\n")[2:] {
-		if startedBy := cells(row)[1]; strings.HasPrefix(startedBy, "`POST ") {
-			got = append(got, startedBy)
-		}
+		got = append(got, regexp.MustCompile("`POST [^`]+`").FindAllString(cells(row)[1], -1)...)
 	}
 	slices.Sort(got)
 	if diff := cmp.Diff(got, want); diff != "" {

@@ -167,6 +167,7 @@ func TestDemoIsAbsentByDefault(t *testing.T) {
 	w := newWorld(t, func(c *httpapi.Config) { c.Demo, c.Accounts = nil, nil })
 	w.want(w.get(0, "/api/v1/demo/accounts"), http.StatusNotFound, "not_found")
 	w.want(w.do(adminID, "POST", "/api/v1/demo/n1/kill", ""), http.StatusNotFound, "not_found")
+	w.want(w.do(adminID, "POST", "/api/v1/demo/failing-job", ""), http.StatusNotFound, "not_found")
 	if _, page := getPage(w, w.browser(), "/"); strings.Contains(page, testPassword) || strings.Contains(page, "Demo") {
 		t.Error("the first page shows the demo")
 	}

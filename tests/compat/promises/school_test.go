@@ -219,7 +219,7 @@ func (s *school) noteEvents() {
 
 // beyondTheStory is what a release may describe although the story does not reach it.
 var beyondTheStory = []string{
-	"GET /demo/accounts", "POST /demo/{}/{}", // only in a demo
+	"GET /demo/accounts", "POST /demo/{}/{}", "POST /demo/failing-job", // only in a demo
 	"clock.set",                        // after ten minutes with a wrong clock
 	"claim.accepted", "claim.rejected", // only for check-ins of 0.1.0, whose story has them
 }
