@@ -68,16 +68,26 @@ func (w *world) decides(m *machine) bool {
 
 // checkServes demands that the machines make progress for a time, under the workload, and that the leader stays.
 func (w *world) checkServes(machines []*machine, d time.Duration) error {
-	before := w.elections.Load()
+	before := latestTerm(machines)
 	for end := time.Now().Add(d); time.Now().Before(end) && sleep(w.ctx, time.Second); {
 		if err := w.checkProgress(machines); err != nil {
 			return err
 		}
 	}
-	if seen := w.elections.Load() - before; seen > 0 {
-		return fmt.Errorf("%w: the nodes have seen %d new leaders", errElections, seen)
+	if now := latestTerm(machines); now != before {
+		return fmt.Errorf("%w: term %d became %d", errElections, before, now)
 	}
 	return nil
+}
+
+// latestTerm returns the highest term among the machines that run.
+func latestTerm(machines []*machine) (term uint64) {
+	for _, m := range machines {
+		if p := m.running(); p != nil {
+			term = max(term, p.node.Status().Term)
+		}
+	}
+	return term
 }
 
 // awaitRecovery demands that a condition holds within recoveredWithin.
