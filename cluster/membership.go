@@ -344,6 +344,7 @@ func (m *membership) transferTo(ctx context.Context, to transport.Target) error 
 
 func (m *membership) awaitTransfer(ctx context.Context, begin func() raft.Future) error {
 	done := make(chan error, 1)
+	m.transport.PrepareTransfer(m.raft.CurrentTerm())
 	m.transfers.Add(1)
 	go func() { // This ends at the latest when Raft does.
 		defer m.transfers.Add(-1)

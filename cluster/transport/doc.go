@@ -13,7 +13,8 @@
 //     the [Config.Guest] handler (guest.go).
 //   - [RaftTransport] implements the transport interface of hashicorp/raft. A repeated message, such as a heartbeat,
 //     is sent as one byte (repeat.go). For slow disks and links, it extends deadlines (deadline.go) and the leader's
-//     lease (lease.go), and keeps candidates from splitting the vote (votes.go).
+//     lease (lease.go), and keeps candidates from splitting the vote (votes.go). A follower that returns from an outage
+//     receives entries at once (backoff.go).
 //
 // # Non-goals
 //
