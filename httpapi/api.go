@@ -25,6 +25,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/httpapi/zkteco"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/access/password"
@@ -274,6 +275,9 @@ func (a *API) Routes() []auth.Route {
 	table = append(table, a.ExtraRoutes...)
 	return slices.DeleteFunc(table, func(r auth.Route) bool { return r.OfMachine && a.Hosting.IsOn() })
 }
+
+// CacheView counts this node's lookups in the cache of downloads.
+func (a *API) CacheView() queue.CacheView { return a.rest.CacheView() }
 
 // Close ends the stream: clients are told to connect to another node (4001). It waits until
 // they are gone or ctx ends. Queued sign-ins and sign-outs are dropped. Other requests are still served.

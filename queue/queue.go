@@ -79,6 +79,8 @@ type Config struct {
 	Peers Peers
 	// Mirror keeps second copies. Optional.
 	Mirror Mirror
+	// Cache returns the value of View.Cache. Optional.
+	Cache func() CacheView
 	// Changed is called for each entry that was recorded, decided or marked as failed. It must not block.
 	// Optional.
 	Changed func(store.OutboxEntry)

@@ -35,6 +35,7 @@ type View struct {
 	Wait99     time.Duration // 99th percentile of their waiting times
 	Unusable   string        // why the outbox refuses new entries; empty if it accepts them
 	Mirror     *MirrorView   // nil without Redis
+	Cache      *CacheView    // nil if unknown, as for a node of 0.6.0 or older
 	FailedList []Failed      // the oldest failed entries, up to MaxListed
 }
 
@@ -43,6 +44,12 @@ type MirrorView struct {
 	Up    bool
 	Fsync bool   // copies survive a power cut
 	Why   string // why Redis is unavailable; empty if Up is true
+}
+
+// CacheView counts a node's lookups in the cache of downloads since its start. The Queue page shows it beside the other
+// uses of Redis.
+type CacheView struct {
+	MemoryHits, RedisHits, Misses uint64
 }
 
 // Failed describes an outbox entry that cannot be decided, and that an administrator must retry or dismiss.
@@ -76,6 +83,9 @@ func (q *Queue) View() (View, error) {
 	if q.cfg.Mirror != nil {
 		m := q.cfg.Mirror.View()
 		v.Mirror = &m
+	}
+	if q.cfg.Cache != nil {
+		v.Cache = new(q.cfg.Cache())
 	}
 	oldest, err := q.cfg.Outbox.Waiting(0, 1)
 	if err != nil {

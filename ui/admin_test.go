@@ -118,7 +118,8 @@ func adminPages() map[string]any {
 		Redis:   &ui.QueueRedis{Scheduled: 3, Archived: 1},
 		Jobs:    []ui.Jobs{{Kind: "report", States: []ui.Tally{{Name: "waiting", Count: 2}, {Name: "failed", Count: 1}, {Name: "done"}, {Name: "of_tomorrow", Count: 4}}}, {Kind: bad}},
 		Hooks:   []ui.Webhook{{Name: bad, Place: "https://x", State: "waiting", Lag: 2, Reason: bad, Failed: at}, {Name: "b", State: "standby"}, {Name: "c", State: "delivering", Reason: "410"}},
-		Reasons: []ui.Tally{{Name: bad, Count: 2}}, Places: []ui.Tally{{Name: "n1", Count: 2}},
+		Reasons: []ui.QueueFilter{{Value: bad, Label: bad, Count: 2}},
+		Places:  []ui.QueueFilter{{Value: "n1", Label: "n1", Count: 2}},
 		Rows: []ui.SetAside{
 			{ID: "n1/17", Where: "n1", Reason: bad, Key: "k", Kind: "in", User: 3, Person: bad, Received: at, Failed: at},
 			{ID: "redis/x", Where: "redis", Reason: "foreign", Failed: at}, {ID: "n1/18", Where: "n1", User: 9, Kind: "report", Failed: at},
@@ -319,7 +320,7 @@ func TestFormErrorsAreTranslatedAndAtTheirField(t *testing.T) {
 		en["audit"]:      {"23 Nov 2026 06:58:14 WIB", "Searched back to"},
 		id["params"]:     {"menit", `<option value="minute" selected>`},
 		id["queue"]: {"1.235", "90 dtk", "3 jam", "belum diketahui", "Pilih dulu paling sedikit satu.", "Laporan", "of_tomorrow", `name="pick.n1/17"`, `id="wrong-why"`,
-			`value="retry_all">Ulangi semua dengan alasan ini`, "#9", "tersambung, tahan mati listrik", `data-topic="queue"`},
+			`value="retry_all">Ulangi semua dengan alasan ini`, "Orang no. 9", "tersambung, tahan mati listrik", `data-topic="queue"`},
 		en["queue"]: {"1,235", "3 h", "not known yet", "800 ms · 99% at most 4 s", "No response",
 			"will be retried", "waiting for the receiver", "2 events not delivered"},
 		id["export"]:    {"#10.482", "1 kejadian · 61 mnt", "Kosongkan dan salin ulang", "Berhenti menyalin ke sini"},

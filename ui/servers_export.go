@@ -27,8 +27,10 @@ func (e Export) DifferentDays() (dates []string) {
 // Target is one copy, as the node that serves the page sees it.
 type Target struct {
 	report.Status
-	Since  time.Time     // start of the outage, in the site's time zone
-	Outage time.Duration // its length so far
+	// IsWorking is whether this node writes to the copy, or sees that another node keeps it up to date.
+	IsWorking bool
+	Since     time.Time     // start of the outage, in the site's time zone
+	Outage    time.Duration // its length so far
 }
 
 // Decides reports whether an admin has to decide how the export continues.

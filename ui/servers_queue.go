@@ -18,7 +18,7 @@ type Queue struct {
 	Totals  QueueTotals
 	// The failures.
 	Reason, Where   string // filter; "" for all
-	Reasons, Places []Tally
+	Reasons, Places []QueueFilter
 	Rows            []SetAside
 	Note            string          // as entered
 	Parked          []report.Status // the targets of the export that refused events
@@ -43,9 +43,13 @@ type QueueNode struct {
 	Median, P99 time.Duration // how long those waited
 	Mirror      bool          // the node copies its outbox to Redis
 	RedisUp     bool
-	RedisSafe   bool   // the copies survive a power cut
-	RedisWhy    string // why Redis cannot be reached
+	RedisSafe   bool        // the copies survive a power cut
+	RedisWhy    string      // why Redis cannot be reached
+	Cache       *QueueCache // nil if unknown
 }
+
+// QueueCache counts a node's lookups in the cache of downloads.
+type QueueCache struct{ MemoryHits, RedisHits, Misses uint64 }
 
 // QueueRedis has the number of copies in Redis, by state.
 type QueueRedis struct{ Scheduled, Pending, Active, Retry, Archived int }
@@ -63,6 +67,12 @@ type Webhook struct {
 	Lag         uint64    // number of events that are not delivered yet
 	Reason      string    // reason of the last failure; "" for none
 	Failed      time.Time // time of the last failure
+}
+
+// QueueFilter is a value by which failures can be filtered, with the number of those that have it.
+type QueueFilter struct {
+	Value, Label string
+	Count        int
 }
 
 // SetAside is a check-in or a job that failed and waits for a person.

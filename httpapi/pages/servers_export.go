@@ -46,7 +46,7 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 		return err
 	}
 	for _, t := range list {
-		target := ui.Target{Status: t}
+		target := ui.Target{Status: t, IsWorking: isWorkingCopy(t)}
 		if f := t.LastError; f != nil {
 			target.Since = zone.local(attendance.MillisOf(f.At))
 			target.Outage = max(0, r.Began.Sub(f.At))
@@ -54,6 +54,11 @@ func (s *Site) readExport(r *request, d *ui.Export) error {
 		d.Targets = append(d.Targets, target)
 	}
 	return nil
+}
+
+// isWorkingCopy reports whether events reach a copy. The result does not depend on which node is the writer.
+func isWorkingCopy(t report.Status) bool {
+	return t.State == report.Running || (t.State == report.Standby && !isUnseenCopy(t) && t.Lag < maxCopyLag)
 }
 
 // exportActs are the decisions about a target, with the word that reports each.

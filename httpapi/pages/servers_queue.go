@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/live"
 	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/queue/backlog"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
@@ -95,9 +96,11 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 	const minute = 60
 	perSecond := 0.0
 	d.Totals.Failed = view.FailedTotal
-	for _, n := range view.Nodes {
+	byName := func(a, b queue.View) int { return strings.Compare(a.Node, b.Node) }
+	for _, n := range slices.SortedFunc(slices.Values(view.Nodes), byName) {
 		node := ui.QueueNode{
 			Name: n.Node, Error: n.Error, Unusable: n.Unusable, Waited: n.Waited, Median: n.WaitHalf, P99: n.Wait99,
+			Cache: (*ui.QueueCache)(n.Cache),
 			QueueTotals: ui.QueueTotals{
 				Waiting: n.Waiting, Failed: n.Failed, PerMinute: int(math.Round(n.PerSecond * minute)), Oldest: n.OldestAge, EmptyIn: n.EmptyIn,
 			},
@@ -125,7 +128,7 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 // setFailures sets the webhooks, the failures that pass the filter, and the values to filter
 // by.
 func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webhook.Status) error {
-	reasons, places := make(map[string]int), make(map[string]int)
+	lang, reasons, places := langOf(r.Request), queueFilters{}, queueFilters{}
 	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 		for _, h := range hooks {
@@ -136,14 +139,18 @@ func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webho
 			d.Hooks = append(d.Hooks, row)
 		}
 		for _, f := range failed {
-			reasons[f.Reason]++
-			places[f.Place]++
+			reason, place := failureReason(lang, f), failurePlace(lang, f)
+			reasons.add(f.Reason, reason)
+			places.add(f.Place, place)
 			if (d.Reason != "" && f.Reason != d.Reason) || (d.Where != "" && f.Place != d.Where) {
 				continue
 			}
 			row := ui.SetAside{
-				ID: admin.QueueID(f.Place, f.ID), Where: f.Place, Reason: f.Reason, Key: f.Key, Kind: f.Kind, User: f.UserID,
-				Received: zone.local(f.ReceivedAt), Failed: zone.local(f.FailedAt),
+				ID: admin.QueueID(f.Place, f.ID), Where: place, Reason: reason, Key: f.Key, Kind: f.Kind,
+				User: f.UserID, Received: zone.local(f.ReceivedAt), Failed: zone.local(f.FailedAt),
+			}
+			if f.JobKind != "" {
+				row.Kind, row.Key = f.JobKind, ""
 			}
 			var err error
 			if row.Person, err = names(f.UserID); err != nil {
@@ -153,16 +160,39 @@ func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webho
 		}
 		return nil
 	})
-	d.Reasons, d.Places = tallies(reasons), tallies(places)
+	d.Reasons, d.Places = reasons.sorted(), places.sorted()
 	return err
 }
 
-// tallies returns counts by name.
-func tallies(counts map[string]int) (out []ui.Tally) {
-	for _, name := range slices.Sorted(maps.Keys(counts)) {
-		out = append(out, ui.Tally{Name: name, Count: counts[name]})
+// failureReason returns the reason of a failure, without the prefixes that only programs need.
+func failureReason(lang ui.Lang, f backlog.Failed) string {
+	reason := strings.TrimPrefix(f.Reason, f.JobKind+": ")
+	if reason == jobs.ErrStaged.Error() {
+		return lang.Text("queue.staged")
 	}
-	return out
+	return strings.TrimPrefix(reason, jobs.ErrPermanent.Error()+": ")
+}
+
+// failurePlace names the place that stores a failure.
+func failurePlace(lang ui.Lang, f backlog.Failed) string {
+	switch f.Place {
+	case backlog.Redis:
+		return "Redis"
+	case backlog.Notices:
+		return lang.Text("queue.notices")
+	}
+	return f.Place
+}
+
+// queueFilters collects the choices of a filter by their values.
+type queueFilters map[string]ui.QueueFilter
+
+func (q queueFilters) add(value, label string) {
+	q[value] = ui.QueueFilter{Value: value, Label: label, Count: q[value].Count + 1}
+}
+
+func (q queueFilters) sorted() []ui.QueueFilter {
+	return slices.SortedFunc(maps.Values(q), func(a, b ui.QueueFilter) int { return strings.Compare(a.Value, b.Value) })
 }
 
 // queueActs are the actions on failures, with the word that reports each.

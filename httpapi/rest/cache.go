@@ -6,7 +6,9 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
+	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/register"
@@ -37,6 +39,8 @@ type resultKey [sha256.Size]byte
 type results struct {
 	shared Cache // nil if nodes share no results
 
+	memoryHits, sharedHits, misses atomic.Uint64
+
 	mu    sync.Mutex
 	byKey map[resultKey]*list.Element
 	order list.List // of *result, the latest used in front
@@ -58,17 +62,25 @@ func (r *results) get(ctx context.Context, key resultKey) ([]byte, bool) {
 		r.order.MoveToFront(e)
 		body := e.Value.(*result).body
 		r.mu.Unlock()
+		r.memoryHits.Add(1)
 		return body, true
 	}
 	r.mu.Unlock()
-	if r.shared == nil {
-		return nil, false
+	if r.shared != nil {
+		if body, hit := r.shared.Get(ctx, key); hit {
+			r.add(key, body)
+			r.sharedHits.Add(1)
+			return body, true
+		}
 	}
-	body, hit := r.shared.Get(ctx, key)
-	if hit {
-		r.add(key, body)
-	}
-	return body, hit
+	r.misses.Add(1)
+	return nil, false
+}
+
+// CacheView counts this node's lookups in the cache of downloads.
+func (a *API) CacheView() queue.CacheView {
+	r := a.results
+	return queue.CacheView{MemoryHits: r.memoryHits.Load(), RedisHits: r.sharedHits.Load(), Misses: r.misses.Load()}
 }
 
 // put stores a result unless it is too large.

@@ -50,7 +50,7 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 	}
 	config := queue.Config{
 		Node: n.node, Outbox: outbox, Clock: n.clock, Time: n.clock.Status, Log: n.log, Origin: own.Incarnation(),
-		Peers: n.node, Changed: n.queueChanged,
+		Peers: n.node, Changed: n.queueChanged, Cache: n.cacheView,
 	}
 	keys, err := n.keys.MirrorKeys()
 	if err != nil {
@@ -107,4 +107,12 @@ func (n *running) queueChanged(e store.OutboxEntry) {
 	if api := n.sharedAPI.Load(); api != nil {
 		api.QueueChanged(e)
 	}
+}
+
+// cacheView returns the counts of the cache. They are zero until the HTTP API has started.
+func (n *running) cacheView() queue.CacheView {
+	if api := n.sharedAPI.Load(); api != nil {
+		return api.CacheView()
+	}
+	return queue.CacheView{}
 }

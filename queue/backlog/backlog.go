@@ -70,6 +70,7 @@ type Failed struct {
 	Key        string // idempotency key of a check-in, or name of a job
 	UserID     uint64
 	Kind       string // type of the check-in: in or out
+	JobKind    string
 	ReceivedAt attendance.Millis
 	FailedAt   attendance.Millis
 	Reason     string
@@ -146,7 +147,7 @@ func (v *View) addJob(j jobs.Job) {
 	}
 	v.FailedTotal++
 	v.Failed = append(v.Failed, Failed{
-		Place: place, ID: id, Key: j.ID, Reason: reasonOf(j),
+		Place: place, ID: id, Key: j.ID, JobKind: j.Kind, Reason: reasonOf(j),
 		ReceivedAt: attendance.MillisOf(j.CreatedAt), FailedAt: attendance.MillisOf(j.EndedAt),
 	})
 }

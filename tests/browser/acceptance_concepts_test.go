@@ -102,7 +102,7 @@ func TestAcceptanceFailedJobIsMonitoredAndRetried(t *testing.T) {
 
 	p.awaitLong(shows(".jobs div", "Webhooks", " 1 failed"))
 	p.open("/admin/queue")
-	p.await(shows(".stuck li", "webhook", "status 500"))
+	p.await(shows(".stuck li", "Webhooks", "status 500"))
 	if d.receiver.hasAccepted(user.ID) {
 		t.Fatal("the receiver has accepted the event before the retry")
 	}

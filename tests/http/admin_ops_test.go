@@ -23,7 +23,7 @@ func newOpsWorld(t *testing.T) (*world, *fakeBacklog, *fakeExports) {
 func TestQueuePage(t *testing.T) {
 	t.Parallel()
 	w, _, _ := newOpsWorld(t)
-	page := w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach", "800 ms · 99% at most 4 s", ">Ani ",
+	page := w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, `data-topic="queue"`, "out of reach", "800 ms · 99% at most 4 s", ">Ani\n",
 		`name="pick.n1/17"`, `name="pick.redis/rubbish"`, queuedKey, `<option value="foreign">foreign (1)</option>`, "Events refused by a database: 1", "no</strong>",
 		`name="seq" value="7"`)
 	_, silent, found := strings.Cut(page, "not responding</span>")
@@ -60,6 +60,17 @@ func TestLanguageIsRemembered(t *testing.T) {
 	w.wantPage(w.get(adminID, "/me?lang=en"), http.StatusOK, `href="/me?lang=id"`)
 	w.wantPage(w.get(0, "/api/docs?lang=en"), http.StatusOK, `href="/api/docs?lang=id"`)
 	w.wantPage(w.postForm(0, "/sign-in", "login=x&password=y"), http.StatusUnauthorized, `href="/?lang=en"`)
+}
+
+func TestQueuePageDescribesAFailedJobInWords(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, func(c *httpapi.Config) {
+		job := jobs.Job{ID: jobID, Kind: "report", State: jobs.Failed, Reason: jobs.ErrStaged.Error()}
+		c.Backlog = &fakeBacklog{jobs: []jobs.Job{job}}
+	})
+	page := w.wantPage(w.get(adminID, "/admin/queue"), http.StatusOK,
+		"Pekerjaan latar", "<strong>Demo sengaja menggagalkan", "Antreannya tidak diketahui")
+	wantAbsent(t, page, jobID)
 }
 
 // Jobs are counted by kind and state, and failed ones can be retried.

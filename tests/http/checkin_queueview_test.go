@@ -61,7 +61,9 @@ func (b *fakeBacklog) View(context.Context) (backlog.View, error) {
 	for _, j := range b.jobs {
 		if j.State == jobs.Failed {
 			place, id := backlog.Locate(j.ID)
-			v.Failed = append(v.Failed, backlog.Failed{Place: place, ID: id, Reason: j.Reason})
+			v.Failed = append(v.Failed, backlog.Failed{
+				Place: place, ID: id, Key: j.ID, JobKind: j.Kind, Reason: j.Kind + ": " + j.Reason,
+			})
 			v.FailedTotal++
 		}
 	}

@@ -112,6 +112,11 @@ func TestResultsAreNeverStale(t *testing.T) {
 	if hits, _ := f.counts(); hits != 1 {
 		t.Errorf("%d hits", hits)
 	}
+	other.get(adminID, "/api/v1/attendances?format=csv")
+	other.get(adminID, "/api/v1/attendances?format=xlsx")
+	if got := other.api.CacheView(); got.RedisHits != 1 || got.MemoryHits != 1 || got.Misses != 1 {
+		t.Errorf("the other node counts %+v, want one of each", got)
+	}
 }
 
 // A cached result is only used for callers with the same scope.
