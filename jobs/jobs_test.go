@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -409,6 +410,22 @@ func TestSplit(t *testing.T) {
 	} {
 		if place, n := jobs.Split(id); fmt.Sprint(place, " ", n) != want {
 			t.Errorf("%q: %q %d, want %q", id, place, n, want)
+		}
+	}
+}
+
+func TestJobIsListedOnceWhileItChangesState(t *testing.T) {
+	a := newSite().start(t, "a", redistest.Start(t))
+	a.awaitRedis(t)
+	for range 10 {
+		id := a.startJob(t, jobs.Task{Kind: "report"})
+		for isDone := false; !isDone; {
+			all, _ := a.jobs.List(t.Context())
+			listed := slices.DeleteFunc(all, func(j jobs.Job) bool { return j.ID != id })
+			if len(listed) > 1 {
+				t.Fatalf("one job is listed as %s and as %s", listed[0].State, listed[1].State)
+			}
+			isDone = len(listed) == 1 && listed[0].State == jobs.Done
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -187,6 +188,8 @@ func (s *shared) list() (all []Job, err error) {
 			return nil, away(err)
 		}
 		for _, info := range page {
+			// A job that changes its state meanwhile is on two pages. The later one is right.
+			all = slices.DeleteFunc(all, func(j Job) bool { return j.ID == info.ID })
 			all = append(all, k.job(info))
 		}
 	}
