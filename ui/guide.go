@@ -133,6 +133,7 @@ var sections = map[string]string{
 	"Online":         "admin#the-servers",
 	"SinglePC":       "admin#the-servers",
 	"Cluster":        "admin#the-servers",
+	"Replicas":       "admin#the-servers",
 	"Queue":          "admin#the-servers",
 	"Export":         "admin#for-the-technician",
 	"Docs":           "admin#for-the-technician",

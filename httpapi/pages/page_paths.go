@@ -80,6 +80,7 @@ const (
 
 	fromHomePath = "/admin/home"
 	queuePath    = "/admin/queue"
+	replicasPath = "/admin/replicas"
 	restoredPath = "/admin/restored"
 )
 

@@ -240,6 +240,9 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	if err != nil { // error pages and the page about the cluster must work without a readable state
 		s.Log.Debug("cannot read the frame of a page", "request", r.ID, "error", err)
 	}
+	if s.Operator.Demo == nil {
+		hidden = append(hidden, replicasPath)
+	}
 	path := r.HTTP.URL.Path
 	f.Tab = tabOf(f, active, path)
 	f.Below = f.Tab.Href != "" && f.Tab.Href != path
@@ -251,7 +254,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 		f.Snapshot = f.Here != ""
 	case ui.Records:
 		f.Snapshot = f.Here != "" && !page.IsLive()
-	case ui.Cluster:
+	case ui.Cluster, ui.Replicas:
 		f.Pulse.OnlyTime, f.Warnings = true, besideStage(f.Warnings)
 	case ui.SinglePC: // Its content has the whole verdict.
 		f.Pulse.OnlyTime, f.Warnings = true, nil

@@ -71,6 +71,7 @@ var siteMap = []menuSection{
 	{menu: settingsTab, key: "server", pages: []menuPage{
 		{item: clusterItem, parts: []string{serversPath}, tabs: []pageTab{
 			{key: "live", path: clusterPath, isForTeachers: true},
+			{key: "replicas", path: replicasPath},
 			{key: "queue", path: queuePath, isForClusters: true},
 			{key: "online", path: onlinePath, isForTeachers: true, isFromHome: true, isForClusters: true},
 			{key: "clock", path: clockPath},

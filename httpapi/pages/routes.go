@@ -92,6 +92,7 @@ func (s *Site) Routes() []auth.Route {
 		// These are about the servers.
 		auth.AboutMachine(
 			s.clusterRoutes(),
+			s.replicaRoutes(),
 			s.healthRoutes(),
 			s.serverRoutes(),
 			s.findServersRoutes(),

@@ -260,6 +260,8 @@ func ofServers(s *source) map[string]values {
 	copies := s.from("export/report", "State")
 	const stage = "ui/src/stage"
 	roles := s.from(stage, "Role")
+	const replicas = "ui/src/replicas"
+	statuses := s.from(replicas, "Decision").and(s.among(replicas, "queued failed"))
 	return map[string]values{
 		"warning.*": findings,
 		"remedy.*":  findings,
@@ -274,6 +276,15 @@ func ofServers(s *source) map[string]values {
 		"stage.role.*":  roles,
 		"stage.stall.*": s.from("cluster", "Stall"),
 		"stage.step.*":  s.from(stage, "Kind"),
+
+		"replicas.about.*":    s.from(replicas, "Step"),
+		"replicas.history.*":  s.from(replicas, "Agreement"),
+		"replicas.plan.*":     s.from(replicas, "Step"),
+		"replicas.question.*": s.from(replicas, "Step"),
+		"replicas.reply.*":    statuses,
+		"replicas.role.*":     s.from(replicas, "Role"),
+		"replicas.status.*":   statuses,
+		"replicas.step.*":     s.from(replicas, "Step"),
 
 		"addserver.*":  s.among(pages, "no_key upgrading"),
 		"clock.*":      doubts,

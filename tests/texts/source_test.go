@@ -129,7 +129,7 @@ func quoted(code string) (all []string) {
 
 var (
 	// scriptString matches a string, or a template literal between backticks (\x60), with the lookup before it.
-	scriptString = regexp.MustCompile(`(?:\b(texts\.get|texts\.count|words\.count|text)\()?` +
+	scriptString = regexp.MustCompile(`(?:\b(texts\.get|texts\.count|words\.count|words\.byCount|text)\()?` +
 		`(?:"([\w.]+)"|\x60([\w.]*\$\{[^\x60\n]*)\x60)`)
 	scriptUnion = regexp.MustCompile(`\b(\w+)(?: =|:) ("\w+"(?: \| "\w+")+)`)
 )

@@ -134,7 +134,7 @@ var (
 	// users are the folders whose strings may be keys.
 	users = regexp.MustCompile(`^(ui|httpapi/pages|school/reports|school/acts|node/setup)/`)
 	// lookups are the functions of templates and scripts whose first argument is a key.
-	lookups = []string{"t", "count", "say", "text", "texts.get", "texts.count", "words.count"}
+	lookups = []string{"t", "count", "say", "text", "texts.get", "texts.count", "words.count", "words.byCount"}
 	// namers are the functions of templates whose first argument names a template, a field or a prefix.
 	namers = []string{"define", "template", "print", "texts"}
 	// fileName matches the strings that only look like keys.

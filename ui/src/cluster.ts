@@ -6,6 +6,7 @@ import { clockOf } from "./lib/clock";
 import { follow, type Frame } from "./lib/stream";
 import { indicate } from "./lib/sync";
 import { Texts } from "./lib/texts";
+import { assignChanged } from "./stage/assign";
 import { type Card, cardsOf } from "./stage/cards";
 import { copiesOf, type Copy, type QueueFrame } from "./stage/copies";
 import { act, canAct, type Morning, readMorning } from "./stage/demo";
@@ -99,11 +100,7 @@ function update(): void {
   scene = { now: now(), summary, isDemo, isProxied, morning, faults: faults.update(summary, morning?.faults ?? [], now()) };
 }
 
-/** set changes the fields of the page that differ. Alpine would render an equal list again. */
-function set(fields: Partial<typeof page>): void {
-  const isNew = ([name, value]: [string, unknown]): boolean => JSON.stringify(value) !== JSON.stringify(page[name as keyof typeof page]);
-  Object.assign(page, Object.fromEntries(Object.entries(fields).filter(isNew)));
-}
+const set = (fields: Partial<typeof page>): void => assignChanged(page, fields);
 
 function show(scene: Scene): void {
   const { summary } = scene;

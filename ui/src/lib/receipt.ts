@@ -123,7 +123,7 @@ export interface Step {
 }
 
 /** hueOf returns the class that colours a node's name. nodeHue in day_records.go has the same rule. */
-const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.length - 1) + 2) % 5}`;
+export const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.length - 1) + 2) % 5}`;
 
 /** stepsOf returns the path of a check-in. A step is done only after a response or the stream confirms it. */
 export function stepsOf(checkIn: CheckIn, madeAt: number, progress: Progress | undefined, f: Format): Step[] {

@@ -219,8 +219,8 @@ const browser: Deps = {
 };
 
 /** follow starts a stream and wakes it when the page is visible again or back online. */
-export function follow(topics: string[], position: Position | undefined, watcher: Watcher): Stream {
-  const stream = new Stream(topics, position, watcher, browser);
+export function follow(topics: string[], position: Position | undefined, watcher: Watcher, deps = browser): Stream {
+  const stream = new Stream(topics, position, watcher, deps);
   stream.start();
   document.addEventListener("visibilitychange", () => {
     if (!document.hidden) stream.wake();
@@ -228,4 +228,10 @@ export function follow(topics: string[], position: Position | undefined, watcher
   addEventListener("online", () => stream.wake());
   addEventListener("pageshow", () => stream.wake());
   return stream;
+}
+
+/** followNode follows one node behind the demo's load balancer, and stays with that node when it is cut off. */
+export function followNode(node: string, topics: string[], position: Position, watcher: Watcher): Stream {
+  const open = (url: string): Socket => browser.open(`/n/${node}${url}`);
+  return follow(topics, position, watcher, { ...browser, open, readyNode: () => Promise.resolve(undefined) });
 }

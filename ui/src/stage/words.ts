@@ -9,6 +9,11 @@ export class Words {
 
   readonly count = (key: string, n: number, ...values: string[]): string => this.texts.count(key, n, this.number(n), ...values);
 
+  /** byCount returns a text about some names, which replace {0}. Its verb agrees with their number. */
+  byCount(key: string, names: string[]): string {
+    return this.texts.count(key, names.length, this.list(names));
+  }
+
   number(n: number, digits = 0): string {
     return n.toLocaleString(this.lang, { minimumFractionDigits: digits, maximumFractionDigits: digits });
   }

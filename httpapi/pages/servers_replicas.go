@@ -1,0 +1,122 @@
+package pages
+
+import (
+	"net/http"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/admin"
+	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// replicaRoutes returns the routes of the Replicas page, which exists only in a demo.
+func (s *Site) replicaRoutes() []auth.Route {
+	if s.Operator.Demo == nil {
+		return nil
+	}
+	return []auth.Route{
+		get(replicasPath, access.Admins, newPage(s, "cluster", s.readReplicas).show),
+		part(replicasPath+"/state", access.Admins, s.sendReplica),
+	}
+}
+
+func (s *Site) readReplicas(r *request, d *ui.Replicas) error {
+	for _, n := range s.Node.Status().Nodes {
+		d.Nodes = append(d.Nodes, n.Name)
+	}
+	slices.Sort(d.Nodes)
+
+	return r.readState(func(tx *access.Scope) error {
+		d.Now = siteZone(tx.Params().Zone).local(attendance.MillisOf(r.Began))
+		d.Names = make(map[uint64]string)
+		for u, err := range tx.AllUsers() {
+			if err != nil {
+				return err
+			}
+			d.Names[u.ID] = u.Name
+			isOneClick := slices.ContainsFunc(s.Accounts, func(a admin.Account) bool { return a.Email == u.Email })
+			if isOneClick && u.Role == attendance.Student {
+				d.Visitor = u.ID
+			}
+		}
+		return nil
+	})
+}
+
+const (
+	// hashedEvents is how many of its latest events a node reports chain hashes for. The page asks the nodes at
+	// slightly different times, and needs an event that is in all responses.
+	hashedEvents = 64
+	// searchedEvents bounds the search for the latest check-ins.
+	searchedEvents = 5000
+)
+
+// replicaJSON describes one node's copy of the history.
+type replicaJSON struct {
+	IsLeader  bool              `json:"is_leader"`
+	HasLeader bool              `json:"has_leader"`
+	Epoch     string            `json:"epoch"`
+	Seq       uint64            `json:"seq"`
+	Hashes    map[uint64]string `json:"hashes"` // by event; only the last event of a log entry has a stored hash
+	After     uint64            `json:"after"`  // the position from which a stream replays the requested rows
+}
+
+// sendReplica responds from this node's state alone, so it also works on a node that is cut off. The parameter rows is
+// the number of past check-ins that the page wants to replay.
+func (s *Site) sendReplica(r *auth.Request) error {
+	query := readQuery(r.HTTP.URL.RawQuery, "rows")
+	rows := query.Number("rows", 0, searchedEvents, 0)
+	if err := query.Done(); err != nil {
+		return err
+	}
+
+	status := s.Node.Status()
+	body := replicaJSON{IsLeader: status.Leader == status.Node, HasLeader: status.Leader != ""}
+	_, err := s.Node.Read(r.Context(), cluster.Read{}, func(tx *store.ReadTx) (err error) {
+		body.Epoch, body.Seq = tx.Meta().History(), tx.Meta().Seq
+		body.Hashes = latestHashes(tx)
+		body.After, err = seqBeforeCheckIns(tx, rows)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	return r.SendJSON(http.StatusOK, body)
+}
+
+// latestHashes returns the stored chain hashes of the latest events.
+func latestHashes(tx *store.ReadTx) map[uint64]string {
+	m := tx.Meta()
+	hashes := map[uint64]string{m.Seq: m.Chain.String()}
+	for seq := m.Seq - min(m.Seq, hashedEvents-1); seq < m.Seq; seq++ {
+		if hash, ok := tx.ChainAt(seq); ok {
+			hashes[seq] = hash.String()
+		}
+	}
+	return hashes
+}
+
+// seqBeforeCheckIns returns the number of the event that precedes the latest n check-ins.
+func seqBeforeCheckIns(tx *store.ReadTx, n uint64) (uint64, error) {
+	m := tx.Meta()
+	seq := m.Seq
+	for ; n > 0 && seq >= m.FirstSeq && m.Seq-seq < searchedEvents; seq-- {
+		e, err := tx.Event(seq)
+		if err != nil {
+			return 0, err
+		}
+		if slices.Contains(checkInEvents, e.Type) {
+			n--
+		}
+	}
+	return seq, nil
+}
+
+// checkInEvents are the events that the page shows as rows.
+var checkInEvents = []attendance.EventType{
+	attendance.TapAccepted, attendance.TapDuplicate, attendance.TapReview, attendance.TapRejected,
+}

@@ -1,0 +1,11 @@
+package ui
+
+import "time"
+
+// Replicas is the demo's page that shows each node's own copy of the check-ins, side by side.
+type Replicas struct {
+	Now     time.Time
+	Nodes   []string
+	Names   map[uint64]string // by user id; the stream's events contain only ids
+	Visitor uint64            // the pupil of the one-click sign-in; 0 if there is none
+}

@@ -1,0 +1,95 @@
+// The demo's Replicas page. This file collects what each node reports in a Scene. The parts in replicas/ act on the
+// scene, and turn it into texts.
+import Alpine from "@alpinejs/csp";
+import { clockOf } from "./lib/clock";
+import { Texts } from "./lib/texts";
+import { Actions, newestSeq } from "./replicas/actions";
+import { columnOf } from "./replicas/columns";
+import { batch, buttonOf, outcomeOf } from "./replicas/outcome";
+import { Replica, type Row } from "./replicas/replica";
+import type { Scene, Step } from "./replicas/scene";
+import { assignChanged } from "./stage/assign";
+import { Words } from "./stage/words";
+
+const nodeInterval = 400; // between two requests to a node
+const demoInterval = 1000;
+const steps: Step[] = ["balance", "realtime", "conflict", "sync", "resilience"];
+
+const root = document.querySelector("#replicas") as HTMLElement;
+const words = new Words(new Texts(root.dataset["texts"] ?? "{}"), document.documentElement.lang);
+const format = { words, clock: clockOf(root), names: JSON.parse(root.dataset["names"] ?? "{}") as Record<number, string> };
+const nodes = JSON.parse(root.dataset["nodes"] ?? "[]") as string[];
+
+const scene: Scene = {
+  now: performance.now(),
+  replicas: nodes.map((id) => new Replica(id, (row) => receive(id, row))),
+  cuts: new Map(),
+  trial: { step: steps.find((step) => location.hash === `#${step}`) ?? "balance", attempts: [] },
+  received: new Map(),
+  visits: new Map(),
+};
+const actions = new Actions(scene, redraw);
+const shown = new Set<Step>(); // the steps that have succeeded
+const page = Alpine.reactive(view());
+let frame = 0; // the pending request to draw
+
+/** receive notes that a node's stream has delivered a check-in. */
+function receive(node: string, row: Row): void {
+  const attempt = scene.trial.attempts.find(({ key }) => key === row.key);
+  attempt?.seen.set(node, { row, delay: performance.now() - attempt.sentAt });
+  if (row.user === Number(root.dataset["visitor"])) scene.visits.set(node, row);
+  redraw();
+}
+
+/** view returns what the template shows. */
+function view() {
+  const { step, isBusy = false } = scene.trial;
+  const outcome = outcomeOf(scene, words);
+  if (outcome.verdict === "done") shown.add(step);
+  return {
+    step,
+    isBusy,
+    outcome,
+    button: buttonOf(scene, words),
+    columns: scene.replicas.map((replica) => columnOf(replica, scene, format)),
+    steps: steps.map((id, i) => ({
+      id,
+      name: [shown.has(id) ? "✓" : i + 1, words.text(`replicas.step.${id}`)].join(" "),
+      about: words.text(`replicas.about.${id}`, batch),
+      isCurrent: id === step,
+    })),
+  };
+}
+
+/** redraw draws the scene, at most once per frame. */
+function redraw(): void {
+  actions.timeReconnection();
+  frame ||= requestAnimationFrame(() => {
+    frame = 0;
+    scene.now = performance.now();
+    if (page.step !== scene.trial.step) history.replaceState(null, "", `#${scene.trial.step}`); // for the Back button
+    const { columns, ...rest } = view();
+    assignChanged(page, rest);
+    page.columns.forEach((column, i) => assignChanged(column, columns[i] ?? {}));
+  });
+}
+
+/** repeat runs work with pauses in between, while the page is visible. */
+async function repeat(pause: number, work: () => Promise<void>): Promise<void> {
+  if (!document.hidden) await work();
+  redraw();
+  setTimeout(() => void repeat(pause, work), pause);
+}
+
+Alpine.data("replicas", () => ({
+  page,
+  select: (step: Step) => actions.select(step),
+  run: () => actions.run(),
+  checkInAt: (node: string) => actions.checkInAt(node),
+  cut: (node: string) => actions.cut(node),
+  reconnect: (node: string) => actions.reconnect(node),
+  openPhone: () => void open(`/demo/phone?lang=${document.documentElement.lang}`, "phone", "width=420,height=860"),
+}));
+Alpine.start();
+for (const replica of scene.replicas) void repeat(nodeInterval, () => replica.poll(newestSeq(scene)));
+void repeat(demoInterval, () => actions.refreshCuts().catch(() => undefined)); // The next request tries again.
