@@ -20,6 +20,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
@@ -43,7 +44,8 @@ type Config struct {
 	Node    Node
 	Clock   clock.Clock
 	Log     *slog.Logger
-	Pace    int // divides the interval of probes, for tests; optional: 1
+	Pace    int            // divides the interval of probes, for tests; optional: 1
+	Faults  *faults.Faults // of a demo; optional
 }
 
 // Client is the connection. All methods may be called concurrently.
@@ -64,6 +66,7 @@ func New(c Config) *Client {
 	c.Pace = max(1, c.Pace)
 	out := &Client{cfg: c, Client: connect(c.Options), cause: errors.New("not connected yet")}
 	out.AddHook(hook(out.breaker))
+	out.AddHook(hook(out.injectFault))
 	out.Tasks, out.Inspector = asynq.NewClientFromRedisClient(out.Client), asynq.NewInspectorFromRedisClient(out.Client)
 	return out
 }
@@ -162,13 +165,26 @@ func (c *Client) breaker(ctx context.Context, cmds []redis.Cmder, call func() er
 		session, err = 0, nil
 	}
 	if err != nil {
-		for _, cmd := range cmds {
-			cmd.SetErr(err)
-		}
-		return err
+		return fail(cmds, err)
 	}
 	err = call()
 	c.note(session, cmds[0], err)
+	return err
+}
+
+// injectFault runs a call, or fails it while a demo has cut the node off.
+func (c *Client) injectFault(_ context.Context, cmds []redis.Cmder, call func() error) error {
+	if err := c.cfg.Faults.RedisError(); err != nil {
+		return fail(cmds, err)
+	}
+	return call()
+}
+
+// fail sets the error of commands that were not sent, and returns it.
+func fail(cmds []redis.Cmder, err error) error {
+	for _, cmd := range cmds {
+		cmd.SetErr(err)
+	}
 	return err
 }
 

@@ -14,6 +14,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/redis"
 	"github.com/hadir-school/hadir/redis/redistest"
@@ -218,4 +219,21 @@ func TestCallToSilentHostEnds(t *testing.T) {
 	if took := time.Since(started); took > 3*time.Second {
 		t.Errorf("the call took %s", took)
 	}
+}
+
+func TestCutOffNodeDoesNotReachRedis(t *testing.T) {
+	r, f := redistest.Start(t), faults.New()
+	c := redis.New(redis.Config{
+		Options: r.Options(), Node: member{}, Clock: &fastClock{}, Log: slog.New(slog.DiscardHandler), Faults: f,
+	})
+	defer c.Close() //nolint:errcheck // the test is over
+	go c.Run(t.Context())
+	redistest.Await(t, "the breaker closes", func() bool { return c.Err() == nil })
+
+	f.Set(faults.State{NoRedis: true})
+	if err := c.Set(t.Context(), "k", 1, 0).Err(); err == nil || r.Client.Exists(t.Context(), "k").Val() != 0 {
+		t.Errorf("a write has reached redis: %v", err)
+	}
+	f.Set(faults.State{})
+	redistest.Await(t, "a write succeeds", func() bool { return c.Set(t.Context(), "k", 1, 0).Err() == nil })
 }

@@ -33,6 +33,7 @@ func (c *Client) Work(conf asynq.Config, h asynq.Handler) (stop func()) {
 		}
 		return err
 	}))
+	client.AddHook(hook(c.injectFault))
 	closeClient := func() { // only after the server has stopped: asynq panics otherwise
 		if err := client.Close(); err != nil {
 			log.Debug("cannot close redis client", "error", err)

@@ -1,6 +1,6 @@
 // Package faults injects faults into a node from within its own process. It can skew the clock, simulate a slow or full
-// disk, delay outgoing traffic, and block inbound connections. The command "hadir chaos" uses it on nodes started by
-// "hadir demo". Fault injection is disabled on all other nodes.
+// disk, delay outgoing traffic, block inbound connections, and fail calls to Redis. "hadir chaos" uses it on the nodes
+// of a demo, and the demo uses it to cut a node off. Fault injection is disabled on all other nodes.
 //
 // # Invariants
 //
@@ -31,12 +31,20 @@ type State struct {
 	Mute         bool  `json:"mute,omitempty"`     // bytes to other nodes are delayed until this ends
 	Lossy        bool  `json:"lossy,omitempty"`    // a tenth of the writes to other nodes arrives 200 ms late
 	Firewall     bool  `json:"firewall,omitempty"` // inbound connections carry no bytes until this ends
+	NoRedis      bool  `json:"no_redis,omitempty"` // calls to Redis fail
+}
+
+// Active is a State with the time at which it took effect.
+type Active struct {
+	State State     `json:"state"`
+	Since time.Time `json:"since"` // zero if the state has never changed
 }
 
 // Faults injects the current State into a node. Its methods may be called concurrently.
 type Faults struct {
 	mu      sync.Mutex
 	state   State
+	since   time.Time
 	changed chan struct{} // closed at the next change
 }
 
@@ -48,10 +56,17 @@ func (f *Faults) Set(s State) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if s != f.state {
-		f.state = s
+		f.state, f.since = s, clock.System{}.Now()
 		close(f.changed)
 		f.changed = make(chan struct{})
 	}
+}
+
+// Active returns the current state. f must not be nil.
+func (f *Faults) Active() Active {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return Active{State: f.state, Since: f.since}
 }
 
 func (f *Faults) current() (s State, changed <-chan struct{}) {
@@ -136,4 +151,12 @@ func (f *Faults) WrapFree(free func() (uint64, error)) func() (uint64, error) {
 		}
 		return free()
 	}
+}
+
+// RedisError returns an error while calls to Redis must fail.
+func (f *Faults) RedisError() error {
+	if s, _ := f.current(); s.NoRedis {
+		return errors.New("the demo has cut this node off")
+	}
+	return nil
 }

@@ -57,7 +57,9 @@ func (n *running) startQueue(measure *metrics.Metrics) error {
 		return err
 	}
 	if n.settings.redis != nil {
-		n.redis = redis.New(redis.Config{Options: n.settings.redis, Node: n.node, Clock: n.clock, Log: n.log})
+		n.redis = redis.New(redis.Config{
+			Options: n.settings.redis, Node: n.node, Clock: n.clock, Log: n.log, Faults: n.machine.Faults,
+		})
 		n.mirror = mirror.New(mirror.Config{
 			Redis: n.redis, Node: n.node, Clock: n.clock, Log: n.log, Origin: own.Incarnation(), Keys: keys,
 			IsCopy: n.isCopy,

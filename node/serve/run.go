@@ -181,14 +181,7 @@ func (n *running) awaitStopSignal() (os.Signal, bool) {
 }
 
 func (n *running) start(ctx context.Context) error {
-	if n.Demo && n.proc.Faults != "" {
-		n.machine.Faults = faults.New()
-		go func() {
-			if err := n.machine.Faults.Follow(ctx, n.proc.Faults); err != nil {
-				n.log.Error("fault injection stopped", "error", err)
-			}
-		}()
-	}
+	n.followFaults(ctx)
 	itemKeys, err := n.keys.ItemKeys()
 	if err != nil {
 		return err
@@ -330,7 +323,7 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 	}
 	n.runJobs()
 	n.startLocal()
-	handler, err := n.welcome(n.redirect(n.unlessDraining(n.api)))
+	handler, err := n.welcome(n.redirect(n.unlessDraining(n.reportFaults(n.api))))
 	if err != nil {
 		return err
 	}
