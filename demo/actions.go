@@ -31,16 +31,23 @@ func (a nodeActions) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 
-	switch err := a.control.doNow(action, strings.Split(names, ",")...); {
+	if err := a.control.doNow(action, strings.Split(names, ",")...); err != nil {
+		writeActionError(w, err)
+		return
+	}
+	writeJSON(w, a.report())
+}
+
+// writeActionError responds to a request whose action on a node has failed.
+func writeActionError(w http.ResponseWriter, err error) {
+	switch {
 	case errors.Is(err, admin.ErrUnknownNode):
 		writeProblem(w, http.StatusNotFound, "not_found", "There is no node with this name.")
 	case errors.Is(err, admin.ErrNotNow):
 		writeProblem(w, http.StatusConflict, "not_now", "The state of a node does not allow this. Nothing was done.")
 	case errors.Is(err, errNoButtons):
 		writeProblem(w, http.StatusConflict, "not_now", "Nothing was done: "+err.Error())
-	case err != nil:
-		writeProblem(w, http.StatusInternalServerError, "internal", "The action failed: "+err.Error())
 	default:
-		writeJSON(w, a.report())
+		writeProblem(w, http.StatusInternalServerError, "internal", "The action failed: "+err.Error())
 	}
 }

@@ -88,14 +88,14 @@ func (m *Morning) compareAtEnd(sent *checkIns) error {
 }
 
 // compare compares the decisions so far with the events of each node, and publishes the result unless ctx has ended.
-// It skips the nodes that are known to be down. complete reports whether all others were compared.
+// It skips the nodes that are known to be down or cut off. complete reports whether all others were compared.
 func (m *Morning) compare(ctx context.Context, sent *checkIns) (complete bool, err error) {
 	decided, index := sent.load.Decisions(), uint64(0)
 	for _, op := range decided {
 		index = max(index, op.Answer.Sync.Index)
 	}
 	m.mu.Lock()
-	faults := faultLog(m.faults.list())
+	faults := m.faults.merged(m.cuts)
 	m.mu.Unlock()
 
 	var checked, unchecked []string

@@ -78,7 +78,16 @@ func RunCompose(ctx context.Context, cfg ComposeConfig) (err error) {
 	return nil
 }
 
-// writeNodeFiles writes the sample school, and a cluster key unless there is one.
+// composeInfo describes the nodes, whose files are in dir.
+func composeInfo(dir string) (nodes []InfoNode) {
+	for _, name := range composeNodes {
+		faults := filepath.Join(dir, name+faultsSuffix)
+		nodes = append(nodes, InfoNode{ID: name, URL: "http://" + name + httpPort, Faults: faults})
+	}
+	return nodes
+}
+
+// writeNodeFiles writes the sample school, clears the faults, and writes a cluster key unless there is one.
 func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	school, err := sample.New(history)
 	if err != nil {
@@ -86,6 +95,9 @@ func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	}
 	school.GatewayURL = demoURL + gatewayPath
 	if err := writeFile(filepath.Join(dir, peopleFile), school); err != nil {
+		return nil, err
+	}
+	if err := clearFaults(composeInfo(dir)); err != nil {
 		return nil, err
 	}
 
@@ -104,12 +116,8 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	buttons := &Parent{url: "http://" + buttonsAddr, token: cfg.Token, http: &http.Client{Timeout: buttonTimeout}}
 	d := &composeDemo{cfg: cfg, client: &http.Client{Timeout: tryTimeout}, nodes: newContainers(composeNodes, buttons)}
 
-	var nodes []InfoNode
-	for _, name := range composeNodes {
-		nodes = append(nodes, InfoNode{ID: name, URL: "http://" + name + httpPort})
-	}
 	d.morning = NewMorning(MorningConfig{
-		Front: nginxURL, Nodes: nodes, Accounts: school.Accounts, Log: cfg.Log,
+		Front: nginxURL, Nodes: composeInfo(cfg.Dir), Accounts: school.Accounts, Log: cfg.Log,
 		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
 		Compose: func() *ComposeReport { return &ComposeReport{Buttons: d.nodes.hasButtons.Load()} },
 	})
@@ -126,8 +134,17 @@ func (d *composeDemo) serve() error {
 		return err
 	}
 	outage := &outagePage{site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log}
+	cuts := &cuts{nodes: composeInfo(d.cfg.Dir), client: d.client, control: d.control, morning: d.morning}
 
-	handlers := map[string]http.Handler{controlPort: d.control, httpPort: routes(healthRoutes(), d.morning, outage)}
+	// nginx also passes on the requests of browsers that no node has responded to.
+	health := healthRoutes()
+	others := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !outage.fallback(w, r) {
+			health.ServeHTTP(w, r)
+		}
+	})
+
+	handlers := map[string]http.Handler{controlPort: d.control, httpPort: routes(others, d.morning, cuts, outage)}
 	for addr, handler := range handlers {
 		l, err := net.Listen("tcp", addr)
 		if err != nil {

@@ -12,6 +12,8 @@
 //     first and acts shortly afterwards.
 //   - routes serves the demo's own routes, and passes other requests to the load balancer. The demo's routes work
 //     even when all nodes are down, because admins caches who is an administrator. Browsers then receive outagePage.
+//   - cuts cuts nodes off from the other nodes, with the faults of package faults.
+//   - pupilPhone opens the check-in page as the sample pupil, in a second session of the same browser.
 //   - services manages the SQL exports and Redis. Passwords are passed to the nodes in files.
 //   - [Morning] sends check-ins through the load balancer, and retries each under its idempotency key until it is
 //     decided. It measures how long decisions pause after a fault. It compares the nodes' state with the decisions
@@ -24,7 +26,7 @@
 // # In containers
 //
 // Under Compose, the container engine runs the nodes, and nginx is the load balancer. [RunCompose] replaces the
-// supervisor, and reuses control, routes, Morning and gateway.
+// supervisor, and reuses control, routes, cuts, Morning and gateway.
 //
 //   - watcher probes a node. The demo detects all faults by probing, so it needs no access to the container engine.
 //   - containers tracks the states that the watchers report, and forwards actions to the buttons service.

@@ -7,14 +7,15 @@ import (
 	"github.com/hadir-school/hadir/demo/proc"
 )
 
-// Fault is a time in which a node did not run.
+// Fault is a time in which a node did not run, or was cut off.
 type Fault struct {
 	Node string    `json:"node"`
 	Kind FaultKind `json:"kind"`
 	// At is when the demo sent the signal. For an end without its signal, it is when the demo noticed the end.
 	// For a frozen container, it is when the demo sent the first probe that got no response.
 	At time.Time `json:"at"`
-	// Until is when the node was started again or thawed, or its next fault began. It is null while the fault lasts.
+	// Until is when the node was started again, thawed or reconnected, or when a frozen node ended. It is null while
+	// the fault lasts.
 	Until *time.Time `json:"until"`
 }
 
@@ -26,6 +27,7 @@ const (
 	Killed FaultKind = "killed" // by the demo's control
 	Frozen FaultKind = "frozen"
 	Ended  FaultKind = "ended" // in any other way: a shutdown, a crash, a signal from outside
+	Cut    FaultKind = "cut"   // independent of the other kinds: a node that is cut off can also be killed
 )
 
 // maxFaults bounds a faultLog. It exceeds the number of nodes, so a full log has a fault that is over.
@@ -52,13 +54,40 @@ func (l *faultLog) apply(e proc.Event) bool {
 		return lasting != nil
 	}
 
-	*l = append(*l, Fault{Node: e.Name, Kind: kind, At: at})
-	slices.SortStableFunc(*l, func(a, b Fault) int { return a.At.Compare(b.At) }) // An exit may be reported late.
+	l.add(Fault{Node: e.Name, Kind: kind, At: at})
+	return true
+}
+
+// applyCut notes that a node was cut off or reconnected, and reports whether that is a change.
+func (l *faultLog) applyCut(node string, isCutOff bool, at time.Time) bool {
+	if isCutOff == l.down(node) {
+		return false
+	}
+	if isCutOff {
+		l.add(Fault{Node: node, Kind: Cut, At: at.UTC()})
+	} else {
+		l.lasting(node).Until = new(at.UTC())
+	}
+	return true
+}
+
+// add inserts a fault by its time, because an exit may be reported late.
+func (l *faultLog) add(f Fault) {
+	*l = append(*l, f)
+	slices.SortStableFunc(*l, func(a, b Fault) int { return a.At.Compare(b.At) })
 	if len(*l) > maxFaults {
 		over := max(0, slices.IndexFunc(*l, func(f Fault) bool { return f.Until != nil }))
 		*l = slices.Delete(*l, over, over+1)
 	}
-	return true
+}
+
+// merged returns a new log with the faults of both logs. A node may have a lasting fault from each.
+func (l *faultLog) merged(other faultLog) faultLog {
+	all := faultLog(l.list())
+	for _, f := range other {
+		all.add(f)
+	}
+	return all
 }
 
 // lasting returns the fault that a node has now, or nil.
@@ -70,7 +99,7 @@ func (l *faultLog) lasting(node string) *Fault {
 	return &(*l)[i]
 }
 
-// down reports whether a node is frozen or has ended.
+// down reports whether a node has a lasting fault.
 func (l *faultLog) down(node string) bool { return l.lasting(node) != nil }
 
 // list returns a copy that is not nil.

@@ -29,7 +29,10 @@ type nodeLayout struct {
 	Gossip int    `json:"gossip_port"`
 }
 
-const layoutFile = "demo.json"
+const (
+	layoutFile   = "demo.json"
+	faultsSuffix = ".faults.json" // follows the name of a node
+)
 
 func loopback(port int) string { return net.JoinHostPort("127.0.0.1", strconv.Itoa(port)) }
 
@@ -39,7 +42,7 @@ func (l *layout) data(id string) string { return filepath.Join(l.dir, id) }
 func (l *layout) log(id string) string  { return filepath.Join(l.dir, id+".log") }
 
 // faults returns the file with the faults of a node.
-func (l *layout) faults(id string) string { return filepath.Join(l.dir, id+".faults.json") }
+func (l *layout) faults(id string) string { return filepath.Join(l.dir, id+faultsSuffix) }
 
 // sqlite returns the SQL copy of a node.
 func (l *layout) sqlite(id string) string { return filepath.Join(l.dir, "sql", id+".db") }

@@ -49,7 +49,8 @@ type Morning struct {
 
 	mu     sync.Mutex
 	report Report             // without the faults, the gap and the counts of the load
-	faults faultLog           // of the whole demo
+	faults faultLog           // of the processes, during the whole demo
+	cuts   faultLog           // separate, because a cut overlaps with those faults
 	sent   *checkIns          // of the latest morning; nil before its first check-in
 	outage *outage            // the latest of this morning, or nil
 	crowd  *crowd             // of all mornings; nil before the first check-in
@@ -129,7 +130,7 @@ func (m *Morning) Report() Report {
 		r.LongestGapMS = m.sent.load.Gap(*r.StartedAt).Milliseconds()
 		r.Gap = m.gap()
 	}
-	r.Now, r.Faults = time.Now().UTC(), m.faults.list()
+	r.Now, r.Faults = time.Now().UTC(), m.faults.merged(m.cuts)
 	if m.cfg.Compose != nil {
 		r.Compose = m.cfg.Compose()
 	}
@@ -157,13 +158,29 @@ func (m *Morning) gap() *Gap {
 func (m *Morning) NodeChanged(e proc.Event) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if !m.faults.apply(e) || m.sent == nil {
+	if m.faults.apply(e) {
+		m.faultChanged(e.Name, m.faults.down(e.Name), e.At)
+	}
+}
+
+// cutChanged is like NodeChanged, for a node that was cut off or reconnected.
+func (m *Morning) cutChanged(node string, isCutOff bool, at time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.cuts.applyCut(node, isCutOff, at) {
+		m.faultChanged(node, isCutOff, at)
+	}
+}
+
+// faultChanged measures a fault that has begun, and starts a new comparison. The caller holds the lock.
+func (m *Morning) faultChanged(node string, hasBegun bool, at time.Time) {
+	if m.sent == nil {
 		return
 	}
-	if m.faults.down(e.Name) {
+	if hasBegun {
 		m.report.Lost, m.report.Doubled = nil, nil
 		m.report.Checked, m.report.Unchecked = nil, nil
-		m.measure(e.Name, e.At)
+		m.measure(node, at)
 	}
 	m.compareSoon()
 }

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/node/serve"
 )
@@ -30,6 +29,9 @@ func (s *supervisor) serveControl() error {
 }
 
 func (s *supervisor) startNodes() error {
+	if err := clearFaults(s.info().Nodes); err != nil {
+		return err
+	}
 	env := append(slices.Clone(s.cfg.Env), ControlURLEnv+"="+s.access.URL, ControlTokenEnv+"="+s.access.Token)
 	for i, n := range s.layout.Nodes {
 		out, err := openLog(s.layout.log(n.ID))
@@ -37,9 +39,6 @@ func (s *supervisor) startNodes() error {
 			return err
 		}
 		s.logs = append(s.logs, out)
-		if err := faults.Save(s.layout.faults(n.ID), faults.State{}); err != nil { // of an earlier demo
-			return err
-		}
 		spec := proc.Spec{Name: n.ID, Path: s.cfg.Program, Args: s.args(i), Env: append(slices.Clone(env), FaultsEnv+"="+s.layout.faults(n.ID)), Out: out}
 		if err := s.set.Add(spec); err != nil {
 			return fmt.Errorf("cannot start a node: %w", err)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/hadir-school/hadir/demo/front"
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -64,6 +65,11 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 	page := ui.DemoOutage{Form: form, Address: localAddress(r.URL.RequestURI())}
 	if p.admins.remembers(r) {
 		page.Dead, page.Frozen = p.nodes(proc.Dead), p.nodes(proc.Frozen)
+		page.NeedsTerminal = p.control.canAct() != nil
+	}
+	if node, rest, ok := front.SplitNode(r.URL); ok {
+		page.Node, page.Path = node, rest
+		page.Others = slices.DeleteFunc(p.nodes(proc.Running), func(id string) bool { return id == node })
 	}
 	w.Header().Set("Retry-After", "1")
 	w.Header().Set("Refresh", refresh)

@@ -15,7 +15,8 @@ import (
 // deadDemo is the address of a demo with a dead and a frozen node. It remembers the session "admin".
 type deadDemo struct {
 	http.Handler
-	set *fakeProcesses
+	set     *fakeProcesses
+	control *control
 }
 
 func newDeadDemo(t *testing.T) deadDemo {
@@ -42,7 +43,7 @@ func newDeadDemo(t *testing.T) deadDemo {
 		morning.Close()
 		outage.control.close()
 	})
-	return deadDemo{routes(nodes, morning, outage), set}
+	return deadDemo{routes(nodes, morning, &cuts{}, outage), set, outage.control}
 }
 
 // send sends a request, such as "GET /", with headers such as "Accept: text/html".
@@ -133,6 +134,17 @@ func TestWayBackStaysOnTheSite(t *testing.T) {
 	} {
 		if got := localAddress(address); got != want {
 			t.Errorf("%q: %q, want %q", address, got, want)
+		}
+	}
+}
+
+func TestOutagePageShowsCommandsIfTheDemoCannotAct(t *testing.T) {
+	d := newDeadDemo(t)
+	d.control.canAct = func() error { return errNoButtons }
+	page := d.send("GET /cluster", "Accept: text/html", "Cookie: hadir_session=admin").Body.String()
+	for text, want := range map[string]bool{"compose start n1<": true, "compose unpause n2<": true, resumePath: false} {
+		if strings.Contains(page, text) != want {
+			t.Errorf("the page contains %q: %t, want %t", text, !want, want)
 		}
 	}
 }

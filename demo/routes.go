@@ -30,16 +30,21 @@ func (s *supervisor) serve(l net.Listener) error {
 		nodes = append(nodes, front.Node{ID: n.ID, URL: &url.URL{Scheme: "http", Host: s.layout.http(i)}})
 	}
 	s.front = front.New(front.Config{Nodes: nodes, Log: s.cfg.Log, Fallback: outage.fallback})
-	s.servers.start(l, routes(s.front, s.morning, outage), s.cfg.Log)
+	cuts := &cuts{
+		nodes: s.info().Nodes, client: s.client, control: s.control, morning: s.morning, changed: s.front.SetCutOff,
+	}
+	s.servers.start(l, routes(s.front, s.morning, cuts, outage), s.cfg.Log)
 	return nil
 }
 
 // routes returns the handler of the demo's address. It is no ServeMux, which would redirect paths that are the nodes'
 // to judge.
-func routes(nodes http.Handler, m *Morning, outage *outagePage) http.Handler {
+func routes(nodes http.Handler, m *Morning, c *cuts, outage *outagePage) http.Handler {
 	morning := outage.admins.only(m)
 	pupils := outage.admins.only(http.HandlerFunc(m.servePupils))
 	actions := outage.admins.only(nodeActions{control: outage.control, report: m.Report})
+	cuts := outage.admins.only(c.routes())
+	phone := pupilPhone{accounts: m.cfg.Accounts, admins: outage.admins, outage: outage}
 	resume := http.NewCrossOriginProtection().Handler(http.HandlerFunc(outage.resume))
 	gateway := newGateway(outage.site)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -50,6 +55,12 @@ func routes(nodes http.Handler, m *Morning, outage *outagePage) http.Handler {
 			pupils.ServeHTTP(w, r)
 		case strings.HasPrefix(path, nodesPath):
 			actions.ServeHTTP(w, r)
+		case strings.HasPrefix(path+"/", cutsPath+"/"):
+			cuts.ServeHTTP(w, r)
+		case path == phonePath && r.Method == http.MethodGet:
+			phone.chooseHost(w, r)
+		case path == phoneSignInPath && r.Method == http.MethodGet:
+			phone.signIn(w, r)
 		case strings.HasPrefix(path, gatewayPath):
 			gateway.ServeHTTP(w, r)
 		case strings.HasPrefix(path, unansweredPath+"/") && r.Method == http.MethodGet:

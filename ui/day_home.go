@@ -27,6 +27,19 @@ type Home struct {
 
 	// HasAuthority is for the page without a connection, which a phone also shows after the authority was replaced.
 	HasAuthority bool
+
+	// Node is the node of a demo at which the page was opened by name, or "". The page then sends its requests to that
+	// node, and offers Nodes as a choice.
+	Node  string
+	Nodes []string
+}
+
+// Prefix returns the beginning of the paths that the page requests.
+func (h Home) Prefix() string {
+	if h.Node == "" {
+		return ""
+	}
+	return "/n/" + h.Node
 }
 
 // Tap is a button that checks in or out.

@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"net/http/httputil"
 	"net/url"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -33,6 +34,8 @@ type Config struct {
 }
 
 const (
+	checkInsPath = "/api/v1/checkins"
+
 	// maxBody is the size up to which a body is kept for a retry.
 	maxBody = 64 << 10
 
@@ -47,7 +50,8 @@ var errNoNode = errors.New("no node responds")
 type Front struct {
 	cfg   Config
 	nodes []*node
-	next  atomic.Uint64
+	// These count the turns of the two rotations. See turn.
+	browserTurns, otherTurns atomic.Uint64
 
 	proxy       *httputil.ReverseProxy
 	quick, slow *http.Transport
@@ -137,11 +141,11 @@ var errUnknownNode = errors.New("unknown node")
 // RoundTrip implements http.RoundTripper. It selects the node, and retries where that is allowed.
 // req is a copy that only this method uses.
 func (f *Front) RoundTrip(req *http.Request) (*http.Response, error) {
-	if id, path, ok := byName(req.URL); ok {
+	if id, path, ok := SplitNode(req.URL); ok {
 		return f.sendTo(req, id, path)
 	}
 	if !retryable(req) {
-		order, _ := f.order()
+		order, _ := f.order(f.turn(req))
 		if len(order) == 0 {
 			return nil, errNoNode
 		}
@@ -161,7 +165,7 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 		return nil, err
 	}
 	last := errNoNode
-	order, up := f.order()
+	order, up := f.order(f.turn(req))
 	if !complete && len(order) > 0 {
 		order, up = order[:1], 1
 	}
@@ -184,27 +188,44 @@ func (f *Front) retry(req *http.Request) (*http.Response, error) {
 	return nil, last
 }
 
-// order returns the nodes to try: first those that are up, in turn, and how many these are. The
-// others follow, because their state may be outdated. They do not replace a 502 or 503 from the last
-// node that is up. Frozen nodes are left out.
-func (f *Front) order() (order []*node, up int) {
-	start := int(f.next.Add(1) % uint64(len(f.nodes)))
-	var down []*node
-	for i := range f.nodes {
-		n := f.nodes[(start+i)%len(f.nodes)]
+// turn returns the position of a request in its rotation. Check-ins from browsers have their own rotation. Polls and
+// the simulated morning would otherwise take turns between them, and 30 check-ins would not reach ten per node.
+func (f *Front) turn(req *http.Request) uint64 {
+	if req.URL.Path == checkInsPath && req.Header.Get("Cookie") != "" {
+		return f.browserTurns.Add(1)
+	}
+	return f.otherTurns.Add(1)
+}
+
+// order returns the nodes to try, and how many of them are up. Those come first, and share the turns evenly. Nodes that
+// are down or cut off follow as a last resort, but do not replace a 502 or 503 from the last node that is up. Frozen
+// nodes are left out.
+func (f *Front) order(turn uint64) (order []*node, up int) {
+	var connected, cutOff, down []*node
+	for _, n := range f.nodes {
 		if n.untilFrozen().Err() != nil {
 			continue
 		}
-		if n.down.Load() {
+		switch {
+		case n.down.Load():
 			down = append(down, n)
-		} else {
-			order = append(order, n)
+		case n.cutOff.Load():
+			cutOff = append(cutOff, n)
+		default:
+			connected = append(connected, n)
 		}
 	}
-	if len(order) == 0 {
-		return down, len(down)
+	order = slices.Concat(rotate(connected, turn), rotate(cutOff, turn), rotate(down, turn))
+	return order, cmp.Or(len(connected), len(cutOff), len(down))
+}
+
+// rotate returns the nodes, starting with the node whose turn it is.
+func rotate(nodes []*node, turn uint64) []*node {
+	if len(nodes) == 0 {
+		return nil
 	}
-	return append(order, down...), len(order)
+	first := turn % uint64(len(nodes))
+	return slices.Concat(nodes[first:], nodes[:first])
 }
 
 func (f *Front) sendTo(req *http.Request, id, path string) (*http.Response, error) {
@@ -216,6 +237,7 @@ func (f *Front) sendTo(req *http.Request, id, path string) (*http.Response, erro
 				return nil, err
 			}
 			out.URL.RawPath = path
+			out.Header.Set("X-Forwarded-Prefix", "/n/"+id)
 			if req.Method == http.MethodGet || req.Method == http.MethodHead {
 				return f.quick.RoundTrip(out)
 			}
@@ -225,8 +247,8 @@ func (f *Front) sendTo(req *http.Request, id, path string) (*http.Response, erro
 	return nil, errUnknownNode
 }
 
-// byName splits the path /n/{id}/rest. path is escaped.
-func byName(u *url.URL) (id, path string, ok bool) {
+// SplitNode splits the path /n/{id}/rest. path is escaped.
+func SplitNode(u *url.URL) (id, path string, ok bool) {
 	rest, ok := strings.CutPrefix(u.EscapedPath(), "/n/")
 	if !ok {
 		return "", "", false
@@ -242,7 +264,7 @@ func retryable(r *http.Request) bool {
 	case http.MethodGet, http.MethodHead:
 		return true
 	case http.MethodPost:
-		isCheckIn := r.URL.Path == "/api/v1/checkins" || r.URL.Path == "/kiosk/cards"
+		isCheckIn := r.URL.Path == checkInsPath || r.URL.Path == "/kiosk/cards"
 		return isCheckIn && r.Header.Get("Idempotency-Key") != ""
 	}
 	return false

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -405,5 +406,35 @@ func TestFrozenNodeIsLeftOutAtOnce(t *testing.T) {
 	f.SetFrozen("n2", false)
 	if node := served(http.MethodPost, "/"); node != "n2" {
 		t.Errorf("after the thaw: %q", node)
+	}
+}
+
+func TestCheckInsOfBrowsersAreSpreadEvenlyBesideOtherRequests(t *testing.T) {
+	withoutSecond := map[string]int{"n1": 15, "n3": 15}
+	for name, c := range map[string]struct {
+		fault func(*Front)
+		want  map[string]int
+	}{
+		"all up":  {func(*Front) {}, map[string]int{"n1": 10, "n2": 10, "n3": 10}},
+		"down":    {func(f *Front) { f.nodes[1].down.Store(true) }, withoutSecond},
+		"frozen":  {func(f *Front) { f.SetFrozen("n2", true) }, withoutSecond},
+		"cut off": {func(f *Front) { f.SetCutOff("n2", true) }, withoutSecond},
+	} {
+		s := newFront(t, Config{}, newBackend(t, "n1"), newBackend(t, "n2"), newBackend(t, "n3"))
+		c.fault(s.Config.Handler.(*Front))
+		got := map[string]int{}
+		for range 30 {
+			// With a shared rotation, these would give every check-in to the same node.
+			for range len(c.want) - 1 {
+				send(t, "POST", s.URL+checkInsPath, "morning", "{}")
+			}
+			r, w := httptest.NewRequest("POST", checkInsPath, nil), httptest.NewRecorder()
+			r.Header.Set("Cookie", "hadir_session=admin")
+			s.Config.Handler.ServeHTTP(w, r)
+			got[w.Header().Get("X-Hadir-Node")]++
+		}
+		if !maps.Equal(got, c.want) {
+			t.Errorf("%s: the nodes received %v, want %v", name, got, c.want)
+		}
 	}
 }

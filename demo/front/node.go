@@ -18,7 +18,8 @@ type Node struct {
 // node is a Node with its state.
 type node struct {
 	Node
-	down atomic.Bool // a goroutine probes it
+	down   atomic.Bool // a goroutine probes it
+	cutOff atomic.Bool
 
 	mu     sync.Mutex
 	awake  context.Context // ends when the node is frozen
@@ -49,6 +50,16 @@ func (f *Front) SetFrozen(id string, frozen bool) {
 	for _, n := range f.nodes {
 		if n.ID == id {
 			n.setFrozen(frozen)
+		}
+	}
+}
+
+// SetCutOff notes whether a node is cut off from the other nodes. Such a node can only queue check-ins and serve stale
+// reads, so the other nodes are preferred.
+func (f *Front) SetCutOff(id string, isCutOff bool) {
+	for _, n := range f.nodes {
+		if n.ID == id {
+			n.cutOff.Store(isCutOff)
 		}
 	}
 }

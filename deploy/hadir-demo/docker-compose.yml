@@ -61,7 +61,7 @@ x-node: &node
     - --export-url=mysql://hadir:hadir-demo-mysql@mysql:3306/hadir
     - --trusted-proxies=${HADIR_DEMO_NET:-172.30.80}.10
     - --log-level=${HADIR_DEMO_LOG_LEVEL:-warn}
-  environment:
+  environment: &node-environment
     <<: *environment
     HADIR_DEMO_CONTROL_URL: http://demo:8081
   restart: on-failure
@@ -110,6 +110,9 @@ services:
   node-1:
     <<: *node
     hostname: node-1
+    environment:
+      <<: *node-environment
+      HADIR_DEMO_FAULTS: /school/node-1.faults.json
     volumes: ["demo-node-1:/demo", "demo-school:/school:ro"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.11"}
@@ -117,6 +120,9 @@ services:
   node-2:
     <<: *node
     hostname: node-2
+    environment:
+      <<: *node-environment
+      HADIR_DEMO_FAULTS: /school/node-2.faults.json
     volumes: ["demo-node-2:/demo", "demo-school:/school:ro"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.12"}
@@ -124,6 +130,9 @@ services:
   node-3:
     <<: *node
     hostname: node-3
+    environment:
+      <<: *node-environment
+      HADIR_DEMO_FAULTS: /school/node-3.faults.json
     volumes: ["demo-node-3:/demo", "demo-school:/school:ro"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.13"}
@@ -138,7 +147,7 @@ services:
       - -ec
       - |
         cp /etc/nginx/hadir/*.conf /etc/nginx/demo/*.conf /tmp
-        sed -i -f /etc/nginx/demo/nginx.sed /tmp/nginx.conf
+        sed -i -f /etc/nginx/demo/nginx.sed /tmp/*.conf
         exec nginx -c /tmp/nginx.conf -g 'daemon off;'
     # The demo prints its URL when nginx responds. This order makes that the last output of a start.
     depends_on:

@@ -46,6 +46,7 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 	if d.Today, err = ownToday(r, cluster.Read{}); err != nil {
 		return err
 	}
+	d.Node, d.Nodes = s.chosenNode(r)
 	d.Taps = tapsFor(d.Today.Next)
 	if d.Today.NoCheckOut {
 		d.Taps = d.Taps[:1]
@@ -70,6 +71,20 @@ func (s *Site) readHome(r *request, d *ui.Home) (err error) {
 		return err
 	})
 	return err
+}
+
+// chosenNode returns the names of this node and of all nodes, if the load balancer of a demo has received the request
+// under /n/NODE/. Otherwise it returns zero values.
+func (s *Site) chosenNode(r *request) (chosen string, all []string) {
+	if s.Operator.Demo == nil || r.HTTP.Header.Get("X-Forwarded-Prefix") == "" {
+		return "", nil
+	}
+	status := s.Node.Status()
+	for _, n := range status.Nodes {
+		all = append(all, n.Name)
+	}
+	slices.Sort(all)
+	return status.Node, all
 }
 
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.

@@ -252,6 +252,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 	switch page := page.(type) {
 	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonDay, ui.AtRisk, ui.Weeks, ui.People:
 		f.Snapshot = f.Here != ""
+	case ui.Home:
+		f.Here = page.Prefix() + f.Here
 	case ui.Records:
 		f.Snapshot = f.Here != "" && !page.IsLive()
 	case ui.Cluster, ui.Replicas:

@@ -11,7 +11,7 @@ import { proofHeaders, scanOf } from "./lib/proof";
 import {
   codeOf, type Decision, decisionOf, detailsOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
 } from "./lib/receipt";
-import { follow } from "./lib/stream";
+import { follow, followNode, type Watcher } from "./lib/stream";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 
@@ -114,7 +114,9 @@ Alpine.data("checkin", () => ({
       this.pending = keys.size === 0 ? "" : texts.count("checkin.pending", keys.size, keys.size);
     };
 
-    const deps = browser("/api/v1/checkins", responseTimeout, proofHeaders);
+    const chosenNode = data["node"]; // only in a demo
+    const checkIns = `${chosenNode ? `/n/${chosenNode}` : ""}/api/v1/checkins`;
+    const deps = browser(checkIns, responseTimeout, proofHeaders);
     const outbox = new Outbox(
       {
         ...deps,
@@ -188,7 +190,7 @@ Alpine.data("checkin", () => ({
     // fetchDecision fetches the decision of a check-in that waits on a node.
     const fetchDecision = async (key: string): Promise<void> => {
       if (!(await outbox.undecided()).some((checkIn) => checkIn.key === key && checkIn.state === "recorded")) return;
-      const response = await fetch(`/api/v1/checkins/${key}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
+      const response = await fetch(`${checkIns}/${key}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
       if (!response?.ok) return; // the outbox sends it again
       const answer: unknown = await response.json();
       if (decisionOf(answer)) await outbox.settle(key, answer);
@@ -204,7 +206,7 @@ Alpine.data("checkin", () => ({
       void count();
     };
 
-    follow(["attendance", "progress", "pending"], online ? { epoch: data["epoch"] ?? "", seq: Number(data["seq"]) } : undefined, {
+    const watcher: Watcher = {
       event: (frame) => {
         if (typeof frame["id"] !== "string") return;
         if (recorded.delete(frame["id"])) void count();
@@ -225,7 +227,11 @@ Alpine.data("checkin", () => ({
         lastResponse = performance.now();
         void outbox.drain();
       },
-    });
+    };
+    const topics = ["attendance", "progress", "pending"];
+    const position = { epoch: data["epoch"] ?? "", seq: Number(data["seq"]) };
+    if (chosenNode) followNode(chosenNode, topics, position, watcher);
+    else follow(topics, online ? position : undefined, watcher);
 
     document.querySelector(".today")?.addEventListener("hadir:shown", show);
     optional(() => navigator.storage?.persist());

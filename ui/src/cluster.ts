@@ -10,7 +10,7 @@ import { assignChanged } from "./stage/assign";
 import { type Card, cardsOf } from "./stage/cards";
 import { copiesOf, type Copy, type QueueFrame } from "./stage/copies";
 import { act, canAct, type Morning, readMorning } from "./stage/demo";
-import { Faults } from "./stage/faults";
+import { Faults, lastingOf } from "./stage/faults";
 import { Flow } from "./stage/flow";
 import { Lanes } from "./stage/lanes";
 import { type Figure, figureOf, outcomeOf } from "./stage/outcome";
@@ -89,14 +89,14 @@ function now(view?: View): number {
 
 /** awayNodes returns the nodes that the demo has killed or frozen. */
 function awayNodes(): Set<string> {
-  return new Set(morning?.faults.filter(({ until }) => until === Infinity).map(({ node }) => node));
+  return lastingOf(morning?.faults ?? [], "killed", "frozen", "ended");
 }
 
 /** update computes the scene after each response, so that a return is timed without the delay of drawing. */
 function update(): void {
   const away = awayNodes();
   if (!watch.isReady(away)) return;
-  const summary = summarize(watch.polls, away, scene?.summary, isDemo);
+  const summary = summarize(watch.polls, away, scene?.summary, isDemo, lastingOf(morning?.faults ?? [], "cut"));
   scene = { now: now(), summary, isDemo, isProxied, morning, faults: faults.update(summary, morning?.faults ?? [], now()) };
 }
 
@@ -158,7 +158,7 @@ function timeOf(at: number): string {
 /** showButtons chooses whom the button in the header kills: a follower and the leader, or after a fault the leader. */
 function showButtons({ summary: { members, leader } }: Scene): void {
   const follower = members.find(({ id, up }) => up && id !== leader)?.id;
-  const isWhole = members.every(({ up }) => up);
+  const isWhole = members.every(({ up, isCutOff }) => up && !isCutOff);
   page.canAct = canAct(morning);
   page.isCompose = Boolean(morning?.compose);
   set({ victims: !page.canAct || !leader || !follower ? [] : isWhole ? [follower, leader] : [leader] });

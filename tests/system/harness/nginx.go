@@ -104,13 +104,15 @@ func (o NginxOptions) writeConfig(ctx context.Context, adapt *strings.Replacer) 
 		return err
 	}
 	if o.Demo != "" {
-		paths = append(paths, filepath.Join(root, "deploy/hadir-demo/routes.conf"))
+		for _, name := range []string{"http.conf", "routes.conf"} {
+			paths = append(paths, filepath.Join(root, "deploy/hadir-demo", name))
+		}
 	}
 
 	for _, path := range paths {
 		var text []byte
 		name := filepath.Base(path)
-		if o.Demo != "" && name == "nginx.conf" {
+		if o.Demo != "" {
 			script := filepath.Join(root, "deploy/hadir-demo/nginx.sed")
 			text, err = exec.CommandContext(ctx, "sed", "-f", script, path).Output()
 		} else {

@@ -1,10 +1,11 @@
 // The card of each node: its role in a word and a sentence, its figures, and the buttons and commands of the demo.
 import { canAct } from "./demo";
+import { lastingOf } from "./faults";
 import { lastFault, leaderAt, type Scene } from "./scene";
 import type { Member } from "./summary";
 import type { Words } from "./words";
 
-export type Role = "leader" | "follower" | "replica" | "candidate" | "alone" | "behind" | "stuck" | "starting" | "frozen" | "down" | "unknown";
+export type Role = "leader" | "follower" | "replica" | "candidate" | "alone" | "cut" | "behind" | "stuck" | "starting" | "frozen" | "down" | "unknown";
 
 /** looks has the icon and the tone of each role. */
 const looks: Record<Role, [icon: string, tone: string]> = {
@@ -13,6 +14,7 @@ const looks: Record<Role, [icon: string, tone: string]> = {
   replica: ["server", "plain"],
   candidate: ["question", "warn"],
   alone: ["review", "warn"],
+  cut: ["review", "bad"],
   behind: ["duplicate", "warn"],
   stuck: ["warning", "bad"],
   starting: ["play", "warn"],
@@ -28,7 +30,7 @@ const maxLag = 50;
 const composeCommands = { kill: "kill", freeze: "pause", thaw: "unpause", start: "start" };
 
 export interface Button {
-  action: keyof typeof composeCommands;
+  action: keyof typeof composeCommands | "reconnect";
   text: string;
   label: string;
   icon: string;
@@ -53,7 +55,8 @@ export function roleOf(scene: Scene, member: Member): Role {
   const { verdict, leader } = scene.summary;
   const fault = lastFault(scene, member.id);
   const isOpen = fault?.until === Infinity;
-  if (isOpen && fault.kind !== "silent") return fault.kind === "frozen" ? "frozen" : "down";
+  if (isOpen && fault.kind !== "silent" && fault.kind !== "cut") return fault.kind === "frozen" ? "frozen" : "down";
+  if (lastingOf(scene.faults, "cut").has(member.id)) return "cut";
   if (!member.up && fault?.caughtUp === Infinity) return "starting";
   if (!member.up) return verdict === "unreachable" || scene.summary.blocked?.includes(member.id) ? "unknown" : "down";
   if (member.stall || member.damaged) return "stuck";
@@ -89,12 +92,15 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
         figure(words.text("stage.received"), member.received),
         figure(words.text("stage.online"), member.up && online ? (online.get(member.id) ?? 0) : undefined),
       ],
-      buttons: canAct(scene.morning) ? buttons : [],
-      commands: scene.morning?.compose ? buttons.map(({ action }) => `docker compose ${composeCommands[action]} ${member.id}`) : [],
+      buttons: canAct(scene.morning) || role === "cut" ? buttons : [],
+      commands: scene.morning?.compose ? buttons.flatMap(({ action }) => commandOf(action, member.id)) : [],
       href: role === "unknown" && !scene.isProxied && /^https?:/.test(member.http) && member.http !== location.origin ? `${member.http}/cluster` : "",
     };
   });
 }
+
+/** commandOf returns the command that performs an action on a container. A reconnection has none. */
+const commandOf = (action: Button["action"], id: string): string[] => (action === "reconnect" ? [] : [`docker compose ${composeCommands[action]} ${id}`]);
 
 function aboutOf(scene: Scene, member: Member, role: Role, words: Words): string {
   if (role === "stuck") return member.damaged ? words.text("stage.damaged") : words.text(`stage.stall.${member.stall}`);
@@ -111,6 +117,7 @@ function buttonsOf(id: string, role: Role, isFirst: boolean, { text }: Words): B
   const button = (action: Button["action"], name: string, icon: string, tone: string): Button =>
     ({ action, tone, text: name, label: name.includes(id) ? name : `${name} ${id}`, icon: `#icon-${icon}` });
   if (role === "down") return [button("start", text("stage.start", id), "play", isFirst ? "main" : "")];
+  if (role === "cut") return [button("reconnect", text("stage.reconnect", id), "play", "")];
   const second = role === "frozen" ? button("thaw", text("act.thaw"), "play", "info") : button("freeze", text("act.freeze"), "snow", "info");
   return [button("kill", text("act.kill"), "bolt", "danger"), second];
 }

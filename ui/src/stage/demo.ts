@@ -54,11 +54,11 @@ export async function readMorning(now: () => number): Promise<Morning | undefine
 
 export type Result = "done" | "refused" | "unanswered";
 
-/** act kills, freezes, thaws or starts nodes, in their order. The node "school" stands for the morning. */
+/** act kills, freezes, thaws, starts or reconnects nodes, in their order. The node "school" stands for the morning. */
 export async function act(nodes: string[], action: string, hasFront: boolean): Promise<Result> {
   try {
     for (const path of pathsOf(nodes.map(encodeURIComponent), action, hasFront)) {
-      const response = await fetch(path, { method: "POST", signal: abortAfter(10_000) });
+      const response = await fetch(path, { method: action === "reconnect" ? "DELETE" : "POST", signal: abortAfter(10_000) });
       if (!response.ok) return "refused";
     }
     return "done";
@@ -68,6 +68,7 @@ export async function act(nodes: string[], action: string, hasFront: boolean): P
 }
 
 function pathsOf(nodes: string[], action: string, hasFront: boolean): string[] {
+  if (action === "reconnect") return nodes.map((node) => `/demo/cuts/${node}`);
   if (!hasFront) return nodes.map((node) => `/api/v1/demo/${node}/${action}`); // A node passes these on.
   return [nodes[0] === "school" ? `/demo/morning/${action}` : `/demo/nodes/${nodes.join(",")}/${action}`];
 }

@@ -3,7 +3,7 @@
 import type { Election, Member, Summary } from "./summary";
 
 /** A silent node has stopped answering. A replaced one has lost the lead, and the page knows of nothing else. */
-export type Kind = "killed" | "frozen" | "ended" | "silent" | "replaced";
+export type Kind = "killed" | "frozen" | "ended" | "cut" | "silent" | "replaced";
 
 export interface Fault {
   node: string;
@@ -13,6 +13,10 @@ export interface Fault {
   behind?: number | undefined; // events that it lacked then, if the page has seen its return
   caughtUp?: number | undefined; // when it had them; Infinity while it has not
 }
+
+/** lastingOf returns the nodes that have a lasting fault of one of the kinds. */
+export const lastingOf = (faults: Fault[], ...kinds: Kind[]): Set<string> =>
+  new Set(faults.filter(({ kind, until }) => until === Infinity && kinds.includes(kind)).map(({ node }) => node));
 
 /** slack is how far the last contact with a node may lie from its failure. */
 export const slack = 2000;
@@ -90,11 +94,11 @@ function endAtStart(f: Fault, members: Member[]): Fault {
  *
  * A fault that a probe has found may be dated a second early or late, even after the election. The winner knows better:
  * the leader failed between its last heartbeat and the call of the election. A time that the demo reports is kept if it
- * lies between these, and the time of a kill is always exact.
+ * lies between these, and the time of a kill or a cut is always exact.
  */
 function sharpen(faults: Fault[], e: Election): Fault[] {
   const cause = faults.find((f) => f.node === e.former && f.at <= e.lost + slack && f.until > e.lost);
-  if (!cause || cause.kind === "killed" || Number.isNaN(e.called)) return faults;
+  if (!cause || cause.kind === "killed" || cause.kind === "cut" || Number.isNaN(e.called)) return faults;
   if (cause.kind !== "silent" && e.lost <= cause.at && cause.at <= e.called) return faults;
   return faults.map((f) => (f === cause ? { ...f, at: e.lost } : f));
 }

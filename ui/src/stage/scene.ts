@@ -46,7 +46,7 @@ function causeOf({ faults, summary }: Scene, last: Fault): Fault | undefined {
   const since = summary.elections.filter((e) => e.at <= last.at).pop()?.at ?? -Infinity;
   const leader = leaderAt(summary.elections, last.at);
   const isVoter = (node: string): boolean => summary.members.some(({ id, voter }) => id === node && voter);
-  const countAway = (at: number): number => faults.filter((f) => isVoter(f.node) && f.at <= at && at < f.until).length;
+  const countAway = (at: number): number => new Set(faults.filter((f) => isVoter(f.node) && f.at <= at && at < f.until).map((f) => f.node)).size;
   return faults.find((f) => f.at >= since && f.until > last.at && (f.node === leader || 2 * countAway(f.at) >= summary.voters));
 }
 

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { Texts } from "../lib/texts";
 import { cardsOf } from "./cards";
-import { Faults } from "./faults";
+import { Faults, lastingOf } from "./faults";
 import { figureOf, outcomeOf } from "./outcome";
 import { failoverOf } from "./scene";
 import { stepsOf } from "./story";
@@ -30,7 +30,8 @@ function page() {
       })),
     });
     const polls = new Map(ids.map((id) => [id, up.includes(id) ? { view: view(id), at: now, answers: true } : { at: 0, answers: false }]));
-    const summary = summarize(polls, new Set(morning?.faults.filter((f) => f.until === Infinity).map((f) => f.node)), last, Boolean(morning));
+    const known = morning?.faults ?? [];
+    const summary = summarize(polls, lastingOf(known, "killed", "frozen", "ended"), last, Boolean(morning), lastingOf(known, "cut"));
     last = summary;
     const scene = { now, summary, morning, isDemo: Boolean(morning), faults: faults.update(summary, morning?.faults ?? [], now) };
     const failover = failoverOf(scene);
@@ -218,4 +219,25 @@ test("a freeze keeps its exact time, and so does a second one soon after the ele
   const show = (...faults) => page()({ now: 12_000, up: "n2 n3", leader: "n2", elections: [first, second], morning: { faults } });
   expect(show(fault("n1", "frozen", 10_000)).figure).toBe("57 ms without a leader");
   expect(show(fault("n1", "frozen", 10_000, 10_500), fault("n1", "frozen", 11_500)).outcome).toContain("n1 froze. n2 is recording.");
+});
+
+test("a leader that the demo has cut off is neither down nor the leader", () => {
+  const show = page();
+  const cut = fault("n1", "cut", 10_000);
+  expect(show({ now: 10_020, up: "n1 n2 n3", leader: "n1", morning: { faults: [cut] } }).roles).toBe("cut follower follower");
+
+  const state = { up: "n1 n2 n3", leader: "n2", elections: [first, second] };
+  const during = show({ ...state, now: 11_000, morning: { faults: [cut] } });
+  expect(during.outcome).toContain("n1 lost contact. n2 took over.");
+  expect([during.steps[0], during.steps.at(-1)]).toEqual(["0 ms n1, the leader, was cut off", "next Reconnect n1 and watch it catch up"]);
+
+  const after = show({ ...state, now: 15_000, morning: { faults: [{ ...cut, until: 14_000 }] } });
+  expect(after.roles).toBe("follower leader follower");
+  expect(after.steps.join()).toContain("n1 was reconnected");
+});
+
+test("a cut outlasts a restart of its node", () => {
+  const roles = (up, kill) => page()({ now: 20_000, up, leader: "n1", morning: { faults: [fault("n3", "cut", 10_000), kill] } }).roles;
+  expect(roles("n1 n2", fault("n3", "killed", 12_000))).toBe("leader follower down");
+  expect(roles("n1 n2 n3", fault("n3", "killed", 12_000, 14_000))).toBe("leader follower cut");
 });

@@ -1,4 +1,5 @@
 // The steps of the last failover. Their times count from its first fault.
+import { type Kind, lastingOf } from "./faults";
 import { awayOf, type Failover, isFrozen, lastFault, type Scene, waitingOf } from "./scene";
 import type { Words } from "./words";
 
@@ -35,7 +36,10 @@ export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
 
   for (const { node, kind, until, behind, caughtUp = Infinity } of faults) {
     if (kind === "replaced" || until <= f.at || until === Infinity) continue;
-    const back = { frozen: text("stage.step.thawed", node), silent: text("stage.step.answers", node) }[kind as string] ?? text("stage.step.started", node);
+    const returns: Partial<Record<Kind, string>> = {
+      frozen: text("stage.step.thawed", node), cut: text("stage.step.reconnected", node), silent: text("stage.step.answers", node),
+    };
+    const back = returns[kind] ?? text("stage.step.started", node);
     past.push([until, "info", behind ? text("stage.step.behind", back, behind) : back]);
     if (caughtUp < Infinity) past.push([caughtUp, "good", text("stage.step.caught_up", node)]);
   }
@@ -50,12 +54,14 @@ function aheadOf(scene: Scene, f: Failover, words: Words): Step[] {
   const waiting = leader ? 0 : waitingOf(scene);
   const now = waiting > 0 ? [{ time: text("stage.now"), tone: "warn", text: words.count("stage.step.waiting", waiting) }] : [];
   const next = (advice: string): Step[] => [...now, { time: text("stage.next"), tone: "plain", text: advice }];
+  const undo = (verb: string): Step[] => next(leader ? text("stage.step.watch", verb) : text("stage.step.resume", verb));
 
   const away = awayOf(scene).find((id) => (lastFault(scene, id)?.until ?? Infinity) === Infinity);
   if (away && (scene.isDemo || verdict !== "unreachable")) {
-    const verb = isFrozen(scene, away) ? text("stage.thaw", away) : text("stage.start", away);
-    return next(leader ? text("stage.step.watch", verb) : text("stage.step.resume", verb));
+    return undo(isFrozen(scene, away) ? text("stage.thaw", away) : text("stage.start", away));
   }
+  const [cut] = lastingOf(scene.faults, "cut");
+  if (cut) return undo(text("stage.reconnect", cut));
   if (!scene.isDemo || verdict !== "healthy" || voters < 3 || f.faults.length > 1) return now;
   return next(scene.faults.some(({ kind }) => kind === "frozen") ? text("stage.try.two") : text("stage.try.freeze"));
 }

@@ -45,7 +45,7 @@ export interface Member extends NodeView {
   up: boolean;
   downAt: number; // the time of the first summary in which it was down; NaN while it is up
   missed: number; // since when it answers this page, but has lost the other nodes; NaN if it has not
-  isCutOff: boolean; // that has lasted longer than the return of a node takes
+  isCutOff: boolean; // that has lasted longer than the return of a node takes, or the demo has cut it off
   term: number; // 0 if it is unknown
   heard: number; // when it last answered; NaN if that is unknown
   candidate: number; // since when it stands for election; NaN if it does not
@@ -89,10 +89,10 @@ export function viewsFromOne(view: View): Array<[id: string, view: View | undefi
 }
 
 /**
- * summarize returns the state of the cluster. away are the nodes that the demo has killed or frozen. The elections of the
- * last summary stay, because a node forgets them when it ends.
+ * summarize returns the state of the cluster. away are the nodes that the demo has killed or frozen, and cut are those
+ * that it has cut off. The elections of the last summary stay, because a node forgets them when it ends.
  */
-export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Summary, hasOneClock = false): Summary {
+export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Summary, hasOneClock = false, cut = new Set<string>()): Summary {
   const alive = new Map([...polls].flatMap(([id, { view, answers }]): Array<[string, View]> => (view && answers && !away.has(id) ? [[id, view]] : [])));
   const newestFirst = [...polls.values()].sort((a, b) => b.at - a.at).flatMap(({ view }) => view ?? []);
   const nodes = newestFirst.find((view) => view.nodes.length > 0)?.nodes ?? [];
@@ -111,12 +111,13 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   }
 
   const term = Math.max(0, ...[...alive.values()].map((view) => view.term));
-  const leader = [...alive.values()].find((view) => view.term === term && alive.has(view.leader_id ?? ""))?.leader_id ?? "";
+  const canLead = (id: string): boolean => alive.has(id) && !cut.has(id);
+  const leader = [...alive.values()].find((view) => view.term === term && canLead(view.leader_id ?? ""))?.leader_id ?? "";
   const members = nodes.map((node) => memberOf(node, polls, alive, leader)).sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
   for (const member of members) {
     if (!member.up) member.downAt = before(member.id)?.downAt || at;
     member.missed &&= before(member.id)?.missed || member.missed;
-    member.isCutOff = at - member.missed > maxDelay;
+    member.isCutOff = (member.up && cut.has(member.id)) || at - member.missed > maxDelay;
   }
   const stalls = members.filter((member) => member.up && (member.stall || member.damaged));
   // Damage comes first: it may be the cause of a stall.
@@ -131,7 +132,7 @@ export function summarize(polls: Map<string, Poll>, away: Set<string>, last?: Su
   })();
   return {
     at, verdict, canLose, members, stalled, elections,
-    blocked: [...alive.values()].flatMap(blockedLinks)[0],
+    blocked: [...alive.values()].flatMap(blockedLinks).find((link) => !link.some((id) => cut.has(id))),
     leader: canLose < 0 ? "" : leader, // A leader notices the loss of its majority only after its lease.
     voters: voters.length,
     seq: Math.max(0, ...members.map((member) => member.seq)),
