@@ -100,6 +100,10 @@ func (s sickDemo) awaitWell() (ids []string) {
 			if strings.Contains(got, "some check-ins may have a wrong time") {
 				s.acceptShift(n)
 			}
+			// Only further writes show that a disk is fast again.
+			if strings.Contains(got, "The disk is slow") && s.isUndecided(n) {
+				return fmt.Errorf("%s refuses or queues check-ins: %q", n.ID, got)
+			}
 			if got != "ok\n" {
 				return fmt.Errorf("%s: %q", n.ID, got)
 			}
@@ -160,8 +164,8 @@ func (s sickDemo) compare(kind plan.Kind) (undecided bool) {
 	return undecided
 }
 
-// watchCheckIn sends a check-in, and reads the node's health status at each tick until the response arrives. Slow nodes
-// lose and elect a leader every second, so the status after the response may no longer show why the check-in waited.
+// watchCheckIn sends a check-in, and reads the node's health status at each tick until the response arrives. The
+// cause of a wait may be over by then.
 func (s sickDemo) watchCheckIn(n target.Node, ticks <-chan time.Time) (isUndecided, wasUnhealthy bool) {
 	response := make(chan bool, 1)
 	go func() { response <- s.isUndecided(n) }()
