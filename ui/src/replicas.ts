@@ -28,17 +28,18 @@ const scene: Scene = {
   received: new Map(),
   visits: new Map(),
 };
-const actions = new Actions(scene, redraw);
+const actions = new Actions(scene, draw);
 const shown = new Set<Step>(); // the steps that have succeeded
 const page = Alpine.reactive(view());
-let frame = 0; // the pending request to draw
+let isOutdated = false; // the scene has changed since it was drawn
+let isDrawing = false;
 
 /** receive notes that a node's stream has delivered a check-in. */
 function receive(node: string, row: Row): void {
   const attempt = scene.trial.attempts.find(({ key }) => key === row.key);
   attempt?.seen.set(node, { row, delay: performance.now() - attempt.sentAt });
   if (row.user === Number(root.dataset["visitor"])) scene.visits.set(node, row);
-  redraw();
+  void drawSoon();
 }
 
 /** view returns what the template shows. */
@@ -61,24 +62,40 @@ function view() {
   };
 }
 
-/** redraw draws the scene, at most once per frame. */
-function redraw(): void {
+function draw(): void {
+  isOutdated = false;
+  scene.now = performance.now();
   actions.timeReconnection();
-  frame ||= requestAnimationFrame(() => {
-    frame = 0;
-    scene.now = performance.now();
-    if (page.step !== scene.trial.step) history.replaceState(null, "", `#${scene.trial.step}`); // for the Back button
-    const { columns, ...rest } = view();
-    assignChanged(page, rest);
-    page.columns.forEach((column, i) => assignChanged(column, columns[i] ?? {}));
-  });
+  if (page.step !== scene.trial.step) history.replaceState(null, "", `#${scene.trial.step}`); // for the Back button
+  const { columns, ...rest } = view();
+  assignChanged(page, rest);
+  page.columns.forEach((column, i) => assignChanged(column, columns[i] ?? {}));
+}
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+
+/** drawSoon draws in the next frame. It pauses for as long as a frame took, so that a slow browser still reads responses. */
+async function drawSoon(): Promise<void> {
+  isOutdated = true;
+  if (isDrawing) return;
+  isDrawing = true;
+  while (isOutdated) {
+    await new Promise(requestAnimationFrame);
+    const start = performance.now();
+    draw();
+    await sleep(0); // until the frame is painted
+    await sleep(performance.now() - start);
+  }
+  isDrawing = false;
 }
 
 /** repeat runs work with pauses in between, while the page is visible. */
-async function repeat(pause: number, work: () => Promise<void>): Promise<void> {
-  if (!document.hidden) await work();
-  redraw();
-  setTimeout(() => void repeat(pause, work), pause);
+async function repeat(pause: number, work: () => Promise<void>): Promise<never> {
+  for (;;) {
+    if (!document.hidden) await work();
+    void drawSoon();
+    await sleep(pause);
+  }
 }
 
 Alpine.data("replicas", () => ({

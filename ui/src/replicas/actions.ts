@@ -80,7 +80,6 @@ export class Actions {
     if (requestedAt < this.cutsAt) return;
     this.cutsAt = requestedAt;
     this.scene.cuts = cuts;
-    this.redraw();
   }
 
   /** timeReconnection records the first moment at which the columns are equal, and no check-in is still queued. */
@@ -127,6 +126,5 @@ export class Actions {
 
     const { received } = this.scene;
     received.set(attempt.reply.node, (received.get(attempt.reply.node) ?? 0) + 1);
-    this.redraw();
   }
 }

@@ -26,7 +26,7 @@ export interface State {
 }
 
 export const maxRows = 8;
-const timeout = 3000;
+const timeout = 5000;
 
 /** rowOf returns undefined for an event that is not a check-in. */
 function rowOf(frame: Frame): Row | undefined {
@@ -56,7 +56,7 @@ export class Replica {
   /** poll reads the node's state. The first response also starts the stream. */
   async poll(expected: number): Promise<void> {
     const state = await this.readState().catch(() => undefined);
-    this.isUp = state !== undefined;
+    this.isUp = state !== undefined || this.isStreaming; // A slow node is not dead.
     if (!state) return;
     if (!this.state) this.follow(state);
     this.state = state;

@@ -26,7 +26,7 @@ export class Failure extends Error {
   }
 }
 
-const timeout = 10_000;
+const timeout = 20_000;
 
 async function call<T>(method: string, path: string): Promise<T> {
   const unanswered = (): never => {
