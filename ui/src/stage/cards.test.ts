@@ -26,3 +26,12 @@ test.each([
   expect(cards(morning).map((card) => card.buttons.map(({ action }) => action))).toEqual(wantActions);
   expect(cards(morning).map((card) => card.commands)).toEqual(wantCommands);
 });
+
+test("a cut-off container can be reconnected without the profile, and its visitors are unknown", () => {
+  const members = [{ id: "node-1", up: true, isCutOff: true }];
+  const faults = [{ node: "node-1", kind: "cut", at: 1, until: Infinity }];
+  const scene = { isDemo: true, morning: { compose: { buttons: false } }, faults, summary: { members } };
+  const [card] = cardsOf(scene, new Map(), new Words({ get: (key) => key }, "en"));
+  expect(card).toMatchObject({ buttons: [{ action: "reconnect" }], commands: [] });
+  expect(card.figures.at(-1)).toMatchObject({ name: "stage.online", value: "–" });
+});

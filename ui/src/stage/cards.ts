@@ -90,7 +90,7 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
           ? figure(words.text("stage.held"), member.outbox, "warn")
           : figure(words.text("stage.behind"), lag, ["down", "stuck", "behind"].includes(role) ? tone : ""),
         figure(words.text("stage.received"), member.received),
-        figure(words.text("stage.online"), member.up && online ? (online.get(member.id) ?? 0) : undefined),
+        figure(words.text("stage.online"), member.up && !member.isCutOff && online ? (online.get(member.id) ?? 0) : undefined),
       ],
       buttons: canAct(scene.morning) || role === "cut" ? buttons : [],
       commands: scene.morning?.compose ? buttons.flatMap(({ action }) => commandOf(action, member.id)) : [],
