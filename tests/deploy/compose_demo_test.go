@@ -72,8 +72,8 @@ type serversPage struct {
 	t *testing.T
 }
 
-// openServersPage signs in as the administrator with one click.
-func openServersPage(t *testing.T, url string) serversPage {
+// newDesktop starts a browser that runs until the test ends.
+func newDesktop(t *testing.T) *chromium.Device {
 	t.Helper()
 	_, err := chromium.Find()
 	needs.Check(t, "chromium", err)
@@ -82,7 +82,13 @@ func openServersPage(t *testing.T, url string) serversPage {
 	t.Cleanup(b.Close)
 	d, err := b.Device(chromium.Desktop)
 	must(t, err)
-	p, err := d.Page()
+	return d
+}
+
+// openServersPage signs in as the administrator with one click.
+func openServersPage(t *testing.T, url string) serversPage {
+	t.Helper()
+	p, err := newDesktop(t).Page()
 	must(t, err)
 
 	_, err = p.Open(url + "/?lang=en")
