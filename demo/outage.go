@@ -65,7 +65,9 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 	page := ui.DemoOutage{Form: form, Address: localAddress(r.URL.RequestURI())}
 	if p.admins.remembers(r) {
 		page.Dead, page.Frozen = p.nodes(proc.Dead), p.nodes(proc.Frozen)
-		page.NeedsTerminal = p.control.canAct() != nil
+		if p.control.canAct() != nil {
+			page.Commands = slices.Concat(composeCommand("start", page.Dead), composeCommand("unpause", page.Frozen))
+		}
 	}
 	if node, rest, ok := front.SplitNode(r.URL); ok {
 		page.Node, page.Path = node, rest
@@ -74,6 +76,14 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 	w.Header().Set("Retry-After", "1")
 	w.Header().Set("Refresh", refresh)
 	p.site.show(w, r, http.StatusBadGateway, page)
+}
+
+// composeCommand returns the Compose command that acts on nodes, or nil if there are no nodes.
+func composeCommand(verb string, nodes []string) []string {
+	if len(nodes) == 0 {
+		return nil
+	}
+	return []string{"docker compose " + verb + " " + strings.Join(nodes, " ")}
 }
 
 // resume thaws and starts all nodes for an administrator. It leads every browser back to the page that it came from,

@@ -5,8 +5,9 @@ type DemoOutage struct {
 	Address string // of this page
 	Form    string // the address of the page whose form got no response, or ""
 	// Dead and Frozen are the servers that the user may start or thaw.
-	Dead, Frozen  []string
-	NeedsTerminal bool // the servers are containers that the demo cannot act on
+	Dead, Frozen []string
+	// Commands replace the button if the servers are containers that the demo cannot act on.
+	Commands []string
 
 	// Node is the server that the address names, or "". Others are the running servers, which also serve Path.
 	Node, Path string

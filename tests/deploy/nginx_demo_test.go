@@ -95,7 +95,8 @@ func TestNginxOfTheDemoLeavesTheOutagePageToTheDemo(t *testing.T) {
 	for _, n := range lb.nodes {
 		n.server.Close()
 	}
-	for path, accept := range map[string]string{"/cluster": "text/html", "/n/node-1/": "text/html", "/assets/a": "*/*"} {
+	requests := map[string]string{"/cluster": "text/html", "/n/node-1/": "text/html", "/assets/a": "*/*"}
+	for path, accept := range requests {
 		if r := lb.send(t, "GET", path, "", "Accept", accept); r.header.Get("X-Hadir-Node") != "demo" {
 			t.Errorf("%s: %d %s, want the response of the demo", path, r.status, r.body)
 		}
