@@ -13,7 +13,8 @@ import (
 // The commands of Config.Genesis may have past times. The replicated clock never goes back, so the leader proposes
 // nothing else with the present time until they are applied.
 
-// Dated is a command with an explicit time of receipt. [Config.Genesis] uses it to create past data.
+// Dated is a command with an explicit time of receipt. [Config.Genesis] uses it to create past data. An empty Node
+// stands for the leader.
 type Dated struct {
 	At attendance.Millis // 0 means the current time
 	attendance.Command

@@ -38,6 +38,7 @@ func TestPastOfANewClusterIsAppliedOnceAndBeforeOtherCommands(t *testing.T) {
 					return out, err
 				}
 				out = append(out, Dated{At: at, Command: checkIn(1, fmt.Sprint("past-", i)).Command})
+				out[len(out)-1].Node = "receiver"
 			}
 			return append(out, secret), err
 		}
@@ -67,7 +68,7 @@ func TestPastOfANewClusterIsAppliedOnceAndBeforeOtherCommands(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			if tap, ok := e.Detail.(attendance.Tap); ok && e.Type == attendance.TapAccepted {
+			if tap, ok := e.Detail.(attendance.Tap); ok && e.Type == attendance.TapAccepted && e.Node == "receiver" {
 				got = append(got, tap.At)
 			}
 		}

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -172,7 +173,7 @@ func (l *leaderLoop) proposeInOrder(epoch uint64, commands ...Dated) error {
 		if !l.supports(c.Command) {
 			return ErrUpgrading
 		}
-		c.Node = l.cfg.Name
+		c.Node = cmp.Or(c.Node, l.cfg.Name)
 		p, err := newPending(c.Command, l.clock.Now())
 		if err != nil {
 			return fmt.Errorf("%w: %w", ErrInvalid, err)

@@ -94,6 +94,7 @@ func writeNodeFiles(dir string, history int) (*sample.School, error) {
 		return nil, err
 	}
 	school.GatewayURL = demoURL + gatewayPath
+	school.Nodes = composeNodes
 	if err := writeFile(filepath.Join(dir, peopleFile), school); err != nil {
 		return nil, err
 	}
@@ -193,7 +194,8 @@ const composeBanner = `
 ================================================================================
 `
 
-// announce prints the URL and the accounts when the nodes and nginx are ready. Until then, it logs what is missing.
+// announce begins the sample day when the nodes and nginx are ready, and prints the URL and the accounts. Until then,
+// it logs what is missing.
 func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
 	fmt.Fprintln(d.cfg.Out, "The hadir demo is starting at", d.cfg.URL)
 	for {
@@ -206,6 +208,7 @@ func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
 		}
 		d.cfg.Log.Warn("demo is not ready yet: see docker compose ps", "error", err)
 	}
+	d.morning.BeginDay(ctx)
 	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, d.cfg.URL+gatewayPath, describeAccounts(school))
 }
 

@@ -32,7 +32,8 @@ func (t tap) isIn(wave int) bool { return wave == 0 || !t.stays }
 type crowd struct {
 	ledger *ledger
 	taps   []tap
-	turn   int // number of taps so far, including the skipped ones
+	turn   int       // number of taps so far, including the skipped ones
+	last   time.Time // of the latest check-in
 }
 
 func newCrowd(people []uint64, l *ledger) *crowd {
@@ -57,6 +58,7 @@ func newCrowd(people []uint64, l *ledger) *crowd {
 
 // Next returns the next check-in. It returns a reserved person only if the whole crowd is reserved.
 func (c *crowd) Next() (user uint64, kind string) {
+	c.last = time.Now()
 	for range c.taps {
 		wave, i := c.turn/len(c.taps), c.turn%len(c.taps)
 		c.turn++

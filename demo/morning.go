@@ -53,7 +53,7 @@ type Morning struct {
 	cuts   faultLog           // separate, because a cut overlaps with those faults
 	sent   *checkIns          // of the latest morning; nil before its first check-in
 	outage *outage            // the latest of this morning, or nil
-	crowd  *crowd             // of all mornings; nil before the first check-in
+	crowd  *crowd             // of the latest morning; nil before the first check-in
 	end    context.CancelFunc // ends the check-ins, not the comparison
 	// outdate ends the current comparison. It is called under the lock, so an outdated result is never published.
 	outdate context.CancelFunc
@@ -224,6 +224,7 @@ func (m *Morning) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	m.beginDayAs(ctx, admin)
 	gate, err := findGate(ctx, admin)
 	if err != nil {
 		return err
@@ -241,7 +242,8 @@ func (m *Morning) run(ctx context.Context) error {
 		return err
 	}
 	m.mu.Lock()
-	if m.crowd == nil {
+	// Soon after another morning, new arrivals would be duplicates, so its crowd continues.
+	if m.crowd == nil || !isRecent(m.crowd.last) {
 		m.crowd = newCrowd(people, m.ledger)
 	}
 	senders := newSenders(gate, users, m.crowd.upcoming())

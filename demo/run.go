@@ -114,6 +114,7 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	s.mu.Lock()
 	s.started = true
 	s.mu.Unlock()
+	s.morning.BeginDay(ctx)
 	if err := s.writeInfo(); err != nil {
 		return fmt.Errorf("--info: %w", err)
 	}
@@ -160,6 +161,9 @@ func (s *supervisor) prepare() error {
 		return err
 	}
 	s.school.GatewayURL = s.url() + gatewayPath
+	for _, n := range l.Nodes {
+		s.school.Nodes = append(s.school.Nodes, n.ID)
+	}
 	if err := writeFile(filepath.Join(dir, layoutFile), l); err != nil {
 		return err
 	}

@@ -93,19 +93,27 @@ func (s *senders) signInPhones(ctx context.Context, front api.Client, log *slog.
 	}
 }
 
-// signIn returns a client with a session. It waits while the cluster cannot respond, because mornings run during
-// failovers, too.
+// signIn returns a client with a session.
 func signIn(ctx context.Context, front api.Client, login, password string) (session api.Client, err error) {
+	err = retry(ctx, func(ctx context.Context) error {
+		session, err = front.SignIn(ctx, login, password)
+		return err
+	})
+	return session, err
+}
+
+// retry repeats a request while the cluster cannot respond, because mornings run during failovers, too.
+func retry(ctx context.Context, request func(context.Context) error) (err error) {
 	timeout := api.Await(ctx, func() error {
 		try, cancel := context.WithTimeout(ctx, tryTimeout)
 		defer cancel()
-		session, err = front.SignIn(try, login, password)
+		err = request(try)
 		if p, ok := errors.AsType[*api.Problem](err); ok && p.Status < http.StatusInternalServerError {
 			return nil // a refusal is final
 		}
 		return err
 	})
-	return session, cmp.Or(timeout, err)
+	return cmp.Or(timeout, err)
 }
 
 // prepare returns the client and the body of a check-in. It waits for the sign-in of a phone.

@@ -10,20 +10,12 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-const (
-	// startsIn is the time until today's lessons: enough to look at the demo before a morning is started.
-	startsIn attendance.Minute = 15
-	// earlyBy is how much earlier some classes begin: enough for their missing pupils to be absent.
-	earlyBy   attendance.Minute = 90
-	dayLength attendance.Minute = 7 * 60
-	minLength attendance.Minute = 90
-	dutyDays                    = 364
-)
+const dutyDays = 364
 
 // Commands returns the commands that create the school in a new cluster, with its history up to now. Each has a fixed
 // key.
 func (s *School) Commands(params attendance.Params, now attendance.Millis) []cluster.Dated {
-	today, minute := params.Zone.Day(now)
+	today, _ := params.Zone.Day(now)
 	first := today - attendance.Day(s.History)
 	b := &builder{School: s, zone: params.Zone}
 	if s.History > 0 {
@@ -40,32 +32,15 @@ func (s *School) Commands(params attendance.Params, now attendance.Millis) []clu
 		b.addCampus()
 	}
 
-	start := min(attendance.Minute(minute)+startsIn, attendance.DayMinutes-1)
-	start -= start % 5
+	site, early := hoursAt(b.zone, now)
 	if s.History == 0 {
-		b.assign(facts.SiteAssignment(b.addSchedule(facts.NewSiteSchedule(everyDay(today, start)))))
+		b.assign(facts.SiteAssignment(b.addSchedule(facts.NewSiteSchedule(site))))
 		return b.commands
 	}
 	b.assign(facts.SiteAssignment(b.addSchedule(facts.NewSiteSchedule(attendance.Version{Since: first, Week: facts.UsualWeek()}))))
-	early := everyDay(today, max(start-earlyBy, 0))
-	b.addTodaysSchedules(everyDay(today, start), early)
+	b.addTodaysSchedules(site, early)
 	b.addHistory(first, today, early.Week[0][0])
-	slices.SortStableFunc(b.commands, func(a, b cluster.Dated) int { return cmp.Compare(a.At, b.At) })
-	return slices.DeleteFunc(b.commands, func(c cluster.Dated) bool { return c.At > now })
-}
-
-// everyDay returns a week whose seven days have the same start. Lessons end with the day, unless that leaves
-// too little of them.
-func everyDay(since attendance.Day, start attendance.Minute) attendance.Version {
-	v := attendance.Version{Since: since}
-	end := min(start+dayLength, attendance.DayMinutes-1)
-	if end-start < minLength {
-		end = start + dayLength
-	}
-	for i := range v.Week {
-		v.Week[i] = []attendance.Hours{attendance.NewHours(start, end)}
-	}
-	return v
+	return b.commandsUntil(now)
 }
 
 // builder collects the commands of a school.
@@ -81,6 +56,21 @@ type builder struct {
 
 func (b *builder) add(at attendance.Millis, by attendance.Principal, key string, body attendance.Body) {
 	b.commands = append(b.commands, cluster.Dated{At: at, Command: attendance.Command{Principal: by, Key: key, Body: body}})
+}
+
+// commandsUntil returns the commands up to now, in chronological order. The nodes receive the check-ins in turn, as
+// behind a load balancer.
+func (b *builder) commandsUntil(now attendance.Millis) []cluster.Dated {
+	commands := slices.DeleteFunc(b.commands, func(c cluster.Dated) bool { return c.At > now })
+	slices.SortStableFunc(commands, func(a, b cluster.Dated) int { return cmp.Compare(a.At, b.At) })
+	turn := 0
+	for i, c := range commands {
+		if _, ok := c.Body.(attendance.CheckIn); ok && len(b.Nodes) > 0 {
+			commands[i].Node = b.Nodes[turn%len(b.Nodes)]
+			turn++
+		}
+	}
+	return commands
 }
 
 // found adds a command that precedes the history.
@@ -134,7 +124,7 @@ func (b *builder) addTodaysSchedules(site, early attendance.Version) {
 	a := attendance.Assignment{DayRange: site.Since.Onwards()}
 	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Demo", Versions: []attendance.Version{site}})
 	b.assign(a)
-	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: "Jam ke-0", Versions: []attendance.Version{early}})
+	a.ScheduleID = b.addSchedule(attendance.Schedule{Name: earlySchedule, Versions: []attendance.Version{early}})
 	for i, g := range b.Groups {
 		if g.Early {
 			a.GroupID = uint64(i + 1)

@@ -1,7 +1,8 @@
 // Package sample generates the demo's sample school. All names are fictional, and all email addresses use the
 // reserved domain .example.
 //
-// The demo writes a [School] to a file. The first leader reads the file, and proposes [School.Commands].
+// The demo writes a [School] to a file. The first leader reads the file, and proposes [School.Commands]. Whenever
+// the demo or a morning starts, one node runs [School.BeginDay], which generates today with the same code.
 //
 // # Invariants
 //

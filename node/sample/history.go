@@ -47,6 +47,9 @@ func (b *builder) addHistory(first, today attendance.Day, early attendance.Hours
 		}
 		for i, class := range b.Groups {
 			for place, user := range class.Members {
+				if day == today && b.isVisitor(user) {
+					continue
+				}
 				p := b.newPersonDay(user, day)
 				p.hours = hours
 				code := p.drawLetter()
@@ -120,7 +123,8 @@ func (p personDay) addArrival(code attendance.Code) {
 		p.addCheckIn(attendance.In, p.hours.LateFrom(), 30*time.Minute)
 		return
 	}
-	p.addCheckIn(attendance.In, p.hours.Start-30, 40*time.Minute)
+	from := max(p.hours.Start-30, 0)
+	p.addCheckIn(attendance.In, from, time.Duration(p.hours.Start+10-from)*time.Minute)
 }
 
 // addCheckIn adds a check-in within a span that begins at a minute. Most are in the middle of the span.
@@ -144,7 +148,7 @@ func (p personDay) addCheckIn(kind attendance.Kind, from attendance.Minute, span
 }
 
 func (p personDay) addNote(by uint64, code attendance.Code, state attendance.NoteState) {
-	p.addBy(by, p.zone.At(p.day, p.hours.Start-20), "note", attendance.PutFact{Content: attendance.Note{
+	p.addBy(by, p.zone.At(p.day, max(p.hours.Start-20, 0)), "note", attendance.PutFact{Content: attendance.Note{
 		UserID: p.user, Dates: attendance.Dates{First: p.day, Last: p.day}, Code: code, State: state, Text: noteTexts[code],
 	}})
 }

@@ -60,7 +60,7 @@ func (b *builder) addBells(today attendance.Day, early attendance.Hours) {
 	bells.Week[today.Weekday()] = periodsFrom(early.Start)
 
 	put, _ := items.Plain[lessons.Bells](access.BellsItem).Put(bells) // cannot fail: it has only numbers
-	b.found("bells", put)
+	b.found(fmt.Sprint("bells-", int(today)), put)
 }
 
 // addLessons adds the lessons of a day whose arrivals are added. The teacher at the front desk replaces those who have

@@ -3,7 +3,6 @@ package sample
 import (
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"slices"
 	"testing"
 
@@ -11,10 +10,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
-	"github.com/hadir-school/hadir/fsm"
 	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/reports/risk"
-	"github.com/hadir-school/hadir/store"
 )
 
 const sunday attendance.Day = 20_779
@@ -87,40 +84,7 @@ func letters(
 	t *testing.T, commands []cluster.Dated, days attendance.DayRange, now attendance.Millis,
 ) map[attendance.Day][]attendance.Code {
 	t.Helper()
-	state, err := store.OpenState(filepath.Join(t.TempDir(), "state.db"), store.Options{NoSync: true, MmapSize: 1 << 26})
-	must(t, err)
-	defer func() { must(t, state.Close()) }()
-	var entries []fsm.Entry
-	for i, c := range commands {
-		c.Node = "n1"
-		data, err := attendance.EncodeEntry(attendance.Entry{
-			Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1}, ProposedAt: c.At,
-			Commands: []attendance.Command{c.Command},
-		})
-		must(t, err)
-		entries = append(entries, fsm.Entry{Index: uint64(i + 1), Term: 1, Data: data})
-	}
-	outcomes, err := fsm.New(state, fsm.Options{Halt: func(error) {}}).Apply(entries)
-	must(t, err)
-	for i, o := range outcomes {
-		if s := o[0].Status; (s != attendance.DoneStatus && s != attendance.AcceptedStatus) || o[0].Replayed || commands[i].At > now {
-			t.Errorf("%+v: %+v", commands[i], o[0])
-		}
-	}
-	out := make(map[attendance.Day][]attendance.Code)
-	must(t, state.View(func(tx *store.ReadTx) error {
-		register, err := tx.Register(days)
-		must(t, err)
-		for id := uint64(1); id <= 50; id++ {
-			_, f, err := register.Read(id)
-			must(t, err)
-			for day := days.Since; day < days.Until; day++ {
-				out[day] = append(out[day], attendance.Judge(f, day, now).Marks[0].Code)
-			}
-		}
-		return nil
-	}))
-	return out
+	return startNode(t, commands, now).codes(50, days)
 }
 
 func must(t *testing.T, err error) {

@@ -24,6 +24,8 @@ type School struct {
 	HasGuardians bool   `json:"guardians,omitempty"`
 	// HasCampus adds an area and a gate. The check-ins of the history then come from the gate, or from phones.
 	HasCampus bool `json:"campus,omitempty"`
+	// Nodes are the names of the nodes that receive the sample check-ins. Without them, one node receives all.
+	Nodes []string `json:"nodes,omitempty"`
 	// GatewayURL receives the messages to guardians; "" for none.
 	GatewayURL string `json:"gateway_url,omitempty"`
 }
@@ -50,6 +52,11 @@ type Group struct {
 // firstEarly returns the position of the first early class, or -1.
 func (s *School) firstEarly() int {
 	return slices.IndexFunc(s.Groups, func(g Group) bool { return g.Early })
+}
+
+// isVisitor reports whether the sign-in page offers a user's account.
+func (s *School) isVisitor(user uint64) bool {
+	return slices.ContainsFunc(s.Accounts, func(a admin.Account) bool { return a.Email == s.Users[user-1].Email })
 }
 
 // Read reads a school from a JSON file.

@@ -63,9 +63,11 @@ func (b *builder) addWorkday(day attendance.Day) {
 
 // addTeachersArrivals adds today's arrivals of all teachers but the first two. They come after the early classes.
 func (b *builder) addTeachersArrivals(today attendance.Day, early attendance.Hours) {
+	// They also come nearer to the site's start than to midnight; see hoursAt.
+	from := max(early.Start+10, (early.Start+earlyBy)/2)
 	for i, teacher := range b.teachers() {
 		if i >= 2 {
-			b.newPersonDay(teacher, today).addCheckIn(attendance.In, early.Start+10, time.Hour)
+			b.newPersonDay(teacher, today).addCheckIn(attendance.In, from, time.Hour)
 		}
 	}
 }

@@ -305,6 +305,8 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		config.Demo = n.proc.Demo
 		if n.proc.Demo == nil {
 			n.log.Warn("demo controls do not work: this node was not started by hadir demo")
+		} else if n.sample != nil {
+			config.Demo = sampleDay{n.proc.Demo, n.sample, n.node}
 		}
 		if n.sample != nil {
 			config.Accounts = n.sample.Accounts

@@ -36,6 +36,7 @@ func TestNginxOfTheDemoServesPlainHTTPAndTheDemosRoutes(t *testing.T) {
 		"GET /demo/phone/sign-in":        "demo",
 		"POST /demo/resume":              "demo",
 		"GET /demo/morning":              "demo",
+		"POST /demo/pupils":              "demo",
 		"POST /api/v1/demo/morning/stop": "demo",
 		"POST /demo/nodes/node-1/kill":   "demo",
 		"GET /demo/gateway/messages":     "demo",

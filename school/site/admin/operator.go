@@ -51,9 +51,9 @@ type Exports interface {
 
 // Demo acts on the processes of a demo cluster.
 type Demo interface {
-	// Act kills, freezes, thaws or starts a node, or starts and stops the school day under
-	// the name "school". It returns ErrUnknownNode, or ErrNotNow if the node is not in a
-	// state for the act.
+	// Act kills, freezes, thaws or starts a node, or starts and stops the morning under the name "school".
+	// Starting "day" sets today's hours. It returns ErrUnknownNode, or ErrNotNow if the node is not in a state for the
+	// act.
 	Act(ctx context.Context, node, act string) error
 }
 

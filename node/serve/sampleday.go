@@ -1,0 +1,25 @@
+package serve
+
+import (
+	"context"
+
+	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/node/sample"
+	"github.com/hadir-school/hadir/school/site/admin"
+)
+
+// sampleDay adds the start of a sample day to the actions of a demo. The node performs this action itself, because the
+// API accepts no past times of receipt.
+type sampleDay struct {
+	admin.Demo
+	school *sample.School
+	node   *cluster.Node
+}
+
+// Act implements admin.Demo.
+func (d sampleDay) Act(ctx context.Context, node, act string) error {
+	if node == sample.DayTarget && act == "start" {
+		return d.school.BeginDay(ctx, d.node, d.node.Clock().Now())
+	}
+	return d.Demo.Act(ctx, node, act)
+}
