@@ -241,3 +241,13 @@ test("a cut outlasts a restart of its node", () => {
   expect(roles("n1 n2", fault("n3", "killed", 12_000))).toBe("leader follower down");
   expect(roles("n1 n2 n3", fault("n3", "killed", 12_000, 14_000))).toBe("leader follower cut");
 });
+
+test("after two elections, the headline and the story name the same successor", () => {
+  const third = { term: 4, leader: "n3", former: "n2", at: iso(10_900), leaderless_ms: 200 };
+  const morning = { faults: [fault("n1", "killed", 10_000)] };
+  for (const last of [third, { ...third, called_at: iso(10_880) }]) {
+    const shown = page()({ now: 14_000, up: "n2 n3", leader: "n3", elections: [first, second, last], morning });
+    expect(shown.outcome).toContain("n1 went down. n3 took over.");
+    expect(shown.steps.slice(2, 4)).toEqual(["57 ms n2 became the leader of term 3", "900 ms n3 became the leader of term 4"]);
+  }
+});

@@ -26,7 +26,10 @@ export function stepsOf(scene: Scene, f: Failover, words: Words): Step[] {
     const isAlone = faults.some(({ until }) => election.called < until && until < election.at);
     const called = f.faults.some(({ kind }) => kind === "replaced") ? text("stage.step.stood", election.leader) : text("stage.step.called", election.leader);
     past.push([election.called, "warn", isAlone ? text("stage.step.outvoted", election.leader) : called]);
-    past.push([election.at, "good", text("stage.step.won", election.leader, election.term)]);
+  }
+  // One fault may cause several elections, and the headline names the winner of the last.
+  for (const { at, leader, term } of summary.elections) {
+    if (election && term >= election.term) past.push([at, "good", text("stage.step.won", leader, term)]);
   }
   const candidate = summary.members.filter((member) => member.candidate >= f.at).sort((a, b) => a.candidate - b.candidate)[0];
   if (candidate && !election) {
