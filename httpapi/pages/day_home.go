@@ -172,12 +172,18 @@ func (s *Site) checkIn(r *request, in *form, d *ui.Result) (next, error) {
 	}
 	if answer.Queued != nil {
 		d.Look, d.At = "recorded", zone.local(answer.Queued.Receipt.Wall)
+		d.Node = answer.Queued.Command.Node
 		return stay(http.StatusAccepted), nil
 	}
 	out := answer.Result.Outcome
 	d.Look, d.Reason = out.Status.String(), out.Reason.String()
 	d.At, d.Seq = zone.local(out.At), out.Seq
-	d.Node, d.LatencyMS = s.Node.Name(), max(1, s.Clock.Now().Sub(r.Began).Milliseconds())
+	if !out.Replayed { // The node and the latency of a retry are not those of the check-in.
+		d.Node, d.LatencyMS = s.Node.Name(), max(1, s.Clock.Now().Sub(r.Began).Milliseconds())
+	}
+	if out.Status == attendance.AcceptedStatus && out.Record != nil {
+		d.Node = out.Record.Node
+	}
 	if out.Status == attendance.DuplicateStatus && out.Record != nil {
 		d.At, d.FirstNode = zone.local(out.Record.At), out.Record.Node
 	}

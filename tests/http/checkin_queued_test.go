@@ -227,7 +227,8 @@ func TestQueuedPage(t *testing.T) {
 	b := w.browser()
 	postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {testPassword}})
 	r, page := postPage(w, b, "/check-in?lang=en", url.Values{"key": {key1}, "type": {"in"}})
-	if wantParts(t, page, "Received at ", "No need to repeat.", key1); r.StatusCode != http.StatusAccepted {
+	wantParts(t, page, "Received at ", "No need to repeat.", "via n1", key1)
+	if r.StatusCode != http.StatusAccepted {
 		t.Errorf("status %d", r.StatusCode)
 	}
 	if strings.Contains(page, "Confirmed") {

@@ -11,8 +11,11 @@ func TestReceiptWithoutJavaScriptNamesTheNodeAndTheLatency(t *testing.T) {
 	}
 	wantParts(t, receipt(key1), "You can put your phone away. via n1 · 1 ms")
 	wantParts(t, receipt(key2), "First via n1, now via n1 · 1 ms")
+	retried := receipt(key1)
+	wantParts(t, retried, "via n1")
+	wantAbsent(t, retried, " ms")
 
 	s.keepOneServer()
-	wantAbsent(t, receipt(key2), "n1", " ms")
+	wantAbsent(t, receipt(key1), "n1", " ms")
 	wantParts(t, s.page(aniID, "/check-in"), "data-single-server")
 }

@@ -120,6 +120,7 @@ Alpine.data("checkin", () => ({
     const outbox = new Outbox(
       {
         ...deps,
+        seemsOffline: () => !navigator.onLine || !online,
         send: async (checkIn) => {
           const reply = await deps.send(checkIn);
           if (reply) lastResponse = performance.now();
@@ -154,10 +155,9 @@ Alpine.data("checkin", () => ({
 
     const press = async (form: HTMLFormElement): Promise<void> => {
       const type = form.dataset["kind"] as Direction;
-      const reachable = navigator.onLine && (connected || performance.now() - lastResponse < recent);
+      const reachable = connected || performance.now() - lastResponse < recent;
       const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
       const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place) : {}) };
-      if (!navigator.onLine || !online) body.offline = true; // in other cases the outbox marks it, if it has to wait
       current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
       progress.clear();
@@ -166,7 +166,7 @@ Alpine.data("checkin", () => ({
       const added = outbox.add(body, scan?.code);
       sendPlainly = async () => {
         sendPlainly = undefined;
-        if (!navigator.onLine) return;
+        if (!navigator.onLine) return; // The form might fail, so the stored check-in must stay.
         await added.then((checkIn) => (checkIn.body === body ? deps.store.remove(checkIn.key) : undefined)).catch(console.error);
         form.submit();
       };

@@ -50,6 +50,7 @@ const { memory } = kiosk;
 
 let pressed: { direction: Direction | undefined; until: number } | undefined; // the button
 let current: Body | undefined; // of the card whose result is shown or awaited
+let showUnsent: (() => void) | undefined; // shows the current card's result if no server responds
 let broken = false; // the script has failed to send
 let timer = 0; // shows or hides that result
 
@@ -99,7 +100,7 @@ function showResult({ look, type, at = kiosk.now(), late = 0, person = "" }: Res
 
 function hideResult(): void {
   clearTimeout(timer);
-  current = undefined;
+  current = showUnsent = undefined;
   delete element("result").dataset["look"];
   for (const id of ["heading", "person", "advice"]) write(id, "");
 }
@@ -134,6 +135,7 @@ function failed(error: unknown): void {
 async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
   const reply = await deps.send(checkIn);
   broken = false;
+  if (!reply && !element("result").dataset["look"]) showUnsent?.();
   return reply && reply.status > 400 ? { ...reply, status: 503 } : reply;
 }
 
@@ -173,10 +175,10 @@ async function scanned(text: string): Promise<void> {
   if (current !== body || element("result").dataset["look"]) return; // another card or the response was faster
   if (!stored) return showResult({ look: "desk" });
   current = stored.body; // an earlier one, if the card is still waiting
-  const wait = navigator.onLine ? patience - (performance.now() - began) : 0;
-  timer = setTimeout(() => {
+  showUnsent = () => {
     showResult({ look: store.isSafe(stored.key) && !broken ? "stored" : "desk", at: Date.parse(stored.body.client_time) });
-  }, wait);
+  };
+  timer = setTimeout(showUnsent, patience - (performance.now() - began));
 }
 
 /** resume sends the waiting cards and reads the state. It reports their number, so that messages to parents wait. */

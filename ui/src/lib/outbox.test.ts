@@ -26,7 +26,7 @@ let timers: Array<() => void>;
 let states: string[];
 let stored: boolean; // whether each check-in was on disk when it was sent
 
-function page(later = 0): Outbox {
+function page(later = 0, seemsOffline = false): Outbox {
   return new Outbox(
     {
       store: disk,
@@ -39,6 +39,7 @@ function page(later = 0): Outbox {
         return { retryAfter: 0, answer: undefined, ...reply };
       },
       now: () => Date.UTC(2026, 10, 23) + later + sent.length,
+      seemsOffline: () => seemsOffline,
       random: () => 0.5,
       exclusive: (work) => work(),
       changed: (checkIn) => states.push(checkIn.state),
@@ -195,4 +196,25 @@ test("a waiting check-in is sent although the disk has become full", async () =>
   replies = [{ status: 201 }];
   await page().drain();
   expect(states).toEqual(["waiting", "decided"]);
+});
+
+test.each<[string, boolean, Reply, Array<boolean | undefined>]>([
+  ["is delivered without a network", true, { status: 201 }, [undefined]],
+  ["is queued without a network", true, { status: 202 }, [undefined, undefined]],
+  ["fails without a network", true, "lost", [undefined, true]],
+  ["fails briefly with a network", false, "lost", [undefined, undefined]],
+])("the offline mark of a check-in that %s", async (_, seemsOffline, reply, marks) => {
+  replies = [reply];
+  await page(0, seemsOffline).add(body);
+  await settled();
+  await page().drain();
+  expect(sent.map((c) => c.body.offline)).toEqual(marks);
+});
+
+test("a queued check-in is known as such after a reload", async () => {
+  replies = [{ status: 202 }];
+  await page().add(body);
+  await settled();
+  await page().drain();
+  expect(sent.map((c) => c.wasQueued)).toEqual([undefined, true]);
 });

@@ -36,6 +36,7 @@ export interface CheckIn {
   state: State;
   status: number; // of the last response, 0 for none
   answer?: unknown; // body of the last response
+  wasQueued?: boolean; // a node has stored it without a decision
 }
 
 /** Store keeps check-ins: IndexedDB, or memory in tests. put resolves when the record is on disk. */
@@ -54,6 +55,7 @@ export interface Reply {
 export interface Deps {
   store: Store;
   send(checkIn: CheckIn): Promise<Reply | undefined>; // undefined unless a node has responded
+  seemsOffline?(): boolean; // only a hint, because a server on the same machine is reachable without a network
   now(): number;
   random(): number;
   exclusive<T>(work: () => Promise<T>): Promise<T | undefined>; // undefined if another page has the lock
@@ -158,11 +160,16 @@ export class Outbox {
 
   /**
    * deliver sends a check-in. If it has waited, it is marked as offline, or else its delivery would count as the arrival.
+   * After a failed attempt, it is marked at once if the phone seems to be offline.
    * If an earlier attempt did reach the server, the key belongs to the unmarked body, which then gets the decision.
    */
   private async deliver(checkIn: CheckIn): ReturnType<Deps["send"]> {
     if (checkIn.state === "waiting" && this.deps.now() - checkIn.madeAt > this.limits.maxDelay) checkIn.body = { ...checkIn.body, offline: true };
     const reply = await this.deps.send(checkIn);
+    if (!reply && checkIn.state === "waiting" && this.deps.seemsOffline?.()) {
+      checkIn.body = { ...checkIn.body, offline: true };
+      await this.deps.store.put(checkIn).catch(console.error); // maxDelay marks it at the latest
+    }
     if (!checkIn.body.offline || (reply?.answer as { code?: unknown } | undefined)?.code !== "key_reused") return reply;
     checkIn.body = { ...checkIn.body, offline: false };
     return this.deps.send(checkIn);
@@ -170,6 +177,7 @@ export class Outbox {
 
   private async finish(checkIn: CheckIn, state: State, answer: unknown): Promise<void> {
     Object.assign(checkIn, { state, answer });
+    if (state === "recorded") checkIn.wasQueued = true;
     // The server keeps decisions. All else is kept here.
     if (state === "decided") await this.deps.store.remove(checkIn.key);
     else await this.deps.store.put(checkIn);

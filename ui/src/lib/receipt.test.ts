@@ -91,3 +91,24 @@ test("the details have only times that were measured", () => {
   expect(detailsOf(duplicate, alone)).toBe("proof.number 9");
   expect(detailsOf(base, format)).toBe("");
 });
+
+test("a queued check-in names the node that has stored it", () => {
+  const queued: CheckIn = { ...base, state: "recorded", answer: { status: "queued", copies: [{ where: "n3" }, { where: "redis" }] } };
+  expect(viaOf(queued, format)).toBe("proof.via n3");
+  expect(stepsOf(queued, 5, undefined, format)[1]).toMatchObject({ done: true, name: "n3" });
+  expect(viaOf(queued, alone)).toBe("");
+});
+
+test("the receipt shows neither the node nor the times of a retry", () => {
+  const stored = { status: "accepted", attendance: { node_id: "n3" } };
+  for (const retried of [
+    decidedAs({ ...stored, sync }),
+    decidedAs({ ...stored, sync: { ...sync, handled_by: "n3", leader: "" } }),
+    { ...decidedAs({ ...stored, sync: { ...sync, handled_by: "n3" } }), wasQueued: true },
+  ]) {
+    expect(viaOf(retried, format)).toBe("proof.via n3");
+    expect(stepsOf(retried, 5, undefined, format).slice(1, 3).map((s) => s.name)).toEqual(["n3", "proof.server"]);
+    expect(detailsOf(retried, format)).toBe("proof.number 9");
+  }
+  expect(viaOf({ ...duplicate, wasQueued: true }, format)).toBe("proof.first n3");
+});

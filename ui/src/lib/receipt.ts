@@ -9,7 +9,8 @@ export interface Decision {
   received_at?: string;
   seq?: number;
   attendance?: Attendance; // of a duplicate: the record that has won
-  sync?: Sync; // only in the response of the request that was decided
+  copies?: Array<{ where: string }>; // of a queued check-in: a node, or redis
+  sync?: Sync; // describes the request of this response, which may be a retry
 }
 
 interface Attendance {
@@ -86,7 +87,18 @@ export interface Format {
   hasOneServer: boolean; // the receipt then has no node names and no latency
 }
 
-const answerOf = (checkIn: CheckIn): Decision => (checkIn.answer ?? {}) as Decision;
+/**
+ * answerOf returns the last response, and the node that stored the check-in, if that is known. It omits the sync of a
+ * retry. For example, n3 queues a check-in, and n2 later returns its decision: n2 and its latency are not on the path.
+ */
+function answerOf(checkIn: CheckIn): Decision & { receiver: string | undefined } {
+  const { sync, ...answer } = (checkIn.answer ?? {}) as Decision;
+  const storedBy = answer.status === "accepted" ? answer.attendance?.node_id : answer.copies?.[0]?.where;
+  const receiver = storedBy ?? sync?.handled_by;
+  const isFirstRequest = sync?.leader && !checkIn.wasQueued && sync.handled_by === receiver;
+  return isFirstRequest ? { ...answer, sync, receiver } : { ...answer, receiver: storedBy };
+}
+
 const joined = (...parts: Array<string | false | undefined>): string => parts.filter(Boolean).join(" · ");
 const wholeMs = (ms: number): number => Math.max(1, Math.round(ms));
 
@@ -99,9 +111,9 @@ function placeOf(record: Attendance, f: Format): string {
   return f.text(record.evidence?.place === "outside" ? "proof.outside" : "proof.located", accuracy);
 }
 
-/** viaOf returns the line with the location, the node and the latency of a decided check-in. */
+/** viaOf returns the line with the location, the node and the latency of a queued or decided check-in. */
 export function viaOf(checkIn: CheckIn, f: Format): string {
-  const { status, attendance, sync } = answerOf(checkIn);
+  const { status, attendance, sync, receiver } = answerOf(checkIn);
   const record = status === "accepted" ? attendance : undefined;
   const place = record && placeOf(record, f);
   if (f.hasOneServer) return place ?? "";
@@ -110,8 +122,7 @@ export function viaOf(checkIn: CheckIn, f: Format): string {
   if (status === "duplicate" && attendance) {
     return joined(sync ? f.text("proof.first_now", attendance.node_id, sync.handled_by) : f.text("proof.first", attendance.node_id), latency);
   }
-  const node = sync?.handled_by ?? record?.node_id;
-  return joined(place, node && f.text("proof.via", node), latency);
+  return joined(place, receiver && f.text("proof.via", receiver), latency);
 }
 
 /** Step is a station on the path of a check-in. */
@@ -127,12 +138,11 @@ export const hueOf = (node: string): string => `hue-${(node.charCodeAt(node.leng
 
 /** stepsOf returns the path of a check-in. A step is done only after a response or the stream confirms it. */
 export function stepsOf(checkIn: CheckIn, madeAt: number, progress: Progress | undefined, f: Format): Step[] {
-  const { status, attendance, sync } = answerOf(checkIn);
+  const { status, sync, receiver } = answerOf(checkIn);
   const decided = checkIn.state === "decided";
   const atNode = (node: string | undefined, done: boolean, note: string): Step =>
     node && !f.hasOneServer ? { done, name: node, note, look: hueOf(node) } : { done, name: f.text("proof.server"), note, look: "plain" };
 
-  const receiver = sync?.handled_by ?? (status === "accepted" ? attendance?.node_id : undefined);
   const steps = [
     { done: true, name: f.text("proof.phone"), note: f.time(madeAt), look: "plain" },
     atNode(receiver, decided || checkIn.state === "recorded", f.text("proof.received")),
