@@ -61,7 +61,7 @@ func TestEveryWordForAStudent(t *testing.T) {
 	p.open("/")
 	p.awaitScript()
 	p.click(checkInButton)
-	received := []string{"Received at TIME", "No need to repeat.", "I'm leaving"}
+	received := []string{"Received at TIME", "No need to repeat.", "via NODE", "I'm leaving"}
 	p.await(words + `.includes("` + strings.Join(received, `\n`) + `")`)
 	p.await(words + `.includes("Check-ins are received and will be recorded.")`)
 	demo.restart(t)
