@@ -11,7 +11,7 @@ func TestReplicasPageExistsOnlyInADemo(t *testing.T) {
 	const link = `href="/admin/replicas"`
 	demo := newWorld(t)
 	demo.wantPage(demo.get(adminID, "/admin/replicas?lang=en"), http.StatusOK, `aria-current="page">Replicas<`)
-	demo.wantPage(demo.get(adminID, "/cluster"), http.StatusOK, link)
+	demo.wantPage(demo.get(adminID, "/cluster"), http.StatusOK, "<a "+link, `class="linked" `+link)
 	wantAbsent(t, demo.wantPage(demo.get(teacherID, "/cluster"), http.StatusOK), link)
 
 	w := newWorld(t, withoutDemo)

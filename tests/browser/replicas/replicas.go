@@ -75,7 +75,7 @@ func Open(ctx context.Context, device *chromium.Device, baseURL string) (Page, e
 	return Page{p}, perform(ctx, p,
 		visit(baseURL+"/?lang=en"), click(".roles form button"), see("nav.rail", "Settings"),
 		visit(baseURL+"/cluster"), until(runMorning),
-		click(fmt.Sprintf(".past a[href=%q]", Path)), see("#run", "Send"),
+		click(replicasTab), see("#run", "Send"),
 	)
 }
 
