@@ -414,6 +414,10 @@ bench-morning: build ## Benchmark: measure a school morning with open pages, on 
 bench-records: build ## Benchmark: measure the live records page (RECORDS: arguments; needs Chromium)
 	go run ./tests/bench/records $(RECORDS)
 
+.PHONY: bench-replicas
+bench-replicas: build ## Benchmark: measure the demo's Replicas page (REPLICAS: arguments; needs Chromium)
+	go run ./tests/bench/replicas $(REPLICAS)
+
 .PHONY: bench-faults
 bench-faults: build ## Benchmark: measure what users see during faults, through nginx (FAULTS: arguments; needs root)
 	go run ./tests/bench/faults $(FAULTS)

@@ -14,8 +14,10 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/fetch"
+	"github.com/chromedp/cdproto/heapprofiler"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/memory"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
@@ -344,6 +346,22 @@ func (p *Page) ReadUnevenly(text string, ending []string, gaps ...time.Duration)
 func (p *Page) Text(selector string) (string, error) {
 	text, err := Eval[string](p, fmt.Sprintf("document.querySelector(%q)?.innerText ?? ''", selector))
 	return strings.TrimSpace(text), err
+}
+
+// Size collects garbage, and returns the number of DOM nodes, including detached ones, and the bytes of the JavaScript
+// heap.
+func (p *Page) Size() (nodes, heap int64, err error) {
+	if err := call(p, heapprofiler.CollectGarbage, cdp.Empty{}); err != nil {
+		return 0, 0, err
+	}
+	ctx, cancel := context.WithTimeout(p.ctx, actionTimeout)
+	defer cancel()
+	counters, errCounters := chromedp.Call(ctx, memory.GetDOMCounters, cdp.Empty{})
+	usage, errUsage := chromedp.Call(ctx, runtime.GetHeapUsage, cdp.Empty{})
+	if err := errors.Join(errCounters, errUsage); err != nil {
+		return 0, 0, err
+	}
+	return counters.Nodes, int64(usage.UsedSize), nil
 }
 
 // Screenshot returns the visible part of the page as PNG.
