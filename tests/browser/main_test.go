@@ -130,7 +130,7 @@ var zone = func() *time.Location {
 // startDemo starts a demo, by default of three nodes.
 func startDemo(t *testing.T, o harness.DemoOptions) *demo {
 	t.Helper()
-	o.Bin, o.Nodes = bin, cmp.Or(o.Nodes, 3)
+	o.Bin, o.Nodes = cmp.Or(o.Bin, bin), cmp.Or(o.Nodes, 3)
 	o.Info = filepath.Join(tmp, api.NewKey()+".json")
 	o.Env = append([]string{"HADIR_TIME_ZONE=" + zone.String()}, o.Env...)
 	d, err := harness.StartDemo(within(t, 60*time.Second), o)
