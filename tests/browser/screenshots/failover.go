@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"time"
 
 	"github.com/hadir-school/hadir/client/api"
@@ -20,11 +19,7 @@ const busyRows = 200
 // failover kills the leader during a morning, and captures the page once the demo has checked that nothing is lost.
 // Then it starts that node again. The morning goes on.
 func (s *camera) failover() error {
-	email, password, err := s.account("admin")
-	if err != nil {
-		return err
-	}
-	p, closeDevice, err := s.openPage("en", email, password)
+	p, closeDevice, err := s.openAsAdmin("en")
 	if err != nil {
 		return err
 	}
@@ -53,16 +48,8 @@ func (s *camera) failover() error {
 		return err
 	}
 
-	shot, err := p.Screenshot()
-	if err != nil {
-		return err
-	}
-	picture, err := compose(shot)
-	if err != nil {
-		return err
-	}
 	return inOrder(
-		func() error { return s.save(filepath.Join("images", "failover.png"), picture) },
+		func() error { return s.saveImage(p, "failover.png") },
 		func() error { return s.demo.Control(ctx, s.admin, view.LeaderID, "start") },
 		await(isVerdict("healthy")),
 	)
@@ -71,11 +58,7 @@ func (s *camera) failover() error {
 // failures captures the cluster page while the leader and then a second node are down, and restarts
 // both.
 func (s *camera) failures(phone *chromium.Page, lang string) error {
-	email, password, err := s.account("admin")
-	if err != nil {
-		return err
-	}
-	p, closeDevice, err := s.openPage(lang, email, password)
+	p, closeDevice, err := s.openAsAdmin(lang)
 	if err != nil {
 		return err
 	}

@@ -96,7 +96,7 @@ func run(ctx context.Context, dir string, langs []string, manual bool) (err erro
 		return err
 	}
 	if manual {
-		return inOrder(s.failover, func() error { return s.guide(langs) })
+		return inOrder(func() error { return s.conflicts(langs) }, s.failover, func() error { return s.guide(langs) })
 	}
 	for _, lang := range langs {
 		if err := inOrder(
@@ -206,6 +206,28 @@ func (s *camera) save(file string, content []byte) error {
 	}
 	s.files++
 	return os.WriteFile(path, content, 0o644)
+}
+
+// saveImage saves the visible part of a page among the images of the manual.
+func (s *camera) saveImage(p *chromium.Page, name string) error {
+	shot, err := p.Screenshot()
+	if err != nil {
+		return err
+	}
+	picture, err := compose(shot)
+	if err != nil {
+		return err
+	}
+	return s.save(filepath.Join("images", name), picture)
+}
+
+// openAsAdmin is openPage for the administrator.
+func (s *camera) openAsAdmin(lang string) (*chromium.Page, func(), error) {
+	email, password, err := s.account("admin")
+	if err != nil {
+		return nil, nil, err
+	}
+	return s.openPage(lang, email, password)
 }
 
 // openPage opens the first page on a new phone with a location, and signs in unless email is "".
