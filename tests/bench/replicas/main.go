@@ -63,7 +63,8 @@ func run() (err error) {
 	defer cancel()
 	// Valid with an error: the processes of a demo that is not ready may run.
 	demo, err := harness.StartDemo(start, harness.DemoOptions{
-		Bin: *program, Nodes: 3, History: 30, Full: true, Dir: filepath.Join(dir, "demo"), Info: filepath.Join(dir, "info"),
+		Bin: *program, Nodes: 3, History: 30, Full: true,
+		Dir: filepath.Join(dir, "demo"), Info: filepath.Join(dir, "info"),
 	})
 	if demo != nil {
 		defer demo.Close()
@@ -129,7 +130,8 @@ func measure(ctx context.Context, page replicas.Page) error {
 		if len(t.Reconnections) != i+1 || len(t.CheckIns) != (i+1)**checkIns {
 			return fmt.Errorf("round %d: measurements are missing: %v", i+1, t)
 		}
-		fmt.Printf("%7.0f  %-8s  %14.0f  %9d  %8d\n", time.Since(began).Seconds(), role, t.Reconnections[i], nodes, heap>>10)
+		fmt.Printf("%7.0f  %-8s  %14.0f  %9d  %8d\n",
+			time.Since(began).Seconds(), role, t.Reconnections[i], nodes, heap>>10)
 	}
 	summarize("check-in in all columns", t.CheckIns)
 	summarize("equal after Reconnect", t.Reconnections)

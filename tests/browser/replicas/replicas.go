@@ -99,7 +99,7 @@ func checkShares(v view, running int) error {
 		}
 		isReported := strings.Contains(v.Headline, fmt.Sprintf(" %d via %s", c.Received, c.Node))
 		if c.Received < want-tolerance || c.Received > want+tolerance || !isReported {
-			return fmt.Errorf("%s received %d check-ins, want %d; the headline is %q", c.Node, c.Received, want, v.Headline)
+			return fmt.Errorf("%s received %d check-ins, want %d: %q", c.Node, c.Received, want, v.Headline)
 		}
 		total += c.Received
 	}
