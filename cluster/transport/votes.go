@@ -1,6 +1,8 @@
 package transport
 
 import (
+	"bytes"
+	"cmp"
 	"sync"
 	"time"
 
@@ -9,14 +11,15 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 )
 
-// On slow disks and links, one round of an election takes seconds. Two rules about pre-votes keep it from being wasted:
+// On slow disks and links, one round of an election takes seconds. These rules keep it from being wasted:
 //
 //   - A node refuses pre-votes while it takes part in a ballot. raft would grant them, and a second candidate would
 //     split the vote.
+//   - If the pre-vote requests of two candidates cross, the better candidate refuses. raft would grant both.
 //   - A candidate repeats a pre-vote request that has failed. raft would wait for the whole election timeout, which
 //     must be long enough for a ballot.
 //
-// A pre-vote binds no node, so neither rule affects safety.
+// A pre-vote binds no node, so none of these rules affects safety.
 
 // preVoteEvery is the interval at which a failed pre-vote request is repeated. Config.Multiplier scales it.
 const preVoteEvery = 500 * time.Millisecond
@@ -48,6 +51,35 @@ func (b *ballots) concerns(peer raft.ServerID) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.byPeer[anyPeer] > 0 || b.byPeer[peer] > 0
+}
+
+// crossings detects pre-vote requests that cross. The zero value is ready, and safe for concurrent use.
+type crossings struct {
+	inFlight sync.Map // raft.ServerID → this node's *raft.RequestPreVoteRequest
+	refused  sync.Map // raft.ServerID → the term of the latest refusal
+}
+
+// begin records that a request to a peer is in flight, until end is called.
+func (c *crossings) begin(peer raft.ServerID, own *raft.RequestPreVoteRequest) (end func()) {
+	c.inFlight.Store(peer, own)
+	return func() { c.inFlight.CompareAndDelete(peer, own) }
+}
+
+// refuse reports whether a rival's request has crossed a better request of this node. The more recent log is better,
+// and then the lower id. A rival is refused only once in a term, because this node's request may never arrive.
+func (c *crossings) refuse(rival *raft.RequestPreVoteRequest) bool {
+	peer := raft.ServerID(rival.ID)
+	stored, _ := c.inFlight.Load(peer)
+	own, ok := stored.(*raft.RequestPreVoteRequest)
+	if !ok || own.Term != rival.Term {
+		return false
+	}
+	byLog := cmp.Or(cmp.Compare(own.LastLogTerm, rival.LastLogTerm), cmp.Compare(own.LastLogIndex, rival.LastLogIndex))
+	if cmp.Or(byLog, bytes.Compare(rival.ID, own.ID)) < 0 {
+		return false
+	}
+	previous, _ := c.refused.Swap(peer, rival.Term)
+	return previous != rival.Term
 }
 
 // Voting records that this node is storing a term or a vote. It refuses pre-votes until end is called.
@@ -86,6 +118,7 @@ func (t *RaftTransport) requestPreVoteOnce(
 	if t.abstains.Load() {
 		return errAbstains
 	}
+	defer t.crossings.begin(id, args)()
 	return t.retryDead(func() error {
 		return t.NetworkTransport.RequestPreVote(id, t.route(id, target), args, resp)
 	})

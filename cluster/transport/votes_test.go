@@ -65,3 +65,31 @@ func TestRefusedPreVoteIsRepeatedWithinItsRound(t *testing.T) {
 	}
 	eventually(t, "the pre-vote succeeds", func() bool { return candidate.raft.CurrentTerm() > 1 })
 }
+
+func TestBetterCandidateRefusesACrossingPreVoteOnce(t *testing.T) {
+	request := func(id string, term, lastIndex uint64) *raft.RequestPreVoteRequest {
+		header := raft.RPCHeader{ID: []byte(id)}
+		return &raft.RequestPreVoteRequest{RPCHeader: header, Term: term, LastLogIndex: lastIndex}
+	}
+	own := request("n2", 3, 10)
+	for name, c := range map[string]struct {
+		rival *raft.RequestPreVoteRequest
+		want  bool
+	}{
+		"higher id":   {request("n3", 3, 10), true},
+		"lower id":    {request("n1", 3, 10), false},
+		"shorter log": {request("n1", 3, 9), true},
+		"longer log":  {request("n3", 3, 11), false},
+		"later term":  {request("n3", 4, 10), false},
+	} {
+		var x crossings
+		x.begin(raft.ServerID(c.rival.ID), own)()
+		if x.refuse(c.rival) {
+			t.Errorf("%s: refused without a request in flight", name)
+		}
+		x.begin(raft.ServerID(c.rival.ID), own)
+		if first, second := x.refuse(c.rival), x.refuse(c.rival); first != c.want || second {
+			t.Errorf("%s: refused %t and then %t, want %t and false", name, first, second, c.want)
+		}
+	}
+}
