@@ -102,6 +102,7 @@ func (c *cuts) set(ctx context.Context, id string, isCutOff bool) error {
 		c.changed(id, isCutOff)
 	}
 
+	// Valid with an error: the node applies the change later.
 	since, err := c.await(ctx, c.nodes[i], state)
 	c.morning.cutChanged(id, isCutOff, since)
 	return err

@@ -20,7 +20,8 @@ const (
 func (m *Morning) BeginDay(ctx context.Context) {
 	try, cancel := context.WithTimeout(ctx, dayTimeout)
 	defer cancel()
-	admin, err := signIn(try, api.Client{HTTP: m.http, Base: m.cfg.Front}, sample.Admin().Email, sample.Admin().Password)
+	front := api.Client{HTTP: m.http, Base: m.cfg.Front}
+	admin, err := signIn(try, front, sample.Admin().Email, sample.Admin().Password)
 	if err == nil {
 		m.beginDayAs(ctx, admin)
 	} else if ctx.Err() == nil {
@@ -32,7 +33,9 @@ func (m *Morning) BeginDay(ctx context.Context) {
 func (m *Morning) beginDayAs(ctx context.Context, admin api.Client) {
 	try, cancel := context.WithTimeout(ctx, dayTimeout)
 	defer cancel()
-	err := retry(try, func(ctx context.Context) error { return admin.Call(ctx, http.MethodPost, dayPath, "", nil, nil) })
+	err := retry(try, func(ctx context.Context) error {
+		return admin.Call(ctx, http.MethodPost, dayPath, "", nil, nil)
+	})
 	if err != nil && ctx.Err() == nil {
 		m.cfg.Log.Warn(dayWarning, "error", err)
 	}

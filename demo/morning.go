@@ -78,7 +78,9 @@ type outage struct {
 
 // NewMorning returns a morning that has not started.
 func NewMorning(cfg MorningConfig) *Morning {
-	m := &Morning{cfg: cfg, http: api.NewHTTP(nil), ledger: newLedger(), report: Report{State: Idle}, outdate: func() {}}
+	m := &Morning{
+		cfg: cfg, http: api.NewHTTP(nil), ledger: newLedger(), report: Report{State: Idle}, outdate: func() {},
+	}
 	m.life, m.kill = context.WithCancel(context.Background())
 	return m
 }

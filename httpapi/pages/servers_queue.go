@@ -128,7 +128,8 @@ func setQueueNodes(d *ui.Queue, view backlog.View) {
 // setFailures sets the webhooks, the failures that pass the filter, and the values to filter
 // by.
 func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webhook.Status) error {
-	lang, reasons, places := langOf(r.Request), queueFilters{}, queueFilters{}
+	lang := langOf(r.Request)
+	reasons, places := queueFilters{}, queueFilters{}
 	_, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		names, zone := listNamesOf(tx), siteZone(tx.Params().Zone)
 		for _, h := range hooks {

@@ -48,8 +48,11 @@ func (s *School) BeginDay(ctx context.Context, node items.Node, now time.Time) e
 	}
 	for _, c := range plan.hours {
 		result, err := propose(cluster.Dated{At: at, Command: c})
-		if err := errors.Join(err, access.Refusal(result.Outcome)); err != nil {
+		if err != nil {
 			return fmt.Errorf("cannot set today's hours: %w", err)
+		}
+		if err := access.Refusal(result.Outcome); err != nil {
+			return fmt.Errorf("today's hours were refused: %w", err)
 		}
 	}
 

@@ -64,13 +64,16 @@ func (n *testNode) apply(commands ...cluster.Dated) error {
 		entries = append(entries, fsm.Entry{Index: n.index, Term: 1, Data: data})
 	}
 	outcomes, err := n.machine.Apply(entries)
+	if err != nil {
+		return err
+	}
 	for i, o := range outcomes {
 		isStored := o[0].Status == attendance.DoneStatus || o[0].Status == attendance.AcceptedStatus
 		if !isStored || o[0].Replayed || commands[i].At > n.now {
 			n.t.Errorf("%+v: %+v", commands[i], o[0])
 		}
 	}
-	return err
+	return nil
 }
 
 func (n *testNode) Name() string { return "n1" }
