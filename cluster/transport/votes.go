@@ -15,7 +15,8 @@ import (
 //
 //   - A node refuses pre-votes while it takes part in a ballot. raft would grant them, and a second candidate would
 //     split the vote.
-//   - If the pre-vote requests of two candidates cross, the better candidate refuses. raft would grant both.
+//   - If the pre-vote requests of two candidates cross, the better candidate refuses. raft would grant both. This
+//     decides the round if the two need each other's vote, as the survivors of three nodes do.
 //   - A candidate repeats a pre-vote request that has failed. raft would wait for the whole election timeout, which
 //     must be long enough for a ballot.
 //
