@@ -53,6 +53,12 @@ func TestAcceptanceRedisCachesFilesForAllNodes(t *testing.T) {
 		if !bytes.Equal(written, fetched) || !strings.Contains(string(fetched), user.Name) {
 			t.Errorf("the files differ, or lack %s:\n%s\n%s", user.Name, written, fetched)
 		}
+
+		page, err := d.admin.Do(within(t, patience), http.MethodGet, "/admin/queue/numbers?lang=en", "", nil)
+		must(t, err)
+		if !regexp.MustCompile(`>[1-9]\d* from Redis`).Match(page.Body) {
+			return errors.New("the Queue page shows no hit in Redis")
+		}
 		return nil
 	})
 }

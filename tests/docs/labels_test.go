@@ -36,6 +36,15 @@ func TestLabelsOfTheGuideAreOnTheScreen(t *testing.T) {
 	}
 }
 
+func TestLabelsOfThePresentersPageAreOnTheScreen(t *testing.T) {
+	for lang, page := range map[string]string{"en": "presenting.md", "id": "presenting.id.md"} {
+		texts := screenTexts(read(t, "ui/texts/"+lang+".txt"))
+		for _, label := range unknownLabels(read(t, "docs/operate/"+page), texts) {
+			t.Errorf("%s has the label %q, with which no text of ui/texts/%s.txt begins", page, label, lang)
+		}
+	}
+}
+
 func TestOnlyUnknownLabelsAreReported(t *testing.T) {
 	texts := screenTexts("# c = Comment\na = Settings\nb = {0} old check-ins\nc = Use the disk {0}\n")
 	const page = "**Settings → Use the\ndisk**, **3 old check-ins**, **old check-ins**. **Never do it.** **Lost:**\n" +
