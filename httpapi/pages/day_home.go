@@ -79,12 +79,9 @@ func (s *Site) chosenNode(r *request) (chosen string, all []string) {
 	if s.Operator.Demo == nil || r.HTTP.Header.Get("X-Forwarded-Prefix") == "" {
 		return "", nil
 	}
-	status := s.Node.Status()
-	for _, n := range status.Nodes {
-		all = append(all, n.Name)
-	}
+	all = s.nodeNames()
 	slices.Sort(all)
-	return status.Node, all
+	return s.Node.Name(), all
 }
 
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.

@@ -25,9 +25,7 @@ func (s *Site) replicaRoutes() []auth.Route {
 }
 
 func (s *Site) readReplicas(r *request, d *ui.Replicas) error {
-	for _, n := range s.Node.Status().Nodes {
-		d.Nodes = append(d.Nodes, n.Name)
-	}
+	d.Nodes = s.nodeNames()
 	slices.Sort(d.Nodes)
 
 	return r.readState(func(tx *access.Scope) error {
