@@ -16,6 +16,8 @@ func TestReceiptWithoutJavaScriptNamesTheNodeAndTheLatency(t *testing.T) {
 	wantAbsent(t, retried, " ms")
 
 	s.keepOneServer()
-	wantAbsent(t, receipt(key1), "n1", " ms")
+	for _, key := range []string{key1, key2, key3} { // Only key3 is new, and so has a latency to hide.
+		wantAbsent(t, receipt(key), "n1", " ms")
+	}
 	wantParts(t, s.page(aniID, "/check-in"), "data-single-server")
 }
