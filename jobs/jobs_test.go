@@ -149,6 +149,17 @@ func withAndWithoutRedis(t *testing.T, f func(t *testing.T, r *redistest.Server)
 	t.Run("redis", func(t *testing.T) { f(t, redistest.Start(t)) })
 }
 
+// awaitRedisIfUsed calls awaitRedis for each node, unless r is nil.
+func awaitRedisIfUsed(t *testing.T, r *redistest.Server, nodes ...*node) {
+	t.Helper()
+	if r == nil {
+		return
+	}
+	for _, n := range nodes {
+		n.awaitRedis(t)
+	}
+}
+
 // awaitRedis waits until a node passes its jobs to Redis.
 func (n *node) awaitRedis(t *testing.T) {
 	t.Helper()
@@ -165,10 +176,7 @@ func TestJobRunsOnceAndAllNodesSeeIt(t *testing.T) {
 	withAndWithoutRedis(t, func(t *testing.T, r *redistest.Server) {
 		s := newSite()
 		a, b := s.start(t, "a", r), s.start(t, "b-1", r)
-		if r != nil {
-			a.awaitRedis(t)
-			b.awaitRedis(t)
-		}
+		awaitRedisIfUsed(t, r, a, b)
 		a.set(func(n *node) { n.runs = 0 }) // it may have run the first job of b
 		file := bytes.Repeat([]byte("0123456789abcdef"), 20_000)
 		if _, err := rand.Read(file[:200_000]); err != nil { // cannot be compressed, so that the result has several parts
@@ -205,10 +213,7 @@ func TestFailedJobIsRetried(t *testing.T) {
 	withAndWithoutRedis(t, func(t *testing.T, r *redistest.Server) {
 		s := newSite()
 		a, b := s.start(t, "a", r), s.start(t, "b", r)
-		if r != nil {
-			a.awaitRedis(t)
-			b.awaitRedis(t)
-		}
+		awaitRedisIfUsed(t, r, a, b)
 		fail := func(context.Context, string, jobs.Task) (jobs.Result, error) {
 			return jobs.Result{}, errors.New("no paper")
 		}

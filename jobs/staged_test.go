@@ -11,10 +11,7 @@ func TestStagedFailureEndsWithARetryAtAnyNode(t *testing.T) {
 	withAndWithoutRedis(t, func(t *testing.T, r *redistest.Server) {
 		s := newSite()
 		a, b := s.start(t, "a", r), s.start(t, "b", r)
-		if r != nil {
-			a.awaitRedis(t)
-			b.awaitRedis(t)
-		}
+		awaitRedisIfUsed(t, r, a, b)
 		id := a.startJob(t, jobs.Task{Kind: "report", FailOnce: true})
 		if job := b.await(t, id, jobs.Failed); job.Reason != jobs.ErrStaged.Error() {
 			t.Errorf("reason %q, want %q", job.Reason, jobs.ErrStaged)
