@@ -45,7 +45,7 @@ func TestCutIsInEffectWhenTheResponseArrives(t *testing.T) {
 			{"GET", "", `"for_ms":200`, true},
 			{"DELETE", "/node-1", `{"cuts":[]}`, false},
 		} {
-			time.Sleep(10 * time.Second) // virtual time
+			time.Sleep(10 * time.Second) // This advances virtual time, so that for_ms shows when the cut began.
 			synctest.Wait()
 			w := httptest.NewRecorder()
 			c.routes().ServeHTTP(w, httptest.NewRequest(step.method, cutsPath+step.path, nil))

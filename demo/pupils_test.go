@@ -70,7 +70,8 @@ func TestPageAndMorningCauseNoDuplicatesForEachOther(t *testing.T) {
 		isInWindow := func(at time.Time) bool { return time.Since(at) < 5*time.Minute }
 
 		var pressed time.Time
-		for began := time.Now(); time.Since(began) < morningLength; time.Sleep(c.Pause()) { // virtual time
+		// The sleep advances virtual time at the crowd's pace, so that reservations expire as in a real morning.
+		for began := time.Now(); time.Since(began) < morningLength; time.Sleep(c.Pause()) {
 			user, kind := c.Next()
 			next := passage{user, kind}
 			isSecondPress := time.Since(byCrowd[next]) < 10*secondPress
