@@ -36,6 +36,7 @@ type state struct {
 
 	machines map[string]anchor // each voter's machine clock, by ID, when it last took part in a vote without a doubt
 	disputed bool              // see Status
+	latest   attendance.Millis // the latest time of the current run at any adjustment; see suggestedShift
 }
 
 // anchor records the offset between the time of the site and the machine's clock, at one reading of that clock.

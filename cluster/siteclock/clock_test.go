@@ -231,6 +231,37 @@ func TestStepsOfTheClock(t *testing.T) {
 	}
 }
 
+func TestProposedCorrectionCoversTheTimesBeforeADriftBackward(t *testing.T) {
+	const latest = morning + 2*hour
+	for name, drift := range map[string]func(*node){
+		"as the leader": func(n *node) { n.set(latest - 9*minute) },
+		"as a follower": func(n *node) {
+			n.pc.shows = latest - 9*minute
+			leader := n.Status().View
+			leader.Time = n.pc.shows
+			n.Follow(leader, Evidence{Stored: n.stored, History: 1, Quorum: true})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := start(t, morning+hour)
+			n.wantNoStep()
+			n.work(hour)
+			drift(n)
+			n.work(minute)
+
+			// The second proposal belongs to a new run, so it must not reach as far as the first.
+			for _, until := range []attendance.Millis{latest + 1, latest - 38*minute + 1} {
+				n.set(n.pc.shows - 30*minute)
+				step, _ := n.NextStep()
+				if step.Shift.Until != until || step.Shift.By != -30*minute {
+					t.Errorf("proposed %+v, want a correction by -30 minutes until %d", step.Shift, until)
+				}
+				n.Stored(step)
+			}
+		})
+	}
+}
+
 func TestClockMayBeBehindUntilItIsCheckedAndAfterAStepBack(t *testing.T) {
 	n := start(t, morning)
 	n.Set(morning + day)

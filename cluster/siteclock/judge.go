@@ -301,6 +301,11 @@ func (s CurrentRun) earliestTime(now attendance.Millis) attendance.Millis {
 
 // moveTo changes the time of the site from now to another one. It ignores a difference of up to slack.
 func (c *Clock) moveTo(s *state, reading time.Time, now, to attendance.Millis) {
+	s.latest = max(s.latest, now)
+	if beginsRun := !s.Agreed || (to-now).Abs() > Tolerance; beginsRun {
+		s.latest = to
+	}
+
 	switch {
 	case (attendance.MillisOf(reading) - to).Abs() <= slack:
 		s.offset = 0
@@ -347,9 +352,12 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 
 // suggestedShift returns the correction of the current run's stored times that a step suggests. Usually it is an offer,
 // which a person must accept. It runs at once if a time source corrects a young run that was never confirmed.
+//
+// The correction ends at the latest time of the run, which is later than now after a drift backward. For example, a
+// clock is set from 08:05 to 08:00, and then to 07:00. The check-in of 08:04 must move, too.
 func (s *state) suggestedShift(now, by attendance.Millis, trust Trust) attendance.Shift {
 	shift := attendance.Shift{First: s.First, By: by, State: attendance.ShiftOffered}
-	shift.From, shift.Until = s.Began, now+1
+	shift.From, shift.Until = s.Began, max(now, s.latest)+1
 	switch {
 	case !s.Checked && now-s.Began < youngFor && trust == BySource:
 		shift.State = attendance.ShiftRunning
