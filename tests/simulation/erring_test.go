@@ -166,6 +166,7 @@ func (w *world) switchOff(machines []*machine, off time.Duration, clock fate) er
 	w.noteSiteTime()
 	before, wrong := w.truth.site.ahead, attendance.Span{From: w.truth.site.lastRight, Until: w.millis() + 1}
 	for _, m := range machines {
+		w.truth.site.noteReboot(m)
 		m.cutPower()
 	}
 	isBlackout := len(machines) == len(w.all())

@@ -64,6 +64,7 @@ func TestRareClockErrors(t *testing.T) {
 	runPlan(t, "the leader is replaced just after a step", newPlan(148674878), newCoverage())
 	runPlan(t, "nodes sleep while their clocks disagree", newErringPlans(281)[3], newCoverage())
 	runPlan(t, "the median drifts back just before a step", newErringPlans(122104709)[3], newCoverage())
+	runPlan(t, "a slow clock seems ahead of a mistyped year", newErringPlans(5066)[3], newCoverage())
 }
 
 func runSeed(t *testing.T, seed uint64, c *coverage) {

@@ -2,13 +2,16 @@ package simulation
 
 import (
 	"slices"
+	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
 // siteHistory is how the time of the nodes has differed from the true one. It knows which mistakes get no offer.
 type siteHistory struct {
 	ahead     attendance.Millis // when they were last seen
+	seen      attendance.Millis // when that was; they are not seen while their time is unknown
 	answered  attendance.Millis // when the administrator has last answered all offers
 	lastRight attendance.Millis // when they were last seen right
 
@@ -24,7 +27,7 @@ type siteHistory struct {
 func (h *siteHistory) note(now, ahead attendance.Millis) {
 	// A further mistake may hide those that are not answered yet, or look like their correction.
 	before, earlier := h.ahead, attendance.Span{From: h.answered, Until: now}
-	h.ahead = ahead
+	h.ahead, h.seen = ahead, now
 	switch {
 	case isRight(ahead):
 		if h.isUpgraded { // An old level has not stored the starts and steps of the clock.
@@ -44,6 +47,16 @@ func (h *siteHistory) note(now, ahead attendance.Millis) {
 		if !h.onlyLags {
 			h.unnoticed = append(h.unnoticed, earlier)
 		}
+	}
+}
+
+// noteReboot notes a mistake that hides behind an earlier one. If the stored time is a year early, a clock that has
+// stood still overnight seems only too far ahead, and so may be right. A reboot leaves its queued check-ins with the
+// time of that clock.
+func (h *siteHistory) noteReboot(m *machine) {
+	p, offset := m.running(), attendance.Millis(time.Duration(m.offset.Load()).Milliseconds())
+	if p != nil && p.node.Clock().Status().Doubt == siteclock.Ahead && !isRight(h.ahead) && !isRight(offset) {
+		h.unnoticed = append(h.unnoticed, attendance.Span{From: h.seen, Until: m.world.millis() + 1})
 	}
 }
 
