@@ -77,8 +77,8 @@
 //   - copy: this cluster was restored from a backup, and an administrator has yet to confirm that it replaces the
 //     original.
 //
-// A panic in a database driver counts as an unreachable target. After 20 panics, a node stops connecting to that target
-// until it is restarted (guard.go).
+// A panic in the runner or in a database driver counts as an unreachable target. After 20 panics of the driver, a node
+// stops connecting to that target until it is restarted (guard.go).
 //
 // # Reset
 //

@@ -5,20 +5,17 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"errors"
-	"fmt"
 	"log/slog"
-	"runtime/debug"
 	"sync/atomic"
+
+	"github.com/hadir-school/hadir/internal/panics"
 )
 
 // maxPanics is the number of panics after which a node stops connecting to a target. Each panic may leak a socket and
 // a goroutine inside the driver, so endless retries would exhaust the node.
 const maxPanics = 20
 
-var (
-	errDriverPanic   = errors.New("database driver panicked")
-	errTooManyPanics = errors.New("database driver panicked too often: check the export URL, and restart this node")
-)
+var errTooManyPanics = errors.New("database driver panicked too often: check the export URL, and restart this node")
 
 // driverGuard turns the panics of one target's database driver into errors. All nodes connect to the same MySQL server,
 // so a response that the driver cannot parse would otherwise crash the whole cluster.
@@ -84,8 +81,7 @@ func (c *guardedConn) catch(err *error) {
 	}
 	c.hasPanicked = true
 	c.guard.panics.Add(1)
-	c.guard.log.Error("panic in database driver", "panic", reason, "stack", string(debug.Stack()))
-	*err = fmt.Errorf("%w: %v", errDriverPanic, reason)
+	*err = panics.Report(c.guard.log, "database driver", reason)
 }
 
 // IsValid implements driver.Validator.

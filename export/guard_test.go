@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/hadir-school/hadir/internal/panics"
 )
 
 // buggyDriver is a connector whose operations succeed, except for one that panics.
@@ -124,8 +126,8 @@ func TestDriverPanicBecomesAnErrorAndDiscardsTheConnection(t *testing.T) {
 			db := guard.openDB(d)
 			defer db.Close()
 
-			if err := useDriver(t.Context(), db); !errors.Is(err, errDriverPanic) {
-				t.Errorf("got %v, want %v", err, errDriverPanic)
+			if err := useDriver(t.Context(), db); !errors.Is(err, panics.ErrPanicked) {
+				t.Errorf("got %v, want %v", err, panics.ErrPanicked)
 			}
 			if open := db.Stats().OpenConnections; open != 0 || d.opened != 1 {
 				t.Errorf("%d of %d connections are open, want 0 of 1", open, d.opened)

@@ -15,6 +15,8 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/report"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/panics"
 )
 
 const (
@@ -53,6 +55,7 @@ type runner struct {
 	isMasked      bool         // maskBadges has run since the runner attached
 	registered    bool         // the cluster keeps events for this target
 	unsent        *targetEvent // not decided yet
+	outage        logs.Outage
 
 	markedAt, checkedAt, watchedAt time.Time
 
@@ -128,16 +131,12 @@ func (r *runner) step(ctx context.Context) time.Duration {
 		r.registered = false
 		return r.watch(ctx)
 	}
-	r.register(ctx)
-	r.proposeEvent(ctx)
-	full, err := r.export(ctx, term)
-	if err == nil && r.published.State == report.Standby {
-		// The first step of the letters may take seconds, and this node exports already.
-		r.publish(markRunning)
-	}
-	if err == nil && !full {
-		err = r.exportDays(ctx, term)
-	}
+
+	full := false
+	err := r.catchPanic(func() (err error) {
+		full, err = r.lead(ctx, term)
+		return err
+	})
 	if err != nil {
 		r.pos = nil
 		return r.handleError(ctx, err)
@@ -147,6 +146,29 @@ func (r *runner) step(ctx context.Context) time.Duration {
 		return 0
 	}
 	return batchPause
+}
+
+// catchPanic turns a panic of the exporter itself into an error of the target. [driverGuard] covers the driver.
+func (r *runner) catchPanic(f func() error) error {
+	return panics.Catch(r.log.With("target", r.target.Name), "export", f)
+}
+
+// lead writes one batch and, unless that was full, the next attendance codes.
+func (r *runner) lead(ctx context.Context, term uint64) (full bool, err error) {
+	r.register(ctx)
+	r.proposeEvent(ctx)
+	full, err = r.export(ctx, term)
+	if err != nil {
+		return false, err
+	}
+	if r.published.State == report.Standby {
+		// The first attendance codes may take seconds, and this node exports already.
+		r.publish(markRunning)
+	}
+	if full {
+		return true, nil
+	}
+	return false, r.exportDays(ctx, term)
 }
 
 // export attaches to the target if necessary, and writes one batch. full reports whether the next
@@ -265,14 +287,16 @@ func (r *runner) watch(ctx context.Context) time.Duration {
 		return standbyPause
 	}
 	r.watchedAt = now
-	err := r.open()
 	var w watermark
-	if err == nil {
-		w, err = r.watchWatermark(ctx)
-	}
-	if err == nil {
-		err = r.updateParked(ctx)
-	}
+	err := r.catchPanic(func() (err error) {
+		if err := r.open(); err != nil {
+			return err
+		}
+		if w, err = r.watchWatermark(ctx); err != nil {
+			return err
+		}
+		return r.updateParked(ctx)
+	})
 	if ctx.Err() != nil {
 		return 0
 	}
@@ -291,7 +315,21 @@ func (r *runner) watch(ctx context.Context) time.Duration {
 			s.LastError = &report.Failure{At: now, Reason: reason, Detail: err.Error()}
 		}
 	})
+	if err == nil {
+		r.outage.End()
+	}
+	r.logFailure()
 	return standbyPause
+}
+
+// logFailure logs each reason of the published failure once, until the target works again. A standby node logs too,
+// because its URL may differ from the leader's.
+func (r *runner) logFailure() {
+	failure := r.published.LastError
+	if failure != nil && r.outage.IsNew(string(failure.Reason)) {
+		r.log.Warn("export target has failed", "target", r.target.Name,
+			"state", string(r.published.State), "reason", string(failure.Reason), "error", failure.Detail)
+	}
 }
 
 // watchWatermark reads the watermark. That of another history is a stopError: it is no measure of the lag.
@@ -348,8 +386,8 @@ func (r *runner) handleError(ctx context.Context, err error) time.Duration {
 		s.State, s.LastError = state, failure
 		s.Connected = state == report.Stopped && reason != report.Privileges
 	})
+	r.logFailure()
 	if changed {
-		r.log.Warn("export target has failed", "target", r.target.Name, "state", string(state), "reason", string(reason), "error", err)
 		r.prepareEvent(ctx, state, reason)
 		r.proposeEvent(ctx)
 	}
@@ -364,6 +402,7 @@ func markRunning(s *report.Status) {
 // handleSuccess resets the pauses and logs the end of an outage.
 func (r *runner) handleSuccess(ctx context.Context) {
 	r.conflicts, r.pause = 0, 0
+	r.outage.End()
 	old := r.published
 	r.publish(markRunning)
 	if old.State == report.Down || old.State == report.Stopped {
