@@ -10,6 +10,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/panics"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -27,6 +29,7 @@ type runner struct {
 	markedAt time.Time
 	refused  int // how often the next event was refused
 	pause    time.Duration
+	outage   logs.Outage
 
 	mu   sync.Mutex
 	view Status
@@ -47,10 +50,22 @@ func (r *runner) show(f func(*Status)) {
 // run delivers until ctx ends.
 func (r *runner) run(ctx context.Context) {
 	for ctx.Err() == nil {
-		if d := r.step(ctx); d > 0 {
+		if d := r.guardedStep(ctx); d > 0 {
 			_ = clock.Sleep(ctx, r.cfg.Clock, d/time.Duration(r.cfg.Pace), nil) // the loop checks ctx
 		}
 	}
+}
+
+// guardedStep is like step, but turns a panic into a failure of this hook. The event is then tried again.
+func (r *runner) guardedStep(ctx context.Context) (pause time.Duration) {
+	err := panics.Catch(r.cfg.Log.With("hook", r.sender.hook.Name), "webhook", func() error {
+		pause = r.step(ctx)
+		return nil
+	})
+	if err != nil {
+		return r.failed(err)
+	}
+	return pause
 }
 
 // step delivers a page of events and returns the pause before the next one.
@@ -59,6 +74,7 @@ func (r *runner) step(ctx context.Context) time.Duration {
 		term, ok := r.cfg.Cluster.IsLeader()
 		if !ok {
 			r.pause = 0
+			r.outage.End()
 			r.show(func(s *Status) { *s = Status{State: Standby} })
 			return idle
 		}
@@ -187,6 +203,9 @@ func (r *runner) same(tx *store.ReadTx) bool {
 func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
 	err := r.sender.send(ctx, r.epoch, e, r.cfg.Clock.Now())
 	if err == nil {
+		if r.outage.End() {
+			r.cfg.Log.Info("webhook accepts events again", "hook", r.sender.hook.Name, "seq", e.Seq)
+		}
 		r.show(func(s *Status) { s.Reason, s.FailedAt = "", time.Time{} })
 	}
 	if !errors.Is(err, errRefused) {
@@ -207,23 +226,20 @@ func (r *runner) deliver(ctx context.Context, e attendance.Event) error {
 	if err := r.cfg.Defer(ctx, name, r.epoch, e.Seq); err != nil {
 		return fmt.Errorf("create a job for the event: %w", err)
 	}
-	r.cfg.Log.Warn("webhook refuses an event, retrying later", "hook", name, "seq", e.Seq, "error", err)
+	r.cfg.Log.Debug("webhook refuses an event, retrying later", "hook", name, "seq", e.Seq, "error", err)
 	r.show(func(s *Status) { s.Reason, s.FailedAt = err.Error(), r.cfg.Clock.Now() })
 	return nil
 }
 
 // settled records that everything up to an event was delivered or is not wanted.
 func (r *runner) settled(seq uint64) {
-	if r.pause > 0 {
-		r.cfg.Log.Info("webhook accepts events again", "hook", r.sender.hook.Name, "seq", seq)
-	}
 	r.pos, r.refused, r.pause = seq, 0, 0
 	r.show(func(s *Status) { s.State, s.Seq = Delivering, seq })
 }
 
-// failed returns the pause after a failure.
+// failed returns the pause after a failure. It logs each cause once, until the endpoint accepts an event.
 func (r *runner) failed(err error) time.Duration {
-	if r.pause == 0 {
+	if r.outage.IsNew(err.Error()) {
 		r.cfg.Log.Warn("cannot deliver events to a webhook", "hook", r.sender.hook.Name, "error", err)
 	}
 	r.pause = min(max(minPause, 2*r.pause), maxPause)

@@ -99,6 +99,9 @@ func (s *sender) send(ctx context.Context, epoch string, e attendance.Event, now
 		return nil
 	case slices.Contains(unavailable, resp.StatusCode):
 		return fmt.Errorf("endpoint returned status %d", resp.StatusCode)
+	case resp.StatusCode == http.StatusUnauthorized, resp.StatusCode == http.StatusForbidden:
+		return fmt.Errorf("%w: endpoint returned status %d: check the secret and the receiver's permissions",
+			errRefused, resp.StatusCode)
 	}
 	return fmt.Errorf("%w: endpoint returned status %d", errRefused, resp.StatusCode)
 }
