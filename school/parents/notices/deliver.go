@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/panics"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
@@ -172,7 +173,9 @@ func messageID(k attendance.NoticeKey) string {
 // send makes the attempt, and sets the time of the next one. It returns nil for a success.
 func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *gateway.Error {
 	t := s.leading
-	err := s.cfg.Send(ctx, t.settings.endpoint(s.cfg.Hosting), m)
+	err := panics.Catch(s.cfg.Log, "gateway client", func() error {
+		return s.cfg.Send(ctx, t.settings.endpoint(s.cfg.Hosting), m)
+	})
 	failure, isClassified := errors.AsType[*gateway.Error](err)
 	if err != nil && !isClassified {
 		failure = &gateway.Error{Class: gateway.ErrUnknown, Fault: gateway.Unclear}
@@ -182,7 +185,11 @@ func (s *Sender) send(ctx context.Context, n store.Notice, m gateway.Message) *g
 	t.pace.note(n, failure, now)
 	t.pace.pause(n, s.varied(t.settings.Pause), failure, now)
 	failure = t.pace.blame(n, failure, now)
-	if failure != nil && t.failures <= 1 {
+	if failure == nil {
+		s.outage.End()
+		return nil
+	}
+	if s.outage.IsNew(fmt.Sprint(failure.Fault, failure.Status)) {
 		s.cfg.Log.Warn("cannot send a notice", "notice", n.ID, "error", failure.Class, "fault", failure.Fault,
 			"status", failure.Status)
 	}

@@ -14,6 +14,8 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/export/gateway"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/panics"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/incomplete"
@@ -66,6 +68,7 @@ type Sender struct {
 	leading    *leaderState
 	unrecorded *attempt
 	lastError  string
+	outage     logs.Outage // of the gateway
 }
 
 // leaderState is what the sender keeps in memory while its node leads. A new term or new settings discard it.
@@ -105,7 +108,7 @@ func New(c Config) *Sender {
 // Run sends notices until ctx ends.
 func (s *Sender) Run(ctx context.Context) {
 	for {
-		wait, err := s.step(ctx)
+		wait, err := s.guardedStep(ctx)
 		if ctx.Err() != nil {
 			return
 		}
@@ -120,6 +123,20 @@ func (s *Sender) Run(ctx context.Context) {
 			return
 		}
 	}
+}
+
+// guardedStep is like step, but turns a panic into an error. It then discards the leader's state, which may be partly
+// updated. The next step rebuilds that state, as after an election.
+func (s *Sender) guardedStep(ctx context.Context) (wait time.Duration, err error) {
+	err = panics.Catch(s.cfg.Log, "message sender", func() (err error) {
+		wait, err = s.step(ctx)
+		return err
+	})
+	if errors.Is(err, panics.ErrPanicked) {
+		s.leading = nil
+		s.report.Store(&Report{IsFailing: true})
+	}
+	return wait, err
 }
 
 // step does the next piece of work, and returns the time until there may be more.
