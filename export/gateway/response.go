@@ -66,6 +66,25 @@ var hints = []reason{
 	{words(`target|phone|number|nomor|chat.?id|recipient|\d{9}`), WrongNumber},
 }
 
+var (
+	// unlinkedCause matches the words for a phone that is not linked. Several gateways delete a session when its phone
+	// logs out, so a missing session counts too.
+	unlinkedCause = words(`(phone|device|session|instance|client|whatsapp)[ _](is )?` +
+		`(not|isn't)[ _](connected|linked|paired|logged in)|(phone|whatsapp) (is )?(disconnected|logged out)|` +
+		`(device|session|instance)[ _](not[ _]found|does not exist)|didn't find a session|^session closed$|` +
+		`^you are not (logged in$|connect)|need channel authorization`)
+	unlinkedStatus = words(`(^|\.)(status|state)=disconnected$`)
+)
+
+// unlinkedFault returns Disconnected if a response with a 4xx status reports an unlinked phone; "" for any other.
+// Gateways use 401 and 404 for that, although the token and the URL are right.
+func (a answer) unlinkedFault() Fault {
+	if a.status/100 == 4 && (unlinkedCause.MatchString(a.cause()) || a.has(unlinkedStatus)) {
+		return Disconnected
+	}
+	return ""
+}
+
 // reason maps the words of a gateway to a fault.
 type reason struct {
 	words *regexp.Regexp
@@ -108,7 +127,7 @@ func (a answer) failure(fault Fault, class error) *Error {
 
 // classify returns the fault and the class of a gateway's refusal or error.
 func (e Endpoint) classify(a answer) (_ Fault, class error) {
-	fault := cmp.Or(e.cloudFault(a), faultIn(a.cause(), knownReasons), faultOfStatus(a.status))
+	fault := cmp.Or(e.cloudFault(a), a.unlinkedFault(), faultIn(a.cause(), knownReasons), faultOfStatus(a.status))
 	if fault == "" && a.has(noSuchNumber) {
 		fault = WrongNumber
 	}

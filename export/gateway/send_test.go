@@ -229,6 +229,23 @@ func TestResponsesAreClassified(t *testing.T) {
 		{400, `{"errors":[{"detail":"insufficient quota"}]}`, down, gateway.NoQuota},
 		{200, `[{"success":false,"data":{"reason":"target invalid"}}]`, refused, gateway.WrongNumber},
 		{200, `{"status":"1005","message":"WhatsApp Instance Not Started"}`, down, gateway.Disconnected},
+		// An unlinked phone at go-whatsapp-web-multidevice, Whapi, WPPConnect, whatsapp-api, WAHA and Evolution API
+		{401, `{"code":"AUTHENTICATION_ERROR","message":"you are not logged in"}`, down, gateway.Disconnected},
+		{401, `{"message":"you are not connect to services server"}`, down, gateway.Disconnected},
+		{404, `{"code":"DEVICE_NOT_FOUND","message":"device not found"}`, down, gateway.Disconnected},
+		{401, `{"error":{"code":401,"message":"need channel authorization"}}`, down, gateway.Disconnected},
+		{404, `{"response":null,"status":"Disconnected"}`, down, gateway.Disconnected},
+		{404, `{"success":false,"error":"session_not_connected"}`, down, gateway.Disconnected},
+		{404, `{"success":false,"error":"session_not_found"}`, down, gateway.Disconnected},
+		{404, `{"success":false,"error":"session closed"}`, down, gateway.Disconnected},
+		{404, `{"message":"We didn't find a session","error":"Not Found"}`, down, gateway.Disconnected},
+		{404, evolution(`["The \"school-phone\" instance does not exist"]`), down, gateway.Disconnected},
+		{401, `{"error":true,"message":"phone isn't connected"}`, down, gateway.Disconnected},
+		// A wrong token or URL may also mention a session.
+		{401, `{"error":"wrong session or token"}`, down, gateway.WrongToken},
+		{401, `{"message":"You are not logged in: send an API key"}`, down, gateway.WrongToken},
+		{404, `{"message":"Cannot POST /api/session/send","error":"Not Found"}`, down, gateway.WrongURL},
+		{500, waha("session closed"), unknown, gateway.Unclear},
 		// A retry would add a copy to the gateway's queue.
 		{200, `{"message":"device disconnected, message queued"}`, nil, ""},
 		{200, `{"status":1,"message":"device disconnected, will be sent on reconnect"}`, nil, ""},
