@@ -2,7 +2,7 @@
 //
 // A Redis outage never blocks requests. Every call has a short timeout, and the first call that gets no reply opens a
 // circuit breaker for all callers. Calls then fail immediately with [ErrDown], until a successful probe closes the
-// breaker.
+// breaker. The probe also checks the permissions of the Redis user, so a partly usable Redis counts as down.
 package redis
 
 import (
@@ -22,18 +22,25 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/faults"
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/logs"
+	"github.com/hadir-school/hadir/internal/panics"
 )
 
 const (
 	probeEvery   = time.Second
 	probeTimeout = 500 * time.Millisecond
+	// permissionsEvery is the number of probes between two checks of the permissions while Redis works.
+	permissionsEvery = 10
 	// ioTimeout bounds calls without a shorter one, such as those of asynq, whose contexts never
 	// end.
 	ioTimeout = time.Second
+
+	// allQueues is the key under which asynq lists its queues.
+	allQueues = "asynq:queues"
 )
 
-// ErrDown means that Redis cannot be reached or written to. It is wrapped with the cause.
-var ErrDown = errors.New("redis is unreachable")
+// ErrDown means that Redis cannot be reached, or refuses a login or a required command. It is wrapped with the cause.
+var ErrDown = errors.New("redis is unavailable")
 
 // Node is what this package needs of the cluster; *cluster.Node implements it.
 type Node interface{ Status() cluster.Status }
@@ -55,6 +62,9 @@ type Client struct {
 	Inspector *asynq.Inspector
 	cfg       Config
 
+	outage          logs.Outage
+	refusedOptional logs.Outage
+
 	mu      sync.Mutex
 	cause   error  // why the breaker is open; nil when it is closed
 	session uint64 // counts how often it was closed
@@ -67,6 +77,7 @@ func New(c Config) *Client {
 	out := &Client{cfg: c, Client: connect(c.Options), cause: errors.New("not connected yet")}
 	out.AddHook(hook(out.breaker))
 	out.AddHook(hook(out.injectFault))
+	out.AddHook(hook(out.guardCall))
 	out.Tasks, out.Inspector = asynq.NewClientFromRedisClient(out.Client), asynq.NewInspectorFromRedisClient(out.Client)
 	return out
 }
@@ -88,8 +99,8 @@ func SetLogger(log *slog.Logger) { redis.SetLogger(logger{log}) }
 
 // Run probes Redis until ctx ends.
 func (c *Client) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		c.probe(ctx)
+	for n := 0; ctx.Err() == nil; n++ {
+		c.probe(ctx, c.Err() != nil || n%permissionsEvery == 0)
 		_ = clock.Sleep(ctx, c.cfg.Clock, probeEvery/time.Duration(c.cfg.Pace), nil) // the loop checks ctx
 	}
 }
@@ -97,10 +108,14 @@ func (c *Client) Run(ctx context.Context) {
 type probing struct{} // marks the context of a probe, which passes the open breaker
 
 // probe opens or closes the breaker. It writes a key: a Redis that is read-only or full answers reads.
-func (c *Client) probe(ctx context.Context) {
-	short, cancel := context.WithTimeout(context.WithValue(ctx, probing{}, true), probeTimeout)
+func (c *Client) probe(ctx context.Context, withPermissions bool) {
+	ctx = context.WithValue(ctx, probing{}, true)
+	short, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
-	err := c.Set(short, "hadir-probe", 1, time.Minute).Err()
+	err := c.Set(short, probeKey, 1, time.Minute).Err()
+	if err == nil && withPermissions {
+		err = c.checkPermissions(ctx)
+	}
 	if ctx.Err() != nil {
 		return // the node stops
 	}
@@ -109,16 +124,17 @@ func (c *Client) probe(ctx context.Context) {
 	switch {
 	case err != nil:
 		c.open(err)
-	case c.cause != nil:
+	case c.cause != nil && withPermissions:
 		c.cause = nil
+		c.outage.End()
 		c.session++
 		c.cfg.Log.Info("connected to redis")
 	}
 }
 
-// open opens the breaker. The caller holds mu.
+// open opens the breaker, and logs each cause of an outage once. The caller holds mu.
 func (c *Client) open(cause error) {
-	if c.cause == nil {
+	if c.outage.IsNew(cause.Error()) {
 		c.cfg.Log.Warn("redis failed: queued check-ins are only on this node's disk", "error", cause)
 	}
 	c.cause = cause
@@ -142,11 +158,10 @@ func (c *Client) Session() (uint64, error) {
 
 // note opens the breaker if a call of a session failed because Redis is unreachable.
 func (c *Client) note(session uint64, cmd redis.Cmder, err error) {
-	var reply redis.Error
 	switch {
 	case err == nil, errors.Is(err, context.Canceled):
 		return
-	case errors.As(err, &reply): // it may concern one key or command; the probe notices the others
+	case isReply(err): // it may concern one key or command; the probe notices the others
 		return
 	case slices.Contains([]string{"get", "set"}, cmd.Name()): // megabytes may only be slow
 		return
@@ -180,7 +195,29 @@ func (c *Client) injectFault(_ context.Context, cmds []redis.Cmder, call func() 
 	return call()
 }
 
-// fail sets the error of commands that were not sent, and returns it.
+// Guard calls f, which uses Redis, and returns its error. A panic in f becomes an error that opens the breaker. Use it
+// outside of HTTP handlers, where a panic would end the process.
+func (c *Client) Guard(f func() error) error {
+	err := panics.Catch(c.cfg.Log, "redis client", f)
+	// ErrDown wraps the panic of an earlier call, which has already opened the breaker.
+	if errors.Is(err, panics.ErrPanicked) && !errors.Is(err, ErrDown) {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.open(err)
+	}
+	return err
+}
+
+// guardCall runs a call, and fails it if the client library panics.
+func (c *Client) guardCall(_ context.Context, cmds []redis.Cmder, call func() error) error {
+	err := c.Guard(call)
+	if errors.Is(err, panics.ErrPanicked) {
+		return fail(cmds, err)
+	}
+	return err
+}
+
+// fail sets the error of commands that have no reply, and returns it.
 func fail(cmds []redis.Cmder, err error) error {
 	for _, cmd := range cmds {
 		cmd.SetErr(err)
@@ -227,7 +264,7 @@ func QueueOf(c attendance.ClusterID) string { return "hadir-" + c.String()[:16] 
 // AnnounceQueue makes a queue visible to the inspector. asynq's client does so once, before a Redis
 // may have been flushed.
 func (c *Client) AnnounceQueue(ctx context.Context, name string) error {
-	return c.SAdd(ctx, "asynq:queues", name).Err()
+	return c.SAdd(ctx, allQueues, name).Err()
 }
 
 // HasTasks reports whether the queue of one of the clusters has a task that is neither done nor archived. It costs one

@@ -11,6 +11,7 @@ import (
 	"github.com/redis/go-redis/v9"
 
 	"github.com/hadir-school/hadir/internal/clock"
+	"github.com/hadir-school/hadir/internal/panics"
 )
 
 const (
@@ -34,13 +35,14 @@ func (c *Client) Work(conf asynq.Config, h asynq.Handler) (stop func()) {
 		return err
 	}))
 	client.AddHook(hook(c.injectFault))
-	closeClient := func() { // only after the server has stopped: asynq panics otherwise
+	client.AddHook(hook(c.guardCall))
+	closeClient := func() {
 		if err := client.Close(); err != nil {
 			log.Debug("cannot close redis client", "error", err)
 		}
 	}
-	server := asynq.NewServerFromRedisClient(client, conf)
-	if err := server.Start(h); err != nil {
+	server := asynq.NewServerFromRedisClient(withoutSubscriptions{client}, conf)
+	if err := server.Start(c.guardTasks(h)); err != nil {
 		log.Error("cannot process tasks in redis", "error", err)
 		return closeClient
 	}
@@ -59,6 +61,26 @@ func (c *Client) Work(conf asynq.Config, h asynq.Handler) (stop func()) {
 		case <-over: // Redis hangs; asynq ends with the process
 		}
 	}
+}
+
+// guardTasks turns a panic of h into an error of its task. asynq would recover too, but its logger hides the stack.
+func (c *Client) guardTasks(h asynq.Handler) asynq.HandlerFunc {
+	return func(ctx context.Context, t *asynq.Task) error {
+		return panics.Catch(c.cfg.Log, "redis task", func() error { return h.ProcessTask(ctx, t) })
+	}
+}
+
+// withoutSubscriptions is a client that never subscribes to a channel.
+//
+// asynq subscribes in order to cancel running tasks, which hadir never does. Since Redis 7.0, a new user has no
+// channels, and asynq 0.26.0 leaks a connection for each refusal, every five seconds.
+type withoutSubscriptions struct{ *redis.Client }
+
+// Subscribe returns a closed subscription, which has no connection.
+func (c withoutSubscriptions) Subscribe(ctx context.Context, _ ...string) *redis.PubSub {
+	subscription := c.Client.Subscribe(ctx) // Without a channel, this does not connect.
+	_ = subscription.Close()                // Only a second Close can fail.
+	return subscription
 }
 
 // logger logs the messages of asynq and go-redis at debug level, because Client reports an unreachable Redis once.

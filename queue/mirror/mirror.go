@@ -132,7 +132,7 @@ func (m *Mirror) Copy(ctx context.Context, e store.OutboxEntry, orphan bool) (qu
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	if err := m.enqueue(ctx, id, e, orphan); err != nil {
+	if err := m.cfg.Redis.Guard(func() error { return m.enqueue(ctx, id, e, orphan) }); err != nil {
 		m.incomplete.Store(true)
 		return queue.Copy{}, err
 	}
@@ -286,7 +286,7 @@ func (m *Mirror) Run(ctx context.Context, source *queue.Queue) {
 			w.clusters = clusters
 			stop = w.start()
 		}
-		if err := s.sync(ctx); err != nil {
+		if err := m.cfg.Redis.Guard(func() error { return s.sync(ctx) }); err != nil {
 			m.cfg.Log.Debug("cannot copy queued check-ins to redis", "error", err)
 		}
 		m.noteReachable()
@@ -300,7 +300,9 @@ func (m *Mirror) deleteCopies(ctx context.Context, id attendance.ClusterID) {
 	for {
 		select {
 		case e := <-m.deletions:
-			err := m.cfg.Redis.Inspector.DeleteTask(redis.QueueOf(id), taskID(e.Command))
+			err := m.cfg.Redis.Guard(func() error {
+				return m.cfg.Redis.Inspector.DeleteTask(redis.QueueOf(id), taskID(e.Command))
+			})
 			if err != nil && !errors.Is(err, asynq.ErrTaskNotFound) && !errors.Is(err, asynq.ErrQueueNotFound) {
 				m.cfg.Log.Debug("cannot delete a copy, a worker will", "error", err)
 			}

@@ -123,7 +123,7 @@ func (s *syncer) copyAll(ctx context.Context, page []store.OutboxEntry) error {
 			defer func() { <-slots }()
 			short, cancel := context.WithTimeout(ctx, callTimeout)
 			defer cancel()
-			errs[i] = s.enqueue(short, s.cluster, e, false)
+			errs[i] = s.cfg.Redis.Guard(func() error { return s.enqueue(short, s.cluster, e, false) })
 		})
 	}
 	wg.Wait()

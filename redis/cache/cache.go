@@ -130,7 +130,7 @@ func (c *Cache) Run(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case w := <-c.writes:
-			if err := c.store(ctx, w); err != nil {
+			if err := c.cfg.Redis.Guard(func() error { return c.store(ctx, w) }); err != nil {
 				c.cfg.Log.Debug("cannot store a result in redis", "error", err)
 			}
 		}
