@@ -145,9 +145,10 @@ type Jobs struct {
 // New returns Jobs that run none before Run is called.
 func New(c Config) *Jobs {
 	c.Pace = max(1, c.Pace)
-	j := &Jobs{cfg: c, memory: newMemory(c)}
+	failures := &failureLog{log: c.Log}
+	j := &Jobs{cfg: c, memory: newMemory(c, failures)}
 	if c.Redis != nil {
-		j.shared = &shared{cfg: c, redis: c.Redis}
+		j.shared = &shared{cfg: c, redis: c.Redis, failures: failures}
 	}
 	j.answerPeers()
 	return j
@@ -155,7 +156,7 @@ func New(c Config) *Jobs {
 
 // Run runs jobs until ctx ends.
 func (j *Jobs) Run(ctx context.Context, r Runner) {
-	r = stagingRunner{jobs: j, next: r}
+	r = guardedRunner{cfg: j.cfg, next: stagingRunner{jobs: j, next: r}}
 	var wg sync.WaitGroup
 	wg.Go(func() { j.memory.run(ctx, r) })
 	if j.shared != nil {
@@ -181,7 +182,9 @@ func (j *Jobs) Start(ctx context.Context, t Task) (Job, error) {
 		if err == nil {
 			return job, nil
 		}
-		j.cfg.Log.Warn("cannot pass a job to redis, it stays in memory", "error", err)
+		if !errors.Is(err, redis.ErrDown) { // The client has logged that cause.
+			j.cfg.Log.Warn("cannot pass a job to redis, it stays in memory", "error", err)
+		}
 	}
 	return j.memory.start(job, packed)
 }

@@ -40,6 +40,7 @@ type node struct {
 	mu          sync.Mutex
 	unreachable bool
 	runs        int
+	log         strings.Builder
 	run         func(ctx context.Context, id string, t jobs.Task) (jobs.Result, error)
 }
 
@@ -105,7 +106,8 @@ const pace = 50
 func (s *site) start(t *testing.T, name string, r *redistest.Server, own ...[]byte) *node {
 	t.Helper()
 	n := &node{site: s, name: name, answers: make(map[string]cluster.Answerer), run: echo}
-	c := jobs.Config{Peers: n, Clock: s.clock, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler), Keys: append(own, keys...), Pace: pace}
+	log := slog.New(slog.NewTextHandler(n, nil))
+	c := jobs.Config{Peers: n, Clock: s.clock, Rand: rand.Reader, Log: log, Keys: append(own, keys...), Pace: pace}
 	if r != nil {
 		c.Redis = r.Connect(n)
 	}

@@ -24,8 +24,9 @@ const (
 
 // memory has the jobs of this node.
 type memory struct {
-	cfg  Config
-	wake chan struct{} // holds one signal
+	cfg      Config
+	failures *failureLog
+	wake     chan struct{} // holds one signal
 
 	mu    sync.Mutex
 	jobs  map[uint64]*held
@@ -41,8 +42,8 @@ type held struct {
 	next   time.Time
 }
 
-func newMemory(c Config) *memory {
-	return &memory{cfg: c, wake: make(chan struct{}, 1), jobs: make(map[uint64]*held)}
+func newMemory(c Config, failures *failureLog) *memory {
+	return &memory{cfg: c, failures: failures, wake: make(chan struct{}, 1), jobs: make(map[uint64]*held)}
 }
 
 func (m *memory) start(job Job, packed []byte) (Job, error) {
@@ -200,6 +201,7 @@ func (m *memory) ended(ctx context.Context, h *held, r Result, body []byte, err 
 	defer m.mu.Unlock()
 	now := m.cfg.Clock.Now()
 	if err == nil {
+		m.failures.succeeded()
 		m.bytes += len(body) - len(h.packed)
 		h.body, h.packed = body, nil
 		h.State, h.Reason, h.EndedAt, h.Seq, h.Size = Done, "", now, r.Seq, len(r.Body)
@@ -215,7 +217,7 @@ func (m *memory) ended(ctx context.Context, h *held, r Result, body []byte, err 
 	h.Tries++
 	if h.Tries >= MaxTries || errors.Is(err, ErrPermanent) || errors.Is(err, ErrTooLarge) {
 		h.State, h.EndedAt = Failed, now
-		m.cfg.Log.Warn("job failed", "job", h.ID, "kind", h.Kind, "error", err)
+		m.failures.failed(h.ID, err, "kind", h.Kind)
 		return
 	}
 	h.State, h.next = Retrying, now.Add(pause(h.Tries)/time.Duration(m.cfg.Pace))

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -23,16 +22,16 @@ const (
 	redisTimeout  = 2 * time.Second // for one write or read
 	sweepEvery    = time.Minute
 	maxConcurrent = 2
-	maxListed     = 100
 	inputLife     = 2 * Keep // of a job's input
 	doneInputLife = time.Hour
 )
 
 // shared has the jobs in Redis.
 type shared struct {
-	cfg   Config
-	redis *redis.Client
-	space atomic.Pointer[keyspace] // nil before run knows the cluster
+	cfg      Config
+	redis    *redis.Client
+	failures *failureLog
+	space    atomic.Pointer[keyspace] // nil before run knows the cluster
 }
 
 // keyspace names and seals the data of this cluster's jobs.
@@ -171,25 +170,31 @@ func (s *shared) result(ctx context.Context, id string) ([]byte, error) {
 	return body, nil
 }
 
-// list returns the newest jobs of each state.
+// list returns all jobs in Redis.
 func (s *shared) list() (all []Job, err error) {
 	k, err := s.usable()
 	if err != nil {
 		return nil, err
 	}
+
 	in := s.redis.Inspector
-	for _, list := range []func(string, ...asynq.ListOption) ([]*asynq.TaskInfo, error){
+	positions := make(map[string]int) // in all, by id
+	for _, list := range []redis.Lister{
 		in.ListPendingTasks, in.ListActiveTasks, in.ListRetryTasks, in.ListArchivedTasks, in.ListCompletedTasks,
 	} {
-		page, err := list(k.queue, asynq.PageSize(maxListed))
+		tasks, err := s.redis.AllTasks(list, k.queue)
 		if errors.Is(err, asynq.ErrQueueNotFound) {
 			return nil, nil
 		} else if err != nil {
 			return nil, away(err)
 		}
-		for _, info := range page {
-			// A job that changes its state meanwhile is on two pages. The later one is right.
-			all = slices.DeleteFunc(all, func(j Job) bool { return j.ID == info.ID })
+		for _, info := range tasks {
+			// A job that changes its state meanwhile is listed twice. The later entry is right.
+			if i, isListed := positions[info.ID]; isListed {
+				all[i] = k.job(info)
+				continue
+			}
+			positions[info.ID] = len(all)
 			all = append(all, k.job(info))
 		}
 	}
@@ -202,7 +207,11 @@ func (s *shared) count(to map[State]int) {
 	if err != nil {
 		return
 	}
-	info, err := s.redis.Inspector.GetQueueInfo(k.queue)
+	var info *asynq.QueueInfo
+	err = s.redis.Guard(func() (err error) {
+		info, err = s.redis.Inspector.GetQueueInfo(k.queue)
+		return err
+	})
 	if err != nil {
 		return
 	}
@@ -259,15 +268,20 @@ func (s *shared) run(ctx context.Context, r Runner) {
 	defer stop()
 	s.space.Store(k)
 	for clock.Sleep(ctx, s.cfg.Clock, paced(sweepEvery), nil) == nil {
-		s.sweep(ctx, k)
+		if err := s.redis.Guard(func() error { return s.sweep(ctx, k) }); err != nil {
+			s.cfg.Log.Debug("cannot delete old jobs", "error", err)
+		}
 	}
 }
 
 // sweep deletes old failed jobs, which asynq would keep for 90 days.
-func (s *shared) sweep(ctx context.Context, k *keyspace) {
-	archived, err := s.redis.Inspector.ListArchivedTasks(k.queue, asynq.PageSize(maxListed))
+func (s *shared) sweep(ctx context.Context, k *keyspace) error {
+	archived, err := s.redis.AllTasks(s.redis.Inspector.ListArchivedTasks, k.queue)
+	if errors.Is(err, asynq.ErrQueueNotFound) {
+		return nil
+	}
 	if err != nil {
-		return // Redis is unreachable, or has no jobs
+		return err
 	}
 	for _, info := range archived {
 		if s.cfg.Clock.Now().Sub(info.LastFailedAt) < Keep {
@@ -277,20 +291,26 @@ func (s *shared) sweep(ctx context.Context, k *keyspace) {
 			s.cfg.Log.Debug("cannot delete an old job", "job", info.ID, "error", err)
 		}
 	}
+	return nil
 }
 
 // handle runs one job. After an error asynq retries it, unless the error wraps SkipRetry.
 func (s *shared) handle(ctx context.Context, k *keyspace, r Runner, t *asynq.Task) error {
 	id, _ := asynq.GetTaskID(ctx)
 	err := s.runJob(ctx, k, r, id, t)
-	switch {
-	case err == nil:
+	if err == nil {
+		s.failures.succeeded()
 		return nil
-	case errors.Is(err, ErrPermanent), errors.Is(err, ErrTooLarge), errors.Is(err, sealed.ErrForeign):
-		s.cfg.Log.Warn("job failed", "job", id, "error", err)
+	}
+	if errors.Is(err, ErrPermanent) || errors.Is(err, ErrTooLarge) || errors.Is(err, sealed.ErrForeign) {
+		s.failures.failed(id, err)
 		return fmt.Errorf("%s: %w", reasonOf(err), asynq.SkipRetry)
 	}
-	s.cfg.Log.Info("job failed, retrying", "job", id, "error", err)
+	if retried, _ := asynq.GetRetryCount(ctx); retried+1 >= MaxTries {
+		s.failures.failed(id, err)
+		return err
+	}
+	s.cfg.Log.Debug("job failed, retrying", "job", id, "error", err)
 	return err
 }
 

@@ -6598,13 +6598,13 @@ components:
         failed:
           type: array
           items: {$ref: '#/components/schemas/QueueFailed'}
-          description: Entries that cannot be decided as they are, at most 100 per node.
+          description: Entries that cannot be decided as they are, and failed jobs. At most 100 of each per node, and in Redis.
     QueueAct:
       type: object
       required: [done, not_asked]
       properties:
         done: {type: integer, description: Number of entries acted on., examples: [1]}
-        not_asked: {type: array, items: {type: string}, description: Nodes that could not be reached.}
+        not_asked: {type: array, items: {type: string}, description: 'Nodes that could not be reached, and redis if it could not.'}
     QueueFailed:
       type: object
       required: [id, where, failed_at, reason]

@@ -9,6 +9,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -56,7 +57,7 @@ type View struct {
 	Redis *mirror.Tasks // task counts for copies and jobs; nil if Redis is unused or unavailable
 	Jobs  []jobs.Job    // the jobs that could be listed, newest first
 	// Failed lists the failures. It includes at most queue.MaxListed from each outbox, from each queue of copies in
-	// Redis, and from the messages. FailedTotal also counts the failures that are omitted.
+	// Redis, from the jobs of each place, and from the messages. FailedTotal also counts the failures that are omitted.
 	Failed      []Failed
 	FailedTotal uint64
 }
@@ -101,9 +102,7 @@ func (b *Backlog) View(ctx context.Context) (View, error) {
 		}
 	}
 	v.Jobs = <-listed
-	for _, j := range v.Jobs {
-		v.addJob(j)
-	}
+	v.addJobs()
 	if b.Messages != nil {
 		failed, err := b.Messages.Failures(ctx)
 		if err != nil {
@@ -125,31 +124,44 @@ func (v *View) addOutbox(n queue.View) {
 	}
 }
 
-func (v *View) addJob(j jobs.Job) {
-	place, id := Locate(j.ID)
-	if place == Redis {
-		if v.Redis == nil {
-			v.Redis = &mirror.Tasks{}
+// addJobs counts v.Jobs, and lists the newest failures of each place.
+func (v *View) addJobs() {
+	listed := make(map[string]int) // by place
+	for _, j := range v.Jobs {
+		place, id := Locate(j.ID)
+		if place == Redis {
+			v.countInRedis(j.State)
 		}
-		switch j.State {
-		case jobs.Waiting:
-			v.Redis.Pending++
-		case jobs.Running:
-			v.Redis.Active++
-		case jobs.Retrying:
-			v.Redis.Retry++
-		case jobs.Failed:
-			v.Redis.Archived++
+		if j.State != jobs.Failed {
+			continue
 		}
+
+		v.FailedTotal++
+		if listed[place] == queue.MaxListed {
+			continue
+		}
+		listed[place]++
+		v.Failed = append(v.Failed, Failed{
+			Place: place, ID: id, Key: j.ID, JobKind: j.Kind, Reason: reasonOf(j),
+			ReceivedAt: attendance.MillisOf(j.CreatedAt), FailedAt: attendance.MillisOf(j.EndedAt),
+		})
 	}
-	if j.State != jobs.Failed {
-		return
+}
+
+func (v *View) countInRedis(state jobs.State) {
+	if v.Redis == nil {
+		v.Redis = &mirror.Tasks{}
 	}
-	v.FailedTotal++
-	v.Failed = append(v.Failed, Failed{
-		Place: place, ID: id, Key: j.ID, JobKind: j.Kind, Reason: reasonOf(j),
-		ReceivedAt: attendance.MillisOf(j.CreatedAt), FailedAt: attendance.MillisOf(j.EndedAt),
-	})
+	switch state {
+	case jobs.Waiting:
+		v.Redis.Pending++
+	case jobs.Running:
+		v.Redis.Active++
+	case jobs.Retrying:
+		v.Redis.Retry++
+	case jobs.Failed:
+		v.Redis.Archived++
+	}
 }
 
 // Locate returns the place of a job and its id there.
@@ -180,7 +192,8 @@ func (b *Backlog) Act(ctx context.Context, a Action) (done int, err error) {
 	if a.Place == Notices && b.Messages != nil {
 		return b.Messages.Act(ctx, a)
 	}
-	named, others := b.jobsIn(ctx, a)
+	// Valid with an error: the check-ins of a place may be reachable although its jobs are not.
+	named, others, listErr := b.jobsIn(ctx, a)
 	done, err = count(named, func(id string) (bool, error) { return b.Jobs.Act(ctx, id, a.Dismiss) })
 	if err != nil || len(a.IDs) > 0 && len(others) == 0 {
 		return done, err
@@ -192,7 +205,7 @@ func (b *Backlog) Act(ctx context.Context, a Action) (done int, err error) {
 	} else {
 		n, err = b.actOnOutbox(ctx, a)
 	}
-	return done + n, err
+	return done + n, errors.Join(err, listErr)
 }
 
 // count acts on failures until an error, and returns the number of those that it found.
@@ -209,9 +222,9 @@ func count(ids []string, act func(id string) (found bool, err error)) (done int,
 	return done, nil
 }
 
-// jobsIn returns the names of the jobs that an action is about, and its ids that are not
-// jobs.
-func (b *Backlog) jobsIn(ctx context.Context, a Action) (names, others []string) {
+// jobsIn returns the names of the jobs that an action selects, and its ids that are not jobs. It returns [jobs.ErrAway]
+// if the jobs of the action's place cannot be listed.
+func (b *Backlog) jobsIn(ctx context.Context, a Action) (names, others []string, err error) {
 	for _, id := range a.IDs {
 		name := id
 		if n, err := strconv.ParseUint(id, 10, 64); err == nil {
@@ -224,16 +237,20 @@ func (b *Backlog) jobsIn(ctx context.Context, a Action) (names, others []string)
 		}
 	}
 	if len(a.IDs) > 0 {
-		return names, others
+		return names, others, nil
 	}
-	all, _ := b.Jobs.List(ctx)
+
+	all, away := b.Jobs.List(ctx)
+	if slices.Contains(away, a.Place) {
+		return nil, nil, fmt.Errorf("%w: %s", jobs.ErrAway, a.Place)
+	}
 	for _, j := range all {
 		place, _ := jobs.Split(j.ID)
 		if place == a.Place && j.State == jobs.Failed && (a.All || reasonOf(j) == a.Reason) {
 			names = append(names, j.ID)
 		}
 	}
-	return names, nil
+	return names, nil, nil
 }
 
 func (b *Backlog) actOnOutbox(ctx context.Context, a Action) (int, error) {
@@ -257,7 +274,7 @@ func (b *Backlog) actOnCopies(a Action) (int, error) {
 	}
 	ids := a.IDs
 	if len(ids) == 0 {
-		_, unusable, err := b.Mirror.Tasks()
+		unusable, err := b.Mirror.Unusable()
 		if err != nil {
 			return 0, err
 		}

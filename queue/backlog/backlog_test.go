@@ -13,6 +13,9 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
+
+	"github.com/hibiken/asynq"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
@@ -21,6 +24,7 @@ import (
 	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/queue/backlog"
 	"github.com/hadir-school/hadir/queue/mirror"
+	"github.com/hadir-school/hadir/redis"
 	"github.com/hadir-school/hadir/redis/redistest"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/tests/scratch"
@@ -65,6 +69,7 @@ type site struct {
 	place   string // of jobs
 	outbox  *store.Outbox
 	printer printer
+	redis   *redistest.Server // nil unless the jobs are there
 }
 
 // newSite starts the queue and the jobs of a node; with Redis, jobs and copies go there.
@@ -82,7 +87,8 @@ func newSite(t *testing.T, place string) *site {
 	s.Backlog = &backlog.Backlog{Keys: keys, Clusters: func() []attendance.ClusterID { return []attendance.ClusterID{{1, 2, 3}} }}
 	jobConfig := jobs.Config{Peers: loneNode{}, Clock: clock.System{}, Rand: rand.Reader, Log: log, Keys: keys, Pace: 50}
 	if place == backlog.Redis {
-		jobConfig.Redis = redistest.Start(t).Connect(loneNode{})
+		s.redis = redistest.Start(t)
+		jobConfig.Redis = s.redis.Connect(loneNode{})
 		s.Mirror = mirror.New(mirror.Config{Redis: jobConfig.Redis, Node: loneNode{}, Clock: clock.System{}, Log: log, Origin: file.Incarnation(), Keys: keys, Pace: 50})
 	}
 	s.Jobs = jobs.New(jobConfig)
@@ -145,10 +151,7 @@ func (s *site) failCheckIn() {
 // failed returns what failed at a place.
 func (s *site) failed(place string) (out []backlog.Failed) {
 	s.t.Helper()
-	v, err := s.View(s.t.Context())
-	if err != nil {
-		s.t.Fatal(err)
-	}
+	v := s.view()
 	if int(v.FailedTotal) != len(v.Failed) {
 		s.t.Errorf("%d failures are listed, %d counted", len(v.Failed), v.FailedTotal)
 	}
@@ -248,5 +251,73 @@ func TestActionCoversCheckInsAndJobs(t *testing.T) {
 	}
 	if _, err := s.Import([]byte("invalid")); !errors.Is(err, backlog.ErrForeign) {
 		t.Errorf("import of invalid data: %v", err)
+	}
+}
+
+// view returns the backlog.
+func (s *site) view() backlog.View {
+	s.t.Helper()
+	v, err := s.View(s.t.Context())
+	if err != nil {
+		s.t.Fatal(err)
+	}
+	return v
+}
+
+func TestNewestJobsAreListedAndAllAreRetried(t *testing.T) {
+	const total = queue.MaxListed + 10
+	s := newSite(t, backlog.Redis)
+	s.failJob("report")
+	redistest.Await(t, "the jobs from before Redis was used are gone", func() bool {
+		s.act(backlog.Action{Place: "n1", All: true, Dismiss: true})
+		return len(s.view().Jobs) == 1
+	})
+	for range total - 2 {
+		if _, err := s.Jobs.Start(t.Context(), jobs.Task{Kind: "report"}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	newest := s.failJob("report")
+	redistest.Await(t, "all jobs have failed", func() bool { return s.view().FailedTotal == total })
+
+	if v := s.view(); len(v.Jobs) != total || len(v.Failed) != queue.MaxListed || v.Failed[0].Key != newest {
+		t.Errorf("%d jobs and %d failures are listed, beginning with %+v", len(v.Jobs), len(v.Failed), v.Failed[0])
+	}
+	s.printer.repaired.Store(true)
+	if done := s.act(backlog.Action{Place: backlog.Redis, All: true}); done != total {
+		t.Errorf("retried %d jobs, want %d", done, total)
+	}
+	redistest.Await(t, "all jobs are done", func() bool { return s.Jobs.Counts()[jobs.Done] == total })
+}
+
+func TestActionCoversUnlistedCopies(t *testing.T) {
+	const total = queue.MaxListed + 10
+	s := newSite(t, backlog.Redis)
+	client := asynq.NewClientFromRedisClient(s.redis.Client)
+	name := redis.QueueOf(loneNode{}.Status().Cluster)
+	for range total {
+		_, err := client.Enqueue(asynq.NewTask("checkin", nil), asynq.Queue(name), asynq.ProcessIn(time.Hour))
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	if _, err := asynq.NewInspectorFromRedisClient(s.redis.Client).ArchiveAllScheduledTasks(name); err != nil {
+		t.Fatal(err)
+	}
+
+	done := s.act(backlog.Action{Place: backlog.Redis, All: true, Dismiss: true})
+	if left := s.view().FailedTotal; done != total || left != 0 {
+		t.Errorf("dismissed %d of %d copies, and %d are left", done, total, left)
+	}
+}
+
+func TestActionReportsJobsThatCannotBeListed(t *testing.T) {
+	s := newSite(t, backlog.Redis)
+	s.failJob("report")
+	// A value of another type makes only the list of jobs fail.
+	s.redis.Must("SET", "asynq:{"+redis.QueueOf(loneNode{}.Status().Cluster)+"-jobs}:retry", "text")
+
+	if _, err := s.Act(t.Context(), backlog.Action{Place: backlog.Redis, All: true}); !errors.Is(err, jobs.ErrAway) {
+		t.Errorf("got %v, want %v", err, jobs.ErrAway)
 	}
 }

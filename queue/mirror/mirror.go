@@ -243,6 +243,21 @@ func (m *Mirror) Tasks() (t Tasks, unusable []*asynq.TaskInfo, err error) {
 	return t, unusable, nil
 }
 
+// Unusable returns all copies that were archived as unusable.
+func (m *Mirror) Unusable() (all []*asynq.TaskInfo, err error) {
+	if _, _, err := m.session(); err != nil {
+		return nil, err
+	}
+	for _, c := range m.clusters() {
+		archived, err := m.cfg.Redis.AllTasks(m.cfg.Redis.Inspector.ListArchivedTasks, redis.QueueOf(c))
+		if err != nil && !errors.Is(err, asynq.ErrQueueNotFound) {
+			return nil, err
+		}
+		all = append(all, archived...)
+	}
+	return all, nil
+}
+
 // Act retries an archived copy, or deletes it, and reports whether it existed.
 func (m *Mirror) Act(task string, dismiss bool) (found bool, err error) {
 	if _, _, err := m.session(); err != nil {

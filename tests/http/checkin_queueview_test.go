@@ -27,6 +27,8 @@ type fakeBacklog struct {
 	gone    string // a node that does not answer
 	jobs    []jobs.Job
 
+	redisError string // why n1 cannot use Redis; "" if it can
+
 	mu      sync.Mutex
 	waiting uint64 // at n1; at least 3
 }
@@ -57,6 +59,9 @@ func (b *fakeBacklog) View(context.Context) (backlog.View, error) {
 			},
 			{Place: backlog.Redis, ID: "rubbish", Reason: "foreign", FailedAt: 5},
 		},
+	}
+	if b.redisError != "" {
+		v.Nodes[0].Mirror, v.Redis = &queue.MirrorView{Why: b.redisError}, nil
 	}
 	for _, j := range b.jobs {
 		if j.State == jobs.Failed {
@@ -188,6 +193,15 @@ func TestQueueActions(t *testing.T) {
 	w.want(w.do(teacherID, "POST", "/api/v1/queue/retry", `{"all":true}`), http.StatusForbidden, "forbidden")
 	if len(d.actions) != 0 || len(w.audit()) != before {
 		t.Errorf("invalid input had an effect: %q", d.actions)
+	}
+}
+
+func TestRetryingAllReportsAnUnavailableRedis(t *testing.T) {
+	t.Parallel()
+	w, b := newBacklogWorld(t)
+	b.redisError, b.gone = "WRONGPASS", backlog.Redis
+	if r := w.do(adminID, "POST", "/api/v1/queue/retry", `{"all":true}`); fmt.Sprint(r.at("not_asked")) != "[redis]" {
+		t.Errorf("got %s", r.body)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/queue/backlog"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/input"
@@ -107,7 +108,8 @@ func (o *Operator) ActOnQueue(ctx context.Context, c *access.Caller, key string,
 		for _, n := range view.Nodes {
 			places = append(places, n.Node)
 		}
-		if view.Redis != nil {
+		// While Redis is down, the view has no tasks from it. The caller must learn that they were skipped.
+		if view.Redis != nil || slices.ContainsFunc(view.Nodes, func(n queue.View) bool { return n.Mirror != nil }) {
 			places = append(places, backlog.Redis)
 		}
 		if slices.ContainsFunc(view.Failed, func(f backlog.Failed) bool { return f.Place == backlog.Notices }) {
