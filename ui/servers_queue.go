@@ -44,7 +44,7 @@ type QueueNode struct {
 	Mirror      bool          // the node copies its outbox to Redis
 	RedisUp     bool
 	RedisSafe   bool        // the copies survive a power cut
-	RedisWhy    string      // why Redis cannot be reached
+	RedisWhy    string      // why Redis cannot be used; "" if it can
 	Cache       *QueueCache // nil if unknown
 }
 

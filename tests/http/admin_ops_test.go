@@ -202,3 +202,14 @@ func TestExportPage(t *testing.T) {
 	e.fails = errors.New("of tomorrow")
 	w.wantPage(w.postForm(adminID, "/admin/export/act", form+"&act=keep"), http.StatusInternalServerError)
 }
+
+// A tooltip would hide the cause on a phone.
+func TestQueuePageShowsWhyRedisCannotBeUsed(t *testing.T) {
+	t.Parallel()
+	w, b, _ := newOpsWorld(t)
+	const remedy = "the permissions of the Redis user"
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK), remedy)
+
+	b.redisError = "WRONGPASS"
+	w.wantPage(w.get(adminID, "/admin/queue?lang=en"), http.StatusOK, "<strong>WRONGPASS</strong>", remedy)
+}
