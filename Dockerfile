@@ -17,7 +17,7 @@ COPY ui/build.mjs ui/tsconfig.json ./
 COPY ui/build ./build
 COPY ui/css ./css
 COPY ui/src ./src
-RUN mkdir dist && npm run -s build
+RUN mkdir dist && npm run -s build && node build/licenses.mjs > /npm-licenses.txt
 
 FROM --platform=$BUILDPLATFORM golang:1.26-bookworm AS build
 ARG GOPROXY
@@ -41,16 +41,20 @@ RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache
 # An empty folder that belongs to the node: a new volume takes its owner from it.
 # An installation keeps its data in /data, and the demo in /demo.
 RUN mkdir /out/data
+COPY --from=web /npm-licenses.txt /npm-licenses.txt
+RUN --mount=type=cache,target=/go/pkg/mod \
+    bash deploy/licenses.sh /npm-licenses.txt "$TARGETOS/$TARGETARCH" > /out/copyright
 
 FROM gcr.io/distroless/static-debian12:nonroot
 COPY --from=build --chown=65532:65532 /out/data /data
 COPY --from=build --chown=65532:65532 /out/data /demo
 COPY --from=build /out/hadir /usr/local/bin/hadir
+COPY --from=build /out/copyright /usr/share/doc/hadir/copyright
 ARG VERSION=dev
 ARG COMMIT=
 LABEL org.opencontainers.image.title="hadir" \
       org.opencontainers.image.description="Attendance that is never lost and never counted twice, on a cluster of nodes" \
-      org.opencontainers.image.licenses="MIT" \
+      org.opencontainers.image.licenses="MIT AND Apache-2.0 AND BSD-2-Clause AND BSD-3-Clause AND CC0-1.0 AND ISC AND MPL-2.0" \
       org.opencontainers.image.version="$VERSION" \
       org.opencontainers.image.revision="$COMMIT"
 ENV HADIR_DATA_DIR=/data

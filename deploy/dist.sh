@@ -26,24 +26,6 @@ SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || 
 export SOURCE_DATE_EPOCH CGO_ENABLED=0
 source_date=$(git log -1 --format=%cs 2>/dev/null || true)
 
-# licenses prints hadir's license, and those of the libraries in the programs for some targets.
-licenses() {
-	cat LICENSE
-	printf '\nThe program contains the Go runtime (BSD-3-Clause) and the following libraries.\n'
-	printf 'The library zxing-wasm contains ZXing-C++ (Apache-2.0).\n'
-	for target; do
-		GOOS=${target%/*} GOARCH=${target#*/} go list -deps \
-			-f '{{with .Module}}{{if not .Main}}{{.Path}}@{{.Version}} {{.Dir}}{{end}}{{end}}' ./cmd/hadir
-	done | sort -u | {
-		cat
-		(cd ui && npm ls --omit=dev --all --parseable) | sed -n 's|.*/node_modules/\(.*\)|\1 &|p'
-	} | while read -r name dir; do
-		printf '\n======== %s\n\n' "$name"
-		find "$dir" -maxdepth 1 -type f \( -iname 'licen[cs]e*' -o -iname 'copying*' -o -iname 'notice*' \) |
-			sort | while read -r file; do cat "$file"; done
-	done
-}
-
 # package writes the .deb of a program.
 package() { # program, processor
 	cp "$1" "$stage/hadir"
@@ -57,7 +39,8 @@ package() { # program, processor
 	(cd "$stage" && ARCH=$2 VERSION=$version "$nfpm" package -f nfpm.yaml -t "out/hadir_${version}_$2.deb" >/dev/null)
 }
 
-licenses "$@" >"$stage/out/LICENSES.txt"
+(cd ui && node build/licenses.mjs) >"$stage/npm-licenses.txt"
+deploy/licenses.sh "$stage/npm-licenses.txt" "$@" >"$stage/out/LICENSES.txt"
 for target; do
 	system=${target%/*} processor=${target#*/}
 	program=$stage/out/hadir_${version}_${system}_$processor

@@ -31,7 +31,7 @@ await build({
   minify: true,
   format: "esm",
   target,
-  legalComments: "none",
+  legalComments: "eof",
   logLevel: "warning",
 });
 

@@ -143,8 +143,9 @@ var All = []Suite{
 		checks("internal/release attendance/pb store cluster/datadir cluster/raftlog cluster/rpc export/migrations " +
 			"tests/compat/promises tests/released"),
 	call("builds", "dist", "build-other-systems", "check-peers").alias("dist", "other-systems").
-		checks("deploy/dist.sh deploy/deb go.mod ui/package.json tests/bench/peers client/api client/bench " +
-			"tests/bench/slow tests/system/harness */*/*_other.go */*/*_unix.go"),
+		checks("deploy/dist.sh deploy/licenses.sh deploy/deb go.mod ui/package.json ui/build/licenses.mjs " +
+			"tests/bench/peers client/api client/bench tests/bench/slow tests/system/harness " +
+			"*/*/*_other.go */*/*_unix.go"),
 	call("go-alone", "test-go-alone").
 		checks("go.mod tests/needs tests/tools tests/*/main_test.go ui/page_assets.go"),
 	call("date", "test", "DATE=future", "PKG=./...").
