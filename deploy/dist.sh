@@ -41,6 +41,10 @@ package() { # program, processor
 
 (cd ui && node build/licenses.mjs) >"$stage/npm-licenses.txt"
 deploy/licenses.sh "$stage/npm-licenses.txt" "$@" >"$stage/out/LICENSES.txt"
+# The package contains the whole manual, because its pages link to each other. nfpm keeps the modes of these files.
+cp -r docs "$stage/"
+rm "$stage"/docs/*.go
+chmod -R u=rwX,go=rX "$stage/docs"
 for target; do
 	system=${target%/*} processor=${target#*/}
 	program=$stage/out/hadir_${version}_${system}_$processor

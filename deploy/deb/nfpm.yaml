@@ -33,6 +33,9 @@ contents:
   - {src: host/tmpfiles.conf, dst: /usr/lib/tmpfiles.d/hadir-host.conf, file_info: {mode: 0644}}
   - {src: host/nginx.conf, dst: /usr/share/hadir/deploy/host/nginx.conf, file_info: {mode: 0644}}
   - {src: host/down.html, dst: /usr/share/hadir/deploy/host/down.html, file_info: {mode: 0644}}
+  # Error messages cite these pages. Minimal installations of Debian and Ubuntu discard files in /usr/share/doc.
+  - {src: docs, dst: /usr/share/hadir/docs, type: tree}
+  - {src: ../../hadir/docs, dst: /usr/share/doc/hadir/docs, type: symlink}
   - {src: copyright, dst: /usr/share/doc/hadir/copyright, file_info: {mode: 0644}}
   - {src: changelog.gz, dst: /usr/share/doc/hadir/changelog.gz, file_info: {mode: 0644}}
   - {src: CHANGELOG.md.gz, dst: /usr/share/doc/hadir/CHANGELOG.md.gz, file_info: {mode: 0644}}

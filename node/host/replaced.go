@@ -78,7 +78,7 @@ func (h *Host) stopIfReplaced(ctx context.Context, outcome error) error {
 }
 
 const replacedAdvice = "the schools here are stopped, and keep their data: switch this machine off, " +
-	"or see docs/operate/host-recovery.md"
+	"or see " + recoveryPage
 
 // standDown stores a reason, and stops and disables all schools. It also stops them if the disk is full.
 func (h *Host) standDown(ctx context.Context, reason error) error {

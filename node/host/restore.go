@@ -169,7 +169,7 @@ func (h *Host) takeOver(ctx context.Context, r *remote, s Settings) error {
 		return err
 	}
 	return fmt.Errorf("cannot take over %s: %w: if it is full or read-only, fix that, or restore from a copy of "+
-		"the folder: see docs/operate/host-recovery.md", r.place, err)
+		"the folder: see %s", r.place, err, recoveryPage)
 }
 
 // restoreMissing restores the schools that have no data, and starts all schools.

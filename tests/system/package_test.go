@@ -116,6 +116,14 @@ func TestPackageKeepsTheDataFromUpgradeToPurge(t *testing.T) {
 	for _, path := range shipped {
 		m.run("test -s /usr/share/hadir/deploy/tunnel/" + filepath.Base(path))
 	}
+	// The binary contains the error messages and the guide.
+	cited := m.run(`grep -aoE 'docs/(operate|integrate|develop)/[a-z-]+[.]md' /usr/bin/hadir | sort -u`)
+	wantText(t, cited, "docs/operate/host-recovery.md", "docs/integrate/rules.md")
+	for page := range strings.FieldsSeq(cited) {
+		m.run("runuser -u hadir -- grep -q . /usr/share/hadir/" + page)
+	}
+	wantText(t, m.run("dpkg-deb --fsys-tarfile hadir_*.deb | tar -xO ./usr/share/doc/hadir/copyright | grep ^Copy"),
+		"Caleb Porzio", "The Go Authors", "HashiCorp")
 	wantText(t, m.run("systemd-analyze cat-config systemd/sleep.conf"), "\nAllowSuspend=no\n")
 
 	before := m.run("cat /run/hadir.pid")
