@@ -79,8 +79,7 @@ help:
 	done
 	@echo "Test variables: PKG=./store/... RUN=TestName RACE=1 HADIR_SEED=2. See docs/develop/testing.md for more."
 
-# The pages' scripts are built by Node and embedded; without Node the program is
-# built all the same and its pages work without them.
+# Node builds the JavaScript, which the binary embeds. Without Node, the binary lacks it until hadir build-ui has run.
 HAVE_NPM := $(shell command -v npm)
 UI_SOURCES := $(wildcard ui/src/*.ts ui/src/*/*.ts ui/css/*.css ui/build/*.mjs) ui/build.mjs
 

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/demo/proc"
 	"github.com/hadir-school/hadir/internal/errno"
 	"github.com/hadir-school/hadir/node/sample"
+	"github.com/hadir-school/hadir/ui"
 )
 
 // Config is what Run needs. Fields without "optional" are required.
@@ -38,6 +39,8 @@ type Config struct {
 	// Exports are URLs of databases, which may have passwords. With them or with Full, the demo's own
 	// --export-url-file replaces one in Serve or Env. Optional.
 	Exports []string
+	// BuildUI builds the JavaScript before the nodes start, if the binary lacks it. Optional.
+	BuildUI bool
 	// Ready is called when all nodes are ready. Optional.
 	Ready func()
 	// Abort, when closed, kills the nodes that are still shutting down. Optional.
@@ -95,6 +98,10 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	if err := s.prepare(); err != nil {
 		return errors.Join(err, l.Close())
 	}
+	s.buildUI(ctx)
+	if ctx.Err() != nil {
+		return l.Close() // stopped during the build
+	}
 	if err := s.serve(l); err != nil {
 		return errors.Join(err, l.Close())
 	}
@@ -130,6 +137,16 @@ func Run(ctx context.Context, cfg Config) (err error) {
 	}
 	<-ctx.Done()
 	return nil
+}
+
+// buildUI builds the JavaScript if that is missing. The demo also works without it, so a failure is only printed.
+func (s *supervisor) buildUI(ctx context.Context) {
+	if !s.cfg.BuildUI || ui.HasScripts() {
+		return
+	}
+	if err := ui.BuildScripts(ctx, s.cfg.Out); err != nil && ctx.Err() == nil {
+		fmt.Fprintf(s.cfg.Out, "%v\nThe demo starts without JavaScript.\n", err)
+	}
 }
 
 // prepare creates the directory and its files, and checks the ports.

@@ -3,6 +3,7 @@
 // manifest. The build fails if a bundle needs what the oldest supported browsers lack.
 import { build, transform } from "esbuild";
 import { copyFile, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { newInScript, newInStyle, target } from "./build/browsers.mjs";
@@ -53,7 +54,7 @@ if (tooNew.length > 0) {
   process.exit(1);
 }
 
-await copyFile(new URL(import.meta.resolve("zxing-wasm/reader/zxing_reader.wasm")), new URL("zxing.wasm", out));
+await copyFile(createRequire(import.meta.url).resolve("zxing-wasm/reader/zxing_reader.wasm"), new URL("zxing.wasm", out));
 
 for (const name of (await readdir(out)).sort()) {
   if (name === ".gitignore") continue;

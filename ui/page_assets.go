@@ -26,23 +26,13 @@ var assetTypes = map[string]string{
 // mainScript is the script of every page.
 const mainScript = "app.js"
 
-// MissingScripts is what a program without scripts says at its start.
-const MissingScripts = "built without scripts, so the kiosk, the gate screen, live pages and working offline " +
-	"are missing: install Node, and run make install in a clone"
-
-// HasScripts reports whether the program has the scripts of the pages. One that Go alone has built lacks them.
-func HasScripts() bool {
-	_, err := fs.Stat(files, "dist/"+mainScript)
-	return err == nil
-}
-
-// loadAssets reads the assets. Without the bundles, it reads the sources of all style sheets.
-func (p *Pages) loadAssets(isBundled bool) error {
-	if err := p.loadFolder("assets"); err != nil {
+// loadAssets reads the assets. If built is nil, it reads the sources of all style sheets instead of the bundles.
+func (p *Pages) loadAssets(built fs.FS) error {
+	if err := p.loadFolder(files, "assets"); err != nil {
 		return err
 	}
-	if isBundled {
-		return p.loadFolder("dist")
+	if built != nil {
+		return p.loadFolder(built, ".")
 	}
 
 	sheets, err := files.ReadDir("css")
@@ -60,23 +50,23 @@ func (p *Pages) loadAssets(isBundled bool) error {
 }
 
 // loadFolder reads the files of a folder as they are.
-func (p *Pages) loadFolder(dir string) error {
-	entries, err := files.ReadDir(dir)
+func (p *Pages) loadFolder(from fs.FS, dir string) error {
+	entries, err := fs.ReadDir(from, dir)
 	if err != nil {
 		return err
 	}
 	for _, e := range entries {
-		name := dir + "/" + e.Name()
+		name := path.Join(dir, e.Name())
 		contentType, known := assetTypes[path.Ext(name)]
 		if !known {
 			continue // compressed forms are read with their asset
 		}
 		a := Asset{Type: contentType}
-		if a.Content, err = files.ReadFile(name); err != nil {
+		if a.Content, err = fs.ReadFile(from, name); err != nil {
 			return err
 		}
 		for suffix, form := range map[string]*[]byte{".br": &a.Brotli, ".gz": &a.Gzip} {
-			if *form, err = files.ReadFile(name + suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			if *form, err = fs.ReadFile(from, name+suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				return err
 			}
 		}
@@ -118,6 +108,9 @@ func (p *Pages) ServiceWorker() []byte { return p.assets["sw.js"].Content }
 
 // AssetURL returns the URL of an asset by its plain name, or "" if it was not built.
 func (p *Pages) AssetURL(name string) string { return p.urls[name] }
+
+// isScripted reports whether the pages have their JavaScript.
+func (p *Pages) isScripted() bool { return p.AssetURL(mainScript) != "" }
 
 // assetLink is AssetURL for templates. They omit a missing script, but always link a style sheet, which an outdated
 // ui/dist may lack. An empty href would refer to the page itself, so a missing sheet gets a URL without a hash. The

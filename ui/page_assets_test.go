@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // eachTemplate calls do with the name and the source of each file of templates.
@@ -26,7 +27,11 @@ func eachTemplate(t *testing.T, do func(name, source string)) {
 
 func mustLoad(t *testing.T, isBundled bool) *Pages {
 	t.Helper()
-	p, err := newPages(isBundled, false)
+	var built fs.FS
+	if isBundled {
+		built = availableBundles()
+	}
+	p, err := newPages(built, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,6 +112,41 @@ func TestOnlyAProgramWithoutScriptsSaysSo(t *testing.T) {
 				if !isBundled && (strings.Contains(page, "<script") || strings.Contains(page, lang.Text("kiosk.ask"))) {
 					t.Errorf("%s, %s: the page relies on a script:\n%s", name, lang, page)
 				}
+			}
+		}
+	}
+}
+
+func TestExactlyThePagesThatShouldBeLiveSayThatTheyAreNot(t *testing.T) {
+	cases := []struct {
+		page   any
+		isLive bool
+	}{
+		{Records{Part: "/records/rows"}, true}, {Home{Taps: []Tap{{Kind: "in"}, {Kind: "out"}}}, true},
+		{Dashboard{}, true}, {Doubts{}, true}, {Cluster{}, true}, {SinglePC{}, true}, {Address{}, true},
+		{Backups{}, true},
+		{Records{}, false}, {People{}, false}, {Tokens{}, false}, {SignIn{}, false},
+	}
+	// The frame's own pulse makes no page live.
+	frame := Frame{Lang: English, Pulse: Pulse{Node: "n1"}}
+	scripts := fstest.MapFS{mainScript: {Data: []byte("// built")}}
+	for _, built := range []fs.FS{nil, scripts} {
+		p, err := newPages(built, false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range cases {
+			page, err := p.Render(TemplateOf(c.page), frame, c.page)
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			want := 0
+			if c.isLive && built == nil {
+				want = 1
+			}
+			if got := strings.Count(string(page), English.Text("unbuilt.reload")); got != want {
+				t.Errorf("%T, with scripts: %t: %d notices, want %d", c.page, built != nil, got, want)
 			}
 		}
 	}

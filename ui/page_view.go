@@ -16,6 +16,7 @@ type view struct {
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
 	Synced     bool   // the sync indicator is shown while all is well, too
+	IsNotLive  bool   // the content should update itself, but the JavaScript is not built
 }
 
 // viewFuncs describe a page to its frame, as in: titled . .Page.Name | back "/admin/people" (t "hub.people").

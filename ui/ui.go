@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"html/template"
+	"io/fs"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,7 +18,7 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// files has dist, the output of build.mjs, which is empty if Node was not installed.
+// files includes dist, the output of build.mjs. That folder is empty in a binary that Go alone has built.
 //
 //go:embed templates assets css all:dist
 var files embed.FS
@@ -31,22 +33,22 @@ type Pages struct {
 }
 
 // New parses the templates and loads the assets. It fails only for a faulty build.
-func New() (*Pages, error) { return newPages(HasScripts(), false) }
+func New() (*Pages, error) { return newPages(availableBundles(), false) }
 
 // hostedPrefix begins the keys of the texts that replace others at a hosted school.
 const hostedPrefix = "hosted."
 
 // NewHosted returns the templates of a hosted school. Its templates show the text hosted.KEY in the place of KEY, if
 // there is one.
-func NewHosted() (*Pages, error) { return newPages(HasScripts(), true) }
+func NewHosted() (*Pages, error) { return newPages(availableBundles(), true) }
 
-// newPages returns the pages with the output of build.mjs, or as Go alone builds them.
-func newPages(isBundled, isHosted bool) (*Pages, error) {
+// newPages returns the pages with built, the output of build.mjs. With nil, the pages have no JavaScript.
+func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 	p := &Pages{
 		templates: make(map[Lang]func() (*template.Template, error)),
 		assets:    make(map[string]Asset), urls: make(map[string]string), isHosted: isHosted,
 	}
-	if err := p.loadAssets(isBundled); err != nil {
+	if err := p.loadAssets(built); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
 	}
 	for _, l := range texts.All {
@@ -157,7 +159,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		"nodehue":  nodeHue,
 		"daycount": countDays,
 		"asset":    p.assetLink,
-		"scripted": func() bool { return p.AssetURL(mainScript) != "" },
+		"scripted": p.isScripted,
 		"icon": func(key string) (string, error) {
 			if d, ok := icons[key]; ok {
 				return d, nil
@@ -244,6 +246,22 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 		v.Help = hostedHelp
 	}
 
+	page, err := execute(t, name, v)
+	if err != nil {
+		return nil, err
+	}
+	if p.isScripted() || !polledPart.Match(page) {
+		return page, nil
+	}
+	// The notice precedes the content, and only the content shows whether the page should be live.
+	v.IsNotLive = true
+	return execute(t, name, v)
+}
+
+// polledPart matches a page whose content JavaScript refreshes. The header, which every page refreshes, precedes main.
+var polledPart = regexp.MustCompile(`(?s)<main .*\sdata-poll="[^"]`)
+
+func execute(t *template.Template, name string, v view) ([]byte, error) {
 	var b bytes.Buffer
 	if err := t.ExecuteTemplate(&b, name, v); err != nil {
 		return nil, fmt.Errorf("ui: %s: %w", name, err)

@@ -21,6 +21,9 @@ type demoCmd struct {
 	History int    `help:"Days of check-ins and notes before today in a new school, 0 … 60. With 0, today has none either." default:"30" placeholder:"DAYS"`
 	Morning bool   `help:"Start a school morning at once: a thousand people arrive within three minutes."`
 	demoServices
+
+	NoBuildUI bool `help:"Do not run build-ui first, even if this binary lacks its JavaScript."`
+
 	LogLevel string   `name:"demo-log-level" help:"Minimum log level of the demo itself: debug, info, warn or error." enum:"debug,info,warn,error" default:"warn"`
 	Serve    []string `arg:"" optional:"" name:"serve-flags" help:"Flags of hadir serve for all nodes, after --."`
 }
@@ -83,6 +86,7 @@ func (c *demoCmd) Run(proc *process) error {
 		Nodes: c.Nodes, Port: c.Port, Dir: c.Dir, Info: c.Info, History: c.History, Morning: c.Morning, Serve: c.Serve,
 		Full: c.Full, HasRedis: options.RedisURL != "" || options.RedisURLFile != "", Exports: exports,
 		Program: proc.program, Env: nodeEnv(proc.environ), Out: proc.stdout, Log: log, Abort: abort,
+		BuildUI: !c.NoBuildUI,
 	})
 }
 

@@ -60,7 +60,7 @@ func startDemo(t *testing.T, dir string, flags ...string) *runningDemo {
 	args := append([]string{"demo", fmt.Sprint("--port=", port), "--dir=" + dir, "--info=" + d.infoFile}, flags...)
 	signals, code := make(chan os.Signal, 2), make(chan int, 1)
 	go func() {
-		code <- run(append(args, "--", "--raft-multiplier=2"), &process{
+		code <- run(append(args, "--no-build-ui", "--", "--raft-multiplier=2"), &process{
 			stdout: d.out, stderr: d.errs, environ: append(os.Environ(), asNode+"=1"),
 			program: os.Args[0], signals: signals, exit: func(int) { panic("exit") },
 		})

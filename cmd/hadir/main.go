@@ -48,6 +48,7 @@ type cli struct {
 	Bench   benchCmd   `cmd:"" help:"Measure the speed of a running cluster."`
 	Health  healthCmd  `cmd:"" help:"Check the node on this machine, and print what needs attention."`
 	DevCert devCertCmd `cmd:"" help:"Create a certificate for phones on the local network."`
+	BuildUI buildUICmd `cmd:"" help:"Build the JavaScript of a binary from go install. Needs Node and a network."`
 	Version versionCmd `cmd:"" help:"Show version, commit and command level."`
 }
 

@@ -94,9 +94,9 @@ func (n *running) warnOfPlainHTTP(bound string) {
 	}
 }
 
-// warnOfMissingScripts logs what a program lacks that Go alone has built.
+// warnOfMissingScripts logs that the pages have no JavaScript, and how to build it.
 func warnOfMissingScripts(log *slog.Logger) {
-	if !ui.HasScripts() {
-		log.Warn(ui.MissingScripts)
+	if err := ui.CheckScripts(); err != nil {
+		log.Warn(ui.MissingScripts, "err", err)
 	}
 }

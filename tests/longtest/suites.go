@@ -68,7 +68,8 @@ var All = []Suite{
 			"cmd/hadir/host.go school/site/hosting docs/operate/hosting.md docs/operate/host-recovery.md " +
 			"docs/operate/three-hosts.md"),
 	long("go-install", "./tests/system", "TestGoAloneInstallsAUsableProgram").
-		checks("go.mod cmd/hadir/version.go ui/ui.go ui/page_assets.go ui/dist docs/operate/source.md"),
+		checks("go.mod cmd/hadir/version.go cmd/hadir/buildui.go demo/run.go ui/ui.go ui/page_assets.go " +
+			"ui/page_bundles.go ui/bundles ui/build ui/build.mjs ui/package.json ui/dist docs/operate/source.md"),
 	long("windows", "./tests/system", "TestWindowsKeepsCheckInsThroughKillsAndARestore",
 		"TestWindowsOpensTheSetupAndContinuesAsAService").with("wine", "wine64").
 		checks("node/desktop cmd/hadir/desktop.go */*_windows.go */*/*_windows.go"),

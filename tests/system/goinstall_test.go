@@ -17,15 +17,17 @@ import (
 	"golang.org/x/net/html"
 
 	"github.com/hadir-school/hadir/client/api"
+	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
 	"github.com/hadir-school/hadir/ui"
 )
 
-// TestGoAloneInstallsAUsableProgram runs both recipes of the manual. A school then begins with the program that was
-// installed without a clone.
+// TestGoAloneInstallsAUsableProgram runs both recipes of the manual. With the binary that was installed without a
+// clone, a school then begins without JavaScript, and the demo builds the JavaScript for itself and for that school.
 func TestGoAloneInstallsAUsableProgram(t *testing.T) {
 	longtest.Only(t)
+	requireBrowser(t)
 	t.Parallel()
 	m := newGoMachine(t)
 	commit := m.publishWorkingTree()
@@ -44,7 +46,103 @@ func TestGoAloneInstallsAUsableProgram(t *testing.T) {
 	// The build cache has the libraries. It knows hadir's own packages by their version, which each change renews, so
 	// they are compiled in the quickest way.
 	program := install("GONOPROXY", "'-gcflags=github.com/hadir-school/...=-N -l -dwarf=false'")
-	takeCheckInAndRoll(t, program)
+
+	home := t.TempDir()
+	user := userOf(t, home)
+	school := takeCheckInAndRoll(t, program, user)
+	if left, err := os.ReadDir(home); err != nil || len(left) > 0 {
+		t.Errorf("hadir serve has written %v into the home directory: %v", left, err)
+	}
+
+	watchCheckInOnTheDemo(t, program, user)
+	wantText(t, m.run(recipe(t, "Build the JavaScript", ""), append(user, "PATH="+filepath.Dir(program))...),
+		"already built")
+	school.proc.Kill()
+	school.serve("node is up")
+	page := school.openWhole("/records")
+	if !strings.Contains(page, "<script") || strings.Contains(page, notLive) {
+		t.Errorf("after the build and a restart, the school's page is not live:\n%s", page)
+	}
+}
+
+// notLive marks the notice of a page that should be live.
+const notLive = `id="not-live"`
+
+// userOf returns the environment of a user with an empty cache in home. npm keeps the settings and the cache of the
+// real user, so it downloads only what make assets has not.
+func userOf(t *testing.T, home string) []string {
+	t.Helper()
+	env := []string{"HOME=" + home, "XDG_CACHE_HOME=", "NODE_ENV=production", "npm_config_prefer_offline=true"}
+	for _, setting := range []string{"cache", "userconfig"} {
+		value, err := exec.CommandContext(t.Context(), "npm", "config", "get", setting).Output()
+		must(t, err)
+		env = append(env, "npm_config_"+setting+"="+strings.TrimSpace(string(value)))
+	}
+	return env
+}
+
+// watchCheckInOnTheDemo starts the demo. A pupil checks in on a phone, while the administrator watches the records.
+func watchCheckInOnTheDemo(t *testing.T, program string, env []string) {
+	demo, err := harness.StartDemo(within(t, 10*time.Minute), harness.DemoOptions{
+		Bin: program, Nodes: 3, Dir: t.TempDir(), Info: filepath.Join(t.TempDir(), "info.json"),
+		Env: env, BuildUI: true, Serve: []string{"--raft-multiplier=3"},
+	})
+	if demo != nil {
+		defer demo.Close()
+	}
+	must(t, err)
+	wantText(t, demo.Proc.Stdout.String(), "Building the JavaScript with Node")
+	if log := demo.Log(); strings.Contains(log, ui.MissingScripts) {
+		t.Fatal(log)
+	}
+
+	browser, err := chromium.Start()
+	must(t, err)
+	defer browser.Close()
+	admin := signInToDemo(t, browser, demo, "admin")
+	admin.open(demo.Client.Base + "/records?lang=en")
+	admin.await(`/Live · via n\d · \d+ ms/.test(document.querySelector('#sync').innerText)`)
+	admin.onElement("#records", "window.isSamePage = true")
+
+	pupil := signInToDemo(t, browser, demo, "student")
+	pupil.open(demo.Client.Base + "/?lang=en")
+	pupil.await("document.querySelector('.place')?.dataset.state === 'found'")
+	pupil.click("[data-kind=in] button")
+	const receipt = `At school \(± 12 m\) · via n\d · \d+ ms`
+	pupil.await("/" + receipt + "/.test(document.querySelector('#receipt .via')?.innerText)")
+
+	// The page was open before the check-in. Without sample history, it has no other row.
+	row := admin.text("#records tbody tr")
+	wantText(t, row, "At school", "± 12 m", "Arrived")
+	if !regexp.MustCompile(`\bn[123]\b`).MatchString(row) {
+		t.Errorf("the row names no node: %s", row)
+	}
+	admin.await("window.isSamePage")
+	t.Logf("receipt: %s\nrow: %q\nindicator: %s", pupil.text("#receipt .via"), row, admin.text("#sync"))
+}
+
+// signInToDemo signs in with one click, on a new device at the sample school.
+func signInToDemo(t *testing.T, browser *chromium.Browser, demo *harness.Demo, role string) visitor {
+	t.Helper()
+	info, err := demo.Info()
+	must(t, err)
+	var email string
+	for _, account := range slices.Backward(info.Accounts) {
+		if account.Role == role {
+			email = account.Email
+		}
+	}
+
+	device, err := browser.Device(chromium.Desktop)
+	must(t, err)
+	must(t, device.AllowLocation(true))
+	page, err := device.Page()
+	must(t, err)
+	must(t, page.SetLocation(-6.2, 106.8, 12))
+	v := visitor{page, t, new(int)}
+	v.open(demo.Client.Base)
+	v.follow(fmt.Sprintf("form:has([value=%q]) button", email))
+	return v
 }
 
 // goMachine is a machine with Go and git, and without Node or a network. It shares only the build cache with the user.
@@ -116,10 +214,12 @@ func (m goMachine) publishWorkingTree() string {
 }
 
 // takeCheckInAndRoll founds a school with a program that has no scripts. Ani comes late, and the roll has Budi as sick.
-func takeCheckInAndRoll(t *testing.T, program string) {
-	const notice = "The kiosk, the gate screen, live pages and working offline need a build with make and Node."
-	p := onLoopback(t, program).openSetup()
-	wantText(t, p.proc.Stderr.String(), "built without scripts", "kiosk", "live pages", "offline", "make", "Node")
+func takeCheckInAndRoll(t *testing.T, program string, env []string) *pc {
+	notice := ui.English.Text("unbuilt")
+	p := onLoopback(t, program)
+	p.program = slices.Concat([]string{"env"}, env, p.program)
+	p.openSetup()
+	wantText(t, p.proc.Stderr.String(), "JavaScript is not built", "kiosk", "live pages", "offline", "hadir build-ui")
 
 	today := time.Now().In(noonZone()).Format(time.DateOnly)
 	p.want(p.sendForm("/setup/new", "/setup/new", "school", "SMP Contoh", "zone", ui.OtherZone,
@@ -162,6 +262,10 @@ func takeCheckInAndRoll(t *testing.T, program string) {
 
 	p.want(p.pairScreen("kiosk", "/kiosk"), "Nothing is recorded here.")
 	p.want(p.pairScreen("display", "/wall"), "VII A")
+	for _, path := range []string{"/records", "/dashboard", "/desk", "/cluster", "/admin/queue"} {
+		p.want(p.openWhole(path), notLive)
+	}
+	return p
 }
 
 // addClassWithSchool creates a class of two pupils, who have school today from 11:00 to 18:00.

@@ -51,6 +51,8 @@ type DemoOptions struct {
 	// History is in days. With 0 no person has a check-in.
 	History int
 	Full    bool // with SQLite, and with Redis if that is installed
+	// BuildUI lets a binary without JavaScript build it, which downloads packages.
+	BuildUI bool
 }
 
 // DemoPorts returns how many ports a demo uses: one for the load balancer, and three for each node.
@@ -77,7 +79,9 @@ func StartDemo(ctx context.Context, o DemoOptions) (*Demo, error) {
 	if len(o.Serve) > 0 {
 		args = append(append(args, "--"), o.Serve...)
 	}
-	p, err := Start("demo", o.Bin, args, o.Env)
+	// Earlier releases ignore the variable, but would refuse the flag.
+	env := append([]string{fmt.Sprint("HADIR_NO_BUILD_UI=", !o.BuildUI)}, o.Env...)
+	p, err := Start("demo", o.Bin, args, env)
 	if err != nil {
 		return nil, err
 	}
