@@ -1,6 +1,8 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
 
 	"github.com/hadir-school/hadir/ui"
@@ -17,9 +19,13 @@ func (buildUICmd) Run(proc *process) error {
 	}
 
 	ctx, _ := proc.untilSignal()
-	if err := ui.BuildScripts(ctx, proc.stderr); err != nil {
+	err := ui.BuildScripts(ctx, proc.stderr)
+	if errors.Is(err, context.Canceled) {
+		return errors.New("the build was interrupted: run hadir build-ui again")
+	}
+	if err != nil {
 		return err
 	}
-	_, err := fmt.Fprintln(proc.stdout, "The JavaScript is built. If hadir is running, restart it.")
+	_, err = fmt.Fprintln(proc.stdout, "The JavaScript is built. If hadir is running, restart it.")
 	return err
 }
