@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/ui"
 )
 
 func TestReplicasPageExistsOnlyInADemo(t *testing.T) {
@@ -11,7 +13,10 @@ func TestReplicasPageExistsOnlyInADemo(t *testing.T) {
 	const link = `href="/admin/replicas"`
 	demo := newWorld(t)
 	demo.wantPage(demo.get(adminID, "/admin/replicas?lang=en"), http.StatusOK, `aria-current="page">Replicas<`)
-	demo.wantPage(demo.get(adminID, "/cluster"), http.StatusOK, "<a "+link, `class="linked" `+link)
+	servers := demo.wantPage(demo.get(adminID, "/cluster"), http.StatusOK, "<a "+link)
+	if ui.HasScripts() { // The second link belongs to the live view.
+		wantParts(t, servers, `class="linked" `+link)
+	}
 	wantAbsent(t, demo.wantPage(demo.get(teacherID, "/cluster"), http.StatusOK), link)
 
 	w := newWorld(t, withoutDemo)
