@@ -15,9 +15,9 @@
 //   - All text on a page comes from package texts. A test fails if a key is missing or unused.
 //   - Every page except the kiosk and the gate screen works without JavaScript. JavaScript fetches fragments of the
 //     same pages and applies the differences.
-//   - A binary built with only the Go toolchain contains the sources of the JavaScript, which [BuildScripts] builds into
-//     a cache. Until then, it serves the style sheets from their sources, and no JavaScript. A template calls "scripted"
-//     before it offers a feature that requires JavaScript.
+//   - A binary built with only the Go toolchain contains the sources of the JavaScript, which [BuildScripts] builds
+//     into a cache. Until then, it serves the style sheets from their sources, and no JavaScript. A template calls
+//     "scripted" before it offers a feature that requires JavaScript.
 //   - Templates contain no inline scripts or styles, so the content security policy can forbid both.
 //
 // # Trade-offs

@@ -83,6 +83,7 @@ func userOf(t *testing.T, home string) []string {
 
 // watchCheckInOnTheDemo starts the demo. A pupil checks in on a phone, while the administrator watches the records.
 func watchCheckInOnTheDemo(t *testing.T, program string, env []string) {
+	// Valid with an error: a demo that has not become ready must be stopped, too.
 	demo, err := harness.StartDemo(within(t, 10*time.Minute), harness.DemoOptions{
 		Bin: program, Nodes: 3, Dir: t.TempDir(), Info: filepath.Join(t.TempDir(), "info.json"),
 		Env: env, BuildUI: true, Serve: []string{"--raft-multiplier=3"},
