@@ -89,19 +89,32 @@ func (n *Node) observe() <-chan struct{} {
 	return changed
 }
 
+// leaderOfTerm returns the leader that raft reports, or "" if that leader is left over from the latest election.
+//
+// A node that was told to start an election, and has lost it, remains a candidate until its timer expires. It knows the
+// winner meanwhile, and raft v1.8.0 still reports that winner after the candidate has begun the next term.
+func leaderOfTerm(reported string, term uint64, state raft.RaftState, latest Election) string {
+	if state == raft.Candidate && term > latest.Term && transport.NodeName(reported) == latest.Leader {
+		return ""
+	}
+	return reported
+}
+
 // watchLeader records each change of leader, and how long there was none, and wakes those
 // that wait for one.
 func (n *Node) watchLeader(ctx context.Context) {
 	defer n.changes.wake() // those that wait see that this node stops
 	changed := n.observe()
 	last, lastTerm := "", uint64(0)
-	former := ""             // name of the last leader that was known
+	var latest Election      // the last one that this node has recorded
 	contact := n.clock.Now() // last one between the leader and a follower
 	var seen view
 	for {
 		began := n.clock.Now()
+		state := n.raft.State()
 		_, id := n.raft.LeaderWithID()
-		leader, term, now := string(id), n.raft.CurrentTerm(), n.clock.Now()
+		term, now := n.raft.CurrentTerm(), n.clock.Now()
+		leader := leaderOfTerm(string(id), term, state, latest)
 		if at := n.transport.LastContact(lastTerm); last != "" && !at.IsZero() {
 			contact = at
 		}
@@ -112,10 +125,10 @@ func (n *Node) watchLeader(ctx context.Context) {
 			n.log.Warn("no leader", "term", term, "was", transport.NodeName(last))
 			n.leaders.wake()
 		default:
-			e := Election{Term: term, Leader: transport.NodeName(leader), Former: former, At: now}
-			e.Leaderless = now.Sub(contact)
-			n.recordElection(e, leader == n.self)
-			contact, former = now, e.Leader
+			latest = Election{Term: term, Leader: transport.NodeName(leader), Former: latest.Leader, At: now}
+			latest.Leaderless = now.Sub(contact)
+			n.recordElection(latest, leader == n.self)
+			contact = now
 			n.elections.first.Do(func() { close(n.elections.ready) })
 			n.leaders.wake()
 		}
