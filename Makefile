@@ -30,10 +30,8 @@ LINT_BASELINE := ea87a2fd
 # $(call missing,NAME,CHECK) reports a check that cannot run without NAME, and fails if HADIR_TEST_REQUIRE lists NAME.
 missing = echo "left out: $(2), $(1) is missing"; [[ ",$${HADIR_TEST_REQUIRE:-}," != *,$(1),* ]]
 
-# Exact, whatever the resolver prefers: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with
-# raft v1.8.0, and the bbolt that raft-boltdb asks for is too old.
-PINS := github.com/hashicorp/raft@v1.8.0 github.com/hashicorp/raft-boltdb/v2@v2.3.0 github.com/hashicorp/raft-wal@v0.4.1 go.etcd.io/bbolt@v1.5.0 \
-	modernc.org/sqlite@v1.50.1
+# These three versions work only together: raft-boltdb v2.3.1 and raft-wal v0.4.2 do not build with raft v1.8.0.
+PINS := github.com/hashicorp/raft@v1.8.0 github.com/hashicorp/raft-boltdb/v2@v2.3.0 github.com/hashicorp/raft-wal@v0.4.1
 
 MODULE  := github.com/hadir-school/hadir
 COMMIT  := $(shell git rev-parse -q --verify HEAD 2>/dev/null)
