@@ -18,6 +18,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/cluster/transport"
 	"github.com/hadir-school/hadir/demo/proc"
+	"github.com/hadir-school/hadir/deploy"
 	"github.com/hadir-school/hadir/internal/fsync"
 	"github.com/hadir-school/hadir/node/sample"
 )
@@ -30,15 +31,20 @@ const (
 	nginxURL    = "http://nginx:8088"
 	demoURL     = "http://demo" + httpPort
 	buttonsAddr = "buttons" + httpPort
+	mysqlAddr   = "mysql:3306"
 
 	clusterKeyFile = "cluster.key"
+	nginxFolder    = "nginx"
 )
+
+// mysqlWait is how long the banner waits for MySQL, whose first start would push it out of the terminal.
+const mysqlWait = 30 * time.Second
 
 var composeNodes = []string{"node-1", "node-2", "node-3"}
 
 // ComposeConfig is what RunCompose needs.
 type ComposeConfig struct {
-	Dir     string    // receives the files that the nodes read
+	Dir     string    // receives the files that the nodes and nginx read
 	URL     string    // at which a browser reaches nginx
 	History int       // days of check-ins in a new school
 	Token   string    // of the control and of the buttons service
@@ -56,13 +62,17 @@ type composeDemo struct {
 	servers httpServers
 }
 
-// RunCompose runs the demo service of the Compose demo until ctx ends. It writes the files for the nodes before it
-// listens, because Compose starts the nodes when this service is healthy.
+// RunCompose runs the demo service of the Compose demo until ctx ends. It writes the files for the nodes and
+// nginx before it listens, because Compose starts them when this service is healthy.
 func RunCompose(ctx context.Context, cfg ComposeConfig) (err error) {
 	school, err := writeNodeFiles(cfg.Dir, cfg.History)
 	if err != nil {
 		return fmt.Errorf("cannot write the files for the nodes: %w", err)
 	}
+	if err := writeNginxFiles(cfg.Dir); err != nil {
+		return fmt.Errorf("cannot write the files for nginx: %w", err)
+	}
+
 	d := newComposeDemo(cfg, school)
 	defer func() { err = errors.Join(err, d.close()) }()
 	if err := d.serve(); err != nil {
@@ -113,6 +123,16 @@ func writeNodeFiles(dir string, history int) (*sample.School, error) {
 	return school, fsync.WriteFile(path, fmt.Appendln(nil, key))
 }
 
+// writeNginxFiles replaces the configuration of nginx. It comes from the binary, because the user nginx may be unable
+// to read the clone: for example, under umask 077 or SELinux.
+func writeNginxFiles(dir string) error {
+	dir = filepath.Join(dir, nginxFolder)
+	if err := os.RemoveAll(dir); err != nil {
+		return err
+	}
+	return os.CopyFS(dir, deploy.DemoNginx)
+}
+
 func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	buttons := &Parent{url: "http://" + buttonsAddr, token: cfg.Token, http: &http.Client{Timeout: buttonTimeout}}
 	d := &composeDemo{cfg: cfg, client: &http.Client{Timeout: tryTimeout}, nodes: newContainers(composeNodes, buttons)}
@@ -120,7 +140,7 @@ func newComposeDemo(cfg ComposeConfig, school *sample.School) *composeDemo {
 	d.morning = NewMorning(MorningConfig{
 		Front: nginxURL, Nodes: composeInfo(cfg.Dir), Accounts: school.Accounts, Log: cfg.Log,
 		Done:    func(r Report) { fmt.Fprintln(cfg.Out, "School morning:", r) },
-		Compose: func() *ComposeReport { return &ComposeReport{Buttons: d.nodes.hasButtons.Load()} },
+		Compose: d.nodes.report,
 	})
 
 	d.control = newControl(d.nodes, d.morning, nil, cfg.Token, cfg.Log)
@@ -134,7 +154,9 @@ func (d *composeDemo) serve() error {
 	if err != nil {
 		return err
 	}
-	outage := &outagePage{site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log}
+	outage := &outagePage{
+		site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log, repairs: d.nodes.repairAll,
+	}
 	cuts := &cuts{nodes: composeInfo(d.cfg.Dir), client: d.client, control: d.control, morning: d.morning}
 
 	// nginx also passes on the requests of browsers that no node has responded to.
@@ -209,6 +231,14 @@ func (d *composeDemo) announce(ctx context.Context, school *sample.School) {
 		d.cfg.Log.Warn("demo is not ready yet: see docker compose ps", "error", err)
 	}
 	d.morning.BeginDay(ctx)
+
+	err := awaitMySQL(ctx)
+	if ctx.Err() != nil {
+		return
+	}
+	if err != nil {
+		d.cfg.Log.Warn("demo continues without MySQL: see docker compose logs mysql", "error", err)
+	}
 	fmt.Fprintf(d.cfg.Out, composeBanner, d.cfg.URL, d.cfg.URL+gatewayPath, describeAccounts(school))
 }
 
@@ -223,6 +253,19 @@ func (d *composeDemo) awaitReady(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// awaitMySQL waits until MySQL accepts connections, for mysqlWait at most.
+func awaitMySQL(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, mysqlWait)
+	defer cancel()
+	return api.Await(ctx, func() error {
+		conn, err := new(net.Dialer).DialContext(ctx, "tcp", mysqlAddr)
+		if err != nil {
+			return err
+		}
+		return conn.Close()
+	})
 }
 
 func (d *composeDemo) close() error {

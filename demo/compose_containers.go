@@ -3,7 +3,9 @@ package demo
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,12 +21,13 @@ type containers struct {
 	buttons    admin.Demo  // the client of the buttons service
 	hasButtons atomic.Bool // whether that service runs
 
-	mu    sync.Mutex
-	nodes []proc.Info
+	mu       sync.Mutex
+	nodes    []proc.Info
+	hasEnded map[string]bool // whether the node's process was seen to end after it last responded
 }
 
 func newContainers(nodes []string, buttons admin.Demo) *containers {
-	c := &containers{buttons: buttons}
+	c := &containers{buttons: buttons, hasEnded: map[string]bool{}}
 	for _, name := range nodes {
 		c.nodes = append(c.nodes, proc.Info{Name: name, State: proc.Dead})
 	}
@@ -35,6 +38,12 @@ func newContainers(nodes []string, buttons admin.Demo) *containers {
 func (c *containers) observe(i int, state proc.State, since time.Time) (e proc.Event, changed bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	if state == unreachable {
+		state = proc.Dead
+	} else {
+		c.hasEnded[c.nodes[i].Name] = state == proc.Dead
+	}
+
 	before := c.nodes[i].State
 	if state == before {
 		return proc.Event{}, false
@@ -60,6 +69,51 @@ func (c *containers) List() []proc.Info {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.Clone(c.nodes)
+}
+
+// repairCommand returns the Compose command that makes a node run again, or "" if it runs. The caller holds mu.
+//
+// A node that was not seen to end may still run, without its network or at another address. Starting it would do
+// nothing, but a new container gets the right address. The data stays in the node's volume.
+func (c *containers) repairCommand(node proc.Info) string {
+	switch {
+	case node.State == proc.Running:
+		return ""
+	case node.State == proc.Frozen:
+		return "docker compose unpause"
+	case c.hasEnded[node.Name]:
+		return "docker compose start"
+	}
+	return "docker compose up -d --no-deps --force-recreate"
+}
+
+// report returns what the pages need to know about the containers.
+func (c *containers) report() *ComposeReport {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	r := &ComposeReport{Buttons: c.hasButtons.Load(), Repairs: map[string]string{}}
+	for _, node := range c.nodes {
+		if command := c.repairCommand(node); command != "" {
+			r.Repairs[node.Name] = command + " " + node.Name
+		}
+	}
+	return r
+}
+
+// repairAll returns the commands that make all nodes run again. Nodes that need the same repair share a command.
+func (c *containers) repairAll() (commands []string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	nodes := map[string][]string{}
+	for _, node := range c.nodes {
+		if command := c.repairCommand(node); command != "" {
+			nodes[command] = append(nodes[command], node.Name)
+		}
+	}
+	for _, command := range slices.Sorted(maps.Keys(nodes)) {
+		commands = append(commands, command+" "+strings.Join(nodes[command], " "))
+	}
+	return commands
 }
 
 // canAct returns errNoButtons unless the buttons service runs.

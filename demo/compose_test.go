@@ -136,6 +136,60 @@ func TestFaultsOfContainersAreNamedAndDated(t *testing.T) {
 	}
 }
 
+func TestRepairFitsTheWayThatAContainerFailed(t *testing.T) {
+	const recreate = "docker compose up -d --no-deps --force-recreate node-2"
+	for commands, want := range map[string]string{
+		"kill":                    "docker compose start node-2",
+		"pause":                   "docker compose unpause node-2",
+		"pause kill":              "docker compose start node-2",
+		"disconnect":              recreate,
+		"kill start disconnect":   recreate,
+		"disconnect connect kill": "docker compose start node-2",
+		"kill start":              "",
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			d, fakes := watchFakes(t)
+			defer fakes["node-2"].do("kill") // This ends its goroutines.
+			for command := range strings.FieldsSeq(commands) {
+				fakes["node-2"].do(command)
+				<-time.After(5 * time.Second)
+			}
+			if got := d.morning.Report().Compose.Repairs["node-2"]; got != want {
+				t.Errorf("%s: repair = %q, want %q", commands, got, want)
+			}
+		})
+	}
+}
+
+// node-3 has never responded, as after a start without its network.
+func TestNodesThatNeedTheSameRepairShareACommand(t *testing.T) {
+	c := newContainers(composeNodes, nil)
+	for i := range 2 {
+		for _, state := range []proc.State{proc.Running, proc.Dead, unreachable} {
+			c.observe(i, state, time.Time{})
+		}
+	}
+	want := []string{"docker compose start node-1 node-2", "docker compose up -d --no-deps --force-recreate node-3"}
+	if got := c.repairAll(); !slices.Equal(got, want) {
+		t.Errorf("commands = %q, want %q", got, want)
+	}
+}
+
+func TestEachStartReplacesTheFilesOfNginx(t *testing.T) {
+	dir := t.TempDir()
+	config, obsolete := filepath.Join(dir, "nginx/nginx/nginx.conf"), filepath.Join(dir, "nginx/nginx/old.conf")
+	err := errors.Join(writeNginxFiles(dir), os.WriteFile(config, nil, 0o600), os.WriteFile(obsolete, nil, 0o600))
+	if err := errors.Join(err, writeNginxFiles(dir)); err != nil {
+		t.Fatal(err)
+	}
+	if text, err := os.ReadFile(config); !strings.Contains(string(text), "upstream ready") {
+		t.Errorf("nginx.conf has %d bytes without the upstream; error %v", len(text), err)
+	}
+	if _, err := os.Stat(obsolete); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("the file of an older release remains: %v", err)
+	}
+}
+
 func TestStartingNodeIsNotReportedAsFrozen(t *testing.T) {
 	node := httptest.NewServer(setup.NewStarting(quiet(), hosting.Hosting{}))
 	defer node.Close()

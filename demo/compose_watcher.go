@@ -23,6 +23,10 @@ const (
 	frozenAfter = 2 * time.Second        // A node on a busy machine still responds within this time.
 )
 
+// unreachable is the state of a container that does not respond, although its process was not seen to end. A watcher
+// reports proc.Dead only at the moment when the container closes the connection.
+const unreachable proc.State = "unreachable"
+
 // dialFunc opens a connection, like net.Dialer.DialContext.
 type dialFunc func(ctx context.Context, network, addr string) (net.Conn, error)
 
@@ -41,11 +45,11 @@ type watcher struct {
 // run watches the container until ctx ends.
 func (w watcher) run(ctx context.Context) {
 	for {
-		lost := w.follow(ctx)
+		state, lost := w.follow(ctx)
 		if ctx.Err() != nil {
 			return
 		}
-		w.report(proc.Dead, lost)
+		w.report(state, lost)
 		if clock.Sleep(ctx, clock.System{}, probeEvery, nil) != nil {
 			return
 		}
@@ -58,11 +62,12 @@ func (w watcher) connect(ctx context.Context) (net.Conn, error) {
 	return w.dial(ctx, "tcp", w.addr)
 }
 
-// follow sends probes over one connection until the container is lost, and returns the time of the loss.
-func (w watcher) follow(ctx context.Context) time.Time {
+// follow sends probes over one connection until the container is lost, and returns its state and the time of
+// the loss.
+func (w watcher) follow(ctx context.Context) (proc.State, time.Time) {
 	conn, err := w.connect(ctx)
 	if err != nil {
-		return time.Now()
+		return unreachable, time.Now()
 	}
 	defer conn.Close()
 	stop := context.AfterFunc(ctx, func() { conn.Close() }) //nolint:errcheck // It only interrupts the reads.
@@ -72,20 +77,20 @@ func (w watcher) follow(ctx context.Context) time.Time {
 	for {
 		sent := time.Now()
 		if c.send(ctx, w.addr) != nil {
-			return sent
+			return proc.Dead, sent
 		}
 		if c.isSilentFor(frozenAfter) {
 			if !w.isReachable(ctx) {
-				return sent
+				return unreachable, sent
 			}
 			w.report(proc.Frozen, sent)
 		}
 		if c.receive() != nil {
-			return time.Now()
+			return proc.Dead, time.Now()
 		}
 		w.report(proc.Running, time.Now())
 		if !c.isSilentFor(probeEvery) {
-			return time.Now()
+			return proc.Dead, time.Now()
 		}
 	}
 }

@@ -30,6 +30,8 @@ type outagePage struct {
 	control *control
 	admins  *admins
 	log     *slog.Logger
+	// repairs returns the commands that make all nodes run again. It is called only while the control cannot act.
+	repairs func() []string
 }
 
 // fallback responds to a browser's request that no node has responded to, and reports whether r is one.
@@ -66,7 +68,7 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 	if p.admins.remembers(r) {
 		page.Dead, page.Frozen = p.nodes(proc.Dead), p.nodes(proc.Frozen)
 		if p.control.canAct() != nil {
-			page.Commands = slices.Concat(composeCommand("start", page.Dead), composeCommand("unpause", page.Frozen))
+			page.Commands = p.repairs()
 		}
 	}
 	if node, rest, ok := front.SplitNode(r.URL); ok {
@@ -76,14 +78,6 @@ func (p *outagePage) show(w http.ResponseWriter, r *http.Request, refresh, form 
 	w.Header().Set("Retry-After", "1")
 	w.Header().Set("Refresh", refresh)
 	p.site.show(w, r, http.StatusBadGateway, page)
-}
-
-// composeCommand returns the Compose command that acts on nodes, or nil if there are no nodes.
-func composeCommand(verb string, nodes []string) []string {
-	if len(nodes) == 0 {
-		return nil
-	}
-	return []string{"docker compose " + verb + " " + strings.Join(nodes, " ")}
 }
 
 // resume thaws and starts all nodes for an administrator. It leads every browser back to the page that it came from,

@@ -17,6 +17,7 @@ type deadDemo struct {
 	http.Handler
 	set     *fakeProcesses
 	control *control
+	outage  *outagePage
 }
 
 func newDeadDemo(t *testing.T) deadDemo {
@@ -43,7 +44,7 @@ func newDeadDemo(t *testing.T) deadDemo {
 		morning.Close()
 		outage.control.close()
 	})
-	return deadDemo{routes(nodes, morning, &cuts{}, outage), set, outage.control}
+	return deadDemo{routes(nodes, morning, &cuts{}, outage), set, outage.control, outage}
 }
 
 // send sends a request, such as "GET /", with headers such as "Accept: text/html".
@@ -141,6 +142,7 @@ func TestWayBackStaysOnTheSite(t *testing.T) {
 func TestOutagePageShowsCommandsIfTheDemoCannotAct(t *testing.T) {
 	d := newDeadDemo(t)
 	d.control.canAct = func() error { return errNoButtons }
+	d.outage.repairs = func() []string { return []string{"docker compose start n1", "docker compose unpause n2"} }
 	page := d.send("GET /cluster", "Accept: text/html", "Cookie: hadir_session=admin").Body.String()
 	for text, want := range map[string]bool{"compose start n1<": true, "compose unpause n2<": true, resumePath: false} {
 		if strings.Contains(page, text) != want {

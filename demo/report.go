@@ -45,6 +45,8 @@ type Report struct {
 // ComposeReport is the part of a Report that only the Compose demo has.
 type ComposeReport struct {
 	Buttons bool `json:"buttons"` // whether the demo can act on the containers
+	// Repairs has the command that makes a node run again, for each node that does not respond.
+	Repairs map[string]string `json:"repairs"`
 }
 
 // Gap is the time without a recorded check-in after a fault. Further faults continue it until one is recorded.

@@ -73,27 +73,31 @@ x-node: &node
 
 # The images of Redis and MySQL fix their data paths. Each service mounts its volume a second
 # time, at /demo, and refuses to start if the data path leads elsewhere.
-x-database: &database
-  <<: *base
-  entrypoint:
-    - sh
-    - -c
-    - |
-      [ "$$DATA_PATH" -ef /demo ] && exec docker-entrypoint.sh "$$@"
-      echo "$$DATA_PATH is not the volume of the demo: restore .env, or run the demo in deploy/hadir-demo" >&2
-      exit 1
-    - sh
+x-check-volume: &check-volume |
+  [ "$$DATA_PATH" -ef /demo ] && exec "$$@"
+  echo "$$DATA_PATH is not the volume of the demo: restore .env, or run the demo in deploy/hadir-demo" >&2
+  exit 1
+
+# MySQL's image takes a half-finished setup for a database. A file therefore marks the setup
+# until its last step, and the next start begins again if that file remains.
+x-repeat-setup: &repeat-setup |
+  mark=$$DATA_PATH/.setup-unfinished
+  [ ! -e "$$mark" ] || rm -rf "$${DATA_PATH:?}"/*
+  [ -d "$$DATA_PATH/mysql" ] || touch "$$mark"
+  echo "rm '$$mark'" >/docker-entrypoint-initdb.d/finish.sh
+  exec "$$@"
 
 # Access to the engine's socket equals root on its host, so these services need a profile.
 x-engine: &engine
   <<: *hadir
   user: "0:0"
+  security_opt: ["no-new-privileges:true", "label:disable"] # SELinux would deny that access.
   environment:
     <<: *environment
     HADIR_COMPOSE: ${COMPOSE_PROJECT_NAME:-hadir-demo}
 
 services:
-  # Provides the sample school, sends the check-ins of a morning, and prints the URL.
+  # Provides the sample school and the files of nginx, sends the check-ins of a morning, and prints the URL.
   demo:
     <<: *hadir
     build: {context: ../..}
@@ -140,34 +144,36 @@ services:
   # It has no restart policy: after a reboot it must not take the port of an installation.
   nginx:
     <<: *base
-    image: nginx:1.27-alpine
+    image: nginx:stable-alpine
     user: nginx
     command:
       - sh
       - -ec
       - |
-        cp /etc/nginx/hadir/*.conf /etc/nginx/demo/*.conf /tmp
-        sed -i -f /etc/nginx/demo/nginx.sed /tmp/*.conf
+        [ -d /school/nginx ] || { echo "the image of the demo is outdated: run docker compose up --build" >&2; exit 1; }
+        cp /school/nginx/*/*.conf /tmp
+        sed -i -f /school/nginx/hadir-demo/nginx.sed /tmp/*.conf
         exec nginx -c /tmp/nginx.conf -g 'daemon off;'
-    # The demo prints its URL when nginx responds. This order makes that the last output of a start.
+    # The service demo writes the configuration, so nginx needs no permission to read the clone.
     depends_on:
-      redis: {condition: service_healthy}
-      mysql: {condition: service_healthy}
+      demo: {condition: service_healthy}
     ports: ["127.0.0.1:${HADIR_DEMO_PORT:-8080}:8088"]
-    volumes: ["../nginx:/etc/nginx/hadir:ro", ".:/etc/nginx/demo:ro"]
+    volumes: ["demo-school:/school:ro"]
     tmpfs: ["/tmp"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.10"}
-      demo-port: {}
+      # Docker Desktop publishes the ports of a container only if its first network is not internal.
+      demo-port: {priority: 1}
     healthcheck:
       <<: *healthcheck
       test: ["CMD", "wget", "-q", "-Y", "off", "-O", "/dev/null", "http://127.0.0.1:8080/-/health"]
     stop_signal: SIGTERM
 
   redis:
-    <<: *database
+    <<: *base
     image: redis:7-alpine
     user: redis
+    entrypoint: [sh, -c, *check-volume, sh, docker-entrypoint.sh]
     command: ["redis-server", "--requirepass", "hadir-demo-redis", "--loglevel", "warning", "--dir", "/data",
               "--appendonly", "yes", "--appendfsync", "always", "--save", "", "--maxmemory-policy", "noeviction"]
     environment:
@@ -181,9 +187,10 @@ services:
       test: ["CMD-SHELL", "redis-cli ping | grep -q PONG"]
 
   mysql:
-    <<: *database
-    image: mysql:8.0
+    <<: *base
+    image: ${HADIR_DEMO_MYSQL_IMAGE:-mysql:8.0}
     user: mysql
+    entrypoint: [sh, -c, *check-volume, sh, sh, -ec, *repeat-setup, sh, docker-entrypoint.sh]
     command: ["mysqld", "--skip-name-resolve"]
     environment:
       DATA_PATH: /var/lib/mysql
@@ -194,7 +201,7 @@ services:
       MYSQL_USER: hadir
       MYSQL_PASSWORD: hadir-demo-mysql
     volumes: ["demo-mysql:/var/lib/mysql", "demo-mysql:/demo:ro"]
-    tmpfs: ["/tmp", "/run/mysqld"]
+    tmpfs: ["/tmp", "/run/mysqld", "/docker-entrypoint-initdb.d:uid=999"] # 999 is the user mysql.
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.21"}
     healthcheck:
@@ -208,7 +215,7 @@ services:
     <<: *engine
     profiles: [buttons]
     command: ["compose-demo", "buttons"]
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
+    volumes: ["${HADIR_DEMO_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.31"}
 
@@ -224,7 +231,9 @@ services:
       node-2: {condition: service_healthy}
       node-3: {condition: service_healthy}
       nginx: {condition: service_healthy}
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock", "../../chaos-report:/report"]
+      redis: {condition: service_healthy}
+      mysql: {condition: service_healthy}
+    volumes: ["${HADIR_DEMO_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock", "../../chaos-report:/report"]
     networks:
       demo: {ipv4_address: "${HADIR_DEMO_NET:-172.30.80}.40"}
     healthcheck: {disable: true}

@@ -2,29 +2,37 @@ package deploy_test
 
 import (
 	"os/exec"
+	"path"
 	"slices"
 	"strings"
 	"testing"
 )
 
-// TestImageGetsEveryPackageOfTheProgram checks .dockerignore, which lists the folders that a build may see.
-func TestImageGetsEveryPackageOfTheProgram(t *testing.T) {
+// TestImageGetsEveryFileOfTheProgram checks .dockerignore, which lists the files and folders that a build may see.
+func TestImageGetsEveryFileOfTheProgram(t *testing.T) {
 	t.Parallel()
-	const module = "github.com/hadir-school/hadir/"
-	packages, err := exec.CommandContext(t.Context(), "go", "list", "-deps", module+"cmd/hadir").Output()
+	const (
+		module = "github.com/hadir-school/hadir/"
+		format = `{{range .GoFiles}}{{$.ImportPath}}/{{.}} {{end}}{{range .EmbedFiles}}{{$.ImportPath}}/{{.}} {{end}}`
+	)
+	files, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "-f", format, module+"cmd/hadir").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(string(packages), module+"attendance\n") {
-		t.Fatalf("the program's packages are not listed:\n%s", packages)
+	if !strings.Contains(string(files), module+"deploy/nginx/nginx.conf ") {
+		t.Fatalf("the program's files are not listed:\n%s", files)
 	}
 
-	allowed := strings.Fields(file(t, ".dockerignore"))
-	for path := range strings.FieldsSeq(string(packages)) {
-		inModule, isOurs := strings.CutPrefix(path, module)
-		folder, _, _ := strings.Cut(inModule, "/")
-		if isOurs && !slices.Contains(allowed, "!"+folder) {
-			t.Errorf(".dockerignore hides %s", path)
+	rules := strings.Fields(file(t, ".dockerignore"))
+	for name := range strings.FieldsSeq(string(files)) {
+		name, isOurs := strings.CutPrefix(name, module)
+		isAllowed := slices.ContainsFunc(rules, func(rule string) bool {
+			matches, err := path.Match(rule, "!"+name)
+			must(t, err)
+			return rule[0] == '!' && (matches || strings.HasPrefix("!"+name, rule+"/"))
+		})
+		if isOurs && !isAllowed {
+			t.Errorf(".dockerignore hides %s", name)
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -164,8 +163,7 @@ func (p *compose) disconnect(ctx context.Context, part string) error {
 		return err
 	}
 	for name := range c.NetworkSettings.Networks {
-		in := map[string]any{"Container": was.id, "Force": false}
-		if err := p.engine.do(ctx, http.MethodPost, "/networks/"+name+"/disconnect", in, nil, http.StatusOK); err != nil {
+		if err := p.engine.disconnect(ctx, was.id, name); err != nil {
 			return err
 		}
 	}
@@ -182,8 +180,7 @@ func (p *compose) restore(ctx context.Context, part string) error {
 		if _, there := c.NetworkSettings.Networks[name]; there {
 			continue
 		}
-		in := map[string]any{"Container": was.id, "EndpointConfig": at}
-		if err := p.engine.do(ctx, http.MethodPost, "/networks/"+name+"/connect", in, nil, http.StatusOK); err != nil {
+		if err := p.engine.connect(ctx, was.id, name, at); err != nil {
 			return err
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // Containers acts on single containers of a Compose project. Unlike a Target, it looks a container up for each action,
@@ -37,21 +38,62 @@ func (c *Containers) Pause(ctx context.Context, service string) error {
 	return c.act(ctx, service, driver.pause)
 }
 
-// Resume starts or unpauses the container of a service.
+// Resume starts or unpauses the container of a service. If the container has lost its fixed address, Resume first
+// connects it to its network at that address.
 func (c *Containers) Resume(ctx context.Context, service string) error {
-	return c.act(ctx, service, driver.restore)
-}
-
-func (c *Containers) act(ctx context.Context, service string, do func(driver, context.Context, string) error) error {
-	if !slices.Contains(c.services, service) {
-		return fmt.Errorf("%w: %s", ErrUnknown, service)
-	}
-	found, err := c.engine.services(ctx, c.project, []string{service})
+	found, err := c.find(ctx, service)
 	if err != nil {
 		return err
 	}
-	if len(found) == 0 {
-		return fmt.Errorf("project %s has no container of service %s: run docker compose up", c.project, service)
+	if err := c.restoreAddress(ctx, service, found); err != nil {
+		return err
 	}
-	return do(newComposeDriver(c.engine, c.project, found), ctx, service)
+	return c.act(ctx, service, driver.restore)
+}
+
+// restoreAddress gives a container the address that its own hosts file has for its service, if that file has one.
+// docker network disconnect removes the address, and a plain docker network connect assigns another one.
+func (c *Containers) restoreAddress(ctx context.Context, service string, found inspected) error {
+	hosts := found.HostConfig.ExtraHosts
+	i := slices.IndexFunc(hosts, func(host string) bool { return strings.HasPrefix(host, service+":") })
+	if i < 0 {
+		return nil
+	}
+	fixed := ipam{IPv4Address: strings.TrimPrefix(hosts[i], service+":")}
+
+	network := found.HostConfig.NetworkMode
+	at, isConnected := found.NetworkSettings.Networks[network]
+	if at.IPAMConfig != nil && *at.IPAMConfig == fixed {
+		return nil
+	}
+	if isConnected {
+		if err := c.engine.disconnect(ctx, found.ID, network); err != nil {
+			return err
+		}
+	}
+	return c.engine.connect(ctx, found.ID, network, endpoint{IPAMConfig: &fixed, Aliases: []string{service}})
+}
+
+func (c *Containers) act(ctx context.Context, service string, do func(driver, context.Context, string) error) error {
+	found, err := c.find(ctx, service)
+	if err != nil {
+		return err
+	}
+	return do(newComposeDriver(c.engine, c.project, map[string]inspected{service: found}), ctx, service)
+}
+
+// find returns the current container of a service.
+func (c *Containers) find(ctx context.Context, service string) (inspected, error) {
+	if !slices.Contains(c.services, service) {
+		return inspected{}, fmt.Errorf("%w: %s", ErrUnknown, service)
+	}
+	all, err := c.engine.services(ctx, c.project, []string{service})
+	if err != nil {
+		return inspected{}, err
+	}
+	found, ok := all[service]
+	if !ok {
+		return found, fmt.Errorf("project %s has no container of service %s: run docker compose up", c.project, service)
+	}
+	return found, nil
 }

@@ -33,6 +33,31 @@ func TestContainersActInAnyStateAndAfterAReplacement(t *testing.T) {
 	}
 }
 
+func TestResumeRestoresTheFixedAddress(t *testing.T) {
+	for name, tc := range map[string]struct {
+		networks map[string]endpoint
+		changes  int
+	}{
+		"disconnected":       {map[string]endpoint{}, 1},
+		"at another address": {map[string]endpoint{"cluster": {}}, 2},
+		"at its address":     {map[string]endpoint{"cluster": {IPAMConfig: &ipam{IPv4Address: "10.0.0.11"}}}, 0},
+	} {
+		e, cfg := newFakeEngine(t)
+		node := e.add("ours", "node-1")
+		node.HostConfig.NetworkMode = "cluster"
+		node.HostConfig.ExtraHosts = []string{"node-10:10.0.0.20", "node-1:10.0.0.11"}
+		node.NetworkSettings.Networks = tc.networks
+
+		if err := NewContainers(cfg.Socket, cfg.Project, cfg.Nodes).Resume(within(t), "node-1"); err != nil {
+			t.Fatal(err)
+		}
+		got := container{endpoints: e.state(node).endpoints()}.address()
+		if got != "10.0.0.11" || len(e.changed) != tc.changes {
+			t.Errorf("%s: address %q after %q, want 10.0.0.11 after %d changes", name, got, e.changed, tc.changes)
+		}
+	}
+}
+
 func TestContainersTouchOnlyTheirServicesInTheirProject(t *testing.T) {
 	e, cfg := newFakeEngine(t)
 	e.add("ours", "mysql")

@@ -98,7 +98,12 @@ type inspected struct {
 	// RestartCount is how often the engine restarted the container after it ended.
 	RestartCount int
 	// Config.Labels is compared before each change: the id may belong to another container by then.
-	Config          struct{ Labels map[string]string }
+	Config struct{ Labels map[string]string }
+	// HostConfig is what the container was created with. A disconnection leaves it unchanged.
+	HostConfig struct {
+		NetworkMode string   // the name of the first network
+		ExtraHosts  []string // each as name:address
+	}
 	NetworkSettings struct{ Networks map[string]endpoint }
 }
 
@@ -116,6 +121,18 @@ type ipam struct {
 func (e *engine) inspect(ctx context.Context, id string) (c inspected, err error) {
 	err = e.do(ctx, http.MethodGet, "/containers/"+id+"/json", nil, &c, http.StatusOK)
 	return c, err
+}
+
+// connect connects a container to a network.
+func (e *engine) connect(ctx context.Context, id, network string, at endpoint) error {
+	in := map[string]any{"Container": id, "EndpointConfig": at}
+	return e.do(ctx, http.MethodPost, "/networks/"+network+"/connect", in, nil, http.StatusOK)
+}
+
+// disconnect disconnects a container from a network.
+func (e *engine) disconnect(ctx context.Context, id, network string) error {
+	in := map[string]any{"Container": id, "Force": false}
+	return e.do(ctx, http.MethodPost, "/networks/"+network+"/disconnect", in, nil, http.StatusOK)
 }
 
 // order sends an action to a container. A container that is in that state already is fine.

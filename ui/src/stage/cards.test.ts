@@ -14,14 +14,16 @@ const actions = [["kill", "freeze"], ["kill", "thaw"], ["start"]];
 const commands = [
   ["docker compose kill node-1", "docker compose pause node-1"],
   ["docker compose kill node-2", "docker compose unpause node-2"],
-  ["docker compose start node-3"],
+  ["docker compose up -d --no-deps --force-recreate node-3"],
 ];
+const repairs = { "node-2": commands[1][1], "node-3": commands[2][0] };
 const none = [[], [], []];
 
 test.each([
   ["processes have buttons", {}, actions, none],
-  ["containers have commands", { compose: { buttons: false } }, none, commands],
-  ["containers with the profile have both", { compose: { buttons: true } }, actions, commands],
+  ["containers have commands", { compose: { buttons: false, repairs } }, none, commands],
+  ["containers with the profile have both", { compose: { buttons: true, repairs } }, actions, commands],
+  ["a node that the demo reaches gets no repair", { compose: { buttons: false, repairs: {} } }, none, [commands[0], [commands[1][0]], []]],
 ])("%s", (_, morning, wantActions, wantCommands) => {
   expect(cards(morning).map((card) => card.buttons.map(({ action }) => action))).toEqual(wantActions);
   expect(cards(morning).map((card) => card.commands)).toEqual(wantCommands);

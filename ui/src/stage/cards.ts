@@ -1,5 +1,5 @@
 // The card of each node: its role in a word and a sentence, its figures, and the buttons and commands of the demo.
-import { canAct } from "./demo";
+import { canAct, type Compose } from "./demo";
 import { lastingOf } from "./faults";
 import { lastFault, leaderAt, type Scene } from "./scene";
 import type { Member } from "./summary";
@@ -26,11 +26,8 @@ const looks: Record<Role, [icon: string, tone: string]> = {
 /** maxLag is how many events a follower may lack. Its figures are up to half a second older than those of others. */
 const maxLag = 50;
 
-/** composeCommands has the Compose command for each action. */
-const composeCommands = { kill: "kill", freeze: "pause", thaw: "unpause", start: "start" };
-
 export interface Button {
-  action: keyof typeof composeCommands | "reconnect";
+  action: "kill" | "freeze" | "thaw" | "start" | "reconnect";
   text: string;
   label: string;
   icon: string;
@@ -70,6 +67,7 @@ export function roleOf(scene: Scene, member: Member): Role {
 /** cardsOf returns the cards. online has the number of connected people by node. */
 export function cardsOf(scene: Scene, online: Map<string, number> | undefined, words: Words): Card[] {
   const { summary } = scene;
+  const compose = scene.morning?.compose;
   const roles = summary.members.map((member) => roleOf(scene, member));
   return summary.members.map((member, i): Card => {
     const role = roles[i] ?? "unknown";
@@ -93,14 +91,22 @@ export function cardsOf(scene: Scene, online: Map<string, number> | undefined, w
         figure(words.text("stage.online"), member.up && !member.isCutOff && online ? (online.get(member.id) ?? 0) : undefined),
       ],
       buttons: canAct(scene.morning) || role === "cut" ? buttons : [],
-      commands: scene.morning?.compose ? buttons.flatMap(({ action }) => commandOf(action, member.id)) : [],
+      commands: compose ? buttons.flatMap(({ action }) => commandOf(action, member.id, compose)) : [],
       href: role === "unknown" && !scene.isProxied && /^https?:/.test(member.http) && member.http !== location.origin ? `${member.http}/cluster` : "",
     };
   });
 }
 
-/** commandOf returns the command that performs an action on a container. A reconnection has none. */
-const commandOf = (action: Button["action"], id: string): string[] => (action === "reconnect" ? [] : [`docker compose ${composeCommands[action]} ${id}`]);
+/**
+ * commandOf returns the command that performs an action on a container, if there is one. The demo chooses the command
+ * that repairs a node, because it has seen how the node failed.
+ */
+function commandOf(action: Button["action"], id: string, { repairs }: Compose): string[] {
+  if (action === "kill") return [`docker compose kill ${id}`];
+  if (action === "freeze") return [`docker compose pause ${id}`];
+  const repair = action === "reconnect" ? undefined : repairs[id];
+  return repair ? [repair] : [];
+}
 
 function aboutOf(scene: Scene, member: Member, role: Role, words: Words): string {
   if (role === "stuck") return member.damaged ? words.text("stage.damaged") : words.text(`stage.stall.${member.stall}`);

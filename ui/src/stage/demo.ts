@@ -11,6 +11,12 @@ export interface Gap {
   held: number[]; // when these were sent, after at
 }
 
+/** Compose is what only the demo in containers reports. */
+export interface Compose {
+  buttons: boolean; // whether the demo can act on the containers
+  repairs: Record<string, string>; // by node: the command that makes it run again
+}
+
 /** Morning is the report of the school morning, with times of the server's clock. */
 export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "review" | "rejected" | "waiting", number> {
   state: string;
@@ -20,7 +26,7 @@ export interface Morning extends Record<"sent" | "accepted" | "duplicate" | "rev
   doubled: number | null;
   compared: number;
   checked: string[] | null;
-  compose?: { buttons: boolean }; // only if the nodes are containers
+  compose?: Compose; // only if the nodes are containers
 }
 
 /** canAct reports whether the demo can kill, freeze and start its nodes. Containers need the profile "buttons". */

@@ -57,7 +57,9 @@ export function outcomeOf(scene: Scene, failover: Failover | undefined, stop: st
   }
   if (stalled?.damaged) return [text("view.damaged", stalled.id), text("view.damage")];
   if (stalled) return [text("view.stalled", stalled.id), text(`view.stall.${stalled.stall}`)];
-  if (blocked && away.every((id) => blocked.includes(id))) return [text("stage.blocked", ...blocked), stop || text("stage.firewall")];
+  if (blocked && away.every((id) => blocked.includes(id))) {
+    return [text("stage.blocked", ...blocked), stop || text(scene.morning?.compose ? "stage.address" : "stage.firewall")];
+  }
   if (stop && leader && away.length === 0) return [stop, ""];
 
   const down = away.filter((id) => !frozen.includes(id));

@@ -1,0 +1,9 @@
+// Package deploy embeds the deployment files that the binary writes out.
+package deploy
+
+import "embed"
+
+// DemoNginx contains the nginx configuration of an installation, and the files that adapt it to the Compose demo.
+//
+//go:embed nginx/*.conf hadir-demo/*.conf hadir-demo/nginx.sed
+var DemoNginx embed.FS
