@@ -8,7 +8,7 @@
 # The build stages run on the builder's own platform and compile for the target,
 # so that nothing is emulated.
 
-FROM --platform=$BUILDPLATFORM node:22-bookworm-slim AS web
+FROM --platform=$BUILDPLATFORM node:24-trixie-slim AS web
 ARG NPM_CONFIG_REGISTRY
 WORKDIR /src/ui
 COPY ui/package.json ui/package-lock.json ./
@@ -19,23 +19,25 @@ COPY ui/css ./css
 COPY ui/src ./src
 RUN mkdir dist && npm run -s build && node build/licenses.mjs > /npm-licenses.txt
 
-FROM --platform=$BUILDPLATFORM golang:1.26-bookworm AS build
+FROM --platform=$BUILDPLATFORM golang:1.26-trixie AS build
 ARG GOPROXY
 ARG GOSUMDB
 ARG GONOSUMDB
 ARG GOPRIVATE
 WORKDIR /src
-COPY go.mod go.sum ./
-RUN --mount=type=cache,target=/go/pkg/mod go mod download
 COPY . .
 COPY --from=web /src/ui/dist ./ui/dist
 ARG TARGETOS
 ARG TARGETARCH
 ARG COMMIT=
 ARG SOURCE_DATE=
+# -v prints each package, as progress. A compiler needs up to about 700 MiB, so no more run at
+# once than fit into the free memory: Docker Desktop may have many cores, but only 2 GB.
 RUN --mount=type=cache,target=/go/pkg/mod --mount=type=cache,target=/root/.cache/go-build \
-    CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH \
-    go build -trimpath -buildvcs=false -gcflags=all=-dwarf=false \
+    jobs=$(($(sed -n 's/^MemAvailable: *\([0-9]*\).*/\1/p' /proc/meminfo) / 1024 / 700)) && \
+    jobs=$((jobs < 1 ? 1 : jobs > $(nproc) ? $(nproc) : jobs)) && \
+    CGO_ENABLED=0 GOOS=$TARGETOS GOARCH=$TARGETARCH GOMEMLIMIT=700MiB \
+    go build -v -p "$jobs" -trimpath -buildvcs=false -gcflags=all=-dwarf=false \
     -ldflags "-s -w -X main.commit=$COMMIT -X main.date=$SOURCE_DATE" \
     -o /out/hadir ./cmd/hadir
 # An empty folder that belongs to the node: a new volume takes its owner from it.
@@ -45,7 +47,7 @@ COPY --from=web /npm-licenses.txt /npm-licenses.txt
 RUN --mount=type=cache,target=/go/pkg/mod \
     bash deploy/licenses.sh /npm-licenses.txt "$TARGETOS/$TARGETARCH" > /out/copyright
 
-FROM gcr.io/distroless/static-debian12:nonroot
+FROM gcr.io/distroless/static-debian13:nonroot
 COPY --from=build --chown=65532:65532 /out/data /data
 COPY --from=build --chown=65532:65532 /out/data /demo
 COPY --from=build /out/hadir /usr/local/bin/hadir

@@ -469,14 +469,16 @@ installation:
 		{ echo ".env is missing or lacks HADIR_SECRETS: run make secrets, or see .env.example" >&2; exit 1; }
 
 .PHONY: up
-up: installation ## Deployment: start the installation with Compose, after make docker secrets
-	$(COMPOSE) up -d --no-build
-	@echo "hadir listens for HTTPS on $$($(COMPOSE) port nginx 8443 2>/dev/null). Unless .env says otherwise,"
-	@echo "sign in as admin@hadir.example with the password in secrets/admin.password."
+up: installation ## Deployment: start the installation with Compose and check it, after make docker secrets
+	@deploy/compose.sh up $(COMPOSE)
 
 .PHONY: down
 down: installation ## Deployment: stop the installation, and keep its data
-	$(COMPOSE) down
+	@deploy/compose.sh down $(COMPOSE)
+
+.PHONY: pull
+pull: installation ## Deployment: download the current base images and the images of the installation
+	@deploy/compose.sh pull $(COMPOSE)
 
 .PHONY: clean
 clean: ## Common: remove everything that make has built or installed in this clone

@@ -8,8 +8,10 @@
 # make secrets makes of .env.example; secrets are files in the folder that
 # HADIR_SECRETS names.
 #
-# Names and addresses are fixed, in hosts files and not in a DNS: nginx looks a
-# name up once, and nobody waits for the name of a machine that is down.
+# Names and addresses are fixed in hosts files. Docker's DNS forgets a stopped container,
+# and passes the lookup on to a resolver outside, which can take longer than a failover.
+#
+# The option z of a mount lets containers read it under SELinux. Other systems ignore it.
 
 x-base: &base
   restart: unless-stopped
@@ -108,10 +110,10 @@ services:
 
   nginx:
     <<: *base
-    image: nginx:1.27-alpine
+    image: nginx:stable-alpine
     user: nginx
     command: ["nginx", "-c", "/etc/nginx/hadir/nginx.conf", "-g", "daemon off;"]
-    # The front is there before the nodes are ready, and with any of them dead.
+    # nginx starts before the nodes are ready, and works while any of them is down.
     depends_on:
       node-1: {condition: service_started}
       node-2: {condition: service_started}
@@ -121,12 +123,13 @@ services:
       - "${HADIR_BIND:-0.0.0.0}:${HADIR_HTTPS_PORT:-8443}:8443"
       - "${HADIR_MACHINE_BIND:-127.0.0.1}:${HADIR_MACHINE_PORT:-8090}:8090"
     volumes:
-      - ./deploy/nginx:/etc/nginx/hadir:ro
+      - ./deploy/nginx:/etc/nginx/hadir:ro,z
     tmpfs: ["/tmp"]
     secrets: [tls_cert, tls_key]
     networks:
       cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.10"}
-      front: {}
+      # Docker Desktop publishes the ports of a container only if its first network is not internal.
+      front: &first {priority: 1}
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8080/-/health"]
       interval: 10s
@@ -162,10 +165,10 @@ services:
       resources:
         limits: {cpus: "1.0", memory: 320M}
 
-  # A copy of the history for those who speak SQL. The truth is in the nodes.
+  # A copy of the history, for SQL queries. The nodes have the original.
   mysql:
     <<: *base
-    image: mysql:8.0
+    image: ${HADIR_MYSQL_IMAGE:-mysql:8.0}
     user: mysql
     command: ["--skip-name-resolve"]
     environment:
@@ -199,8 +202,9 @@ services:
     restart: "no"
     entrypoint: ["/usr/local/bin/hadir", "chaos"]
     command: []
-    # Whoever has the engine's socket is root on this machine: no other service has it.
+    # Access to the engine's socket equals root on this machine, so no other service has it.
     user: "0:0"
+    security_opt: ["no-new-privileges:true", "label:disable"] # SELinux would deny that access.
     cap_add: [DAC_OVERRIDE] # the report's folder belongs to somebody else
     depends_on:
       node-1: {condition: service_healthy}
@@ -217,7 +221,7 @@ services:
       HADIR_OUT: /report
     secrets: [tls_ca, admin_password]
     volumes:
-      - /var/run/docker.sock:/var/run/docker.sock
+      - ${HADIR_DOCKER_SOCKET:-/var/run/docker.sock}:/var/run/docker.sock
       - ${HADIR_CHAOS_REPORT:-./chaos-report}:/report
     tmpfs: ["/tmp"]
     networks:
@@ -227,20 +231,20 @@ services:
       resources:
         limits: {cpus: "1.0", memory: 512M}
 
-  # ---- to watch: docker compose --profile observe up -d ----
+  # ---- monitoring: set COMPOSE_PROFILES=observe in .env ----
 
   prometheus:
     <<: *base
-    image: prom/prometheus:v2.55.1
+    image: prom/prometheus:v3.13.2
     profiles: [observe]
     command: ["--config.file=/etc/prometheus/prometheus.yml", "--storage.tsdb.path=/prometheus", "--storage.tsdb.retention.time=30d"]
     volumes:
-      - ./deploy/prometheus:/etc/prometheus:ro
+      - ./deploy/prometheus:/etc/prometheus:ro,z
       - prometheus:/prometheus
     ports: ["127.0.0.1:${HADIR_PROMETHEUS_PORT:-9090}:9090"]
     networks:
       cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.30"}
-      front: {}
+      front: *first
     healthcheck:
       test: ["CMD", "wget", "-q", "-O", "/dev/null", "http://127.0.0.1:9090/-/ready"]
       interval: 10s
@@ -253,7 +257,7 @@ services:
 
   grafana:
     <<: *base
-    image: grafana/grafana:11.4.0
+    image: grafana/grafana:12.4
     profiles: [observe]
     depends_on:
       prometheus: {condition: service_healthy}
@@ -264,15 +268,15 @@ services:
       GF_USERS_ALLOW_SIGN_UP: "false"
       GF_PLUGINS_PREINSTALL_DISABLED: "true"
     volumes:
-      - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro
-      - ./deploy/grafana/dashboards:/etc/hadir/dashboards:ro
+      - ./deploy/grafana/provisioning:/etc/grafana/provisioning:ro,z
+      - ./deploy/grafana/dashboards:/etc/hadir/dashboards:ro,z
       - grafana:/var/lib/grafana
     tmpfs: ["/tmp"]
     secrets: [grafana_password]
     ports: ["127.0.0.1:${HADIR_GRAFANA_PORT:-3000}:3000"]
     networks:
       cluster: {ipv4_address: "${HADIR_NET:-172.30.79}.31"}
-      front: {}
+      front: *first
     extra_hosts:
       - "prometheus:${HADIR_NET:-172.30.79}.30"
     healthcheck:

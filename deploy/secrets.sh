@@ -18,6 +18,21 @@ mkdir -p "$dir"
 chmod 700 "$dir"
 dir=$(cd "$dir" && pwd)
 
+# Under SELinux, a container reads only files of this type, and Compose cannot label a secret.
+# New files inherit the type from the directory.
+if command -v selinuxenabled >/dev/null && selinuxenabled; then
+    chcon -R -t container_file_t "$dir" || echo "secrets: cannot label $dir: containers may be unable to read it" >&2
+fi
+
+# container_user prints the user whose files in a container belong to the caller. A rootless engine maps root to the
+# caller, and all other users to ids that cannot enter the directory.
+container_user() {
+    case $(docker info --format '{{.SecurityOptions}}') in
+    *name=rootless*) echo 0:0 ;;
+    *) echo "$(id -u):$(id -g)" ;;
+    esac
+}
+
 # hadir runs the program in the directory of the secrets.
 hadir() {
     program=${HADIR:-$PWD/bin/hadir}
@@ -25,7 +40,7 @@ hadir() {
         (cd "$dir" && "$program" "$@")
     else
         docker image inspect "${HADIR_IMAGE:-hadir:dev}" >/dev/null 2>&1 || { echo "secrets: no program and no image: run make build or make docker first" >&2; exit 1; }
-        docker run --rm --network none --user "$(id -u):$(id -g)" -v "$dir:/secrets" -w /secrets "${HADIR_IMAGE:-hadir:dev}" "$@"
+        docker run --rm --network none --user "$(container_user)" -v "$dir:/secrets" -w /secrets "${HADIR_IMAGE:-hadir:dev}" "$@"
     fi
 }
 

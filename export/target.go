@@ -1,9 +1,11 @@
 package export
 
 import (
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net"
 	"net/url"
 	"path/filepath"
@@ -32,6 +34,19 @@ func (t Target) String() string { return t.Name }
 
 // GoString returns the name for %#v.
 func (t Target) GoString() string { return t.Name }
+
+// Ping connects to a MySQL target once, and signs in. It returns nil for a SQLite target, which needs no connection.
+func (t Target) Ping(ctx context.Context, log *slog.Logger) error {
+	if t.Kind != report.MySQL {
+		return nil
+	}
+	db, err := mysqlDialect{&driverGuard{log: log}}.open(t, false)
+	if err != nil {
+		return err
+	}
+	defer db.Close()
+	return db.PingContext(ctx)
+}
 
 // Errors of ParseTarget. They never quote the URL: any part of a malformed one may be the password.
 var (

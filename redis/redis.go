@@ -93,6 +93,13 @@ func connect(o *redis.Options) *redis.Client {
 	return redis.NewClient(&own)
 }
 
+// Ping connects to Redis once, and signs in.
+func Ping(ctx context.Context, o *redis.Options) error {
+	c := connect(o)
+	defer c.Close()
+	return c.Ping(ctx).Err()
+}
+
 // SetLogger sends the messages of go-redis to log, for the whole process. By default go-redis writes plain lines to
 // standard error. The messages have debug level, because Client reports an unreachable Redis once.
 func SetLogger(log *slog.Logger) { redis.SetLogger(logger{log}) }

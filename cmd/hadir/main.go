@@ -43,6 +43,7 @@ type cli struct {
 	Service serviceCmd `cmd:"" help:"Windows: run the node as a service."`
 
 	ComposeDemo composeDemoCmd `cmd:"" hidden:"" help:"Run a service of the Compose demo."`
+	Connections connectionsCmd `cmd:"" hidden:"" help:"Check that a node can reach the other nodes, Redis and MySQL."`
 
 	Chaos   chaosCmd   `cmd:"" help:"Test a cluster: inject faults under load and check that nothing is lost."`
 	Bench   benchCmd   `cmd:"" help:"Measure the speed of a running cluster."`

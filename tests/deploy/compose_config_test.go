@@ -20,13 +20,23 @@ type resolvedProject struct {
 		Build       any
 		Profiles    []string
 		Environment map[string]string
-		Volumes     []struct{ Source string }
-		Ports       []struct {
+		DependsOn   map[string]struct{ Condition string } `yaml:"depends_on"`
+		Networks    map[string]struct{ Priority int }
+		Security    []string `yaml:"security_opt"`
+		Volumes     []struct {
+			Type, Source string
+			Bind         struct{ SELinux string }
+		}
+		Ports []struct {
 			HostIP    string `yaml:"host_ip"`
 			Published string
 		}
 	}
-	Volumes, Networks, Secrets map[string]struct{ Name string }
+	Volumes, Secrets map[string]struct{ Name string }
+	Networks         map[string]struct {
+		Name     string
+		Internal bool
+	}
 }
 
 var configWithProfiles = []string{"--profile", "buttons", "--profile", "chaos", "--profile", "observe", "config"}
@@ -96,6 +106,46 @@ func TestDemoMountsTheEnginesSocketOnlyInProfiles(t *testing.T) {
 	want := map[string]string{"buttons": "buttons for hadir-demo", "chaos": "chaos for hadir-demo"}
 	if !maps.Equal(got, want) {
 		t.Errorf("profiles and projects of the services with the socket = %v, want %v", got, want)
+	}
+}
+
+func TestServicesFitDockerDesktopAndSELinux(t *testing.T) {
+	for _, env := range []string{"", releasedEnv} {
+		c := newClone(t, currentCompose, "hadir")
+		c.write(".env", env)
+		p := c.resolve()
+		for name, s := range p.Services {
+			// Compose orders the networks by priority, and then by name.
+			first := slices.MaxFunc(slices.Sorted(maps.Keys(s.Networks)), func(a, b string) int {
+				return s.Networks[a].Priority - s.Networks[b].Priority
+			})
+			if len(s.Ports) > 0 && p.Networks[first].Internal {
+				t.Errorf("%s of %s publishes a port, but its first network %s is internal", name, p.Name, first)
+			}
+			for _, v := range s.Volumes {
+				if v.Type == "bind" && v.Bind.SELinux != "z" && !slices.Contains(s.Security, "label:disable") {
+					t.Errorf("%s of %s cannot read %s under SELinux", name, p.Name, v.Source)
+				}
+			}
+		}
+	}
+}
+
+func TestDemoNeedsNeitherAReadableCloneNorAHealthyDatabase(t *testing.T) {
+	for name, s := range newClone(t, currentCompose, "hadir").resolve().Services {
+		if len(s.Profiles) > 0 {
+			continue
+		}
+		for _, v := range s.Volumes {
+			if v.Type == "bind" {
+				t.Errorf("%s mounts %s", name, v.Source)
+			}
+		}
+		for other := range s.DependsOn {
+			if other != "demo" {
+				t.Errorf("%s waits for %s", name, other)
+			}
+		}
 	}
 }
 

@@ -28,7 +28,10 @@ const (
 	legacyCompose  = "compose-1.29"
 )
 
-const demoFolder = "deploy/hadir-demo"
+const (
+	demoFolder      = "deploy/hadir-demo"
+	demoComposeFile = demoFolder + "/docker-compose.yml"
+)
 
 // findCompose returns the command of a version of Compose. HADIR_TEST_COMPOSE names a binary outside the PATH.
 func findCompose(t *testing.T, version string) []string {
@@ -52,15 +55,23 @@ type composeClone struct {
 	env     []string
 }
 
-// newClone copies the files into a folder with the given name, which is the default name of a Compose project.
+// newClone returns a clone that is used with a version of Compose.
 func newClone(t *testing.T, version, name string) *composeClone {
 	t.Helper()
-	c := &composeClone{t: t, dir: filepath.Join(t.TempDir(), "Tugas Akhir é", name), compose: findCompose(t, version)}
+	c := copyClone(t, name)
+	c.compose = findCompose(t, version)
+	return c
+}
+
+// copyClone copies the files into a folder with the given name, which is the default name of a Compose project.
+func copyClone(t *testing.T, name string) *composeClone {
+	t.Helper()
+	c := &composeClone{t: t, dir: filepath.Join(t.TempDir(), "Tugas Akhir é", name)}
 	c.env = slices.DeleteFunc(os.Environ(), func(v string) bool {
-		return strings.HasPrefix(v, "HADIR_") || strings.HasPrefix(v, "COMPOSE_")
+		return strings.HasPrefix(v, "HADIR_") || strings.HasPrefix(v, "COMPOSE_") || strings.HasPrefix(v, "MAKE")
 	})
 	must(t, os.CopyFS(filepath.Join(c.dir, "deploy"), os.DirFS(filepath.Join(root, "deploy"))))
-	for _, name := range []string{"compose.yaml", "docker-compose.yml", ".env.example"} {
+	for _, name := range []string{"compose.yaml", "docker-compose.yml", ".env.example", "Dockerfile", "Makefile"} {
 		c.write(name, file(t, name))
 	}
 	return c
@@ -103,6 +114,11 @@ func (c *composeClone) command(args ...string) (string, error) {
 	return string(out), nil
 }
 
+// make runs targets of the Makefile with the clone's Compose.
+func (c *composeClone) make(args ...string) (string, error) {
+	return c.command(append([]string{"make", "COMPOSE='" + strings.Join(c.compose, "' '") + "'"}, args...)...)
+}
+
 // try runs Compose, and returns its output or the text of its error.
 func (c *composeClone) try(args ...string) string {
 	out, err := c.command(slices.Concat(c.compose, args)...)
@@ -126,7 +142,7 @@ func (c *composeClone) removeAtEnd() {
 		if c.t.Failed() {
 			c.t.Log(c.try("ps"), c.try("logs", "--tail=25"))
 		}
-		c.run("--profile", "buttons", "down", "-v", "--remove-orphans", "-t", "10")
+		c.run("--profile", "*", "down", "-v", "--remove-orphans", "-t", "10")
 	})
 }
 
@@ -136,6 +152,7 @@ type composeProject struct {
 	port    int           // the first of four
 	demo    *composeClone // addresses the demo, whatever .env says
 	demoURL string
+	demoNet string
 
 	// These fields describe the installation.
 	project  string
@@ -149,10 +166,10 @@ type composeProject struct {
 func image() string { return cmp.Or(os.Getenv("HADIR_IMAGE"), "hadir:dev") }
 
 // checkImages returns an error if an image is missing. The test neither builds nor pulls images.
-func checkImages() error {
-	for _, image := range []string{image(), "nginx:1.27-alpine", "redis:7-alpine", "mysql:8.0"} {
+func checkImages(images ...string) error {
+	for _, image := range images {
 		if exec.Command("docker", "image", "inspect", image).Run() != nil {
-			return fmt.Errorf("image %s is missing: run make docker and docker compose pull", image)
+			return fmt.Errorf("image %s is missing: run make docker, or docker pull", image)
 		}
 	}
 	return nil
@@ -164,7 +181,7 @@ func newProject(t *testing.T, version string) *composeProject {
 		t.Skip("make test-compose runs it, where a container engine runs")
 	}
 	docker(t, "info")
-	must(t, checkImages())
+	must(t, checkImages(append(serviceImages(t, demoComposeFile), image())...))
 	port, err := ports.Free(4)
 	must(t, err)
 
@@ -173,11 +190,11 @@ func newProject(t *testing.T, version string) *composeProject {
 	s := &composeProject{
 		composeClone: newClone(t, version, name), project: name, port: port, net: fmt.Sprint("172.30.", subnet),
 		url: "https://" + ports.Loopback(port+1), iclock: "http://" + ports.Loopback(port+2),
-		demoURL: "http://" + ports.Loopback(port+3),
+		demoURL: "http://" + ports.Loopback(port+3), demoNet: fmt.Sprint("172.30.", subnet+1),
 	}
 	s.write("compose.yaml", strings.Replace(s.read("compose.yaml"), "name: hadir", "name: "+name, 1))
 	s.env = append(s.env, "HADIR_DEMO_IMAGE="+image(), "HADIR_DEMO_HISTORY=2",
-		fmt.Sprint("HADIR_DEMO_PORT=", port+3), fmt.Sprint("HADIR_DEMO_NET=172.30.", subnet+1))
+		fmt.Sprint("HADIR_DEMO_PORT=", port+3), "HADIR_DEMO_NET="+s.demoNet)
 
 	s.demo = s.inDemoFolder()
 	s.demo.env = append(s.demo.env, "COMPOSE_PROJECT_NAME="+name+"-demo")

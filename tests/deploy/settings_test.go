@@ -203,7 +203,7 @@ func TestEverySettingExists(t *testing.T) {
 		offered[m[1]] = true
 	}
 	for v := range offered {
-		if !used[v] {
+		if !used[v] && v != "COMPOSE_PROFILES" { // Compose itself reads this one.
 			t.Errorf(".env.example has %s, which docker-compose.yml does not read", v)
 		}
 	}

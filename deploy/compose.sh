@@ -1,0 +1,100 @@
+#!/bin/sh
+# Starts or stops the installation of docker-compose.yml, or pulls its images. make up, make down and make pull run it.
+#
+#   deploy/compose.sh up|down|pull COMPOSE…
+#
+# COMPOSE is the command that runs Compose, such as: docker compose.
+# HADIR_UP_WAIT is the number of seconds that up waits for all connections. The default is 180.
+set -eu
+cd "$(dirname "$0")/.."
+action=$1
+shift
+
+# Compose forgets a profile that was given on its command line, so up would neither restart nor upgrade the monitoring.
+keep_monitoring() {
+    if [ -n "${COMPOSE_PROFILES+set}" ] || grep -qs '^[^#]*COMPOSE_PROFILES' .env; then
+        return
+    fi
+    running=$("$@" --profile observe ps -q prometheus)
+    if [ -n "$running" ]; then
+        printf '\nCOMPOSE_PROFILES=observe\n' >>.env
+        echo "Monitoring is running. To keep it on, .env now has the line COMPOSE_PROFILES=observe."
+    fi
+}
+
+# faults prints what does not work yet, or nothing. Each container answers from inside its network.
+faults() {
+    for node in node-1 node-2 node-3; do
+        if ! out=$("$@" exec -T "$node" hadir connections 2>&1 && "$@" exec -T "$node" hadir health --ready 2>&1); then
+            # Compose prints its own warnings first.
+            printf '%s: %s\n' "$node" "$(printf '%s\n' "$out" | tail -n 1 | sed 's/^hadir: //')"
+        fi
+    done
+    # The name stands for the fixed address, which is the only proxy that the nodes trust.
+    if ! "$@" exec -T nginx wget -q -T 3 -Y off -O /dev/null http://nginx:8080/-/health >/dev/null 2>&1; then
+        echo "nginx: it does not respond at its fixed address"
+    fi
+}
+
+# remedy prints what to do about the output of faults.
+remedy() { # faults, COMPOSE…
+    found=$1
+    shift
+    case $found in
+    *"unexpected argument"*)
+        echo "The image is older than this clone. Run make docker, and then make up." ;;
+    *"Error 1045"* | *"Error 1130"* | *"Error 1044"* | *"Error 1049"*)
+        echo "MySQL refuses the nodes: its first start was interrupted, or its volume was made with other secrets."
+        echo "Restore secrets/, or give MySQL an empty volume: see \"What to do\" in docs/operate/compose.md." ;;
+    *)
+        echo "Run make down up. It recreates the network and the containers, and keeps the data."
+        echo "If that does not help, read the log of the service that cannot be reached: $* logs SERVICE" ;;
+    esac
+}
+
+up() {
+    # These containers run as other users, and a clone made under umask 077 is readable only by its owner.
+    # Other files in these folders, such as a token, keep their permissions.
+    find deploy/nginx deploy/prometheus deploy/grafana/* -user "$(id -u)" ! -perm -444 \
+        \( -type d -o -name '*.conf' -o -name '*.yml' -o -name '*.json' \) -exec chmod a+rX {} +
+    if ! "$@" up -d --no-build; then
+        echo "Compose could not start the installation. After a change of a network setting, run make down up." >&2
+        exit 1
+    fi
+
+    echo "Waiting until the nodes reach each other, Redis and MySQL."
+    deadline=$(($(date +%s) + ${HADIR_UP_WAIT:-180}))
+    while found=$(faults "$@") && [ -n "$found" ]; do
+        if [ "$(date +%s)" -ge "$deadline" ]; then
+            printf 'The installation has started, but does not work completely:\n\n%s\n\n' "$found" >&2
+            remedy "$found" "$@" >&2
+            exit 1
+        fi
+        sleep 2
+    done
+    echo "hadir listens for HTTPS on $("$@" port nginx 8443 2>/dev/null). Unless .env says otherwise,"
+    echo "sign in as admin@hadir.example with the password in secrets/admin.password."
+}
+
+# Any container that remains would keep the network in use, and up could not replace it.
+down() {
+    "$@" --profile '*' down --remove-orphans
+}
+
+# The base images come first, so that the next make docker builds on them.
+pull() {
+    sed -n 's/^FROM \(--[^ ]* \)*\([^ ]*\).*/\2/p' Dockerfile | xargs -n 1 docker pull
+    services=$("$@" config --services)
+    # shellcheck disable=SC2046 # Each service is an argument.
+    "$@" pull $(printf '%s\n' "$services" | grep -Ev '^(node-[0-9]+|chaos)$')
+}
+
+keep_monitoring "$@"
+case $action in
+up) up "$@" ;;
+down) down "$@" ;;
+pull) pull "$@" ;;
+*)
+    echo "usage: deploy/compose.sh up|down|pull COMPOSE…" >&2
+    exit 2 ;;
+esac

@@ -1,0 +1,166 @@
+package deploy_test
+
+import (
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/tests/needs"
+)
+
+// The tests in this file run make up, make down and make pull with fake programs. They need no container engine.
+
+// fakeProgram records its arguments in the file calls, and then runs the script in the file responses.
+const fakeProgram = `#!/bin/sh
+echo "${0##*/} $*" >>calls
+. ./responses
+`
+
+// newFakeInstallation returns a clone in which docker and Compose run a case statement on their arguments.
+func newFakeInstallation(t *testing.T, cases string) *composeClone {
+	t.Helper()
+	needs.Programs(t, "make", "make")
+	c := copyClone(t, "hadir")
+	c.write(".env", releasedEnv)
+	c.write("responses", "case \"$*\" in\n"+cases+"\nesac\n")
+
+	programs := t.TempDir()
+	for _, name := range []string{"docker", "compose"} {
+		must(t, os.WriteFile(filepath.Join(programs, name), []byte(fakeProgram), 0o700))
+	}
+	c.compose = []string{"compose"}
+	c.env = append(c.env, "PATH="+programs+":"+os.Getenv("PATH"), "HADIR_UP_WAIT=0")
+	return c
+}
+
+func TestUpNamesEachFaultAndItsRemedy(t *testing.T) {
+	const noRoute = "cannot connect to mysql://mysql:3306/hadir: no route to host"
+	for name, tc := range map[string]struct {
+		command, output string // that fails
+		want            []string
+	}{
+		"lost address": {"node-2 hadir connections", "hadir: " + noRoute, []string{"node-2: " + noRoute, "make down up"}},
+		"no quorum":    {"node-3 hadir health", "hadir: /readyz returned 503", []string{"node-3: /readyz", "make down up"}},
+		"nginx":        {"nginx wget", "", []string{"nginx: it does not respond", "compose logs"}},
+		"password":     {"hadir connections", "Error 1045 (28000): Access denied", []string{"node-1: Error", "empty volume"}},
+		"old image":    {"hadir connections", "hadir: unexpected argument connections", []string{"make docker"}},
+		"network":      {"up -d", "network has active endpoints", []string{"active endpoints", "make down up"}},
+	} {
+		c := newFakeInstallation(t, "*'"+tc.command+"'*) echo '"+tc.output+"' >&2; exit 1 ;;")
+		out, err := c.make("up")
+		if err == nil {
+			t.Errorf("%s: make up succeeded:\n%s", name, out)
+			continue
+		}
+		for _, want := range tc.want {
+			if !strings.Contains(err.Error(), want) {
+				t.Errorf("%s: the output lacks %q:\n%v", name, want, err)
+			}
+		}
+	}
+}
+
+func TestUpWaitsForAServiceThatIsStarting(t *testing.T) {
+	c := newFakeInstallation(t, `*connections) [ -e started ] || { touch started; exit 1; } ;;
+"port nginx 8443") echo 0.0.0.0:8443 ;;`)
+	c.env = append(c.env, "HADIR_UP_WAIT=600")
+	out, err := c.make("up")
+	must(t, err)
+	if n := strings.Count(c.read("calls"), "node-1 hadir connections"); n != 2 || !strings.Contains(out, "0.0.0.0:8443") {
+		t.Errorf("make up checked node-1 %d times, want 2, and printed:\n%s", n, out)
+	}
+}
+
+func TestRunningMonitoringStaysOnUnlessItIsSwitchedOff(t *testing.T) {
+	const (
+		isRunning = `*"ps -q prometheus") echo 0123abcd ;;`
+		on        = "\nCOMPOSE_PROFILES=observe\n"
+		off       = "COMPOSE_PROFILES=\n"
+	)
+	for name, tc := range map[string]struct{ responses, setting, want string }{
+		"started with --profile": {isRunning, "", on},
+		"switched off":           {isRunning, off, off},
+		"never started":          {"", "", ""},
+	} {
+		c := newFakeInstallation(t, tc.responses)
+		c.write(".env", releasedEnv+tc.setting)
+		_, err := c.make("down", "up")
+		must(t, err)
+		if got := c.read(".env"); got != releasedEnv+tc.want {
+			t.Errorf("%s: .env = %q, want %q", name, got, releasedEnv+tc.want)
+		}
+		if calls := c.read("calls"); !strings.Contains(calls, "compose --profile * down --remove-orphans\n") {
+			t.Errorf("%s: make down leaves containers of a profile:\n%s", name, calls)
+		}
+	}
+}
+
+func TestUpMakesOnlyTheMountedFilesOfAPrivateCloneReadable(t *testing.T) {
+	c := newFakeInstallation(t, "")
+	for _, command := range [][]string{{"chmod", "-R", "go=", "."}, {"make", "up", "COMPOSE=compose"}} {
+		_, err := c.command(command...)
+		must(t, err)
+	}
+
+	var mounted []string
+	for _, service := range compose(t).Services {
+		for _, volume := range service.Volumes {
+			if source, isInClone := strings.CutPrefix(volume, "./"); isInClone {
+				source, _, _ = strings.Cut(source, ":")
+				mounted = append(mounted, source+"/")
+			}
+		}
+	}
+	if len(mounted) < 4 {
+		t.Fatalf("mounted folders = %q, want those of nginx, Prometheus and Grafana", mounted)
+	}
+
+	must(t, fs.WalkDir(os.DirFS(c.dir), "deploy", func(path string, entry fs.DirEntry, err error) error {
+		if err != nil {
+			return err
+		}
+		info, err := entry.Info()
+		if err != nil {
+			return err
+		}
+		var want fs.FileMode
+		if slices.ContainsFunc(mounted, func(folder string) bool { return strings.HasPrefix(path+"/", folder) }) {
+			want = info.Mode() >> 6 & 0o5
+		}
+		if got := info.Mode() & 0o7; got != want {
+			t.Errorf("%s: others have the permissions %o, want %o", path, got, want)
+		}
+		return nil
+	}))
+}
+
+func TestPullGetsEveryImageThatIsNotBuiltHere(t *testing.T) {
+	c := newFakeInstallation(t, `"config --services") printf '%s\n' mysql node-1 node-2 nginx grafana ;;`)
+	_, err := c.make("pull")
+	must(t, err)
+
+	want := "docker pull " + strings.Join(baseImages(t), "\ndocker pull ") + "\n"
+	calls := c.read("calls")
+	if !strings.Contains(calls, want) || !strings.HasSuffix(calls, "compose pull mysql nginx grafana\n") {
+		t.Errorf("calls:\n%s", calls)
+	}
+}
+
+func TestSecretsBelongToTheCallerUnderAnyEngine(t *testing.T) {
+	for options, want := range map[string]string{
+		"[name=seccomp,profile=builtin name=rootless]": "--user 0:0 ",
+		"[name=seccomp,profile=builtin]":               "--user 1000:1000 ",
+	} {
+		c := newFakeInstallation(t, "info*) echo '"+options+"' ;;\nrun*) exit 1 ;;")
+		c.write("id", "#!/bin/sh\necho 1000\n")
+		must(t, os.Chmod(filepath.Join(c.dir, "id"), 0o700))
+
+		_, err := c.command("sh", "-c", `PATH=$PWD:$PATH exec sh deploy/secrets.sh`)
+		if calls := c.read("calls"); err == nil || !strings.Contains(calls, want) {
+			t.Errorf("%s: error %v, want a failed docker run with %q:\n%s", options, err, want, calls)
+		}
+	}
+}
