@@ -30,6 +30,7 @@ type Month struct {
 	Weeks          [][7]*MonthDay // from Monday on; nil outside the month
 	Totals         []Total
 	Late           int // minutes
+	Coverage       Counting
 }
 
 // MonthDay is a cell of a Month.

@@ -118,6 +118,7 @@ type FamilyChild struct {
 
 	Month          *Month
 	Semester       Dates
+	Coverage       Counting // of the semester
 	SemesterTotals []SemesterTotal
 	Unknown        Total         // the days of the semester that are not taken; the totals leave them out
 	Skipped        []PupilLesson // on the days of the semester that have ended, the latest first

@@ -15,6 +15,7 @@ type Recap struct {
 	Views     []Link // named by view
 	GroupID   uint64 // 0 for all
 	Period    string // in words
+	Coverage  Counting
 	Warning   string // that check-ins may be missing from the letters, or ""
 
 	// URLs; "" for none.
@@ -72,6 +73,7 @@ type Attendance struct {
 type Digest struct {
 	SheetSummary
 	Status string
+	Later  string // the sentence with the people who are counted from a later day, or ""
 	Roll   string // URL of the latest roll that is not taken; "" unless the user may enter it
 
 	Rows    []Attendance

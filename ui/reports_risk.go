@@ -15,6 +15,7 @@ type Survey struct {
 	Warning  string // that check-ins may be missing from the figures, or ""
 	NotTaken string // the sentence with the days that the figures leave out, or ""
 	Counting Counting
+	Coverage Counting
 }
 
 // AtRisk lists the pupils who have reached a limit.

@@ -12,6 +12,7 @@ type TeachingJournal struct {
 	Downloads
 	Now, AsOf time.Time
 	Period    string // "" if the selection was refused
+	Coverage  Counting
 	Tabs      []TimesheetTab
 	Kept      []HiddenField // by the form for other dates
 

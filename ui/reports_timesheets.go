@@ -12,6 +12,7 @@ type Timesheets struct {
 	Downloads
 	Now, AsOf time.Time
 	Period    string // "" if the selection was refused
+	Coverage  Counting
 	Warning   string // that check-ins may be missing, or ""
 	IsPaused  bool   // the school has kept no attendance of its staff on some of the days
 	Tabs      []TimesheetTab

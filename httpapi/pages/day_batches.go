@@ -238,7 +238,7 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 			return err
 		}
 		class, errClass := classOn(tx, then, f.Days().Since)
-		note, err := uiNote(tx, f, batchAt(b.ID))
+		note, err := listedNote(tx, f, batchAt(b.ID))
 		if err := errors.Join(errClass, err); err != nil {
 			return err
 		}
@@ -247,6 +247,7 @@ func readBatchPeople(tx *access.Scope, b facts.Batch, d *ui.Batch) error {
 		if err != nil {
 			return err
 		}
+		d.Form.Done = savedAs(d.Form.Done, note)
 		name := tx.NameInClass(u.ID, u.Name)
 		d.People = append(d.People, ui.BatchPerson{Name: name, Class: class, Href: href, Note: note, Others: others})
 	}

@@ -39,7 +39,7 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 
 	// Without the parameter letters, the month of a department leads to its timesheet.
 	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
-	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder}
+	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder, Later: s.LaterNote(lang)}
 	for _, row := range rows {
 		row.Name = cmp.Or(labels[row.ID], row.Name)
 		link := ui.Link{Name: rowName(s, row, lang), Href: dayOf(row.ID, row.First)}

@@ -38,7 +38,9 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	if err != nil {
 		return nil, err
 	}
-	return drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays), nil
+	month := drawMonth(tx, person.AsShown(tx.ReadTx).Verdict, visible, current, link, linkDays)
+	month.Coverage = uiCoverage(person.Facts.Coverage(days, 0))
+	return month, nil
 }
 
 // drawMonth returns the calendar of a month, from the verdicts and the visible days of a person.

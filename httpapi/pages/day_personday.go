@@ -196,6 +196,11 @@ func readDayPage(r *request, d *ui.PersonDay) error {
 		if d.Notes, err = uiNotes(tx, user, days, d.Back); err != nil {
 			return err
 		}
+		for _, note := range d.Notes {
+			if !d.Day.Before(note.First) && !d.Day.After(note.Last) {
+				d.Form.Done = savedAs(d.Form.Done, note)
+			}
+		}
 		return cmp.Or(p.readSkippedInSemester(tx, d), forms.add(tx, p, d))
 	})
 }

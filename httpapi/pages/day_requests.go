@@ -40,7 +40,7 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
 	n, _ := f.Content.(attendance.Note)
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()
-	row.Note, err = uiNote(tx, f, back)
+	row.Note, err = listedNote(tx, f, back)
 	return row, err
 }
 

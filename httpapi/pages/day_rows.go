@@ -157,6 +157,17 @@ func uiNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
 	return note, err
 }
 
+// listedNote is like uiNote, for a list that may have notes of any day. It adds from when the note counts.
+func listedNote(tx *access.Scope, f attendance.Fact, back string) (ui.Note, error) {
+	note, err := uiNote(tx, f, back)
+	if err != nil {
+		return note, err
+	}
+	n, _ := f.Content.(attendance.Note)
+	note.Counting, err = noteCounting(tx, n)
+	return note, err
+}
+
 // isOfPresent reports whether a time is of today, or of the day on which the running night of a user began.
 func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, error) {
 	day, _ := tx.Params().Zone.Day(at)
@@ -179,7 +190,7 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 		if f.Kind() != attendance.NoteFact || !facts.Sees(tx, f) {
 			continue
 		}
-		note, err := uiNote(tx, f, back)
+		note, err := listedNote(tx, f, back)
 		if err != nil {
 			return nil, err
 		}

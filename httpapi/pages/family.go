@@ -139,7 +139,11 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 	return d
 }
 
-func familyNote(n link.Request) ui.Note { return plainNote(attendance.Fact{ID: n.ID, Content: n.Note}) }
+func familyNote(tx *access.Scope, n link.Request) (note ui.Note, err error) {
+	note = plainNote(attendance.Fact{ID: n.ID, Content: n.Note})
+	note.Counting, err = noteCounting(tx, n.Note)
+	return note, err
+}
 
 // readChildPage reads the history of one child. A date outside the school year selects the present month.
 func (s *Site) readChildPage(r *request, d *ui.FamilyChild) error {
@@ -200,7 +204,11 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	}
 	d.FamilyToday, d.Requests = familyToday(tx, child, requests), nil
 	for _, n := range requests {
-		d.Requests = append(d.Requests, familyNote(n))
+		note, err := familyNote(tx, n)
+		if err != nil {
+			return err
+		}
+		d.Requests = append(d.Requests, note)
 	}
 
 	d.Earliest, d.Latest = first.First.String(), first.Last.String()
@@ -211,8 +219,11 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 
 	href := func(day attendance.Day) string { return address(d.Path, "date", day.String()) + "#month" }
 	d.Month = drawMonth(tx, child.Verdict, attendance.DaySet{child.Days}, day, href, false)
+	d.Month.Coverage = uiCoverage(child.Coverage(day.Month()))
 	semester := recap.Semester(today)
-	totals := child.Totals(attendance.DayRange{Since: semester.Since, Until: today + 1})
+	soFar := attendance.DayRange{Since: semester.Since, Until: today + 1}
+	totals := child.Totals(soFar)
+	d.Coverage = uiCoverage(child.Coverage(soFar))
 	d.Semester = uiDates(attendance.Dates{First: semester.Since, Last: semester.Until - 1})
 	d.SemesterTotals = semesterTotalsOf(totals, limits)
 	d.Unknown = ui.Total{Code: ui.Unknown, Halves: int(totals[attendance.Unknown])}

@@ -87,7 +87,11 @@ func readCard(tx *access.Scope, child link.Child) (card ui.FamilyCard, err error
 	}
 	zone := siteZone(tx.Params().Zone)
 	for _, n := range requests {
-		card.Requests = append(card.Requests, ui.FamilyRequest{Note: familyNote(n), SentAt: zone.local(n.Changed)})
+		note, err := familyNote(tx, n)
+		if err != nil {
+			return card, err
+		}
+		card.Requests = append(card.Requests, ui.FamilyRequest{Note: note, SentAt: zone.local(n.Changed)})
 	}
 	offerDays(tx.Today(), child, requests, &card)
 	return card, nil

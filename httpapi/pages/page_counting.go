@@ -2,6 +2,8 @@ package pages
 
 import (
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -14,6 +16,29 @@ func countingOn(p attendance.Params, day attendance.Day) ui.Counting {
 		c.From = p.CountsFrom.Time()
 	}
 	return c
+}
+
+// uiCoverage returns from when a page has figures. It is zero if they cover the whole period.
+func uiCoverage(c attendance.Coverage) ui.Counting {
+	if !c.IsPartial() || c.IsEmpty() {
+		return ui.Counting{NotYet: c.IsEmpty()}
+	}
+	return ui.Counting{NotYet: true, From: c.Since.Time()}
+}
+
+// noteCounting returns from when a note counts. NotYet is false if all of its days count.
+func noteCounting(tx *access.Scope, n attendance.Note) (ui.Counting, error) {
+	from, err := register.NoteCountsFrom(tx.ReadTx, n)
+	return countingOn(attendance.Params{CountsFrom: from}, n.First), err
+}
+
+// savedAs returns the confirmation to show after a form that has saved a note. It never claims that attendance is up to
+// date if the note cannot count.
+func savedAs(done string, n ui.Note) string {
+	if done == "fact_saved" && n.Counting.NotYet {
+		return "note_uncounted"
+	}
+	return done
 }
 
 // countsText returns the day from which attendance counts as the form has it; "" unless it is a date.

@@ -104,7 +104,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	d.AsOf = fresh.AsOf.In(d.Now.Location())
 	d.Downloads = reportDownloads(recapPath, lang, fresh, paramsOf(sel))
 	d.All = recapOf(sel, "all", "true")
-	d.TooLarge = list.IsTooLarge
+	d.TooLarge, d.Coverage = list.IsTooLarge, uiCoverage(recap.CoverageOf(list.Sheets...))
 	single := len(list.Sheets) == 1 && !list.IsTooLarge
 	for _, group := range list.Sheets {
 		if all || single {

@@ -47,7 +47,7 @@ func uiSurvey(r *request, tab string, v *risk.Survey) ui.Survey {
 		Tabs:    riskTabs(tab, datesOf(v.Days, "group_id", web.Cursor(v.GroupID))...),
 		Dates:   ui.Dates{First: v.Days.Since.Time(), Last: (v.Days.Until - 1).Time()},
 		Warning: recap.Warning(v.Incomplete, langOf(r.Request)), Counting: countingOn(v.Params, v.Today),
-		NotTaken: v.NotTaken.Note(langOf(r.Request)),
+		NotTaken: v.NotTaken.Note(langOf(r.Request)), Coverage: uiCoverage(v.Coverage),
 	}
 	d.Stale = v.Fresh.Stale
 	d.Values = url.Values{

@@ -63,6 +63,7 @@ func readTeachingJournal(r *request, d *ui.TeachingJournal) error {
 		j, err := readLabelledJournal(tx, sel)
 		if err == nil {
 			d.Table, d.ByPupil = j.Table(sheet.XLSX, r.Incomplete().On(j.Days), lang), true
+			d.Coverage = uiCoverage(j.Coverage)
 		}
 		return err
 	})
@@ -168,10 +169,15 @@ func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.Teaching
 	for _, l := range teachers {
 		d.Teachers = append(d.Teachers, link(l, lessons.List{Days: days, TeacherID: l.ID}))
 	}
+	var ids []uint64
 	for _, l := range groups {
 		d.Groups = append(d.Groups, link(l, lessons.List{Days: days, GroupID: l.ID}))
+		ids = append(ids, l.ID)
 	}
-	return nil
+
+	coverage, err := recap.ReadCoverage(tx.ReadTx, days, ids...)
+	d.Coverage = uiCoverage(coverage)
+	return err
 }
 
 // readJournalEntries fills the list of lessons in two forms: d.Table, oldest first, and d.Entries for phones, newest
@@ -207,6 +213,7 @@ func readJournalEntries(r *request, tx *access.Scope, sel teaching.Selection, d 
 	names.Sort(d.Subjects, func(l ui.Link) string { return l.Name })
 
 	d.Table, d.Held = j.Table(sheet.XLSX, r.Incomplete().On(j.Days), lang), j.Held()
+	d.Coverage = uiCoverage(j.Coverage)
 	// The table and d.Entries are in opposite orders.
 	d.Table.Link("date", func(row int) string { return d.Entries[len(d.Entries)-1-row].Href })
 	return nil

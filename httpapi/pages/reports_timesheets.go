@@ -86,7 +86,7 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 		return err
 	}
 
-	r.days = report.Days
+	r.days, d.Coverage = report.Days, uiCoverage(report.Coverage)
 	d.Warning = recap.Warning(missing.On(r.days), lang)
 	d.Stale, d.Now = fresh.Stale, siteZone(report.Zone).local(attendance.MillisOf(r.Began))
 	d.AsOf, d.Period = fresh.AsOf.In(d.Now.Location()), report.Period(lang)

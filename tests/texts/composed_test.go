@@ -71,7 +71,7 @@ func ofOutcomes(s *source) map[string]values {
 	const indirect = "checked_in received received_without_slip " +
 		"retried dismissed export_empty export_kept export_retired " +
 		"notices_discarded notices_released notices_told notices_unchanged " +
-		"family_signed_out"
+		"family_signed_out note_uncounted"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
 		"lost_in_restore time_unknown unclear"

@@ -87,6 +87,11 @@ func (c Child) Totals(days attendance.DayRange) (t attendance.Totals) {
 	return t
 }
 
+// Coverage returns the part of some of the child's Days in which attendance counts.
+func (c Child) Coverage(days attendance.DayRange) attendance.Coverage {
+	return c.person.Facts.Coverage(days, 0)
+}
+
 // readClass reads the present class of the child, and its teachers.
 func (c *Child) readClass(s *access.Scope) error {
 	for _, id := range s.GroupsOf(s.Viewer.ID, store.Member) {

@@ -11,6 +11,8 @@
 //     without school alters no rows or cells.
 //   - A person's day appears on a group's sheet if the person was a member on that day. A report card also includes
 //     earlier days.
+//   - A report that leaves out school days at the start of its period says so; see [attendance.Coverage]. The table of
+//     a revision lacks that sentence, so that it stays as it was signed.
 //   - A teacher's sheet contains only the days that the teacher may see. If this omits an attendance code, the sheet
 //     says so, and shows no revisions or signatures.
 //   - A sheet is always computed from the facts, even for a closed month. It shows a revision only if the computed

@@ -52,7 +52,7 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	t.Name, t.School = l.Text("recap.school"), first.School
 	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), first.Principal...)}
 	if slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
-		t.Status = l.Text("sheet.draft")
+		t.Status, t.Coverage = l.Text("sheet.draft"), CoverageNote(CoverageOf(school.Classes...), l)
 	}
 
 	figures := t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "total" }):]

@@ -22,6 +22,7 @@ type Sheet struct {
 	Rows      []Row // by name
 	Totals    attendance.Totals
 	NotTaken  NotTaken
+	Coverage  attendance.Coverage // of its rows together
 
 	School    string
 	HasRoll   bool // the group is a class, and is not deleted
@@ -47,6 +48,7 @@ type Row struct {
 	Days     []attendance.Letters
 	Totals   attendance.Totals
 	NotTaken NotTaken
+	Coverage attendance.Coverage    // zero in a row that is read from a revision
 	Minutes  attendance.WorkMinutes // only for a sheet with HasMinutes
 
 	LastDay  attendance.Day // in the group, if school days of the period follow it; else 0
@@ -274,6 +276,7 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 	for i, row := range s.Rows {
 		s.Rows[i].Totals.Add(row.Days...)
 		s.Totals.Add(row.Days...)
+		s.Coverage = s.Coverage.With(row.Coverage)
 		if s.Rows[i].Totals[attendance.Unknown] > 0 {
 			s.Rows[i].NotTaken.Add(r.Days.Since, row.Days...)
 			s.NotTaken.Add(r.Days.Since, row.Days...)

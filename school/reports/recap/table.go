@@ -62,6 +62,8 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	}
 	if x, ok := s.Closing(); ok {
 		t.Rules = RulesNote(x.Edition, l)
+	} else {
+		t.Coverage = CoverageNote(s.Coverage, l)
 	}
 	if s.IsPartial {
 		t.Status = l.Text("sheet.partial")
@@ -76,6 +78,9 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		absences, all := l.Decimal(s.Totals.Absences().Days()), l.Decimal(s.Totals.SchoolDays().Days())
 		exact := l.Decimal(ExactPercent(s.Totals))
 		t.Notes = []string{l.Text("sheet.percent", absences, all, exact, s.Totals.Rate(100)), l.Text("sheet.legend")}
+	}
+	if note := s.LaterNote(l); note != "" {
+		t.Notes = append(t.Notes, note)
 	}
 	if len(s.NotTaken) > 0 {
 		t.Notes = append(t.Notes, s.NotTaken.Note(l))

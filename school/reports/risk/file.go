@@ -61,7 +61,7 @@ func (l *List) Filename(form sheet.Form) string {
 // Table returns the table of the file, with one row for each pupil. While check-ins may be missing, each row ends with
 // the warning. Programs read the file, so a new column comes last.
 func (l *List) Table(lang sheet.Language) sheet.Table {
-	t := sheet.Table{Len: len(l.Pupils)}
+	t := sheet.Table{Len: len(l.Pupils), Coverage: recap.CoverageNote(l.Coverage, lang)}
 	add := func(title string, width int, cell func(*Pupil) sheet.Cell) {
 		t.Columns = append(t.Columns, sheet.Column{
 			Title: title, Width: float64(width), Cell: func(i int) sheet.Cell { return cell(l.Pupils[i]) },

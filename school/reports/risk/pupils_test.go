@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/schooltest"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -329,5 +330,19 @@ func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
 	}
 	if s.reads != 4 || l.Enrolled != pupils || len(l.Pupils) != pupils || l.Incomplete != incomplete.NodeAway {
 		t.Errorf("%d reads found %d of %d pupils, incomplete: %v", s.reads, len(l.Pupils), l.Enrolled, l.Incomplete)
+	}
+}
+
+func TestReportsBeginWithTheFirstCountedDay(t *testing.T) {
+	s := newStory(t)
+	if c := s.list(s.admin, "").Coverage; c.Since != first+2 || !c.IsPartial() {
+		t.Errorf("the list covers %v, want the days since %v", c, first+2)
+	}
+
+	letter, err := schooltest.Read(s.School, s.admin, func(scope *access.Scope) (Summons, error) {
+		return ReadSummons(scope, s.id["Ani"], s.query(""))
+	})
+	if err != nil || letter.Judged.Since != first+2 || len(letter.Dates) == 0 || letter.Dates[0].Day != first+3 {
+		t.Errorf("the summons is about %v with the dates %v: %v", letter.Judged, letter.Dates, err)
 	}
 }

@@ -33,6 +33,8 @@ type Survey struct {
 	Params attendance.Params
 	// Judged are the selected days up to today.
 	Judged attendance.DayRange
+	// Coverage is the part of Judged in which the members' attendance counts.
+	Coverage attendance.Coverage
 	// Classes are all that the caller may select, in the order of a school.
 	Classes []attendance.Group
 	// Fresh describes the first state that was read. It is stale if any was.
@@ -158,7 +160,7 @@ func (v *Survey) run(
 // judge calls visit for each of some users.
 func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit func(*member)) error {
 	all, errPeople := kept.Read(view.ReadTx, ids, v.Judged, v.now)
-	departments, err := view.Departments()
+	site, err := view.SiteFacts(v.Judged.Widen(1))
 	if err := cmp.Or(errPeople, err); err != nil {
 		return err
 	}
@@ -168,7 +170,9 @@ func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit
 		if err != nil {
 			return err
 		}
-		visit(&member{person, visible, departments})
+		site.Groups = person.Groups
+		v.Coverage = v.Coverage.With(site.Coverage(v.Judged, 0))
+		visit(&member{person, visible, site.Departments})
 	}
 	return nil
 }

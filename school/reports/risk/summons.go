@@ -22,7 +22,7 @@ type Summons struct {
 	Guardians []string
 
 	Days   attendance.DayRange // that were selected
-	Judged attendance.DayRange // those up to today
+	Judged attendance.DayRange // those up to today, from the first one that counts
 	Totals attendance.Totals
 	// NotTaken has the sessions that are left out, as far as the caller may see them.
 	NotTaken recap.NotTaken
@@ -75,7 +75,10 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 		return out, err
 	}
 	out.Pupil = m.User
-	days := attendance.DayRange{Since: out.Judged.Since, Until: last + 1}
+	if !v.Coverage.IsEmpty() {
+		out.Judged.Since = max(out.Judged.Since, v.Coverage.Since)
+	}
+	days := attendance.DayRange{Since: out.Judged.Since, Until: max(out.Judged.Since, last+1)}
 	out.count(m.letters(days), m.visible)
 	m.addNotTaken(&out.NotTaken, days)
 	if out.Meeting, err = nextSchoolDay(s.ReadTx, m.User, today); err != nil {

@@ -58,8 +58,8 @@ func (t Table) linesAbove() []line {
 	}
 
 	status := textLine(t.Status, style{})
-	if t.Warning != "" { // It shares a row, so that the table keeps its place.
-		status = textLine(joined(t.Status, t.Warning), bold)
+	if t.Coverage != "" || t.Warning != "" { // They share a row, so that the table keeps its place.
+		status = textLine(joined(t.Status, t.Coverage, t.Warning), bold)
 	}
 	title := t.Title + dot + t.Name + dot + t.Period
 	return []line{textLine(title, bold), textLine(t.School, style{}), status, {t.head(), always(ruledHead)}}
@@ -103,7 +103,8 @@ func (t Table) linesBelow() (lines []line) {
 
 	texts, textStyle := t.Notes, style{}
 	if t.Layout != Paper {
-		texts = append([]string{joined(t.Title, t.Name, t.Period, t.School), t.Status, t.Warning}, t.Notes...)
+		heading := joined(t.Title, t.Name, t.Period, t.School)
+		texts = append([]string{heading, t.Coverage, t.Status, t.Warning}, t.Notes...)
 		textStyle.format = textFormat
 	}
 	texts = withoutEmpty(texts)

@@ -21,10 +21,11 @@ type Language interface {
 type Table struct {
 	Title, Name, Period, School string // the heading, such as Attendance, X-3 and November 2026
 
-	About   string // a line below the heading of a page, such as the NIP of a person
-	Status  string // revision and fingerprint, or that it is a draft
-	Warning string // that check-ins may be missing
-	Rules   string // names the rules under which it was closed; "" for the present ones
+	About    string // a line below the heading of a page, such as the NIP of a person
+	Coverage string // that the figures leave out the start of the period
+	Status   string // revision and fingerprint, or that it is a draft
+	Warning  string // that check-ins may be missing
+	Rules    string // names the rules under which it was closed; "" for the present ones
 
 	Columns []Column
 	Len     int // the number of rows

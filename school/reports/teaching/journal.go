@@ -3,6 +3,7 @@ package teaching
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -74,6 +75,8 @@ type Journal struct {
 	Covered   []Entry // held for the selected teacher, likewise; the sheet of a subject has those among its Entries
 	IsPartial bool    // the caller may not read all lessons that the selection could have
 
+	Coverage attendance.Coverage // of its groups
+
 	School string
 	Users  map[uint64]attendance.User // the teachers, and the pupils whom the view names
 	Groups map[uint64]string
@@ -144,6 +147,10 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 		return j, err
 	}
 	if err := j.readLeave(s); err != nil {
+		return j, err
+	}
+	j.Coverage, err = recap.ReadCoverage(s.ReadTx, sel.Days, slices.Collect(maps.Keys(j.Groups))...)
+	if err != nil {
 		return j, err
 	}
 	err = j.readSigners(s, last)

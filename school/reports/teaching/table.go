@@ -43,7 +43,8 @@ func (j Journal) Table(form sheet.Form, missing incomplete.Reasons, lang sheet.L
 	l := layout{j, lang, form != sheet.XLSX}
 	t := sheet.Table{
 		Title: l.Text("teachingsheet.title"), Name: j.Name(), Period: recap.PeriodName(j.Days, lang), School: j.School,
-		Warning: recap.Warning(missing, lang), Layout: sheet.Paper, ID: j.GroupID,
+		Coverage: recap.CoverageNote(j.Coverage, lang), Warning: recap.Warning(missing, lang),
+		Layout: sheet.Paper, ID: j.GroupID,
 	}
 	if j.ByPupil {
 		l.addPupils(&t)

@@ -24,6 +24,8 @@ type Report struct {
 	Totals Totals
 	Status // of the selected department
 
+	Coverage attendance.Coverage // of its sheets together
+
 	School           string
 	Zone             attendance.Zone
 	Heads, Principal []attendance.User // who sign
@@ -36,6 +38,8 @@ type Sheet struct {
 	Days   []Day
 	Totals Totals
 	Status
+
+	Coverage attendance.Coverage
 }
 
 // Status describes how far a sheet can be relied on. Only the sheet of a whole month has a revision.
@@ -53,9 +57,12 @@ type Status struct {
 // HasChanged reports whether the month is closed, and the figures differ from its last revision.
 func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "" }
 
+// isDraft reports whether no revision has these figures.
+func (s Status) isDraft() bool { return s.Fingerprint == "" }
+
 // edition returns that of the rules which have decided the letters.
 func (s Status) edition() uint32 {
-	if s.Fingerprint == "" {
+	if s.isDraft() {
 		return attendance.Edition
 	}
 	return s.Edition
@@ -90,6 +97,7 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 		if r.lists(sheet) {
 			report.Sheets = append(report.Sheets, sheet)
 			report.Totals.add(sheet.Totals)
+			report.Coverage = report.Coverage.With(sheet.Coverage)
 			report.IsPartial = report.IsPartial || sheet.IsPartial
 		}
 	}
@@ -198,7 +206,7 @@ func (r reader) sheet(user uint64) (s Sheet, err error) {
 	if err := cmp.Or(errFacts, err); err != nil {
 		return s, err
 	}
-	s.User = u
+	s.User, s.Coverage = u, facts.Coverage(r.Days, r.GroupID)
 	now := r.Now()
 	for date := r.Days.Since; date < r.Days.Until; date++ {
 		day := Day{Date: date}

@@ -267,6 +267,9 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 		Rules: recap.RulesNote(s.edition(), l),
 		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
 	}
+	if s.isDraft() {
+		t.Coverage = recap.CoverageNote(s.Coverage, l)
+	}
 	if s.NIP != "" {
 		t.About = strings.TrimSuffix(l.label("nip")+" "+s.NIP+" · "+t.About, " · ")
 	}
@@ -376,6 +379,9 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 		Columns: slices.Concat([]sheet.Column{sheet.RowNumbers(lang)}, l.person(), l.sums(r.Totals.lastKind())),
 		Len:     len(l.rows), Rules: recap.RulesNote(r.edition(), l),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
+	}
+	if slices.ContainsFunc(r.Sheets, Sheet.isDraft) {
+		t.Coverage = recap.CoverageNote(r.Coverage, l)
 	}
 	if r.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))

@@ -1,0 +1,37 @@
+package register
+
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/store"
+)
+
+// NoteCountsFrom returns the day on which a person's attendance begins to count, if a note begins before that day. It
+// is attendance.Undecided while the school has chosen no day, and 0 for any other note.
+func NoteCountsFrom(tx *store.ReadTx, n attendance.Note) (attendance.Day, error) {
+	if n.State != attendance.Requested && n.State != attendance.Approved {
+		return 0, nil
+	}
+	if tx.Params().CountsFrom == attendance.Undecided {
+		return attendance.Undecided, nil
+	}
+	u, err := tx.User(n.UserID)
+	if err != nil {
+		return 0, err
+	}
+
+	// The first day settles almost every note, and is much cheaper to read than the year that follows it.
+	year := attendance.DayRange{Since: n.First, Until: n.First + attendance.MaxDates}
+	for _, days := range []attendance.DayRange{n.First.Only(), year} {
+		f, err := tx.ScheduleOf(u, days)
+		if err != nil {
+			return 0, err
+		}
+		switch c := f.Coverage(days, 0); {
+		case c.Since == n.First:
+			return 0, nil
+		case c.IsPartial() && !c.IsEmpty():
+			return c.Since, nil
+		}
+	}
+	return 0, nil
+}

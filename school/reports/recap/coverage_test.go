@@ -1,0 +1,81 @@
+package recap_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/reports/timesheet"
+	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/ui/texts"
+)
+
+// The school of newClass is set up on 23 November.
+const sinceSetUp = "Counted only from 23 Nov 2026."
+
+type words struct{ texts.Language }
+
+func (words) Letter(code string) string { return code }
+
+func english(t *testing.T) words {
+	t.Helper()
+	l, ok := texts.Find("en")
+	if !ok {
+		t.Fatal("no English texts")
+	}
+	return words{l}
+}
+
+func TestSheetsNameTheFirstCountedDay(t *testing.T) {
+	s, l := newClass(t), english(t)
+	for _, view := range []recap.View{recap.Days, recap.Totals, recap.ReportCard} {
+		if got := readSheet(s, class, view).Table(l).Coverage; got != sinceSetUp {
+			t.Errorf("%s: %q, want %q", view, got, sinceSetUp)
+		}
+	}
+
+	_, err := schooltest.Read(s, admin, func(scope *access.Scope) (none struct{}, _ error) {
+		report, err := timesheet.Read(t.Context(), scope, timesheet.Selection{GroupID: club, Days: attended.Month()})
+		s.Must(err)
+		if summary, own := report.Summary(l), report.Table(report.Sheets[0], l); summary.Coverage != sinceSetUp ||
+			own.Coverage != sinceSetUp {
+			t.Errorf("timesheets: %q and %q, want %q", summary.Coverage, own.Coverage, sinceSetUp)
+		}
+
+		for days, want := range map[attendance.DayRange]string{attended.Month(): sinceSetUp, s.Today().Month(): ""} {
+			c, err := recap.ReadCoverage(scope.ReadTx, days, class)
+			s.Must(err)
+			if got := recap.CoverageNote(c, l); got != want {
+				t.Errorf("%v: %q, want %q", days, got, want)
+			}
+		}
+		return none, nil
+	})
+	s.Must(err)
+}
+
+func TestTotalsNameAPupilWhoTransferredIn(t *testing.T) {
+	s, l := newClass(t), english(t)
+	newcomer := s.AddUser("Baru", attendance.Student)
+	s.Do(attendance.Join{GroupID: class, Users: []uint64{newcomer}, DayRange: (attended + 3).Onwards()})
+
+	const want = "Counted from a later day: Baru (26 Nov 2026)."
+	for view, isNamed := range map[recap.View]bool{recap.Days: false, recap.Totals: true, recap.ReportCard: true} {
+		table := readSheet(s, class, view).Table(l)
+		if slices.Contains(table.Notes, want) != isNamed || table.Coverage != sinceSetUp {
+			t.Errorf("%s: %q with the notes %q", view, table.Coverage, table.Notes)
+		}
+	}
+}
+
+func TestSignedSheetKeepsItsHeading(t *testing.T) {
+	s := newClass(t)
+	sign(s, class, attendance.Absent, attendance.Unknown)
+
+	sheet := readSheet(s, class, recap.Days)
+	if got := sheet.Table(english(t)).Coverage; sheet.Revision != 1 || got != "" || sheet.Coverage.Since != attended {
+		t.Errorf("revision %d has the sentence %q and the coverage %v", sheet.Revision, got, sheet.Coverage)
+	}
+}
