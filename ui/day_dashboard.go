@@ -44,8 +44,9 @@ type Dashboard struct {
 	Chart   *Chart // nil before the first arrival
 	Rows    []Row  // newest first
 
-	ToDecide []LeaveRequest
-	Untaken  UntakenClasses
+	ToDecide     []LeaveRequest
+	WithTeachers []LeaveRequest // of pupils, which wait for others than the user
+	Untaken      UntakenClasses
 
 	// These cover weeks. Only the whole page has them, and only for a user who sees all pupils on any day.
 	AtRisk int

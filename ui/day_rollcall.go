@@ -96,8 +96,8 @@ type Seat struct {
 	Why       string   // the one that is chosen
 	AbsentAs  Code     // in a lesson, the mark that the answer "absent" leads to
 
-	HasEvidence bool // the mark says more than the answer, such as the time of a check-in
-	HasRequest  bool // for leave, which waits for a decision
+	HasEvidence bool   // the mark says more than the answer, such as the time of a check-in
+	Request     string // the reason or the code of a request for leave that waits for a decision; "" for none
 
 	Report *Note // of a guardian; saving the row with its letter approves it
 }

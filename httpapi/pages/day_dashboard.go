@@ -95,6 +95,9 @@ func (s *Site) readWaiting(tx *access.Scope, classes []register.Roll, d *ui.Dash
 	if d.ToDecide, err = s.readRequests(tx, "/dashboard"); err != nil {
 		return err
 	}
+	if d.WithTeachers, err = s.readRequestsWithTeachers(tx); err != nil {
+		return err
+	}
 
 	needsStandIn := func(x ui.UntakenClass) bool { return x.HasLeave() && x.OffersStandIn() }
 	isOpen := func(x ui.LeaveRequest) bool { return x.State == attendance.Requested.String() && !x.IsClosed }

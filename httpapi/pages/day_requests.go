@@ -37,6 +37,23 @@ func (s *Site) readRequests(tx *access.Scope, back string) (rows []ui.LeaveReque
 	return rows, nil
 }
 
+// readRequestsWithTeachers returns the pupils' requests that wait for others than the caller, the oldest first.
+func (s *Site) readRequestsWithTeachers(tx *access.Scope) (rows []ui.LeaveRequest, _ error) {
+	all, err := s.Requests.WithTeachers(tx)
+	if err != nil {
+		return nil, err
+	}
+	for _, x := range all {
+		row := ui.LeaveRequest{Note: plainNote(x.Fact), Name: tx.NameInClass(x.User.ID, x.User.Name)}
+		row.Href = dayOf(x.User.ID, x.Note.First)
+		if row.Class, err = classOf(tx.ReadTx, x.User.ID); err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
 func uiRequest(tx *access.Scope, f attendance.Fact, back string) (row ui.LeaveRequest, err error) {
 	n, _ := f.Content.(attendance.Note)
 	row.Kind = timesheet.KindOf(n.Code, n.Reason).String()

@@ -146,7 +146,7 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 	row := ui.Seat{
 		ID: seat.ID, Member: uiMember(tx, tx.NameInClass(seat.ID, seat.Name), seat.Mark), Was: string(c.Was),
 		ByAll:    c.ByAll || (c.Answer == register.Absent && c.Was == register.Unknown),
-		IsTicked: answer == register.Present, Why: string(answer), HasRequest: hasRequest(seat.Member),
+		IsTicked: answer == register.Present, Why: string(answer), Request: requestKind(seat.Member),
 		IsUnknown: isUnknown, Seen: uiSeen(tx, seat.Seen),
 	}
 	if c.At != 0 {
@@ -162,6 +162,16 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 	}
 	row.HasEvidence = seat.ArrivedAt != 0 || seat.Leave != 0 || seat.Skipping()
 	return row
+}
+
+// requestKind returns the value of ui.Seat.Request.
+func requestKind(m register.Member) string {
+	for _, f := range m.Notes {
+		if n, _ := f.Content.(attendance.Note); n.State == attendance.Requested && n.Code != attendance.Late {
+			return cmp.Or(n.Reason.String(), n.Code.String())
+		}
+	}
+	return ""
 }
 
 // isStarted reports whether the teacher's task is to take ticks away, because at least half of the rows have one.

@@ -177,9 +177,9 @@ func isOfPresent(tx *access.Scope, user uint64, at attendance.Millis) (bool, err
 	return day >= tx.Today(), nil
 }
 
-// uiNotes returns a person's notes that have a day of a period, the latest first.
+// uiNotes returns a person's notes that have a day of a period or wait for a decision, the latest first.
 func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back string) (notes []ui.Note, err error) {
-	all, err := tx.FactsAbout(user, days)
+	all, err := tx.FactsAbout(user, attendance.Always())
 	if err != nil {
 		return nil, err
 	}
@@ -187,7 +187,9 @@ func uiNotes(tx *access.Scope, user uint64, days attendance.DayRange, back strin
 		return cmp.Or(cmp.Compare(b.Days().Since, a.Days().Since), cmp.Compare(b.ID, a.ID))
 	})
 	for _, f := range all {
-		if f.Kind() != attendance.NoteFact || !facts.Sees(tx, f) {
+		n, isNote := f.Content.(attendance.Note)
+		isListed := n.State == attendance.Requested || !n.Days().Within(days).IsEmpty()
+		if !isNote || !isListed || !facts.Sees(tx, f) {
 			continue
 		}
 		note, err := listedNote(tx, f, back)

@@ -36,10 +36,30 @@ type Request struct {
 
 // List returns the open and the recently decided requests of active people that are for the caller, by id. It
 // may omit a request that a newer state than that of s no longer lists.
-func (x *Requests) List(s *access.Scope) (all []Request, err error) {
+func (x *Requests) List(s *access.Scope) ([]Request, error) {
 	if !s.ToOverseeStaff().Everyone() && len(s.OwnGroups()) == 0 && !s.IsStandIn() {
 		return nil, nil
 	}
+	return x.list(s, isListedFor)
+}
+
+// WithTeachers returns the open requests of active pupils that List omits because others decide them, by id. Only the
+// principal and the administrators get any.
+func (x *Requests) WithTeachers(s *access.Scope) ([]Request, error) {
+	if !s.ToOverseeStaff().Everyone() {
+		return nil, nil
+	}
+	return x.list(s, func(s *access.Scope, r Request) (bool, error) {
+		if r.Note.State != attendance.Requested || r.User.Role != attendance.Student || !r.User.Active {
+			return false, nil
+		}
+		isOwn, err := isListedFor(s, r)
+		return !isOwn && Sees(s, r.Fact), err
+	})
+}
+
+// list returns the open and the recently decided requests that selects accepts, by id.
+func (x *Requests) list(s *access.Scope, selects func(*access.Scope, Request) (bool, error)) (all []Request, _ error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if err := x.follow(s); err != nil {
@@ -62,7 +82,7 @@ func (x *Requests) List(s *access.Scope) (all []Request, err error) {
 			return nil, err
 		}
 		r := Request{f, as[attendance.Note](f.Content), u}
-		isListed, err := isListedFor(s, r)
+		isListed, err := selects(s, r)
 		if err != nil {
 			return nil, err
 		}

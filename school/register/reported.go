@@ -8,18 +8,17 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
-	"github.com/hadir-school/hadir/school/settings"
 )
 
-// This file is about the guardians' reports on the roll of a school without a gate. Saving the roll approves those that
-// its form has shown. A stand-in for Monday may not approve a report for Monday and Tuesday. Her roll call then enters
-// a note for Monday, and the report waits for the homeroom teacher.
+// This file is about the guardians' reports on a roll call. Saving the roll call approves the reports that its form has
+// shown. A stand-in for Monday may not approve a report for Monday and Tuesday. Her roll call then enters a note for
+// Monday, and the report waits for the homeroom teacher.
 
 // guardianReport returns the request of a guardian that explains why a member is missing in the whole session. It is
-// zero in a school with a gate. It prefers a request that the caller may approve. Of any other request, it returns
-// only the code and this day.
+// zero for a member who has come. It prefers a request that the caller may approve. Of any other request, it
+// returns only the code and this day.
 func guardianReport(s *access.Scope, m Member) (report attendance.Fact, mayApprove bool) {
-	if !m.Missing() || m.HasCorrectedLetter || settings.Gate.IsOn(s.ReadTx) {
+	if !m.Missing() || m.HasCorrectedLetter {
 		return report, false
 	}
 

@@ -166,13 +166,18 @@ func requestsOf(s *access.Scope, days attendance.DayRange) (all []Request, err e
 	return all, nil
 }
 
-// Requests returns the requests of the caller's family that have a day of a period, the newest first. A teacher may
-// have rewritten the text of a note, so a request has its text only while a guardian made the last change.
+// Requests returns the requests of the caller's family that have a day of a period or wait for a decision, the newest
+// first. A teacher may have rewritten the text of a note, so a request has its text only while a guardian made the last
+// change.
 func Requests(s *access.Scope, days attendance.DayRange) ([]Request, error) {
-	all, err := requestsOf(s, days)
+	all, err := requestsOf(s, attendance.Always())
 	if err != nil {
 		return nil, err
 	}
+	all = slices.DeleteFunc(all, func(r Request) bool {
+		return r.State != attendance.Requested && r.Days().Within(days).IsEmpty()
+	})
+
 	for i, r := range all {
 		change, err := s.Event(r.Seq)
 		if err != nil && !errors.Is(err, store.ErrNotFound) { // the event may be pruned
