@@ -352,7 +352,8 @@ paths:
       summary: List records, newest first
       description: >-
         As CSV or XLSX, the whole list is one file with names, without limit and cursor. The file is complete
-        only if the chunked body ends properly. While check-ins may be missing, it has a last column, warning.
+        only if the chunked body ends properly. A workbook has two more columns than a CSV file: class, on the date of
+        the record, and nis. While check-ins may be missing, a file has a last column, warning.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
         - {name: date, in: query, description: A single day of the site., schema: {type: string, format: date}}

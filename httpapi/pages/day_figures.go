@@ -90,12 +90,17 @@ func shareOf(classes []register.Roll) (s ui.Share) {
 		} else if code := codeOf(m.Mark); code != ui.NoSchool && !m.IsLater {
 			s.Due++
 			s.Came += oneIf(code == ui.Present || code == ui.Late)
+			s.OnDuty += oneIf(code == ui.OnDuty)
 		}
 	}
 
-	if unknown > s.Due {
+	if s.Due == 0 || unknown > s.Due {
 		return ui.Share{}
 	}
+	s.Percent = attendedShare(attendance.Totals{ // A pupil who has yet to come counts as absent.
+		attendance.Present: attendance.Halves(s.Came), attendance.OnDuty: attendance.Halves(s.OnDuty),
+		attendance.Absent: attendance.Halves(s.Due - s.Came - s.OnDuty),
+	}, 100)
 	return s
 }
 

@@ -70,7 +70,7 @@ func (b checkInRows) row(a register.Attempt) (ui.CheckInRow, error) {
 	row.Node = b.node(a.Node)
 	row.Evidence.Labels = slices.DeleteFunc(row.Evidence.Labels, isPlaceLabel)
 
-	if err := b.addClass(&row); err != nil {
+	if err := b.addClass(&row, a.At); err != nil {
 		return ui.CheckInRow{}, err
 	}
 	if err := b.addWinner(&row, a.Winner); err != nil {
@@ -99,11 +99,18 @@ func (b checkInRows) node(name string) string {
 	return name
 }
 
-// addClass adds the present class of the person, or else the role.
-func (b checkInRows) addClass(row *ui.CheckInRow) (err error) {
-	if row.Class, err = classOf(b.tx.ReadTx, row.User); err != nil || row.Class != "" {
+// addClass adds the person's class at the time of a check-in, or else the role.
+func (b checkInRows) addClass(row *ui.CheckInRow, at attendance.Millis) error {
+	classes, err := register.ReadClasses(b.tx.ReadTx, row.User)
+	if err != nil {
 		return err
 	}
+	day, _ := attendance.Zone(b.zone).Day(at)
+	row.Class = classes.On(day)
+	if row.Class != "" {
+		return nil
+	}
+
 	u, err := b.tx.User(row.User)
 	if errors.Is(err, store.ErrNotFound) {
 		return nil

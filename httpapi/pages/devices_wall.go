@@ -103,8 +103,8 @@ func bannerOf(zone attendance.Zone, s attendance.DatedSession, now attendance.Mi
 		return ui.Banner{Kind: "starts", At: wallTime(s.Start), Number: int(minutes)}
 	case now >= zone.At(s.Day, s.End-announceEnd):
 		return ui.Banner{Kind: "ends", At: wallTime(s.End)}
-	case now < zone.At(s.Day, s.AbsentFrom), share.Came == 0:
+	case now < zone.At(s.Day, s.AbsentFrom), share.Percent == 0:
 		return ui.Banner{Kind: "started", At: wallTime(s.Start)}
 	}
-	return ui.Banner{Kind: "share", Number: share.Percent()}
+	return ui.Banner{Kind: "share", Number: share.Percent}
 }

@@ -23,7 +23,9 @@ const maxPartRows = 2_000
 // File writes records with the names of their people.
 type File struct {
 	out    sheet.Writer
-	people map[uint64]namedPerson // read so far
+	people map[uint64]*namedPerson // read so far
+
+	isWorkbook bool // it has the columns class and nis, which the CSV file of the API lacks
 
 	// All parts of the file use the same memory.
 	page []attendance.Record
@@ -48,18 +50,24 @@ func (l *lastCell[T]) of(value T, format func(T) sheet.Cell) sheet.Cell {
 	return l.cell
 }
 
-type namedPerson struct{ name, email string }
+type namedPerson struct {
+	name, email string
+
+	// Only a workbook has these.
+	nis     string // "" unless the caller may see it
+	classes Classes
+}
 
 // fileRow is a record with what a file adds to it.
 type fileRow struct {
 	*attendance.Record
-	namedPerson
+	*namedPerson
 	local attendance.Millis // at the site
 }
 
 // NewFile returns an empty file. While check-ins may be missing, a last column says so.
 func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
-	f := &File{out: sheet.NewWriter(to, form), people: make(map[uint64]namedPerson)}
+	f := &File{out: sheet.NewWriter(to, form), people: make(map[uint64]*namedPerson), isWorkbook: form == sheet.XLSX}
 	f.page = make([]attendance.Record, store.MaxPage)
 	f.part = f.table(missing)
 	return f
@@ -80,11 +88,9 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 		r := &page[i]
 		p, known := f.people[r.UserID]
 		if !known {
-			u, err := s.User(r.UserID)
-			if err != nil && !errors.Is(err, store.ErrNotFound) {
+			if p, err = f.readPerson(s, r.UserID, l.Days()); err != nil {
 				return next, 0, err
 			}
-			p = namedPerson{u.Name, u.Email}
 			f.people[r.UserID] = p
 		}
 		f.rows = append(f.rows, fileRow{r, p, r.At + zone.Offset(r.At)})
@@ -98,6 +104,31 @@ func (f *File) WritePage(s *access.Scope, l List) (next store.Cursor, rows int, 
 		err = f.out.Close()
 	}
 	return next, len(page), err
+}
+
+// readPerson returns what the file of some days shows about a user.
+func (f *File) readPerson(s *access.Scope, user uint64, days attendance.DayRange) (*namedPerson, error) {
+	u, err := s.User(user)
+	if errors.Is(err, store.ErrNotFound) {
+		return new(namedPerson), nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	p := &namedPerson{name: u.Name, email: u.Email}
+	if !f.isWorkbook {
+		return p, nil
+	}
+
+	visible, err := s.ToSeeNumbers(days).DaysOf(user)
+	if err != nil {
+		return nil, err
+	}
+	if visible.Overlaps(days) {
+		p.nis = u.NIS
+	}
+	p.classes, err = ReadClasses(s.ReadTx, user)
+	return p, err
 }
 
 // table returns the columns of f.rows. API clients read the file, so a new column comes last.
@@ -144,6 +175,10 @@ func (f *File) table(missing incomplete.Reasons) (t sheet.Table) {
 	add("gate_code", 0, func(r *fileRow) sheet.Cell { return flag(r.Evidence.GateCode) })
 	add("device", 0, func(r *fileRow) sheet.Cell { return word(r.Evidence.Phone) })
 	add("from_outside", 0, func(r *fileRow) sheet.Cell { return flag(r.Evidence.FromOutside) })
+	if f.isWorkbook {
+		add("class", 12, func(r *fileRow) sheet.Cell { return sheet.Text(r.classes.On(attendance.UTCDay(r.local))) })
+		add("nis", 12, func(r *fileRow) sheet.Cell { return sheet.Text(r.nis) })
+	}
 	if missing != 0 {
 		warning := "check-ins may be missing: " + strings.Join(missing.Names(), " ")
 		add("warning", len(warning), func(*fileRow) sheet.Cell { return sheet.Word(warning) })

@@ -223,3 +223,21 @@ func TestMalformedCodeOrTokenOpensNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestRequestOfAnEarlierDayIsListedWhileItWaits(t *testing.T) {
+	t.Parallel()
+	s := newSchool(schooltest.New(t))
+	note := attendance.Note{
+		UserID: ani, Dates: attendance.Dates{First: s.Today(), Last: s.Today()}, Code: attendance.Sick, ByGuardian: true,
+	}
+	for _, note.State = range []attendance.NoteState{attendance.Requested, attendance.Approved, attendance.Refused} {
+		s.Put(note)
+	}
+
+	all, err := schooltest.Read(s.School, ani, func(scope *access.Scope) ([]link.Request, error) {
+		return link.Requests(scope, (s.Today() + 1).Onwards())
+	})
+	if err != nil || len(all) != 1 || all[0].State != attendance.Requested {
+		t.Errorf("got %+v, %v; want only the open request", all, err)
+	}
+}

@@ -1,0 +1,55 @@
+package register_test
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/xuri/excelize/v2"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/sheet"
+	"github.com/hadir-school/hadir/school/schooltest"
+)
+
+func TestOnlyTheWorkbookEndsWithTheClassOfThatDayAndTheNIS(t *testing.T) {
+	s := schooltest.New(t)
+	admin := s.AddUser("Admin", attendance.Admin)
+	ani := s.AddUser("Ani", attendance.Student)
+	s.Do(attendance.PutUser{UserID: ani, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: "0026417"}}})
+	s.AddGroup("7-1", attendance.Class, []uint64{ani})
+	next := s.AddGroup("7-2", attendance.Class, nil)
+	s.CheckIn(attendance.In, ani)
+	s.At(schooltest.Tuesday, "06:50")
+	s.Do(attendance.Join{GroupID: next, Users: []uint64{ani}, DayRange: schooltest.Tuesday.Onwards()})
+	s.CheckIn(attendance.In, ani)
+
+	write := func(form sheet.Form) *bytes.Buffer {
+		b, err := schooltest.Read(s, admin, func(scope *access.Scope) (*bytes.Buffer, error) {
+			var b bytes.Buffer
+			_, _, err := register.NewFile(&b, form, 0).WritePage(scope, register.NewList())
+			return &b, err
+		})
+		s.Must(err)
+		return b
+	}
+	book, err := excelize.OpenReader(write(sheet.XLSX))
+	s.Must(err)
+	rows, err := book.GetRows("Sheet1")
+	s.Must(err)
+
+	var got []string
+	for _, row := range rows {
+		got = append(got, row[len(row)-2:]...)
+	}
+	if want := []string{"class", "nis", "7-2", "0026417", "7-1", "0026417"}; !slices.Equal(got, want) {
+		t.Errorf("the rows end with %q, want %q", got, want)
+	}
+	titles, _, _ := strings.Cut(write(sheet.CSV).String(), "\r\n")
+	if want := strings.Join(rows[0][:len(rows[0])-2], ","); titles != want {
+		t.Errorf("the CSV file has the columns %s, want %s", titles, want)
+	}
+}
