@@ -51,7 +51,8 @@ func (t Answers) acceptedReport(s Row) Answer {
 }
 
 // approveReports approves the reports that the teacher has accepted. It leaves one that has changed since her form
-// showed it, and that of a pupil for whom a later save of the roll call has another answer.
+// showed it, that of a pupil who checked in before she saved, and that of a pupil for whom a later save of the roll
+// call has another answer.
 func (t Answers) approveReports(ctx context.Context, c *access.Caller, key string) error {
 	if len(t.Reports) == 0 {
 		return nil
@@ -73,7 +74,8 @@ func (t Answers) approveReports(ctx context.Context, c *access.Caller, key strin
 		answer, report := t.acceptedReport(row), row.shown.Report
 		note, _ := report.Content.(attendance.Note)
 		_, isReplaced := row.replacement(t.GroupID, answer)
-		if answer == Unknown || !row.shown.mayApprove || isReplaced || row.hasLaterDecision(note.Code) {
+		hasCome := row.checkedInAt != 0 && row.checkedInAt <= row.person.now
+		if answer == Unknown || !row.shown.mayApprove || hasCome || isReplaced || row.hasLaterDecision(note.Code) {
 			continue
 		}
 		err := facts.ChangeNote(ctx, c, fmt.Sprint(key, ".", report.ID), report.ID, report.Seq, approved)

@@ -81,7 +81,7 @@ func TestFrontDeskCountsAllAndItsReportListsAll(t *testing.T) {
 	s.must(adminID, "POST /corrections", `{"user_id":4,"date":"2026-11-23","code":"sick","reason":"x"}`)
 	s.checkInAt("07:01", citraID, "in")
 	s.checkInAt("10:00", citraID, "out")
-	s.wantWords(adminID, "/desk", "32 absent Dimas", "1 sick or on leave Budi", "1 left early Citra")
+	s.wantWords(adminID, "/desk", "32 absent Dimas", "1 sick, on leave or on school duty Budi", "1 left early Citra")
 	if rows := strings.Count(s.page(adminID, "/desk"), `<li id="absent-`); rows != 30 {
 		t.Errorf("the desk has %d absent pupils, want the first 30", rows)
 	}
@@ -246,5 +246,5 @@ func TestTripHasOneRowAlthoughSomeHaveCheckedIn(t *testing.T) {
 	s.must(teacherID, "POST /note-batches",
 		`{"user_ids":[3,4],"first":"2026-11-23","code":"on_duty","yields":true,"text":"Museum"}`)
 	s.wantOutline("/desk", `leave|batch-\d+`, "leave batch-1")
-	s.wantWords(adminID, "/desk", "1 sick or on leave", "On school duty · 2 people")
+	s.wantWords(adminID, "/desk", "1 sick, on leave or on school duty", "On school duty · 2 people")
 }

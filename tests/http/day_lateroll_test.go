@@ -249,7 +249,26 @@ func TestRollApprovesOnlyTheReportsThatItHasShown(t *testing.T) {
 		s := newRollSchool(t)
 		s.reportSick(citraID, 0)
 		s.openRoll(teacherID, rollOfClass).all().save()
+		wantState(s, "approved")
+		s.wantClass(monday, "present, present, sick")
+	})
+	t.Run("through the gate before the form was read", func(t *testing.T) {
+		s := newRollSchool(t)
+		s.reportSick(citraID, 0)
+		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, citraID))
+		s.wantWords(teacherID, rollOfClass, "reported sick", "!The parents report")
+		s.openRoll(teacherID, rollOfClass).all().save()
 		wantState(s, "requested")
+		s.wantClass(monday, "present, present, late 20")
+	})
+	t.Run("through the gate after the form was read", func(t *testing.T) {
+		s := newRollSchool(t)
+		s.reportSick(citraID, 0)
+		form := s.openRoll(teacherID, rollOfClass).all()
+		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, citraID))
+		wantParts(t, form.save(), "kept=")
+		wantState(s, "requested")
+		s.wantClass(monday, "present, present, late 20")
 	})
 }
 

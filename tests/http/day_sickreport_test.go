@@ -49,3 +49,14 @@ func TestSickReportWithoutADayKeepsItsRemark(t *testing.T) {
 	refused := s.form(sariID, sickReport, "code=sick&text=demam", http.StatusBadRequest)
 	wantParts(t, string(refused.body), `id="wrong-first"`, `value="demam"`)
 }
+
+func TestWaitingReportStaysWithThePrincipal(t *testing.T) {
+	t.Parallel()
+	s := newStaff(t)
+	s.reportSick(aniID, 0)
+	s.setClock("2026-11-27", "07:00")
+	s.wantWords(principalID, "/dashboard", "1 request waits for a teacher Ani · X-1 reported sick 23 Nov 2026")
+
+	s.must(teacherID, "PATCH /notes/1", `{"state":"approved"}`)
+	s.wantWords(principalID, "/dashboard", "!for a teacher")
+}

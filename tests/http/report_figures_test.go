@@ -40,13 +40,14 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	const chips = "1 on time 1 late 1 sick 1 excused 1 on school duty 2 absent"
 	for path, want := range map[string][]string{
 		"/dashboard": {
-			"29% 2 of 7 pupils came to school Includes late arrivals.", "X-1 2/7 2 absent",
+			"43% 2 of 7 pupils came to school Includes late arrivals. 1 pupil on school duty counts as present.",
+			"X-1 2/7 2 absent",
 			"1 of 1 staff present 1 late",
 			chips + " 1 with no school 1 open request 1 left",
 		},
 		"/desk": {
 			chips + " 1 with no school 1 left", "Late 1 Budi", "1 staff late or on leave Guru",
-			"Needs action 1 Ani", "2 absent Agus", "3 sick or on leave", "Sinta X-1 · Sick",
+			"Needs action 1 Ani", "2 absent Agus", "3 sick, on leave or on school duty", "Sinta X-1 · Sick",
 		},
 		"/groups/1": {chips + " 1 left"},
 		"/groups/1/members": {
@@ -71,7 +72,8 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	wall := s.signedIn(aniID)
 	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
 	_, page := getPage(s.world, wall, "/wall/counts")
-	wantParts(t, wordsOf(page), "2 dari 7 sudah datang", "29 % siswa", "2 alpa · 3 berhalangan 1 libur")
+	wantParts(t, wordsOf(page), "2 dari 7 sudah datang", "43 % siswa hadir",
+		"2 alpa · 3 berhalangan 1 siswa dispensasi dihitung hadir. 1 libur")
 	wantAbsent(t, page, "belum datang", "sick", "absent")
 
 	for _, user := range []int{10, 11} {

@@ -47,13 +47,13 @@ func TestShareLeavesOutAClassThatIsNotTaken(t *testing.T) {
 	s.wantWords(adminID, "/dashboard/board", "1 pupil has arrived", "!100%")
 
 	s.must(adminID, "POST /roll-calls", `{"group_id":3,"date":"2026-11-27","missing":[8]}`)
-	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-1", "13% 1 of 8 pupils came to school",
+	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-1", "12% 1 of 8 pupils came to school",
 		"3 pupils not marked, so not counted.")
 
 	wall := s.signedIn(aniID)
 	postPage(s.world, wall, "/wall", url.Values{"code": {s.newDisplay("[]")}})
 	_, page := getPage(s.world, wall, "/wall/counts")
-	wantParts(t, wordsOf(page), "1 dari 8 sudah datang", "13 % siswa")
+	wantParts(t, wordsOf(page), "1 dari 8 sudah datang", "12 % siswa")
 }
 
 func TestShareLeavesOutPupilsWhoseSessionHasNotOpened(t *testing.T) {

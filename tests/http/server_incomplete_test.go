@@ -98,8 +98,9 @@ func TestResponsesAndFilesSayThatCheckInsMayBeMissing(t *testing.T) {
 			t.Errorf("%s: %q, want %q", c.request, got, want)
 		}
 	}
+	const status = "Draf · Tidak ada hari yang dihitung pada periode ini. · " // The school has no hours.
 	for _, request := range []string{"GET /recap?format=xlsx", "POST /reports/recap"} {
-		if got, err := s.workbook(file(request, "")).GetCellValue("X-2", "A3"); got != "Draf · "+warningID {
+		if got, err := s.workbook(file(request, "")).GetCellValue("X-2", "A3"); got != status+warningID {
 			t.Errorf("%s: %q, %v", request, got, err)
 		}
 	}
