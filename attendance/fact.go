@@ -121,7 +121,8 @@ const (
 	LinkFact       FactKind = 12
 	LessonFact     FactKind = 13
 
-	ObservationFact FactKind = 14
+	ObservationFact   FactKind = 14
+	EarlierTotalsFact FactKind = 15
 )
 
 // descriptors has a row for each kind.
@@ -140,7 +141,8 @@ var descriptors = [...]descriptor{
 	LinkFact:       linkDescriptor,
 	LessonFact:     lessonDescriptor,
 
-	ObservationFact: observationDescriptor,
+	ObservationFact:   observationDescriptor,
+	EarlierTotalsFact: earlierTotalsDescriptor,
 }
 
 // descriptor has what all facts of a kind share. That of an unknown kind is zero.

@@ -394,6 +394,7 @@ func validContents(t *rapid.T) []Content {
 			Late: []uint64{2}, Observations: validObservations(t),
 		},
 		validObservations(t).Added[0],
+		EarlierTotals{validID(t), Dates{february, february + 9}, Missed{3, 2, 1}},
 	}
 }
 

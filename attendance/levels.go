@@ -10,7 +10,7 @@ package attendance
 // one node on 0.3.0 stays at level 14, below [LessonLevel], so it cannot store lessons yet.
 //
 // A released level never changes. All features of the next release share the following level.
-const Level uint32 = 17
+const Level uint32 = 18
 
 // Levels 2 to 13 were released in 0.2.0. Release 0.1.0 uses level 1.
 const (
@@ -162,4 +162,10 @@ const (
 	LeaverLevel = 17
 	// SavedAtLevel adds the time at which a teacher saved a roll call or a lesson, and the [Origin] of an observation.
 	SavedAtLevel = 17
+)
+
+// Level 18 is not released yet.
+const (
+	// EarlierTotalsLevel adds [EarlierTotals].
+	EarlierTotalsLevel = 18
 )

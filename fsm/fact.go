@@ -2,6 +2,7 @@ package fsm
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -148,6 +149,15 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 		}
 		if !ok {
 			return attendance.UnknownSchedule, nil
+		}
+	}
+	if f.Kind() == attendance.EarlierTotalsFact {
+		stored, err := a.EarlierTotals(f.Subject(), f.Days())
+		if err != nil {
+			return attendance.NoReason, err
+		}
+		if slices.ContainsFunc(stored, func(other attendance.Fact) bool { return other.ID != f.ID }) {
+			return attendance.TooMany, nil // A day would count twice.
 		}
 	}
 	for _, id := range f.NamedGroups() {

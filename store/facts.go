@@ -23,6 +23,8 @@ const (
 	lessonBit   = 1 << 56 // see lessonsUnder
 
 	observationBit = 1 << 55 // beside the person, so that reads of notes and corrections skip the many observations
+
+	earlierTotalsBit = 1 << 54 // beside the pupil, so that reads for attendance codes skip them
 )
 
 // factBits has the kinds that are not filed under their subject. Each attendance.GroupContent needs a bit.
@@ -35,7 +37,8 @@ var factBits = map[attendance.FactKind]uint64{
 	attendance.LinkFact:     linkBit,
 	attendance.LessonFact:   lessonBit,
 
-	attendance.ObservationFact: observationBit,
+	attendance.ObservationFact:   observationBit,
+	attendance.EarlierTotalsFact: earlierTotalsBit,
 }
 
 // filedUnder returns what the key of a fact has in the place of the subject.
@@ -273,6 +276,20 @@ func (t *Tx) DropFacts(limit int) (n int, err error) {
 		err = errors.Join(err, t.DeleteFact(f))
 	}
 	return len(old), err
+}
+
+// deleteFacts deletes all facts that are filed under a subject.
+func (t *Tx) deleteFacts(subject uint64) error {
+	all, err := t.FactsAbout(subject, attendance.Always())
+	if err != nil {
+		return err
+	}
+	for _, f := range all {
+		if err := t.DeleteFact(f); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // eraseFacts deletes the personal data from the facts about a user.

@@ -55,15 +55,4 @@ func (t *Tx) DropGuardians(limit int) (n int, err error) {
 }
 
 // deleteGuardians deletes the guardians of a pupil.
-func (t *Tx) deleteGuardians(pupil uint64) error {
-	all, err := t.Guardians(pupil)
-	if err != nil {
-		return err
-	}
-	for _, f := range all {
-		if err := t.DeleteFact(f); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+func (t *Tx) deleteGuardians(pupil uint64) error { return t.deleteFacts(guardianBit | pupil) }

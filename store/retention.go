@@ -75,8 +75,9 @@ func (r *ReadTx) LastExpired(today attendance.Day) (seq uint64, err error) {
 	return seq, err
 }
 
-// EraseUser deletes a user's password, login sessions, phones, guardians, notices and guardian link, and the free text
-// in the user's facts. It also hides the user's personal data in all events, until EraseEvents deletes it.
+// EraseUser deletes a user's password, login sessions, phones, guardians, notices, guardian link and earlier totals,
+// and the free text in the user's facts. It also hides the user's personal data in all events, until EraseEvents
+// deletes it.
 func (t *Tx) EraseUser(id uint64) error {
 	sessions, err := t.SignIns(id)
 	if err != nil {
@@ -92,7 +93,7 @@ func (t *Tx) EraseUser(id uint64) error {
 	return errors.Join(
 		t.tx.Bucket(bucketPasswords).Delete(keySeq(id)), t.SetTemporaryPassword(id, false), t.eraseFacts(id),
 		t.PutPhones(id, attendance.Phones{}), t.deleteGuardians(id), t.deleteNotices(id), t.deleteLink(id),
-		t.PutRetention(r),
+		t.deleteEarlierTotals(id), t.PutRetention(r),
 	)
 }
 

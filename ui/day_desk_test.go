@@ -171,6 +171,14 @@ func recapPages() map[string]any {
 			Index: "/", Sheets: sheets, Digest: digest,
 			Present: "/", Revisions: []ui.Revision{{Number: 2}, {Number: 1, Reason: bad}}, Close: ui.Close{Action: "/", NeedsReason: true},
 		},
+		"earlier totals": ui.EarlierTotals{Class: bad, Last: at, Delete: "/", Rows: []ui.EarlierRow{
+			{Name: bad, IsWrong: true, Fields: []ui.EarlierField{{Code: ui.Sick, Value: bad, Shown: bad}}},
+		}},
+		"no earlier totals": ui.EarlierTotals{},
+		"report card that lacks days": ui.Recap{
+			View: "report_card", Digest: digest, Earlier: ui.EarlierNotice{Later: bad, Included: bad, Form: "/"},
+		},
+		"complete report card": ui.Recap{View: "report_card", Earlier: ui.EarlierNotice{Included: bad, Form: "/"}},
 		"list of recaps": ui.Recap{
 			View: "days", List: []ui.SheetSummary{{Attendance: totals}, {Revisions: 1}, {Revisions: 1, Changed: true}},
 			Close: ui.Close{Unfinished: true, MaxPeople: 100},

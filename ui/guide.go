@@ -47,6 +47,7 @@ var sections = map[string]string{
 	"Places":      "evidence#the-schools-area",
 
 	"GuardiansPage":  "parents#contact-details",
+	"EarlierTotals":  "recap#start-in-mid-semester",
 	"ClassGuardians": "parents#contact-details",
 	"AtRisk":         "counsellor#pupils-needing-attention",
 	"Limits":         "counsellor#the-limits",

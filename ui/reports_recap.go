@@ -30,8 +30,9 @@ type Recap struct {
 	Digest    *Digest // of the only sheet; nil if there are more
 	Present   string  // URL of the present letters, while a revision is selected
 	Revisions []Revision
-	Close     Close  // of the only sheet
-	MonthEnd  string // URL of the page that closes all groups; "" unless the user may
+	Earlier   EarlierNotice // of the only sheet
+	Close     Close         // of the only sheet
+	MonthEnd  string        // URL of the page that closes all groups; "" unless the user may
 }
 
 // HasDigest reports whether a phone shows the digest in place of the sheets.
@@ -57,6 +58,7 @@ type SheetSummary struct {
 	People    int
 	IsClass   bool   // false for a group of staff
 	NotTaken  string // the days that the figures leave out; "" for none
+	Lacking   string // the sentence that a report card lacks earlier days; "" for none
 	Figures   string // URL of a list with the figures of this row, if it has none
 	Revisions int
 	Changed   bool // since the last revision
@@ -66,7 +68,7 @@ type SheetSummary struct {
 type Attendance struct {
 	Link
 	Percent string // of the school days that were not missed; "" without one
-	Totals  []Miss // H, T, S, I and A
+	Totals  []Miss // H, T, S, I and A; only the last three on a report card
 }
 
 // Digest is a sheet in short. A phone shows its rows in place of the sheet.

@@ -37,6 +37,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 		w.observation(c)
 	case attendance.Closing:
 		w.closing(c)
+	case attendance.EarlierTotals:
+		w.earlierTotals(c)
 	case attendance.Place:
 		w.place(c)
 	case attendance.Guardian:
@@ -268,6 +270,13 @@ func (w *writer) closing(x attendance.Closing) {
 	w.string("fingerprint", x.Fingerprint())
 	w.time("at", x.At)
 	w.string("reason", x.Reason)
+}
+
+func (w *writer) earlierTotals(x attendance.EarlierTotals) {
+	w.dates(x.Dates)
+	w.int("sick", int64(x.Sick))
+	w.int("excused", int64(x.Excused))
+	w.int("absent", int64(x.Absent))
 }
 
 func (w *writer) place(p attendance.Place) {

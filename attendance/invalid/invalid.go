@@ -109,6 +109,12 @@ const (
 	SessionOrder Code = "session_order"
 )
 
+// Codes about earlier totals.
+const (
+	ManyMissed Code = "many_missed" // number of school days
+	Counted    Code = "counted"     // first day that needs no totals
+)
+
 // Codes about guardians and phone numbers.
 const (
 	NotPupil   Code = "not_pupil"
@@ -339,6 +345,9 @@ var texts = map[Code]string{
 
 	NotWeek:      "is not a list of seven days, Monday first",
 	SessionOrder: "has a session that starts before the previous one ends",
+
+	ManyMissed: "exceed the %v school days of their period",
+	Counted:    "is too late: the pupil's report card lacks no days from %v on",
 
 	NotPolygon: "needs 3 … %v points that enclose an area",
 	FarApart:   "has a point more than 0.1° from the first",

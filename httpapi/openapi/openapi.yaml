@@ -787,7 +787,7 @@ paths:
           in: query
           description: >-
             days has each day of a month, and is the default without from and to. totals has the sums. report_card also
-            counts a person's days in earlier groups.
+            counts a person's days in earlier groups, and adds the field report_card, which includes earlier totals.
           schema: {type: string, enum: [days, totals, report_card]}
         - {name: revision, in: query, description: A stored revision of the group's month., schema: {type: integer, minimum: 1}}
         - name: format
@@ -2302,6 +2302,130 @@ paths:
       tags: [Days]
       summary: Delete a duty
       x-access: {admin: allowed}
+      x-problems: [fact_changed, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      responses:
+        '204': {description: Deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /api/v1/earlier-totals:
+    get:
+      operationId: getEarlierTotals
+      tags: [Days]
+      summary: List earlier totals, by id
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/Date'}
+        - {$ref: '#/components/parameters/From'}
+        - {$ref: '#/components/parameters/To'}
+        - {$ref: '#/components/parameters/UserID'}
+        - {$ref: '#/components/parameters/Limit'}
+        - {$ref: '#/components/parameters/Cursor'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: A page. It may be short and still have a next one.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [items, next_cursor, index, as_of, stale]
+                properties:
+                  items:
+                    type: array
+                    items: {$ref: '#/components/schemas/EarlierTotals'}
+                    description: 'Items of this page.'
+                  next_cursor: {$ref: '#/components/schemas/NextCursor'}
+                  index: {$ref: '#/components/schemas/Index'}
+                  as_of: {$ref: '#/components/schemas/AsOf'}
+                  stale: {$ref: '#/components/schemas/Stale'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: postEarlierTotals
+      tags: [Days]
+      summary: Create earlier totals
+      description: >-
+        The days that a pupil missed from the start of a semester until last, before the pupil's attendance counted. Only the
+        report card uses them, in place of the attendance codes of those days. A pupil has at most one entry in a semester.
+        Their sum cannot exceed the school days of the period. The teachers of the pupil's present class may enter them, and
+        with wider rights the principal. Needs command level 18.
+      x-access: {teacher: group, admin: all}
+      x-problems: [erased_user, too_many, unknown_user]
+      parameters:
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [user_id, last]
+              properties: &earlierTotals
+                user_id: {type: integer, description: 'Pupil. It cannot be changed.'}
+                last: {$ref: '#/components/schemas/Date', description: 'Last covered day: today at the latest, and before the first counted day.'}
+                sick: {type: integer, minimum: 0, description: 'Sick days; 0 by default.'}
+                excused: {type: integer, minimum: 0, description: 'Excused days; 0 by default.'}
+                absent: {type: integer, minimum: 0, description: 'Days absent without an excuse; 0 by default.'}
+            example: {user_id: 7, last: '2026-07-24', sick: 2, absent: 1}
+      responses:
+        '201':
+          description: The totals.
+          headers: {Location: {$ref: '#/components/headers/Location'}}
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/EarlierTotals'}}
+        default: {$ref: '#/components/responses/Problem'}
+  '/api/v1/earlier-totals/{id}':
+    get:
+      operationId: getEarlierTotalsId
+      tags: [Days]
+      summary: Get earlier totals
+      x-access: {student: own, teacher: group, admin: all}
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/MinIndex'}
+        - {$ref: '#/components/parameters/MaxStale'}
+        - {$ref: '#/components/parameters/Consistency'}
+      responses:
+        '200':
+          description: The totals.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/EarlierTotals'}}
+        default: {$ref: '#/components/responses/Problem'}
+    patch:
+      operationId: patchEarlierTotalsId
+      tags: [Days]
+      summary: Change earlier totals
+      description: >-
+        Absent fields stay as they are.
+      x-access: {teacher: group, admin: all}
+      x-problems: [erased_user, fact_changed, too_many, unknown_fact]
+      parameters:
+        - {$ref: '#/components/parameters/FactID'}
+        - {$ref: '#/components/parameters/IdempotencyKey'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties: *earlierTotals
+            example: {sick: 3}
+      responses:
+        '200':
+          description: The totals.
+          content:
+            application/json: {schema: {$ref: '#/components/schemas/EarlierTotals'}}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: deleteEarlierTotalsId
+      tags: [Days]
+      summary: Delete earlier totals
+      x-access: {teacher: group, admin: all}
       x-problems: [fact_changed, unknown_fact]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
@@ -5319,6 +5443,19 @@ components:
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. A duty without an end has 9999-12-31.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
+    EarlierTotals:
+      type: object
+      description: The days that a pupil missed before attendance counted. In the events of an erased pupil, the numbers are 0.
+      required: [id, seq, user_id, first, last, sick, excused, absent]
+      properties:
+        id: {type: integer, examples: [1], description: 'Id.'}
+        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        user_id: {type: integer, description: 'Pupil.'}
+        first: {$ref: '#/components/schemas/Date', description: 'First day of the semester.'}
+        last: {$ref: '#/components/schemas/Date', description: 'Last covered day.'}
+        sick: {type: integer, examples: [2], description: 'Sick days.'}
+        excused: {type: integer, examples: [0], description: 'Excused days.'}
+        absent: {type: integer, examples: [1], description: 'Days absent without an excuse.'}
     Relation:
       type: string
       enum: [parent, father, mother, guardian]
@@ -5655,6 +5792,32 @@ components:
           items: {$ref: '#/components/schemas/NotTakenSession'}
           description: 'Sessions in which the absence of the person is unknown; omitted for none.'
         minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'In a month that was closed with minutes, unless the sheet is partial.'}
+        report_card: {$ref: '#/components/schemas/ReportCard', description: 'Only in the view report_card.'}
+    ReportCard:
+      type: object
+      description: The numbers of the printed report card. Unlike totals, they include earlier totals.
+      required: [sick, excused, absent, not_taken, earlier_totals, covered_from]
+      properties:
+        sick: {type: number, description: 'Sick days.'}
+        excused: {type: number, description: 'Excused days.'}
+        absent: {type: number, description: 'Days absent without an excuse. Unlike in totals, they exclude not_taken.'}
+        not_taken: {type: number, description: 'Days with an unconfirmed absence that no earlier totals cover.'}
+        covered_from:
+          $ref: '#/components/schemas/Date'
+          description: First day that the numbers cover without a gap. It equals from if they lack no school day, and follows to if no day counts.
+        earlier_totals:
+          type: array
+          items: {$ref: '#/components/schemas/IncludedTotals'}
+          description: The earlier totals that are included, at most one for each semester.
+    IncludedTotals:
+      type: object
+      required: [first, last, sick, excused, absent]
+      properties:
+        first: {$ref: '#/components/schemas/Date', description: 'First day of the semester.'}
+        last: {$ref: '#/components/schemas/Date', description: 'Last covered day.'}
+        sick: {type: integer, examples: [2], description: 'Sick days.'}
+        excused: {type: integer, examples: [0], description: 'Excused days.'}
+        absent: {type: integer, examples: [1], description: 'Days absent without an excuse.'}
     WorkMinutes:
       type: object
       required: [worked_minutes, late_minutes, left_early_minutes]
@@ -5936,7 +6099,7 @@ components:
         kind:
           type: string
           enum: [schedule, assignment, special_day, note, correction, duty, roll_call, closing, place, guardian, notice, guardian_link,
-                 bulletin, lesson, observation]
+                 bulletin, lesson, observation, earlier_totals]
           description: 'Type of fact.'
         fact:
           description: The fact after the change, or before its deletion.
@@ -5956,6 +6119,7 @@ components:
             - {$ref: '#/components/schemas/NoticeChange'}
             - {$ref: '#/components/schemas/BulletinChange'}
             - {$ref: '#/components/schemas/GuardianLinkChange'}
+            - {$ref: '#/components/schemas/EarlierTotals'}
     Replaced:
       type: object
       required: [user_ids]

@@ -32,8 +32,11 @@ func readsByName(q *input.Query, view recap.View) bool {
 func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.Digest {
 	rows, otherOrder := slices.Clone(s.Rows), sortByMissed
 	if !byName {
-		const per = 1_000_000
-		slices.SortStableFunc(rows, func(a, b recap.Row) int { return b.Totals.Rate(per) - a.Totals.Rate(per) })
+		missed := func(row recap.Row) int { return row.Totals.Rate(1_000_000) }
+		if s.View == recap.ReportCard {
+			missed = func(row recap.Row) int { return int(row.Totals.Absences()) }
+		}
+		slices.SortStableFunc(rows, func(a, b recap.Row) int { return missed(b) - missed(a) })
 		otherOrder = sortByName
 	}
 
@@ -43,9 +46,20 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 	for _, row := range rows {
 		row.Name = cmp.Or(labels[row.ID], row.Name)
 		link := ui.Link{Name: rowName(s, row, lang), Href: dayOf(row.ID, row.First)}
-		d.Rows = append(d.Rows, uiAttendance(link, row.Totals, lang))
+		d.Rows = append(d.Rows, uiTotals(s.View, link, row.Totals, lang))
 	}
 	return d
+}
+
+// uiTotals returns the totals that a view shows. A report card shows only missed days, because its earlier totals do
+// not say how many days a pupil attended.
+func uiTotals(view recap.View, link ui.Link, t attendance.Totals, lang ui.Lang) ui.Attendance {
+	if view != recap.ReportCard {
+		return uiAttendance(link, t, lang)
+	}
+	return ui.Attendance{Link: link, Totals: []ui.Miss{
+		uiMiss(t, attendance.Sick, lang), uiMiss(t, attendance.Excused, lang), uiMiss(t, attendance.Absent, lang),
+	}}
 }
 
 // uiAttendance returns totals as the sheet has them: D counts as H.

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"cmp"
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/input"
@@ -16,9 +17,12 @@ func (r *request) reports() risk.Reader {
 func uiSummary(s recap.Sheet, lang ui.Lang) ui.SheetSummary {
 	sel := recap.Selection{GroupID: s.GroupID, Days: s.Days, View: s.View}
 	row := ui.SheetSummary{
-		Attendance: uiAttendance(ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
+		Attendance: uiTotals(s.View, ui.Link{Name: s.Name, Href: recapOf(sel)}, s.Totals, lang), ID: s.GroupID,
 		People: len(s.Rows), Revisions: len(s.Revisions), Changed: s.HasChanged(), NotTaken: s.NotTaken.Dates(lang),
 		IsClass: !s.IsOfStaff(),
+	}
+	if s.View == recap.ReportCard {
+		row.Lacking = cmp.Or(recap.CoverageNote(s.Coverage, lang), s.LaterNote(lang))
 	}
 	if s.IsOutline {
 		id := web.Cursor(s.GroupID)

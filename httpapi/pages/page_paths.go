@@ -49,6 +49,7 @@ const (
 const (
 	monthEndPath        = "/month-end"
 	recapPath           = "/recap"
+	earlierTotalsPath   = "/recap/{id}/earlier-totals"
 	atRiskPath          = "/at-risk"
 	weeksPath           = "/weeks"
 	pupilsPath          = "/pupils"

@@ -81,6 +81,9 @@ func readRecap(r *request, d *ui.Recap) error {
 		if err == nil && len(list.Sheets) == 1 {
 			roll, err = openRollOf(tx, list.Sheets[0])
 		}
+		if err == nil && len(list.Sheets) == 1 {
+			d.Earlier, err = readEarlierNotice(tx, list.Sheets[0], lang)
+		}
 		return err
 	})
 	if sel.View != recap.Days {

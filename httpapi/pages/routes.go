@@ -42,6 +42,7 @@ func (s *Site) Routes() []auth.Route {
 
 		// These are the reports.
 		s.recapRoutes(),
+		s.earlierTotalsRoutes(),
 		s.monthEndRoutes(),
 		s.timesheetRoutes(),
 		s.teachingJournalRoutes(),

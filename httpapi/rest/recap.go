@@ -67,6 +67,39 @@ type rowJSON struct {
 	Totals   totalsJSON     `json:"totals"`
 	NotTaken []notTakenJSON `json:"not_taken,omitempty"`
 	Minutes  *minutesJSON   `json:"minutes,omitempty"`
+
+	ReportCard *reportCardJSON `json:"report_card,omitempty"`
+}
+
+// reportCardJSON contains the numbers of the printed report card. Unlike totalsJSON, they include earlier totals.
+type reportCardJSON struct {
+	Sick     float64       `json:"sick"`
+	Excused  float64       `json:"excused"`
+	Absent   float64       `json:"absent"`
+	NotTaken float64       `json:"not_taken"`
+	Earlier  []earlierJSON `json:"earlier_totals"`
+	Since    string        `json:"covered_from"`
+}
+
+type earlierJSON struct {
+	First   string `json:"first"`
+	Last    string `json:"last"`
+	Sick    int32  `json:"sick"`
+	Excused int32  `json:"excused"`
+	Absent  int32  `json:"absent"`
+}
+
+func jsonReportCard(row recap.Row) *reportCardJSON {
+	t := row.Totals
+	out := &reportCardJSON{
+		Sick: t[attendance.Sick].Days(), Excused: t[attendance.Excused].Days(), Absent: t[attendance.Absent].Days(),
+		NotTaken: t[attendance.Unknown].Days(), Earlier: make([]earlierJSON, len(row.Earlier)),
+		Since: row.Coverage.Since.String(),
+	}
+	for i, x := range row.Earlier {
+		out.Earlier[i] = earlierJSON{x.First.String(), x.Last.String(), x.Sick, x.Excused, x.Absent}
+	}
+	return out
 }
 
 type totalsJSON struct {
@@ -101,7 +134,8 @@ func jsonClosings(all []attendance.Closing) []closingJSON {
 	return out
 }
 
-func jsonSheet(s recap.Sheet) sheetJSON {
+func jsonSheet(printed recap.Sheet) sheetJSON {
+	s := printed.Recorded()
 	out := sheetJSON{
 		GroupID: s.GroupID, Name: s.Name, From: s.Days.Since.String(), To: (s.Days.Until - 1).String(), Revision: s.Revision,
 		Revisions: jsonClosings(s.Revisions), Rows: make([]rowJSON, len(s.Rows)), Totals: jsonTotals(s.Totals),
@@ -113,7 +147,10 @@ func jsonSheet(s recap.Sheet) sheetJSON {
 	for i, row := range s.Rows {
 		out.Rows[i] = rowJSON{
 			row.ID, row.NIS, row.NISN, row.Name, row.Sex.String(), nil, jsonTotals(row.Totals),
-			jsonNotTaken(row.NotTaken), nil,
+			jsonNotTaken(row.NotTaken), nil, nil,
+		}
+		if s.View == recap.ReportCard {
+			out.Rows[i].ReportCard = jsonReportCard(printed.Rows[i])
 		}
 		if s.HasMinutes {
 			out.Rows[i].Minutes = new(minutesJSON(row.Minutes))

@@ -11,14 +11,14 @@ import "github.com/hadir-school/hadir/attendance"
 // pupils only request notes, and approving or correcting needs another person.
 var rights = [...][]right{
 	administrator: {
-		{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents | reissue},
+		{everyone, anyDay, ordinary | seeGuardians | changeGuardians | tellParents | reissue | copyTotals},
 		{everyone, anyDay, seeLessons | changeLessons | setHours | reachBack | closeMonth | nameStandIns},
 	},
 	self:           {{oneself, anyDay, ordinary}},
 	subjectTeacher: {{pupils | ownGroups, recentDays, teach}},
 	homeroomTeacher: {
 		{ownGroups, daysInGroup, ordinary | seeLessons},
-		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents | reissue},
+		{ownClasses, anyDay, seeGuardians | changeGuardians | tellParents | reissue | copyTotals},
 	},
 	frontDesk: {
 		{everyone, presentDay, view | seeRecaps | seeLessons},
@@ -33,7 +33,7 @@ var rights = [...][]right{
 	groupDevice: {{deviceGroups, anyDay, ordinary}},
 
 	widerTeacher:   {{pupils, twoMonths, reachBack}},
-	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns}},
+	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns | copyTotals}},
 }
 
 // right lets a caller do something for some people on some days.
@@ -162,11 +162,12 @@ const (
 	teach                              // enter and read own lessons: NeedToEnterLesson, SeesLessons
 	seeLessons                         // of any teacher: SeesLessons
 	changeLessons                      // of any teacher: NeedToEnterLesson
+	copyTotals                         // for the report card: ChangesEarlierTotals
 	useRoute                           // all else that a route offers, such as users, files of records and the stream
 
 	view = seeLetters | seeDetails
 
-	// ordinary is all that a route offers, except guardians, messages, cards, passwords and lessons.
+	// ordinary is all that a route offers, except guardians, messages, cards, passwords, lessons and earlier totals.
 	// A new scope has the rights that allow all of it.
 	ordinary = view | seeRecaps | seeNumbers | change | checkIn | overseeStaff | useRoute
 )

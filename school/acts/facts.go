@@ -42,6 +42,12 @@ func (w *writer) fact(c command, f attendance.Fact) (l Line) {
 	case attendance.Guardian:
 		values = []phrase{w.pupil(x.UserID, w.dayOf(c.Event))}
 		l.add(w.lang.Text("relation." + x.Relation.String()))
+	case attendance.EarlierTotals:
+		values = []phrase{w.pupil(x.UserID, w.dayOf(c.Event))}
+		l.add(w.days(x.Days()))
+		if w.nameOf(x.UserID) != "" {
+			l.add(w.lang.Text("log.missed", x.Sick, x.Excused, x.Absent))
+		}
 	case attendance.Link:
 		values = []phrase{w.pupil(x.UserID, w.dayOf(c.Event))}
 		if c.Type != attendance.FactDeleted {

@@ -139,6 +139,8 @@ func familyOf(e attendance.Event, part string) string {
 		if e.Type == attendance.FactCreated {
 			return c.Kind().String()
 		}
+	case attendance.EarlierTotals:
+		return c.Kind().String()
 	case attendance.Guardian:
 		if e.Type == attendance.FactCreated {
 			return "people"

@@ -64,7 +64,7 @@ func kindOf(e attendance.Event) Kind {
 func kindOfFact(k attendance.FactKind) Kind {
 	switch k {
 	case attendance.NoteFact, attendance.CorrectionFact, attendance.RollCallFact, attendance.LessonFact,
-		attendance.ObservationFact, attendance.ClosingFact:
+		attendance.ObservationFact, attendance.ClosingFact, attendance.EarlierTotalsFact:
 		return Attendance
 	case attendance.DutyFact, attendance.GuardianFact, attendance.LinkFact:
 		return People

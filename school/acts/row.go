@@ -167,13 +167,15 @@ func (a *act) isAboutOne(users int) bool {
 func (w *writer) tally(a *act) []string {
 	types, facts := make(map[attendance.EventType]int), make(map[attendance.FactKind]int)
 	var placed, handedOver []uint64 // users, and groups
-	var settings, cards, others int
+	var settings, cards, deletedTotals, others int
 	for _, c := range a.commands {
 		content := contentOf(c.Event)
 		m, isMembership := c.Detail.(attendance.MembershipChange)
 		switch {
 		case content != nil && c.Type != attendance.FactDeleted:
 			facts[content.Kind()]++
+		case content != nil && content.Kind() == attendance.EarlierTotalsFact:
+			deletedTotals++
 		case isMembership && m.AsTeachers:
 			handedOver = attendance.Union(handedOver, []uint64{m.GroupID})
 		case isMembership:
@@ -204,6 +206,8 @@ func (w *writer) tally(a *act) []string {
 		w.count("log.closed", take(facts, attendance.ClosingFact)),
 		w.count("log.calendar", take(facts, attendance.SpecialDayFact)),
 		w.count("log.duties", take(facts, attendance.DutyFact)),
+		w.count("log.earlier_totals", take(facts, attendance.EarlierTotalsFact)),
+		w.count("log.earlier_totals_deleted", deletedTotals),
 		w.count("log.settings", settings),
 		w.count("log.lines", take(types, attendance.TapAccepted)+take(types, attendance.TapDuplicate)),
 		w.count("log.refusals", take(types, attendance.CommandRefused)),

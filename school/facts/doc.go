@@ -1,5 +1,6 @@
 // Package facts reads and changes facts on behalf of a caller. Facts are the data stored beside people and check-ins:
-// schedules, assignments, special days, notes, corrections, duties, roll calls, lessons, places and guardians.
+// schedules, assignments, special days, notes, corrections, duties, roll calls, lessons, places, guardians and
+// earlier totals.
 //
 // Each [Kind] is registered in kinds.go, and its own file defines its input reader, permissions and filters. The
 // reader accepts both API request bodies and a page's [Form]. Observations need no reader, because they are derived

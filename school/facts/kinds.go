@@ -24,6 +24,7 @@ var kinds = []Kind{
 	links,
 	lessons,
 	observations,
+	earlierTotals,
 }
 
 // Kind describes how callers read and change the facts of one kind. A field that is left out grants nothing.

@@ -41,6 +41,11 @@ func needDays(s *access.Scope, f attendance.Fact, days attendance.DayRange) erro
 	if f.Subject() == 0 {
 		return nil
 	}
+	if f.Kind() == attendance.EarlierTotalsFact { // They follow the pupil to another class.
+		if may, err := s.ChangesEarlierTotals(f.Subject()); may || err != nil {
+			return err
+		}
+	}
 	return s.NeedSome(f.Subject(), days)
 }
 

@@ -254,6 +254,10 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.SavedAtLevel {
 		w.delayedForms()
 	}
+	if level >= attendance.EarlierTotalsLevel {
+		w.level = attendance.EarlierTotalsLevel
+		w.earlierTotals()
+	}
 	return w.log
 }
 

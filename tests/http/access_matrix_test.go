@@ -366,6 +366,18 @@ var probes = map[string]probe{
 	"PATCH /api/v1/corrections/{id}":                 {path: "/api/v1/corrections/{user}", body: `{}`, noOwn: true},
 	"DELETE /api/v1/corrections/{id}":                {path: "/api/v1/corrections/{user}", noOwn: true},
 
+	"GET /api/v1/earlier-totals": {shows: `"user_id":{user},`},
+	"POST /api/v1/earlier-totals": { // The day counts already.
+		body: `{"user_id":{user},"last":"2026-11-23"}`, noOwn: true, want: []int{http.StatusBadRequest},
+	},
+	"GET /api/v1/earlier-totals/{id}":    {path: "/api/v1/earlier-totals/{user}"},
+	"PATCH /api/v1/earlier-totals/{id}":  {path: "/api/v1/earlier-totals/{user}", body: `{}`, noOwn: true},
+	"DELETE /api/v1/earlier-totals/{id}": {path: "/api/v1/earlier-totals/{user}", noOwn: true},
+
+	"GET /recap/{id}/earlier-totals":         {path: "/recap/{group}/earlier-totals", noOwn: true},
+	"POST /recap/{id}/earlier-totals":        button("/recap/{group}/earlier-totals", ""),
+	"POST /recap/{id}/earlier-totals/delete": button("/recap/{group}/earlier-totals/delete", ""),
+
 	"POST /api/v1/duties":        {body: `{"user_id":2,"kind":"principal","first":"2026-11-23"}`},
 	"GET /api/v1/duties/{id}":    {path: "/api/v1/duties/1"},
 	"PATCH /api/v1/duties/{id}":  {path: "/api/v1/duties/1", body: `{}`},
@@ -641,8 +653,8 @@ func newMatrix(t *testing.T) *matrix {
 	return m
 }
 
-// matrixFacts returns facts of each kind. The ids of notes, corrections, guardians and notices are those of their
-// users, and those of roll calls and lessons those of their groups.
+// matrixFacts returns facts of each kind. The ids of notes, corrections, guardians, notices and earlier totals are
+// those of their users, and those of roll calls and lessons those of their groups.
 func matrixFacts() (all []attendance.Body) {
 	const day attendance.Day = 20_780 // monday
 	dates, schedule := attendance.Dates{First: day, Last: day}, attendance.Schedule{Name: "A", Versions: []attendance.Version{{Since: 1}}}
@@ -673,6 +685,7 @@ func matrixFacts() (all []attendance.Body) {
 		retractions = append(retractions, failed)
 
 		contents = append(contents, n,
+			attendance.EarlierTotals{UserID: user, Dates: attendance.Dates{First: day - 326, Last: day - 300}},
 			attendance.Guardian{UserID: user, Name: "A", Phone: anisPhone},
 			attendance.Note{UserID: user, Dates: dates, Code: attendance.Sick, State: attendance.Requested},
 			attendance.Correction{UserID: user, Day: day, Session: 1, Reason: "x"})

@@ -48,6 +48,11 @@ func TestFactsAreCreatedChangedAndDeletedOnce(t *testing.T) {
 			`"user_id":2,"kind":"principal","first":"2026-11-24","last":"2027-06-30","weekday":0}`,
 		},
 		{
+			"/earlier-totals", `{"user_id":3,"last":"2026-10-31","sick":3,"excused":2,"absent":1}`,
+			`{"user_id":3,"last":"2026-10-30","sick":4,"excused":0,"absent":5}`,
+			`"user_id":3,"first":"2026-07-01","last":"2026-10-30","sick":4,"excused":0,"absent":5}`,
+		},
+		{
 			"/places", campus, `{"name":"B","corners":` + triangle + `}`,
 			`"name":"B","shape":"polygon","corners":` + triangle + `}`,
 		},

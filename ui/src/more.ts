@@ -9,11 +9,13 @@ import { optional } from "./lib/optional";
 import { recall, remember } from "./lib/profile";
 import { sheet } from "./lib/sheet";
 import { follow } from "./lib/stream";
+import { showSums } from "./lib/sums";
 import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
 
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
+document.querySelectorAll<HTMLElement>("[data-sums]").forEach(showSums);
 
 document.addEventListener("click", (event) => {
   if ((event.target as Element).closest("[data-print]")) print();

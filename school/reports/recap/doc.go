@@ -13,6 +13,8 @@
 //     earlier days.
 //   - A report that leaves out school days at the start of its period says so; see [attendance.Coverage]. The table of
 //     a revision lacks that sentence, so that it stays as it was signed.
+//   - Only a report card includes [attendance.EarlierTotals]. They replace the attendance codes of the days that they
+//     cover, so each day counts once.
 //   - A teacher's sheet contains only the days that the teacher may see. If this omits an attendance code, the sheet
 //     says so, and shows no revisions or signatures.
 //   - A sheet is always computed from the facts, even for a closed month. It shows a revision only if the computed

@@ -59,6 +59,10 @@ func (r reader) limit(s *Sheet) error {
 				s.IsPartial = s.IsPartial || IsSchoolDay(letters)
 			}
 		}
+		if n := len(row.Earlier); n > 0 && !visible.Overlaps(row.Earlier[n-1].Last.Onwards()) {
+			row.Earlier = row.Earlier[:n-1]
+			s.IsPartial = s.IsPartial || sees
+		}
 		if sees {
 			rows = append(rows, row)
 		}

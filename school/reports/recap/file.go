@@ -15,13 +15,21 @@ func (r Report) Tables(sheets []Sheet, missing incomplete.Reasons, l sheet.Langu
 		r.Revision = 0
 		sheets = []Sheet{{Selection: r.Selection}}
 	}
-	hasUnknown := slices.ContainsFunc(sheets, func(s Sheet) bool { return len(s.NotTaken) > 0 })
+	hasUnknown := slices.ContainsFunc(sheets, func(s Sheet) bool { return len(s.Recorded().NotTaken) > 0 })
+	hasEarlier := slices.ContainsFunc(sheets, Sheet.HasEarlierTotals)
 	tables := make([]sheet.Table, len(sheets))
 	for i, s := range sheets {
-		t := s.Table(l)
+		isCSV, shown := r.Form() != sheet.XLSX, s
+		if isCSV {
+			shown = s.Recorded()
+		}
+		t := shown.Table(l)
 		t.Warning = Warning(missing, l)
-		if r.Form() != sheet.XLSX {
-			t.Columns = s.csvColumns(t, hasUnknown, l)
+		if isCSV {
+			t.Columns = shown.csvColumns(t, hasUnknown, l)
+		}
+		if isCSV && hasEarlier {
+			t.Columns = append(t.Columns, s.earlierColumns(l)...)
 		}
 		tables[i] = t
 	}

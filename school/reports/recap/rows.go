@@ -42,11 +42,15 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 		return nil, err
 	}
 	for i := range all {
-		if r.lists(&all[i], group, closed) {
-			row := r.rowOf(&all[i], group)
-			row.keepDaysOff(closed)
-			rows = append(rows, row)
+		if !r.lists(&all[i], group, closed) {
+			continue
 		}
+		row := r.rowOf(&all[i], group)
+		row.keepDaysOff(closed)
+		if err := r.readEarlierTotals(&row, &all[i], closed.Revision != 0); err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
 	}
 	return rows, nil
 }

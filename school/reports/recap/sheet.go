@@ -53,6 +53,10 @@ type Row struct {
 
 	LastDay  attendance.Day // in the group, if school days of the period follow it; else 0
 	HasMoved bool           // the person is in another class after LastDay
+
+	// Only a report card sets the following fields.
+	Earlier      []attendance.EarlierTotals // ascending; they replace their days in Totals and NotTaken
+	omitsEarlier bool                       // the period contains days of earlier totals that are not in Earlier
 }
 
 // Closing returns the revision of the sheet; ok is false for a draft.
@@ -273,16 +277,32 @@ func (r reader) sheet(g attendance.Group) (s Sheet, err error) {
 		return s, err
 	}
 	names.Sort(s.Rows, func(row Row) string { return row.Name })
-	for i, row := range s.Rows {
-		s.Rows[i].Totals.Add(row.Days...)
-		s.Totals.Add(row.Days...)
+	for _, row := range s.Rows {
 		s.Coverage = s.Coverage.With(row.Coverage)
-		if s.Rows[i].Totals[attendance.Unknown] > 0 {
-			s.Rows[i].NotTaken.Add(r.Days.Since, row.Days...)
-			s.NotTaken.Add(r.Days.Since, row.Days...)
+	}
+	s.sum()
+	return s, nil
+}
+
+// sum sets Totals and NotTaken in the sheet and in its rows.
+func (s *Sheet) sum() {
+	s.Totals, s.NotTaken = attendance.Totals{}, nil
+	for i := range s.Rows {
+		row := &s.Rows[i]
+		row.Totals, row.NotTaken = attendance.Totals{}, nil
+		for _, x := range row.Earlier {
+			row.Totals.AddMissed(x.Missed)
+			s.Totals.AddMissed(x.Missed)
+		}
+
+		days := row.uncoveredDays(s.Days.Since)
+		row.Totals.Add(days...)
+		s.Totals.Add(days...)
+		if row.Totals[attendance.Unknown] > 0 {
+			row.NotTaken.Add(s.Days.Since, days...)
+			s.NotTaken.Add(s.Days.Since, days...)
 		}
 	}
-	return s, nil
 }
 
 // SigningPrincipals returns the principal whom the letterhead names, or else those with that duty on a day. The

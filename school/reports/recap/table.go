@@ -63,7 +63,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 	if x, ok := s.Closing(); ok {
 		t.Rules = RulesNote(x.Edition, l)
 	} else {
-		t.Coverage = CoverageNote(s.Coverage, l)
+		t.Coverage = strings.TrimSpace(CoverageNote(s.Coverage, l) + " " + s.EarlierNote(l))
 	}
 	if s.IsPartial {
 		t.Status = l.Text("sheet.partial")

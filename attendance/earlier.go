@@ -1,0 +1,106 @@
+package attendance
+
+import (
+	"cmp"
+
+	"github.com/hadir-school/hadir/attendance/invalid"
+)
+
+// Missed counts the whole days on which a pupil was sick, excused or absent.
+type Missed struct{ Sick, Excused, Absent int32 }
+
+// Sum returns the number of all missed days.
+func (m Missed) Sum() int { return int(m.Sick) + int(m.Excused) + int(m.Absent) }
+
+// AddMissed adds missed days to the totals.
+func (t *Totals) AddMissed(m Missed) {
+	t[Sick] += Halves(m.Sick) * WholeDay
+	t[Excused] += Halves(m.Excused) * WholeDay
+	t[Absent] += Halves(m.Absent) * WholeDay
+}
+
+// EarlierTotals are the days that a pupil missed before attendance counted for the pupil. They are copied from a paper
+// register, or from the letter of a former school.
+//
+// They affect no attendance code. A report card uses them in place of the codes of their dates, so a day counts once
+// even if the school later moves its first counted day back. The dates of one pupil's totals never overlap.
+type EarlierTotals struct {
+	UserID uint64
+	Dates
+	Missed
+}
+
+var earlierTotalsDescriptor = descriptor{
+	name: "earlier_totals", empty: EarlierTotals{}, level: EarlierTotalsLevel, keepsLetters: true, personal: true,
+}
+
+// Kind implements Content.
+func (EarlierTotals) Kind() FactKind { return EarlierTotalsFact }
+
+// Subject implements Content.
+func (x EarlierTotals) Subject() uint64 { return x.UserID }
+
+// NamedGroups implements Content.
+func (EarlierTotals) NamedGroups() []uint64 { return nil }
+
+// CheckSum returns an invalid.Field if the totals exceed the given number of school days.
+func (x EarlierTotals) CheckSum(schoolDays int) error {
+	if x.Sum() > schoolDays {
+		return invalid.New("totals", invalid.ManyMissed, schoolDays)
+	}
+	return nil
+}
+
+// Lacking returns the days at the start of p that neither attendance codes nor the person's earlier totals cover. The
+// totals may be zero. The result is empty unless it includes a school day; see [JudgeInput.Coverage].
+func (f *JudgeInput) Lacking(p DayRange, earlier EarlierTotals) DayRange {
+	p.Since = max(p.Since, earlier.Last+1)
+	if p.IsEmpty() {
+		return DayRange{}
+	}
+	return DayRange{p.Since, f.Coverage(p, 0).Since}
+}
+
+// PlannedDays returns how many days of p were school days for the person's groups, even before the person joined them
+// or attendance counted. A day without a schedule follows the schedule of the day usual. If that day has no schedule
+// either, every such day may have been a school day.
+func (f *JudgeInput) PlannedDays(p DayRange, usual Day) (n int) {
+	always := *f
+	always.Groups = make(map[uint64]DaySet)
+	for group := range f.Groups {
+		always.Groups[group] = DaySet{Always()}
+	}
+
+	usualWeek := always.Version(usual)
+	for day := p.Since; day < p.Until; day++ {
+		week := cmp.Or(always.Version(day), usualWeek)
+		if sessions, isSpecial := always.plannedBy(week, day); len(sessions) > 0 || (week == nil && !isSpecial) {
+			n++
+		}
+	}
+	return n
+}
+
+func (x EarlierTotals) erase() Content {
+	x.Missed = Missed{}
+	return x
+}
+
+func (x EarlierTotals) check() error {
+	if x.UserID == 0 {
+		return invalid.New("user_id", invalid.Missing)
+	}
+	return cmp.Or(
+		x.CheckDates(),
+		checkRange("sick", x.Sick, 0, MaxDates),
+		checkRange("excused", x.Excused, 0, MaxDates),
+		checkRange("absent", x.Absent, 0, MaxDates),
+		x.CheckSum(x.Days().Len()),
+	)
+}
+
+func (x EarlierTotals) canon(c codec) Content {
+	c.fields(&x.UserID, (*int32)(&x.First), (*int32)(&x.Last))
+	c.personalFields(&x.Sick, &x.Excused, &x.Absent)
+	return x
+}

@@ -1,0 +1,180 @@
+package pages
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/httpapi/web"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// earlierCodes are the columns of the form, in the order of facts.TypedDays.
+var earlierCodes = [...]ui.Code{ui.Sick, ui.Excused, ui.Absent}
+
+func (s *Site) earlierTotalsRoutes() []auth.Route {
+	p := newPage(s, "recap", readEarlierTotals, "from")
+	staff := access.Staff.About(access.OneGroup)
+	return []auth.Route{
+		get(earlierTotalsPath, staff, p.show).FromHome(),
+		post(earlierTotalsPath, staff, p.form(saveEarlierTotals)).FromHome(),
+		post(earlierTotalsPath+"/delete", staff, p.form(deleteEarlierTotals)).FromHome(),
+	}
+}
+
+// earlierFormOf returns the form that a request selects. The parameter from is a day of its semester, by default today.
+func earlierFormOf(r *request) (f facts.EarlierForm, err error) {
+	if f.GroupID, err = r.PathID(); err != nil {
+		return f, err
+	}
+	_, err = r.Read(r.latest(), func(tx *access.Scope) error {
+		f.Semester = recap.Semester(recap.ReadDates(r.query, tx.Today()).Since)
+		return r.query.Done()
+	})
+	return f, err
+}
+
+// earlierTotalsOf returns the URL of a form, with a suffix after its path.
+func earlierTotalsOf(f facts.EarlierForm, suffix string) string {
+	path := strings.Replace(earlierTotalsPath, "{id}", web.Cursor(f.GroupID), 1)
+	return address(path+suffix, "from", f.Semester.Since.String())
+}
+
+func reportCardOf(f facts.EarlierForm) recap.Selection {
+	return recap.Selection{GroupID: f.GroupID, Days: f.Semester, View: recap.ReportCard}
+}
+
+func readEarlierTotals(r *request, d *ui.EarlierTotals) error {
+	f, err := earlierFormOf(r)
+	if err != nil {
+		return err
+	}
+	d.Action, d.ReportCard = earlierTotalsOf(f, ""), recapOf(reportCardOf(f))
+
+	return r.readState(func(tx *access.Scope) error {
+		rows, err := f.Rows(tx)
+		if err != nil {
+			return err
+		}
+		class, err := tx.AnyGroup(f.GroupID)
+		if err != nil {
+			return err
+		}
+
+		d.Class, d.Last = class.Name, usualLastDay(rows).Time()
+		for _, row := range rows {
+			row.User = labelled(tx, row.User)
+			d.Rows = append(d.Rows, uiEarlierRow(row, d.Inputs))
+		}
+		if slices.ContainsFunc(rows, facts.EarlierRow.IsStored) {
+			d.Delete = earlierTotalsOf(f, "/delete")
+		}
+		return nil
+	})
+}
+
+// usualLastDay returns the last day that most rows share.
+func usualLastDay(rows []facts.EarlierRow) (usual attendance.Day) {
+	counts := make(map[attendance.Day]int)
+	for _, row := range rows {
+		counts[row.Totals.Last]++
+		if counts[row.Totals.Last] > counts[usual] {
+			usual = row.Totals.Last
+		}
+	}
+	return usual
+}
+
+// uiEarlierRow returns a row with its stored numbers or, after a refusal, with the texts that were sent.
+func uiEarlierRow(row facts.EarlierRow, in ui.Inputs) ui.EarlierRow {
+	out := ui.EarlierRow{
+		ID: row.ID, Name: row.Name, Last: row.Totals.Last.Time(), SchoolDays: row.SchoolDays(),
+		IsWrong: slices.Contains(in.Form.Wrong, facts.EarlierField(row.ID)),
+	}
+	for i, days := range []int32{row.Totals.Sick, row.Totals.Excused, row.Totals.Absent} {
+		field := ui.EarlierField{Code: earlierCodes[i]}
+		if days > 0 {
+			field.Value = fmt.Sprint(days)
+		}
+		field.Shown = field.Value
+		if name := fmt.Sprint(field.Code, ".", row.ID); in.Values.Has(name) {
+			field.Value, field.Shown = in.Values.Get(name), in.Values.Get("shown."+name)
+		}
+		out.Fields = append(out.Fields, field)
+	}
+	return out
+}
+
+// saveEarlierTotals stores the rows that the form contains. Each has the fields last.ID, CODE.ID and shown.CODE.ID.
+func saveEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error) {
+	f, err := earlierFormOf(r)
+	if err != nil {
+		return nil, err
+	}
+
+	var entries []facts.EarlierEntry
+	for _, name := range slices.Sorted(maps.Keys(in.values)) {
+		id, isRow := strings.CutPrefix(name, "last.")
+		if !isRow {
+			continue
+		}
+		var e facts.EarlierEntry
+		if e.UserID, err = strconv.ParseUint(id, 10, 63); err != nil {
+			return nil, invalid.New(name, invalid.NotID)
+		}
+		if e.Last, err = readDay(in.values, name); err != nil {
+			return nil, err
+		}
+		for i, code := range earlierCodes {
+			field := string(code) + "." + id
+			e.Typed[i], e.Shown[i] = in.text(field), in.text("shown."+field)
+		}
+		entries = append(entries, e)
+	}
+
+	saved := done(recapPath, "earlier_saved", paramsOf(reportCardOf(f))...)
+	return saved, f.Save(r.Context(), r.Caller, in.key, entries)
+}
+
+func deleteEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error) {
+	f, err := earlierFormOf(r)
+	if err != nil {
+		return nil, err
+	}
+	deleted := done(recapPath, "earlier_deleted", paramsOf(reportCardOf(f))...)
+	return deleted, f.Delete(r.Context(), r.Caller, in.keyFor("delete"))
+}
+
+// readEarlierNotice returns what a report card says about earlier totals, with a link to their form.
+func readEarlierNotice(tx *access.Scope, s recap.Sheet, lang ui.Lang) (ui.EarlierNotice, error) {
+	if s.View != recap.ReportCard {
+		return ui.EarlierNotice{}, nil
+	}
+	notice := ui.EarlierNotice{Later: s.LaterNote(lang), Included: s.EarlierNote(lang)}
+	if !s.HasRoll || s.Days != recap.Semester(s.Days.Since) {
+		return notice, nil
+	}
+
+	for _, row := range s.Rows {
+		if !row.Coverage.IsPartial() && len(row.Earlier) == 0 {
+			continue
+		}
+		may, err := tx.ChangesEarlierTotals(row.ID)
+		if err != nil {
+			return notice, err
+		}
+		if may && row.LastDay == 0 { // A former pupil is in the form of the present class.
+			notice.Form = earlierTotalsOf(facts.EarlierForm{GroupID: s.GroupID, Semester: s.Days}, "")
+			break
+		}
+	}
+	return notice, nil
+}

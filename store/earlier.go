@@ -1,0 +1,11 @@
+package store
+
+import "github.com/hadir-school/hadir/attendance"
+
+// EarlierTotals returns a pupil's earlier totals that cover any day in p, sorted by their dates.
+func (r *ReadTx) EarlierTotals(pupil uint64, p attendance.DayRange) ([]attendance.Fact, error) {
+	return r.FactsAbout(earlierTotalsBit|pupil, p)
+}
+
+// deleteEarlierTotals deletes all earlier totals of a pupil.
+func (t *Tx) deleteEarlierTotals(pupil uint64) error { return t.deleteFacts(earlierTotalsBit | pupil) }

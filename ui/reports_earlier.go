@@ -1,0 +1,36 @@
+package ui
+
+import "time"
+
+// EarlierTotals is the form with which a teacher copies the totals of a class from the paper register.
+type EarlierTotals struct {
+	Inputs
+	Class          string
+	Last           time.Time // the last day of most rows
+	Rows           []EarlierRow
+	Action, Delete string // URLs of the forms; Delete is "" while nothing is stored
+	ReportCard     string // URL
+}
+
+// EarlierRow is a pupil in that form.
+type EarlierRow struct {
+	ID         uint64
+	Name       string
+	Last       time.Time
+	Fields     []EarlierField
+	SchoolDays int
+	IsWrong    bool
+}
+
+// EarlierField is the number of days with one attendance code.
+type EarlierField struct {
+	Code         Code
+	Value, Shown string // Shown was stored when the form was opened.
+}
+
+// EarlierNotice tells the reader of a report card about the days before attendance was counted.
+type EarlierNotice struct {
+	Later    string // names the pupils who are counted from a later day than the class; "" for none
+	Included string // says which earlier totals are included or omitted; "" for none
+	Form     string // URL; "" unless the user may enter totals
+}

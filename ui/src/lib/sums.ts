@@ -1,0 +1,22 @@
+import { Texts } from "./texts";
+
+/** sumOf adds the whole numbers among some typed texts. The server reports the other texts. */
+export function sumOf(typed: string[]): number {
+  return typed.filter((text) => /^\s*\d+\s*$/.test(text)).reduce((sum, text) => sum + Number(text), 0);
+}
+
+/** showSums keeps the sum of each column of a form in an element, so that a teacher can compare it with the paper. */
+export function showSums(output: HTMLElement): void {
+  const form = output.closest("form") as HTMLFormElement;
+  const texts = new Texts(output.dataset["texts"] ?? "{}");
+  const column = (code: string): string => {
+    const fields = [...form.querySelectorAll<HTMLInputElement>(`[data-code="${code}"]`)];
+    return texts.get(`tallied.${code}`, sumOf(fields.map((field) => field.value)));
+  };
+  const show = (): void => {
+    output.textContent = ["sick", "excused", "absent"].map(column).join(" · ");
+  };
+  form.addEventListener("input", show);
+  addEventListener("pageshow", show); // The browser may have restored the fields.
+  show();
+}
