@@ -64,6 +64,7 @@ var (
 		GET /records, GET /records/rows, GET /records/totals,
 		GET /online, GET /online/list, GET /reviews, GET /doubts, GET /doubts/list,
 		GET /month-end/{month}, POST /month-end/{month}, GET /month-end/{month}/sheets, GET /month-end/{month}/excel,
+		GET /recap/{id}/earlier-totals, POST /recap/{id}/earlier-totals, POST /recap/{id}/earlier-totals/delete,
 		GET /recap, POST /recap, GET /timesheets, GET /at-risk, GET /weeks, GET /pupils, GET /teaching/journal`)
 )
 

@@ -93,6 +93,7 @@ func newLivedSchool(t *testing.T, hasGate bool) *livedSchool {
 		s.liveDay(date, 1, 2, 3)
 	}
 	s.form(adminID, "/recap?month=2026-11&group_id=2", "anyway=on", http.StatusSeeOther)
+	s.must(teacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-11-22","sick":2}`)
 	s.liveDay(livedToday, 1, 3)
 	s.addRequests()
 	s.addMessages()
