@@ -96,6 +96,13 @@ func (f PersonForm) Field(name string) Input {
 	return in
 }
 
+// OptionalField returns a field whose label says that it may stay empty.
+func (f PersonForm) OptionalField(name string) Input {
+	in := f.Field(name)
+	in.IsOptional = true
+	return in
+}
+
 // needs reports whether a kind of identifier suits the person's role and the school.
 func (f PersonForm) needs(kind string) bool {
 	switch kind {

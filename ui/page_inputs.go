@@ -20,11 +20,12 @@ func (in *Inputs) OwnInputs() *Inputs { return in }
 type Input struct {
 	Name, Type, Value string
 	Wrong             string // Name if the value is invalid, else ""
+	IsOptional        bool   // The label says so.
 }
 
 // Input returns a field with an HTML input type.
 func (in Inputs) Input(name, inputType string) Input {
-	return Input{name, inputType, in.Values.Get(name), in.Form.IfWrong(name)}
+	return Input{Name: name, Type: inputType, Value: in.Values.Get(name), Wrong: in.Form.IfWrong(name)}
 }
 
 // Dates are the days from First to Last; zero if they are not known.

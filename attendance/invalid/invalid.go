@@ -207,7 +207,7 @@ const (
 // Codes for the column titles and cells of a user import.
 const (
 	NoNameColumn   Code = "no_name_column"
-	NoIDColumn     Code = "no_id_column"
+	NoLetter       Code = "no_letter"
 	NoTitle        Code = "no_title" // title
 	NotOwnNumber   Code = "not_own_number"
 	Digits         Code = "digits"     // number of digits
@@ -228,6 +228,9 @@ const (
 	ByName         Code = "by_name"  // name
 	ManyNamesakes  Code = "many_namesakes"
 	NoNumberYet    Code = "no_number_yet"
+	NameOfLeaver   Code = "name_of_leaver"
+	SimilarName    Code = "similar_name"  // name
+	NoSignIn       Code = "no_sign_in"    // number of people
 	GroupList      Code = "group_list"    // text
 	SimilarClass   Code = "similar_class" // new name, existing name
 	NoClassName    Code = "no_class_name"
@@ -397,9 +400,9 @@ var texts = map[Code]string{
 	OtherColumn:  "has the column %q, which is not known",
 	NoColumn:     "has no column for %v",
 	NoGroup:      "has %q, which is no group",
-	NoHeader:     "needs the column name, and one of nis, nisn, nip, login and email",
+	NoHeader:     "needs the column name: title one so, or state which one it is",
 	Workbook:     "cannot be read: save it as XLSX or CSV UTF-8",
-	NoIdentifier: "has no NIS, NISN, NIP, login or email address",
+	NoIdentifier: "has no NIS, NISN, NIP, login or email address, and is neither of a teacher nor of a class",
 	Rounded:      "was rounded by a spreadsheet: format the column as text and enter it again",
 	ManyClasses:  "names several classes, and a student has one",
 	SecondClass:  "adds a second class, which works only as of today: to move the person, use the column class",
@@ -413,7 +416,7 @@ var texts = map[Code]string{
 	Refused:      "%v",
 
 	NoNameColumn:   "needs the column name: title one so, or state which one it is",
-	NoIDColumn:     "needs one of the columns nis, nisn, nip, nuptk, login and email: add one, or state which it is",
+	NoLetter:       "has no letter: correct it, or delete the line",
 	NoTitle:        "has no column %q: state only titles that the file has",
 	NotOwnNumber:   "is not a number: it needs a digit, and may have letters, dots, slashes and hyphens",
 	StrayWord:      "is %q, and was read as %v: if a word is no part of the number, delete it",
@@ -431,8 +434,11 @@ var texts = map[Code]string{
 	Shared:         "is the same for several people: give each their own, or leave it empty",
 	Similar:        "resembles that of %q, %v: format the column as text, and correct the number or the name",
 	ByName:         "is matched with %q by the name alone: check that both are one person",
-	ManyNamesakes:  "fits several people or lines: enter a number on each person's page, and the same in the file",
-	NoNumberYet:    "is also that of a person without a number: if both are one, enter the number on their page first",
+	ManyNamesakes:  "fits several people or lines: give each a number or a fuller name, in the file and on their page",
+	NoNumberYet:    "is also that of a person without a number: if both are one, first correct their number or class",
+	NameOfLeaver:   "is also that of a deactivated person: if both are one, first reactivate them in this class",
+	SimilarName:    "resembles %q, whom the file does not list: if both are one person, first spell the name the same",
+	NoSignIn:       "has new people without a number (%v): they cannot sign in until a later list or you add one",
 	Namesake:       "is also that of the person with %v: if both are one person, add that to the line",
 	GroupList:      "is %q, which may be several: put | between them, or remove the comma",
 	SimilarClass:   "%q is created beside %q: if both are one class, spell it the same",

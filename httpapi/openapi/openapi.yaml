@@ -3953,7 +3953,8 @@ paths:
       summary: Start an import of users
       description: >-
         A CSV or XLSX file of up to 8 MiB and 50,000 people, such as an export of Dapodik or EMIS. It needs the column
-        name, and one of dapodik, nisn, nis, nip, login (or nuptk) and email: users are matched by them in this order. An
+        name. Users are matched by dapodik, nisn, nis, nip, login (or nuptk) and email, in this order, and then by name
+        within the class or the staff. A new pupil needs an identifier or a class. An
         invalid optional cell is a warning, except for role, class and password. Optional columns: role,
         class, groups (separated by |), sex, card, machine_pin, password, and Jenis PTK, which sets
         non_teaching for new users. The column class replaces the user's class; the
@@ -6399,7 +6400,7 @@ components:
             Meaning of the column: name, nis, nisn, nip, nuptk, email, login, role, class, homeroom, groups, sex, card,
             machine_pin, password, status, dapodik, nis_nisn, nisn_nis, nip_nuptk, year, year_class, duty, post, male,
             female, left, father_name, father_phone, mother_name, mother_phone, parent_name, parent_phone, guardian_name,
-            guardian_phone, phone, telephone or ignore.
+            guardian_phone, phone, telephone, section or ignore.
           examples: [nis]
     ImportNote:
       type: object

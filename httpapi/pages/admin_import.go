@@ -232,7 +232,10 @@ func uiReport(r roster.Result, hasGate bool) (*ui.Report, error) {
 		DryRun: r.DryRun, On: on.Time(), KeptActive: r.KeptActive, Slips: r.Slips, NewGroups: r.NewGroups,
 		IgnoredColumns: r.IgnoredColumns, IgnoredSheets: r.IgnoredSheets,
 		Totals: []ui.Tally{
-			{Name: "created", Count: r.Created}, {Name: "updated", Count: r.Updated}, {Name: "moved", Count: r.Moved},
+			{Name: "created.student", Count: r.CreatedAs(attendance.Student)},
+			{Name: "created.teacher", Count: r.CreatedAs(attendance.Teacher)},
+			{Name: "created.admin", Count: r.CreatedAs(attendance.Admin)},
+			{Name: "updated", Count: r.Updated}, {Name: "moved", Count: r.Moved},
 			{Name: "unchanged", Count: r.Unchanged}, {Name: "deactivated", Count: r.Deactivated}, {Name: "error", Count: r.Errors},
 		},
 	}

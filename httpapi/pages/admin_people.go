@@ -87,6 +87,9 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	if err := refuseGuessable(r, password, b); err != nil {
 		return nil, err
 	}
+	if err := r.readState(func(tx *access.Scope) error { return people.CheckNewcomer(tx.ReadTx, b) }); err != nil {
+		return nil, err
+	}
 	if question, err := askAboutPast(r, in, peoplePath, admission); err != nil || question != nil {
 		return question, err
 	}
@@ -143,7 +146,8 @@ func (f *form) person(prefix string) map[string]string {
 }
 
 // readUser reads the form about a person; id is 0 for a new one. The form also sends what it showed before. Only
-// fields that differ are changed, so that concurrent changes of two administrators both take effect.
+// fields that differ are changed, so that concurrent changes of two administrators both take effect. A placeholder
+// such as "-" counts as an empty identifier.
 func (f *form) readUser(id uint64) attendance.PutUser {
 	var changed []attendance.IdentifierKind
 	var nonTeaching *bool
@@ -171,7 +175,12 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 		b.Nickname = new("")
 	}
 	for _, kind := range changed {
-		people.SetIdentifier(f.Body, &b, kind, f.text(kind.String()))
+		switch text := f.text(kind.String()); {
+		case !people.IsPlaceholder(text):
+			people.SetIdentifier(f.Body, &b, kind, text)
+		case id != 0:
+			people.SetIdentifier(f.Body, &b, kind, "")
+		}
 	}
 	return b
 }

@@ -26,7 +26,7 @@ func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
 		"no number":         {pupils + "Wulan Sari,XI-2", "unchanged", true},
 		"capitals":          {pupils + "WULAN SARI,XI-2", "updated name", true},
 		"first NISN":        {rizki, "updated nisn", true},
-		"other class":       {pupils + "Wulan Sari,XI-1", "no_identifier", false},
+		"other class":       {pupils + "Wulan Sari,XI-1", "created", false},
 		"other NIS":         {rizki + ",999", "created", false},
 		"other sex":         {rizki + ",,P", "created", false},
 		"other father":      {rizki + ",,L,Slamet", "created", false},
@@ -54,7 +54,7 @@ func TestLineWithoutAKnownNumberIsMatchedByAUniqueName(t *testing.T) {
 func TestImportWarnsOfANamesakeWithoutANumberOutsideTheClass(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
-	w.node.setUp(t, attendance.PutUser{Name: "Eko", Role: attendance.Student, Active: new(true)})
+	w.importFile("nama,kelas\nEko,XI-2", "")
 	w.wantWarnings(w.importFile("nama,nis,kelas\nEko,106,XI-1", ""), "2 name is also that of a person without a number")
 }
 
@@ -62,10 +62,10 @@ func TestPreviewExplainsTheEffectOfItsWarnings(t *testing.T) {
 	t.Parallel()
 	w := newImportWorld(t)
 	w.addPupil("Eko", attendance.MachinePIN, "3")
-	file := "nama,nis,kelas,hp ibu,pin mesin,kata sandi\nTanpa Nomor,,XI-1\n"
+	file := "nama,nis,kelas,hp ibu,pin mesin,kata sandi\nTanpa Nomor,,\n"
 	for i := range 20 {
 		file += fmt.Sprintf("Siswa %d,%d,XI-1,080011110001,%d,pendek\n", i, 100+i, i+1)
 	}
 	w.wantPage(w.get(adminID, w.preview(file)), http.StatusOK, "tertulis di 20 baris", "dapat membuka halaman mereka",
-		"PIN harus berbeda di semua mesin", "diimpor tanpa kata sandi ini", "mengenalinya dari nama")
+		"PIN harus berbeda di semua mesin", "diimpor tanpa kata sandi ini", "Tulis kelas siswa")
 }

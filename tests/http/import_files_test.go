@@ -197,13 +197,13 @@ func TestImportTakesAStatedMapping(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	for query, text := range map[string]string{
-		"": "needs the column name: title one so, or state which one it is",
-		columns(`{"Anak":"name","Email":"ignore"}`): "needs one of the columns nis, nisn",
-		columns(`{"Anak":"name","Kod":"nis"}`):      `has no column \"Kod\"`,
-		columns(`{"Anak":"name","Kode":"name"}`):    "has two columns for name",
-		columns(`{"Anak":"nama"}`):                  "is not one of: name, nis",
-		columns(`Anak=name`):                        "is not a JSON object",
-		"role=admin":                                "is not one of: student, teacher",
+		"":                                       "needs the column name: title one so, or state which one it is",
+		columns(`{"Email":"ignore"}`):            "needs the column name",
+		columns(`{"Anak":"name","Kod":"nis"}`):   `has no column \"Kod\"`,
+		columns(`{"Anak":"name","Kode":"name"}`): "has two columns for name",
+		columns(`{"Anak":"nama"}`):               "is not one of: name, nis",
+		columns(`Anak=name`):                     "is not a JSON object",
+		"role=admin":                             "is not one of: student, teacher",
 	} {
 		w.wantPage(w.send(file, query), http.StatusBadRequest, text)
 	}

@@ -374,7 +374,7 @@ func TestInvalidImportFiles(t *testing.T) {
 	}{
 		{"empty", "", "text/csv", 400, "invalid_body", "is missing: the file has no lines"},
 		{"blank", "\ufeff\n ; ;\n", "text/csv", 400, "invalid_body", "is missing: the file has no lines"},
-		{"no identifier", "name,role\n", "text/csv", 400, "invalid_body", "needs one of the columns nis"},
+		{"no known title", "child,role\n", "text/csv", 400, "invalid_body", "needs the column name"},
 		{"column twice", "name,nama,email,role\n", "text/csv", 400, "invalid_body", "has two columns for name"},
 		{"no name", "nis,role\n", "text/csv", 400, "invalid_body", "needs the column name: title one so"},
 		{"damaged workbook", "PK\x03\x04", web.MediaXLSX, 400, "invalid_body", "cannot be read"},

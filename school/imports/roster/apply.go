@@ -183,7 +183,7 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 		return err
 	}
 	if !w.put.IsEmpty() {
-		id, err := r.step(ctx, w.put)
+		id, err := r.put(ctx, w)
 		if err != nil {
 			return err
 		}
@@ -194,6 +194,17 @@ func (r *run) putUser(ctx context.Context, w *work) error {
 		w.Password = generated
 	}
 	return nil
+}
+
+// put decides the command of a row, and returns the id of a new user.
+func (r *run) put(ctx context.Context, w *work) (uint64, error) {
+	if w.key == "" || r.DryRun {
+		return r.step(ctx, w.put)
+	}
+	return r.createOnce(ctx, w.key, w.put, func(s *access.Scope, id uint64) (bool, error) {
+		u, err := s.User(id)
+		return u.Active && u.Name == w.put.Name, err
+	})
 }
 
 // move changes the memberships of the rows that are not refused, and creates the groups that they need. Users join
@@ -278,19 +289,36 @@ func (m move) stay(on attendance.Day) attendance.DayRange {
 
 // createGroup creates a group, unless another import has just done that, and returns its id.
 func (r *run) createGroup(ctx context.Context, g attendance.Group) (uint64, error) {
-	b := attendance.PutGroup{Name: g.Name, Kind: g.Kind}
-	sum := sha256.Sum256([]byte(g.Kind.String() + " " + g.Name))
-	result, err := r.caller.Change(ctx, fmt.Sprintf("import.%x", sum[:16]), b)
+	key, b := importKey(g.Kind.String()+" "+g.Name), attendance.PutGroup{Name: g.Name, Kind: g.Kind}
+	return r.createOnce(ctx, key, b, func(s *access.Scope, id uint64) (bool, error) {
+		earlier, err := s.Group(id)
+		return earlier.Name == g.Name, err
+	})
+}
+
+// importKey returns the idempotency key for creating the user or the group that a text describes.
+func importKey(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return fmt.Sprintf("import.%x", sum[:16])
+}
+
+// createOnce creates a user or a group under an idempotency key, and returns its id. If the key was used before,
+// isUnchanged reports whether the earlier result still serves. After a deletion or a new name, it creates another one.
+func (r *run) createOnce(
+	ctx context.Context, key string, b attendance.Body, isUnchanged func(*access.Scope, uint64) (bool, error),
+) (uint64, error) {
+	result, err := r.caller.Change(ctx, key, b)
 	if err != nil || !result.Outcome.Replayed {
 		return result.Outcome.ID, err
 	}
-	var earlier attendance.Group
+
+	var serves bool
 	_, err = r.caller.Read(ctx, cluster.Read{MinIndex: result.Index}, func(s *access.Scope) (err error) {
-		earlier, err = s.Group(result.Outcome.ID)
+		serves, err = isUnchanged(s, result.Outcome.ID)
 		return err
 	})
-	if errors.Is(err, store.ErrNotFound) || (err == nil && earlier.Name != g.Name) {
-		return r.step(ctx, b) // it was deleted or renamed since
+	if errors.Is(err, store.ErrNotFound) || (err == nil && !serves) {
+		return r.step(ctx, b)
 	}
-	return earlier.ID, err
+	return result.Outcome.ID, err
 }

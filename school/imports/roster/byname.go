@@ -4,33 +4,38 @@ import (
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file matches a line by its name, after its numbers have matched no user. For example, a pupil is added by hand
-// in July, and the export of September is the first one with her NISN.
+// This file matches a line by its name, after its numbers have matched no user. For example, a school starts in July
+// from a list of names and classes, and the export of September is the first list with numbers.
 
-// staffID stands for the staff in place of the id of a class.
-const staffID = 0
-
-// nameInClass is a nameKey within one class, or within the staff.
-type nameInClass struct {
-	name  string
-	class uint64
+// candidate is an active user whom no line identifies by a number.
+type candidate struct {
+	*attendance.User
+	// classes are a pupil's classes from the day of the import on. They are parsed, because one list has "7A" where
+	// the next has "VII A".
+	classes []grade.Class
+	// isUnplaced is true if the user has never been in a group. An interrupted import leaves such users.
+	isUnplaced bool
 }
 
 // unmatched contains the lines and the active users that no number connects.
 type unmatched struct {
-	lines map[nameInClass][]*entry
-	users map[nameInClass][]*attendance.User
+	lines   map[string][]*entry         // by nameKey
+	byName  map[string][]candidate      // by nameKey
+	byClass map[grade.Class][]candidate // The zero class contains the teachers.
 }
 
 // findUnmatched reads the whole file first, so that the order of its lines decides no match.
 func (p *planner) findUnmatched(entries []entry) error {
-	p.unmatched = unmatched{make(map[nameInClass][]*entry), make(map[nameInClass][]*attendance.User)}
+	p.unmatched = unmatched{
+		lines: make(map[string][]*entry), byName: make(map[string][]candidate),
+		byClass: make(map[grade.Class][]candidate),
+	}
 	hasLine := make(map[uint64]bool)
-	isSought := make(map[string]bool)
 	for i := range entries {
 		e := &entries[i]
 		isKnown := false
@@ -38,25 +43,44 @@ func (p *planner) findUnmatched(entries []entry) error {
 			hasLine[u.ID] = true
 			isKnown = isKnown || sameName(u.Name, e.user.Name)
 		}
-		if key, ok := p.nameInClass(e); ok && !isKnown && !e.hasLeft {
+		if !isKnown && !e.hasLeft {
+			key := nameKey(e.user.Name)
 			p.unmatched.lines[key] = append(p.unmatched.lines[key], e)
-			isSought[key.name] = true
 		}
 	}
 
 	for i := range p.stored.users {
 		u := &p.stored.users[i]
-		if !u.Active || hasLine[u.ID] || !isSought[nameKey(u.Name)] {
+		if !u.Active || hasLine[u.ID] || u.Role == attendance.Admin { // Only an identifier matches an administrator.
 			continue
 		}
-		classes, err := p.classesOf(u)
-		if err != nil {
+		if err := p.addCandidate(u); err != nil {
 			return err
 		}
-		for _, class := range classes {
-			key := nameInClass{nameKey(u.Name), class}
-			p.unmatched.users[key] = append(p.unmatched.users[key], u)
+	}
+	return nil
+}
+
+func (p *planner) addCandidate(u *attendance.User) error {
+	all, err := p.tx.MembershipsOf(u.ID)
+	if err != nil {
+		return err
+	}
+
+	c := candidate{User: u, isUnplaced: len(all) == 0}
+	for _, m := range p.during(all, p.On.Onwards()) {
+		if m.isClass() && m.part == store.Member {
+			c.classes = append(c.classes, grade.Parse(m.group.Name))
 		}
+	}
+	if u.Role == attendance.Teacher {
+		c.classes = []grade.Class{{}}
+	}
+
+	key := nameKey(u.Name)
+	p.unmatched.byName[key] = append(p.unmatched.byName[key], c)
+	for _, class := range c.classes {
+		p.unmatched.byClass[class] = append(p.unmatched.byClass[class], c)
 	}
 	return nil
 }
@@ -73,68 +97,31 @@ func (d directory) holders(e *entry) (all []*attendance.User) {
 	return all
 }
 
-// nameInClass returns the key of a line. ok is false unless the line is about staff, or names one existing class.
-func (p *planner) nameInClass(e *entry) (key nameInClass, ok bool) {
-	if e.isStaff() || e.user.Role == attendance.Teacher {
-		return nameInClass{nameKey(e.user.Name), staffID}, true
-	}
-	if e.user.Role == attendance.Admin || len(e.classes) != 1 {
-		return key, false
-	}
-	found := p.named(e.classes[0])
-	if len(found) != 1 || found[0].ID == 0 {
-		return key, false
-	}
-	return nameInClass{nameKey(e.user.Name), found[0].ID}, true
-}
-
-// classesOf returns the classes of a pupil from the day of the import on, or staffID for a teacher. It returns nothing
-// for an administrator, whose account only an identifier may match.
-func (p *planner) classesOf(u *attendance.User) (classes []uint64, err error) {
-	switch u.Role {
-	case attendance.Admin:
-		return nil, nil
-	case attendance.Teacher:
-		return []uint64{staffID}, nil
-	}
-
-	all, err := p.tx.MembershipsOf(u.ID)
-	if err != nil {
-		return nil, err
-	}
-	for _, m := range p.during(all, p.On.Onwards()) {
-		if m.isClass() && m.part == store.Member {
-			classes = append(classes, m.group.ID)
-		}
-	}
-	return classes, nil
-}
-
 // matchByName returns the only user who fits a line, or the zero value. It refuses the line if two users fit it, or if
 // two lines fit the user: a guess could give one child the days of another.
 func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
-	key, ok := p.nameInClass(e)
-	if !ok || e.lostNumber() {
+	if e.lostNumber() {
 		return none, nil
 	}
 
 	var found *attendance.User
-	for _, u := range p.unmatched.users[key] {
-		if e.differsFrom(u) {
+	key := nameKey(e.user.Name)
+	for _, c := range p.unmatched.byName[key] {
+		if !e.fits(c, nil) {
 			continue
 		}
-		guardians, err := p.tx.GuardiansOf(u.ID)
+		guardians, err := p.tx.GuardiansOf(c.ID)
 		if err != nil {
 			return none, err
 		}
-		if !e.fits(u, guardians) {
+		if !e.fits(c, guardians) {
 			continue
 		}
-		alsoFits := func(other *entry) bool { return other != e && other.fits(u, guardians) }
+		alsoFits := func(other *entry) bool { return other != e && other.fits(c, guardians) }
 		if found != nil || slices.ContainsFunc(p.unmatched.lines[key], alsoFits) {
 			return none, invalid.New(nameField, invalid.ManyNamesakes)
 		}
-		found = u
+		found = c.User
 	}
 	if found == nil {
 		return none, nil
@@ -144,14 +131,48 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 	return *found, nil
 }
 
-// fits reports whether a line may be about a user of the same name, who has these guardians.
-func (e *entry) fits(u *attendance.User, guardians []attendance.Guardian) bool {
+// fits reports whether a line may be about a candidate with these guardians. The caller compares the names.
+func (e *entry) fits(c candidate, guardians []attendance.Guardian) bool {
 	// A name alone gives no further way to sign in to a teacher's account that is in use.
-	if u.Role == attendance.Teacher && u.SignInName() != "" && (e.user.SignInName() != "" || e.password != "") {
+	if c.Role == attendance.Teacher && c.SignInName() != "" && (e.user.SignInName() != "" || e.password != "") {
 		return false
 	}
 
-	hasOtherEmail := u.Email != "" && e.user.Email != "" && !u.Has(e.identifier(attendance.Email))
-	hasOtherSex := u.Sex != 0 && e.user.Sex != 0 && u.Sex != e.user.Sex
-	return !e.differsFrom(u) && !hasOtherEmail && !hasOtherSex && compareParents(guardians, e.guardians) != differs
+	hasOtherEmail := c.Email != "" && e.user.Email != "" && !c.Has(e.identifier(attendance.Email))
+	hasOtherSex := c.Sex != 0 && e.user.Sex != 0 && c.Sex != e.user.Sex
+	return !e.differsFrom(c.User) && !hasOtherEmail && !hasOtherSex && e.sharesPlace(c) &&
+		compareParents(guardians, e.guardians) != differs
 }
+
+// sharesPlace reports whether a line and a candidate are both of the staff, or may be in the same class. If the class
+// of either is unknown, only a pupil without a number qualifies.
+func (e *entry) sharesPlace(c candidate) bool {
+	switch {
+	case e.role() != c.Role:
+		return false
+	case c.Role == attendance.Teacher:
+		return true
+	case len(e.classes) == 1 && slices.Contains(c.classes, e.place()):
+		return true
+	}
+	return !hasNumber(*c.User) && (c.isUnplaced || len(e.classes) == 0 && !e.hasClassColumn)
+}
+
+// role returns the role among which the name of a line is matched.
+func (e *entry) role() attendance.Role {
+	if e.isStaff() {
+		return attendance.Teacher
+	}
+	return max(e.user.Role, attendance.Student)
+}
+
+// place returns the class of a pupil's line. It returns the zero class for the staff, and for a line without a class.
+func (e *entry) place() grade.Class {
+	if e.role() != attendance.Student || len(e.classes) == 0 {
+		return grade.Class{}
+	}
+	return grade.Parse(e.classes[0])
+}
+
+// hasNumber reports whether a user has an identifier of one of the matchKinds.
+func hasNumber(u attendance.User) bool { return u.SignInName() != "" || u.Dapodik != "" }

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/school/imports/table"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/people"
 )
 
 // isDate reports whether a workbook stores a date or a time of day in a cell.
@@ -52,16 +53,10 @@ func compact(text string) string {
 	}, names.Key(text))
 }
 
-var (
-	noneWords = regexp.MustCompile(`^(0*|x{3,}|na|nan|nil|null|none|nihil|kosong|menyusul|(dalam|masih)?proses|` +
-		`(belum|blm|tidak|tdk)(ada|punya|memiliki|diisi|terbit|keluar|tahu|diketahui)?|tanparombel)$`)
-	formulaError = regexp.MustCompile(`^(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|ERROR!|#+)|Err:\d+)$`)
-)
+var formulaError = regexp.MustCompile(`^(#(N/A|REF!|VALUE!|NAME\?|DIV/0!|NUM!|NULL!|SPILL!|ERROR!|#+)|Err:\d+)$`)
 
-// isNone reports whether a text stands for an empty cell, such as "-", "0" or "belum ada".
-func isNone(text string) bool {
-	return !formulaError.MatchString(text) && noneWords.MatchString(compact(text))
-}
+// isNone reports whether a text stands for an empty cell. A failed formula does not, because it hides a value.
+func isNone(text string) bool { return people.IsPlaceholder(text) && !formulaError.MatchString(text) }
 
 // checkFormula returns an error if a cell shows that its formula has failed.
 func checkFormula(field, text string) error {

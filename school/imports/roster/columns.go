@@ -26,6 +26,7 @@ const (
 	passwordField  = "password"
 	classField     = "class"
 	yearField      = "year"       // completes a class such as "A"
+	sectionField   = "section"    // completes a class such as "7"
 	yearClassField = "year_class" // both in one cell, as in EMIS
 	homeroomField  = "homeroom"   // the class of a teacher
 	dutyField      = "duty"       // may name such a class among other duties
@@ -63,7 +64,7 @@ var fields = []field{
 	{nuptkField, "", "nomornuptk"},
 	{"email", "surel alamatemail", "emailaddress emailsiswa emailguru posel"},
 	{"login", "username namapengguna", ""},
-	{roleField, "peran", ""},
+	{roleField, "peran", "level leveluser levelpengguna hakakses jenispengguna tipepengguna"},
 	{classField, "kelas rombel namarombel rombelsaatini",
 		"kls namakelas rombonganbelajar kelasrombel rombelkelas kelassaatini kelassekarang classname"},
 	{homeroomField, "walikelas", "walas walikelasdari"},
@@ -78,6 +79,7 @@ var fields = []field{
 	{nisnNISField, "", "nisnnipd nisnnomorinduk nisninduk nisndannis"},
 	{nipNUPTKField, "", "nuptknip"},
 	{yearField, "tingkat", "tingkatkelas tingkatpendidikan grade"},
+	{sectionField, "", "paralel pararel parallel kelasparalel kelaspararel kelasparallel subkelas"},
 	{yearClassField, "tingkatrombel", ""},
 	{dutyField, "tugastambahan", "jabatan"},
 	{postField, "jenisptk jenisgtk", "jabatanptk jabatangtk jenistenaga jenisketenagaan"},
@@ -133,6 +135,7 @@ var meanings = func() map[string]meaning {
 	delete(all, leftField)
 	delete(all, yearField)
 	delete(all, postField)
+	delete(all, sectionField)
 	all[statusField] = meaning{statusField, likely}
 	return all
 }()
@@ -292,7 +295,8 @@ func (l layout) has(fields ...string) bool {
 
 // helpers are the fields that only add to others. The first column with one of them counts.
 var helpers = append(
-	[]string{statusField, leftField, yearField, dutyField, postField, maleField, femaleField}, guardianFields...,
+	[]string{statusField, leftField, yearField, sectionField, dutyField, postField, maleField, femaleField},
+	guardianFields...,
 )
 
 // newLayout gives each field to its most certain column. The layout is complete also with an error.
@@ -319,6 +323,11 @@ func newLayout(columns []column) (layout, error) {
 			}
 		}
 	}
+	// In "Tingkat" and "Paralel", the year takes the place of the class.
+	if at, found := l[yearField]; found && l.has(sectionField) && !l.has(classField, yearClassField) {
+		l[classField] = at
+		delete(l, yearField)
+	}
 	// A list of classes names their homeroom teachers.
 	if at, found := l[homeroomField]; found && !l.has(nameField) && l.has(classField) && !l.hasPupilNumbers() &&
 		columns[at].certainty != stated {
@@ -337,16 +346,17 @@ func (l layout) hasPupilNumbers() bool {
 	return l.has("nis", "nisn", "dapodik", nisNISNField, nisnNISField)
 }
 
-// check returns an error unless the layout has a name and an identifier.
+func (l layout) hasIdentifier() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Keys(l)), identifies)
+}
+
+// check returns an error unless the layout has a name.
 func (l layout) check() error {
-	hasID := slices.ContainsFunc(slices.Collect(maps.Keys(l)), identifies)
 	switch {
-	case !l.has(nameField) && !hasID:
-		return invalid.New("header", invalid.NoHeader)
-	case !l.has(nameField):
+	case l.has(nameField):
+		return nil
+	case l.hasIdentifier():
 		return invalid.New("header", invalid.NoNameColumn)
-	case !hasID:
-		return invalid.New("header", invalid.NoIDColumn)
 	}
-	return nil
+	return invalid.New("header", invalid.NoHeader)
 }

@@ -18,8 +18,8 @@
 //
 //   - An import changes only what differs from the file. It is therefore idempotent, and an interrupted job resumes
 //     by running again.
-//   - One command creates a user with all identifiers, and a group is created under an idempotency key derived from
-//     its name. Even concurrent imports therefore create no duplicates.
+//   - One command creates a user with all identifiers. A group, or a user without an identifier, is created under an
+//     idempotency key derived from the name. Even concurrent imports of a file therefore create no duplicates.
 //   - Generated passwords are derived from a per-job secret, so every run of a job reports the same passwords.
 //   - An existing password changes only with ReplacePasswords. Only the class column can end a membership.
 //   - An empty cell keeps the stored value, except for the class in a file that is imported as a complete list.
@@ -28,7 +28,9 @@
 //   - An identifier that a spreadsheet has altered, for example by dropping leading zeros, never creates a second
 //     user (match.go). The row matches the existing user if the names agree, and is rejected otherwise.
 //   - If a row's identifiers match no user, the row is matched by name, provided that the name is unique in its class
-//     (byname.go). A row without an identifier creates no user, because a later import could not recognize that user.
+//     (byname.go). A placeholder such as "-" is no identifier, whether it is in the file or already stored.
+//   - A row without an identifier creates a user only if a later import can recognize that user: a teacher by the
+//     name, and a pupil by the name and the class. A new namesake of an unlisted user causes a warning (newcomers.go).
 //   - A row renames a user only if enough other data confirms that they are the same person (identity.go).
 //   - A malformed identifier that is already stored still matches its user, and is kept.
 //   - A phone number is imported only if its column title or the Mapping identifies its owner. An import never

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -135,8 +136,19 @@ func readEntry(c cells) entry {
 	if wrong != nil && !e.canSpare(attendance.Email) { // The fault of the only identifier comes first.
 		wrong = cmp.Or(e.lostIdentifier(), wrong)
 	}
-	e.wrong = cmp.Or(attendance.CheckName(e.user.Name), checkFormula(nameField, e.user.Name), wrong)
+	e.wrong = cmp.Or(checkName(e.user.Name), wrong)
 	return e
+}
+
+// checkName returns an error unless a text can be the name of a person.
+func checkName(name string) error {
+	if err := cmp.Or(attendance.CheckName(name), checkFormula(nameField, name)); err != nil {
+		return err
+	}
+	if !strings.ContainsFunc(name, unicode.IsLetter) {
+		return invalid.New(nameField, invalid.NoLetter)
+	}
+	return nil
 }
 
 func (e *entry) readIdentifiers(c cells) {
@@ -307,6 +319,24 @@ func (e *entry) readClass(c cells, l layout) {
 	}
 	e.classCell = strings.TrimSpace(content.Text)
 	e.classes, e.wrongClass = readClasses(content)
+}
+
+// readSection completes a class that is only a year, such as "1" beside the section "A".
+func (e *entry) readSection(c cells) {
+	text := c.text(sectionField)
+	if text == "" || len(e.classes) != 1 || !isYear(e.classes[0]) {
+		return
+	}
+	if ditto.MatchString(text) {
+		e.wrongClass = invalid.New(classField, invalid.NoClassName)
+		return
+	}
+
+	name := withYear(e.classes[0], text)
+	e.wrongClass = cmp.Or(checkFormula(classField, text), attendance.CheckText(classField, name, attendance.MaxName))
+	if e.wrongClass == nil {
+		e.classes = []string{name}
+	}
 }
 
 // readDuty reads the classes from duties such as "Pembina OSIS, Wali Kelas VII A".

@@ -5,6 +5,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/people"
 )
 
 // This file decides whether a line is about the user who has its number. A mistyped number must not hand the days, the
@@ -125,13 +126,13 @@ func (e *entry) sharesNumbers(u attendance.User) bool {
 	shared := make(map[string]bool)
 	for _, kind := range matchKinds {
 		value := e.user.Identifier(kind)
-		if value == "" || !sameNumber(value, u.Identifier(kind)) {
+		if value == "" || !people.SameNumber(value, u.Identifier(kind)) {
 			continue
 		}
 		if kind == attendance.Dapodik {
 			return true
 		}
-		shared[stem(value)] = true
+		shared[people.NumberStem(value)] = true
 	}
 	return len(shared) > 1
 }

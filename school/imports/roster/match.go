@@ -8,38 +8,13 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/imports/table"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
 )
 
 // matchKinds are the identifiers by which a row is matched with a user, the most reliable first.
 var matchKinds = []attendance.IdentifierKind{
 	attendance.Dapodik, attendance.NISN, attendance.NIS, attendance.NIP, attendance.Login, attendance.Email,
-}
-
-// sameNumber reports whether a spreadsheet can have turned two numbers into each other. It drops zeros in front and
-// after a decimal point, and separates thousands by dots.
-func sameNumber(a, b string) bool {
-	integer := func(s string) string {
-		if dotted.MatchString(s) {
-			return onlyDigits(s)
-		}
-		if isDigits(s) {
-			return strings.TrimLeft(s, "0")
-		}
-		return s
-	}
-	decimal := func(s string) string {
-		if whole, fraction, _ := strings.Cut(s, "."); isDigits(whole) && isDigits(fraction) {
-			return strings.Trim(s, "0")
-		}
-		return s
-	}
-	return strings.EqualFold(integer(a), integer(b)) || decimal(a) == decimal(b)
-}
-
-// stem returns a text that is equal for numbers that sameNumber accepts, and for few others.
-func stem(value string) string {
-	return strings.Trim(strings.ReplaceAll(attendance.Fold(value), ".", ""), "0")
 }
 
 // holding is an identifier of a stored user: as it is stored, or as a file with the same text is read.
@@ -52,31 +27,51 @@ type holding struct {
 type directory struct {
 	users  []attendance.User
 	byStem map[string][]holding
-	byName map[string][]*attendance.User // the first active ones, by nameKey
+	// byName and inactive contain the first active and the first deactivated users, by nameKey.
+	byName, inactive map[string][]*attendance.User
 }
 
 // maxNamesakes bounds the comparisons for a row.
 const maxNamesakes = 16
 
 func readDirectory(tx *store.ReadTx) (directory, error) {
-	d := directory{byStem: make(map[string][]holding), byName: make(map[string][]*attendance.User)}
+	d := directory{
+		byStem: make(map[string][]holding), byName: make(map[string][]*attendance.User),
+		inactive: make(map[string][]*attendance.User),
+	}
 	for id := uint64(1); id < tx.Meta().NextUser; id++ { // Users are never deleted.
 		u, err := tx.User(id)
 		if err != nil {
 			return d, err
 		}
-		d.users = append(d.users, u)
+		d.users = append(d.users, withoutPlaceholders(u))
 	}
 	for i := range d.users {
 		u := &d.users[i]
 		for _, id := range readings(*u) {
-			d.byStem[stem(id.Value)] = append(d.byStem[stem(id.Value)], holding{id, u})
+			stem := people.NumberStem(id.Value)
+			d.byStem[stem] = append(d.byStem[stem], holding{id, u})
 		}
-		if key := nameKey(u.Name); u.Active && len(d.byName[key]) < maxNamesakes {
-			d.byName[key] = append(d.byName[key], u)
+		index := d.byName
+		if !u.Active {
+			index = d.inactive
+		}
+		if key := nameKey(u.Name); len(index[key]) < maxNamesakes {
+			index[key] = append(index[key], u)
 		}
 	}
 	return d, nil
+}
+
+// withoutPlaceholders returns a stored user without the identifiers that mean "no number", such as the NIS "-".
+func withoutPlaceholders(u attendance.User) attendance.User {
+	var removal attendance.PutUser
+	for _, id := range u.OtherIdentifiers() {
+		if people.IsPlaceholder(id.Value) {
+			removal.SetIdentifier(attendance.Identifier{Kind: id.Kind})
+		}
+	}
+	return removal.Apply(u)
 }
 
 // readings returns the identifiers that match a user: the stored ones, and what those mean in a cell.
@@ -95,8 +90,8 @@ func readings(u attendance.User) []attendance.Identifier {
 
 // alike returns the holdings whose value is the same number as that of an identifier, of any kind.
 func (d directory) alike(id attendance.Identifier) (found []holding) {
-	for _, h := range d.byStem[stem(id.Value)] {
-		if sameNumber(h.Value, id.Value) {
+	for _, h := range d.byStem[people.NumberStem(id.Value)] {
+		if people.SameNumber(h.Value, id.Value) {
 			found = append(found, h)
 		}
 	}
@@ -124,7 +119,7 @@ func (e *entry) identifier(kind attendance.IdentifierKind) attendance.Identifier
 func (e *entry) differsFrom(u *attendance.User) bool {
 	return slices.ContainsFunc(matchKinds, func(kind attendance.IdentifierKind) bool {
 		a, b := e.user.Identifier(kind), u.Identifier(kind)
-		return kind != attendance.Email && a != "" && b != "" && !sameNumber(a, b)
+		return kind != attendance.Email && a != "" && b != "" && !people.SameNumber(a, b)
 	})
 }
 
@@ -138,8 +133,8 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 		if u := p.stored.byNameAnd(e.user.Name, id); u != nil {
 			return *u, p.checkPerson(e, *u, kind)
 		}
-		u, err := p.tx.Holder(id)
-		switch {
+		holder, err := p.tx.Holder(id)
+		switch u := withoutPlaceholders(holder); {
 		case errors.Is(err, store.ErrNotFound) || (err == nil && !u.Has(id)):
 		case err != nil:
 			return u, err
@@ -162,7 +157,7 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 // mayRename reports whether the numbers and the role of a row allow another name for the user whom one identifier
 // matches. checkPerson compares the rest.
 func (e *entry) mayRename(u attendance.User, by attendance.IdentifierKind) bool {
-	isNew := func(id attendance.Identifier) bool { return !sameNumber(u.Identifier(id.Kind), id.Value) }
+	isNew := func(id attendance.Identifier) bool { return !people.SameNumber(u.Identifier(id.Kind), id.Value) }
 	ids := e.user.Identifiers()
 	switch {
 	case by == attendance.Dapodik: // never typed
@@ -186,41 +181,6 @@ func (e *entry) isStaff() bool {
 	return e.user.Role == 0 && (e.listRole == attendance.Teacher || e.needsRole)
 }
 
-// checkNew returns an error if a row that matches no user may still be about one.
-func (d directory) checkNew(e *entry) error {
-	ids := slices.DeleteFunc(e.user.Identifiers(), func(id attendance.Identifier) bool { return id.Kind.IsBadge() })
-	if len(ids) == 0 {
-		if err := e.lostIdentifier(); err != nil {
-			return err
-		}
-		return invalid.New("", invalid.NoIdentifier)
-	}
-	for _, id := range ids {
-		for _, h := range d.alike(id) {
-			hasOtherNISN := h.user.NISN != "" && e.user.NISN != "" && !sameNumber(h.user.NISN, e.user.NISN)
-			if h.Kind == id.Kind && !h.user.Has(id) && !hasOtherNISN {
-				return invalid.New(id.Kind.String(), invalid.Similar, h.user.Name, h.user.Identifier(id.Kind))
-			}
-		}
-	}
-
-	for _, u := range d.byName[nameKey(e.user.Name)] {
-		if e.differsFrom(u) {
-			continue
-		}
-		if u.SignInName() == "" {
-			e.warn(nameField, invalid.NoNumberYet)
-			break
-		}
-		if err := e.lostIdentifier(); err != nil {
-			return err
-		}
-		e.warn(nameField, invalid.Namesake, u.SignInName())
-		break
-	}
-	return nil
-}
-
 // keepStored gives a row the name and the identifiers of its user where the file has only another form of them. So
 // people still sign in with what they know. Leading zeros that the file has regained are a change.
 func (p *planner) keepStored(e *entry, u attendance.User) {
@@ -238,7 +198,7 @@ func (p *planner) keepStored(e *entry, u attendance.User) {
 	}
 	for _, id := range e.user.Identifiers() {
 		stored := u.Identifier(id.Kind)
-		if stored == "" || u.Has(id) || !sameNumber(stored, id.Value) {
+		if stored == "" || u.Has(id) || !people.SameNumber(stored, id.Value) {
 			continue
 		}
 		if len(onlyDigits(id.Value)) <= len(onlyDigits(stored)) || p.isTaken(id, u.ID) {

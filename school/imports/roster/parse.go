@@ -51,9 +51,7 @@ func parse(content []byte, o Options) (*parser, error) {
 	for title, field := range p.Columns {
 		p.stated[titleKey(title)] = field
 	}
-	file, err := table.Read(content, table.Schema{
-		Field: p.field, IsHeader: p.isHeader, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
-	})
+	file, err := p.findTables(content)
 	if err != nil {
 		return nil, err
 	}
@@ -67,6 +65,36 @@ func parse(content []byte, o Options) (*parser, error) {
 		return &parser{columns: p.columns, examples: p.examples, fault: &fault}, nil
 	}
 	return p, err
+}
+
+// counterTitle matches the compact title of a column of running numbers.
+var counterTitle = regexp.MustCompile(`^(no|nomor|nomer)(urut|absen)?$`)
+
+// headerRules state what a header needs besides the name, from the strictest rule to the weakest.
+var headerRules = []func(layout, table.Columns) bool{
+	func(l layout, _ table.Columns) bool { return l.hasIdentifier() },
+	func(l layout, c table.Columns) bool {
+		return len(l) > 1 || counterTitle.MatchString(compact(c[0].Title))
+	},
+	func(layout, table.Columns) bool { return true },
+}
+
+// findTables reads a file with the strictest of the headerRules that finds a table. A weaker rule would take more lines
+// for headers: a label "Nama Guru" above the list, or a sheet of marks that repeats the pupils without their numbers.
+func (p *parser) findTables(content []byte) (file *table.File, err error) {
+	for _, rule := range headerRules {
+		isHeader := func(found table.Columns) bool {
+			l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
+			return l.has(nameField) && rule(l, found)
+		}
+		file, err = table.Read(content, table.Schema{
+			Field: p.field, IsHeader: isHeader, Adjust: p.adjust, FitsRelative: p.fitsRelative, MaxRows: maxRows,
+		})
+		if err != nil || len(file.Tables) > 0 {
+			break
+		}
+	}
+	return file, err
 }
 
 // hasWords reports whether a column's title contains more than separators and spaces.
@@ -88,12 +116,6 @@ func (p *parser) field(title string) string {
 	default:
 		return field
 	}
-}
-
-// isHeader reports whether the columns suffice to identify people.
-func (p *parser) isHeader(found table.Columns) bool {
-	l, _ := newLayout(p.resolve(found)) // readTable reports a field that two columns map to.
-	return l.check() == nil
 }
 
 // fitsRelative reports whether the columns could describe a relative, because they include no pupil or employee
@@ -227,6 +249,8 @@ func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
 var (
 	pupilTitle   = regexp.MustCompile(`^(namalengkap|nama|nm)?(siswa|murid|pesertadidik|santri|pd$|student|pupil)`)
 	teacherTitle = regexp.MustCompile(`^(namalengkap|nama)?(guru|ptk|gtk|pegawai|pendidik|dosen|walikelas|teacher)`)
+	// roleTitle matches the titles that can only mean the role. "Level" may also be a year.
+	roleTitle = regexp.MustCompile(`peran|role`)
 )
 
 // findRole sets the list's default role. A stated role takes precedence. Otherwise the role is teacher if the
@@ -240,10 +264,12 @@ func (l *list) findRole(statedRole attendance.Role) {
 	pupils := l.pupils || l.hasPupilNumbers() || pupilTitle.MatchString(title)
 	teachers := l.teachers || l.has(nuptkField, nipNUPTKField) || teacherTitle.MatchString(title)
 	isTeacher := func(text string) bool { return roleWords[compact(text)] > attendance.Student }
+	// A list of names and classes may have its teacher's name in a heading, as in "Nama Wali Kelas Budi".
+	mayBePupils := !l.hasIdentifier() && (l.has(classField) || l.class != "") && !teacherTitle.MatchString(title)
 	switch {
 	case statedRole != 0:
 		l.role = statedRole
-	case teachers && !pupils:
+	case teachers && !pupils && !mayBePupils:
 		l.role = attendance.Teacher
 	default:
 		l.needsRole = teachers || l.hasValue(statusField, isTeacher) || (!pupils && l.has("nip", dutyField))
@@ -263,6 +289,11 @@ func (l *list) dropUnfit() {
 	}
 	if !l.hasValue(statusField, isStatus) && len(l.Rows) > 0 {
 		drop(statusField)
+	}
+	isRole := func(text string) bool { return roleWords[compact(text)] != 0 }
+	at, hasRoles := l.layout[roleField]
+	if hasRoles && !roleTitle.MatchString(compact(l.columns[at].title)) && !l.hasValue(roleField, isRole) {
+		drop(roleField)
 	}
 	if l.has(sexField) || !l.has(maleField) || !l.has(femaleField) {
 		drop(maleField, femaleField)
@@ -316,6 +347,7 @@ func (l *list) readRow(row table.Row) entry {
 	if l.class != "" {
 		e.classes, e.isHeadingClass = []string{l.class}, true
 	}
+	e.readSection(c)
 	e.wrongClass = cmp.Or(e.wrongClass, l.wrongClass)
 	if l.leavers && !activeWords.MatchString(compact(c.text(statusField))) {
 		e.hasLeft = true

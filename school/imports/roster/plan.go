@@ -17,6 +17,7 @@ type work struct {
 	old      attendance.User // zero for a new user
 	oldHash  string
 	put      attendance.PutUser
+	key      string // the idempotency key of put; "" unless it creates a user without a number
 	password string // from the file, if it is to be set
 	slip     bool   // the password is a generated one
 	moves    []move
@@ -66,6 +67,7 @@ type planner struct {
 	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
 
 	unmatched  unmatched
+	created    map[*work]*entry
 	promotions []attendance.Promotion // the last one of each class
 
 	classless string // place of the last header that checkClass has warned of
@@ -79,6 +81,7 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 		Options: o, tx: tx, caller: caller, today: today,
 		keys: make(map[string]string), matched: make(map[uint64]string), lines: make(map[string]int),
 		checked: make(map[*attendance.Group]bool), roles: make(map[attendance.Role]bool),
+		created: make(map[*work]*entry),
 	}
 	if !o.basic {
 		if p.stored, err = readDirectory(tx); err != nil {
@@ -109,6 +112,7 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 	if err := p.findMissing(); err != nil {
 		return nil, err
 	}
+	p.checkCreated()
 	p.addLeavers(entries)
 	planned := p.plan // The rest of the planner is not kept while the import runs.
 	return &planned, nil
@@ -123,6 +127,9 @@ func (p *planner) addRow(e *entry) error {
 		p.checkClass(w, e)
 		p.checkPromotions(w, e)
 		w.warnings = e.warnings
+		if w.Status == Created {
+			p.addCreated(w, e)
+		}
 		return err
 	}
 	w.refuse(why)
@@ -145,15 +152,29 @@ func (p *planner) addLeavers(entries []entry) {
 			continue
 		}
 		p.leavers = append(p.leavers, newDiagnostic(e.sheet, e.line, e.user.Name, invalid.New("", invalid.HasLeft)))
-		for _, kind := range matchKinds {
-			u := p.stored.byNameAnd(e.user.Name, e.identifier(kind))
-			if u != nil && u.Active && p.matched[u.ID] == "" && !deactivated[u.ID] {
+		for _, u := range p.possibleUsers(e) {
+			if u.Active && p.matched[u.ID] == "" && !deactivated[u.ID] {
 				why := invalid.New("", invalid.StaysActive)
 				p.warnings = append(p.warnings, newDiagnostic(e.sheet, e.line, u.Name, why))
 				break
 			}
 		}
 	}
+}
+
+// possibleUsers returns the users with the name of a line whom its numbers or its class match.
+func (p *planner) possibleUsers(e *entry) (all []*attendance.User) {
+	for _, kind := range matchKinds {
+		if u := p.stored.byNameAnd(e.user.Name, e.identifier(kind)); u != nil {
+			all = append(all, u)
+		}
+	}
+	for _, c := range p.unmatched.byName[nameKey(e.user.Name)] {
+		if e.fits(c, nil) {
+			all = append(all, c.User)
+		}
+	}
+	return all
 }
 
 // identify finds the user of a row, and leaves the row with the identifiers that the user is to have.
@@ -165,7 +186,7 @@ func (p *planner) identify(w *work, e *entry) (err error) {
 	case p.basic:
 	case w.old.ID == 0:
 		p.dropTaken(e, 0)
-		err = p.stored.checkNew(e)
+		err = p.checkNew(e)
 	default:
 		p.keepStored(e, w.old)
 		p.dropTaken(e, w.old.ID)

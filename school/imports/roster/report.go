@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/classlist"
 )
@@ -122,6 +123,16 @@ func argsOf(why invalid.Field) (args []string) {
 
 // isMany reports whether a number of users is more than a fifth of the active ones.
 func isMany(users, active int) bool { return users*5 > active }
+
+// CreatedAs returns the number of new users with a role.
+func (r *Report) CreatedAs(role attendance.Role) (count int) {
+	for _, row := range r.Items {
+		if row.Status == Created && row.Role == role.String() {
+			count++
+		}
+	}
+	return count
+}
 
 // DeactivatesMany reports whether the import deactivates more than a fifth of the school.
 func (r *Report) DeactivatesMany() bool { return isMany(r.Deactivated, r.Active) }

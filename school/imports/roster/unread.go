@@ -13,9 +13,8 @@ import (
 
 var (
 	remarkTitle = regexp.MustCompile(`^(ket|keterangan|catatan|remarks?|notes?)$`)
-	// branchTitle matches the titles of columns that tell the classes of one year apart.
-	branchTitle = regexp.MustCompile(`^((kelas)?parall?el|subkelas|jurusan|peminatan|` +
-		`(program|kompetensi|konsentrasi)(keahlian|studi))$`)
+	// branchTitle matches the titles of columns that tell the classes of one year apart, also below another title.
+	branchTitle = regexp.MustCompile(`(jurusan|peminatan|(program|kompetensi|konsentrasi)(keahlian|studi))$`)
 
 	// classTitle matches the titles that may be above classes, such as "Kelas 2027/2028" and "Tujuan".
 	classTitle = regexp.MustCompile(`kelas|kls|rombel|class|^(baru|tujuan|penempatan|naikke|(tp|ta)?20\d+)$`)
@@ -44,6 +43,7 @@ func (l *list) unreadColumns(title *regexp.Regexp) (found []table.Column) {
 // checkUnread adds warnings to the entries of a list, one for each row.
 func (l *list) checkUnread(entries []entry) {
 	remarks, branches := l.unreadColumns(remarkTitle), l.unreadColumns(branchTitle)
+	hasSections := l.hasValue(sectionField, func(text string) bool { return !isNone(text) })
 	for i, row := range l.Rows {
 		e := &entries[i]
 		var texts []string
@@ -59,7 +59,7 @@ func (l *list) checkUnread(entries []entry) {
 		}
 
 		hasBranch := slices.ContainsFunc(branches, func(c table.Column) bool { return !isNone(row.At(c).Text) })
-		if hasBranch && len(e.classes) == 1 && isYear(e.classes[0]) {
+		if (hasBranch || hasSections) && e.wrongClass == nil && len(e.classes) == 1 && isYear(e.classes[0]) {
 			e.warn(classField, invalid.OnlyYear, e.classes[0])
 		}
 	}

@@ -148,8 +148,9 @@ func (b *body) isHeading(l Line) bool {
 }
 
 // isNumbering reports whether a line numbers the columns: 1 2 3, (1) (2) (3), or a b c. Deleted columns leave gaps.
+// Copied columns repeat a number, so a long line may have one irregular number for every four regular ones.
 func isNumbering(l Line) bool {
-	last, cells := 0, 0
+	last, regular, irregular := 0, 0, 0
 	for _, c := range l.Cells {
 		if !isOwn(c) {
 			continue
@@ -159,11 +160,15 @@ func isNumbering(l Line) bool {
 		if len(text) == 1 && hasLetter(c) {
 			n = int(text[0]|0x20-'a') + 1
 		}
-		if n <= last || n > last+3 {
+		if n > last && n <= last+3 {
+			regular++
+		} else {
+			irregular++
+		}
+		if n == 0 || n > len(l.Cells)+3*regular || 4*irregular > regular {
 			return false
 		}
 		last = n
-		cells++
 	}
-	return cells > 2 || cells == 2 && last == 2
+	return regular > 2 || regular == 2 && last == 2
 }

@@ -1,0 +1,121 @@
+package roster
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/people"
+)
+
+// This file checks the lines that match no user, so that no person is silently stored twice.
+
+// maxCompared bounds the classmates whose names are compared with the name of a new user.
+const maxCompared = 200
+
+// checkNew returns an error if a line that matches no user may still be about one, or if a later import could not
+// recognize the user whom it creates.
+func (p *planner) checkNew(e *entry) error {
+	if !hasNumber(e.user) {
+		return cmp.Or(e.lostIdentifier(), e.wrongClass, p.checkNumberless(e))
+	}
+
+	for _, id := range e.user.Identifiers() {
+		for _, h := range p.stored.alike(id) {
+			hasOtherNISN := h.user.NISN != "" && e.user.NISN != "" && !people.SameNumber(h.user.NISN, e.user.NISN)
+			if h.Kind == id.Kind && !h.user.Has(id) && !hasOtherNISN {
+				return invalid.New(id.Kind.String(), invalid.Similar, h.user.Name, h.user.Identifier(id.Kind))
+			}
+		}
+	}
+
+	mayHaveLostNumber := func(u *attendance.User) bool { return u.SignInName() != "" && !e.differsFrom(u) }
+	if slices.ContainsFunc(p.stored.byName[nameKey(e.user.Name)], mayHaveLostNumber) {
+		return e.lostIdentifier()
+	}
+	return nil
+}
+
+// checkNumberless returns an error unless the name of a line without a number identifies a teacher, or a pupil within
+// a class.
+func (p *planner) checkNumberless(e *entry) error {
+	u := e.user
+	u.Role = e.role()
+	if u.Role == attendance.Admin || u.Role == attendance.Student && len(e.classes) == 0 {
+		return invalid.New("", invalid.NoIdentifier)
+	}
+
+	created := candidate{User: &u, classes: []grade.Class{e.place()}}
+	isTwin := func(other *entry) bool {
+		return other != e && !hasNumber(other.user) && other.fits(created, e.guardians)
+	}
+	if slices.ContainsFunc(p.unmatched.lines[nameKey(u.Name)], isTwin) {
+		return invalid.New(nameField, invalid.ManyNamesakes)
+	}
+	return nil
+}
+
+// addCreated records that a line creates a user. A user without a number gets an idempotency key, which is the same in
+// two concurrent imports of a file. A later import counts one more user of that name, and so computes another key.
+func (p *planner) addCreated(w *work, e *entry) {
+	p.created[w] = e
+	if hasNumber(e.user) {
+		return
+	}
+
+	name := nameKey(w.Name)
+	namesakes := len(p.stored.byName[name]) + len(p.stored.inactive[name])
+	w.key = importKey(fmt.Sprintf("user %q %q %q %s %d", w.Place(), w.Name, w.Class, w.Role, namesakes))
+}
+
+// checkCreated warns of the new users who may be stored already, and once of all those who cannot sign in. It runs
+// after all lines have been matched.
+func (p *planner) checkCreated() {
+	withoutLogin := 0
+	for w, e := range p.created {
+		if why, found := p.findLookalike(e); found {
+			w.warnings = append(w.warnings, warning{Field: why})
+		}
+		if w.Login == "" {
+			withoutLogin++
+		}
+	}
+
+	if withoutLogin > 0 {
+		p.warnings = append(p.warnings, newDiagnostic("", 0, "", invalid.New("file", invalid.NoSignIn, withoutLogin)))
+	}
+}
+
+// findLookalike returns a warning about a stored user whom the file does not list, and who may be the person of a line.
+func (p *planner) findLookalike(e *entry) (why invalid.Field, found bool) {
+	isListed := func(u *attendance.User) bool { return p.matched[u.ID] != "" }
+	key := nameKey(e.user.Name)
+	for _, u := range p.stored.byName[key] {
+		if isListed(u) {
+			continue
+		}
+		if u.SignInName() == "" {
+			return invalid.New(nameField, invalid.NoNumberYet), true
+		}
+		return invalid.New(nameField, invalid.Namesake, u.SignInName()), true
+	}
+
+	for _, u := range p.stored.inactive[key] {
+		if !isListed(u) && !e.differsFrom(u) {
+			return invalid.New(nameField, invalid.NameOfLeaver), true
+		}
+	}
+
+	// A school's own list may have "M. Rizky" where the national register has "Muhammad Rizki Pratama".
+	classmates := p.unmatched.byClass[e.place()]
+	for _, c := range classmates[:min(len(classmates), maxCompared)] {
+		hasOnlyName := !hasNumber(e.user) || !hasNumber(*c.User)
+		if hasOnlyName && !isListed(c.User) && e.fits(c, nil) && isRespelled(c.Name, e.user.Name) {
+			return invalid.New(nameField, invalid.SimilarName, c.Name), true
+		}
+	}
+	return why, false
+}

@@ -1,0 +1,86 @@
+package people
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// This file interprets the numbers that people type into forms and files. The API and the state machine take an
+// identifier literally, because a client may look up exactly the value that it has stored.
+
+var (
+	// placeholder matches the letters and digits of a placeholder, in lower case.
+	placeholder = regexp.MustCompile(`^(0*|x{3,}|na|nan|nil|null|none|nihil|kosong|menyusul|(dalam|masih)?proses|` +
+		`(belum|blm|tidak|tdk)(ada|punya|memiliki|diisi|terbit|keluar|tahu|diketahui)?|tanparombel)$`)
+	// grouped matches digits with separators between them, such as 2627.009 and 123/045.
+	grouped = regexp.MustCompile(`^\d+([./-]\d+)+$`)
+	decimal = regexp.MustCompile(`^\d+\.\d+$`)
+
+	separators = strings.NewReplacer(".", "", "/", "", "-", "")
+)
+
+// IsPlaceholder reports whether a text stands for "no value", as "", "-", "0" and "belum ada" do.
+func IsPlaceholder(text string) bool {
+	return placeholder.MatchString(strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsNumber(r) {
+			return r
+		}
+		return -1
+	}, names.Key(text)))
+}
+
+// SameNumber reports whether two identifiers are spellings of one number. They may differ in leading zeros (00123 and
+// 123), in zeros after a decimal point (2627.010 and 2627.01), or because one omits the separators (2627.009 and
+// 2627009). Separators in different places make different numbers: 1.23 is not 12.3.
+func SameNumber(a, b string) bool {
+	isPlain := func(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
+	if isPlain(b) {
+		a, b = b, a
+	}
+
+	switch {
+	case isPlain(a) && (isPlain(b) || grouped.MatchString(b)):
+		return strings.TrimLeft(a, "0") == strings.TrimLeft(separators.Replace(b), "0")
+	case decimal.MatchString(a) && decimal.MatchString(b):
+		return strings.Trim(a, "0") == strings.Trim(b, "0")
+	}
+	return strings.EqualFold(a, b)
+}
+
+// NumberStem returns a text that is equal for all identifiers that [SameNumber] accepts, and for few others.
+func NumberStem(value string) string {
+	return strings.Trim(separators.Replace(attendance.Fold(value)), "0")
+}
+
+// CheckNewcomer returns a problem if a new user is already stored with the same name and another spelling of the same
+// number. The state machine rejects only an identical number.
+func CheckNewcomer(tx *store.ReadTx, b attendance.PutUser) error {
+	if len(b.Identifiers) == 0 {
+		return nil
+	}
+
+	name := names.Key(b.Name)
+	for u, err := range tx.AllUsers() {
+		if err != nil {
+			return err
+		}
+		if names.Key(u.Name) != name {
+			continue
+		}
+		for _, id := range b.Identifiers {
+			if id.Kind.SignsIn() && !u.Has(id) && SameNumber(u.Identifier(id.Kind), id.Value) {
+				p := problem.New(problem.CodeIdentifierTaken, "")
+				p.Fields = []invalid.Field{invalid.New(id.Kind.String(), invalid.Taken)}
+				return p
+			}
+		}
+	}
+	return nil
+}

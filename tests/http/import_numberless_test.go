@@ -1,0 +1,139 @@
+package http_test
+
+import (
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/imports/roster"
+)
+
+const namesAndClasses = "NO,NAMA,KELAS,LEVEL\n1,Dewi Sartika,7A,siswa\n2,M. Rizky,7A,siswa\n3,Dewi Sartika,7B,siswa\n" +
+	"4,\"Laras, S.Pd.\",,guru\n"
+
+// warningsAboutNames returns the codes of the warnings about the column name.
+func warningsAboutNames(r roster.Report) string {
+	var codes []string
+	for _, d := range r.Warnings {
+		if d.Field == "name" {
+			codes = append(codes, string(d.Code))
+		}
+	}
+	return strings.Join(codes, " ")
+}
+
+func TestLaterListCompletesPeopleWithoutNumbers(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	body := w.wantPage(w.get(adminID, w.preview(namesAndClasses)), http.StatusOK,
+		"<dt>Siswa baru</dt>\n<dd>3</dd>", "<dt>Guru baru</dt>\n<dd>1</dd>", "memuat 4 orang baru tanpa nomor")
+	wantAbsent(t, body, "Admin baru")
+
+	first := w.importFile(namesAndClasses, "generate_passwords=true")
+	w.wantOutcomes(first, "created, created, created, created")
+	w.wantWarnings(first, "0 file has new people without a number (4): they cannot sign in")
+
+	second := w.importFile("nama,nis,nip,kelas,peran\nDewi Sartika,101,,7A,\nM. Rizky,102,,7A,\n"+
+		"Dewi Sartika,103,,7B,\nLaras,,78,,guru\n", "")
+	w.wantOutcomes(second, "updated nis, updated nis, updated nis, updated name nip")
+	if !slices.EqualFunc(first.Items, second.Items, func(a, b roster.Row) bool { return a.ID == b.ID }) {
+		t.Errorf("the numbers went to other people:\n%+v\n%+v", first.Items, second.Items)
+	}
+	w.wantOutcomes(w.importFile(namesAndClasses, ""), "unchanged, unchanged, unchanged, updated name")
+}
+
+func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	w.importFile(namesAndClasses, "")
+	leaver := w.importFile("nama,kelas\nJoko,7A", "").Items[0].ID
+	w.node.setUp(t, attendance.DeactivateUser{UserID: leaver})
+	w.importFile("nama,nis,kelas\nHana,2627.009,7A", "")
+	w.addPupil("Indra", attendance.Card, "0000000016") // as an import leaves him that stops before the classes
+
+	const twins = "name many_namesakes, name many_namesakes"
+	for name, c := range map[string]struct{ file, want, warnings string }{
+		"class in Roman":   {"nama,nis,kelas\nM. Rizky,102,VII A", "moved nis class", "by_name"},
+		"no class column":  {"nama,nis\nM. Rizky,102", "updated nis", "by_name"},
+		"two classes fit":  {"nama,nis\nDewi Sartika,101", "name many_namesakes", ""},
+		"never in a class": {"nama,kelas\nIndra,7B", "updated class", "by_name"},
+		"NIS without dot":  {"nama,nis,kelas\nHana,2627009,7A", "unchanged", ""},
+		"other NIS":        {"nama,nis,kelas\nHana,2627010,7A", "created", "namesake"},
+		"listed namesake":  {"nama,nis,kelas\nHana,2627010,7A\nHana,2627.009,7A", "created, unchanged", ""},
+		"other class":      {"nama,kelas\nM. Rizky,7B", "created", "no_number_yet"},
+		"fuller name":      {"nama,nis,kelas\nMuhammad Rizki Pratama,102,7A", "created", "similar_name"},
+		"deactivated":      {"nama,kelas\nJoko,7A", "created", "name_of_leaver"},
+		"twins":            {"nama,kelas\nEko,7A\nEko,7A", twins, ""},
+		"boy and girl":     {"nama,kelas,jk\nEka,7A,L\nEka,7A,P", "created, created", ""},
+		"twin teachers":    {"nama guru\nEko\nEko", twins, ""},
+		"no class":         {"nama,kelas\nEko,", "no_identifier", ""},
+		"administrator":    {"nama,peran\nEko,admin", "no_identifier", ""},
+		"spoiled number":   {"nama,nis,kelas\nEko,#N/A,7A", "nis cell_error", ""},
+	} {
+		r := w.finish(w.send(c.file, "dry_run=true"))
+		if got, warnings := outcomes(r), warningsAboutNames(r); got != c.want || warnings != c.warnings {
+			t.Errorf("%s: %q with warnings %q, want %q with %q", name, got, warnings, c.want, c.warnings)
+		}
+	}
+
+	w.wantWarnings(w.importFile("nama,kelas,status\nM. Rizky,7A,Pindah", ""), "2 says that the person has left")
+}
+
+func TestOldListCreatesAPersonWhoseNameWasGivenAway(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	const file = "nama,kelas\nEko,7A"
+	first := w.importFile(file, "").Items[0].ID
+	w.node.setUp(t, attendance.PutUser{UserID: first, Name: "Fajar"})
+	if again := w.importFile(file, "").Items[0]; again.ID == first || w.storedUser(again.ID).Name != "Eko" {
+		t.Errorf("%+v", again)
+	}
+}
+
+func TestStoredPlaceholderIsNoNumber(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	for name, stored := range map[string]string{"Dewi": "-", "Eka": "0", "Fani": "belumada"} {
+		id := w.importFile("nama,kelas\n"+name+",7A", "").Items[0].ID
+		w.node.setUp(t, attendance.PutUser{
+			UserID: id, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: stored}},
+		})
+
+		r := w.finish(w.send("nama,nis,kelas\n"+name+","+stored+",7B", "dry_run=true"))
+		if outcomes(r) != "created" || warningsAboutNames(r) != string(invalid.NoNumberYet) {
+			t.Errorf("%q matches a pupil of another class: %+v", stored, r)
+		}
+		w.wantOutcomes(w.importFile("nama,nis,kelas\n"+name+",1"+name+",7A", ""), "updated nis")
+	}
+}
+
+func TestFormReadsNumbersAsAnImportDoes(t *testing.T) {
+	t.Parallel()
+	w := newImportWorld(t)
+	add := func(name, nis string) reply {
+		form := url.Values{"role": {"student"}, "name": {name}, "nis": {nis}}
+		return w.postForm(adminID, "/admin/people", form.Encode())
+	}
+	w.wantPage(w.get(adminID, "/admin/people/new"), http.StatusOK, "NIS (boleh kosong)")
+
+	hana := w.addPupil("Hana", attendance.NIS, "2627009")
+	w.wantPage(add("Hana", "2627.009"), http.StatusConflict, "milik orang lain", `value="2627.009"`)
+
+	for i, nis := range []string{"-", "-", "0", "belum ada"} {
+		w.want(add("Dewi", nis), http.StatusSeeOther, "")
+		if u := w.storedUser(hana + 1 + uint64(i)); u.Name != "Dewi" || u.NIS != "" {
+			t.Errorf("%q is stored as %+v", nis, u)
+		}
+	}
+
+	r := w.do(adminID, "POST", "/api/v1/users",
+		`{"name":"Eko","role":"student","identifiers":[{"kind":"nis","value":"0"}]}`)
+	w.want(r, http.StatusCreated, "")
+	if u := w.storedUser(hana + 5); u.NIS != "0" {
+		t.Errorf("the API has stored %+v", u)
+	}
+}
