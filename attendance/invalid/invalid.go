@@ -208,6 +208,7 @@ const (
 const (
 	NoNameColumn   Code = "no_name_column"
 	NoLetter       Code = "no_letter"
+	OnlyName       Code = "only_name"
 	NoTitle        Code = "no_title" // title
 	NotOwnNumber   Code = "not_own_number"
 	Digits         Code = "digits"     // number of digits
@@ -417,6 +418,7 @@ var texts = map[Code]string{
 
 	NoNameColumn:   "needs the column name: title one so, or state which one it is",
 	NoLetter:       "has no letter: correct it, or delete the line",
+	OnlyName:       "has no running number, and may be a remark: if it is about a person, number it like the others",
 	NoTitle:        "has no column %q: state only titles that the file has",
 	NotOwnNumber:   "is not a number: it needs a digit, and may have letters, dots, slashes and hyphens",
 	StrayWord:      "is %q, and was read as %v: if a word is no part of the number, delete it",

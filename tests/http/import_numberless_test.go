@@ -72,6 +72,7 @@ func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {
 		"twin teachers":    {"nama guru\nEko\nEko", twins, ""},
 		"no class":         {"nama,kelas\nEko,", "no_identifier", ""},
 		"administrator":    {"nama,peran\nEko,admin", "no_identifier", ""},
+		"remark":           {"Kelas 7A\nNo,Nama\n1,Eko\n\n,Lain menyusul", "created, only_name", ""},
 		"spoiled number":   {"nama,nis,kelas\nEko,#N/A,7A", "nis cell_error", ""},
 	} {
 		r := w.finish(w.send(c.file, "dry_run=true"))

@@ -42,6 +42,7 @@ type entry struct {
 
 	guardians []attendance.Guardian // those with a number first
 
+	isStray  bool // see markStrays
 	hasLeft  bool
 	warnings []warning
 	wrong    error // has an invalid.Field, or is nil

@@ -47,6 +47,9 @@ func (p *planner) checkNumberless(e *entry) error {
 	if u.Role == attendance.Admin || u.Role == attendance.Student && len(e.classes) == 0 {
 		return invalid.New("", invalid.NoIdentifier)
 	}
+	if e.isStray {
+		return invalid.New("", invalid.OnlyName)
+	}
 
 	created := candidate{User: &u, classes: []grade.Class{e.place()}}
 	isTwin := func(other *entry) bool {

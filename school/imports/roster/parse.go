@@ -134,7 +134,7 @@ func (p *parser) adjust(t *table.Table) {
 			t.Columns[i].Field = ""
 		}
 		t.Columns[i].Keep = isGuardianField(c.field) || c.isUnread(remarkTitle) || c.isUnread(branchTitle) ||
-			c.isAboutClass()
+			c.isUnread(counterTitle) || c.isAboutClass()
 	}
 }
 
@@ -237,6 +237,7 @@ func (p *parser) readTable(t *table.Table, sheet string, h headings) error {
 	added := p.entries[len(p.entries)-len(t.Rows):]
 	l.checkMerged(added)
 	l.checkUnread(added)
+	l.markStrays(added)
 	p.checkColumns(l, sheet)
 	report := Table{Sheet: sheet, Line: t.Line, Rows: len(t.Rows), Class: l.class, Leavers: l.leavers}
 	if l.role != 0 {
@@ -325,15 +326,21 @@ func (l *list) hasValue(field string, f func(string) bool) bool {
 	return found && slices.ContainsFunc(l.Rows, func(row table.Row) bool { return f(row.At(l.Columns[at]).Text) })
 }
 
-// readRow converts a row into an entry. It applies what the list as a whole specifies: the role, the class, and
-// whether its people have left the school.
-func (l *list) readRow(row table.Row) entry {
+// cellsOf returns the cells of a row that have a field and a text.
+func (l *list) cellsOf(row table.Row) cells {
 	c := make(cells, len(l.layout))
 	for field, at := range l.layout {
 		if content := row.At(l.Columns[at]); content.Text != "" {
 			c[field] = content
 		}
 	}
+	return c
+}
+
+// readRow converts a row into an entry. It applies what the list as a whole specifies: the role, the class, and
+// whether its people have left the school.
+func (l *list) readRow(row table.Row) entry {
+	c := l.cellsOf(row)
 	e := readEntry(c)
 	e.readClass(c, l.layout)
 	e.readGuardians(c, l.layout, l.phoneOwner)

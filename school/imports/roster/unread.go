@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/imports/table"
 )
@@ -59,9 +60,24 @@ func (l *list) checkUnread(entries []entry) {
 		}
 
 		hasBranch := slices.ContainsFunc(branches, func(c table.Column) bool { return !isNone(row.At(c).Text) })
-		if (hasBranch || hasSections) && e.wrongClass == nil && len(e.classes) == 1 && isYear(e.classes[0]) {
+		isOnlyYear := e.wrongClass == nil && len(e.classes) == 1 && isYear(e.classes[0])
+		if (hasBranch || hasSections) && isOnlyYear && e.role() == attendance.Student {
 			e.warn(classField, invalid.OnlyYear, e.classes[0])
 		}
+	}
+}
+
+// markStrays marks the entries of a list, one for each row, that have only a name while other rows have a running
+// number. Such a line may be a remark, or the name below a signature.
+func (l *list) markStrays(entries []entry) {
+	counters := l.unreadColumns(counterTitle)
+	isCounted := func(row table.Row) bool { return row.At(counters[0]).Text != "" }
+	if len(counters) == 0 || !slices.ContainsFunc(l.Rows, isCounted) {
+		return
+	}
+
+	for i, row := range l.Rows {
+		entries[i].isStray = !isCounted(row) && len(l.cellsOf(row)) == 1
 	}
 }
 
