@@ -35,7 +35,7 @@ func TestLaterListCompletesPeopleWithoutNumbers(t *testing.T) {
 
 	first := w.importFile(namesAndClasses, "generate_passwords=true")
 	w.wantOutcomes(first, "created, created, created, created")
-	w.wantWarnings(first, "0 file has new people without a number (4): they cannot sign in")
+	w.wantWarnings(first, "0 file has new people without a number (4): they cannot sign in yet")
 
 	second := w.importFile("nama,nis,nip,kelas,peran\nDewi Sartika,101,,7A,\nM. Rizky,102,,7A,\n"+
 		"Dewi Sartika,103,,7B,\nLaras,,78,,guru\n", "")

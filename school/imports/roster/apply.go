@@ -203,7 +203,10 @@ func (r *run) put(ctx context.Context, w *work) (uint64, error) {
 	}
 	return r.createOnce(ctx, w.key, w.put, func(s *access.Scope, id uint64) (bool, error) {
 		u, err := s.User(id)
-		return u.Active && u.Name == w.put.Name, err
+		if err != nil {
+			return false, err
+		}
+		return u.Active && u.Name == w.put.Name, nil
 	})
 }
 
@@ -292,7 +295,10 @@ func (r *run) createGroup(ctx context.Context, g attendance.Group) (uint64, erro
 	key, b := importKey(g.Kind.String()+" "+g.Name), attendance.PutGroup{Name: g.Name, Kind: g.Kind}
 	return r.createOnce(ctx, key, b, func(s *access.Scope, id uint64) (bool, error) {
 		earlier, err := s.Group(id)
-		return earlier.Name == g.Name, err
+		if err != nil {
+			return false, err
+		}
+		return earlier.Name == g.Name, nil
 	})
 }
 

@@ -133,11 +133,16 @@ func (p *planner) match(e *entry) (attendance.User, error) {
 		if u := p.stored.byNameAnd(e.user.Name, id); u != nil {
 			return *u, p.checkPerson(e, *u, kind)
 		}
-		holder, err := p.tx.Holder(id)
-		switch u := withoutPlaceholders(holder); {
-		case errors.Is(err, store.ErrNotFound) || (err == nil && !u.Has(id)):
-		case err != nil:
+		u, err := p.tx.Holder(id)
+		if err != nil && !errors.Is(err, store.ErrNotFound) {
 			return u, err
+		}
+		if err != nil || !u.Has(id) {
+			continue
+		}
+
+		u = withoutPlaceholders(u)
+		switch {
 		case p.basic || e.mayRename(u, kind):
 			return u, p.checkPerson(e, u, kind)
 		case e.canSpare(kind):

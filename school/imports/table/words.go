@@ -150,7 +150,7 @@ func (b *body) isHeading(l Line) bool {
 // isNumbering reports whether a line numbers the columns: 1 2 3, (1) (2) (3), or a b c. Deleted columns leave gaps.
 // Copied columns repeat a number, so a long line may have one irregular number for every four regular ones.
 func isNumbering(l Line) bool {
-	last, regular, irregular := 0, 0, 0
+	var last, regular, irregular int
 	for _, c := range l.Cells {
 		if !isOwn(c) {
 			continue
