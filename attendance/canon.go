@@ -396,7 +396,13 @@ func (b Promote) canon(c codec) {
 	}
 }
 
-func (b Join) canon(c codec)          { MembershipChange(b).canon(c) }
+func (b Join) canon(c codec) {
+	b.Change().canon(c)
+	if b.KeepsClasses { // Keys of earlier levels keep their hash.
+		c.fields(&b.KeepsClasses)
+	}
+}
+
 func (b UndoPromotion) canon(c codec) { c.fields(&b.From) }
 func (BeginDay) canon(codec)          {}
 

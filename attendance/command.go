@@ -183,7 +183,12 @@ func levelOf(body Body) uint32 {
 			return OnceLevel
 		}
 		return PeopleLevel
-	case Join, UndoPromotion, BeginDay:
+	case Join:
+		if b.KeepsClasses {
+			return SecondClassLevel
+		}
+		return PeopleLevel
+	case UndoPromotion, BeginDay:
 		return PeopleLevel
 	case PutUser:
 		if b.Nickname != nil {

@@ -184,7 +184,12 @@ type GroupChange struct {
 
 // MembershipChange records an accepted Join command. A separate GroupChange event is written when the change takes
 // effect.
-type MembershipChange Join
+type MembershipChange struct {
+	GroupID    uint64
+	Users      []uint64
+	AsTeachers bool
+	DayRange
+}
 
 // ParamsChange is the parameters after the change.
 type ParamsChange struct{ Params Params }

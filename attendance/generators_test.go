@@ -473,6 +473,7 @@ func validBody(t *rapid.T, op Op) Body {
 	case OpJoin:
 		return Join{
 			GroupID: validID(t), Users: []uint64{validID(t)}, AsTeachers: anyBool(t), DayRange: validDay(t).Onwards(),
+			KeepsClasses: anyBool(t),
 		}
 	case OpPromote:
 		from := validID(t)

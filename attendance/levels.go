@@ -168,4 +168,6 @@ const (
 const (
 	// EarlierTotalsLevel adds [EarlierTotals].
 	EarlierTotalsLevel = 18
+	// SecondClassLevel adds Join.KeepsClasses.
+	SecondClassLevel = 18
 )

@@ -104,6 +104,14 @@ type Join struct {
 	Users      []uint64
 	AsTeachers bool
 	DayRange
+
+	// KeepsClasses leaves the users in their other classes, too. It requires SecondClassLevel.
+	KeepsClasses bool
+}
+
+// Change returns the detail of the command's event.
+func (b Join) Change() MembershipChange {
+	return MembershipChange{GroupID: b.GroupID, Users: b.Users, AsTeachers: b.AsTeachers, DayRange: b.DayRange}
 }
 
 // Promote moves the members of a class to another one from a day on. Those who enter From on that day stay, so the

@@ -346,7 +346,10 @@ var decoders = map[Op]func([]byte) (Body, error){
 	}),
 	OpJoin: decoder(func(m *pb.Join) (Body, error) {
 		period := DayRange{Day(m.Since), Day(m.Until)}
-		return Join{GroupID: m.GroupId, Users: m.UserIds, AsTeachers: m.AsTeachers, DayRange: period}, nil
+		return Join{
+			GroupID: m.GroupId, Users: m.UserIds, AsTeachers: m.AsTeachers, DayRange: period,
+			KeepsClasses: m.KeepsClasses,
+		}, nil
 	}),
 	OpPromote: decoder(func(m *pb.Promote) (Body, error) {
 		return Promote{From: m.From, To: m.To, On: Day(m.On), Except: m.Except, Once: m.Once}, nil
@@ -548,6 +551,7 @@ func (b Audit) wire() message {
 func (b Join) wire() message {
 	return &pb.Join{
 		GroupId: b.GroupID, UserIds: b.Users, AsTeachers: b.AsTeachers, Since: int32(b.Since), Until: int32(b.Until),
+		KeepsClasses: b.KeepsClasses,
 	}
 }
 

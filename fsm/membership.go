@@ -29,7 +29,7 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 		}
 		m.Days = m.Days.Without(b.Since.Onwards()).With(b.DayRange)
 		changes = append(changes, m)
-		if g.Kind != attendance.Class || b.AsTeachers {
+		if g.Kind != attendance.Class || b.AsTeachers || b.KeepsClasses {
 			continue
 		}
 		others, err := a.otherClasses(user, g.ID)
@@ -41,7 +41,7 @@ func (a *applier) join(b attendance.Join) (attendance.Outcome, error) {
 			changes = append(changes, other)
 		}
 	}
-	return a.decideMemberships(changes, b.Since, attendance.MembershipSet, attendance.MembershipChange(b))
+	return a.decideMemberships(changes, b.Since, attendance.MembershipSet, b.Change())
 }
 
 // otherClasses returns the memberships of a user in all classes but one, except those as a teacher.

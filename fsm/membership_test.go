@@ -106,6 +106,15 @@ func TestMoveTakesEffectWhenItsDayBegins(t *testing.T) {
 	}
 }
 
+func TestJoinCanKeepTheOtherClasses(t *testing.T) {
+	c := newClasses(t, attendance.Level)
+	first := c.today()
+	c.done(attendance.Join{GroupID: 2, Users: []uint64{1}, DayRange: (first + 1).Onwards(), KeepsClasses: true})
+	c.nextDay()
+	c.want(first, firstLists)
+	c.want(first+1, "[[1 2] [1 3 4] [5 6]]")
+}
+
 func TestMembershipsOfEarlierLevelsBeginWithTheirGroup(t *testing.T) {
 	c := newClasses(t, attendance.PeopleLevel-1)
 	created := c.today()

@@ -1761,6 +1761,7 @@ type Join struct {
 	AsTeachers    bool                   `protobuf:"varint,3,opt,name=as_teachers,json=asTeachers,proto3" json:"as_teachers,omitempty"`
 	Since         int32                  `protobuf:"varint,4,opt,name=since,proto3" json:"since,omitempty"`
 	Until         int32                  `protobuf:"varint,5,opt,name=until,proto3" json:"until,omitempty"` // the first day after the membership
+	KeepsClasses  bool                   `protobuf:"varint,6,opt,name=keeps_classes,json=keepsClasses,proto3" json:"keeps_classes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -1828,6 +1829,13 @@ func (x *Join) GetUntil() int32 {
 		return x.Until
 	}
 	return 0
+}
+
+func (x *Join) GetKeepsClasses() bool {
+	if x != nil {
+		return x.KeepsClasses
+	}
+	return false
 }
 
 type Promote struct {
@@ -3009,14 +3017,15 @@ const file_attendance_pb_command_proto_rawDesc = "" +
 	"\x05Audit\x12\x16\n" +
 	"\x06action\x18\x01 \x01(\tR\x06action\x12\x18\n" +
 	"\asubject\x18\x02 \x01(\tR\asubject\x12\x12\n" +
-	"\x04note\x18\x03 \x01(\tR\x04note\"\x89\x01\n" +
+	"\x04note\x18\x03 \x01(\tR\x04note\"\xae\x01\n" +
 	"\x04Join\x12\x19\n" +
 	"\bgroup_id\x18\x01 \x01(\x04R\agroupId\x12\x19\n" +
 	"\buser_ids\x18\x02 \x03(\x04R\auserIds\x12\x1f\n" +
 	"\vas_teachers\x18\x03 \x01(\bR\n" +
 	"asTeachers\x12\x14\n" +
 	"\x05since\x18\x04 \x01(\x05R\x05since\x12\x14\n" +
-	"\x05until\x18\x05 \x01(\x05R\x05until\"i\n" +
+	"\x05until\x18\x05 \x01(\x05R\x05until\x12#\n" +
+	"\rkeeps_classes\x18\x06 \x01(\bR\fkeepsClasses\"i\n" +
 	"\aPromote\x12\x12\n" +
 	"\x04from\x18\x01 \x01(\x04R\x04from\x12\x0e\n" +
 	"\x02to\x18\x02 \x01(\x04R\x02to\x12\x0e\n" +

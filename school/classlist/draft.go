@@ -99,7 +99,12 @@ func (p *Person) Join(g attendance.Group, part store.Part, stay attendance.DayRa
 			}
 		}
 	}
-	groups[g.ID] = groups[g.ID].Without(stay.Since.Onwards()).With(stay)
+	p.setDays(g.ID, part, stay)
+}
+
+// setDays replaces the person's days in one group from stay.Since on.
+func (p *Person) setDays(group uint64, part store.Part, stay attendance.DayRange) {
+	p.after[part][group] = p.after[part][group].Without(stay.Since.Onwards()).With(stay)
 }
 
 func (p *Person) isClass(group uint64) bool { return !slices.Contains(p.departments, group) }
@@ -142,7 +147,11 @@ func (d *Draft) join(b attendance.Join) error {
 		if err != nil {
 			return err
 		}
-		p.Join(g, part, b.DayRange)
+		if b.KeepsClasses {
+			p.setDays(g.ID, part, b.DayRange)
+		} else {
+			p.Join(g, part, b.DayRange)
+		}
 	}
 	return nil
 }

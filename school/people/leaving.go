@@ -51,6 +51,7 @@ func (x Departure) joins(s *access.Scope) (joins []attendance.Join, _ error) {
 		b := leaving(m.Group, x.User, m.Part, x.LastDay+1)
 		if b.Since == s.Today() && m.Days.Overlaps(x.LastDay.Only()) {
 			b.Since = x.LastDay // A change as of today would keep the absence that today already has.
+			b.KeepsClasses = s.Meta().Level >= attendance.SecondClassLevel
 		}
 		joins = append(joins, b)
 	}

@@ -258,6 +258,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 		w.level = attendance.EarlierTotalsLevel
 		w.earlierTotals()
 	}
+	if level >= attendance.SecondClassLevel {
+		w.secondClass()
+	}
 	return w.log
 }
 

@@ -1,0 +1,44 @@
+package people_test
+
+import (
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/schooltest"
+	"github.com/hadir-school/hadir/store"
+)
+
+func TestPupilOfTwoClassesKeepsTheLastDayInBoth(t *testing.T) {
+	const monday = schooltest.Monday
+	s := schooltest.New(t)
+	admin, pupil := s.AddUser("Admin", attendance.Admin), s.AddUser("Ani", attendance.Student)
+	s.AddSchedule(0, facts.UsualWeek())
+	classes := []uint64{
+		s.AddGroup("7A", attendance.Class, []uint64{pupil}), s.AddGroup("Tahfiz", attendance.Class, []uint64{pupil}),
+	}
+	s.At(monday+2, "10:00")
+
+	departure := people.Departure{User: pupil, LastDay: monday + 1}
+	impact, err := people.Preview(t.Context(), s.Caller(admin), departure)
+	if err != nil || len(impact.People) > 0 {
+		t.Errorf("the preview has %+v, %v", impact, err)
+	}
+	_, err = people.Depart(t.Context(), s.Caller(admin), "key", departure)
+	s.Must(err)
+
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
+		days, err := tx.DaysIn(pupil, attendance.Always())
+		if err != nil {
+			return err
+		}
+		for _, class := range classes {
+			want := attendance.DayRange{Since: monday, Until: monday + 2}
+			if len(days[class]) != 1 || days[class][0] != want {
+				t.Errorf("class %d has %v, want %v", class, days[class], want)
+			}
+		}
+		return nil
+	}))
+}
