@@ -1,17 +1,25 @@
 package attendance
 
-import "strings"
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
 
 // People type a time as a clock shows it, from 00:00 to 23:59. A Minute counts on through the following night, where
 // 06:00 is 30:00. The functions of this file decide which of the two days a typed time means.
 
-// ParseTypedMinute parses a time of day that a person has typed. Besides 07:30 it accepts 7:30 and 07.30.
+// typedTime matches the hour and the minute of a typed time. A phone's number pad may have a comma and no colon.
+var typedTime = regexp.MustCompile(`^(\d\d?)[:.,]?(\d\d)$`)
+
+// ParseTypedMinute parses a time of day that a person has typed on the 24-hour clock. Besides 07:30 it accepts 7:30,
+// 07.30, 7,30 and 730.
 func ParseTypedMinute(s string) (Minute, bool) {
-	s = strings.Replace(strings.TrimSpace(s), ".", ":", 1)
-	if len(s) == len("7:30") {
-		s = "0" + s
+	match := typedTime.FindStringSubmatch(strings.TrimSpace(s))
+	if match == nil {
+		return 0, false
 	}
-	return ParseMinute(s)
+	return ParseMinute(fmt.Sprintf("%02s:%s", match[1], match[2]))
 }
 
 // OnClock returns the time that a clock shows, such as 06:00 for 30:00.

@@ -75,13 +75,28 @@ type GroupPage struct {
 	Members, Teachers        []Person
 	Planned, PlannedTeachers []Person // who join on a later day
 	Staff                    []string // names of the teachers who would become pupils
-	Who, As, Since           string   // values in the form that adds people
+	Others                   OtherClasses
+	Who, As, Since           string // values in the form that adds people
 	Today                    string
 	Matches                  []Match
 	Offers                   []ReplaceOffer
 	HasGate                  bool
 	HasHistory               bool // the group has had members or lessons
 	Archives                 bool // a deletion keeps the history; not until an upgrade is finished
+}
+
+// OtherClasses asks whether the new pupils of a class leave the classes that they are in.
+type OtherClasses struct {
+	Field  string // name of the answer
+	Answer string // "leave", "stay", or "" for none
+	Since  time.Time
+	Pupils []ClassedPupil
+}
+
+// ClassedPupil is a pupil with the names of some classes.
+type ClassedPupil struct {
+	Name    string
+	Classes []string
 }
 
 // Match is an entered line that does not identify one person, with the people that it matches:

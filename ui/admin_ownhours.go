@@ -2,9 +2,6 @@ package ui
 
 import (
 	"fmt"
-	"maps"
-	"net/url"
-	"slices"
 	"strings"
 	"time"
 )
@@ -34,29 +31,11 @@ type OwnHours struct {
 	Inputs
 	HoursOwner
 	Entries []HoursEntry // latest first
-	Impact  *Impact      // of the form that was sent; nil unless it needs a confirmation
 
 	MayEnd     bool // some hours apply from today on
 	MayReplace bool // the hours can replace the week of a class
 	NoGroup    bool // the person gets no letters
 	Simplifies bool // the present week has details that the form lacks
-}
-
-// Impact is what a change of hours does to the days up to today.
-type Impact struct {
-	Dates
-	Days, People int
-	Closed       bool
-	Fields       []Input // of the form, which the confirmation sends again
-}
-
-// Repeat sets the fields to those of a form.
-func (i *Impact) Repeat(sent url.Values) {
-	for _, name := range slices.Sorted(maps.Keys(sent)) {
-		if name != "key" && name != "confirmed" && sent.Get(name) != "" {
-			i.Fields = append(i.Fields, Input{Name: name, Value: sent.Get(name)})
-		}
-	}
 }
 
 // SessionForm has the fields of one session.

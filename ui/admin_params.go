@@ -11,9 +11,10 @@ type Params struct {
 	Seen     string    // fingerprint of the parameters that the form was made from
 	Settings []Setting // in display order
 	Zones    []string
-	Units    []string // of durations
-	Changes  []Change // changes to confirm; nil for none
-	Same     bool     // the form would change nothing
+	Units    []string    // of durations
+	Changes  []Change    // changes to confirm; nil for none
+	Past     PastChanges // what the changes alter before today
+	Same     bool        // the form would change nothing
 	Now      time.Time
 
 	Undecided bool      // no day counts until one is saved

@@ -8,7 +8,7 @@ type AdminHome struct {
 
 	HasNewRules bool   // since an upgrade, and not confirmed
 	Offers      []Link // switches by name, with the addresses of their forms
-	OldDrafts   []DraftMonth
+	Changed     ChangedMonths
 	MonthEnd    *MonthCard // nil for none
 	Asks        Asks
 	Staff       []Untaken // the rolls of the staff that are not taken, the latest first
@@ -27,12 +27,6 @@ type AdminHome struct {
 	Live  Live // of Today
 	Today Summary
 	Menu  []MenuGroup
-}
-
-// DraftMonth is a month that was closed before an upgrade, with the groups whose sheets are drafts now.
-type DraftMonth struct {
-	Link
-	Groups string
 }
 
 // HasWaiting reports whether the page has a row about something that waits.

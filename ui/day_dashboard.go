@@ -53,7 +53,8 @@ type Dashboard struct {
 	Trend  WeekChart
 	Own    OwnDay // of the principal, whose first page this is
 
-	MonthEnd *MonthCard // only the whole page has it; nil for none
+	MonthEnd *MonthCard    // only the whole page has it; nil for none
+	Changed  ChangedMonths // only the whole page has them
 
 	UntakenStaff []Untaken // of the last days, the latest first
 

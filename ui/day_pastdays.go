@@ -5,20 +5,28 @@ import (
 	"time"
 )
 
-// PastQuestion is the page that asks before a change of membership alters past days.
+// PastQuestion is the page that asks before a change alters past days.
 type PastQuestion struct {
 	Past          PastChanges
+	Entered       Dates // in the form that was sent; zero for none
 	Action, Back  string
 	Fields        url.Values // of the form that was sent, without its password
 	NeedsPassword bool       // the form contained a password, which must be typed again
 }
 
-// PastChanges lists what a change of membership alters before today.
+// PastChanges lists what a change alters before today.
 type PastChanges struct {
-	People    []PastDays
-	Since     string // date of the first day that changes
+	People    []PastDays     // for a change of membership
+	School    PastSchoolDays // for any other change
+	Since     string         // date of the first day that changes
 	Closed    []ChangedMonth
 	FirstOpen time.Time // the day after the last of the closed months
+}
+
+// PastSchoolDays counts the school days on which attendance codes or minutes change.
+type PastSchoolDays struct {
+	Dates
+	Days, Recorded, People int
 }
 
 // PastDays counts the school days of one person that change.

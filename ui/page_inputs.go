@@ -16,6 +16,11 @@ type Inputs struct {
 // OwnInputs returns the inputs of the page that embeds them, for its handler to fill.
 func (in *Inputs) OwnInputs() *Inputs { return in }
 
+// clockField contains the attributes of a field of the type "time". It is a text field, because on a 12-hour clock the
+// browser's own field keeps its PM: 11.30 typed over 14:15 would become 23:30.
+const clockField = `type="text" inputmode="decimal" autocomplete="off" placeholder="--:--" data-clock ` +
+	`pattern=" *[0-2]?[0-9][:.,]?[0-5][0-9] *"`
+
 // Input is one field. Its name selects the texts.
 type Input struct {
 	Name, Type, Value string

@@ -9,6 +9,19 @@ type MonthCard struct {
 	Closed, Groups int
 }
 
+// ChangedMonths lists on a first page the closed months that differ from their last revisions.
+type ChangedMonths struct {
+	Months    []DraftMonth
+	Unchecked int // the number of closed sheets that may also differ
+}
+
+// DraftMonth is a closed month with the groups whose sheets are drafts again.
+type DraftMonth struct {
+	Month  time.Time
+	Groups []string
+	Href   string
+}
+
 // MonthHint leads a homeroom teacher to the recap of her class, while its last month can be repaired.
 type MonthHint struct {
 	Link

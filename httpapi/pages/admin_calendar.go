@@ -20,10 +20,10 @@ func (s *Site) calendarRoutes() []auth.Route {
 	file := newPage(s, "admin", func(r *request, _ *ui.CalendarFile) error { return r.query.Done() })
 	return []auth.Route{
 		get(calendarPath+"/new", access.Admins, p.show),
-		post(calendarPath, access.Admins, p.form(addSpecialDay)),
+		post(calendarPath, access.Admins, p.form(askingAboutPast(calendarPath+"/new", addSpecialDay))),
 		get(calendarImportPath, access.Admins, file.show),
 		upload(calendarPath+"/preview", maxCalendarUpload, file.upload(s.previewCalendar)),
-		upload(calendarImportPath, calendar.MaxBytes, picked.form(importCalendar)),
+		upload(calendarImportPath, calendar.MaxBytes, picked.form(askingAboutPast(calendarImportPath, importCalendar))),
 	}
 }
 

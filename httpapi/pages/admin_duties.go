@@ -22,12 +22,13 @@ import (
 
 func (s *Site) dutiesRoutes() []auth.Route {
 	p := newPage(s, "admin", readDutiesPage)
+	remove := p.deleteFact(attendance.DutyFact, done(dutiesPath, "changed"))
 	return []auth.Route{
 		get(dutiesPath, access.Admins, p.show),
 		post(dutiesPath, access.Admins, p.form(addDuty)),
 		post(dutiesPath+"/fill", access.Admins, p.form(fillVacancies)),
 		post(dutiesPath+"/end", access.Admins, p.form(endDuty)),
-		post(dutiesPath+"/delete", access.Admins, p.deleteFact(attendance.DutyFact, done(dutiesPath, "changed"))),
+		post(dutiesPath+"/delete", access.Admins, p.form(remove)),
 	}
 }
 

@@ -261,8 +261,8 @@ func changePeople(r *request, in *form, key string, e people.Edit) (next, error)
 // maxLines bounds the people that one form may name.
 const maxLines = 200
 
-// joinGroup adds people to a group. If a line matches no person or several, or if a teacher would become a
-// pupil, nothing is changed and the form asks.
+// joinGroup adds people to a group. Nothing is changed and the form asks if a line matches no person or several, if a
+// teacher would become a pupil, or if a pupil is in another class.
 func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 	d.Form.Act, d.Who = "add", in.text("who")
 	found, err := in.findPeople(r)
@@ -276,48 +276,74 @@ func joinGroup(r *request, in *form, d *ui.GroupPage) (next, error) {
 		return nil, problem.InvalidField("who", invalid.Missing)
 	}
 
-	id, err := r.PathID()
+	b, today, err := readJoin(r, in, found, d)
 	if err != nil {
 		return nil, err
 	}
-	var g attendance.Group
-	var today attendance.Day
-	err = r.Find(r.Context(), func(tx *access.Scope) (err error) {
-		today = tx.Today()
-		g, err = tx.Group(id)
-		return err
-	})
-	if err != nil {
-		return nil, err
-	}
-
-	isPupils := g.Kind == attendance.Class && in.text("as") == people.MemberRole
-	if isPupils && len(found.staff) > 0 && in.text("confirmed") == "" {
-		d.Who, d.Staff = strings.Join(found.text, "\n"), found.staff
+	answer := in.text(d.Others.Field)
+	d.Others.Answer = answer
+	isUnanswered := len(d.Others.Pupils) > 0 && answer != "leave" && answer != "stay"
+	if isUnanswered || (len(d.Staff) > 0 && in.text("confirmed") == "") {
+		d.Who = strings.Join(found.text, "\n")
 		return stay(http.StatusUnprocessableEntity), nil
 	}
-	if since := in.text("since"); since != "" && since != today.String() {
-		return joinFromDay(r, in, id, found.ids)
-	}
-	return changePeople(r, in, in.keyFor("add"), people.Edit{Add: found.ids})
-}
-
-// joinFromDay adds people to a group from the day in the field since on.
-func joinFromDay(r *request, in *form, group uint64, users []uint64) (next, error) {
-	as := in.text("as")
-	if as != people.MemberRole && as != people.TeacherRole {
-		return nil, errNoPart
-	}
-	since, err := readDay(in.values, "since")
-	if err != nil {
-		return nil, err
+	// A change without a date spares a person who is added after school an absence for today.
+	if b.Since == today && answer != "leave" {
+		return changePeople(r, in, in.keyFor("add"), people.Edit{Add: found.ids})
 	}
 
-	b := attendance.Join{GroupID: group, Users: users, AsTeachers: as == people.TeacherRole, DayRange: since.Onwards()}
-	if question, err := askAboutPast(r, in, groupPath(group), people.Commands{b}); err != nil || question != nil {
+	b.KeepsClasses = answer == "stay"
+	if question, err := askAboutPast(r, in, groupPath(b.GroupID), people.Commands{b}); err != nil || question != nil {
 		return question, err
 	}
-	return done(groupPath(group), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
+	return done(groupPath(b.GroupID), "changed"), people.Join(r.Context(), r.Caller, in.keyFor("add"), b)
+}
+
+// readJoin returns the command for the people of a form, which begins today unless the form has a date. It puts into d
+// what the form must ask about new pupils of a class.
+func readJoin(
+	r *request, in *form, found matches, d *ui.GroupPage,
+) (b attendance.Join, today attendance.Day, err error) {
+	as := in.text("as")
+	if as != people.MemberRole && as != people.TeacherRole {
+		return b, 0, errNoPart
+	}
+	b.Users, b.AsTeachers = found.ids, as == people.TeacherRole
+	if b.GroupID, err = r.PathID(); err != nil {
+		return b, 0, err
+	}
+	if in.text("since") != "" {
+		if b.Since, err = readDay(in.values, "since"); err != nil {
+			return b, 0, err
+		}
+	}
+
+	err = r.Find(r.Context(), func(tx *access.Scope) error {
+		today = tx.Today()
+		b.DayRange = cmp.Or(b.Since, today).Onwards()
+		g, err := tx.Group(b.GroupID)
+		if err != nil || g.Kind != attendance.Class || b.AsTeachers {
+			return err
+		}
+		pupils, err := people.InOtherClasses(tx.ReadTx, b.Users, g.ID, b.Since)
+		if err != nil {
+			return err
+		}
+		d.Staff, d.Others = found.staff, uiOtherClasses(pupils, b.Since)
+		return nil
+	})
+	return b, today, err
+}
+
+// uiOtherClasses returns the question about some pupils. The name of its field contains their ids, so that an answer
+// does not apply to pupils who are typed afterwards.
+func uiOtherClasses(pupils []people.Classed, since attendance.Day) ui.OtherClasses {
+	q := ui.OtherClasses{Field: "others", Since: since.Time()}
+	for _, p := range pupils {
+		q.Field += fmt.Sprint(".", p.ID)
+		q.Pupils = append(q.Pupils, ui.ClassedPupil{Name: p.Name, Classes: p.Classes})
+	}
+	return q
 }
 
 // askWhoIsMeant follows a form with lines that match no person or several.

@@ -2,8 +2,6 @@ package pages
 
 import (
 	"cmp"
-	"errors"
-	"net/http"
 	"reflect"
 	"slices"
 
@@ -25,7 +23,7 @@ func (s *Site) hoursRoutes() []auth.Route {
 	own := newPage(s, "admin", readOwnHours, "group_id", "user_id")
 	return []auth.Route{
 		get(ownHoursPath, access.Admins, own.show),
-		post(ownHoursPath, access.Admins, own.form(changeOwnHours)),
+		post(ownHoursPath, access.Admins, own.form(askingAboutPast(timePath, changeOwnHours))),
 	}
 }
 
@@ -203,30 +201,21 @@ func fillOwnHours(tx *access.Scope, entries facts.Entries, d *ui.OwnHours) error
 	return nil
 }
 
-// changeOwnHours takes one of the three forms of the page. If days up to today would change, it asks first.
-func changeOwnHours(r *request, in *form, d *ui.OwnHours) (next, error) {
+// changeOwnHours takes one of the three forms of the page.
+func changeOwnHours(r *request, in *form, _ *ui.OwnHours) (next, error) {
 	owner := readOwner(r.query)
 	if err := r.query.Done(); err != nil {
 		return errorPage(err), nil
 	}
-	err := applyOwnHours(r, in, owner)
-	if impact, ok := errors.AsType[facts.Impact](err); ok {
-		d.Impact = &ui.Impact{
-			Days: impact.Days, People: impact.People, Dates: uiDates(impact.Dates), Closed: impact.Closed,
-		}
-		d.Impact.Repeat(in.values)
-		return stay(http.StatusConflict), nil
-	}
-	return done(timePath, "hours_saved"), err
+	return done(timePath, "hours_saved"), applyOwnHours(r, in, owner)
 }
 
 func applyOwnHours(r *request, in *form, owner facts.Owner) error {
-	confirmed, errConfirmed := in.number("confirmed", 31)
-	entry, errEntry := in.number("delete", 63)
-	if err := cmp.Or(errConfirmed, errEntry); err != nil {
+	entry, err := in.number("delete", 63)
+	if err != nil {
 		return err
 	}
-	change := facts.OwnerChange{Owner: owner, Key: in.key, Confirmed: int(confirmed)}
+	change := facts.OwnerChange{Owner: owner, Key: in.key}
 	switch {
 	case entry != 0:
 		return change.Delete(r.Context(), r.Caller, entry)

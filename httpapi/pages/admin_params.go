@@ -170,6 +170,14 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 		d.Changes = append(d.Changes, change)
 	}
 	d.Loss = lossOf(before, after, attendance.MillisOf(r.Began))
+	impact, err := admin.PreviewParams(r.Context(), r.Caller, after.Params)
+	if err != nil {
+		return nil, problem.NotDone(in.key, err)
+	}
+	if d.Past, err = uiPastChanges(impact); err != nil {
+		return nil, err
+	}
+
 	status := http.StatusOK
 	switch {
 	case len(d.Changes) == 0:
@@ -177,7 +185,7 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 	case d.Seen != fingerprint(before.Params):
 		r.Problem, status = problem.CodeNotNow, http.StatusConflict
 		d.Seen, d.Form.Problem = fingerprint(before.Params), "changed_meanwhile"
-	case in.text("step") == "apply":
+	case in.text("step") == "apply" && in.confirmation().Covers(impact):
 		return done(paramsPath, "params_set"), changeSettings(r, in.key, before, after)
 	}
 	d.Form.Key = in.key // Nothing was proposed under it.

@@ -6,8 +6,6 @@ import (
 	"maps"
 	"math"
 	"net/url"
-	"regexp"
-	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
@@ -23,10 +21,11 @@ import (
 
 func (s *Site) placesRoutes() []auth.Route {
 	p := newPage(s, "admin", readPlaces)
+	remove := p.deleteFact(attendance.PlaceFact, done(placesPath, "changed"))
 	return []auth.Route{
 		get(placesPath, access.Admins, p.show),
 		post(placesPath, access.Admins, p.form(addPlace)),
-		post(placesPath+"/delete", access.Admins, p.deleteFact(attendance.PlaceFact, done(placesPath, "changed"))),
+		post(placesPath+"/delete", access.Admins, p.form(remove)),
 	}
 }
 
@@ -56,7 +55,6 @@ func readPlaces(r *request, d *ui.Places) error {
 func uiPlace(f attendance.Fact) ui.Place {
 	p, _ := f.Content.(attendance.Place)
 	row := ui.Place{ID: f.ID, Name: p.Name, Radius: int(p.RadiusM)}
-	degrees := func(e7 int32) string { return input.DecimalText(int64(e7), checkin.DegreePlaces) }
 	for _, point := range p.Points {
 		row.Points = append(row.Points, degrees(point.LatE7)+", "+degrees(point.LonE7))
 	}
@@ -90,30 +88,17 @@ func addPlace(r *request, in *form, _ *ui.Places) (next, error) {
 	return done(placesPath, "created"), createFact(r, in.key, attendance.PlaceFact, place)
 }
 
-// pointLine matches a latitude and a longitude as maps copy them, with decimal points or commas.
-var pointLine = regexp.MustCompile(`^(-?\d+[.,]\d+)[,;\s]+(-?\d+[.,]\d+)$`)
-
 // readPoints reads one point from each line that has text.
 func readPoints(text string) (points []facts.Form, err error) {
-	degrees := func(s string, limit int64) (json.Number, bool) {
-		n, ok := input.FixedPoint(strings.Replace(s, ",", ".", 1), checkin.DegreePlaces, -limit, limit)
-		return json.Number(input.DecimalText(n, checkin.DegreePlaces)), ok
-	}
-	for line := range strings.Lines(text) {
-		line = strings.TrimSpace(line)
-		if line == "" {
-			continue
-		}
-		match := pointLine.FindStringSubmatch(line)
-		if match == nil {
+	for _, line := range linesOf(text) {
+		p, ok := area.ParsePoint(line)
+		if !ok {
 			return nil, invalid.New("corners", invalid.Malformed)
 		}
-		lat, latOK := degrees(match[1], attendance.MaxLatE7)
-		lon, lonOK := degrees(match[2], attendance.MaxLonE7)
-		if !latOK || !lonOK {
-			return nil, invalid.New("corners", invalid.OutOfRange)
-		}
+		lat, lon := json.Number(degrees(p.LatE7)), json.Number(degrees(p.LonE7))
 		points = append(points, facts.Form{"latitude": lat, "longitude": lon})
 	}
 	return points, nil
 }
+
+func degrees(e7 int32) string { return input.DecimalText(int64(e7), checkin.DegreePlaces) }

@@ -19,8 +19,8 @@ func (s *Site) scheduleRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchedule)
 	return []auth.Route{
 		get(schedulePath, access.Admins, p.show),
-		post(schedulePath, access.Admins, p.form(setWeek)),
-		post(schedulePath+"/{id}/delete", access.Admins, p.form(deleteVersion)),
+		post(schedulePath, access.Admins, p.form(askingAboutPast(schedulePath, setWeek))),
+		post(schedulePath+"/{id}/delete", access.Admins, p.form(askingAboutPast(schedulePath, deleteVersion))),
 	}
 }
 

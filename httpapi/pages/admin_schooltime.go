@@ -18,11 +18,12 @@ import (
 func (s *Site) timeRoutes() []auth.Route {
 	p := newPage(s, "admin", readSchoolTime, "month", "q")
 	deleted := func(r *request) error { return done(timePath, "fact_deleted", "month", r.query.Text("month"))(r) }
+	remove := p.deleteFact(attendance.SpecialDayFact, deleted)
 	return []auth.Route{
 		get(timePath, access.Admins, p.show),
 		get(hoursPath, access.Admins, toTimeSection("others")),
 		get(calendarPath, access.Admins, toTimeSection("days")),
-		post(calendarPath+"/delete", access.Admins, p.deleteFact(attendance.SpecialDayFact, deleted)),
+		post(calendarPath+"/delete", access.Admins, p.form(askingAboutPast(timePath, remove))),
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/checkin"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/site/checklist"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -21,7 +22,7 @@ func (s *Site) adminHomeRoutes() []auth.Route {
 		part(adminPath+"/today", access.Admins, newPage(s, "", s.readLiveFigures).part("schooltoday")),
 		post(adminPath+"/aside", access.Admins, p.form(setAside[ui.AdminHome](adminPath))),
 		post(adminPath+"/aside/extras", access.Admins, p.form(skipExtras)),
-		post(adminPath+"/first-day", access.Admins, p.form(setFirstDay)),
+		post(adminPath+"/first-day", access.Admins, p.form(askingAboutPast(adminPath, setFirstDay))),
 		post(adminPath+"/new-rules", access.Admins, p.form(confirmNewRules)),
 	}
 }
@@ -41,7 +42,7 @@ func adminHomeMenu(tx *access.Scope) []ui.MenuGroup {
 func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	t := s.newContactStatuses(r)
 	err := r.readLive(&d.Live, func(tx *access.Scope, _ attendance.Day) (err error) {
-		d.Menu = adminHomeMenu(tx)
+		d.Menu, d.HasNewRules = adminHomeMenu(tx), recap.HasNewRules(tx.ReadTx)
 		if d.Asks, err = s.readAsks(r, tx); err != nil {
 			return err
 		}
@@ -50,7 +51,8 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 		}
 		return errors.Join(
 			s.readToReview(tx, d), s.readPreparation(tx, d), s.readSchoolToday(tx, d), s.readOwnContactStatuses(tx, t),
-			s.readNewRules(r, tx, d), s.readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
+			s.readOffers(tx, d), askAboutCheckIns(tx, d), s.readTrialOffer(tx, d),
+			s.readChangedMonths(r, tx, &d.Changed),
 		)
 	})
 
@@ -62,6 +64,10 @@ func (s *Site) readAdminHome(r *request, d *ui.AdminHome) error {
 	}
 	d.Staff, err = readRecentUntakenStaff(r, adminPath)
 	return err
+}
+
+func confirmNewRules(r *request, _ *form, _ *ui.AdminHome) (next, error) {
+	return done(adminPath, "changed"), recap.ConfirmNewRules(r.Context(), r.Caller)
 }
 
 // readToReview counts the check-ins and the requests that wait for a decision.

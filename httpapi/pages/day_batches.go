@@ -30,11 +30,11 @@ func (s *Site) batchRoutes() []auth.Route {
 	p, person := newPage(s, "", readBatch), access.Staff.About(access.Person)
 	return []auth.Route{
 		get(classBatchPath, access.Staff.About(access.OneGroup), ofClass.show).FromHome(),
-		post(classBatchPath, person, ofClass.form(addBatch)).FromHome(),
+		post(classBatchPath, person, ofClass.form(askingAboutPast(classBatchPath, addBatch))).FromHome(),
 		get(batchesPath, access.Staff.About(access.People), ofAll.show).FromHome(),
-		post(batchesPath, person, ofAll.form(addBatch)).FromHome(),
+		post(batchesPath, person, ofAll.form(askingAboutPast(batchesPath, addBatch))).FromHome(),
 		get(batchPath, person, p.show).FromHome(),
-		post(batchPath, person, p.form(changeBatch)).FromHome(),
+		post(batchPath, person, p.form(askingAboutPast(batchPath, changeBatch))).FromHome(),
 	}
 }
 

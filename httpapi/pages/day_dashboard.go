@@ -20,6 +20,7 @@ func (s *Site) dashboardRoutes() []auth.Route {
 	return []auth.Route{
 		get("/dashboard", lists, p.show).FromHome(),
 		part("/dashboard/board", lists, p.part("board")).FromHome(),
+		part("/dashboard/changed", lists, newPage(s, "", s.readChangedPart).part("changedrows")).FromHome(),
 		get("/groups", lists, groups.show).FromHome(),
 		part("/groups/list", lists, groups.part("grouplist")).FromHome(),
 		part("/groups/{id}/members", access.Staff.About(access.OneGroup), members.part("members")).FromHome(),
@@ -41,6 +42,7 @@ func (s *Site) readDashboard(r *request, d *ui.Dashboard) error {
 		classes, others, err := s.readClasses(tx)
 		if err == nil && seesAllWeeks {
 			d.MonthEnd, err = readMonthCard(tx)
+			err = cmp.Or(err, s.readChangedMonths(r, tx, &d.Changed))
 		}
 		if err != nil {
 			return err

@@ -23,8 +23,8 @@ func (s *Site) deskRoutes() []auth.Route {
 	return []auth.Route{
 		get(deskPath, access.FrontDesk, p.show).FromHome(),
 		part(deskPath+"/board", access.FrontDesk, newPage(s, "", s.readDeskBoard, "q").part("deskboard")).FromHome(),
-		post(deskPath+"/hours", access.FrontDesk, p.form(setTodaysHours)).FromHome(),
-		post(deskPath+"/hours/delete", access.FrontDesk, remove).FromHome(),
+		post(deskPath+"/hours", access.FrontDesk, p.form(askingAboutPast(deskPath, setTodaysHours))).FromHome(),
+		post(deskPath+"/hours/delete", access.FrontDesk, p.form(askingAboutPast(deskPath, remove))).FromHome(),
 		get(deskPath+"/report", access.FrontDesk, newPage(s, "desk", s.readDeskReport, "print").show).FromHome(),
 		get(deskPath+"/inside", access.FrontDesk, inside.show).FromHome(),
 		part(deskPath+"/inside/list", access.FrontDesk, inside.part("rooms")).FromHome(),

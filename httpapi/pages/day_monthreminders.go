@@ -29,6 +29,46 @@ func readMonthCard(tx *access.Scope) (*ui.MonthCard, error) {
 	}, nil
 }
 
+// The number of rows of closed sheets that one request checks. A first page checks about five classes, so that it stays
+// fast. Its part then checks the rest, a month of a large school at a time.
+const (
+	rowsPerPage = 180
+	rowsPerPart = 1500
+)
+
+// readChangedMonths reads the closed months that differ from their revisions.
+func (s *Site) readChangedMonths(r *request, tx *access.Scope, d *ui.ChangedMonths) error {
+	maxRows := rowsPerPage
+	if r.Route.Part {
+		maxRows = rowsPerPart
+	}
+	changes, err := s.changes.Read(r.Context(), tx, maxRows)
+	if err != nil {
+		return err
+	}
+
+	d.Unchecked = changes.Unchecked
+	for _, m := range changes.Months {
+		href := recapOf(recap.Selection{Days: m.Days, View: recap.Days})
+		if tx.MayCloseMonth() {
+			href = monthEndOf(m.Days)
+		}
+		d.Months = append(d.Months, ui.DraftMonth{Month: m.Days.Since.Time(), Groups: m.Groups, Href: href})
+	}
+	return nil
+}
+
+// readChangedPart reads the part of a first page that a script refreshes while closed sheets are unchecked.
+func (s *Site) readChangedPart(r *request, d *ui.ChangedMonths) error {
+	return r.readState(func(tx *access.Scope) error {
+		tx.MarkChecked()
+		if !tx.ToSeeRecaps(attendance.Always()).Everyone() { // The principal's duty has ended.
+			return nil
+		}
+		return s.readChangedMonths(r, tx, d)
+	})
+}
+
 // readMonthHints returns the caller's own classes with a ? or an A in the last month, as far as she can repair it.
 func readMonthHints(r *request, tx *access.Scope) (hints []ui.MonthHint, err error) {
 	month := lastMonth(tx)

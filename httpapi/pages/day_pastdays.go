@@ -1,6 +1,8 @@
 package pages
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -24,8 +26,20 @@ func (f *form) confirmation() classlist.Confirmation {
 	return c
 }
 
-// askAboutPast returns nil if a change may be saved. Otherwise it returns a page that shows which past days and closed
-// months would change. That page sends the form again with a confirmation, or leads back to a path.
+// askingAboutPast returns an action that saves a change of past days only once it is confirmed. Until then it shows the
+// question. back is the path to which that page leads back, and may have the variables {id} and {date} of the route.
+func askingAboutPast[T any](back string, act action[T]) action[T] {
+	return func(r *request, in *form, d *T) (next, error) {
+		r.Confirmation = new(in.confirmation())
+		then, err := act(r, in, d)
+		if refusal, ok := errors.AsType[classlist.UnconfirmedError](err); ok {
+			return pastQuestion(r, in, cmp.Or(ifLocal(in.text("return")), r.expand(back)), refusal.Impact)
+		}
+		return then, err
+	}
+}
+
+// askAboutPast returns nil if a change of memberships may be saved, and otherwise the question.
 func askAboutPast(r *request, in *form, back string, change people.ListChange) (next, error) {
 	impact, err := people.Preview(r.Context(), r.Caller, change)
 	if err != nil {
@@ -34,18 +48,44 @@ func askAboutPast(r *request, in *form, back string, change people.ListChange) (
 	if in.confirmation().Covers(impact) {
 		return nil, nil
 	}
+	return pastQuestion(r, in, back, impact)
+}
 
-	d := ui.PastQuestion{Action: r.HTTP.URL.RequestURI(), Back: back, NeedsPassword: in.text("password") != ""}
-	if d.Past, err = uiPastChanges(impact); err != nil {
+// pastQuestion returns a page that shows which past days and closed months would change. That page sends the form again
+// with a confirmation, or leads back to a path.
+func pastQuestion(r *request, in *form, back string, impact classlist.Impact) (next, error) {
+	past, err := uiPastChanges(impact)
+	if err != nil {
 		return nil, err
 	}
-	d.Fields = maps.Clone(in.values)
+
+	d := ui.PastQuestion{
+		Past: past, Entered: in.enteredDates(), Action: r.HTTP.URL.RequestURI(), Back: back,
+		Fields: maps.Clone(in.values), NeedsPassword: in.text("password") != "",
+	}
 	maps.DeleteFunc(d.Fields, func(name string, _ []string) bool { return isPassword(name) || isConfirmation(name) })
-	return newPage[ui.PastQuestion](r.site, "admin", nil).with(http.StatusOK, d), nil
+	return newPage[ui.PastQuestion](r.site, r.nav, nil).with(http.StatusOK, d), nil
+}
+
+// enteredDates returns the days in the form's date fields, or zero if it has none. The question spells them out,
+// because a browser may read 01/02 as 2 January.
+func (f *form) enteredDates() ui.Dates {
+	first, err := attendance.ParseDay(cmp.Or(f.text("first"), f.text("since"), f.text("usual_from")))
+	if err != nil {
+		return ui.Dates{}
+	}
+	last, err := attendance.ParseDay(cmp.Or(f.text("last"), f.text("through")))
+	if err != nil {
+		last = first
+	}
+	return uiDates(attendance.Dates{First: first, Last: last})
 }
 
 func uiPastChanges(impact classlist.Impact) (ui.PastChanges, error) {
-	out := ui.PastChanges{Since: impact.Since()}
+	school := impact.School
+	out := ui.PastChanges{Since: impact.Since(), School: ui.PastSchoolDays{
+		Dates: uiDates(school.Dates), Days: school.Days, Recorded: school.Recorded, People: school.People,
+	}}
 	for _, p := range impact.People {
 		first, err := attendance.ParseDay(p.First)
 		if err != nil {

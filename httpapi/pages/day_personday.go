@@ -22,11 +22,11 @@ func (s *Site) personDayRoutes() []auth.Route {
 	remove := p.deleteFact(attendance.CorrectionFact, done(dayPath, "fact_deleted"))
 	return []auth.Route{
 		get(dayPath, pupil, p.show).FromHome(),
-		post(dayPath+"/notes", pupil, p.form(excuse)).FromHome(),
-		post(dayPath+"/notes/end", pupil, p.form(moveEnd)).FromHome(),
-		post(dayPath+"/departures", pupil, p.form(depart)).FromHome(),
-		post(dayPath+"/corrections", pupil, p.form(correct)).FromHome(),
-		post(dayPath+"/corrections/delete", pupil, remove).FromHome(),
+		post(dayPath+"/notes", pupil, p.form(askingAboutPast(dayPath, excuse))).FromHome(),
+		post(dayPath+"/notes/end", pupil, p.form(askingAboutPast(dayPath, moveEnd))).FromHome(),
+		post(dayPath+"/departures", pupil, p.form(askingAboutPast(dayPath, depart))).FromHome(),
+		post(dayPath+"/corrections", pupil, p.form(askingAboutPast(dayPath, correct))).FromHome(),
+		post(dayPath+"/corrections/delete", pupil, p.form(askingAboutPast(dayPath, remove))).FromHome(),
 		get(dayPath+"/slip", pupil, slip.show).FromHome(),
 		post(dayPath+"/slip", pupil, slip.form(setLateReason)).FromHome(),
 		part(dayPath+"/slip/sheet", pupil, slip.part("slipsheet")).FromHome(),

@@ -22,7 +22,7 @@ func (s *Site) untakenRoutes() []auth.Route {
 	p := newPage(s, "admin", s.readUntakenDays, "before")
 	return []auth.Route{
 		get(untakenPath, access.Admins, p.show),
-		post(untakenPath, access.Admins, p.form(s.answerQuestion)),
+		post(untakenPath, access.Admins, p.form(askingAboutPast(untakenPath, s.answerQuestion))),
 	}
 }
 
@@ -72,6 +72,7 @@ func (s *Site) answerQuestion(r *request, in *form, _ *ui.UntakenDays) (next, er
 		err := untaken.ConfirmSchool(r.Context(), r.Caller, dates)
 		return in.orReturn("school_confirmed", done(untakenPath, "school_confirmed")), err
 	case "no":
+		r.Confirmation.Since = first.String() // The form has spelled out the dates, so only a closed month asks again.
 		err := s.Untaken.EnterDayOff(r.Context(), r.Caller, in.key, in.text("name"), dates)
 		return in.orReturn("day_off_entered", done(untakenPath, "day_off_entered")), err
 	}

@@ -24,7 +24,7 @@ func (s *Site) guardianRoutes() []auth.Route {
 		get("/groups/{id}/guardians", access.Staff.About(access.OneGroup), ofClass.show).FromHome(),
 		get(guardiansPath, pupil, p.show).FromHome(),
 		post(guardiansPath, pupil, p.form(saveGuardian)).FromHome(),
-		post(guardiansPath+"/delete", pupil, remove).FromHome(),
+		post(guardiansPath+"/delete", pupil, p.form(remove)).FromHome(),
 	}
 }
 

@@ -237,10 +237,15 @@ func refused(key string, why error) next {
 // variables {id} and {date} of the route. params are further pairs of its query.
 func done(path, what string, params ...string) next {
 	return func(r *request) error {
-		to := strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path)
+		to := r.expand(path)
 		index := strconv.FormatUint(r.Trace().Index, 10)
 		return r.Redirect(address(to, slices.Concat([]string{"did", what, "min_index", index}, params, r.receipt)...))
 	}
+}
+
+// expand replaces the variables {id} and {date} in a path with those of the request.
+func (r *request) expand(path string) string {
+	return strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path)
 }
 
 // returning returns the URL of a page whose form leads back to a path. The form needs the template return, and its

@@ -22,7 +22,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Form fields that confirm a backdated change of membership.
+// Form fields that confirm a change of past days.
 const (
 	announcedField = "past_since"
 	closedPrefix   = "closed." // followed by a month
@@ -155,15 +155,15 @@ func createFact(r *request, key string, kind attendance.FactKind, fields facts.F
 	return err
 }
 
-// deleteFact returns the handler of a form that deletes the fact of a kind whose id is in the field delete.
-func (p page[T]) deleteFact(kind attendance.FactKind, then next) handler {
-	return p.form(func(r *request, in *form, _ *T) (next, error) {
+// deleteFact returns the action of a form that deletes the fact of a kind whose id is in the field delete.
+func (page[T]) deleteFact(kind attendance.FactKind, then next) action[T] {
+	return func(r *request, in *form, _ *T) (next, error) {
 		id, err := in.number("delete", 63)
 		if err != nil || id == 0 {
 			return nil, invalid.New("delete", invalid.NotID)
 		}
 		return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), facts.Ref{Kind: kind, ID: id}, 0)
-	})
+	}
 }
 
 // isConfirmation reports whether a form field belongs to the confirmation of a change to past days.

@@ -80,7 +80,7 @@ type Config struct {
 type Site struct {
 	Config
 	ui        *ui.Pages
-	oldDrafts recap.OldDrafts
+	changes   recap.ChangeIndex
 	uses      home.Uses
 	previewer admin.Previewer
 	// lacks reports whether an address leads to a page that a hosted school does not have.

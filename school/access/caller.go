@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock"
 	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/access/namesakes"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/hosting"
@@ -80,6 +81,10 @@ type Cluster struct {
 // Step may be called concurrently.
 type Caller struct {
 	identity
+
+	// Confirmation contains the changes of past days that the sender of a form has accepted. A use case refuses any
+	// other with a [classlist.UnconfirmedError]. If it is nil, as for the API, every change is saved at once.
+	Confirmation *classlist.Confirmation
 
 	cluster *Cluster
 	token   string // of the session

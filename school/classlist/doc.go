@@ -1,11 +1,12 @@
 // Package classlist determines who belongs to a class or department in a date range, and computes the impact of
-// backdated membership changes. It only reads the state, and checks no permissions.
+// backdated changes. It only reads the state, and checks no permissions.
 //
 // [Belongs] defines membership for reports, head counts, promotions, and the classes that a teacher can select.
 //
-// A [Draft] collects changes before they are proposed. Its [Impact] lists the people whose past school days would
-// change, and the closed months that contain those days. A page saves a change only after a [Confirmation] covers its
-// impact. The API saves it immediately, and reports the affected closed months.
+// A [Draft] collects membership changes before they are proposed, and an [Edit] describes any other change. The
+// [Impact] of either contains the past school days that would change, and the closed months that contain those days.
+// A page saves a change only after a [Confirmation] covers its impact. The API saves it immediately, and reports the
+// closed months that a membership change affects.
 //
 // The state machine does not repeat this check. If a month is closed between the check and the change, its report is
 // marked as differing from its last revision.

@@ -11,9 +11,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Impact is what a [Draft] changes before today. A pupil's days off are ignored, because they change no closed report.
+// Impact is what a [Draft] or an [Edit] changes before today. A pupil's days off are ignored, because they change no
+// closed report.
 type Impact struct {
-	People []PastDays    `json:"past_days,omitempty"`     // by name
+	People []PastDays    `json:"past_days,omitempty"`     // of a Draft, by name
+	School SchoolDays    `json:"-"`                       // of an Edit
 	Closed []ClosedMonth `json:"closed_months,omitempty"` // ascending
 }
 
@@ -47,6 +49,9 @@ type ClosedGroup struct {
 
 // Since returns the date of the first day that changes, or "" if no day changes.
 func (i Impact) Since() (first string) {
+	if i.School.Days > 0 {
+		first = i.School.First.String()
+	}
 	for _, p := range i.People {
 		first = min(cmp.Or(first, p.First), p.First)
 	}
@@ -61,7 +66,7 @@ func (i Impact) Months() (months []string) {
 	return months
 }
 
-// Confirmation is what an administrator has accepted. The zero value accepts no change of the past.
+// Confirmation is what the sender of a form has accepted. The zero value accepts no change of the past.
 type Confirmation struct {
 	Since  string   // the page has announced changes from this date on
 	Months []string // the closed months that were confirmed by name
@@ -69,7 +74,7 @@ type Confirmation struct {
 
 // Covers reports whether a change with an impact may be saved.
 func (c Confirmation) Covers(i Impact) bool {
-	if len(i.People) > 0 && (c.Since == "" || i.Since() < c.Since) {
+	if first := i.Since(); first != "" && (c.Since == "" || first < c.Since) {
 		return false
 	}
 	return !slices.ContainsFunc(i.Closed, func(m ClosedMonth) bool { return !slices.Contains(c.Months, m.Month) })
@@ -105,7 +110,7 @@ func (d *Draft) Impact() (Impact, error) {
 	}
 	names.Sort(people, func(p PastDays) string { return p.Name })
 
-	closed, err := d.closedAmong(changed)
+	closed, err := closedAmong(d.tx, changed)
 	if err != nil {
 		return Impact{}, err
 	}
@@ -245,10 +250,10 @@ func (d *Draft) schedules(p *Person, days attendance.DayRange) (before, after at
 }
 
 // closedAmong returns those of the reports that are closed, by month.
-func (d *Draft) closedAmong(reports map[report]bool) (closed []ClosedMonth, _ error) {
+func closedAmong(tx *store.ReadTx, reports map[report]bool) (closed []ClosedMonth, _ error) {
 	byMonth := make(map[string][]ClosedGroup)
 	for r := range reports {
-		revisions, err := d.tx.Closings(r.group, r.month)
+		revisions, err := tx.Closings(r.group, r.month)
 		if err != nil {
 			return nil, err
 		}

@@ -126,6 +126,9 @@ func changeBatch(
 			if err := completeBatch(s, c, old, &b); err != nil {
 				return err
 			}
+			if err := batchReplacement(s, old, b).check(ctx, s, c); err != nil {
+				return err
+			}
 		}
 		users, closed, err = closedForBatch(s, old, b)
 		return err
@@ -149,6 +152,21 @@ func changeBatch(
 		return Batch{}, problem.NotDone(key, fmt.Errorf("%w: %w", cluster.ErrUnknown, err))
 	}
 	return decided, nil
+}
+
+// batchReplacement returns what a completed command does to the notes of a batch.
+func batchReplacement(s *access.Scope, old Batch, b attendance.PutBatch) (r replacement) {
+	for _, f := range old.Notes {
+		if b.Delete {
+			r.replace(s, f, nil)
+		} else {
+			r.replace(s, f, b.For(f.Subject()))
+		}
+	}
+	for _, user := range b.People() {
+		r.replace(s, attendance.Fact{}, b.For(user))
+	}
+	return r
 }
 
 // batchBase returns the batch that a request changes, with all its notes. A new one has only the defaults: it is

@@ -111,8 +111,31 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 	return Find(s, ref)
 }
 
-// decide checks the caller's rights, proposes a command, revises closed months and returns the fact in its event.
+// decide checks the caller's rights and confirmation, proposes a command, revises closed months and returns the fact in
+// its event.
 func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
+	return decideWith(ctx, c, key, old, b, func(s *access.Scope) (attendance.Body, error) {
+		completed, err := complete(s, old, b)
+		if err != nil {
+			return nil, err
+		}
+		return completed, replacementOf(s, old, completed).check(ctx, s, c)
+	})
+}
+
+// decideStep stores one of several facts whose combined impact is confirmed. A nil content deletes the fact.
+func decideStep(
+	ctx context.Context, c *access.Caller, key string, ref Ref, content attendance.Content,
+) (attendance.Fact, error) {
+	old, err := base(ctx, c, key, ref)
+	if err != nil {
+		return attendance.Fact{}, err
+	}
+
+	var b attendance.Body = attendance.PutFact{ID: ref.ID, Seq: old.Seq, Content: content}
+	if content == nil {
+		b = attendance.DeleteFact{Kind: ref.Kind, ID: ref.ID, Seq: old.Seq}
+	}
 	return decideWith(ctx, c, key, old, b, func(s *access.Scope) (attendance.Body, error) {
 		return complete(s, old, b)
 	})

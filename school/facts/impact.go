@@ -1,118 +1,112 @@
 package facts
 
 import (
-	"cmp"
 	"context"
-	"fmt"
-	"math"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/school/classlist"
 )
 
-// unsavedID stands for the id of a schedule that is yet to be created.
-const unsavedID = math.MaxUint64
-
-// errOutranked refuses hours that would have no effect beside an entry that replaces the week of a class.
-var errOutranked = invalid.New("replaces_class", invalid.Missing)
-
-// Impact is what a change of hours does to the days up to today: to their letters, or to minutes late or early.
-type Impact struct {
-	Days, People int // Days counts each person's
-	attendance.Dates
-	Closed bool // one of the days is in a closed month
+// replacement is a change of facts that is about to be proposed.
+type replacement struct {
+	days           attendance.DayRange // on which the facts differ
+	removed, added []attendance.Fact
 }
 
-// Error implements error.
-func (i Impact) Error() string {
-	return fmt.Sprintf("change of hours needs a confirmation: it changes %d days of %d people", i.Days, i.People)
+// replace adds one fact to the replacement. old is zero for a new fact, and changed is nil for a deletion.
+func (r *replacement) replace(s *access.Scope, old attendance.Fact, changed attendance.Content) {
+	seq := s.Meta().Seq + 1
+	before, wasNote := old.Content.(attendance.Note)
+	if n, isNote := changed.(attendance.Note); wasNote && isNote {
+		n.Rank = before.RankAfter(n.Entered(), old.Seq, seq)
+		changed = n
+	}
+
+	if old.Content != nil {
+		r.removed = append(r.removed, old)
+		r.include(old.Days())
+	}
+	if changed != nil {
+		r.added = append(r.added, attendance.Fact{ID: old.ID, Seq: seq, Content: changed})
+		r.include(changed.Days())
+	}
 }
 
-// impactOf returns the impact of replacing the entries of an owner.
-func impactOf(ctx context.Context, s *access.Scope, o Owner, old, changed Entries) (impact Impact, err error) {
-	days := attendance.DayRange{Since: firstDifference(old, changed) - 1, Until: s.Today() + 1} // a night reaches back
-	if days.IsEmpty() {
-		return impact, nil
+func (r *replacement) include(days attendance.DayRange) {
+	if r.days.IsEmpty() {
+		r.days = days
 	}
-	register, err := s.Register(days.Widen(2)) // the new hours may last over night
-	people := []uint64{o.UserID}
-	if err == nil && o.GroupID != 0 {
-		people, err = s.MembersDuring(o.GroupID, days)
-	}
-	if err != nil {
-		return impact, err
-	}
-	register.LettersOnly = true
+	r.days = attendance.DayRange{Since: min(r.days.Since, days.Since), Until: max(r.days.Until, days.Until)}
+}
 
-	for _, id := range people {
-		_, before, err := register.Read(id)
-		if err := cmp.Or(err, ctx.Err()); err != nil {
-			return impact, err
-		}
-		differing := differingDays(before, withEntries(before, old, changed), days, s.Now())
-		if len(differing) == 0 {
+// replacementOf returns what a PutFact or a DeleteFact does to a stored fact.
+func replacementOf(s *access.Scope, old attendance.Fact, b attendance.Body) (r replacement) {
+	put, _ := b.(attendance.PutFact)
+	schedule, isSchedule := old.Content.(attendance.Schedule)
+	if !isSchedule {
+		r.replace(s, old, put.Content)
+		return r
+	}
+
+	// A command names one version of a schedule, and the days before that version stay as they are.
+	deletion, _ := b.(attendance.DeleteFact)
+	changed, since := schedule.Without(deletion.Since), deletion.Since
+	if versions := as[attendance.Schedule](put.Content); len(versions.Versions) > 0 {
+		changed, since = schedule.With(versions), versions.Versions[0].Since
+	}
+	r.replace(s, old, changed)
+	r.days = since.Onwards()
+	return r
+}
+
+// users returns the people whom the facts are about, or nil if one of the facts is about a group or the site.
+func (r replacement) users() (users []uint64) {
+	for _, f := range slices.Concat(r.removed, r.added) {
+		if f.Kind() == attendance.ScheduleFact && f.Seq == 0 { // It applies only through its new assignment.
 			continue
 		}
-		span := attendance.Dates{First: differing[0], Last: differing[len(differing)-1]}
-		closed, err := recap.ClosedMonths(s.ReadTx, id, span.Days())
-		if err != nil {
-			return impact, err
+		if f.Subject() == 0 {
+			return nil
 		}
-		impact.Days += len(differing)
-		impact.People++
-		impact.First, impact.Last = min(cmp.Or(impact.First, span.First), span.First), max(impact.Last, span.Last)
-		impact.Closed = impact.Closed || len(closed) > 0
+		users = append(users, f.Subject())
 	}
-	return impact, nil
+	return attendance.Union(users, nil)
 }
 
-// firstDifference returns the first day on which another schedule applies; attendance.Forever for none.
-func firstDifference(old, changed Entries) attendance.Day {
-	first := attendance.Forever
-	for _, e := range slices.Concat(old, changed) {
-		days := []attendance.Day{e.Until}
-		for _, v := range e.Versions() {
-			days = append(days, v.Since)
-		}
-		for _, day := range days {
-			before, _ := old.On(day)
-			after, _ := changed.On(day)
-			if before.ID != after.ID || before.ScheduleID != after.ScheduleID {
-				first = min(first, day)
-			}
-		}
-	}
-	return first
-}
-
-// withEntries returns the facts of a person as they will be after a change of entries.
-func withEntries(f attendance.JudgeInput, old, changed Entries) attendance.JudgeInput {
+// apply returns a person's facts as they will be after the replacement.
+func (r replacement) apply(user uint64, f attendance.JudgeInput) attendance.JudgeInput {
 	f.Entered = slices.DeleteFunc(slices.Clone(f.Entered), func(x attendance.Fact) bool {
-		isStored := func(e Entry) bool { return e.seq == x.Seq }
-		return slices.ContainsFunc(old, isStored) && !slices.ContainsFunc(changed, isStored)
+		return slices.ContainsFunc(r.removed, func(old attendance.Fact) bool { return old.Seq == x.Seq })
 	})
-	for _, e := range changed {
-		if e.seq == 0 {
-			f.Entered = append(f.Entered, e.facts()...)
+	for _, x := range r.added {
+		if day, ok := x.Content.(attendance.SpecialDay); ok {
+			x.Content = day.For(user)
+		}
+		if x.Subject() == 0 || x.Subject() == user {
+			f.Entered = append(f.Entered, x)
 		}
 	}
 	return f
 }
 
-// differingDays returns the days on which two sets of facts result in other letters or minutes.
-func differingDays(
-	a, b attendance.JudgeInput, days attendance.DayRange, now attendance.Millis,
-) (differing []attendance.Day) {
-	same := func(x, y attendance.Mark) bool {
-		return x.Code == y.Code && x.Late == y.Late && x.LeftEarly == y.LeftEarly
+// check returns a [classlist.UnconfirmedError] if the replacement alters past days or closed months that the caller has
+// not accepted. The leave and the corrections of one person need a confirmation only in a closed month.
+func (r replacement) check(ctx context.Context, s *access.Scope, c *access.Caller) error {
+	if c.Confirmation == nil {
+		return nil
 	}
-	for day := days.Since; day < days.Until; day++ {
-		if !slices.EqualFunc(attendance.Judge(a, day, now).Marks, attendance.Judge(b, day, now).Marks, same) {
-			differing = append(differing, day)
-		}
+	// A night session belongs to the day on which it begins.
+	edit := classlist.Edit{Days: r.days.Widen(1), Users: r.users(), Apply: r.apply}
+	impact, err := edit.Impact(ctx, s.ReadTx, s.Now())
+	if err != nil {
+		return err
 	}
-	return differing
+
+	isLeave := slices.ContainsFunc(slices.Concat(r.removed, r.added), attendance.Fact.IsAboutLetters)
+	if isLeave && len(edit.Users) == 1 && len(impact.Closed) == 0 {
+		return nil
+	}
+	return c.Confirmation.Check(impact)
 }

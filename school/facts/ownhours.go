@@ -4,14 +4,22 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"math"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/problem"
 )
+
+// unsavedID stands for the id of a schedule that is yet to be created.
+const unsavedID = math.MaxUint64
+
+// errOutranked refuses hours that would have no effect beside an entry that replaces the week of a class.
+var errOutranked = invalid.New("replaces_class", invalid.Missing)
 
 // Owner is a group or a person that can have hours of its own. One of the ids is 0.
 type Owner struct{ GroupID, UserID uint64 }
@@ -123,8 +131,6 @@ func (all Entries) From(day attendance.Day) Entries {
 type OwnerChange struct {
 	Owner
 	Key string
-	// Confirmed is the Impact.Days that the user has accepted. A change with another impact returns it as its error.
-	Confirmed int
 }
 
 // Set adds hours for some days. They replace the entries with the same first day that last no longer.
@@ -159,13 +165,13 @@ func (h OwnerChange) Set(
 	}
 
 	if a.ScheduleID == 0 {
-		created, err := Replace(ctx, c, h.Key+".schedule", 0, schedule)
+		created, err := decideStep(ctx, c, h.Key+".schedule", Ref{Kind: attendance.ScheduleFact}, schedule)
 		if err != nil {
 			return err
 		}
 		a.ScheduleID = created.ID
 	}
-	created, err := Replace(ctx, c, h.Key+".assign", 0, a)
+	created, err := decideStep(ctx, c, h.Key+".assign", Ref{Kind: attendance.AssignmentFact}, a)
 	if err != nil {
 		return err
 	}
@@ -196,7 +202,8 @@ func (h OwnerChange) End(ctx context.Context, c *access.Caller, since attendance
 		return err
 	}
 	for _, e := range shortened {
-		if _, err := Replace(ctx, c, fmt.Sprint(h.Key, ".end.", e.ID), e.ID, e.Assignment); err != nil {
+		ref := Ref{attendance.AssignmentFact, e.ID}
+		if _, err := decideStep(ctx, c, fmt.Sprint(h.Key, ".end.", e.ID), ref, e.Assignment); err != nil {
 			return err
 		}
 	}
@@ -224,7 +231,6 @@ func (h OwnerChange) Delete(ctx context.Context, c *access.Caller, id uint64) er
 func (h OwnerChange) prepare(
 	ctx context.Context, c *access.Caller, plan func(*access.Scope, Entries) (Entries, error),
 ) error {
-	var impact Impact
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		all, errEntries := ReadEntries(s)
 		_, err := h.Describe(s)
@@ -233,18 +239,50 @@ func (h OwnerChange) prepare(
 		}
 		old := all.Of(h.Owner)
 		changed, err := plan(s, old)
-		if err == nil {
-			impact, err = impactOf(ctx, s, h.Owner, old, changed)
+		if err != nil {
+			return err
 		}
-		return err
+		return old.replacedBy(changed).check(ctx, s, c)
 	})
-	switch {
-	case err != nil:
+	if err != nil {
 		return problem.NotDone(h.Key, err)
-	case impact.Days != 0 && impact.Days != h.Confirmed:
-		return impact
 	}
 	return nil
+}
+
+// replacedBy returns the change from some entries of one owner to others.
+func (all Entries) replacedBy(changed Entries) replacement {
+	r := replacement{days: firstDifference(all, changed).Onwards()}
+	for _, e := range all {
+		if !slices.ContainsFunc(changed, func(kept Entry) bool { return kept.seq == e.seq }) {
+			r.removed = append(r.removed, attendance.Fact{ID: e.ID, Seq: e.seq, Content: e.Assignment})
+		}
+	}
+	for _, e := range changed {
+		if e.seq == 0 {
+			r.added = append(r.added, e.facts()...)
+		}
+	}
+	return r
+}
+
+// firstDifference returns the first day on which another schedule applies; attendance.Forever for none.
+func firstDifference(old, changed Entries) attendance.Day {
+	first := attendance.Forever
+	for _, e := range slices.Concat(old, changed) {
+		days := []attendance.Day{e.Until}
+		for _, v := range e.Versions() {
+			days = append(days, v.Since)
+		}
+		for _, day := range days {
+			before, _ := old.On(day)
+			after, _ := changed.On(day)
+			if before.ID != after.ID || before.ScheduleID != after.ScheduleID {
+				first = min(first, day)
+			}
+		}
+	}
+	return first
 }
 
 // Describe returns the owner's name and kind, or store.ErrNotFound.
@@ -256,14 +294,14 @@ func (o Owner) Describe(s *access.Scope) (ScheduleOwner, error) {
 func (h OwnerChange) remove(ctx context.Context, c *access.Caller, entries Entries) error {
 	inUse := problem.Code(attendance.ScheduleInUse.String())
 	for _, e := range entries {
-		err := Delete(ctx, c, fmt.Sprint(h.Key, ".delete.", e.ID), Ref{attendance.AssignmentFact, e.ID}, 0)
+		_, err := decideStep(ctx, c, fmt.Sprint(h.Key, ".delete.", e.ID), Ref{attendance.AssignmentFact, e.ID}, nil)
 		if err != nil {
 			return err
 		}
 		if v := e.Schedule.Versions; len(v) != 1 || e.Schedule.Name != nameOfWeek(v[0].Week) {
 			continue
 		}
-		err = Delete(ctx, c, fmt.Sprint(h.Key, ".drop.", e.ID), Ref{attendance.ScheduleFact, e.ScheduleID}, 0)
+		_, err = decideStep(ctx, c, fmt.Sprint(h.Key, ".drop.", e.ID), Ref{attendance.ScheduleFact, e.ScheduleID}, nil)
 		if err != nil && !problem.IsCode(err, inUse) {
 			return err
 		}

@@ -47,7 +47,11 @@ func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance
 	var schedule attendance.Schedule
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
 		id, schedule, err = SiteSchedule(s, v.Since)
-		return err
+		if err != nil || id != 0 {
+			return err
+		}
+		first := Entry{Assignment: SiteAssignment(unsavedID), Schedule: NewSiteSchedule(v)}
+		return replacement{days: v.Since.Onwards(), added: first.facts()}.check(ctx, s, c)
 	}); err != nil {
 		return problem.NotDone(key, err)
 	}
@@ -56,9 +60,9 @@ func SetSiteWeek(ctx context.Context, c *access.Caller, key string, v attendance
 		_, err := Replace(ctx, c, key, id, schedule)
 		return err
 	}
-	created, err := Replace(ctx, c, key+".create", 0, NewSiteSchedule(v))
+	created, err := decideStep(ctx, c, key+".create", Ref{Kind: attendance.ScheduleFact}, NewSiteSchedule(v))
 	if err == nil {
-		_, err = Replace(ctx, c, key+".assign", 0, SiteAssignment(created.ID))
+		_, err = decideStep(ctx, c, key+".assign", Ref{Kind: attendance.AssignmentFact}, SiteAssignment(created.ID))
 	}
 	return err
 }
@@ -82,8 +86,16 @@ func DaysOff(s *access.Scope) (map[attendance.Dates]bool, error) {
 func AddDaysOff(ctx context.Context, c *access.Caller, key string, days []attendance.SpecialDay) error {
 	var off map[attendance.Dates]bool
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		off, err = DaysOff(s)
-		return err
+		if off, err = DaysOff(s); err != nil {
+			return err
+		}
+		var r replacement
+		for _, d := range days {
+			if !off[d.Dates] {
+				r.replace(s, attendance.Fact{}, d)
+			}
+		}
+		return r.check(ctx, s, c)
 	}); err != nil {
 		return problem.NotDone(key, err)
 	}

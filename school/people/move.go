@@ -84,6 +84,38 @@ func staysOf(tx *store.ReadTx, user uint64) ([]Membership, error) {
 	return slices.DeleteFunc(all, func(m Membership) bool { return !m.isStay() || m.Archived }), nil
 }
 
+// Classed is a pupil with the names of some classes.
+type Classed struct {
+	attendance.User
+	Classes []string
+}
+
+// InOtherClasses returns those of some users who are in another class than the given one, on a day or later.
+func InOtherClasses(tx *store.ReadTx, users []uint64, class uint64, day attendance.Day) (all []Classed, _ error) {
+	for _, id := range users {
+		stays, err := staysOf(tx, id)
+		if err != nil {
+			return nil, err
+		}
+		var others []string
+		for _, s := range slices.Backward(stays) {
+			if s.ID != class && s.Until > day && !slices.Contains(others, s.Name) {
+				others = append(others, s.Name)
+			}
+		}
+		if len(others) == 0 {
+			continue
+		}
+
+		u, err := tx.User(id)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, Classed{u, others})
+	}
+	return all, nil
+}
+
 // Plans are what a move cancels for a pupil.
 type Plans struct {
 	Classes []Membership   // that begin after the move

@@ -553,6 +553,7 @@ var probes = map[string]probe{
 	"GET /doubts/list":                 {shows: `>{name}</strong>`},
 	"GET /records":                     {shows: `datetime="{at}"`},
 	"GET /records/rows":                {shows: `datetime="{at}"`},
+	"GET /dashboard/changed":           {counts: true},
 	"GET /records/totals":              {counts: true},
 	"GET /reviews":                     {shows: `datetime="{at}"`},
 	"POST /reviews":                    {body: "seqs={record}&decision=reject", media: formMedia, want: []int{http.StatusSeeOther}},

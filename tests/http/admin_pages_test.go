@@ -511,7 +511,7 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 		"/admin/people/6/active":   {"active=true", "<details class=\"card\" open>"},
 		"/admin/groups":            {"name=X-9&kind=department", `value="X-9"`},
 		"/admin/groups/1":          {"name=X-9&kind=class", `value="X-9"`},
-		"/admin/groups/1/join":     {"as=member&who=citra@sekolah.test", "citra@sekolah.test</textarea>"},
+		"/admin/groups/1/join":     {"as=member&who=citra@sekolah.test&others.5=stay", "citra@sekolah.test</textarea>"},
 		"/admin/groups/1/leave":    {"as=member&pick.3=on", "Ani"},
 		"/admin/groups/1/delete":   {"", "<details class=\"card\" open>"},
 		"/admin/params":            {paramsForm, `value="6"`},

@@ -193,7 +193,8 @@ func TestClosedMonthOffersNoDeletion(t *testing.T) {
 	s.setClock("2026-12-01", "09:00")
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":1}`)
 	wantAbsent(t, s.page(adminID, anisMonday), `name="delete"`)
-	fill("code=")(s)
+	s.sendFix(s.fixForm(), http.StatusOK, "code=")
+	fill("code=", "past_since="+monday, "closed.2026-11=on")(s)
 	s.wantAni(monday, "absent corrected not_taken")
 }
 

@@ -79,14 +79,14 @@ func TestBatchLeavesOtherNotesTheirDaysUnlessItIsAsked(t *testing.T) {
 	s := newSchool(t)
 	const trip = "code=on_duty&first=2026-11-16&last=2026-11-18"
 	s.must(teacherID, "POST /notes", `{"user_id":3,"first":"2026-11-16","last":"2026-11-17","code":"sick"}`)
-	s.form(teacherID, "/groups/1/notes", trip+"&pick.3=on&pick.4=on", http.StatusSeeOther)
+	s.confirm(teacherID, "/groups/1/notes", trip+"&pick.3=on&pick.4=on")
 	s.must(adminID, "POST /note-batches",
 		`{"group_ids":[1,2],"first":"2026-11-16","last":"2026-11-19","code":"excused"}`)
 	s.wantCodes(aniID, "sick sick on_duty excused")
 	s.wantCodes(budiID, "on_duty on_duty on_duty excused")
 	s.wantWords(teacherID, "/note-batches/2", "Ani X-1 · also has: Sick")
 
-	s.form(teacherID, "/note-batches/2", trip+"&seq=999&yields=false", http.StatusSeeOther)
+	s.confirm(teacherID, "/note-batches/2", trip+"&seq=999&yields=false")
 	s.wantCodes(aniID, "on_duty on_duty on_duty excused")
 }
 

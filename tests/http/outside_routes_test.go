@@ -39,7 +39,8 @@ var (
 		GET /account, POST /account/password, POST /account/sessions, POST /account/nickname,
 		GET /guide, GET /guide/{page}, GET /guide/images/{lang}/{name},
 
-		GET /agenda/board, GET /agenda/own, GET /dashboard, GET /dashboard/board, GET /groups, GET /groups/list,
+		GET /agenda/board, GET /agenda/own, GET /dashboard, GET /dashboard/board, GET /dashboard/changed,
+		GET /groups, GET /groups/list,
 		GET /groups/{id}, GET /groups/{id}/board, GET /groups/{id}/members, GET /groups/{id}/class-list,
 		GET /groups/{id}/practice, POST /groups/{id}/practice,
 		GET /groups/{id}/roll-call, POST /groups/{id}/roll-call, GET /groups/{id}/guardians,

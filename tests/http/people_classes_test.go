@@ -118,6 +118,23 @@ func TestHomeroomTeachersAreSavedAtOnceAndTakeOverWithTheNewYear(t *testing.T) {
 	wantParts(t, s.page(adminID, "/admin/groups"), `name="was.1" value="1"`, `name="was.2" value="2"`)
 }
 
+func TestAddToTheClassMeansTheSameForEveryDate(t *testing.T) {
+	t.Parallel()
+	const path = "/admin/groups/2/join"
+	for _, since := range []string{lastFriday, monday, tuesday} {
+		for answer, staying := range map[string][]uint64{"leave": {budiID}, "stay": {aniID, budiID}} {
+			s := newSchool(t)
+			form := "as=member&past_since=" + lastFriday + "&since=" + since + "&others.3=" + answer
+			asked := s.posted(path, form+"&who=Ani%0ABudi", http.StatusUnprocessableEntity)
+			wantParts(t, wordsOf(asked), "Already in another class", "Ani · X-1", "Budi · X-1")
+
+			s.form(adminID, path, form+"&who=Ani", http.StatusSeeOther)
+			s.wantPupilsOn(1, friday, staying...)
+			s.wantPupilsOn(2, friday, aniID, citraID)
+		}
+	}
+}
+
 func TestTeacherBecomesAPupilOnlyAfterAQuestion(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

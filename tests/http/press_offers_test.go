@@ -17,6 +17,8 @@ import (
 
 // notOffered has the routes of pages that the test cannot reach, each with its reason.
 var notOffered = map[string]string{
+	"GET /dashboard/changed": "only a school with more closed sheets than one request checks polls it",
+
 	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
 	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",
 	"GET /admin/calendar":          "an address of release 0.4.0, kept for bookmarks",

@@ -115,7 +115,7 @@ func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
 	s.setLevel(attendance.MinutesLevel - 1)
 	s.node.setUp(t, attendance.SetLevel{Level: attendance.Level})
-	s.wantWords(adminID, "/admin", "Open months follow new rules", "drafts again", "November 2026 X/3")
+	s.wantWords(adminID, "/admin", "Open months follow new rules", "drafts again", "November 2026 has changed", "X/3")
 	s.wantWords(adminID, "/recap?group_id=3&month=2026-11&revision=1", "Rules from before edition 16")
 
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"diperiksa"}`)

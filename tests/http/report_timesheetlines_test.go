@@ -152,17 +152,17 @@ func TestFormsOfHoursHaveABreak(t *testing.T) {
 		wantParts(t, string(r.body), "Istirahat selesai setelah mulai")
 	}
 
-	s.form(adminID, "/admin/schedule", site+pause, http.StatusSeeOther)
+	s.confirm(adminID, "/admin/schedule", site+pause)
 	s.wantSarisRow(monday, "T|07:20|14:00|5:10|20|15|out 09:00–10:00 · break 0:30")
-	const friday = `name="break_start.4" type="time" value="11:30"`
-	wantParts(t, s.page(adminID, "/admin/schedule"), `name="break_end" type="time" value="12:30"`, friday)
+	const friday = `name="break_start.4" value="11:30"`
+	wantParts(t, s.page(adminID, "/admin/schedule"), `name="break_end" value="12:30"`, friday)
 	wantParts(t, s.page(adminID, "/admin/hours/own?user_id=7"), friday)
 	wantParts(t, wordsOf(s.page(adminID, "/admin/schedule")), "break 12:00–12:30", "break 11:30–13:00")
 
 	s.form(adminID, "/admin/hours/own?user_id=7", own+"&break_start=01:00&break_end=01:30", http.StatusSeeOther)
 	wantParts(t, s.lastFact("/schedules"), "25:00", "25:30")
 	wantParts(t, s.page(adminID, "/admin/hours/own?user_id=7"), "break 01:00–01:30",
-		`name="break_start" type="time" value="01:00"`)
+		`name="break_start" value="01:00"`)
 }
 
 func TestNewScheduleCanHaveABreak(t *testing.T) {

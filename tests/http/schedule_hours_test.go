@@ -81,8 +81,8 @@ func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
 	s.want(s.send(adminID, "PATCH /special-days/1", `{"groups":[],"replaces_class":true}`), http.StatusBadRequest, "")
 
 	form := fmt.Sprintf("name=PKL&kind=off&pick.%v=on&first=", club)
-	s.form(adminID, "/admin/calendar", form+"2026-11-18", http.StatusSeeOther)
-	s.form(adminID, "/admin/calendar", form+"2026-11-19&replaces_class=on", http.StatusSeeOther)
+	s.confirm(adminID, "/admin/calendar", form+"2026-11-18")
+	s.confirm(adminID, "/admin/calendar", form+"2026-11-19&replaces_class=on")
 	s.wantAni("2026-11-18", unknown)
 	s.wantAni("2026-11-19", "no_school")
 	wantParts(t, s.page(adminID, "/admin/time"), "the class week stays", "replaces the class week")
@@ -237,6 +237,6 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	s.wantLetters(budiID, monday, unknown)
 	s.wantLetters(budiID, lastFriday, "no_school")
 	wantAbsent(t, s.page(adminID, "/dashboard"), `id="counting"`)
-	save("&counts_from=")
+	save("&counts_from=&past_since=2026-11-01")
 	s.wantLetters(budiID, lastFriday, unknown)
 }

@@ -23,19 +23,6 @@ func (s school) wantCount(collection string, want int) {
 	}
 }
 
-// confirm sends a form that needs a confirmation of some days, and then the confirmation.
-func (s school) confirm(path, body, days string) (asked string) {
-	s.t.Helper()
-	before := s.node.proposals()
-	page := string(s.form(adminID, path, body, http.StatusConflict).body)
-	if s.node.proposals() != before {
-		s.t.Errorf("%s was saved without a confirmation", body)
-	}
-	_, fields := s.buttonOf(page[strings.Index(page, "<h1>"):strings.Index(page, `name="confirmed"`)+40], days)
-	s.form(adminID, path, fields, http.StatusSeeOther)
-	return wordsOf(page)
-}
-
 func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
@@ -55,7 +42,7 @@ func TestPageSetsTwoSessionsAndNightsFromAFirstDayOn(t *testing.T) {
 
 	s.setClock("2026-11-26", "12:00")
 	wantParts(t, s.page(adminID, classHours),
-		`name="2.start" type="time" value="13:00"`, `name="1.end.4" type="time" value="11:00"`)
+		`name="2.start" value="13:00"`, `name="1.end.4" value="11:00"`)
 	s.form(adminID, classHours, "usual_from=2026-11-30", http.StatusSeeOther)
 	s.setClock("2026-11-30", "18:00")
 	want := strings.ReplaceAll("late 20, ?/?, ?, ?, ?/?, no_school, no_school, ?", "?", unknown)
@@ -71,24 +58,25 @@ func TestHoursChangePastLettersOnlyAfterAConfirmation(t *testing.T) {
 	s.checkInAt("07:20", aniID, "in")
 	s.checkInAt("07:25", budiID, "in")
 	later := sessionForm(1, "07:30", "14:15") + "since=" + monday
-	s.form(adminID, classHours+"&lang=en", later+"&confirmed=1", http.StatusConflict)
-	asked := s.confirm(classHours+"&lang=en", later, "2")
-	wantParts(t, asked, "Not saved yet", "on 2 days of attendance, for 2 of the people: 23 Nov 2026.")
+	s.setClock(tuesday, "06:00")
+	wantParts(t, s.confirm(adminID, classHours, later),
+		"Nothing has been saved", "past days of 2 people. 1 school day: Monday, 23 November 2026.")
 	s.wantLetters(aniID, monday, "present")
 
 	// The same first day replaces the entry and its schedule.
-	s.confirm(classHours, sessionForm(1, "07:10", "14:15")+"since="+monday, "1")
+	s.confirm(adminID, classHours, sessionForm(1, "07:10", "14:15")+"since="+monday)
 	s.wantLetters(budiID, monday, "late 15")
 	s.wantCount("assignments", 2)
 	s.wantCount("schedules", 2)
-	s.form(adminID, classHours, "usual_from="+monday, http.StatusConflict)
-	s.confirm(classHours, "delete=3", "2")
+	s.form(adminID, classHours, "usual_from="+monday, http.StatusOK)
+	s.confirm(adminID, classHours, "delete=3")
 	s.wantLetters(aniID, monday, "late 20")
 	s.wantCount("schedules", 1)
 
 	s.setClock("2026-12-01", "06:00")
 	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
-	wantParts(t, s.confirm(anisHours+"&lang=en", later, "2"), "Some are in a closed month.") // also Saturday
+	wantParts(t, s.confirm(adminID, anisHours, later),
+		"2 school days", "closed month November 2026 (X-1)") // also Saturday
 }
 
 func TestEndOfHoursKeepsTheShorterOnesThatBeganWithThem(t *testing.T) {

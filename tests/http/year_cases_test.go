@@ -142,7 +142,7 @@ func TestEveryFormAsksBeforeItChangesAClosedMonth(t *testing.T) {
 		"/admin/people/move pick.3=on&class=2&first_day=2026-11-25",
 		"/admin/people/3/class class=2&on=2026-11-25",
 		"/admin/people/3/active active=false&last_day=2026-11-24",
-		"/admin/groups/2/join who=Ani&as=member&since=2026-11-25",
+		"/admin/groups/2/join who=Ani&as=member&since=2026-11-25&others.3=leave",
 		"/admin/groups/1/leave pick.3=on&out_since=2026-11-25",
 		"/admin/promotion on=2026-11-25&to.1=2&again=on",
 		"/admin/promotion/undo pick.1=on",

@@ -3,7 +3,7 @@
 //
 // [Read] returns a [Sheet] per group. [Sheet.Table] produces the single table behind the screen, print, XLSX and CSV
 // views. [RunReport] writes a large file in a job, [ReadList] lists the groups of a large school, and [SchoolOf]
-// totals the classes.
+// totals the classes. A [ChangeIndex] lists the closed months that differ from their revisions.
 //
 // # Invariants
 //

@@ -6,6 +6,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/classlist"
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
@@ -37,6 +38,25 @@ func ChangeSettings(ctx context.Context, c *access.Caller, key string, before, a
 	return nil
 }
 
+// PreviewParams returns what other parameters would alter before today. Only the first day that counts and the time
+// zone affect attendance codes.
+func PreviewParams(ctx context.Context, c *access.Caller, p attendance.Params) (impact classlist.Impact, err error) {
+	edit := classlist.Edit{Apply: func(_ uint64, f attendance.JudgeInput) attendance.JudgeInput {
+		f.CountsFrom, f.Zone = p.CountsFrom, p.Zone
+		return f
+	}}
+	_, err = c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
+		old := s.Params()
+		edit.Days.Since, edit.Days.Until = min(old.CountsFrom, p.CountsFrom), max(old.CountsFrom, p.CountsFrom)
+		if old.Zone.Name != p.Zone.Name {
+			edit.Days.Until = attendance.Forever
+		}
+		impact, err = edit.Impact(ctx, s.ReadTx, s.Now())
+		return err
+	})
+	return impact, err
+}
+
 // ReadCountsFrom reads a body with a value of attendance.Params.CountsFrom.
 func ReadCountsFrom(in *input.Body) (attendance.Day, error) {
 	const field = "counts_from"
@@ -56,6 +76,16 @@ func SetCountsFrom(ctx context.Context, c *access.Caller, key string, day attend
 		return v.Params, err
 	}
 	v.CountsFrom = day
+	if c.Confirmation != nil {
+		impact, err := PreviewParams(ctx, c, v.Params)
+		if err != nil {
+			return v.Params, err
+		}
+		if err := c.Confirmation.Check(impact); err != nil {
+			return v.Params, err
+		}
+	}
+
 	_, err = c.Change(ctx, key, attendance.SetParams{Params: v.Params})
 	return v.Params, err
 }

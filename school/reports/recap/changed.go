@@ -1,0 +1,164 @@
+package recap
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Changes lists the closed months that differ from their last revisions, as far as they have been checked.
+type Changes struct {
+	Months    []ChangedMonth // ascending
+	Unchecked int            // the number of sheets that a later call will check
+}
+
+// ChangedMonth is a closed month with the names of the groups whose sheets have changed, in the order of a school.
+type ChangedMonth struct {
+	Days   attendance.DayRange
+	Groups []string
+}
+
+// ChangeIndex caches [Sheet.HasChanged] for every closed sheet, until an event affects the sheet. Computing all sheets
+// of a large school takes seconds for each year, so one call computes only some of them, the latest month first.
+//
+// The zero value is ready to use, and its method may be called concurrently.
+type ChangeIndex struct {
+	mu       sync.Mutex
+	follower store.EventFollower
+	firstSeq uint64 // of the oldest retained event
+	checked  map[closedSheet]checkedSheet
+	end      attendance.Day // the day after the latest month in checked
+}
+
+// closedSheet identifies the sheet of a group in a month.
+type closedSheet struct {
+	group uint64
+	month attendance.DayRange
+}
+
+type checkedSheet struct {
+	name       string
+	hasChanged bool
+}
+
+// maxChangeLag is the number of new events above which the index starts again. A large school has that many in a month.
+const maxChangeLag = 100_000
+
+var errSeesNotAll = problem.Forbidden("Only those who see all recaps may list the changed months.")
+
+// Read returns the changed months. It stops checking sheets once it has computed maxRows rows.
+func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (Changes, error) {
+	if !s.ToSeeRecaps(attendance.Always()).Everyone() {
+		return Changes{}, errSeesNotAll
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	if err := x.follow(s.ReadTx); err != nil {
+		return Changes{}, err
+	}
+	if s.Meta().Seq < x.follower.Seq() { // Results from this older state would stay in the index.
+		maxRows = 0
+	}
+
+	var changes Changes
+	groups := make(map[attendance.DayRange][]string)
+	for _, key := range closedSheets(s.ReadTx) {
+		if _, isChecked := x.checked[key]; !isChecked && maxRows > 0 {
+			rows, err := x.check(ctx, s, key)
+			if err != nil {
+				return Changes{}, err
+			}
+			maxRows -= rows
+		}
+
+		result, isChecked := x.checked[key]
+		if !isChecked {
+			changes.Unchecked++
+		}
+		if result.hasChanged {
+			groups[key.month] = append(groups[key.month], result.name)
+		}
+	}
+
+	for month, names := range groups {
+		grade.Sort(names, func(name string) string { return name })
+		changes.Months = append(changes.Months, ChangedMonth{Days: month, Groups: names})
+	}
+	slices.SortFunc(changes.Months, func(a, b ChangedMonth) int { return cmp.Compare(a.Days.Since, b.Days.Since) })
+	return changes, nil
+}
+
+// check computes a sheet, stores the result, and returns the number of its rows.
+func (x *ChangeIndex) check(ctx context.Context, s *access.Scope, key closedSheet) (rows int, _ error) {
+	sheets, err := ReadEach(s, Selection{GroupID: key.group, Days: key.month, View: Days}, ctx.Err)
+	if err != nil {
+		return 0, err
+	}
+	x.checked[key] = checkedSheet{name: sheets[0].Name, hasChanged: sheets[0].HasChanged()}
+	x.end = max(x.end, key.month.Until)
+	return len(sheets[0].Rows), nil
+}
+
+// closedSheets returns the sheets that have a revision, the latest month first.
+func closedSheets(tx *store.ReadTx) (all []closedSheet) {
+	for row := range tx.FactRows(attendance.ClosingFact, 0) {
+		all = append(all, closedSheet{row.Group, (row.Until - 1).Month()})
+	}
+	slices.SortFunc(all, func(a, b closedSheet) int {
+		return cmp.Or(cmp.Compare(b.month.Since, a.month.Since), cmp.Compare(a.group, b.group))
+	})
+	return slices.Compact(all)
+}
+
+func (x *ChangeIndex) follow(tx *store.ReadTx) error {
+	if first := tx.Meta().FirstSeq; first != x.firstSeq { // The retention deletes days without an event about them.
+		x.firstSeq = first
+		x.follower.Reset()
+	}
+	return x.follower.Follow(tx, store.Indexer{Rebuild: x.forgetAll, Apply: x.forgetAffected, MaxLag: maxChangeLag})
+}
+
+func (x *ChangeIndex) forgetAll(tx *store.ReadTx) (seq uint64, _ error) {
+	x.checked, x.end = make(map[closedSheet]checkedSheet), 0
+	return tx.Meta().Seq, nil
+}
+
+// forgetAffected drops the results that an event may have changed. The event of one person leaves other groups alone,
+// because in a closed month the revision decides between A and unknown.
+func (x *ChangeIndex) forgetAffected(tx *store.ReadTx, e attendance.Event) error {
+	effect := e.Effect(tx.Params().Zone)
+	if !effect.Letters || effect.Days.Since >= x.end {
+		return nil
+	}
+	users, err := tx.UsersOf(effect)
+	if err != nil {
+		return err
+	}
+
+	groups := make(map[uint64]bool)
+	for _, group := range effect.Groups {
+		groups[group] = true
+	}
+	for _, user := range users {
+		own, err := tx.DaysIn(user, effect.Days)
+		if err != nil {
+			return err
+		}
+		for group := range own {
+			groups[group] = true
+		}
+	}
+
+	maps.DeleteFunc(x.checked, func(key closedSheet, _ checkedSheet) bool {
+		return (effect.Everyone || groups[key.group]) && !key.month.Within(effect.Days).IsEmpty()
+	})
+	return nil
+}

@@ -1,0 +1,21 @@
+package recap
+
+import (
+	"context"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/site/items"
+	"github.com/hadir-school/hadir/store"
+)
+
+var newRules = items.Plain[bool](attendance.NewRulesItem)
+
+// HasNewRules reports whether an upgrade has changed the rules of the school's letters, and that is not confirmed yet.
+func HasNewRules(tx *store.ReadTx) bool { return tx.ItemVersion(newRules.Name()) != 0 }
+
+// ConfirmNewRules ends the notice for all administrators. The caller must be one.
+func ConfirmNewRules(ctx context.Context, c *access.Caller) error {
+	_, err := items.For(c).Write(ctx, newRules.Delete())
+	return err
+}
