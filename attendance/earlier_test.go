@@ -25,3 +25,20 @@ func TestEarlierTotalsMustFitTheirDays(t *testing.T) {
 		}
 	}
 }
+
+func TestPlannedDaysIncludeThoseBeforeTheSchoolHours(t *testing.T) {
+	const start = aMonday + 14
+	before := DayRange{aMonday, start}
+	day := shifts(7)
+	p := newPlan().enter(Schedule{Versions: []Version{{Since: start, Week: Week{day, day, day, day, day}}}})
+	p.enter(Assignment{ScheduleID: 1, DayRange: Always()})
+	p.enter(SpecialDay{Dates: Dates{aMonday, aMonday + 1}, Groups: []uint64{aClass}})
+	p.CountsFrom, p.Groups = start, map[uint64]DaySet{aClass: {start.Onwards()}}
+
+	if got := p.PlannedDays(before, start); got != 8 {
+		t.Errorf("two weeks with two holidays have %d school days, want 8", got)
+	}
+	if got := p.PlannedDays(before, aMonday); got != 12 {
+		t.Errorf("without any schedule they have %d possible days, want 12", got)
+	}
+}

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/school/schooltest"
-	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 var semester = recap.Semester(attended)
@@ -48,7 +48,7 @@ func wantMissed(t *testing.T, s recap.Sheet, want [4]float64) {
 
 func wantCoverage(t *testing.T, s recap.Sheet, want string) {
 	t.Helper()
-	if got := s.Table(ui.English).Coverage; got != want {
+	if got := s.Table(words{texts.Of("en")}).Coverage; got != want {
 		t.Errorf("the sheet says %q, want %q", got, want)
 	}
 }
@@ -83,7 +83,7 @@ func TestCoveredDaysCountOnce(t *testing.T) {
 	wantMissed(t, card, [4]float64{3, 2, 1, 4})
 	wantMissed(t, card.Recorded(), [4]float64{0, 0, 1, 5})
 	wantCoverage(t, card, "Includes totals from the paper register until 24 Nov 2026 for Siswa 5.")
-	if note := card.LaterNote(ui.English); !strings.Contains(note, "Siswa 4") || strings.Contains(note, "Siswa 5") {
+	if note := card.LaterNote(words{texts.Of("en")}); !strings.Contains(note, "Siswa 4") || strings.Contains(note, "Siswa 5") {
 		t.Errorf("the pupils who lack earlier days: %q", note)
 	}
 }
