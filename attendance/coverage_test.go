@@ -3,7 +3,8 @@ package attendance
 import "testing"
 
 func TestCoverageBeginsWithTheLatestStart(t *testing.T) {
-	const sunday, tuesday, nextMonday = aMonday - 1, aMonday + 1, aMonday + 7
+	const sunday, tuesday = aMonday - 1, aMonday + 1
+	const nextMonday = aMonday + 7
 	period := DayRange{sunday, aMonday + 14}
 	holidays := SpecialDay{Dates: Dates{aMonday, aSaturday}}
 	for name, tt := range map[string]struct {
@@ -43,7 +44,8 @@ func TestCoverageOfAGroupOmitsTheDaysInOtherGroups(t *testing.T) {
 	p := newPlan().site(weekOfShifts(7))
 	p.Groups[aClass] = DaySet{(aMonday + 2).Onwards()}
 
-	whole, late, none := p.Coverage(period, 0), p.Coverage(period, aClass), p.Coverage(period, 99)
+	whole, late := p.Coverage(period, 0), p.Coverage(period, aClass)
+	none := p.Coverage(period, 99)
 	if whole.IsPartial() || late.Since != aMonday+2 || none != (Coverage{}) {
 		t.Errorf("all groups: %v, the class: %v, another group: %v", whole, late, none)
 	}

@@ -29,7 +29,10 @@ func uiCoverage(c attendance.Coverage) ui.Counting {
 // noteCounting returns from when a note counts. NotYet is false if all of its days count.
 func noteCounting(tx *access.Scope, n attendance.Note) (ui.Counting, error) {
 	from, err := register.NoteCountsFrom(tx.ReadTx, n)
-	return countingOn(attendance.Params{CountsFrom: from}, n.First), err
+	if err != nil {
+		return ui.Counting{}, err
+	}
+	return countingOn(attendance.Params{CountsFrom: from}, n.First), nil
 }
 
 // savedAs returns the confirmation to show after a form that has saved a note. It never claims that attendance is up to

@@ -176,8 +176,11 @@ func readJournalIndex(tx *access.Scope, days attendance.DayRange, d *ui.Teaching
 	}
 
 	coverage, err := recap.ReadCoverage(tx.ReadTx, days, ids...)
+	if err != nil {
+		return err
+	}
 	d.Coverage = uiCoverage(coverage)
-	return err
+	return nil
 }
 
 // readJournalEntries fills the list of lessons in two forms: d.Table, oldest first, and d.Entries for phones, newest

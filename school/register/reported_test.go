@@ -12,7 +12,9 @@ import (
 )
 
 func TestRollCallOffersTheReportOfAPupilWhoHasNotCome(t *testing.T) {
-	const monday, ani, budi, teacher, class = schooltest.Monday, 1, 2, 3, 1
+	const monday = schooltest.Monday
+	const ani, budi = 1, 2
+	const teacher, class = 3, 1
 	for _, hasGate := range []bool{true, false} {
 		s := schooltest.New(t)
 		s.Do(settings.Gate.Put(hasGate))
@@ -46,7 +48,8 @@ func TestRollCallOffersTheReportOfAPupilWhoHasNotCome(t *testing.T) {
 		}
 		_, err := register.TakeRollCall(t.Context(), s.Caller(teacher), "roll", answers)
 		s.Must(err)
-		if rows = read(); rows[0].Code != attendance.Sick || rows[1].Code != attendance.Present {
+		rows = read()
+		if rows[0].Code != attendance.Sick || rows[1].Code != attendance.Present {
 			t.Errorf("gate %t: Ani is %v and Budi %v, want sick and present", hasGate, rows[0].Code, rows[1].Code)
 		}
 	}

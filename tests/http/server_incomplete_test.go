@@ -100,7 +100,8 @@ func TestResponsesAndFilesSayThatCheckInsMayBeMissing(t *testing.T) {
 	}
 	const status = "Draf · Tidak ada hari yang dihitung pada periode ini. · " // The school has no hours.
 	for _, request := range []string{"GET /recap?format=xlsx", "POST /reports/recap"} {
-		if got, err := s.workbook(file(request, "")).GetCellValue("X-2", "A3"); got != status+warningID {
+		got, err := s.workbook(file(request, "")).GetCellValue("X-2", "A3")
+		if err != nil || got != status+warningID {
 			t.Errorf("%s: %q, %v", request, got, err)
 		}
 	}
