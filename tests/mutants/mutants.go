@@ -470,7 +470,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "batch-checks-one-person", breaks: "a teacher enters a note for pupils of other classes",
-		edits: []edit{{"school/facts/batch.go", "range b.People() {", "range b.People()[:1] {"}},
+		edits: []edit{{"school/facts/batch.go", "b.People() {\n\t\tif err", "b.People()[:1] {\n\t\tif err"}},
 		pkgs:  []string{"./tests/http"}, run: "TestBatchNeedsTheRightsForEachPerson",
 	},
 	{
