@@ -53,6 +53,10 @@ type Closing struct {
 
 	Edition    uint32 // see [Edition]; 0 below MinutesLevel
 	HasMinutes bool   // the lines include minutes worked; requires an Edition
+
+	// FirstCounted is the [Coverage.Since] of a report that leaves out the start of its month, and otherwise 0. It is
+	// always 0 below FirstCountedLevel, so an older revision prints as it did when it was signed.
+	FirstCounted Day
 }
 
 var closingDescriptor = descriptor{
@@ -83,7 +87,13 @@ func (x Closing) Line(user uint64) (l Line, ok bool) {
 	return x.Lines[i], true
 }
 
+// Coverage returns the part of the month that the revision states as covered.
+func (x Closing) Coverage() Coverage { return Coverage{x.Days(), max(x.Month, x.FirstCounted)} }
+
 func (x Closing) level() uint32 {
+	if x.hasLayout4() {
+		return FirstCountedLevel
+	}
 	if x.hasLayout3() {
 		return MinutesLevel
 	}
@@ -129,6 +139,8 @@ func (x Closing) check() error {
 		return errors.New("a closing needs the first day of its month, a revision and no time")
 	case x.hasLayout3() && x.Edition < MinutesLevel:
 		return fmt.Errorf("edition %d of a closing is below %d", x.Edition, MinutesLevel)
+	case x.hasLayout4() && (x.FirstCounted <= days.Since || x.FirstCounted > days.Until):
+		return fmt.Errorf("first counted day %v of a closing is not within its month", x.FirstCounted)
 	}
 	var last uint64
 	for _, l := range x.Lines {
@@ -161,6 +173,13 @@ func (x Closing) hasLayout3() bool { return x.Edition != 0 || x.HasMinutes }
 func (x Closing) canonLayout3(c codec) Content {
 	c.fields(&x.Edition, &x.HasMinutes)
 	x.canonMinutes(c)
+	return x
+}
+
+func (x Closing) hasLayout4() bool { return x.FirstCounted != 0 }
+
+func (x Closing) canonLayout4(c codec) Content {
+	c.fields((*int32)(&x.FirstCounted))
 	return x
 }
 

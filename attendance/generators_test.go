@@ -361,6 +361,10 @@ func validContents(t *rapid.T) []Content {
 			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: MinutesLevel,
 			HasMinutes: true, Lines: []Line{{validID(t), make([]Letters, 28), WorkMinutes{9_000, 12, 3}}},
 		},
+		Closing{
+			GroupID: validID(t), Month: february, Revision: 1, Name: validName(t), Edition: Edition,
+			FirstCounted: february + 25, Lines: []Line{{UserID: validID(t), Days: make([]Letters, 28)}},
+		},
 		Place{validName(t), []Point{{-MaxLatE7, MaxLonE7}}, MaxRadiusM},
 		Place{validName(t), []Point{{1, 2}, {3, 9}, {9, 4}}, 0},
 		Notice{

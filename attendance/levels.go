@@ -170,4 +170,6 @@ const (
 	EarlierTotalsLevel = 18
 	// SecondClassLevel adds Join.KeepsClasses.
 	SecondClassLevel = 18
+	// FirstCountedLevel adds Closing.FirstCounted.
+	FirstCountedLevel = 18
 )

@@ -70,7 +70,32 @@ func TestTotalsNameAPupilWhoTransferredIn(t *testing.T) {
 	}
 }
 
-func TestSignedSheetKeepsItsHeading(t *testing.T) {
+func TestSignedSheetStatesTheFirstCountedDay(t *testing.T) {
+	s, l := newClass(t), english(t)
+	for _, group := range []uint64{class, club} {
+		month := recap.Selection{GroupID: group, Days: attended.Month(), View: recap.Days}
+		_, err := recap.Close(t.Context(), s.Caller(admin), month, "")
+		s.Must(err)
+	}
+
+	sheet := readSheet(s, class, recap.Days)
+	school := recap.School{Classes: []recap.Sheet{sheet}}
+	own, all := sheet.Table(l).Coverage, school.Table(l).Coverage
+	if sheet.Revision != 1 || own != sinceSetUp || all != own {
+		t.Errorf("revision %d states %q, and the school %q, want %q", sheet.Revision, own, all, sinceSetUp)
+	}
+
+	report, err := schooltest.Read(s, admin, func(scope *access.Scope) (timesheet.Report, error) {
+		return timesheet.Read(t.Context(), scope, timesheet.Selection{GroupID: club, Days: attended.Month()})
+	})
+	s.Must(err)
+	own, all = report.Table(report.Sheets[0], l).Coverage, report.Summary(l).Coverage
+	if report.Sheets[0].Fingerprint == "" || own != sinceSetUp || all != own {
+		t.Errorf("timesheet %+v states %q, and the summary %q", report.Sheets[0].Status, own, all)
+	}
+}
+
+func TestSheetSignedInAnEarlierReleaseKeepsItsHeading(t *testing.T) {
 	s := newClass(t)
 	sign(s, class, attendance.Absent, attendance.Unknown)
 

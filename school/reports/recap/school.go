@@ -52,8 +52,17 @@ func (school School) Table(l sheet.Language) sheet.Table {
 	t.Name, t.School = l.Text("recap.school"), first.School
 	t.Signatures = []sheet.Signature{Signature(l.Text("sheet.principal"), first.Principal...)}
 	if slices.ContainsFunc(school.Classes, func(s Sheet) bool { return s.Revision == 0 }) {
-		t.Status, t.Coverage = l.Text("sheet.draft"), CoverageNote(CoverageOf(school.Classes...), l)
+		t.Status = l.Text("sheet.draft")
 	}
+
+	var covered attendance.Coverage
+	for _, class := range school.Classes {
+		if x, isClosed := class.Closing(); isClosed {
+			class.Coverage = x.Coverage()
+		}
+		covered = covered.With(class.Coverage)
+	}
+	t.Coverage = CoverageNote(covered, l)
 
 	figures := t.Columns[slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return c.Class == "total" }):]
 	t.Columns = slices.Concat([]sheet.Column{sheet.RowNumbers(l), {

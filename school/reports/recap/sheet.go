@@ -79,6 +79,9 @@ func (s Sheet) next() attendance.Closing {
 	if s.level >= attendance.MinutesLevel {
 		x.Edition, x.HasMinutes = editionAt(s.level), s.HasMinutes
 	}
+	if s.level >= attendance.FirstCountedLevel && s.Coverage.IsPartial() {
+		x.FirstCounted = s.Coverage.Since
+	}
 	for _, row := range s.Rows {
 		line := attendance.Line{UserID: row.ID, Days: row.Days, Minutes: row.Minutes}
 		if !s.CanStoreUnknown() {

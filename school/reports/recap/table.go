@@ -61,7 +61,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		School: s.School, Columns: s.columns(l), Len: len(s.Rows), Layout: sheet.Paper, ID: s.GroupID,
 	}
 	if x, ok := s.Closing(); ok {
-		t.Rules = RulesNote(x.Edition, l)
+		t.Rules, t.Coverage = RulesNote(x.Edition, l), CoverageNote(x.Coverage(), l)
 	} else {
 		t.Coverage = strings.TrimSpace(CoverageNote(s.Coverage, l) + " " + s.EarlierNote(l))
 	}

@@ -49,6 +49,8 @@ type Status struct {
 	Edition     uint32 // of that revision; see attendance.Closing
 	IsPartial   bool   // the sheet lacks days that the caller may not see
 
+	stated attendance.Coverage // by that revision
+
 	// Only the sheet of a person has these.
 	IsComputed bool                    // the revision has no minutes, so it vouches for the letters alone
 	Signed     *attendance.WorkMinutes // of the person in that revision; nil for none
@@ -59,6 +61,15 @@ func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "
 
 // isDraft reports whether no revision has these figures.
 func (s Status) isDraft() bool { return s.Fingerprint == "" }
+
+// coverage returns what a printed sheet states as covered: the present coverage for a draft, and otherwise the coverage
+// that was signed.
+func (s Status) coverage(present attendance.Coverage) attendance.Coverage {
+	if s.isDraft() {
+		return present
+	}
+	return s.stated
+}
 
 // edition returns that of the rules which have decided the letters.
 func (s Status) edition() uint32 {
@@ -310,7 +321,7 @@ func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.JudgeInp
 		}
 	}
 
-	status := Status{Revision: last.Revision, Edition: last.Edition, IsComputed: !last.HasMinutes}
+	status := Status{Revision: last.Revision, Edition: last.Edition, IsComputed: !last.HasMinutes, stated: last.Coverage()}
 	stored, isListed := last.Line(s.ID)
 	if isListed && last.HasMinutes {
 		status.Signed = &stored.Minutes

@@ -267,9 +267,7 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 		Rules: recap.RulesNote(s.edition(), l),
 		Notes: []string{l.daysOf(s.Totals), l.Text("sheet.staff.hours")}, Signatures: r.signaturesOf(s, l),
 	}
-	if s.isDraft() {
-		t.Coverage = recap.CoverageNote(s.Coverage, l)
-	}
+	t.Coverage = recap.CoverageNote(s.coverage(s.Coverage), l)
 	if s.NIP != "" {
 		t.About = strings.TrimSuffix(l.label("nip")+" "+s.NIP+" · "+t.About, " · ")
 	}
@@ -380,9 +378,13 @@ func (r Report) Summary(lang sheet.Language) sheet.Table {
 		Len:     len(l.rows), Rules: recap.RulesNote(r.edition(), l),
 		Notes: []string{l.Text("sheet.staff.legend"), l.Text("sheet.staff.hours")},
 	}
-	if slices.ContainsFunc(r.Sheets, Sheet.isDraft) {
-		t.Coverage = recap.CoverageNote(r.Coverage, l)
+
+	var covered attendance.Coverage
+	for _, s := range r.Sheets {
+		covered = covered.With(s.coverage(s.Coverage))
 	}
+	t.Coverage = recap.CoverageNote(covered, l)
+
 	if r.Totals.Doubtful > 0 {
 		t.Notes = append(t.Notes, l.Text("sheet.staff.doubtful_of", r.doubtfulNames()))
 	}
