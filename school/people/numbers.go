@@ -27,13 +27,24 @@ var (
 )
 
 // IsPlaceholder reports whether a text stands for "no value", as "", "-", "0" and "belum ada" do.
-func IsPlaceholder(text string) bool {
-	return placeholder.MatchString(strings.Map(func(r rune) rune {
+func IsPlaceholder(text string) bool { return placeholder.MatchString(lettersAndDigits(text)) }
+
+// IsBlank reports whether an identifier that is typed into a form, or stored, is a placeholder. For a user name, only
+// punctuation is one, because "nan" and "nil" may be names.
+func IsBlank(id attendance.Identifier) bool {
+	if id.Kind == attendance.Login {
+		return lettersAndDigits(id.Value) == ""
+	}
+	return IsPlaceholder(id.Value)
+}
+
+func lettersAndDigits(text string) string {
+	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsNumber(r) {
 			return r
 		}
 		return -1
-	}, names.Key(text)))
+	}, names.Key(text))
 }
 
 // SameNumber reports whether two identifiers are spellings of one number. They may differ in leading zeros (00123 and

@@ -3,6 +3,8 @@ package people
 import (
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestPlaceholderIsToldFromANumber(t *testing.T) {
@@ -14,6 +16,17 @@ func TestPlaceholderIsToldFromANumber(t *testing.T) {
 			if IsPlaceholder(text) != want {
 				t.Errorf("%q: want %t", text, want)
 			}
+		}
+	}
+}
+
+func TestOnlyPunctuationIsABlankUserName(t *testing.T) {
+	for text, want := range map[string]bool{"": true, "-": true, "?": true, "nan": false, "nil": false, "na": false} {
+		if IsBlank(attendance.Identifier{Kind: attendance.Login, Value: text}) != want {
+			t.Errorf("user name %q: want %t", text, want)
+		}
+		if !IsBlank(attendance.Identifier{Kind: attendance.NIS, Value: text}) {
+			t.Errorf("%q counts as a NIS", text)
 		}
 	}
 }

@@ -58,8 +58,8 @@ func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {
 	const twins = "name many_namesakes, name many_namesakes"
 	for name, c := range map[string]struct{ file, want, warnings string }{
 		"class in Roman":   {"nama,nis,kelas\nM. Rizky,102,VII A", "moved nis class", "by_name"},
-		"no class column":  {"nama,nis\nM. Rizky,102", "updated nis", "by_name"},
-		"two classes fit":  {"nama,nis\nDewi Sartika,101", "name many_namesakes", ""},
+		"no class column":  {"nama,nis\nM. Rizky,102", "class no_class_column", ""},
+		"two classes fit":  {"nama,nis\nDewi Sartika,101", "class no_class_column", ""},
 		"never in a class": {"nama,kelas\nIndra,7B", "updated class", "by_name"},
 		"NIS without dot":  {"nama,nis,kelas\nHana,2627009,7A", "unchanged", ""},
 		"other NIS":        {"nama,nis,kelas\nHana,2627010,7A", "created", "namesake"},

@@ -1,6 +1,7 @@
 package roster
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -27,13 +28,14 @@ type unmatched struct {
 	lines   map[string][]*entry         // by nameKey
 	byName  map[string][]candidate      // by nameKey
 	byClass map[grade.Class][]candidate // The zero class contains the teachers.
+	shifted map[string]bool             // by nameKey; see isShifted
 }
 
 // findUnmatched reads the whole file first, so that the order of its lines decides no match.
 func (p *planner) findUnmatched(entries []entry) error {
 	p.unmatched = unmatched{
 		lines: make(map[string][]*entry), byName: make(map[string][]candidate),
-		byClass: make(map[grade.Class][]candidate),
+		byClass: make(map[grade.Class][]candidate), shifted: make(map[string]bool),
 	}
 	hasLine := make(map[uint64]bool)
 	for i := range entries {
@@ -58,7 +60,24 @@ func (p *planner) findUnmatched(entries []entry) error {
 			return err
 		}
 	}
+	for key, lines := range p.unmatched.lines {
+		p.unmatched.shifted[key] = isShifted(lines, p.unmatched.byName[key])
+	}
 	return nil
+}
+
+// isShifted reports whether the lines with one name may be those of the next school year: one line fits a namesake,
+// and another fits none unless a namesake moves up a grade. The classes then do not tell who is who.
+func isShifted(lines []*entry, namesakes []candidate) bool {
+	var hasMatch, hasPromoted bool
+	for _, e := range lines {
+		if slices.ContainsFunc(namesakes, func(c candidate) bool { return e.fits(c, nil) }) {
+			hasMatch = true
+		} else if slices.ContainsFunc(namesakes, e.fitsNextYear) {
+			hasPromoted = true
+		}
+	}
+	return hasMatch && hasPromoted
 }
 
 func (p *planner) addCandidate(u *attendance.User) error {
@@ -97,15 +116,19 @@ func (d directory) holders(e *entry) (all []*attendance.User) {
 	return all
 }
 
-// matchByName returns the only user who fits a line, or the zero value. It refuses the line if two users fit it, or if
-// two lines fit the user: a guess could give one child the days of another.
+// matchByName returns the only user who fits a line, or the zero value. It refuses the line if two users fit it, if two
+// lines fit the user, or if only the class could tell: a guess could give one child the days of another.
 func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 	if e.lostNumber() {
 		return none, nil
 	}
 
-	var found *attendance.User
 	key := nameKey(e.user.Name)
+	if p.unmatched.shifted[key] && e.role() == attendance.Student {
+		return none, invalid.New(nameField, invalid.ManyNamesakes)
+	}
+
+	var found *attendance.User
 	for _, c := range p.unmatched.byName[key] {
 		if !e.fits(c, nil) {
 			continue
@@ -116,6 +139,9 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 		}
 		if !e.fits(c, guardians) {
 			continue
+		}
+		if c.Role == attendance.Student && !c.isUnplaced && len(e.classes) == 0 {
+			return none, cmp.Or[error](e.wrongClass, invalid.New(classField, invalid.NoClassColumn))
 		}
 		alsoFits := func(other *entry) bool { return other != e && other.fits(c, guardians) }
 		if found != nil || slices.ContainsFunc(p.unmatched.lines[key], alsoFits) {
@@ -133,6 +159,17 @@ func (p *planner) matchByName(e *entry) (none attendance.User, err error) {
 
 // fits reports whether a line may be about a candidate with these guardians. The caller compares the names.
 func (e *entry) fits(c candidate, guardians []attendance.Guardian) bool {
+	return e.agreesWith(c) && e.sharesPlace(c) && compareParents(guardians, e.guardians) != differs
+}
+
+// fitsNextYear reports whether a line may be about a candidate who has moved up to any class of the next grade.
+func (e *entry) fitsNextYear(c candidate) bool {
+	isGradeBelow := func(class grade.Class) bool { return class.Year > 0 && class.Next().Year == e.place().Year }
+	return e.agreesWith(c) && slices.ContainsFunc(c.classes, isGradeBelow)
+}
+
+// agreesWith reports whether the role, the identifiers and the sex of a line allow it to be about a candidate.
+func (e *entry) agreesWith(c candidate) bool {
 	// A name alone gives no further way to sign in to a teacher's account that is in use.
 	if c.Role == attendance.Teacher && c.SignInName() != "" && (e.user.SignInName() != "" || e.password != "") {
 		return false
@@ -140,16 +177,13 @@ func (e *entry) fits(c candidate, guardians []attendance.Guardian) bool {
 
 	hasOtherEmail := c.Email != "" && e.user.Email != "" && !c.Has(e.identifier(attendance.Email))
 	hasOtherSex := c.Sex != 0 && e.user.Sex != 0 && c.Sex != e.user.Sex
-	return !e.differsFrom(c.User) && !hasOtherEmail && !hasOtherSex && e.sharesPlace(c) &&
-		compareParents(guardians, e.guardians) != differs
+	return e.role() == c.Role && !e.differsFrom(c.User) && !hasOtherEmail && !hasOtherSex
 }
 
-// sharesPlace reports whether a line and a candidate are both of the staff, or may be in the same class. If the class
-// of either is unknown, only a pupil without a number qualifies.
+// sharesPlace reports whether a candidate is a teacher, or may be in the class of a line. If the class of either is
+// unknown, only a pupil without a number qualifies.
 func (e *entry) sharesPlace(c candidate) bool {
 	switch {
-	case e.role() != c.Role:
-		return false
 	case c.Role == attendance.Teacher:
 		return true
 	case len(e.classes) == 1 && slices.Contains(c.classes, e.place()):

@@ -117,8 +117,8 @@ func (p *planner) compare(e *entry, u attendance.User, guardians []attendance.Gu
 // the new one. Two lines with swapped numbers have both signs.
 func (p *planner) isMisplaced(oldName, newName string) bool {
 	from, to := nameKey(oldName), nameKey(newName)
-	hasOwnLine := p.lines[from] > 0 && p.lines[from] >= len(p.stored.byName[from])
-	return hasOwnLine || len(p.stored.byName[to]) > 0 && p.lines[to] <= len(p.stored.byName[to])
+	hasOwnLine := len(p.lines[from]) > 0 && len(p.lines[from]) >= len(p.stored.byName[from])
+	return hasOwnLine || len(p.stored.byName[to]) > 0 && len(p.lines[to]) <= len(p.stored.byName[to])
 }
 
 // sharesNumbers reports whether a line has two different identifiers of a user, or their id of Dapodik.

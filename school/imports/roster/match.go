@@ -67,7 +67,7 @@ func readDirectory(tx *store.ReadTx) (directory, error) {
 func withoutPlaceholders(u attendance.User) attendance.User {
 	var removal attendance.PutUser
 	for _, id := range u.OtherIdentifiers() {
-		if people.IsPlaceholder(id.Value) {
+		if people.IsBlank(id) {
 			removal.SetIdentifier(attendance.Identifier{Kind: id.Kind})
 		}
 	}

@@ -29,6 +29,16 @@ func nameWords(name string) (words []string) {
 	return words
 }
 
+// wordStarts returns the first three letters of each word of a name. Most respellings keep them in at least one word.
+func wordStarts(name string) []string {
+	words := nameWords(name)
+	for i, word := range words {
+		letters := []rune(word)
+		words[i] = string(letters[:min(len(letters), 3)])
+	}
+	return words
+}
+
 // isRespelled reports whether two names differ only by typing mistakes, abbreviations, added words and their order.
 // "M. Rizky" is a respelling of "Muhammad Rizki Pratama", and "Muhammad Fajar" is not.
 func isRespelled(a, b string) bool {

@@ -13,7 +13,7 @@ import (
 
 // This file checks the lines that match no user, so that no person is silently stored twice.
 
-// maxCompared bounds the classmates whose names are compared with the name of a new user.
+// maxCompared bounds the classmates, and the other pupils, whose names are compared with the name of a new user.
 const maxCompared = 200
 
 // checkNew returns an error if a line that matches no user may still be about one, or if a later import could not
@@ -52,10 +52,8 @@ func (p *planner) checkNumberless(e *entry) error {
 	}
 
 	created := candidate{User: &u, classes: []grade.Class{e.place()}}
-	isTwin := func(other *entry) bool {
-		return other != e && !hasNumber(other.user) && other.fits(created, e.guardians)
-	}
-	if slices.ContainsFunc(p.unmatched.lines[nameKey(u.Name)], isTwin) {
+	isTwin := func(other *entry) bool { return other != e && other.fits(created, e.guardians) }
+	if slices.ContainsFunc(p.lines[nameKey(u.Name)], isTwin) {
 		return invalid.New(nameField, invalid.ManyNamesakes)
 	}
 	return nil
@@ -77,9 +75,9 @@ func (p *planner) addCreated(w *work, e *entry) {
 // checkCreated warns of the new users who may be stored already, and once of all those who cannot sign in. It runs
 // after all lines have been matched.
 func (p *planner) checkCreated() {
-	withoutLogin := 0
+	withoutLogin, numberless := 0, p.indexNumberless()
 	for w, e := range p.created {
-		if why, found := p.findLookalike(e); found {
+		if why, found := p.findLookalike(e, numberless); found {
 			w.warnings = append(w.warnings, warning{Field: why})
 		}
 		if w.Login == "" {
@@ -93,7 +91,7 @@ func (p *planner) checkCreated() {
 }
 
 // findLookalike returns a warning about a stored user whom the file does not list, and who may be the person of a line.
-func (p *planner) findLookalike(e *entry) (why invalid.Field, found bool) {
+func (p *planner) findLookalike(e *entry, numberless nameIndex) (why invalid.Field, found bool) {
 	isListed := func(u *attendance.User) bool { return p.matched[u.ID] != "" }
 	key := nameKey(e.user.Name)
 	for _, u := range p.stored.byName[key] {
@@ -114,11 +112,39 @@ func (p *planner) findLookalike(e *entry) (why invalid.Field, found bool) {
 
 	// A school's own list may have "M. Rizky" where the national register has "Muhammad Rizki Pratama".
 	classmates := p.unmatched.byClass[e.place()]
-	for _, c := range classmates[:min(len(classmates), maxCompared)] {
+	for _, c := range slices.Concat(classmates[:min(len(classmates), maxCompared)], numberless.near(e.user.Name)) {
 		hasOnlyName := !hasNumber(e.user) || !hasNumber(*c.User)
-		if hasOnlyName && !isListed(c.User) && e.fits(c, nil) && isRespelled(c.Name, e.user.Name) {
+		if hasOnlyName && !isListed(c.User) && e.agreesWith(c) && isRespelled(c.Name, e.user.Name) {
 			return invalid.New(nameField, invalid.SimilarName, c.Name), true
 		}
 	}
 	return why, false
+}
+
+// nameIndex contains candidates by each of the wordStarts of their names.
+type nameIndex map[string][]candidate
+
+// indexNumberless returns the active pupils who have no number, and whom the file does not list.
+func (p *planner) indexNumberless() nameIndex {
+	index := make(nameIndex)
+	for i := range p.stored.users {
+		u := &p.stored.users[i]
+		if !u.Active || u.Role != attendance.Student || hasNumber(*u) || p.matched[u.ID] != "" {
+			continue
+		}
+		for _, start := range wordStarts(u.Name) {
+			index[start] = append(index[start], candidate{User: u})
+		}
+	}
+	return index
+}
+
+// near returns at most maxCompared candidates who share the start of a word with a name. The rarest start comes first.
+func (x nameIndex) near(name string) (found []candidate) {
+	starts := wordStarts(name)
+	slices.SortStableFunc(starts, func(a, b string) int { return cmp.Compare(len(x[a]), len(x[b])) })
+	for _, start := range starts {
+		found = append(found, x[start][:min(len(x[start]), maxCompared-len(found))]...)
+	}
+	return found
 }

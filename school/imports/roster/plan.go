@@ -62,7 +62,7 @@ type planner struct {
 	today   attendance.Day
 	keys    map[string]string          // place in the file, by key of an identifier
 	matched map[uint64]string          // place in the file, by user
-	lines   map[string]int             // number of lines, by nameKey
+	lines   map[string][]*entry        // those of people who have not left, by nameKey
 	checked map[*attendance.Group]bool // by checkNewGroup
 	roles   map[attendance.Role]bool   // that the file has; 0 for people who are students only by default
 
@@ -79,7 +79,7 @@ type planner struct {
 func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, entries []entry) (_ *plan, err error) {
 	p := &planner{
 		Options: o, tx: tx, caller: caller, today: today,
-		keys: make(map[string]string), matched: make(map[uint64]string), lines: make(map[string]int),
+		keys: make(map[string]string), matched: make(map[uint64]string), lines: make(map[string][]*entry),
 		checked: make(map[*attendance.Group]bool), roles: make(map[attendance.Role]bool),
 		created: make(map[*work]*entry),
 	}
@@ -98,8 +98,9 @@ func newPlan(tx *store.ReadTx, caller uint64, today attendance.Day, o Options, e
 		return nil, err
 	}
 	for i := range entries {
-		if !entries[i].hasLeft {
-			p.lines[nameKey(entries[i].user.Name)]++
+		if e := &entries[i]; !e.hasLeft {
+			key := nameKey(e.user.Name)
+			p.lines[key] = append(p.lines[key], e)
 		}
 	}
 	for i := range entries {

@@ -1,0 +1,124 @@
+package roster
+
+import (
+	"cmp"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/fsm"
+	"github.com/hadir-school/hadir/store"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// storePupils returns a state with pupils, who are given as "name,class,NIS" with "|" between them.
+func storePupils(t *testing.T, pupils string) *store.State {
+	t.Helper()
+	state, err := store.OpenState(filepath.Join(t.TempDir(), "state.db"), store.Options{NoSync: true})
+	must(t, err)
+	t.Cleanup(func() { must(t, state.Close()) })
+
+	machine, index := fsm.New(state, fsm.Options{Halt: func(error) {}}), uint64(0)
+	apply := func(b attendance.Body) uint64 {
+		data, err := attendance.EncodeEntry(attendance.Entry{
+			Level: attendance.Level, Salt: attendance.Salt{1}, Cluster: attendance.ClusterID{1}, ProposedAt: 1,
+			Commands: []attendance.Command{attendance.SystemCommand("n1", "", b)},
+		})
+		must(t, err)
+		index++
+		outcomes, err := machine.Apply([]fsm.Entry{{Index: index, Term: 1, Data: data}})
+		must(t, err)
+		if outcomes[0][0].Status != attendance.DoneStatus {
+			t.Fatalf("%+v: %+v", b, outcomes[0][0])
+		}
+		return outcomes[0][0].ID
+	}
+
+	classes := make(map[string][]uint64)
+	for pupil := range strings.SplitSeq(pupils, "|") {
+		cells := strings.Split(pupil+",,", ",")
+		put := attendance.PutUser{Name: cells[0], Role: attendance.Student, Active: new(true)}
+		if cells[2] != "" {
+			put.SetIdentifier(attendance.Identifier{Kind: attendance.NIS, Value: cells[2]})
+		}
+		classes[cells[1]] = append(classes[cells[1]], apply(put))
+	}
+	delete(classes, "")
+	for name, members := range classes {
+		apply(attendance.PutGroup{Name: name, Kind: attendance.Class, AddMembers: members})
+	}
+	return state
+}
+
+// planned returns for each row of a file, which has "|" between its lines, the status or the cause of its refusal,
+// and the warnings about its name.
+func planned(t *testing.T, state *store.State, file string) string {
+	t.Helper()
+	o := Options{On: 20000}
+	parsed, err := parse([]byte(strings.ReplaceAll(file, "|", "\n")), o)
+	must(t, err)
+
+	var p *plan
+	must(t, state.View(func(tx *store.ReadTx) (err error) {
+		p, err = newPlan(tx, tx.Meta().NextUser, o.On, o, parsed.entries) // The caller is none of the pupils.
+		return err
+	}))
+
+	var rows []string
+	for _, w := range p.rows {
+		text := cmp.Or(string(w.Code), string(w.Status))
+		for _, why := range w.warnings {
+			if why.Name == nameField {
+				text += " " + string(why.Code)
+			}
+		}
+		rows = append(rows, text)
+	}
+	return strings.Join(rows, ", ")
+}
+
+func TestNobodyIsSilentlyMergedOrCreatedTwice(t *testing.T) {
+	const (
+		names, numbers = "nama,kelas|", "nama,kelas,nis|"
+		unclear        = "many_namesakes"
+		twoUnclear     = unclear + ", " + unclear
+		twoMatched     = "updated by_name, updated by_name"
+		similar        = "created similar_name"
+	)
+	for name, c := range map[string]struct{ stored, file, want string }{
+		"list without classes":   {"Siti,8B", "nama,nis|Siti,123", "no_class_column"},
+		"pupil without a class":  {"Siti", "nama,nis|Siti,123", "updated by_name"},
+		"namesake with a number": {"Siti,8B,122", "nama,nis|Siti,123", "created namesake"},
+
+		"next year":              {"Budi,7A", numbers + "Budi,7A,1|Budi,8A,2", twoUnclear},
+		"next year, mixed anew":  {"Budi,7A", names + "Budi,VIII C|Budi,7A", twoUnclear},
+		"next year, only names":  {"Budi,7A,1", names + "Budi,7A|Budi,8A", twoUnclear},
+		"next year, two stored":  {"Budi,7A|Budi,8A", names + "Budi,8A|Budi,9A", twoUnclear},
+		"next year, no newcomer": {"Budi,7A", names + "Budi,8A", "created no_number_yet"},
+		"column of new classes":  {"Budi,7A", "nama,kelas baru|Budi,8B", "created no_number_yet"},
+		"both grades are stored": {"Budi,7A|Budi,8A", numbers + "Budi,7A,1|Budi,8A,2", twoMatched},
+		"two grades apart":       {"Budi,7A", numbers + "Budi,7A,1|Budi,9A,2", "updated by_name, created"},
+		"number tells who moves": {"Budi,7A,2", numbers + "Budi,7A,1|Budi,8A,2", "created, moved"},
+
+		"respelled, no class":     {"M. Rizky,7A", "nama,nis|Muhammad Rizki,1", similar},
+		"respelled, next grade":   {"M. Rizky,7A", numbers + "Muhammad Rizki,8A,1", similar},
+		"respelled, other naming": {"M. Rizky,7A", numbers + "Muhammad Rizki,7-1,1", similar},
+		"respelled, but listed":   {"M. Rizky,7A", names + "Rizki,8A|M. Rizky,7A", "created, unchanged by_name"},
+		"another name":            {"M. Rizky,7A", numbers + "Muhammad Fajar,8A,1", "created"},
+
+		"one line lacks its number": {"Ani,7A", numbers + "Siti,7A,123|Siti,7A,", "created, " + unclear},
+		"the same, a second time":   {"Siti,7A,123", numbers + "Siti,7A,|Siti,7A,123", unclear + ", unchanged"},
+		"the same, in two classes":  {"Ani,7A", numbers + "Siti,7A,123|Siti,7B,", "created, created"},
+	} {
+		if got := planned(t, storePupils(t, c.stored), c.file); got != c.want {
+			t.Errorf("%s: %q, want %q", name, got, c.want)
+		}
+	}
+}
