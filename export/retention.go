@@ -14,7 +14,8 @@ const (
 var eraseUserSQL = []string{
 	clearColumns + `WHERE user_id = ? AND id < ?`,
 	`UPDATE attendance_logs SET payload = JSON_REMOVE(` + clearFields +
-		`, '$.note', '', '$.name', '', '$.email', '', '$.fact.text', '', '$.fact.reason', ''), ` +
+		`, '$.note', '', '$.name', '', '$.email', '', '$.fact.text', '', '$.fact.reason', '', ` +
+		`'$.fact.sick', 0, '$.fact.excused', 0, '$.fact.absent', 0), ` +
 		`'$.sex', '$.identifiers') WHERE user_id = ? AND id < ?`,
 }
 

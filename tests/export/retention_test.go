@@ -29,6 +29,11 @@ func TestErasureReachesTheExport(t *testing.T) {
 				attendance.Resolve{Seq: school.Seq() + 2, Note: "zulaikha was ill"},
 				attendance.CheckIn{UserID: user, Kind: attendance.In, Location: home},
 				attendance.PutFact{Content: attendance.Correction{UserID: user, Day: 1, Session: 1, Reason: "zulaikha", Text: "zulaikha"}},
+				attendance.SetLevel{Level: attendance.EarlierTotalsLevel},
+				attendance.PutFact{Content: attendance.EarlierTotals{
+					UserID: user, Dates: attendance.Dates{First: 1, Last: 60},
+					Missed: attendance.Missed{Sick: 17, Excused: 2, Absent: 1},
+				}},
 				attendance.DeactivateUser{UserID: user},
 			)
 			must(t, err)
@@ -37,13 +42,15 @@ func TestErasureReachesTheExport(t *testing.T) {
 			db := openDB(t, url, name)
 			const personal = `SELECT (SELECT COUNT(*) FROM users WHERE name = 'zulaikha' OR email LIKE 'zulaikha%') +
 				(SELECT COUNT(*) FROM attendance_logs WHERE payload LIKE '%zulaikha%' OR payload LIKE '%1.2345678%') +
+				(SELECT COUNT(*) FROM attendance_logs WHERE JSON_EXTRACT(payload, '$.fact.sick') +
+					JSON_EXTRACT(payload, '$.fact.excused') + JSON_EXTRACT(payload, '$.fact.absent') > 0) +
 				(SELECT COUNT(*) FROM attendances WHERE latitude > 1)`
 			before := queryCount(t, db, personal)
 			_, err = school.Do(attendance.EraseUser{UserID: user})
 			must(t, err)
 			r.waitForAll()
 			r.wantEqual()
-			if after := queryCount(t, db, personal); before != 8 || after != 0 {
+			if after := queryCount(t, db, personal); before != 9 || after != 0 {
 				t.Errorf("%d rows with personal data, then %d", before, after)
 			}
 		})
