@@ -65,7 +65,7 @@ type fileRow struct {
 	local attendance.Millis // at the site
 }
 
-// NewFile returns an empty file. While check-ins may be missing, a last column says so.
+// NewFile returns an empty file. While check-ins may be missing, the column warning says so.
 func NewFile(to io.Writer, form sheet.Form, missing incomplete.Reasons) *File {
 	f := &File{out: sheet.NewWriter(to, form), people: make(map[uint64]*namedPerson), isWorkbook: form == sheet.XLSX}
 	f.page = make([]attendance.Record, store.MaxPage)
@@ -175,13 +175,13 @@ func (f *File) table(missing incomplete.Reasons) (t sheet.Table) {
 	add("gate_code", 0, func(r *fileRow) sheet.Cell { return flag(r.Evidence.GateCode) })
 	add("device", 0, func(r *fileRow) sheet.Cell { return word(r.Evidence.Phone) })
 	add("from_outside", 0, func(r *fileRow) sheet.Cell { return flag(r.Evidence.FromOutside) })
-	if f.isWorkbook {
-		add("class", 12, func(r *fileRow) sheet.Cell { return sheet.Text(r.classes.On(attendance.UTCDay(r.local))) })
-		add("nis", 12, func(r *fileRow) sheet.Cell { return sheet.Text(r.nis) })
-	}
 	if missing != 0 {
 		warning := "check-ins may be missing: " + strings.Join(missing.Names(), " ")
 		add("warning", len(warning), func(*fileRow) sheet.Cell { return sheet.Word(warning) })
+	}
+	if f.isWorkbook {
+		add("class", 12, func(r *fileRow) sheet.Cell { return sheet.Text(r.classes.On(attendance.UTCDay(r.local))) })
+		add("nis", 12, func(r *fileRow) sheet.Cell { return sheet.Text(r.nis) })
 	}
 	return t
 }

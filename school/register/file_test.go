@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/register"
 	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/schooltest"
@@ -27,10 +28,11 @@ func TestOnlyTheWorkbookEndsWithTheClassOfThatDayAndTheNIS(t *testing.T) {
 	s.Do(attendance.Join{GroupID: next, Users: []uint64{ani}, DayRange: schooltest.Tuesday.Onwards()})
 	s.CheckIn(attendance.In, ani)
 
+	// Both files have the column warning, which must keep its place.
 	write := func(form sheet.Form) *bytes.Buffer {
 		b, err := schooltest.Read(s, admin, func(scope *access.Scope) (*bytes.Buffer, error) {
 			var b bytes.Buffer
-			_, _, err := register.NewFile(&b, form, 0).WritePage(scope, register.NewList())
+			_, _, err := register.NewFile(&b, form, incomplete.NodeAway).WritePage(scope, register.NewList())
 			return &b, err
 		})
 		s.Must(err)
