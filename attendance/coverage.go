@@ -1,5 +1,7 @@
 package attendance
 
+import "slices"
+
 // Coverage is the part of a period that a report covers. The zero value is the coverage of no person.
 //
 // Attendance counts once three things have begun: the school's counting, the person's membership, and the school hours.
@@ -24,19 +26,16 @@ func (c Coverage) With(other Coverage) Coverage {
 }
 
 // Coverage returns the part of p for which the person has attendance in a group, or in any group if that is 0. It is
-// zero if the person is no member during p.
+// zero if the person is no member during p. A pupil's days in clubs alone are covered only for those clubs.
 //
 // Leading days off leave the coverage whole: a class that begins on 12 July, after the holidays, covers all of July.
 func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
-	member := f.Groups[group]
-	if group == 0 {
-		member = f.daysAsMember()
-	}
-	if !member.Overlaps(p) {
+	due, isMember := f.dueDays(p, group)
+	if !isMember {
 		return Coverage{}
 	}
 
-	first := f.firstCounted(member.Within(p), p.Until)
+	first := f.firstCounted(due, p.Until)
 	if first == p.Until {
 		return Coverage{p, first}
 	}
@@ -47,6 +46,41 @@ func (f *JudgeInput) Coverage(p DayRange, group uint64) Coverage {
 		}
 	}
 	return Coverage{p, p.Since}
+}
+
+// Gaps returns the interruptions of the person's attendance within p, in a group or in any group if that is 0. A pupil
+// who leaves one class on 1 March and joins the next on 15 March has a gap from 2 to 14 March.
+//
+// A gap lies between two counted days, includes a school day, and has no day that the earlier totals cover.
+func (f *JudgeInput) Gaps(p DayRange, group uint64, earlier []EarlierTotals) DaySet {
+	due, _ := f.dueDays(p, group)
+	if len(due) < 2 {
+		return nil
+	}
+
+	gaps := DaySet{{f.firstCounted(due, p.Until), due[len(due)-1].Until}}
+	for _, days := range due {
+		gaps = gaps.Without(days)
+	}
+	for _, x := range earlier {
+		gaps = gaps.Without(x.Days())
+	}
+	return slices.DeleteFunc(gaps, func(gap DayRange) bool { return f.PlannedDays(gap, gap.Until) == 0 })
+}
+
+// dueDays returns the days of p on which the person belongs to a group, or must attend any group if that is 0. It also
+// reports whether the person is a member during p, even if only of clubs.
+func (f *JudgeInput) dueDays(p DayRange, group uint64) (days DaySet, isMember bool) {
+	if group != 0 {
+		days = f.Groups[group].Within(p)
+		return days, len(days) > 0
+	}
+	days = f.daysAsMember().Within(p)
+	isMember = len(days) > 0
+	for _, inClubs := range f.Classless {
+		days = days.Without(inClubs)
+	}
+	return days, isMember
 }
 
 // firstCounted returns the first of some days that counts and has a schedule or special hours, or else none.

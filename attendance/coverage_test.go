@@ -1,6 +1,9 @@
 package attendance
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 func TestCoverageBeginsWithTheLatestStart(t *testing.T) {
 	const sunday, tuesday = aMonday - 1, aMonday + 1
@@ -51,5 +54,53 @@ func TestCoverageOfAGroupOmitsTheDaysInOtherGroups(t *testing.T) {
 	}
 	if late.With(whole) != whole || whole.With(late) != whole || none.With(late) != late || late.With(none) != late {
 		t.Error("a report must begin with the earliest of its people")
+	}
+}
+
+func TestCoverageOmitsTheDaysInClubsAlone(t *testing.T) {
+	const wednesday = aMonday + 2
+	period := DayRange{aMonday, aSaturday}
+	p := newPlan().site(weekOfShifts(7))
+	p.Groups[aClass] = DaySet{wednesday.Onwards()}
+	p.Classless = DaySet{{aMonday, wednesday}}
+
+	if got := p.Lacking(period, EarlierTotals{}); got != p.Classless[0] {
+		t.Errorf("the pupil lacks %v, want %v", got, p.Classless[0])
+	}
+	if got := p.Coverage(p.Classless[0], 0); !got.IsEmpty() {
+		t.Errorf("the days before the class have the coverage %v", got)
+	}
+	if got := p.Coverage(period, aClub); got.IsPartial() {
+		t.Errorf("the club has the coverage %v", got)
+	}
+}
+
+func TestGapsLieBetweenCountedDays(t *testing.T) {
+	const wednesday, nextMonday = aMonday + 2, aMonday + 7
+	period := DayRange{aMonday, aMonday + 14}
+	away := DayRange{wednesday, nextMonday}
+	totals := []EarlierTotals{{Dates: Dates{aMonday, wednesday}}}
+	for name, tt := range map[string]struct {
+		away    DayRange
+		counts  Day
+		earlier []EarlierTotals
+		want    DaySet
+	}{
+		"school days":          {away, 0, nil, DaySet{away}},
+		"only a Sunday":        {(nextMonday - 1).Only(), 0, nil, nil},
+		"at the start":         {DayRange{aMonday, wednesday}, 0, nil, nil},
+		"at the end":           {wednesday.Onwards(), 0, nil, nil},
+		"before counting":      {away, wednesday, nil, nil},
+		"counting never began": {away, Undecided, nil, nil},
+		"partly in totals":     {away, 0, totals, DaySet{{wednesday + 1, nextMonday}}},
+	} {
+		p := newPlan().site(weekOfShifts(7))
+		p.CountsFrom, p.Classless = tt.counts, DaySet{tt.away}
+		p.Groups[aClass] = p.Groups[aClass].Without(tt.away)
+		for _, group := range []uint64{0, aClass} {
+			if got := p.Gaps(period, group, tt.earlier); !slices.Equal(got, tt.want) {
+				t.Errorf("%s, group %d: %v, want %v", name, group, got, tt.want)
+			}
+		}
 	}
 }

@@ -173,8 +173,10 @@ func recapPages() map[string]any {
 		},
 		"earlier totals": ui.EarlierTotals{Class: bad, Last: at, Delete: "/", Rows: []ui.EarlierRow{
 			{Name: bad, IsWrong: true, Fields: []ui.EarlierField{{Code: ui.Sick, Value: bad, Shown: bad}}},
+			{ID: 1, Name: bad, IsOpen: true, IsConfirmed: true}, {ID: 2, Name: bad, IsOpen: true, StoredLast: at},
 		}},
-		"no earlier totals": ui.EarlierTotals{},
+		"first earlier totals": ui.EarlierTotals{Rows: []ui.EarlierRow{{Name: bad, IsOpen: true}}},
+		"no earlier totals":    ui.EarlierTotals{},
 		"report card that lacks days": ui.Recap{
 			View: "report_card", Digest: digest, Earlier: ui.EarlierNotice{Later: bad, Included: bad, Form: "/"},
 		},

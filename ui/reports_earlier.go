@@ -12,6 +12,9 @@ type EarlierTotals struct {
 	ReportCard     string // URL
 }
 
+// IsFirst reports whether the class has no totals yet. Then the form confirms every row, even an empty one.
+func (e EarlierTotals) IsFirst() bool { return e.Delete == "" }
+
 // EarlierRow is a pupil in that form.
 type EarlierRow struct {
 	ID         uint64
@@ -20,6 +23,10 @@ type EarlierRow struct {
 	Fields     []EarlierField
 	SchoolDays int
 	IsWrong    bool
+
+	StoredLast  time.Time // zero without stored totals
+	IsOpen      bool      // the stored totals, if any, end before Last
+	IsConfirmed bool      // in the form that was refused
 }
 
 // EarlierField is the number of days with one attendance code.
@@ -30,7 +37,7 @@ type EarlierField struct {
 
 // EarlierNotice tells the reader of a report card about the days before attendance was counted.
 type EarlierNotice struct {
-	Later    string // names the pupils who are counted from a later day than the class; "" for none
+	Later    string // names the pupils for whom fewer days count than for the class; "" for none
 	Included string // says which earlier totals are included or omitted; "" for none
 	Form     string // URL; "" unless the user may enter totals
 }

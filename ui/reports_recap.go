@@ -75,7 +75,7 @@ type Attendance struct {
 type Digest struct {
 	SheetSummary
 	Status string
-	Later  string // the sentence with the people who are counted from a later day, or ""
+	Later  string // the sentences with the people for whom fewer days count, or ""
 	Roll   string // URL of the latest roll that is not taken; "" unless the user may enter it
 
 	Rows    []Attendance

@@ -2366,7 +2366,7 @@ paths:
               required: [user_id, last]
               properties: &earlierTotals
                 user_id: {type: integer, description: 'Pupil. It cannot be changed.'}
-                last: {$ref: '#/components/schemas/Date', description: 'Last covered day: today at the latest, and before the first counted day.'}
+                last: {$ref: '#/components/schemas/Date', description: 'Last covered day: yesterday at the latest, and before the first counted day.'}
                 sick: {type: integer, minimum: 0, description: 'Sick days; 0 by default.'}
                 excused: {type: integer, minimum: 0, description: 'Excused days; 0 by default.'}
                 absent: {type: integer, minimum: 0, description: 'Days absent without an excuse; 0 by default.'}

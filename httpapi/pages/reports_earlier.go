@@ -98,6 +98,10 @@ func uiEarlierRow(row facts.EarlierRow, in ui.Inputs) ui.EarlierRow {
 	out := ui.EarlierRow{
 		ID: row.ID, Name: row.Name, Last: row.Totals.Last.Time(), SchoolDays: row.SchoolDays(),
 		IsWrong: slices.Contains(in.Form.Wrong, facts.EarlierField(row.ID)),
+		IsOpen:  row.StoredLast() < row.Totals.Last, IsConfirmed: in.Values.Has(fmt.Sprint("confirmed.", row.ID)),
+	}
+	if row.IsStored() {
+		out.StoredLast = row.StoredLast().Time()
 	}
 	for i, days := range []int32{row.Totals.Sick, row.Totals.Excused, row.Totals.Absent} {
 		field := ui.EarlierField{Code: earlierCodes[i]}
@@ -113,7 +117,8 @@ func uiEarlierRow(row facts.EarlierRow, in ui.Inputs) ui.EarlierRow {
 	return out
 }
 
-// saveEarlierTotals stores the rows that the form contains. Each has the fields last.ID, CODE.ID and shown.CODE.ID.
+// saveEarlierTotals stores the rows that the teacher has changed or confirmed. Each has the fields last.ID, CODE.ID and
+// shown.CODE.ID, and may have confirmed.ID.
 func saveEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error) {
 	f, err := earlierFormOf(r)
 	if err != nil {
@@ -126,7 +131,7 @@ func saveEarlierTotals(r *request, in *form, _ *ui.EarlierTotals) (next, error) 
 		if !isRow {
 			continue
 		}
-		var e facts.EarlierEntry
+		e := facts.EarlierEntry{IsConfirmed: in.text("confirmed."+id) != ""}
 		if e.UserID, err = strconv.ParseUint(id, 10, 63); err != nil {
 			return nil, invalid.New(name, invalid.NotID)
 		}

@@ -94,7 +94,7 @@ func jsonReportCard(row recap.Row) *reportCardJSON {
 	out := &reportCardJSON{
 		Sick: t[attendance.Sick].Days(), Excused: t[attendance.Excused].Days(), Absent: t[attendance.Absent].Days(),
 		NotTaken: t[attendance.Unknown].Days(), Earlier: make([]earlierJSON, len(row.Earlier)),
-		Since: row.Coverage.Since.String(),
+		Since: row.UnbrokenSince().String(),
 	}
 	for i, x := range row.Earlier {
 		out.Earlier[i] = earlierJSON{x.First.String(), x.Last.String(), x.Sick, x.Excused, x.Absent}

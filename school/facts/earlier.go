@@ -85,7 +85,8 @@ type EarlierRow struct {
 	attendance.User
 
 	// Totals contains the stored numbers, and the days that the form asks about: those that are covered already, and
-	// those that the report card lacks until today. It covers no days if there is nothing to enter.
+	// those that the report card lacks until yesterday. Today is left out, because it may still begin to count. Totals
+	// covers no days if there is nothing to enter.
 	Totals attendance.EarlierTotals
 
 	stored   attendance.Fact // zero if the pupil has no totals in the semester
@@ -109,7 +110,7 @@ func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayR
 	}
 	x := as[attendance.EarlierTotals](row.stored.Content)
 	if lacking := f.Lacking(semester, x); !lacking.IsEmpty() {
-		x.Last = max(x.Last, min(lacking.Until-1, s.Today()))
+		x.Last = max(x.Last, min(lacking.Until, s.Today())-1)
 	}
 	x.UserID, x.First = u.ID, semester.Since
 	row.Totals = x
@@ -118,6 +119,11 @@ func readEarlierRow(s *access.Scope, u attendance.User, semester attendance.DayR
 
 // IsStored reports whether the pupil has earlier totals in the semester.
 func (row EarlierRow) IsStored() bool { return row.stored.ID != 0 }
+
+// StoredLast returns the last day of the stored totals, or 0. The row lacks days if that precedes Totals.Last.
+func (row EarlierRow) StoredLast() attendance.Day {
+	return as[attendance.EarlierTotals](row.stored.Content).Last
+}
 
 // SchoolDays returns the highest possible sum of the row's totals.
 func (row EarlierRow) SchoolDays() int {
@@ -128,8 +134,8 @@ func (row EarlierRow) SchoolDays() int {
 // already. They keep the days that they cover, even if the school has since moved its first counted day back.
 func (row EarlierRow) check(x attendance.EarlierTotals, today attendance.Day) error {
 	switch {
-	case x.Last > max(today, row.Totals.Last):
-		return invalid.New("last", invalid.After, "today")
+	case x.Last > max(today-1, row.Totals.Last):
+		return invalid.New("last", invalid.After, "yesterday")
 	case x.Last > row.Totals.Last:
 		return invalid.New("last", invalid.Counted, max(row.Totals.Last+1, x.First))
 	}

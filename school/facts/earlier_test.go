@@ -77,8 +77,9 @@ func (s *lateSchool) wantRows(want ...string) {
 	}
 }
 
+// typed returns an entry of the first form of a class, which confirms every row.
 func typed(pupil uint64, days ...string) facts.EarlierEntry {
-	e := facts.EarlierEntry{UserID: pupil, Last: eve}
+	e := facts.EarlierEntry{UserID: pupil, Last: eve, IsConfirmed: true}
 	copy(e.Typed[:], days)
 	return e
 }
@@ -134,6 +135,52 @@ func TestOldTabKeepsWhatAColleagueHasEntered(t *testing.T) {
 	s.wantRows("Ani 2026-11-22 {0 0 0}", "Budi 2026-11-22 {0 3 0}")
 }
 
+func TestInterruptedFirstFormCanBeSentAgain(t *testing.T) {
+	s := newLateSchool(t)
+	entries := []facts.EarlierEntry{typed(s.ani, "2"), typed(s.budi)}
+	s.Must(s.save(s.teacher, entries[0]))
+	s.Must(s.save(s.teacher, entries...))
+	s.wantRows("Ani 2026-11-22 {2 0 0}", "Budi 2026-11-22 {0 0 0}")
+}
+
+func TestUntouchedRowWithoutTotalsStaysOpen(t *testing.T) {
+	s := newLateSchool(t)
+	s.Must(s.save(s.teacher, typed(s.ani, "2"), facts.EarlierEntry{UserID: s.budi, Last: eve}))
+	s.wantRows("Ani 2026-11-22 {2 0 0}", "Budi 2026-11-22")
+}
+
+func TestUntouchedTotalsKeepTheirLastDayUntilConfirmed(t *testing.T) {
+	s := newLateSchool(t)
+	s.Must(s.put(s.teacher, 0, s.ani, eve-7, 4))
+	four := facts.TypedDays{"4"}
+	for _, step := range []struct {
+		name  string
+		entry facts.EarlierEntry
+		want  attendance.Day
+	}{
+		{"untouched", facts.EarlierEntry{UserID: s.ani, Last: eve, Typed: four, Shown: four}, eve - 7},
+		{"confirmed in a tab without the totals", typed(s.ani), eve - 7},
+		{"confirmed", facts.EarlierEntry{UserID: s.ani, Last: eve, Typed: four, Shown: four, IsConfirmed: true}, eve},
+	} {
+		s.Must(s.save(s.teacher, step.entry, typed(s.budi, "1")))
+		rows, err := schooltest.Read(s.School, s.admin, s.form.Rows)
+		s.Must(err)
+		if ani := rows[0]; ani.StoredLast() != step.want || ani.Totals.Sick != 4 {
+			t.Errorf("%s: %v until %v, want 4 until %v", step.name, ani.Totals.Sick, ani.StoredLast(), step.want)
+		}
+	}
+}
+
+func TestPupilWhoWasOnlyInAClubNeedsTotalsForThoseDays(t *testing.T) {
+	s := newLateSchool(t)
+	scouts := []uint64{s.AddUser("Citra", attendance.Student)}
+	s.AddGroup("Pramuka", attendance.Department, scouts)
+	s.Do(attendance.Join{GroupID: s.form.GroupID, Users: scouts, DayRange: schooltest.Thursday.Onwards()})
+	s.At(schooltest.Friday, "09:00")
+	s.Must(s.put(s.teacher, 0, scouts[0], schooltest.Wednesday, 1))
+	s.wantRows("Ani 2026-11-22", "Budi 2026-11-22", "Citra 2026-11-25 {1 0 0}")
+}
+
 func TestFormFollowsTheFirstCountedDay(t *testing.T) {
 	s := newLateSchool(t)
 	s.Must(s.save(s.teacher, typed(s.ani, "4")))
@@ -142,7 +189,10 @@ func TestFormFollowsTheFirstCountedDay(t *testing.T) {
 	s.Do(attendance.SetParams{Params: params})
 
 	s.At(schooltest.Tuesday, "09:00")
-	s.wantRows("Ani 2026-11-24 {4 0 0}", "Budi 2026-11-24")
+	s.wantRows("Ani 2026-11-23 {4 0 0}", "Budi 2026-11-23")
+	if err := s.put(s.admin, 0, s.budi, s.Today(), 1); !slices.Equal(wrongFields(err), []string{"last"}) {
+		t.Errorf("totals that include today: got %v, want an error about last", err)
+	}
 	s.At(schooltest.Friday, "09:00")
 	s.wantRows("Ani 2026-11-26 {4 0 0}", "Budi 2026-11-26")
 

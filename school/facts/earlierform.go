@@ -26,6 +26,7 @@ type EarlierEntry struct {
 	UserID       uint64
 	Last         attendance.Day // the last day that the form asked about
 	Typed, Shown TypedDays
+	IsConfirmed  bool // the teacher states that the shown numbers are complete until Last
 }
 
 // TypedDays contains the texts of the fields for sick, excused and absent days.
@@ -94,8 +95,8 @@ func (f EarlierForm) read(ctx context.Context, c *access.Caller) (rows []Earlier
 // Save stores the entries, one command for each pupil whose totals change. It stores nothing if any entry is invalid.
 // After another error, the same call continues.
 //
-// An empty row is stored too, because it states that the pupil was always present. A row that was left as it was shown
-// keeps the stored numbers, so an old tab does not undo what a colleague has entered since.
+// A row that was left as it was shown is stored only if it is confirmed. The correction of one pupil therefore says
+// nothing about the others, and an old tab does not undo what a colleague has entered since.
 func (f EarlierForm) Save(ctx context.Context, c *access.Caller, key string, entries []EarlierEntry) error {
 	rows, err := f.read(ctx, c)
 	if err != nil {
@@ -110,7 +111,7 @@ func (f EarlierForm) Save(ctx context.Context, c *access.Caller, key string, ent
 			return refusal(attendance.FactChanged) // The class or its first counted day has changed.
 		}
 		row, isValid := rows[i].with(e)
-		if row.Totals == row.stored.Content && isValid {
+		if isValid && (row.Totals == row.stored.Content || !e.appliesTo(rows[i])) {
 			continue
 		}
 		if !isValid || row.Totals.Sum() > row.SchoolDays() {
@@ -128,12 +129,15 @@ func (f EarlierForm) Save(ctx context.Context, c *access.Caller, key string, ent
 	})
 }
 
+// appliesTo reports whether the teacher has changed the entry, or has confirmed the numbers that the row still has.
+func (e EarlierEntry) appliesTo(row EarlierRow) bool {
+	shown, _ := e.Shown.parse()
+	return e.Typed != e.Shown || (e.IsConfirmed && shown == row.Totals.Missed)
+}
+
 // with returns the row with the totals of an entry, and reports whether the entry contains only numbers.
 func (row EarlierRow) with(e EarlierEntry) (_ EarlierRow, ok bool) {
-	row.Totals.Last = max(e.Last, as[attendance.EarlierTotals](row.stored.Content).Last)
-	if row.IsStored() && e.Typed == e.Shown {
-		return row, true
-	}
+	row.Totals.Last = max(e.Last, row.StoredLast())
 	row.Totals.Missed, ok = e.Typed.parse()
 	return row, ok
 }

@@ -26,6 +26,7 @@ func NoteCountsFrom(tx *store.ReadTx, n attendance.Note) (attendance.Day, error)
 		if err != nil {
 			return 0, err
 		}
+		f.Classless = nil // A note also counts on a day that a pupil spends only in clubs.
 		switch c := f.Coverage(days, 0); {
 		case c.Since == n.First:
 			return 0, nil

@@ -16,6 +16,9 @@ func TestNoteBeforeTheFirstCountedDayNamesThatDay(t *testing.T) {
 	s.AddSchedule(0, facts.UsualWeek())
 	admin, pupil := s.AddUser("Admin", attendance.Admin), s.AddUser("Ani", attendance.Student)
 	s.AddGroup("7A", attendance.Class, []uint64{pupil})
+	scout := s.AddUser("Budi", attendance.Student)
+	s.AddGroup("Pramuka", attendance.Department, []uint64{scout})
+	s.Do(attendance.Join{GroupID: 1, Users: []uint64{scout}, DayRange: (monday + 7).Onwards()})
 
 	for name, tt := range map[string]struct {
 		user              uint64
@@ -27,6 +30,7 @@ func TestNoteBeforeTheFirstCountedDayNamesThatDay(t *testing.T) {
 		"from the Sunday":    {pupil, attendance.Approved, monday - 1, monday, 0},
 		"on the first day":   {pupil, attendance.Approved, monday, monday, 0},
 		"withdrawn":          {pupil, attendance.Withdrawn, monday - 14, monday - 12, 0},
+		"only in a club":     {scout, attendance.Approved, monday, monday, 0},
 		"a user in no group": {admin, attendance.Approved, monday, monday, 0},
 	} {
 		note := attendance.Note{UserID: tt.user, State: tt.state, Dates: attendance.Dates{First: tt.first, Last: tt.last}}

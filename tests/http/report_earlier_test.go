@@ -13,6 +13,7 @@ const (
 
 	// The pupils of newSchool are counted from 1 November.
 	bothPupils = "last.3=2026-10-31&last.4=2026-10-31&"
+	firstForm  = bothPupils + "confirmed.3=on&confirmed.4=on&"
 )
 
 func TestTeacherCopiesEarlierTotalsToTheReportCard(t *testing.T) {
@@ -40,14 +41,35 @@ func TestTeacherCopiesEarlierTotalsToTheReportCard(t *testing.T) {
 func TestReportCardAsksForTheTotalsOfAPupilWhoTransfersIn(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
-	s.form(teacherID, earlierForm, bothPupils, http.StatusSeeOther)
+	wantParts(t, s.page(teacherID, earlierForm), `type="hidden" name="confirmed.3"`, `type="hidden" name="confirmed.4"`)
+	s.form(teacherID, earlierForm, firstForm, http.StatusSeeOther)
+	s.wantCount("earlier-totals", 2)
 	s.must(adminID, "POST /users", `{"name":"Dewi","role":"student","email":"dewi@sekolah.test"}`)
 	s.must(adminID, "POST /groups/1/join", `{"users":[7],"since":"2026-11-18"}`)
 	s.wantWords(teacherID, cardOfClass, "Dewi (18 Nov 2026)", "Copy from the paper register")
-	s.wantWords(teacherID, earlierForm, "Dewi until 17 Nov 2026")
+	s.wantWords(teacherID, earlierForm, "Dewi until 17 Nov 2026", "Dewi was always present", "!Ani was always present")
+	wantParts(t, s.page(teacherID, earlierForm), `type="checkbox" name="confirmed.7"`)
+
+	// The letter of the former school has not arrived, and the teacher corrects a classmate.
+	s.form(teacherID, earlierForm, bothPupils+"last.7=2026-11-17&sick.3=1", http.StatusSeeOther)
+	s.wantWords(teacherID, cardOfClass, "Dewi (18 Nov 2026)", "1 sick")
 
 	s.form(teacherID, earlierForm, bothPupils+"last.7=2026-11-17&excused.7=4", http.StatusSeeOther)
 	s.wantWords(teacherID, cardOfClass, "until 17 Nov 2026 for Dewi.", "4 excused", "!Dewi (18 Nov 2026)")
+}
+
+func TestFormOffersToExtendTotalsThatEndTooEarly(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.must(teacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-10-20","sick":2}`)
+	s.wantWords(teacherID, earlierForm,
+		"These numbers end on 20 Oct 2026", "Ani missed no further day until 31 Oct 2026")
+
+	const ticked = firstForm + "sick.3=2&shown.sick.3=2"
+	refused := s.form(teacherID, earlierForm, ticked+"&sick.4=x", http.StatusBadRequest)
+	wantParts(t, string(refused.body), `name="confirmed.3" value="on" checked`)
+	s.form(teacherID, earlierForm, ticked, http.StatusSeeOther)
+	s.wantWords(teacherID, cardOfClass, "until 31 Oct 2026.", "2 sick", "!Counted only from")
 }
 
 func TestEarlierTotalsAreNewFieldsAndColumns(t *testing.T) {

@@ -38,28 +38,39 @@ type deletions struct {
 type Days struct {
 	Since   attendance.Day
 	Letters []attendance.Letters
-	Groups  map[uint64]attendance.DaySet // see attendance.JudgeInput; valid only for these days
+
+	// These are the fields of attendance.JudgeInput. They are valid only for these days.
+	Groups    map[uint64]attendance.DaySet
+	Classless attendance.DaySet
 }
 
 func (d Days) until() attendance.Day { return d.Since + attendance.Day(len(d.Letters)) }
 
 // Within returns the part of the days in a period, which must lie within them.
 func (d Days) Within(p attendance.DayRange) Days {
-	return Days{p.Since, d.Letters[p.Since-d.Since : p.Until-d.Since], d.Groups}
+	return Days{p.Since, d.Letters[p.Since-d.Since : p.Until-d.Since], d.Groups, d.Classless}
 }
 
 // join returns d up to the first of some later days, followed by those.
 func (d Days) join(later Days) Days {
 	groups := make(map[uint64]attendance.DaySet, len(later.Groups))
 	for id, days := range d.Groups {
-		groups[id] = days.Without(later.Since.Onwards())
+		groups[id] = splice(days, later.Since, nil)
 	}
 	for id, days := range later.Groups {
-		for _, p := range days.Within(later.Since.Onwards()) {
-			groups[id] = groups[id].With(p)
-		}
+		groups[id] = splice(groups[id], later.Since, days)
 	}
-	return Days{d.Since, slices.Concat(d.Letters[:later.Since-d.Since], later.Letters), groups}
+	letters := slices.Concat(d.Letters[:later.Since-d.Since], later.Letters)
+	return Days{d.Since, letters, groups, splice(d.Classless, later.Since, later.Classless)}
+}
+
+// splice returns the days of earlier that precede a day, and the days of later from that day on.
+func splice(earlier attendance.DaySet, day attendance.Day, later attendance.DaySet) attendance.DaySet {
+	days := earlier.Without(day.Onwards())
+	for _, p := range later.Within(day.Onwards()) {
+		days = days.With(p)
+	}
+	return days
 }
 
 // Person is a user with the days of a period. Callers share the days, and must not change them.
@@ -94,7 +105,7 @@ func (x *Index) Read(
 	all := make([]Person, len(users))
 	mayKeep := over > days.Since && tx.Meta().Seq == x.events.Seq()
 	for i, j := range judged {
-		whole := x.kept(j.User.ID, days.Since).join(Days{open.Since, j.Letters, j.Facts.Groups})
+		whole := x.kept(j.User.ID, days.Since).join(Days{open.Since, j.Letters, j.Facts.Groups, j.Facts.Classless})
 		all[i] = Person{j.User, whole.Within(days)}
 		if mayKeep && over >= x.people[j.User.ID].until() { // An earlier period does not displace the present one.
 			x.people[j.User.ID] = whole.Within(attendance.DayRange{Since: whole.Since, Until: over})

@@ -1,6 +1,7 @@
 package recap
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -55,16 +56,50 @@ func ReadCoverage(tx *store.ReadTx, days attendance.DayRange, groups ...uint64) 
 	return c, nil
 }
 
-// LaterNote returns the sentence that names the people who are counted from a later day than their sheet, such as a
-// pupil who has transferred in. It is "" without such a person, and for a month, whose cells show those days.
+// coveredGroup returns the group whose days the sheet of a group covers. For a report card it is 0, which means all.
+func (r reader) coveredGroup(group uint64) uint64 {
+	if r.View == ReportCard {
+		return 0
+	}
+	return group
+}
+
+// gapsOf returns the uncounted days in the middle of a row. The row of a former member ends with the membership.
+func (r reader) gapsOf(row Row, facts *attendance.JudgeInput, group uint64) attendance.DaySet {
+	stays := facts.Groups[group].Within(r.Days)
+	if r.View == Days || len(stays) == 0 {
+		return nil
+	}
+	days := attendance.DayRange{Since: r.Days.Since, Until: stays[len(stays)-1].Until}
+	return facts.Gaps(days, r.coveredGroup(group), row.Earlier)
+}
+
+// UnbrokenSince returns the first day from which the row lacks no school day.
+func (row Row) UnbrokenSince() attendance.Day {
+	if n := len(row.Gaps); n > 0 {
+		return row.Gaps[n-1].Until
+	}
+	return row.Coverage.Since
+}
+
+// LaterNote returns the sentences that name the people for whom fewer days count than for their sheet: those who begin
+// later, such as a pupil who has transferred in, and those with a gap. It is "" without such a person, and for a month,
+// whose cells show those days.
 func (s Sheet) LaterNote(l sheet.Language) string {
+	if s.View == Days {
+		return ""
+	}
+	return strings.TrimSpace(s.newcomersNote(l) + " " + s.gapsNote(l))
+}
+
+func (s Sheet) newcomersNote(l sheet.Language) string {
 	names := make(map[attendance.Day][]string)
 	for _, row := range s.Rows {
 		if c := row.Coverage; c.Since > s.Coverage.Since && !c.IsEmpty() {
 			names[c.Since] = append(names[c.Since], row.Name)
 		}
 	}
-	if len(names) == 0 || s.View == Days {
+	if len(names) == 0 {
 		return ""
 	}
 
@@ -73,4 +108,26 @@ func (s Sheet) LaterNote(l sheet.Language) string {
 		days = append(days, l.Text("coverage.people", strings.Join(names[day], ", "), l.Date(day.Time())))
 	}
 	return l.Text("coverage.later", strings.Join(days, "; "))
+}
+
+func (s Sheet) gapsNote(l sheet.Language) string {
+	names := make(map[attendance.DayRange][]string)
+	for _, row := range s.Rows {
+		for _, gap := range row.Gaps {
+			names[gap] = append(names[gap], row.Name)
+		}
+	}
+
+	byDate := func(a, b attendance.DayRange) int {
+		return cmp.Or(cmp.Compare(a.Since, b.Since), cmp.Compare(a.Until, b.Until))
+	}
+	var all []string
+	for _, gap := range slices.SortedFunc(maps.Keys(names), byDate) {
+		days := PeriodName(gap, l)
+		if gap.Len() == 1 {
+			days = l.Date(gap.Since.Time())
+		}
+		all = append(all, l.Text("coverage.gap", strings.Join(names[gap], ", "), days))
+	}
+	return strings.Join(all, " ")
 }

@@ -70,6 +70,41 @@ func TestTotalsNameAPupilWhoTransferredIn(t *testing.T) {
 	}
 }
 
+func TestReportCardNamesTheDaysBetweenTwoClasses(t *testing.T) {
+	s, l := newClass(t), english(t)
+	left := s.Today() // Tuesday, 1 December
+	s.Do(attendance.Join{
+		GroupID: class, Users: []uint64{pupil}, DayRange: attendance.DayRange{Since: attended, Until: left},
+	})
+	next := s.AddGroup("7B", attendance.Class, nil)
+	s.Do(attendance.Join{GroupID: next, Users: []uint64{pupil}, DayRange: (left + 7).Onwards()})
+	s.At(left+14, "09:00")
+
+	const want = "Not counted for Siswa 5: 1 Dec 2026 – 7 Dec 2026."
+	card := readPeriod(s, next, recap.ReportCard, semester)
+	if notes := card.Table(l).Notes; !slices.Contains(notes, want) || card.Rows[0].UnbrokenSince() != left+7 {
+		t.Errorf("the notes are %q, and the row is unbroken since %v", notes, card.Rows[0].UnbrokenSince())
+	}
+	if note := readPeriod(s, class, recap.ReportCard, semester).LaterNote(l); note != "" {
+		t.Errorf("the former class has the note %q", note)
+	}
+}
+
+func TestTotalsNameTheDaysOfADeactivation(t *testing.T) {
+	s, l := newClass(t), english(t)
+	s.At(s.Today(), "20:00")
+	s.Do(attendance.DeactivateUser{UserID: pupil})
+	s.At(s.Today()+2, "05:00")
+	s.Do(attendance.PutUser{UserID: pupil, Active: new(true)})
+
+	const want = "Not counted for Siswa 5: 2 Dec 2026."
+	for _, view := range []recap.View{recap.Totals, recap.ReportCard} {
+		if got := readPeriod(s, class, view, semester).LaterNote(l); got != want {
+			t.Errorf("%s: %q, want %q", view, got, want)
+		}
+	}
+}
+
 func TestSignedSheetStatesTheFirstCountedDay(t *testing.T) {
 	s, l := newClass(t), english(t)
 	for _, group := range []uint64{class, club} {

@@ -13,6 +13,7 @@
 //     earlier days.
 //   - A report that leaves out school days at the start of its period says so; see [attendance.Coverage]. The table of
 //     a revision lacks that sentence, so that it stays as it was signed.
+//   - A sheet of totals names each person whose days have a gap; see [Sheet.LaterNote].
 //   - Only a report card includes [attendance.EarlierTotals]. They replace the attendance codes of the days that they
 //     cover, so each day counts once.
 //   - A teacher's sheet contains only the days that the teacher may see. If this omits an attendance code, the sheet

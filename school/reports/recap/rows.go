@@ -50,6 +50,7 @@ func (r reader) judgedRows(group uint64) (rows []Row, err error) {
 		if err := r.readEarlierTotals(&row, &all[i], closed.Revision != 0); err != nil {
 			return nil, err
 		}
+		row.Gaps = r.gapsOf(row, &all[i].Facts, group)
 		rows = append(rows, row)
 	}
 	return rows, nil
@@ -104,10 +105,7 @@ func IsSchoolDay(l attendance.Letters) bool { return l[0] != 0 && l[0] != attend
 // rowOf returns a person's days in a group. A report card also includes the days in earlier groups.
 func (r reader) rowOf(person *store.Judged, group uint64) Row {
 	facts, today := &person.Facts, r.Today()
-	row := Row{User: person.User, Days: person.Letters, Coverage: facts.Coverage(r.Days, group)}
-	if r.View == ReportCard {
-		row.Coverage = facts.Coverage(r.Days, 0)
-	}
+	row := Row{User: person.User, Days: person.Letters, Coverage: facts.Coverage(r.Days, r.coveredGroup(group))}
 	for i, letters := range row.Days {
 		day := r.Days.Since + attendance.Day(i)
 		if facts.InAny(day, group) || (r.View == ReportCard && facts.Groups[group].Overlaps(day.Onwards())) {

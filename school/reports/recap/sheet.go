@@ -49,6 +49,7 @@ type Row struct {
 	Totals   attendance.Totals
 	NotTaken NotTaken
 	Coverage attendance.Coverage    // zero in a row that is read from a revision
+	Gaps     attendance.DaySet      // uncounted days after Coverage.Since; never set in the view Days
 	Minutes  attendance.WorkMinutes // only for a sheet with HasMinutes
 
 	LastDay  attendance.Day // in the group, if school days of the period follow it; else 0

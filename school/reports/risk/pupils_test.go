@@ -346,3 +346,19 @@ func TestReportsBeginWithTheFirstCountedDay(t *testing.T) {
 		t.Errorf("the summons is about %v with the dates %v: %v", letter.Judged, letter.Dates, err)
 	}
 }
+
+func TestListCoversNoDayInClubsAlone(t *testing.T) {
+	s := newSchool(t, facts.UsualWeek())
+	s.addClass("X-1", s.AddUser("Ani", attendance.Student))
+	scouts := []uint64{s.AddUser("Budi", attendance.Student)}
+	s.AddGroup("Pramuka", attendance.Department, scouts)
+	class := s.addClass("X-2")
+	s.Do(attendance.Join{GroupID: class, Users: scouts, DayRange: (first + 2).Onwards()})
+	s.at(today, 9*60)
+
+	for _, source := range []string{"the store", "the index"} {
+		if c := s.list(s.admin, fmt.Sprint("group_id=", class)).Coverage; c.Since != first+2 {
+			t.Errorf("from %s, the list covers %v, want the days since %v", source, c, first+2)
+		}
+	}
+}

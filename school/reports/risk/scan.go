@@ -170,7 +170,7 @@ func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit
 		if err != nil {
 			return err
 		}
-		site.Groups = person.Groups
+		site.Groups, site.Classless = person.Groups, person.Classless
 		v.Coverage = v.Coverage.With(site.Coverage(v.Judged, 0))
 		visit(&member{person, visible, site.Departments})
 	}
