@@ -89,6 +89,21 @@ func TestCommandWaitsForItsLevel(t *testing.T) {
 	}
 }
 
+func TestEarlierTotalsAreRefusedBelowLevel18(t *testing.T) {
+	t.Parallel()
+	g := newGroup(t, 3)
+	g.startAll()
+	g.lowerLevel(17)
+	totals := attendance.EarlierTotals{UserID: 1, Dates: attendance.Dates{First: 20_635, Last: 20_660}}
+	request := Request{Command: g.nodes[0].system(attendance.PutFact{Content: totals})}
+	request.Command.Key = "k"
+	for _, n := range g.nodes[:2] {
+		if _, err := n.attempt(g.ctx(), request); !errors.Is(err, ErrUpgrading) {
+			t.Errorf("%s: got %v, want %v", n.Name(), err, ErrUpgrading)
+		}
+	}
+}
+
 func TestEndsOfWeekdaysAreRefusedBelowLevel16(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3)
