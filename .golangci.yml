@@ -20,6 +20,8 @@ linters:
     - unused
 
   settings:
+    misspell:
+      ignore-rules: [paralel] # an Indonesian column title
     # Imports point one way:
     #   cmd → demo → node → httpapi → school → queue → jobs → redis → cluster → fsm → store → attendance
     #   httpapi/pages → ui → export/report, school/reports/sheet
