@@ -4,6 +4,7 @@ import (
 	"math"
 	"net/url"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -18,7 +19,7 @@ import (
 //	6°12'03.2"LS 106°50'42.4"BT
 //	https://www.google.com/maps/@-6.2009,106.8451,17z
 //
-// A link must contain the coordinates. It is never fetched, so a shortened link is refused.
+// A link must contain the coordinates of the place that it shows. It is never fetched, so a short link is refused.
 func ParsePoint(text string) (_ attendance.Point, ok bool) {
 	text = strings.TrimSpace(text)
 	if strings.Contains(text, "://") || strings.HasPrefix(text, "geo:") {
@@ -89,31 +90,42 @@ func angleE7(groups []string, limit float64) (_ int32, ok bool) {
 	return int32(e7), true
 }
 
-// linkPatterns match the coordinates in a decoded link, in the order of precedence. A marker precedes the centre of the
-// map, which can be streets away from it.
-var linkPatterns = func() (all []*regexp.Regexp) {
-	for _, pattern := range []string{
+// The patterns of the coordinates in a decoded link, in the order of precedence.
+var (
+	pinPatterns = pointPatterns(
 		`.*!3dN!4dN`, // Google; the last place is the selected one
 		`[?&]mlat=N&mlon=N`,
+		`[?&]sp=point\.N_N`,
 		`[?&](?:q|query|coordinate|destination|daddr)=(?:loc:)?N,[ +]*N`,
 		`/(?:place|search)/N,[ +]*N`,
-		`[?&](?:ll|center)=N,[ +]*N`,
-		`[?&]cp=N~N`,
-		`/@N,N`,
-		`#map=[\d.]+/N/N`,
-		`^geo:N,N`,
-	} {
+		`[?&]ll=N,[ +]*N`, // Apple; q is then the label of the pin
+	)
+	centrePatterns = pointPatterns(`[?&]center=N,[ +]*N`, `[?&]cp=N~N`, `/@N,N`, `#map=[\d.]+/N/N`, `^geo:N,N`)
+)
+
+// placePattern matches a link that shows a place, a search or a route. The centre of its map can be streets away.
+var placePattern = regexp.MustCompile(`/(?:place|search|dir|directions|node|way|relation)[/?]|` +
+	`[?&](?:q|query|where1|sp|ss|ppois|rtp)=`)
+
+// pointPatterns compiles patterns in which N stands for a coordinate.
+func pointPatterns(patterns ...string) (all []*regexp.Regexp) {
+	for _, pattern := range patterns {
 		all = append(all, regexp.MustCompile(strings.ReplaceAll(pattern, "N", `(-?\d+\.\d+)`)))
 	}
 	return all
-}()
+}
 
+// parseLink returns the pin of a link, or the centre of a map that shows no place.
 func parseLink(link string) (_ attendance.Point, ok bool) {
 	link, err := url.PathUnescape(link)
 	if err != nil {
 		return attendance.Point{}, false
 	}
-	for _, pattern := range linkPatterns {
+	patterns := pinPatterns
+	if !placePattern.MatchString(link) {
+		patterns = slices.Concat(pinPatterns, centrePatterns)
+	}
+	for _, pattern := range patterns {
 		if match := pattern.FindStringSubmatch(link); match != nil {
 			return parsePair(match[1] + " " + match[2])
 		}

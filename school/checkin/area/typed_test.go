@@ -23,6 +23,8 @@ func TestPointIsReadAsMapsCopyIt(t *testing.T) {
 			maps + "?ll=-6.3,106.9&q=-6.2025,106.845", maps + "?ll=-6.2025,106.845&q=Sekolah",
 			maps + "?mlat=-6.2025&mlon=106.845#map=17/-6.3/106.9", maps + "#map=17/-6.2025/106.845",
 			maps + "?cp=-6.2025%7E106.845", "geo:-6.2025,106.845?z=17",
+			maps + "?cp=-6.3~106.9&lvl=16&sp=point.-6.2025_106.845_Sekolah",
+			maps + "search/SMP+1/@-6.3,106.9,13z/data=!3d-6.2025!4d106.845",
 		},
 		{LatE7: 35_000_000, LonE7: 985_000_000}:    {"3.5, 98.5", "3°30' LU 98°30' BT", "3.5N 98.5E"},
 		{LatE7: -5_000_000, LonE7: -785_000_000}:   {"-0.5, -78.5", "0°30'S 78°30'W", "-0°30' 78°30'BB"},
@@ -44,6 +46,18 @@ func TestAmbiguousOrImpossiblePointIsRefused(t *testing.T) {
 	} {
 		if got, ok := area.ParsePoint(text); ok {
 			t.Errorf("%q was read as %v", text, got)
+		}
+	}
+}
+
+func TestCentreOfAMapIsNotThePlaceThatItShows(t *testing.T) {
+	for _, path := range []string{
+		"maps/dir/Rumah/Sekolah/@-6.3,106.9,13z", "maps/dir/-6.1,106.7/-6.2,106.8/@-6.3,106.9,13z",
+		"maps/search/SMP+1/@-6.3,106.9,13z", "maps/place/Sekolah/@-6.3,106.9,17z", "maps?q=Sekolah&cp=-6.3~106.9",
+		"way/123#map=17/-6.3/106.9", "node/123#map=17/-6.3/106.9", "search?query=Sekolah&center=-6.3,106.9",
+	} {
+		if got, ok := area.ParsePoint("https://maps.example/" + path); ok {
+			t.Errorf("%s was read as %v", path, got)
 		}
 	}
 }
