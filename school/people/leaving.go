@@ -144,18 +144,31 @@ type Return struct {
 	Since  attendance.Day
 }
 
-func (r Return) joins() (all []attendance.Join) {
-	for _, group := range r.Groups {
-		all = append(all, attendance.Join{GroupID: group, Users: []uint64{r.User}, DayRange: r.Since.Onwards()})
+func (r Return) joins(level uint32) (all []attendance.Join) {
+	for i, group := range r.Groups {
+		all = append(all, attendance.Join{
+			GroupID: group, Users: []uint64{r.User}, DayRange: r.Since.Onwards(),
+			KeepsClasses: i > 0 && level >= attendance.SecondClassLevel, // Otherwise it would undo the earlier joins.
+		})
 	}
 	return all
 }
 
-func (r Return) draft(_ *access.Scope, d *classlist.Draft) error { return draftAll(d, r.joins()) }
+func (r Return) draft(s *access.Scope, d *classlist.Draft) error {
+	return draftAll(d, r.joins(s.Meta().Level))
+}
 
 // Readmit stores a return, and activates the user. After an error, a call with the same key continues.
 func Readmit(ctx context.Context, c *access.Caller, key string, r Return) error {
-	if err := joinAll(ctx, c, key, r.joins()); err != nil {
+	var joins []attendance.Join
+	if err := c.Find(ctx, func(s *access.Scope) error {
+		joins = r.joins(s.Meta().Level)
+		return s.Need(r.User)
+	}); err != nil {
+		return problem.NotDone(key, err)
+	}
+
+	if err := joinAll(ctx, c, key, joins); err != nil {
 		return err
 	}
 	_, err := ChangeUser(ctx, c, key, attendance.PutUser{UserID: r.User, Active: new(true)})

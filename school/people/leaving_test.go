@@ -42,3 +42,28 @@ func TestPupilOfTwoClassesKeepsTheLastDayInBoth(t *testing.T) {
 		return nil
 	}))
 }
+
+func TestReadmittedPupilRejoinsBothClasses(t *testing.T) {
+	const monday = schooltest.Monday
+	s := schooltest.New(t)
+	admin, pupil := s.AddUser("Admin", attendance.Admin), s.AddUser("Ani", attendance.Student)
+	classes := []uint64{
+		s.AddGroup("7A", attendance.Class, []uint64{pupil}), s.AddGroup("Tahfiz", attendance.Class, []uint64{pupil}),
+	}
+	s.At(monday+1, "10:00")
+	_, err := people.Depart(t.Context(), s.Caller(admin), "out", people.Departure{User: pupil, LastDay: monday + 1})
+	s.Must(err)
+	s.At(monday+7, "10:00")
+
+	back := people.Return{User: pupil, Groups: classes, Since: monday + 7}
+	s.Must(people.Readmit(t.Context(), s.Caller(admin), "back", back))
+	s.Must(s.State.View(func(tx *store.ReadTx) error {
+		days, err := tx.DaysIn(pupil, (monday + 8).Only())
+		for _, class := range classes {
+			if len(days[class]) == 0 {
+				t.Errorf("the pupil is not in class %d", class)
+			}
+		}
+		return err
+	}))
+}
