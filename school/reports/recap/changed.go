@@ -3,7 +3,6 @@ package recap
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"sync"
 
@@ -26,8 +25,9 @@ type ChangedMonth struct {
 	Groups []string
 }
 
-// ChangeIndex caches [Sheet.HasChanged] for every closed sheet, until an event affects the sheet. Computing all sheets
-// of a large school takes seconds for each year, so one call computes only some of them, the latest month first.
+// ChangeIndex caches [Sheet.HasChanged] for every closed sheet. After an event that affects a sheet, the last result
+// applies until the sheet is checked again. Computing all sheets of a large school takes seconds for each year, so one
+// call computes only some of them, the latest month first.
 //
 // The zero value is ready to use, and its method may be called concurrently.
 type ChangeIndex struct {
@@ -47,6 +47,7 @@ type closedSheet struct {
 type checkedSheet struct {
 	name       string
 	hasChanged bool
+	isCurrent  bool // no event has affected the sheet since the check
 }
 
 // maxChangeLag is the number of new events above which the index starts again. A large school has that many in a month.
@@ -71,7 +72,7 @@ func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (C
 	var changes Changes
 	groups := make(map[attendance.DayRange][]string)
 	for _, key := range closedSheets(s.ReadTx) {
-		if _, isChecked := x.checked[key]; !isChecked && maxRows > 0 {
+		if !x.checked[key].isCurrent && maxRows > 0 {
 			rows, err := x.check(ctx, s, key)
 			if err != nil {
 				return Changes{}, err
@@ -79,8 +80,8 @@ func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (C
 			maxRows -= rows
 		}
 
-		result, isChecked := x.checked[key]
-		if !isChecked {
+		result := x.checked[key]
+		if !result.isCurrent {
 			changes.Unchecked++
 		}
 		if result.hasChanged {
@@ -102,7 +103,7 @@ func (x *ChangeIndex) check(ctx context.Context, s *access.Scope, key closedShee
 	if err != nil {
 		return 0, err
 	}
-	x.checked[key] = checkedSheet{name: sheets[0].Name, hasChanged: sheets[0].HasChanged()}
+	x.checked[key] = checkedSheet{name: sheets[0].Name, hasChanged: sheets[0].HasChanged(), isCurrent: true}
 	x.end = max(x.end, key.month.Until)
 	return len(sheets[0].Rows), nil
 }
@@ -123,7 +124,7 @@ func (x *ChangeIndex) follow(tx *store.ReadTx) error {
 		x.firstSeq = first
 		x.follower.Reset()
 	}
-	return x.follower.Follow(tx, store.Indexer{Rebuild: x.forgetAll, Apply: x.forgetAffected, MaxLag: maxChangeLag})
+	return x.follower.Follow(tx, store.Indexer{Rebuild: x.forgetAll, Apply: x.expire, MaxLag: maxChangeLag})
 }
 
 func (x *ChangeIndex) forgetAll(tx *store.ReadTx) (seq uint64, _ error) {
@@ -131,9 +132,14 @@ func (x *ChangeIndex) forgetAll(tx *store.ReadTx) (seq uint64, _ error) {
 	return tx.Meta().Seq, nil
 }
 
-// forgetAffected drops the results that an event may have changed. The event of one person leaves other groups alone,
-// because in a closed month the revision decides between A and unknown.
-func (x *ChangeIndex) forgetAffected(tx *store.ReadTx, e attendance.Event) error {
+// expire marks the results that an event may have changed. The event of one person leaves other groups alone, because
+// in a closed month the revision decides between A and unknown.
+func (x *ChangeIndex) expire(tx *store.ReadTx, e attendance.Event) error {
+	fact, _ := e.Detail.(attendance.Fact)
+	if c, ok := fact.Content.(attendance.Closing); ok { // The result is about the previous revision.
+		delete(x.checked, closedSheet{c.GroupID, c.Month.Month()})
+	}
+
 	effect := e.Effect(tx.Params().Zone)
 	if !effect.Letters || effect.Days.Since >= x.end {
 		return nil
@@ -157,8 +163,11 @@ func (x *ChangeIndex) forgetAffected(tx *store.ReadTx, e attendance.Event) error
 		}
 	}
 
-	maps.DeleteFunc(x.checked, func(key closedSheet, _ checkedSheet) bool {
-		return (effect.Everyone || groups[key.group]) && !key.month.Within(effect.Days).IsEmpty()
-	})
+	for key, result := range x.checked {
+		if (effect.Everyone || groups[key.group]) && !key.month.Within(effect.Days).IsEmpty() {
+			result.isCurrent = false
+			x.checked[key] = result
+		}
+	}
 	return nil
 }

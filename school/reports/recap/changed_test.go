@@ -59,9 +59,11 @@ func TestChangedMonthIsListedUntilItIsClosedAgain(t *testing.T) {
 	want(1, 0, "2026-11-01 [7B]")
 
 	s.Put(attendance.SpecialDay{Name: "Libur", Dates: attendance.Dates{First: monday, Last: monday + 14}})
-	want(2, 2, "2026-12-01 [7A 7B]")
+	want(0, 4, "2026-11-01 [7B]")
+	want(2, 2, "2026-11-01 [7B]2026-12-01 [7A 7B]")
 	want(2, 0, "2026-11-01 [7A 7B]2026-12-01 [7A 7B]")
 	closeMonth(monday + 14)
+	want(0, 2, "2026-11-01 [7A 7B]")
 	want(math.MaxInt, 0, "2026-11-01 [7A 7B]")
 
 	if changes, err := read(teacher, 1); err == nil {
