@@ -13,13 +13,20 @@ import (
 var typedTime = regexp.MustCompile(`^(\d\d?)[:.,]?(\d\d)$`)
 
 // ParseTypedMinute parses a time of day that a person has typed on the 24-hour clock. Besides 07:30 it accepts 7:30,
-// 07.30, 7,30 and 730.
+// 07.30, 7,30 and 730. It refuses a time for which [MayBeAfternoon] is true.
 func ParseTypedMinute(s string) (Minute, bool) {
 	match := typedTime.FindStringSubmatch(strings.TrimSpace(s))
-	if match == nil {
+	if match == nil || MayBeAfternoon(s) {
 		return 0, false
 	}
 	return ParseMinute(fmt.Sprintf("%02s:%s", match[1], match[2]))
+}
+
+// MayBeAfternoon reports whether s is a typed time with a one-digit hour from 1 to 5. Most people mean 13:30 by 1.30,
+// but a night shift does not. The night is typed as 01.30.
+func MayBeAfternoon(s string) bool {
+	match := typedTime.FindStringSubmatch(strings.TrimSpace(s))
+	return match != nil && len(match[1]) == 1 && "1" <= match[1] && match[1] <= "5"
 }
 
 // OnClock returns the time that a clock shows, such as 06:00 for 30:00.

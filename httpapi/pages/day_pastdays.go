@@ -27,7 +27,7 @@ func (f *form) confirmation() classlist.Confirmation {
 }
 
 // askingAboutPast returns an action that saves a change of past days only once it is confirmed. Until then it shows the
-// question. back is the path to which that page leads back, and may have the variables {id} and {date} of the route.
+// question. back is the path to which that page leads back, and may have the variables of the route.
 func askingAboutPast[T any](back string, act action[T]) action[T] {
 	return func(r *request, in *form, d *T) (next, error) {
 		r.Confirmation = new(in.confirmation())

@@ -20,18 +20,19 @@ import (
 )
 
 func (s *Site) machineRoutes() []auth.Route {
+	const filePath = machineFilesPath + "{job}"
 	list, p := s.tokensPage(), newPage(s, "admin", s.readMachine)
 	file := newPage(s, "admin", s.readMachineFile)
 	return []auth.Route{
 		get(machinesPath, access.Admins, showMachines),
 		post(machinesPath, access.Admins, list.form(s.addMachine)),
 		get(machinePath, access.Admins, p.show),
-		post(machinePath, access.Admins, p.form(s.decideBundle)),
+		post(machinePath, access.Admins, p.form(askingAboutPast(machinePath, s.decideBundle))),
 		post(machinePath+"/address", access.Admins, p.form(bindMachine)),
 		post(machinePath+"/read-again", access.Admins, p.form(readAgain)),
 		upload(machinePath+"/files", table.MaxBytes, p.upload(s.uploadMachineFile)),
-		get(machineFilesPath+"{job}", access.Admins, file.show),
-		post(machineFilesPath+"{job}", access.Admins, file.form(s.confirmMachineFile)),
+		get(filePath, access.Admins, file.show),
+		post(filePath, access.Admins, file.form(askingAboutPast(filePath, s.confirmMachineFile))),
 	}
 }
 
@@ -231,7 +232,7 @@ func typed(in *form) (*input.Body, error) {
 		text := in.text(name)
 		minutes, err := strconv.Atoi(text)
 		switch {
-		case name == "key" || text == "":
+		case name == "key" || isConfirmation(name) || text == "":
 		case name == "shift_all":
 			fields[name] = true
 		case name == "shift_minutes" && err == nil:

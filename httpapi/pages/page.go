@@ -208,6 +208,9 @@ func (r *request) refuse(why error) error {
 	for _, field := range p.Fields {
 		r.inputs.Form.Wrong = append(r.inputs.Form.Wrong, field.Name)
 	}
+	if len(p.Fields) > 0 && hasTwelveHourTime(r.inputs.Values) {
+		r.inputs.Form.Problem = "twelve_hour"
+	}
 	return nil
 }
 
@@ -243,9 +246,9 @@ func done(path, what string, params ...string) next {
 	}
 }
 
-// expand replaces the variables {id} and {date} in a path with those of the request.
+// expand replaces the variables {id}, {date} and {job} in a path with those of the request.
 func (r *request) expand(path string) string {
-	return strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date")).Replace(path)
+	return strings.NewReplacer("{id}", r.Var("id"), "{date}", r.Var("date"), "{job}", r.Var("job")).Replace(path)
 }
 
 // returning returns the URL of a page whose form leads back to a path. The form needs the template return, and its

@@ -135,6 +135,17 @@ func readDay(v url.Values, field string) (attendance.Day, error) {
 	return day, attendance.CheckDay(field, day)
 }
 
+// hasTwelveHourTime reports whether a form contains a time such as 1.30, which no time field accepts. It ignores 130,
+// which may be an id or a number of minutes.
+func hasTwelveHourTime(v url.Values) bool {
+	for name := range v {
+		if text := v.Get(name); attendance.MayBeAfternoon(text) && strings.ContainsAny(text, ":.,") {
+			return true
+		}
+	}
+	return false
+}
+
 // keyFor returns the key of one of several forms on a page.
 func (f *form) keyFor(act string) string { return f.key + "." + act }
 

@@ -5,6 +5,8 @@
 //
 // A [Draft] collects membership changes before they are proposed, and an [Edit] describes any other change. The
 // [Impact] of either contains the past school days that would change, and the closed months that contain those days.
+// [LateCheckIns] reports only the closed months.
+//
 // A page saves a change only after a [Confirmation] covers its impact. The API saves it immediately, and reports the
 // closed months that a membership change affects.
 //

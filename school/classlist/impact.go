@@ -150,10 +150,15 @@ func (d *Draft) changedDays(p *Person, part store.Part, group uint64) attendance
 // compareSigners marks the reports that may get another signer, because the teachers of a group change.
 func (d *Draft) compareSigners(p *Person, changed map[report]bool) {
 	for group := range p.after[store.Responsible] {
-		for _, days := range d.changedDays(p, store.Responsible, group) {
-			for month := days.Since.Month(); month.Since < days.Until; month = month.Until.Month() {
-				changed[report{group, month}] = true
-			}
+		markMonths(changed, group, d.changedDays(p, store.Responsible, group))
+	}
+}
+
+// markMonths marks the reports of a group that contain any of the days.
+func markMonths(reports map[report]bool, group uint64, all attendance.DaySet) {
+	for _, days := range all {
+		for month := days.Since.Month(); month.Since < days.Until; month = month.Until.Month() {
+			reports[report{group, month}] = true
 		}
 	}
 }

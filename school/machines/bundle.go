@@ -187,7 +187,7 @@ func (m *Machines) Decide(ctx context.Context, c *access.Caller, key string, d D
 			return err
 		}
 		note.Subject = machine.Name
-		return nil
+		return d.checkClosedMonths(s, c.Confirmation)
 	}); err != nil {
 		return jobs.Job{}, err
 	}

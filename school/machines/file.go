@@ -61,8 +61,11 @@ func (m *Machines) StartFile(ctx context.Context, c *access.Caller, log usb.Log,
 		if s.Meta().Level < attendance.MemoryLevel {
 			return cluster.ErrUpgrading
 		}
-		_, err := findValid(s.ReadTx, o.MachineID)
-		return err
+		machine, err := findValid(s.ReadTx, o.MachineID)
+		if err != nil {
+			return err
+		}
+		return o.checkClosedMonths(s, c.Confirmation, machine.Token, log.Lines)
 	}); err != nil {
 		return jobs.Job{}, err
 	}

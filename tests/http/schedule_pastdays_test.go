@@ -52,6 +52,7 @@ func TestDayOffInAClosedMonthIsAskedAboutAndStaysOnHome(t *testing.T) {
 	s.wantWords(adminID, "/admin", changed, "closes it again: X-1, X-2")
 	s.wantWords(teacherID, "/dashboard", changed)
 	s.wantWords(teacherID, "/dashboard/changed", changed)
+	wantParts(t, string(s.do(teacherID, "GET", "/dashboard/changed", "").body), "data-final")
 
 	s.must(adminID, "POST /closings", `{"month":"2026-11","reason":"libur"}`)
 	s.wantWords(adminID, "/admin", "!"+changed)
@@ -72,4 +73,31 @@ func TestLaterFirstDayThatCountsNeedsTheNameOfAClosedMonth(t *testing.T) {
 
 	s.form(adminID, "/admin/params", form+"&closed.2026-11=on", http.StatusSeeOther)
 	s.wantLetters(aniID, monday, "no_school")
+}
+
+func TestCheckInsOfAMachineNeedTheNameOfAClosedMonth(t *testing.T) {
+	t.Parallel()
+	const asked = "closed month November 2026 (X-1)"
+	w := newWall(t).add()
+	w.closeNovember()
+
+	w.touch(monday, "06:50", "13")
+	page := w.do(adminID, "POST", bundlePath+"/files", onlyFile(w.Attlog()), "Content-Type", uploadMedia)
+	w.work()
+	page = w.form(adminID, page.Header.Get("Location"), "since=2026-11-02", http.StatusSeeOther)
+	preview := page.Header.Get("Location")
+	w.work()
+	wantParts(t, w.posted(preview, "apply=on", http.StatusOK), `href="`+preview+`"`)
+	wantParts(t, w.confirm(adminID, preview, "apply=on"), asked)
+	w.work()
+	w.wantAni(monday, "present")
+
+	w.touch(tuesday, "06:50", "13")
+	w.touch("2026-12-01", "06:50", "13")
+	w.upload()
+	w.form(adminID, bundlePath, "decision=accept&since=2026-12-01", http.StatusSeeOther)
+	w.work()
+	wantParts(t, w.confirm(adminID, bundlePath, "decision=accept&since=2026-11-02"), asked, "2 November 2026")
+	w.work()
+	w.wantAni(tuesday, "present")
 }

@@ -74,7 +74,7 @@ func ofOutcomes(s *source) map[string]values {
 		"family_signed_out note_uncounted"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
 	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
-		"lost_in_restore time_unknown unclear"
+		"lost_in_restore time_unknown twelve_hour unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")

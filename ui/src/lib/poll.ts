@@ -11,7 +11,7 @@ const quickRetryWait = 300;
 const holdTime = 30_000; // for which a node that is behind cannot replace newer content
 const sortInterval = 10_000; // between two changes of the order of a list with data-steady
 
-/** poll refreshes a part from now on, except while its data-poll is empty. */
+/** poll refreshes a part from now on, except while its data-poll is empty. Content with data-final empties it. */
 export function poll(part: HTMLElement): void {
   const every = Number(part.dataset["every"]);
   let failed = 0;
@@ -33,6 +33,7 @@ export function poll(part: HTMLElement): void {
     morphdom(part, fresh, { childrenOnly: true, onBeforeElUpdated: prepare, onBeforeElChildrenUpdated: (shown) => !shown.hasAttribute("data-cells") });
     part.querySelectorAll<HTMLElement>("[data-cells]").forEach(unpack);
     dueAt = dueOf(part);
+    if (part.querySelector("[data-final]")) part.dataset["poll"] = "";
     part.dispatchEvent(new CustomEvent("hadir:shown", { detail: index }));
   };
 
