@@ -585,7 +585,6 @@ var probes = map[string]probe{
 	"POST /admin/groups":               {body: "name=X-3&kind=class", media: formMedia, want: []int{http.StatusSeeOther}},
 	"GET /admin/groups/{id}":           {path: "/admin/groups/1"},
 	"POST /admin/groups/{id}":          {path: "/admin/groups/1", body: "name=X-3&kind=class", media: formMedia, want: []int{http.StatusSeeOther}},
-	"POST /admin/groups/{id}/join":     {path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/groups/{id}/leave":    {path: "/admin/groups/1/leave", body: "as=member&pick.3=on", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/groups/{id}/delete":   {path: "/admin/groups/1/delete", media: formMedia, want: []int{http.StatusSeeOther}},
 	"POST /admin/params":               {body: paramsForm, media: formMedia, want: []int{http.StatusConflict}}, // without the version of a page
@@ -594,6 +593,11 @@ var probes = map[string]probe{
 	"POST /admin/export/act":           {body: "target=x&act=verify", media: formMedia, want: []int{http.StatusNotFound}},
 	"POST /admin/tokens":               {body: "name=gate", media: formMedia},
 	"POST /admin/tokens/{id}/revoke":   {path: "/admin/tokens/1/revoke", media: formMedia, want: []int{http.StatusSeeOther}},
+
+	"POST /admin/groups/{id}/join": {
+		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others=stay", media: formMedia,
+		want: []int{http.StatusSeeOther},
+	},
 }
 
 // matrix is a world in which each person has checked in once, at a different time, and offline so

@@ -58,7 +58,7 @@ func TestWallFollowsTheHoursOfTheDay(t *testing.T) {
 	for _, tc := range []struct{ date, at, want string }{
 		{monday, "06:58", "Masuk 07.00 · 2 menit lagi"},
 		{monday, "07:59", "07.59 Masuk 07.00"},
-		{monday, "08:00", "50 % siswa sudah datang"},
+		{monday, "08:00", "50 % siswa hadir"},
 		{monday, "14:00", "Pulang 14.15"},
 		{monday, "14:16", "14.16 Senin"},
 		{"2026-11-29", "07:00", "Hari ini libur."},
