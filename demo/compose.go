@@ -155,7 +155,8 @@ func (d *composeDemo) serve() error {
 		return err
 	}
 	outage := &outagePage{
-		site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log, repairs: d.nodes.repairAll,
+		site: site, control: d.control, admins: newAdmins(nginxURL, d.client), log: d.cfg.Log,
+		repairs: d.nodes.repairAll,
 	}
 	cuts := &cuts{nodes: composeInfo(d.cfg.Dir), client: d.client, control: d.control, morning: d.morning}
 

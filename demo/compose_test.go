@@ -182,7 +182,8 @@ func TestEachStartReplacesTheFilesOfNginx(t *testing.T) {
 	if err := errors.Join(err, writeNginxFiles(dir)); err != nil {
 		t.Fatal(err)
 	}
-	if text, err := os.ReadFile(config); !strings.Contains(string(text), "upstream ready") {
+	text, err := os.ReadFile(config)
+	if err != nil || !strings.Contains(string(text), "upstream ready") {
 		t.Errorf("nginx.conf has %d bytes without the upstream; error %v", len(text), err)
 	}
 	if _, err := os.Stat(obsolete); !errors.Is(err, os.ErrNotExist) {

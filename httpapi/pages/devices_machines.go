@@ -230,9 +230,11 @@ func typed(in *form) (*input.Body, error) {
 	fields := make(map[string]any)
 	for name := range in.values {
 		text := in.text(name)
+		if name == "key" || isConfirmation(name) || text == "" {
+			continue
+		}
 		minutes, err := strconv.Atoi(text)
 		switch {
-		case name == "key" || isConfirmation(name) || text == "":
 		case name == "shift_all":
 			fields[name] = true
 		case name == "shift_minutes" && err == nil:

@@ -59,11 +59,12 @@ func TestReadmittedPupilRejoinsBothClasses(t *testing.T) {
 	s.Must(people.Readmit(t.Context(), s.Caller(admin), "back", back))
 	s.Must(s.State.View(func(tx *store.ReadTx) error {
 		days, err := tx.DaysIn(pupil, (monday + 8).Only())
+		s.Must(err)
 		for _, class := range classes {
 			if len(days[class]) == 0 {
 				t.Errorf("the pupil is not in class %d", class)
 			}
 		}
-		return err
+		return nil
 	}))
 }

@@ -33,7 +33,8 @@ func TestNoteBeforeTheFirstCountedDayNamesThatDay(t *testing.T) {
 		"only in a club":     {scout, attendance.Approved, monday, monday, 0},
 		"a user in no group": {admin, attendance.Approved, monday, monday, 0},
 	} {
-		note := attendance.Note{UserID: tt.user, State: tt.state, Dates: attendance.Dates{First: tt.first, Last: tt.last}}
+		dates := attendance.Dates{First: tt.first, Last: tt.last}
+		note := attendance.Note{UserID: tt.user, State: tt.state, Dates: dates}
 		got, err := schooltest.Read(s, admin, func(scope *access.Scope) (attendance.Day, error) {
 			return register.NoteCountsFrom(scope.ReadTx, note)
 		})

@@ -20,7 +20,8 @@ func TestOnlyTheWorkbookEndsWithTheClassOfThatDayAndTheNIS(t *testing.T) {
 	s := schooltest.New(t)
 	admin := s.AddUser("Admin", attendance.Admin)
 	ani := s.AddUser("Ani", attendance.Student)
-	s.Do(attendance.PutUser{UserID: ani, Identifiers: []attendance.Identifier{{Kind: attendance.NIS, Value: "0026417"}}})
+	nis := attendance.Identifier{Kind: attendance.NIS, Value: "0026417"}
+	s.Do(attendance.PutUser{UserID: ani, Identifiers: []attendance.Identifier{nis}})
 	s.AddGroup("7-1", attendance.Class, []uint64{ani})
 	next := s.AddGroup("7-2", attendance.Class, nil)
 	s.CheckIn(attendance.In, ani)

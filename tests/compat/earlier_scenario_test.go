@@ -18,7 +18,8 @@ func (w *writer) earlierTotals() {
 	w.mustDo(admin, "", attendance.DeleteFact{Kind: totals.Kind(), ID: changed.ID, Seq: changed.Seq})
 	w.mustDo(admin, "", attendance.PutFact{Content: totals})
 
-	totals.UserID = w.mustDo(admin, "", attendance.PutUser{Name: "Yuda", Role: attendance.Student, Active: new(true)}).ID
+	newcomer := attendance.PutUser{Name: "Yuda", Role: attendance.Student, Active: new(true)}
+	totals.UserID = w.mustDo(admin, "", newcomer).ID
 	w.mustDo(admin, "", attendance.PutFact{Content: totals})
 	w.mustDo(admin, "", attendance.DeactivateUser{UserID: totals.UserID})
 	w.mustDo(admin, "", attendance.EraseUser{UserID: totals.UserID})

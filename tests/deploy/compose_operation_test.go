@@ -41,7 +41,8 @@ func TestComposeSurvivesChangedSettingsWithMonitoring(t *testing.T) {
 			s.install()
 			port, err := ports.Free(2)
 			must(t, err)
-			s.write(".env", s.read(".env")+fmt.Sprintf("HADIR_PROMETHEUS_PORT=%d\nHADIR_GRAFANA_PORT=%d\n", port, port+1))
+			settings := fmt.Sprintf("HADIR_PROMETHEUS_PORT=%d\nHADIR_GRAFANA_PORT=%d\n", port, port+1)
+			s.write(".env", s.read(".env")+settings)
 
 			s.mustMake("up")
 			s.run("--profile", "observe", "up", "-d", "--no-build")
@@ -58,7 +59,7 @@ func TestComposeSurvivesChangedSettingsWithMonitoring(t *testing.T) {
 			s.awaitExport()
 			for _, service := range []string{"nginx", "prometheus", "grafana"} {
 				if got := s.network(service); got != s.project+"_front" {
-					t.Errorf("the first network of %s is %s, whose ports Docker Desktop would not publish", service, got)
+					t.Errorf("the first network of %s is %s, which is internal", service, got)
 				}
 			}
 		})

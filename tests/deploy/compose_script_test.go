@@ -38,26 +38,26 @@ func newFakeInstallation(t *testing.T, cases string) *composeClone {
 
 func TestUpNamesEachFaultAndItsRemedy(t *testing.T) {
 	const noRoute = "cannot connect to mysql://mysql:3306/hadir: no route to host"
-	for name, tc := range map[string]struct {
+	for _, tc := range []struct {
 		command, output string // that fails
 		want            []string
 	}{
-		"lost address": {"node-2 hadir connections", "hadir: " + noRoute, []string{"node-2: " + noRoute, "make down up"}},
-		"no quorum":    {"node-3 hadir health", "hadir: /readyz returned 503", []string{"node-3: /readyz", "make down up"}},
-		"nginx":        {"nginx wget", "", []string{"nginx: it does not respond", "compose logs"}},
-		"password":     {"hadir connections", "Error 1045 (28000): Access denied", []string{"node-1: Error", "empty volume"}},
-		"old image":    {"hadir connections", "hadir: unexpected argument connections", []string{"make docker"}},
-		"network":      {"up -d", "network has active endpoints", []string{"active endpoints", "make down up"}},
+		{"node-2 hadir connections", "hadir: " + noRoute, []string{"node-2: " + noRoute, "make down up"}},
+		{"node-3 hadir health", "hadir: /readyz returned 503", []string{"node-3: /readyz", "make down up"}},
+		{"nginx wget", "", []string{"nginx: it does not respond", "compose logs"}},
+		{"hadir connections", "Error 1045 (28000): Access denied", []string{"node-1: Error", "empty volume"}},
+		{"hadir connections", "hadir: unexpected argument connections", []string{"make docker"}},
+		{"up -d", "network has active endpoints", []string{"active endpoints", "make down up"}},
 	} {
 		c := newFakeInstallation(t, "*'"+tc.command+"'*) echo '"+tc.output+"' >&2; exit 1 ;;")
 		out, err := c.make("up")
 		if err == nil {
-			t.Errorf("%s: make up succeeded:\n%s", name, out)
+			t.Errorf("%s: make up succeeded:\n%s", tc.command, out)
 			continue
 		}
 		for _, want := range tc.want {
 			if !strings.Contains(err.Error(), want) {
-				t.Errorf("%s: the output lacks %q:\n%v", name, want, err)
+				t.Errorf("%s: the output lacks %q:\n%v", tc.command, want, err)
 			}
 		}
 	}
@@ -69,7 +69,8 @@ func TestUpWaitsForAServiceThatIsStarting(t *testing.T) {
 	c.env = append(c.env, "HADIR_UP_WAIT=600")
 	out, err := c.make("up")
 	must(t, err)
-	if n := strings.Count(c.read("calls"), "node-1 hadir connections"); n != 2 || !strings.Contains(out, "0.0.0.0:8443") {
+	n := strings.Count(c.read("calls"), "node-1 hadir connections")
+	if n != 2 || !strings.Contains(out, "0.0.0.0:8443") {
 		t.Errorf("make up checked node-1 %d times, want 2, and printed:\n%s", n, out)
 	}
 }

@@ -15,9 +15,10 @@ const newMaths = "/lessons/new?date=2026-11-23&first=3&group_id=1&last=4&subject
 
 var (
 	formAction  = regexp.MustCompile(`<form class="roll[^>]* action="([^"]*)"`)
-	typedInputs = regexp.MustCompile(`<input id="\w+" name="(\w+)"(?: type="\w+"| [^>]*data-clock[^>]*)? value="([^"]*)"`)
-	selects     = regexp.MustCompile(`(?s)<select id="\w+" name="(\w+)".*?</select>`)
-	chosen      = regexp.MustCompile(`value="(\w*)" selected`)
+	typedInputs = regexp.MustCompile(
+		`<input id="\w+" name="(\w+)"(?: type="\w+"| [^>]*data-clock[^>]*)? value="([^"]*)"`)
+	selects = regexp.MustCompile(`(?s)<select id="\w+" name="(\w+)".*?</select>`)
+	chosen  = regexp.MustCompile(`value="(\w*)" selected`)
 )
 
 // lessonForm is the form of a lesson in a browser.

@@ -93,7 +93,7 @@ func TestStudentPages(t *testing.T) {
 	}
 	w.node.set(func(n *fakeNode) { n.proposeErr = nil })
 	_, page = getPage(w, b, "/today")
-	wantParts(t, page, `<span class="chip good">Hadir</span>`)
+	wantParts(t, page, `<span class="chip good">Datang</span>`)
 	if strings.Contains(page, "<html") {
 		t.Error("a part is a whole page")
 	}

@@ -25,7 +25,8 @@ func TestEveryReportNamesItsFirstCountedDay(t *testing.T) {
 		s.wantWords(adminID, path, countedSince)
 	}
 	s.wantWords(adminID, "/people/3/summons", "17 November 2026", "!1 July 2026")
-	for _, path := range []string{"/recap?view=report_card", "/timesheets?user_id=3", "/at-risk?", "/lessons?group_id=1"} {
+	reports := []string{"/recap?view=report_card", "/timesheets?user_id=3", "/at-risk?", "/lessons?group_id=1"}
+	for _, path := range reports {
 		book := s.workbook(s.must(adminID, "GET "+path+"&format=xlsx&lang=en", "").body)
 		cells, err := book.SearchSheet(book.GetSheetName(0), countedSince, true)
 		if err != nil || len(cells) != 1 {

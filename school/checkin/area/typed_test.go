@@ -41,7 +41,8 @@ func TestPointIsReadAsMapsCopyIt(t *testing.T) {
 func TestAmbiguousOrImpossiblePointIsRefused(t *testing.T) {
 	for _, text := range []string{
 		"", "-6.2025", "6,106", "-6, 106", "106.845, -6.2025", "-6.2025, 186.845", "-6.2025, 106.845, 17.5",
-		"6.2025 E, 106.845 S", "-6.2025 N, 106.845 E", "N 6.2025 S, 106.845", `6°61'00"S 106°50'42"E`, "Jalan Merdeka 1",
+		"6.2025 E, 106.845 S", "-6.2025 N, 106.845 E", "N 6.2025 S, 106.845", `6°61'00"S 106°50'42"E`,
+		"Jalan Merdeka 1",
 		"https://maps.example/AbC123", "https://maps.example/?q=Sekolah", "https://maps.example/@%zz",
 	} {
 		if got, ok := area.ParsePoint(text); ok {

@@ -124,7 +124,8 @@ func TestFilesOfSchoolsAreUnderstood(t *testing.T) {
 		"one column":  {[]byte("Nama Guru\nBudi\nCitra"), "Budi teacher; Citra teacher"},
 		"label above": {[]byte("Nama Guru,Budi\nMapel,IPA\n\nNo,Nama,Kelas\n1,Ani,7A"), "Ani 7A"},
 		"sheet of marks": {workbook(t,
-			[][]any{{"Nama", "NIS", "Kelas"}, {"Ani", 101, "7A"}}, [][]any{{"Nama", "Kelas", "Nilai"}, {"Ani", "7A", 90}},
+			[][]any{{"Nama", "NIS", "Kelas"}, {"Ani", 101, "7A"}},
+			[][]any{{"Nama", "Kelas", "Nilai"}, {"Ani", "7A", 90}},
 		), "Ani nis=101 7A"},
 		"register of a madrasah": {[]byte("NO,NAMA,NISN,DATA KELAS,,ALAMAT,,,,,\n,,,KELAS,KELAS PARAREL,A,B,C,D,E,F\n" +
 			"1,2,3,4,5,6,7,8,9,9,9\n1,Ani,0081234567,1,A\n2,Eka,0081234568,1,B\n3,Ika,0081234569,1,"),

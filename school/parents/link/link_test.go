@@ -228,7 +228,8 @@ func TestRequestOfAnEarlierDayIsListedWhileItWaits(t *testing.T) {
 	t.Parallel()
 	s := newSchool(schooltest.New(t))
 	note := attendance.Note{
-		UserID: ani, Dates: attendance.Dates{First: s.Today(), Last: s.Today()}, Code: attendance.Sick, ByGuardian: true,
+		UserID: ani, Dates: attendance.Dates{First: s.Today(), Last: s.Today()},
+		Code: attendance.Sick, ByGuardian: true,
 	}
 	for _, note.State = range []attendance.NoteState{attendance.Requested, attendance.Approved, attendance.Refused} {
 		s.Put(note)

@@ -83,7 +83,8 @@ func TestCoveredDaysCountOnce(t *testing.T) {
 	wantMissed(t, card, [4]float64{3, 2, 1, 4})
 	wantMissed(t, card.Recorded(), [4]float64{0, 0, 1, 5})
 	wantCoverage(t, card, "Includes totals from the paper register until 24 Nov 2026 for Siswa 5.")
-	if note := card.LaterNote(words{texts.Of("en")}); !strings.Contains(note, "Siswa 4") || strings.Contains(note, "Siswa 5") {
+	note := card.LaterNote(words{texts.Of("en")})
+	if !strings.Contains(note, "Siswa 4") || strings.Contains(note, "Siswa 5") {
 		t.Errorf("the pupils who lack earlier days: %q", note)
 	}
 }

@@ -321,7 +321,9 @@ func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.JudgeInp
 		}
 	}
 
-	status := Status{Revision: last.Revision, Edition: last.Edition, IsComputed: !last.HasMinutes, stated: last.Coverage()}
+	status := Status{
+		Revision: last.Revision, Edition: last.Edition, IsComputed: !last.HasMinutes, stated: last.Coverage(),
+	}
 	stored, isListed := last.Line(s.ID)
 	if isListed && last.HasMinutes {
 		status.Signed = &stored.Minutes
