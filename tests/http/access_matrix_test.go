@@ -595,7 +595,7 @@ var probes = map[string]probe{
 	"POST /admin/tokens/{id}/revoke":   {path: "/admin/tokens/1/revoke", media: formMedia, want: []int{http.StatusSeeOther}},
 
 	"POST /admin/groups/{id}/join": {
-		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others=stay", media: formMedia,
+		path: "/admin/groups/1/join", body: "as=member&who=citra@sekolah.test&others.5=stay", media: formMedia,
 		want: []int{http.StatusSeeOther},
 	},
 }

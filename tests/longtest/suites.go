@@ -131,7 +131,7 @@ var All = []Suite{
 	long("verdict", "./tests/system", "TestVerdictAgreesWithACheckInUnderEveryFault").
 		checks("school/site/health school/incomplete cluster/status.go cluster/stall.go cluster/faults"),
 	long("demo", "./cmd/hadir", "TestFullDemoAgreesWithItsSQLCopiesAfterFaults").
-		checks("demo/*.go demo/front demo/proc cmd/hadir/demo.go client/chaos/load"),
+		checks("demo/*.go deploy/deploy.go demo/front demo/proc cmd/hadir/demo.go client/chaos/load"),
 	long("chaos", "./tests/system", "TestChaos").set("RACE=1").
 		checks("client/chaos demo/front demo/proc cluster queue"),
 
