@@ -28,6 +28,7 @@ func (w *world) checkIn(user int, key, body string) reply {
 func TestCheckInIsAcceptedOnce(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
+	w.clock.Freeze() // The duplicate below comes one second before the end of the window.
 	r := w.checkIn(aniID, strings.ToUpper(key1), checkInBody)
 	w.want(r, http.StatusCreated, "")
 	for path, want := range map[string]any{

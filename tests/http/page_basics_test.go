@@ -190,6 +190,7 @@ func TestLeavingComesFirstThreeHoursAfterTheArrival(t *testing.T) {
 			t.Errorf("%s is not the first button of\n%s", want, page)
 		}
 	}
+	w.clock.Freeze()
 	first("in")
 	w.want(w.do(aniID, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")
 	w.clock.Advance(3*time.Hour - time.Second)
