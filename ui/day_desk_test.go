@@ -149,7 +149,7 @@ func deskPages() map[string]any {
 			},
 			Others: []ui.Candidate{{Choice: ui.Choice{ID: 2, Name: bad}, IsAwaited: true, Covered: []string{bad}}},
 		},
-		"no duty": ui.ErrorPage{Status: 403, Code: "forbidden", NoDuty: true},
+		"no duty": ui.ErrorPage{Status: 403, Code: "forbidden.needs_duty"},
 	}
 }
 

@@ -15,8 +15,9 @@ type FamilyEntry struct {
 // FamilyProblem is the page of an error for a guardian.
 type FamilyProblem struct {
 	Status     int
-	IsUnopened bool // the device requests the page of a child, and has never opened its link
-	OffersKey  bool // see FamilyAsk
+	Code       string // see ErrorPage
+	IsUnopened bool   // the device requests the page of a child, and has never opened its link
+	OffersKey  bool   // see FamilyAsk
 }
 
 // FamilyAsk is the page of a phone that knows no child yet.

@@ -3,7 +3,6 @@ package ui
 // ErrorPage reports that a request has failed.
 type ErrorPage struct {
 	Status  int
-	Code    string // error code
+	Code    string // selects the text with the cause and the next step, such as forbidden.own_groups
 	Request string // request id
-	NoDuty  bool   // the page needs a duty that the user lacks today
 }

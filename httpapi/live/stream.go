@@ -75,7 +75,7 @@ func (l *Live) Subscribe(r *auth.Request) error {
 	kind := r.Kind()
 	for topic, rights := range topicAccess {
 		if topics.Has(topic) && rights.Reach[kind] == access.None {
-			return problem.Forbidden("The topic " + topic.String() + " needs another role.")
+			return problem.Forbidden(problem.RuleStaffOnly, "The topic "+topic.String()+" needs another role.")
 		}
 	}
 	if r.IsOutside { // The servers are closed there. The other topics of the client go on.

@@ -316,7 +316,7 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
 	if problem.IsCode(err, problem.CodeForbidden) {
 		// A day that is too old keeps its input. The reader refuses a caller who has no right to the group.
-		d.Form.Problem = string(problem.CodeForbidden)
+		d.Form.Problem = problemKey(problem.Of(err))
 		return stay(http.StatusForbidden), nil
 	}
 	if err != nil {

@@ -294,7 +294,7 @@ func (s *Site) sendFamilyProblem(r *auth.Request, p *problem.Problem) {
 	if p.Status() == http.StatusUnauthorized { // the state machine has found that the session ended
 		p = access.ErrNoLink
 	}
-	page := ui.FamilyProblem{Status: p.Status(), IsUnopened: r.LacksFamilyCookie()}
+	page := ui.FamilyProblem{Status: p.Status(), Code: problemKey(p), IsUnopened: r.LacksFamilyCookie()}
 	if page.Status == http.StatusNotFound {
 		var err error
 		if page.OffersKey, err = s.offersKeys(r); err != nil {

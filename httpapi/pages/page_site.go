@@ -292,7 +292,6 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 		r.Header().Set("Refresh", "10")
 	}
 	page := ui.ErrorPage{Status: p.Status(), Code: problemKey(p), Request: r.ID}
-	page.NoDuty = errors.Is(p, access.ErrNoDuty)
 	if errors.Is(p, errDuplicate) {
 		page.Code = attendance.DuplicateStatus.String()
 	}
@@ -304,8 +303,12 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 
 var errDuplicate = errors.New("check-in is a duplicate")
 
-// problemKey selects the text of a problem. An unknown time has the code of a missing leader, and another remedy.
+// problemKey selects the text of a problem. It is more specific than the code if the causes need different remedies.
+// For example, an unknown time has the same code as a missing leader.
 func problemKey(p *problem.Problem) string {
+	if p.Rule != "" {
+		return string(p.Code) + "." + string(p.Rule)
+	}
 	if errors.Is(p, cluster.ErrTimeUnknown) {
 		return "time_unknown"
 	}

@@ -7,7 +7,8 @@ import (
 )
 
 // ErrNeedsSession is the problem of a request that an API token may not make.
-var ErrNeedsSession = problem.Forbidden("An API token cannot do this. Sign in as an administrator.")
+var ErrNeedsSession = problem.Forbidden(problem.RuleNeedsSession,
+	"An API token cannot do this. Sign in as an administrator.")
 
 // ownerOf returns the administrator for whom a valid API token acts. The state machine revokes the token when its
 // owner loses that role.

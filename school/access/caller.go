@@ -474,7 +474,7 @@ func problemOf(reason attendance.Reason) error {
 	case attendance.RevokedToken, attendance.SessionEnded:
 		return ErrNoSession
 	case attendance.RoleChanged:
-		return errRole
+		return wrongRole(problem.RuleRoleChanged)
 	case attendance.NeedsSession:
 		return ErrNeedsSession
 	}

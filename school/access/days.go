@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-var errOtherDay = problem.Forbidden("Teachers see and act for the days that a person spent in their own groups only.")
+var errOtherDay = problem.Forbidden(problem.RuleOwnDays,
+	"Teachers see and act for the days that a person spent in their own groups only.")
 
 // taughtPeriod is a period in which a teacher was or is in charge of a group.
 type taughtPeriod struct {

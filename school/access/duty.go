@@ -14,8 +14,8 @@ import (
 // ErrNoDuty is the cause of the problem of a teacher who needs a duty and has none today.
 var ErrNoDuty = errors.New("teacher has no duty today")
 
-var errNoDuty = problem.Forbidden("This needs a duty for today. A duty ends with its day or its night.").
-	Because(ErrNoDuty)
+var errNoDuty = problem.Forbidden(problem.RuleNeedsDuty,
+	"This needs a duty for today. A duty ends with its day or its night.").Because(ErrNoDuty)
 
 // dutiesOn returns the duties that are entered for a user on a day. Only the duties of teachers count.
 func dutiesOn(tx *store.ReadTx, u attendance.User, day attendance.Day) ([]attendance.Duty, error) {

@@ -5,7 +5,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-var errEarlierTotals = problem.Forbidden(
+var errEarlierTotals = problem.Forbidden(problem.RulePresentClass,
 	"Earlier totals are entered by administrators, and by the teachers of the pupil's present class.")
 
 // ChangesEarlierTotals reports whether the caller may enter a pupil's earlier totals. The permission follows the pupil:

@@ -6,10 +6,12 @@ import (
 )
 
 var (
-	errGuardiansHidden = problem.Forbidden(
+	errGuardiansHidden = problem.Forbidden(problem.RuleGuardians,
 		"Guardians are shown to the teachers of the pupil's class, the front desk, the counsellor and the principal.")
-	errGuardiansFixed = problem.Forbidden("Only administrators and the teachers of the pupil's class change guardians.")
-	errNotToTell      = problem.Forbidden("Messages are for the teachers of the pupil's class, and for the front desk.")
+	errGuardiansFixed = problem.Forbidden(problem.RulePresentClass,
+		"Only administrators and the teachers of the pupil's class change guardians.")
+	errNotToTell = problem.Forbidden(problem.RuleMessages,
+		"Messages are for the teachers of the pupil's class, and for the front desk.")
 )
 
 // ChangesGuardians reports whether the caller may enter the guardians of a pupil, and issue the pupil's link.

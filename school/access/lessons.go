@@ -20,9 +20,11 @@ const LessonLookBack = 60
 var ErrLessonsOff = problem.New(problem.CodeLessonsOff, "An administrator switches them on by entering the bell times.")
 
 var (
-	errOtherLesson = problem.Forbidden("Teachers see lessons that are by them, for them, or of their own groups.")
-	errNonTeaching = problem.Forbidden("This account is marked as not teaching. An administrator can change that.")
-	errCannotTeach = problem.Forbidden(fmt.Sprintf(
+	errOtherLesson = problem.Forbidden(problem.RuleOwnLessons,
+		"Teachers see lessons that are by them, for them, or of their own groups.")
+	errNonTeaching = problem.Forbidden(problem.RuleNonTeaching,
+		"This account is marked as not teaching. An administrator can change that.")
+	errCannotTeach = problem.Forbidden(problem.RuleEnterLesson, fmt.Sprintf(
 		"Teachers enter their own lessons of today and the %d days before: in a class, in their own department, "+
 			"or in one where the teacher in for_id teaches.",
 		attendance.NoteDaysBack))

@@ -5,7 +5,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-var errNotToReissue = problem.Forbidden(
+var errNotToReissue = problem.Forbidden(problem.RuleReissue,
 	"Only administrators and the teachers of an active pupil's class replace that pupil's card or password.")
 
 // Reissues reports whether the caller may print and replace the card of an active pupil, and reset the password. The
@@ -41,7 +41,7 @@ func (s *Scope) NeedToReissue(pupil uint64) error {
 // administrators print the cards of a whole group, so only they replace them.
 func (s *Scope) NeedToReplace(kind attendance.PrintedSecret, group uint64) error {
 	if kind == attendance.PrintedCards && !s.capacities[administrator] {
-		return errRole
+		return wrongRole(problem.RuleAdminsOnly)
 	}
 	return s.NeedLinks(group)
 }

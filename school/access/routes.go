@@ -127,10 +127,28 @@ func (a Access) Check(c *Caller) error {
 	case kind == Guest:
 		return ErrNoSession
 	}
-	return errRole
+	return wrongRole(a.ruleFor(c))
 }
 
-var errRole = problem.Forbidden("This needs another role.").Because(ErrNoRights)
+// ruleFor returns the rule that tells a refused caller whom the route admits.
+func (a Access) ruleFor(c *Caller) problem.Rule {
+	switch {
+	case a.Reach[Admin] == None:
+		return problem.RuleDevicesOnly
+	case !c.HasSession():
+		return problem.RuleNeedsSession
+	case a.Reach[Teacher] != None, a.FrontDesk:
+		return problem.RuleStaffOnly
+	case a.Principal:
+		return problem.RulePrincipalOnly
+	}
+	return problem.RuleAdminsOnly
+}
+
+// wrongRole returns the problem of a caller who lacks the required role.
+func wrongRole(rule problem.Rule) error {
+	return problem.Forbidden(rule, "This needs another role.").Because(ErrNoRights)
+}
 
 // errNoScope is an error in a handler.
 var errNoScope = errors.New("handler did not consult its scope")

@@ -12,10 +12,12 @@ import (
 
 // The refusals of a person or group out of scope.
 var (
-	errDeviceScope  = problem.Forbidden("A device acts for the members of its own groups only.")
-	errTeacherScope = problem.Forbidden("Teachers see and act for the members of their own groups only.")
-	errOwnScope     = problem.Forbidden("This account sees and acts for itself only.")
-	errOtherGroup   = problem.Forbidden("Teachers see their own groups only.")
+	errDeviceScope = problem.Forbidden(problem.RuleDeviceScope,
+		"A device acts for the members of its own groups only.")
+	errTeacherScope = problem.Forbidden(problem.RuleOwnMembers,
+		"Teachers see and act for the members of their own groups only.")
+	errOwnScope   = problem.Forbidden(problem.RuleOwnAccount, "This account sees and acts for itself only.")
+	errOtherGroup = problem.Forbidden(problem.RuleOwnGroups, "Teachers see their own groups only.")
 )
 
 // Scope is a consistent state with the rights that the caller has in it. It is valid inside the function that
@@ -70,7 +72,7 @@ func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 		return nil, errNoDuty
 	}
 	if c.access.Principal && !s.capacities[widerPrincipal] {
-		return nil, errRole
+		return nil, wrongRole(problem.RulePrincipalOnly)
 	}
 	s.MarkChecked()
 	return s, nil
@@ -90,7 +92,7 @@ func (s *Scope) readUser() error {
 	case !u.Active:
 		return ErrNoSession
 	case u.Role != s.caller.User.Role:
-		return errRole // it changed during the request
+		return wrongRole(problem.RuleRoleChanged)
 	}
 
 	s.Viewer = u

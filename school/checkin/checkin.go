@@ -236,7 +236,7 @@ func checkSubject(ctx context.Context, c *access.Caller, b attendance.CheckIn) e
 	return err
 }
 
-var errNoReader = problem.Forbidden("Only a device checks in cards. Send user_id instead.")
+var errNoReader = problem.Forbidden(problem.RuleDevicesOnly, "Only a device checks in cards. Send user_id instead.")
 
 // checkCard returns an error unless the caller is a device and the cluster supports the badge. The device's groups are
 // checked later by the state machine, which determines the holder.

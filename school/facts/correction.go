@@ -32,7 +32,7 @@ var corrections = Kind{
 
 var allCodes = append([]attendance.Code{0, attendance.Present, attendance.Absent}, noteCodes...)
 
-var errLaterDay = problem.Forbidden("Only an administrator corrects a day that has not begun.")
+var errLaterDay = problem.Forbidden(problem.RuleFutureDay, "Only an administrator corrects a day that has not begun.")
 
 func readCorrection(r reader, old attendance.Content) attendance.Content {
 	c := as[attendance.Correction](old)
@@ -134,7 +134,7 @@ func markWith(s *access.Scope, id uint64, c attendance.Correction) (attendance.M
 func checkCorrection(s *access.Scope, c attendance.Content) error {
 	day := as[attendance.Correction](c).Day
 	if earliest := s.EarliestDayOf(c.Subject()); day < earliest {
-		return problem.Forbidden(
+		return problem.Forbidden(problem.RuleRecentDays,
 			fmt.Sprintf("Teachers correct today and the %d days before. Ask an administrator.", s.Today()-earliest))
 	}
 	if day > s.Today() {

@@ -29,7 +29,8 @@ var dutyKinds = []attendance.DutyKind{
 	attendance.FrontDeskDuty, attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.StandInDuty,
 }
 
-var errOtherDuty = problem.Forbidden("The principal names stand-ins. Only administrators change the other duties.")
+var errOtherDuty = problem.Forbidden(problem.RuleAdminsOnly,
+	"The principal names stand-ins. Only administrators change the other duties.")
 
 func readDuty(r reader, old attendance.Content) attendance.Content {
 	d := as[attendance.Duty](old)

@@ -38,8 +38,10 @@ var (
 )
 
 var (
-	errOwnNote    = problem.Forbidden("For yourself you can request sick or excused, and withdraw the request.")
-	errNoRequests = problem.Forbidden("Pupils of this school cannot request leave themselves. Ask a teacher.")
+	errOwnNote = problem.Forbidden(problem.RuleOwnRequest,
+		"For yourself you can request sick or excused, and withdraw the request.")
+	errNoRequests = problem.Forbidden(problem.RuleNoRequests,
+		"Pupils of this school cannot request leave themselves. Ask a teacher.")
 )
 
 func readNote(r reader, old attendance.Content) attendance.Content {
@@ -90,7 +92,7 @@ func checkNote(s *access.Scope, c attendance.Content) error {
 		return errNoRequests
 	}
 	if earliest := s.EarliestDayOf(n.UserID); n.First < earliest {
-		return problem.Forbidden(
+		return problem.Forbidden(problem.RuleRecentDays,
 			fmt.Sprintf("The change reaches more than %d days back. Ask an administrator.", s.Today()-earliest))
 	}
 	return s.NeedAll(n.UserID, n.Days())

@@ -9,10 +9,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-var errAdminsOnly = problem.Forbidden(
+var errAdminsOnly = problem.Forbidden(problem.RuleSchedules,
 	"Only administrators change schedules and the calendar. The front desk sets today's hours, with keep_days_off.")
 
-var errGuardiansNote = problem.Forbidden("A guardian has sent this request. The guardian or a teacher can withdraw it.")
+var errGuardiansNote = problem.Forbidden(problem.RuleGuardianRequest,
+	"A guardian has sent this request. The guardian or a teacher can withdraw it.")
 
 // MayChange reports whether the caller may replace old by changed. nil stands for a fact that does not exist.
 func MayChange(s *access.Scope, old, changed attendance.Content) bool {

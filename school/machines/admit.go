@@ -13,7 +13,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-var errUnknown = problem.Forbidden("This machine is unknown. An administrator adds it under Machines.")
+var errUnknown = problem.Forbidden(problem.RuleDeviceScope,
+	"This machine is unknown. An administrator adds it under Machines.")
 
 // Admit returns the machine with a serial number, and records its contact. A machine outside the network to which it
 // is bound gets the same error as an unknown one.

@@ -24,8 +24,10 @@ func SetBadge(ctx context.Context, c *access.Caller, key string, user uint64, ba
 
 var (
 	errNoUnknownCard = problem.NotFound("No unknown card of today has this number.")
-	errNotForDesk    = problem.Forbidden("The front desk assigns cards to active pupils only.")
-	errNotLinkable   = problem.Forbidden("A printed card or a barcode cannot be linked. Correct the day instead.")
+	errNotForDesk    = problem.Forbidden(problem.RuleCardHolder,
+		"The front desk assigns cards to active pupils only.")
+	errNotLinkable = problem.Forbidden(problem.RulePrintedCard,
+		"A printed card or a barcode cannot be linked. Correct the day instead.")
 )
 
 // UnknownBadge returns a check-in of an unknown badge by its seq, and the id of the device that sent it. It must be of

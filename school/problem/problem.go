@@ -169,6 +169,7 @@ func Codes() []Code { return slices.Collect(maps.Keys(meanings)) }
 // Problem is an error with its response.
 type Problem struct {
 	Code   Code
+	Rule   Rule            // set only for CodeForbidden
 	Detail string          // for people
 	Key    string          // idempotency key under which to retry
 	Fields []invalid.Field // those that are invalid
@@ -237,9 +238,6 @@ func InvalidQuery(fields ...invalid.Field) *Problem {
 
 // NotFound returns the problem of something that does not exist.
 func NotFound(detail string) *Problem { return New(CodeNotFound, detail) }
-
-// Forbidden returns the problem of a caller without the right.
-func Forbidden(detail string) *Problem { return New(CodeForbidden, detail) }
 
 // Details that several problems share.
 const (

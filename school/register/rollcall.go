@@ -134,9 +134,10 @@ var obstacleProblems = map[Obstacle]error{
 	NotBegun:       problem.InvalidField("date", invalid.Choice, "a session that has begun"),
 	NoSchool:       errNoSession,
 	BeforeFirstDay: errNoSession,
-	TooOld:         problem.Forbidden("That day is too long ago for a teacher's roll. Ask an administrator."),
-	MonthClosed:    facts.ErrClosedRoll,
-	Upgrading:      problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
+	TooOld: problem.Forbidden(problem.RuleRecentDays,
+		"That day is too long ago for a teacher's roll. Ask an administrator."),
+	MonthClosed: facts.ErrClosedRoll,
+	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }
 
 // ReadRollCall returns a group in a session, or a problem unless the caller may act for it on that day. The day 0 is

@@ -104,7 +104,7 @@ func TestStudentCannotOpenPagesOfOtherRoles(t *testing.T) {
 		if status := p.open(path); status != 403 {
 			t.Errorf("%s: %d for a student", path, status)
 		}
-		if text := p.text("main"); !strings.Contains(text, "You do not have permission to do that") {
+		if text := p.text("main"); !strings.Contains(text, "Access is limited") {
 			t.Errorf("%s: %q", path, text)
 		}
 	}

@@ -480,6 +480,9 @@ func read(t testing.TB, response *http.Response, err error) reply {
 			t.Errorf("%s %s: no %s", response.Request.Method, response.Request.URL, h)
 		}
 	}
+	if text := genericRefusal(body); text != "" {
+		t.Errorf("%s %s: the page names no cause: %s", response.Request.Method, response.Request.URL, text)
+	}
 	l, err := contract()
 	if err != nil {
 		t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/problem"
 )
 
 const (
@@ -27,7 +28,8 @@ func composed(s *source) (required, optional map[string]values) {
 	hinted := s.among(templates, "row phone password").and(s.among("ui", "machine_pin"))
 	return required, map[string]values{
 		"deed.*":         required["deed.*"].joined(values{"own"}),
-		"errorpage.*":    numbers(400, 599),
+		"errorpage.*":    numbers(400, 599).and(problems),
+		"formless.*":     problems,
 		"hosted.*":       {}, // It may replace each key that is used.
 		"importhint.*.*": hinted.joined(s.from("attendance/invalid", "Code")),
 		"mistake.*":      s.from("attendance/invalid", "Code"),
@@ -80,8 +82,20 @@ func ofOutcomes(s *source) map[string]values {
 	direct := s.from(pages, "done()", "afterLesson()").but("enrolled")
 	return map[string]values{
 		"did.*":     direct.and(s.among(pages, indirect), s.among(rules, reviews), requests),
-		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate")),
+		"problem.*": s.among(pages, problems).and(s.among(rules, "duplicate"), refusals(s)),
 	}
+}
+
+// refusals returns the problem codes and permission rules that a page has to explain in their own words.
+func refusals(s *source) values {
+	var codes values
+	for _, code := range problem.Codes() {
+		codes = append(codes, string(code))
+	}
+
+	// A missing permission has the text of its rule, and only a WebSocket has a handshake.
+	codes = codes.but("forbidden upgrade_required invalid_handshake")
+	return codes.and(s.from("school/problem", "Rule").after("forbidden."))
 }
 
 func ofTheDay(s *source) map[string]values {

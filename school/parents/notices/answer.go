@@ -80,7 +80,8 @@ func (s *Sender) Answer(ctx context.Context, c *access.Caller, key string, a Ans
 	})
 }
 
-var errNotKept = problem.Forbidden("Only today's messages and the open ones can be decided.")
+var errNotKept = problem.Forbidden(problem.RuleCurrentMessages,
+	"Only today's messages and the open ones can be decided.")
 
 // changes returns the notices that the answer changes, with the change applied.
 func (a Answer) changes(s *access.Scope, v *view) (changed []store.Notice, err error) {

@@ -61,7 +61,7 @@ func isCurrent(s *access.Scope, n store.Notice) bool {
 	return s.Now() < n.Expires
 }
 
-var errNotCurrent = problem.Forbidden("Teachers see the messages of today only.")
+var errNotCurrent = problem.Forbidden(problem.RuleCurrentMessages, "Teachers see the messages of today only.")
 
 // Filter selects notices. Its zero value selects the current ones: those of today and of a running night, those that
 // have changed today, and the open ones.

@@ -53,7 +53,8 @@ type checkedSheet struct {
 // maxChangeLag is the number of new events above which the index starts again. A large school has that many in a month.
 const maxChangeLag = 100_000
 
-var errSeesNotAll = problem.Forbidden("Only those who see all recaps may list the changed months.")
+var errSeesNotAll = problem.Forbidden(problem.RuleWholeReport,
+	"Only those who see all recaps may list the changed months.")
 
 // Read returns the changed months. It stops checking sheets once it has computed maxRows rows.
 func (x *ChangeIndex) Read(ctx context.Context, s *access.Scope, maxRows int) (Changes, error) {

@@ -21,8 +21,9 @@ var (
 )
 
 var (
-	errMayNotClose = problem.Forbidden("Administrators close a month, and the principal if the school allows it.")
-	errRevision    = problem.New(problem.CodeMonthClosed, "Only an administrator closes it again.")
+	errMayNotClose = problem.Forbidden(problem.RulePrincipalOnly,
+		"Administrators close a month, and the principal if the school allows it.")
+	errRevision = problem.New(problem.CodeMonthClosed, "Only an administrator closes it again.")
 )
 
 // ErrNotTaken is the refusal of CloseIfTaken.

@@ -5,7 +5,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-var errPartOnly = problem.Forbidden("A revision is for those who may see all days of its sheet.")
+var errPartOnly = problem.Forbidden(problem.RuleWholeReport,
+	"A revision is for those who may see all days of its sheet.")
 
 // taughtGroups returns the groups of a teacher in the selected days.
 func (r reader) taughtGroups() (groups []attendance.Group, err error) {
