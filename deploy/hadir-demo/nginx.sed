@@ -13,8 +13,8 @@ s|^error_log /dev/stderr warn;|error_log /dev/stderr crit;|
 # These lines apply the variables of http.conf.
 s|^http {|http { include http.conf;|
 s|http://ready/|http://$rotation/|
-s|if ($http_accept ~ text/html)|if ($is_for_page)|
-s|error_page 418 = @no_node_page;|error_page 418 = @outage;|
+s|if ($error_format = page)|if ($is_for_page)|
+s|error_page 418 =502 @page;|error_page 418 = @outage;|
 
 # All containers share one kernel, which accepts the connection of a probe at once or never.
 s|proxy_connect_timeout 700ms;|proxy_connect_timeout 100ms;|

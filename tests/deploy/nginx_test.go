@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -304,6 +305,13 @@ func TestSignInLimitAdmitsAWholeSchool(t *testing.T) {
 	if refused == 0 {
 		t.Error("no sign-in was refused")
 	}
+	pages := signIn(users, "Accept", browserAccept)
+	i := slices.IndexFunc(pages, func(out response) bool { return out.status == http.StatusTooManyRequests })
+	if i < 0 {
+		t.Fatal("no sign-in of a browser was refused")
+	}
+	wantErrorPage(t, pages[i], http.StatusTooManyRequests, "Too many requests", "Nothing was saved")
+
 	for _, out := range signIn(100, "Cookie", "hadir_browser=known") {
 		if out.status != 200 {
 			t.Fatalf("a known browser during the flood: %d %s", out.status, out.body)
