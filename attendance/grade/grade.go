@@ -88,6 +88,12 @@ func Fits(search, name string) bool {
 	return names.Find(names.Key(search), names.Key(name)) != names.None || key(search) == key(name)
 }
 
+// FitsWords is like [Fits], but search may leave out words. Grades and numbers must be equal: "11 2" matches XI IPA 2,
+// but neither XII IPA 2 nor XI IPA 21.
+func FitsWords(search, name string) bool {
+	return Fits(search, name) || names.FindWords(key(search), key(name)) != names.None
+}
+
 // Next returns the same class one year later.
 func (c Class) Next() Class { return Class{c.Year + 1, c.rest} }
 

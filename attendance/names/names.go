@@ -86,6 +86,7 @@ type Fit uint8
 // Match qualities, worst first.
 const (
 	None      Fit = iota
+	Words         // "siti aisyah" in Siti Nur Aisyah; only [FindWords] returns it
 	Inside        // "ani" in Rani
 	WordStart     // "ani" in Dewi Anita, or "nuraini" in Nur Aini
 	Whole
@@ -108,6 +109,26 @@ func Find(search, name string) Fit {
 		return Inside
 	}
 	return None
+}
+
+// FindWords is like [Find], but also matches if each word of search begins a different word of name, in any order.
+// It is for searches in which a user picks from the results: "m rizki" finds both Muhammad Rizki and Rizki Maulana.
+func FindWords(search, name string) Fit {
+	if fit := Find(search, name); fit != None || !strings.Contains(search, " ") {
+		return fit
+	}
+
+	// Longer words choose first. Otherwise the "m" of "m muh" would take the first word of Muhammad Maulana.
+	prefixes, unused := strings.Fields(search), strings.Fields(name)
+	slices.SortFunc(prefixes, func(a, b string) int { return len(b) - len(a) })
+	for _, prefix := range prefixes {
+		i := slices.IndexFunc(unused, func(word string) bool { return strings.HasPrefix(word, prefix) })
+		if i < 0 {
+			return None
+		}
+		unused = slices.Delete(unused, i, i+1)
+	}
+	return Words
 }
 
 // beginsWith reports whether s has a prefix. It ignores spaces, except that they keep numbers apart: X 1 2 is not X 12.

@@ -65,3 +65,19 @@ func TestFind(t *testing.T) {
 		}
 	}
 }
+
+func TestFindWordsMatchesEachTypedWordOnce(t *testing.T) {
+	for _, tt := range []struct {
+		search, name string
+		want         Fit
+	}{
+		{"siti aisyah", "Siti Nur Aisyah", Words}, {"aisyah siti", "Siti Nur Aisyah", Words},
+		{"m rizki", "Muhammad Rizki", Words}, {"Muh.Rizki", "Muhammad Rizki", Words},
+		{"m muh", "Muhammad Maulana", Words}, {"m rizki", "M. Rizki", Whole}, {"ani", "Rani", Inside},
+		{"r rizki", "Muhammad Rizki", None}, {"siti syah", "Siti Nur Aisyah", None}, {". .", "Ani", None},
+	} {
+		if got := FindWords(Key(tt.search), Key(tt.name)); got != tt.want {
+			t.Errorf("%q in %q: got %d, want %d", tt.search, tt.name, got, tt.want)
+		}
+	}
+}

@@ -363,6 +363,10 @@ paths:
         - {name: type, in: query, description: Direction., schema: {type: string, enum: [in, out]}}
         - {name: node_id, in: query, description: Only records received by this node., schema: {type: string}}
         - {name: q, in: query, description: 'Only people whose name contains this text, in any spelling.', schema: {type: string}}
+        - name: by_words
+          in: query
+          description: Lets `q` also match a name if each of its words begins a different word of that name.
+          schema: {type: boolean, default: false}
         - name: format
           in: query
           description: Media type, for links that cannot set Accept.

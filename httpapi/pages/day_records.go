@@ -35,6 +35,7 @@ const fastPace, slowPace = 180, 1000
 func (s *Site) readRecords(r *request, d *ui.Records) error {
 	q := r.query
 	l := register.ReadList(q)
+	l.ByWords = true
 	d.Filter = ui.RecordFilter{
 		Date: q.Text("date"), From: q.Text("from"), To: q.Text("to"), Name: q.Text("q"), Kind: q.Text("type"),
 		Node: q.Text("node_id"), User: l.UserID,
@@ -56,7 +57,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		// The principal sees everyone on the page, without their coordinates. The file has coordinates and addresses.
 		view := tx.ToView(attendance.Day(0).Onwards())
 		if mayReadCoordinates(tx, view) {
-			d.Downloads = downloads("/attendances", filter...)
+			d.Downloads = recordDownloads(l, filter)
 		}
 		page, next, err := s.checkInsOf(r, view, l)
 		if err != nil {
@@ -88,6 +89,14 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		d.Totals, err = s.recordTotals(r, tx, view)
 		return err
 	})
+}
+
+// recordDownloads links the file that contains the same records as the page.
+func recordDownloads(l register.List, filter []string) ui.Downloads {
+	if l.Name != "" {
+		filter = slices.Concat(filter, []string{"by_words", "true"})
+	}
+	return downloads("/attendances", filter...)
 }
 
 // mayReadCoordinates reports whether the caller may read the coordinates of all people in a view.

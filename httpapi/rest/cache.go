@@ -118,6 +118,6 @@ func keyOf(s *access.Scope, l register.List, form sheet.Form, missing incomplete
 		viewer = s.Viewer.ID
 	}
 	// FirstSeq: pruning creates no event.
-	return sha256.Sum256(fmt.Appendf(nil, "file %d %x %d %d %d %d %d %q %#v %d",
-		form, m.Cluster, m.Epoch, m.FirstSeq, m.Seq, s.Reach(), viewer, l.Name, l.Query, missing))
+	return sha256.Sum256(fmt.Appendf(nil, "file %d %x %d %d %d %d %d %#v %d",
+		form, m.Cluster, m.Epoch, m.FirstSeq, m.Seq, s.Reach(), viewer, l, missing))
 }

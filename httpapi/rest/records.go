@@ -21,8 +21,9 @@ import (
 )
 
 func (a *API) getAttendances(r *auth.Request) error {
-	q := r.FreshQuery(append(register.ListParams, "format", "spreadsheet")...)
+	q := r.FreshQuery(append(register.ListParams, "by_words", "format", "spreadsheet")...)
 	l, how := register.ReadList(q), q.Fresh()
+	l.ByWords = q.Flag("by_words")
 	form, isFile := fileForm(r, q)
 	for _, name := range []string{"limit", "cursor"} {
 		if isFile && q.Text(name) != "" {

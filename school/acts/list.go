@@ -117,14 +117,14 @@ type named struct {
 	isSystem      bool
 }
 
-// findNamed returns those whose name contains a text, and those whom it identifies in another way.
+// findNamed returns the users and tokens that a text matches, by the words of their name or by an identifier.
 func findNamed(s *access.Scope, text string) (named, error) {
 	key := names.Key(text)
 	n := named{users: make(map[uint64]bool), tokens: make(map[uint64]bool), isSystem: key == systemName}
 	if text == "" {
 		return n, nil
 	}
-	fits := func(name string) bool { return text[0] != '#' && names.Find(key, names.Key(name)) != names.None }
+	fits := func(name string) bool { return text[0] != '#' && names.FindWords(key, names.Key(name)) != names.None }
 
 	matches, err := people.Match(s, text)
 	if err != nil {

@@ -80,9 +80,10 @@ type DirectoryFilter struct {
 	Lack  Lack   // "" for all
 }
 
-// ReadDirectoryFilter reads the parameters of [ReadUserFilter], class and lacks.
+// ReadDirectoryFilter reads the parameters of [ReadUserFilter], class and lacks. It searches names by words.
 func ReadDirectoryFilter(q *input.Query) DirectoryFilter {
 	f := DirectoryFilter{UserFilter: ReadUserFilter(q), Class: q.ID("class"), Lack: Lack(q.Text("lacks"))}
+	f.text.byWords = true
 	if f.Lack != "" && !slices.Contains(AllLacks(), f.Lack) {
 		q.Wrong("lacks", invalid.Choice, "class, phone, card")
 	}

@@ -49,15 +49,16 @@ func ReadGroupFilter(q *input.Query) GroupFilter {
 // IsZero reports whether the filter selects all groups.
 func (f GroupFilter) IsZero() bool { return f == GroupFilter{} }
 
-func (f GroupFilter) keeps(g attendance.Group) bool {
-	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || grade.Fits(f.Text, g.Name))
+func (f GroupFilter) keeps(g attendance.Group, fits func(search, name string) bool) bool {
+	return (f.Kind == 0 || g.Kind == f.Kind) && (f.Text == "" || fits(f.Text, g.Name))
 }
 
 // Groups returns up to limit groups that the caller may see, by id after one, and the id
 // after which the list continues, or 0. Without a text, it may return fewer and still continue.
 func Groups(s *access.Scope, f GroupFilter, after uint64, limit int) (groups []attendance.Group, next uint64, err error) {
 	page := func(after uint64) ([]attendance.Group, error) { return groupPage(s, after) }
-	return filtered(page, f.keeps, func(g attendance.Group) uint64 { return g.ID }, after, limit, f.Text != "")
+	keeps := func(g attendance.Group) bool { return f.keeps(g, grade.Fits) }
+	return filtered(page, keeps, func(g attendance.Group) uint64 { return g.ID }, after, limit, f.Text != "")
 }
 
 // groupPage returns a full page of visible groups.

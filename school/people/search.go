@@ -18,10 +18,12 @@ import (
 type search struct {
 	folded string // for addresses and identifiers
 	key    string // for names
+
+	byWords bool // names match as in [names.FindWords]
 }
 
 func newSearch(text string) search {
-	return search{attendance.Fold(strings.TrimSpace(text)), names.Key(text)}
+	return search{folded: attendance.Fold(strings.TrimSpace(text)), key: names.Key(text)}
 }
 
 // fit returns how well a user fits, by the key of their name, a part of their address, or a whole identifier.
@@ -36,6 +38,9 @@ func (q search) fit(u attendance.User, name string) names.Fit {
 	}
 	if strings.Contains(attendance.Fold(u.Email), q.folded) {
 		return names.Inside
+	}
+	if q.byWords {
+		return names.FindWords(q.key, name)
 	}
 	return names.None
 }
@@ -120,10 +125,12 @@ func eachUser(s *access.Scope, f UserFilter, visit func(attendance.User)) error 
 }
 
 // UsersByName returns a page of the users that a filter selects: active people first, and then by name.
+// It searches names by words.
 func UsersByName(s *access.Scope, f UserFilter, after uint64, limit int) ([]attendance.User, uint64, error) {
 	if err := f.check(s); err != nil {
 		return nil, 0, err
 	}
+	f.text.byWords = true
 	return pageByName(s.ReadTx, after, limit, func(visit func(attendance.User)) error {
 		return eachUser(s, f, func(u attendance.User) {
 			if f.keeps(u) {
@@ -178,13 +185,13 @@ func pageByName(tx *store.ReadTx, after uint64, limit int, each func(visit func(
 }
 
 // GroupsByName returns a page of the groups that a filter selects, in the order of a school. After a group that is
-// gone, the list begins again.
+// gone, the list begins again. It searches names by words.
 func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]attendance.Group, uint64, error) {
 	groups, err := s.VisibleGroups()
 	if err != nil {
 		return nil, 0, err
 	}
-	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return !f.keeps(g) })
+	groups = slices.DeleteFunc(groups, func(g attendance.Group) bool { return !f.keeps(g, grade.FitsWords) })
 	grade.Sort(groups, func(g attendance.Group) string { return g.Name })
 	groups = groups[1+slices.IndexFunc(groups, func(g attendance.Group) bool { return g.ID == after }):]
 	if len(groups) <= limit {
@@ -197,13 +204,14 @@ func GroupsByName(s *access.Scope, f GroupFilter, after uint64, limit int) ([]at
 const maxMatches = 20
 
 // Search returns the active people whom a text fits and whom keep accepts, the best first. A nil keep accepts all.
-// Nobody hides another: Rahmat also finds Rahmat Hidayat.
+// It searches names by words, and an exact match hides no other: Rahmat also finds Rahmat Hidayat.
 func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Found, error) {
 	named, _, err := mentioned(s, text)
 	if err != nil {
 		return Found{}, err
 	}
 	q, best := newSearch(text), top{limit: maxMatches}
+	q.byWords = true
 	if err := eachUser(s, UserFilter{}, func(u attendance.User) {
 		if !u.Active || (keep != nil && !keep(u)) {
 			return
@@ -223,7 +231,7 @@ func Search(s *access.Scope, text string, keep func(attendance.User) bool) (Foun
 
 // Match returns for each text the users whom it may mean, active ones first: the one with that #id, the active one with
 // that sign-in name, those with exactly that name, or else all whom it fits. Someone who has left hides no active
-// person. It reads the users at most once.
+// person. It reads the users at most once. It does not search by words, because callers act on a single match.
 func Match(s *access.Scope, texts ...string) ([]Found, error) {
 	all, open := make([]Found, len(texts)), make(map[int]*candidates)
 	for i, text := range texts {

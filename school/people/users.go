@@ -83,7 +83,7 @@ func (f UserFilter) IsZero() bool { return f == UserFilter{} }
 func (f UserFilter) keeps(u attendance.User) bool {
 	return (f.Role == 0 || u.Role == f.Role) && (f.Active == nil || u.Active == *f.Active) &&
 		(f.Identifier.Kind == 0 || u.Has(f.Identifier)) &&
-		(f.text == search{} || f.text.fit(u, names.Key(u.Name)) != names.None)
+		(f.text.folded == "" || f.text.fit(u, names.Key(u.Name)) != names.None)
 }
 
 // check returns a problem unless the caller may use the filter.
@@ -102,7 +102,7 @@ func Users(s *access.Scope, f UserFilter, after uint64, limit int) (users []atte
 		return nil, 0, err
 	}
 	page := func(after uint64) ([]attendance.User, error) { return shownPage(s, f, after) }
-	return filtered(page, f.keeps, func(u attendance.User) uint64 { return u.ID }, after, limit, f.text != search{})
+	return filtered(page, f.keeps, func(u attendance.User) uint64 { return u.ID }, after, limit, f.text.folded != "")
 }
 
 // shownPage returns a page of users with only the fields that the caller may see. A filter then cannot confirm a

@@ -18,6 +18,8 @@ import (
 type List struct {
 	store.Query
 	Name string // part of a person's name, compared by names.Key; "" for all
+
+	ByWords bool // Name matches as in [names.FindWords]
 }
 
 // The bounds that include every record.
@@ -150,7 +152,11 @@ func (l List) keeps(s *access.Scope, user uint64) (attendance.DaySet, error) {
 	if errors.Is(err, store.ErrNotFound) {
 		return nil, nil
 	}
-	if names.Find(names.Key(l.Name), names.Key(u.Name)) == names.None {
+	find := names.Find
+	if l.ByWords {
+		find = names.FindWords
+	}
+	if find(names.Key(l.Name), names.Key(u.Name)) == names.None {
 		return nil, err
 	}
 	return days, err
