@@ -105,20 +105,41 @@ func queryIdentifier(q *input.Query) attendance.Identifier {
 	return id
 }
 
-// putUser decides a command. The problem of an identifier that is taken names its kind, if this node can find it.
+// TakenError is the cause of the problem that an identifier belongs to another user.
+type TakenError struct {
+	Kind  attendance.IdentifierKind // in the refused command
+	Owner uint64
+}
+
+// Error implements error.
+func (e TakenError) Error() string { return fmt.Sprintf("the %s belongs to user %d", e.Kind, e.Owner) }
+
+// putUser proposes a command. If an identifier is taken and this node finds its owner, the problem wraps a TakenError.
 func putUser(ctx context.Context, c *access.Caller, key string, b attendance.PutUser) (cluster.Result, error) {
 	result, err := c.Change(ctx, key, b)
-	if !problem.IsCode(err, problem.CodeIdentifierTaken) {
+	if !problem.IsCode(err, problem.CodeIdentifierTaken) && !problem.IsCode(err, problem.CodeEmailTaken) {
 		return result, err
 	}
+
 	p := problem.Of(err)
+	var taken error
 	_, err = c.Read(ctx, cluster.Read{MinIndex: c.Trace().Index}, func(s *access.Scope) error {
-		if kind := s.Taken(b.Apply(attendance.User{ID: b.UserID})); kind != 0 {
+		u := b.Apply(attendance.User{ID: b.UserID})
+		kind := s.Taken(u)
+		if kind == 0 {
+			return nil
+		}
+		if p.Code == problem.CodeIdentifierTaken { // The other code already names its field.
 			p.Fields = []invalid.Field{invalid.New(kind.String(), invalid.Taken)}
 		}
+		owner, err := s.Holder(attendance.Identifier{Kind: kind, Value: u.Identifier(kind)})
+		if err != nil {
+			return err
+		}
+		taken = TakenError{Kind: kind, Owner: owner.ID}
 		return nil
 	})
-	return result, p.Because(err)
+	return result, p.Because(cmp.Or(err, taken))
 }
 
 // Mention returns a text that Match resolves to this user alone.

@@ -89,7 +89,7 @@ func CheckNewcomer(tx *store.ReadTx, b attendance.PutUser) error {
 			if id.Kind.SignsIn() && !u.Has(id) && SameNumber(u.Identifier(id.Kind), id.Value) {
 				p := problem.New(problem.CodeIdentifierTaken, "")
 				p.Fields = []invalid.Field{invalid.New(id.Kind.String(), invalid.Taken)}
-				return p
+				return p.Because(TakenError{Kind: id.Kind, Owner: u.ID})
 			}
 		}
 	}

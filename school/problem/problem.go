@@ -66,6 +66,7 @@ const (
 	CodeTarget          Code = "target_unavailable"
 	CodeNotDone         Code = "not_done"
 	CodeUpgrading       Code = "upgrading"
+	CodeEmailTaken      Code = "email_taken"
 	CodeIdentifierTaken Code = "identifier_taken"
 	CodeNoMembers       Code = "no_members"
 	CodeNoPromotion     Code = "no_promotion"
@@ -137,7 +138,7 @@ var meanings = map[Code]meaning{
 	CodeTarget:          {status: 503, title: "The export target cannot be reached", retry: 5 * time.Second},
 
 	// Refused changes: an attendance.Reason is the code.
-	"email_taken":       {status: 409, title: "The email address is taken"},
+	CodeEmailTaken:      {status: 409, title: "The email address is taken"},
 	CodeIdentifierTaken: {status: 409, title: "The identifier is taken"},
 	CodeNoMembers:       {status: 409, title: "The class has no members to promote"},
 	CodeNoPromotion:     {status: 409, title: "The class has no promotion to undo"},
