@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"time"
@@ -83,6 +84,24 @@ type GroupPage struct {
 	HasGate                  bool
 	HasHistory               bool // the group has had members or lessons
 	Archives                 bool // a deletion keeps the history; not until an upgrade is finished
+}
+
+// Removing returns the list whose removal form was refused: member, teacher or planned. It returns "" for none.
+func (p GroupPage) Removing() string {
+	if p.Form.Act != "remove" {
+		return ""
+	}
+	return cmp.Or(p.Values.Get("as"), "planned")
+}
+
+// Ticks returns the checkboxes of a removal form, as they were sent.
+func (p GroupPage) Ticks(people []Person) []PersonRow {
+	rows := make([]PersonRow, len(people))
+	for i, person := range people {
+		isPicked := p.Removing() != "" && p.Values.Has("pick."+strconv.FormatUint(person.ID, 10))
+		rows[i] = PersonRow{Person: person, IsPicked: isPicked}
+	}
+	return rows
 }
 
 // OtherClasses asks whether the new pupils of a class leave the classes that they are in.

@@ -61,17 +61,6 @@ type ImportRow struct {
 	LeftOut         string // the text of a cell that is not imported
 }
 
-// Slips is the page of generated passwords. Each class is printed on a sheet of its own.
-type Slips struct {
-	Back    string // URL of the report
-	Address string // at which people sign in
-	Home    string // at which they sign in from home; "" if there is none
-	Classes [][]Slip
-}
-
-// Slip is one person's login and password, for printing.
-type Slip struct{ Name, Class, Login, Password string }
-
 // ManyDeactivated is the share of the school that an import deactivates.
 type ManyDeactivated struct{ Count, Of int }
 

@@ -79,6 +79,14 @@ type PersonForm struct {
 	HasGate bool
 
 	HasNamesake bool // so the form offers a nickname for a pupil, too
+
+	Owners map[string]*Person // of the identifiers that were refused as taken, by field
+}
+
+// PersonField is a field of a PersonForm.
+type PersonField struct {
+	Input
+	Owner *Person // who already has the typed value; nil for none
 }
 
 // IsStaff reports whether the form is about a teacher or an administrator.
@@ -88,16 +96,19 @@ func (f PersonForm) IsStaff() bool { return f.Edit["role"] == "teacher" || f.Edi
 func (f PersonForm) Has(field string) bool { return f.Edit[field] != "" || f.Was[field] != "" }
 
 // Field returns a field with its value.
-func (f PersonForm) Field(name string) Input {
+func (f PersonForm) Field(name string) PersonField {
 	in := Input{Name: name, Type: "text", Value: f.Edit[name], Wrong: f.Form.IfEditWrong(name)}
 	if name == "email" {
 		in.Type = name
 	}
-	return in
+	if f.Owners[name] != nil {
+		in.Wrong = name
+	}
+	return PersonField{Input: in, Owner: f.Owners[name]}
 }
 
 // OptionalField returns a field whose label says that it may stay empty.
-func (f PersonForm) OptionalField(name string) Input {
+func (f PersonForm) OptionalField(name string) PersonField {
 	in := f.Field(name)
 	in.IsOptional = true
 	return in
@@ -118,7 +129,7 @@ func (f PersonForm) needs(kind string) bool {
 
 // Identifiers returns the fields of the identifiers, except some. It leaves out the empty fields that the person
 // does not need.
-func (f PersonForm) Identifiers(except ...string) (all []Input) {
+func (f PersonForm) Identifiers(except ...string) (all []PersonField) {
 	for _, kind := range []string{"nis", "nisn", "nip", "email", "login", "card", "machine_pin", "dapodik"} {
 		if !slices.Contains(except, kind) && (f.needs(kind) || f.Has(kind)) {
 			all = append(all, f.Field(kind))
@@ -157,23 +168,28 @@ type Person struct {
 	NonTeaching bool // the role is teacher, and the person enters no lessons
 }
 
-// PersonPage shows one person, with the forms that change the account.
-type PersonPage struct {
+// PersonAccount is the part of a person's page that only administrators see.
+type PersonAccount struct {
 	PersonForm
 	Strays           []Stray // the person, in planned promotions
-	Person           Person  // current values
-	Self             bool    // the person is the user who views the page
-	HasPassword      bool
 	Created, Updated time.Time
 	Groups           []Membership
-	Guardians        []Guardian
 	Offers           []ReplaceOffer
 	Classes          []AdminGroup
 	Class, On        string // values in the form that moves a pupil
-	Month            string // URL of the person's present month
 
 	Leaving   Leaving
 	Cancelled *Plans // by the move that was just made; nil for none
+}
+
+// CurrentClass returns the pupil's present class, or nil.
+func (a PersonAccount) CurrentClass() *Membership {
+	for _, m := range a.Groups {
+		if m.Current && m.Kind == "class" && m.As == "member" {
+			return &m
+		}
+	}
+	return nil
 }
 
 // Plans are the later classes of a pupil, and their last day at school.

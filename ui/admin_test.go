@@ -190,22 +190,31 @@ func adminPages() map[string]any {
 			Picked: ui.Picked{People: people, Skipped: []ui.SkippedPerson{{Name: bad, Why: "left"}}, List: "/"},
 		},
 		"person": ui.PersonPage{
-			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: form}, Edit: edit, HasGate: true},
-			Person:     ani, HasPassword: true, Created: at, Updated: at,
-			Groups: []ui.Membership{
-				{ID: 1, Name: bad, Kind: "class", As: "member"}, {ID: 2, Kind: "department", As: "teacher"},
+			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("created")}, Name: bad},
+			Person:    ani, Kind: "nis", Number: bad, CardURL: "/x", LinkURL: "/x",
+			HasPassword: true, MayResetPassword: true, MayManage: true,
+			Account: ui.PersonAccount{
+				PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: form}, Edit: edit, HasGate: true},
+				Created:    at, Updated: at,
+				Groups: []ui.Membership{
+					{ID: 1, Name: bad, Kind: "class", As: "member"}, {ID: 2, Kind: "department", As: "teacher"},
+				},
 			},
 		},
 		"bad person": ui.PersonPage{
-			PersonForm: ui.PersonForm{
-				Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Edit: edit,
+			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: wrongIn("edit", "no such text"), Stale: true}, Name: bad},
+			Person:    gone, Self: true, MayManage: true,
+			Account: ui.PersonAccount{
+				PersonForm: ui.PersonForm{
+					Inputs: ui.Inputs{Form: wrongIn("edit", "")}, Edit: edit,
+					Owners: map[string]*ui.Person{"email": {Name: bad}},
+				},
+				Created: at, Updated: at.Add(time.Hour),
 			},
-			Person: gone, Self: true,
-			Created: at, Updated: at.Add(time.Hour),
 		},
 		"erased person": ui.PersonPage{
-			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: done("erased")}},
-			Person:     ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true},
+			PersonDay: ui.PersonDay{Inputs: ui.Inputs{Form: done("erased")}, Name: "#7"},
+			Person:    ui.Person{ID: 7, Name: "#7", Role: "student", Erased: true}, MayManage: true,
 		},
 		"due deletion": ui.Params{FirstKept: at, DeleteOn: at},
 		"held data":    ui.Params{Held: true, Oldest: at},
@@ -220,7 +229,8 @@ func adminPages() map[string]any {
 		"first password": ui.AccountPage{Person: ani, Temporary: true},
 		"own password":   ui.AccountPage{Inputs: ui.Inputs{Form: done("password_changed")}, Person: ani},
 		"bad password": ui.PersonPage{
-			PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrongIn("password", "")}}, Person: ani, Self: true,
+			PersonDay: ui.PersonDay{Name: bad}, Person: ani, Self: true, MayManage: true,
+			Account: ui.PersonAccount{PersonForm: ui.PersonForm{Inputs: ui.Inputs{Form: wrongIn("password", "")}}},
 		},
 		"import": ui.Import{},
 		"bad import": ui.Import{
@@ -232,7 +242,9 @@ func adminPages() map[string]any {
 		"report":         ui.ImportJob{Href: "/x", Report: imported},
 		"empty report":   ui.ImportJob{Report: &ui.Report{DryRun: true}},
 		"applied":        ui.ImportJob{Report: &ui.Report{Slips: 1}},
-		"slips":          ui.Slips{Back: "/x", Address: bad, Classes: [][]ui.Slip{{{Name: bad, Class: bad, Login: bad}}, {{Name: "Guru"}}}},
+		"slips": ui.Slips{Back: "/x", Address: bad, Certificate: bad, Sheets: []ui.CutSheet[ui.Slip]{
+			{Name: bad, Items: []ui.Slip{{Name: bad, Class: bad, Login: bad}}}, {Items: []ui.Slip{{Name: "Guru"}}},
+		}},
 		"promotion": ui.Promotion{
 			Inputs: ui.Inputs{Form: wrong}, Classes: []ui.AdminGroup{{ID: 1, Name: bad}, {ID: 2}},
 			Targets: map[uint64]string{1: "2", 2: "0"}, Who: bad,

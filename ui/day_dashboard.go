@@ -172,3 +172,6 @@ type Member struct {
 	Evidence   Evidence       // of the arrival; zero hides it
 	Contact    *ContactButton // nil for no button
 }
+
+// IsAttending reports whether the code itself states an arrival. After any other code, a time needs a label.
+func (m Member) IsAttending() bool { return m.Code == Present || m.Code == Late }

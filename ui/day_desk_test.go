@@ -116,7 +116,7 @@ func deskPages() map[string]any {
 		"late slip":    ui.LateSlip{Inputs: inputs, Member: late, Class: bad, Reason: bad, May: true},
 		"arrival":      ui.LateSlip{Member: ui.Member{Name: bad}, Arrives: true, May: true, Missing: &pupils[1]},
 		"no late slip": ui.LateSlip{Member: ui.Member{Name: bad}},
-		"day": ui.PersonDay{
+		"day": ui.PersonPage{Person: ui.Person{Role: "student"}, PersonDay: ui.PersonDay{
 			Inputs: inputs, Name: bad, Class: bad, Marks: []ui.Member{late, late}, Notes: notes, Month: month,
 			Corrections: []ui.Correction{{In: ui.Override{At: &at}, Out: ui.Override{Discards: true}, Code: ui.Late, Reason: bad}},
 			Fixes: []ui.FixForm{
@@ -124,7 +124,7 @@ func deskPages() map[string]any {
 			},
 			MayExcuse: true, MayCheckIn: true, IsLate: true, SendHome: &form,
 			Permit: &ui.LeaveForm{ID: "permit"},
-		},
+		}, Guardians: guardians, SeesGuardians: true},
 		"guardians": ui.GuardiansPage{
 			Inputs: inputs, Name: bad, Classes: []ui.Link{{Name: bad}}, Guardians: guardians,
 			MayChange: true, MayAdd: true,
@@ -139,7 +139,7 @@ func deskPages() map[string]any {
 			{Code: ui.Absent, Contact: &ui.ContactButton{Name: bad, Unread: true}},
 			{Code: ui.Absent, Contact: &ui.ContactButton{Name: bad}},
 		}}}},
-		"empty day": ui.PersonDay{Name: bad},
+		"empty day": ui.PersonPage{Person: ui.Person{Role: "teacher"}, PersonDay: ui.PersonDay{Name: bad}},
 		"month":     ui.History{Inputs: inputs, Month: month, Notes: notes, MayRequest: true},
 		"duties":    ui.Duties{Inputs: inputs, Teachers: choices, Coming: duties, Past: duties},
 		"stand-in": ui.StandIn{

@@ -3,6 +3,8 @@ package ui
 import (
 	"cmp"
 	"fmt"
+	"net/url"
+	"slices"
 	"time"
 )
 
@@ -47,6 +49,7 @@ type PersonDay struct {
 	Corrections  []Correction // latest first
 	Fixes        []FixForm    // one for each session; none if the user may not correct
 	Month        *Month       // nil if the user may see only this day
+	Semester     Semester     // zero if Month is nil
 
 	Lessons []PupilLesson
 	Skipped []PupilLesson // in the semester, the latest first
@@ -56,9 +59,44 @@ type PersonDay struct {
 	SendHome, Permit *LeaveForm // nil if the user may not enter them
 
 	MayExcuse, MayCheckIn, IsLate bool
-	SeesGuardians, Reissues       bool
+	IsToday                       bool
 	IsAtSchool                    bool // the person is a pupil who needs no further arrival
 	NoCheckOut                    bool // the person is a pupil, and pupils do not check out
+}
+
+// IsFixOpen reports whether a correction was sent and refused.
+func (d PersonDay) IsFixOpen() bool {
+	return slices.ContainsFunc(d.Fixes, func(f FixForm) bool { return f.Open })
+}
+
+// ExcuseForms returns the forms for sick leave and for other leave. They differ only in the preselected code.
+func (d PersonDay) ExcuseForms() []ExcuseForm {
+	var forms []ExcuseForm
+	for _, code := range []string{"sick", "excused"} {
+		form := LeaveForm{ID: code, Inputs: Inputs{Values: url.Values{"code": {code}}}}
+		if d.Values.Has("first") && (d.Values.Get("code") == "sick") == (code == "sick") {
+			form.Inputs, form.Open = d.Inputs, true
+		}
+		forms = append(forms, ExcuseForm{form})
+	}
+	return forms
+}
+
+// ExcuseForm is a form that enters leave from a day on.
+type ExcuseForm struct{ LeaveForm }
+
+// OptionalField returns a field that may stay empty, with an id that is unique on the page.
+func (f ExcuseForm) OptionalField(name, inputType string) FixField {
+	return FixField{f.Input(name, inputType), f.ID + "-" + name}
+}
+
+// Semester summarizes a person's attendance in a semester.
+type Semester struct {
+	Dates
+	Totals    []Total // without the codes that no day has
+	Coverage  Counting
+	IsCurrent bool
+	IsExtract bool // the user may see only some of the days
 }
 
 // Sighting is a tick or a miss.
@@ -89,7 +127,7 @@ type FixForm struct {
 	CheckIns  []Discard // in order
 }
 
-// FixField is a field of a FixForm, with an id that the form of another session lacks.
+// FixField is a field on a person's day, with an id that is unique among the page's forms.
 type FixField struct {
 	Input
 	ID string

@@ -50,6 +50,7 @@ type Certificate struct {
 	Name         string // under which phones list it
 	HasRootKey   bool   // Android lets its key sign any site
 	URL, PageURL string
+	SignInURL    string // URL with the user name of a password slip; "" unless a slip has led here
 	DomainURL    string // needs no installation; "" without a domain
 	Code         QR     // of PageURL
 }

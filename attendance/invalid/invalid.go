@@ -440,7 +440,7 @@ var texts = map[Code]string{
 	NoNumberYet:    "is also that of a person without a number: if both are one, first correct their number or class",
 	NameOfLeaver:   "is also that of a deactivated person: if both are one, first reactivate them in this class",
 	SimilarName:    "resembles %q, whom the file does not list: if both are one person, first spell the name the same",
-	NoSignIn:       "has new people without a number (%v): they cannot sign in yet, and a later list can add it",
+	NoSignIn:       "has new people without a number (%v): they cannot sign in yet, so make a slip on their page",
 	Namesake:       "is also that of the person with %v: if both are one person, add that to the line",
 	GroupList:      "is %q, which may be several: put | between them, or remove the comma",
 	SimilarClass:   "%q is created beside %q: if both are one class, spell it the same",

@@ -12,9 +12,7 @@ import (
 	"strings"
 
 	"github.com/hadir-school/hadir/attendance"
-	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/invalid"
-	"github.com/hadir-school/hadir/attendance/names"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/jobs"
@@ -23,7 +21,6 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/checklist"
-	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -332,45 +329,4 @@ func uiImportRow(row roster.Row) ui.ImportRow {
 		out.Place = row.Place()
 	}
 	return out
-}
-
-// readSlips reads the generated passwords of an import, to be printed and cut apart.
-func (s *Site) readSlips(r *request, d *ui.Slips) error {
-	job, instead := s.findImport(r)
-	if instead != nil {
-		return instead(r)
-	}
-	result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
-	if err != nil {
-		return err
-	}
-	names.Sort(result.Items, func(row roster.Row) string { return row.Name })
-	byClass := make(map[string][]ui.Slip)
-	for _, row := range result.Items {
-		if row.Role != attendance.Student.String() {
-			row.Class = "" // the password of a teacher must not reach the class
-		}
-		if row.Password != "" {
-			slip := ui.Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
-			byClass[row.Class] = append(byClass[row.Class], slip)
-		}
-	}
-	d.Back = importsPath + job.ID
-	d.Classes = slices.Collect(maps.Values(byClass))
-	grade.Sort(d.Classes, func(class []ui.Slip) string { return class[0].Class })
-	return r.readState(func(tx *access.Scope) error { return s.addressSlips(r.Request, tx, d) })
-}
-
-// addressSlips sets the addresses of password slips. With a tunnel they keep the school's own address, because a
-// check-in through the tunnel counts as one from outside.
-func (s *Site) addressSlips(r *auth.Request, tx *access.Scope, d *ui.Slips) error {
-	way, err := home.Read(tx.ReadTx, tx.Hosting())
-	if err != nil {
-		return err
-	}
-	d.Address, d.Home = s.printedURL(r), way.MembersOrigin()
-	if way.IsDirect {
-		d.Address = cmp.Or(d.Home, d.Address)
-	}
-	return nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // readLeaving reads the form that deactivates a user, or activates the user again.
-func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonPage) error {
+func readLeaving(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error {
 	d.Leaving.Day = cmp.Or(d.Values.Get("last_day"), d.Values.Get("since"), tx.Today().String())
 	if u.Active {
 		since, err := people.AbsentSince(tx, u.ID)

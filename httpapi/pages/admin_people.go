@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
@@ -20,23 +21,16 @@ import (
 
 const nonTeachingBox = "non_teaching" // in the form about a person
 
+// peopleRoutes must precede personRoutes, whose {id} would match their paths.
 func (s *Site) peopleRoutes() []auth.Route {
 	list := newPage(s, "admin", readPeople, append([]string{"cursor"}, peopleParams...)...)
 	add := newPage(s, "admin", readNewPerson, "role")
-	p, person := newPage(s, "admin", readPersonPage), access.Admins.About(access.Person)
 	return []auth.Route{
 		get(peoplePath, access.Admins, list.show),
 		post(peoplePath, access.Admins, add.form(s.createUser)),
-		get(peoplePath+"/new", access.Admins, add.show), // These three precede {id}, which would match.
+		get(peoplePath+"/new", access.Admins, add.show),
 		post(selectionPath, access.Admins, list.form(s.actOnPicked)),
 		post(movePath, access.Admins, s.movePage().form(movePicked)),
-		get(peoplePath+"/{id}", access.Admins, p.show),
-		post(peoplePath+"/{id}", access.Admins, p.form(editUser)),
-		post(peoplePath+"/{id}/password", person, p.form(s.setPassword)),
-		post(peoplePath+"/{id}/sessions", person, p.form(endSessions)),
-		post(peoplePath+"/{id}/active", person, p.form(activateUser)),
-		post(peoplePath+"/{id}/erase", person, p.form(eraseUser)),
-		post(peoplePath+"/{id}/class", access.Admins, p.form(moveUser)),
 	}
 }
 
@@ -88,7 +82,7 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 		return nil, err
 	}
 	if err := r.readState(func(tx *access.Scope) error { return people.CheckNewcomer(tx.ReadTx, b) }); err != nil {
-		return nil, err
+		return nil, withOwner(r, &d.PersonForm, err)
 	}
 	if question, err := askAboutPast(r, in, peoplePath, admission); err != nil || question != nil {
 		return question, err
@@ -101,7 +95,7 @@ func (s *Site) createUser(r *request, in *form, d *ui.NewPerson) (next, error) {
 	case got.IsReplayed && password != "": // The user has the password of the earlier request.
 		return done(userPath(got.User.ID), "created_before"), err
 	}
-	return done(userPath(got.User.ID), "created"), err
+	return done(userPath(got.User.ID), "created"), withOwner(r, &d.PersonForm, err)
 }
 
 // partlyAdmitted shows what is stored of a new person. The form keeps its key and its values, so that it can only
@@ -187,53 +181,54 @@ func (f *form) readUser(id uint64) attendance.PutUser {
 
 func userPath(id uint64) string { return fmt.Sprintf("%s/%d", peoplePath, id) }
 
-// readPersonPage reads a user with several forms, one of which may have been sent.
-func readPersonPage(r *request, d *ui.PersonPage) error {
-	id, err := r.PathID()
+// readPersonAccount reads the administrator's forms about a user, one of which may have been sent.
+func readPersonAccount(tx *access.Scope, u attendance.User, d *ui.PersonAccount) error {
+	d.HasGate = settings.Gate.IsOn(tx.ReadTx)
+	d.HasNamesake = tx.NameInClass(u.ID, u.Name) != u.Name
+	if d.Form.Act != "edit" {
+		d.Edit, d.Was = personFields(u), personFields(u)
+	}
+	zone := siteZone(tx.Params().Zone)
+	d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
+	d.On = cmp.Or(d.On, tx.Today().String())
+
+	classes, err := people.Classes(tx)
 	if err != nil {
 		return err
 	}
-	d.Self = id == r.User.ID
-	return r.readState(func(tx *access.Scope) error {
-		u, err := tx.User(id)
+	d.Classes = uiGroups(classes)
+	if d.Offers, err = offersAfter(tx, u); err != nil {
+		return err
+	}
+	if d.Strays, err = straysWhere(tx, func(s people.Stray) bool { return s.ID == u.ID }); err != nil {
+		return err
+	}
+
+	groups, err := people.Memberships(tx.ReadTx, u.ID)
+	if err != nil {
+		return err
+	}
+	for _, g := range groups {
+		d.Groups = append(d.Groups, uiMembership(g))
+	}
+	return readLeaving(tx, u, d)
+}
+
+// withOwner returns the error of a form about a person. If an identifier is taken, it adds the owner to the form.
+func withOwner(r *request, d *ui.PersonForm, refusal error) error {
+	taken, ok := errors.AsType[people.TakenError](refusal)
+	if !ok {
+		return refusal
+	}
+	err := r.readState(func(tx *access.Scope) error {
+		owner, err := tx.User(taken.Owner)
 		if err != nil {
 			return err
 		}
-		if err := tx.Need(id); err != nil {
-			return err
-		}
-		d.Person, d.HasPassword = uiPerson(u), tx.PasswordHash(id) != ""
-		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
-		d.HasNamesake = tx.NameInClass(u.ID, u.Name) != u.Name
-		if d.Form.Act != "edit" {
-			d.Edit, d.Was = personFields(u), personFields(u)
-		}
-		zone := siteZone(tx.Params().Zone)
-		d.Created, d.Updated = zone.local(u.CreatedAt), zone.local(u.UpdatedAt)
-		d.On, d.Month = cmp.Or(d.On, tx.Today().String()), dayOf(id, tx.Today())
-		classes, err := people.Classes(tx)
-		if err != nil {
-			return err
-		}
-		d.Classes = uiGroups(classes)
-		if d.Guardians, err = uiGuardians(tx, id); err != nil {
-			return err
-		}
-		if d.Offers, err = offersAfter(tx, u); err != nil {
-			return err
-		}
-		if d.Strays, err = straysWhere(tx, func(s people.Stray) bool { return s.ID == id }); err != nil {
-			return err
-		}
-		groups, err := people.Memberships(tx.ReadTx, id)
-		if err != nil {
-			return err
-		}
-		for _, g := range groups {
-			d.Groups = append(d.Groups, uiMembership(g))
-		}
-		return readLeaving(tx, u, d)
+		d.Owners = map[string]*ui.Person{taken.Kind.String(): new(uiPerson(owner))}
+		return nil
 	})
+	return cmp.Or(err, refusal)
 }
 
 func uiMembership(g people.Membership) ui.Membership {
@@ -247,7 +242,7 @@ func uiMembership(g people.Membership) ui.Membership {
 
 func editUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "edit"
-	d.Edit, d.Was = in.person(""), in.person("was.")
+	d.Account.Edit, d.Account.Was = in.person(""), in.person("was.")
 	id, err := r.PathID()
 	if err != nil {
 		return nil, err
@@ -259,7 +254,7 @@ func editUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	if !b.IsEmpty() {
 		_, err = people.ChangeUser(r.Context(), r.Caller, in.keyFor("edit"), b)
 	}
-	return done(userPath(id), "changed"), err
+	return done(userPath(id), "changed"), withOwner(r, &d.Account.PersonForm, err)
 }
 
 func eraseUser(r *request, in *form, d *ui.PersonPage) (next, error) {
@@ -283,7 +278,8 @@ func endSessions(r *request, in *form, d *ui.PersonPage) (next, error) {
 	return done(userPath(id), "sessions_ended"), people.EndSessions(r.Context(), r.Caller, in.keyFor("sessions"), id)
 }
 
-// setPassword sets a password under a new key each time, because a second attempt may have another password.
+// setPassword sets a typed password, which pages of earlier releases send. It uses a new key each time, because a
+// second attempt may have another password.
 func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "password"
 	id, err := r.PathID()
@@ -312,7 +308,7 @@ func (s *Site) setPassword(r *request, in *form, d *ui.PersonPage) (next, error)
 // moveUser moves a pupil to a class from a day on. If that cancels plans, the response names them.
 func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	d.Form.Act = "class"
-	d.Class, d.On = in.text("class"), in.text("on")
+	d.Account.Class, d.Account.On = in.text("class"), in.text("on")
 	class, err := strconv.ParseUint(in.RequiredText("class", 20), 10, 63)
 	if err != nil {
 		in.Check(invalid.New("class", invalid.NotID))
@@ -331,13 +327,14 @@ func moveUser(r *request, in *form, d *ui.PersonPage) (next, error) {
 	if err != nil || cancelled.IsEmpty() {
 		return done(userPath(id), "changed"), err
 	}
-	*d = ui.PersonPage{Cancelled: new(ui.Plans)}
+	plans := new(ui.Plans)
 	for _, m := range cancelled.Classes {
-		d.Cancelled.Classes = append(d.Cancelled.Classes, uiMembership(m))
+		plans.Classes = append(plans.Classes, uiMembership(m))
 	}
 	if cancelled.LastDay != 0 {
-		d.Cancelled.LastDay = cancelled.LastDay.Time()
+		plans.LastDay = cancelled.LastDay.Time()
 	}
+	*d = ui.PersonPage{Account: ui.PersonAccount{Cancelled: plans}}
 	return stay(http.StatusOK), nil
 }
 

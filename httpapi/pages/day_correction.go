@@ -126,7 +126,7 @@ func parseDiscard(box string) (attendance.Discard, error) {
 }
 
 // correct enters a correction with the fields that differ from what the form has shown.
-func correct(r *request, in *form, _ *ui.PersonDay) (next, error) {
+func correct(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	var c attendance.Correction
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) error {
 		p, err := readPersonDay(r, tx)

@@ -65,7 +65,7 @@ func sendHomeButton(r *request, in *form, _ *noData) (next, error) {
 }
 
 // depart enters the note of one of the two forms for a departure. A permit leads to its slip.
-func depart(r *request, in *form, _ *ui.PersonDay) (next, error) {
+func depart(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	user, day, err := pathDay(r)
 	if err != nil {
 		return nil, err
@@ -91,7 +91,7 @@ func depart(r *request, in *form, _ *ui.PersonDay) (next, error) {
 }
 
 // moveEnd sets the last day or the time until which a note applies.
-func moveEnd(r *request, in *form, _ *ui.PersonDay) (next, error) {
+func moveEnd(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	id, errID := in.number("id", 63)
 	seq, errSeq := in.number("seq", 63)
 	if err := cmp.Or(errID, errSeq); err != nil {

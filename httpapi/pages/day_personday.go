@@ -13,20 +13,14 @@ import (
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/reports/recap"
 	"github.com/hadir-school/hadir/ui"
 )
 
-func (s *Site) personDayRoutes() []auth.Route {
-	p, slip := newPage(s, todayTab.Key, readDayPage), newPage(s, "desk", s.readLateSlip, "print")
-	pupil := access.Staff.About(access.Person)
-	remove := p.deleteFact(attendance.CorrectionFact, done(dayPath, "fact_deleted"))
+// daySlipRoutes returns the routes of the late slip and of the permit to leave.
+func (s *Site) daySlipRoutes() []auth.Route {
+	slip, pupil := newPage(s, "desk", s.readLateSlip, "print"), access.Staff.About(access.Person)
 	return []auth.Route{
-		get(dayPath, pupil, p.show).FromHome(),
-		post(dayPath+"/notes", pupil, p.form(askingAboutPast(dayPath, excuse))).FromHome(),
-		post(dayPath+"/notes/end", pupil, p.form(askingAboutPast(dayPath, moveEnd))).FromHome(),
-		post(dayPath+"/departures", pupil, p.form(askingAboutPast(dayPath, depart))).FromHome(),
-		post(dayPath+"/corrections", pupil, p.form(askingAboutPast(dayPath, correct))).FromHome(),
-		post(dayPath+"/corrections/delete", pupil, p.form(askingAboutPast(dayPath, remove))).FromHome(),
 		get(dayPath+"/slip", pupil, slip.show).FromHome(),
 		post(dayPath+"/slip", pupil, slip.form(setLateReason)).FromHome(),
 		part(dayPath+"/slip/sheet", pupil, slip.part("slipsheet")).FromHome(),
@@ -57,11 +51,16 @@ func pathDay(r *request) (user uint64, day attendance.Day, err error) {
 }
 
 // readPersonDay returns the day in the path, or a problem unless the caller may see it.
-func readPersonDay(r *request, tx *access.Scope) (p personDay, err error) {
+func readPersonDay(r *request, tx *access.Scope) (personDay, error) {
 	user, day, err := pathDay(r)
 	if err != nil {
 		return personDay{}, err
 	}
+	return readDayOf(r, tx, user, day)
+}
+
+// readDayOf returns a person's day, or a problem unless the caller may see it.
+func readDayOf(r *request, tx *access.Scope, user uint64, day attendance.Day) (p personDay, err error) {
 	if err := tx.ToView(day.Only()).NeedSome(user, day.Only()); err != nil {
 		return p, err
 	}
@@ -138,69 +137,83 @@ func isAtSchool(marks []attendance.Mark) bool {
 	return hasCome && m.LeftAt == 0 && m.Leave == 0
 }
 
-func readDayPage(r *request, d *ui.PersonDay) error {
-	return r.readState(func(tx *access.Scope) error {
-		p, err := readPersonDay(r, tx)
-		if err != nil {
+// fill reads the attendance on a person's page, with the forms that the caller may send.
+func (p personDay) fill(tx *access.Scope, d *ui.PersonDay) (err error) {
+	if err := cmp.Or(p.readLessons(tx, d), p.readSightings(tx, d)); err != nil {
+		return err
+	}
+	user := p.user.ID
+	d.NoCheckOut = !checksOut(tx, p.user)
+	d.Subject, d.Name = p.subject(), tx.NameInClass(user, p.user.Name)
+	d.Class, d.Day = p.class, p.day.Time()
+	d.IsToday = p.day == tx.Today()
+	for i, m := range p.marks {
+		mark := uiMember(tx, fmt.Sprint(i+1), m)
+		if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
 			return err
 		}
-		if err := cmp.Or(p.readLessons(tx, d), p.readSightings(tx, d)); err != nil {
+		d.Marks = append(d.Marks, mark)
+	}
+	if p.facts.SentHomeIll(p.day, p.marks).At != 0 {
+		if d.IsHomeUntold, err = notices.HasFailedSentHome(tx.ReadTx, user, p.day); err != nil {
 			return err
 		}
-		user := p.user.ID
-		d.NoCheckOut = !checksOut(tx, p.user)
-		d.Subject, d.Name = p.subject(), tx.NameInClass(user, p.user.Name)
-		d.Class, d.Day = p.class, p.day.Time()
-		for i, m := range p.marks {
-			mark := uiMember(tx, fmt.Sprint(i+1), m)
-			if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
-				return err
-			}
-			d.Marks = append(d.Marks, mark)
+	}
+	d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
+	d.MayExcuse = mayExcuse(tx, user, p.day)
+	forms := newLeaveForms(&d.Inputs)
+	d.Fixes = p.fixForms(tx, d.Inputs)
+	if earliest := tx.EarliestDayOf(user); !d.MayExcuse && len(d.Fixes) == 0 && p.day < earliest {
+		d.DaysBack = int(tx.Today() - earliest)
+	}
+	running, err := tx.IsRunning(p.day, user)
+	if err != nil {
+		return err
+	}
+	d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
+	d.IsAtSchool = p.user.Role == attendance.Student && isAtSchool(p.marks)
+
+	days := p.day.Month()
+	link := func(day attendance.Day) string { return dayOf(user, day) }
+	if d.Month, err = readMonth(tx, user, p.day, link, true); err != nil {
+		return err
+	}
+	if d.Month == nil {
+		days = p.day.Only()
+	}
+	if d.Notes, err = uiNotes(tx, user, days, d.Back); err != nil {
+		return err
+	}
+	for _, note := range d.Notes {
+		if !d.Day.Before(note.First) && !d.Day.After(note.Last) {
+			d.Form.Done = savedAs(d.Form.Done, note)
 		}
-		if p.facts.SentHomeIll(p.day, p.marks).At != 0 {
-			if d.IsHomeUntold, err = notices.HasFailedSentHome(tx.ReadTx, user, p.day); err != nil {
-				return err
-			}
+	}
+	return cmp.Or(p.readSkippedInSemester(tx, d), p.readSemester(tx, d), forms.add(tx, p, d))
+}
+
+// readSemester reads the totals of the day's semester, unless the caller sees only that day.
+func (p personDay) readSemester(tx *access.Scope, d *ui.PersonDay) error {
+	if d.Month == nil {
+		return nil
+	}
+	sum, err := recap.ReadPersonTotals(tx, p.user.ID, p.day)
+	if err != nil {
+		return err
+	}
+
+	days := recap.Semester(p.day)
+	d.Semester = ui.Semester{
+		Dates: ui.Dates{First: days.Since.Time(), Last: (days.Until - 1).Time()}, Coverage: uiCoverage(sum.Coverage),
+		IsCurrent: days == recap.Semester(tx.Today()), IsExtract: sum.IsExtract,
+	}
+	for _, code := range []attendance.Code{attendance.Sick, attendance.Excused, attendance.Absent, attendance.Late} {
+		if n := sum.Totals[code]; n > 0 {
+			d.Semester.Totals = append(d.Semester.Totals, ui.Total{Code: ui.Code(code.String()), Halves: int(n)})
 		}
-		d.Corrections, d.IsLate = p.corrections(tx), p.lateSession() != 0
-		d.MayExcuse = mayExcuse(tx, user, p.day)
-		forms := newLeaveForms(&d.Inputs)
-		d.Fixes = p.fixForms(tx, d.Inputs)
-		if earliest := tx.EarliestDayOf(user); !d.MayExcuse && len(d.Fixes) == 0 && p.day < earliest {
-			d.DaysBack = int(tx.Today() - earliest)
-		}
-		running, err := tx.IsRunning(p.day, user)
-		if err != nil {
-			return err
-		}
-		d.MayCheckIn = running && p.user.Active && tx.NeedNow(user) == nil
-		d.IsAtSchool = p.user.Role == attendance.Student && isAtSchool(p.marks)
-		if p.user.Role == attendance.Student && !p.user.Erased {
-			if d.Reissues, err = tx.Reissues(user); err != nil {
-				return err
-			}
-			d.Reissues = d.Reissues && !r.IsOutside
-			if d.SeesGuardians, err = tx.SeesGuardians(user); err != nil {
-				return err
-			}
-		}
-		days := p.day.Month()
-		link := func(day attendance.Day) string { return dayOf(user, day) }
-		if d.Month, err = readMonth(tx, user, p.day, link, true); err != nil {
-			return err
-		}
-		if d.Month == nil {
-			days = p.day.Only()
-		}
-		if d.Notes, err = uiNotes(tx, user, days, d.Back); err != nil {
-			return err
-		}
-		for _, note := range d.Notes {
-			if !d.Day.Before(note.First) && !d.Day.After(note.Last) {
-				d.Form.Done = savedAs(d.Form.Done, note)
-			}
-		}
-		return cmp.Or(p.readSkippedInSemester(tx, d), forms.add(tx, p, d))
-	})
+	}
+	if n := sum.Totals[attendance.Unknown]; n > 0 {
+		d.Semester.Totals = append(d.Semester.Totals, ui.Total{Code: ui.Unknown, Halves: int(n)})
+	}
+	return nil
 }

@@ -237,7 +237,7 @@ func addNote(r *request, in *form, user uint64, state attendance.NoteState) erro
 }
 
 // excuse enters an approved note about the person in the path.
-func excuse(r *request, in *form, _ *ui.PersonDay) (next, error) {
+func excuse(r *request, in *form, _ *ui.PersonPage) (next, error) {
 	user, err := r.PathID()
 	if err != nil {
 		return nil, err

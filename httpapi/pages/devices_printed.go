@@ -131,12 +131,18 @@ func drawCard(u attendance.User) (ui.PrintedCard, error) {
 		return ui.PrintedCard{}, err
 	}
 	card := ui.PrintedCard{User: u.ID, Name: u.Name, IsPupil: u.Role == attendance.Student, Code: code}
-	for _, kind := range []attendance.IdentifierKind{attendance.NIS, attendance.NISN, attendance.NIP} {
-		if card.Number == "" {
-			card.Kind, card.Number = kind.String(), u.Identifier(kind)
+	card.Kind, card.Number = printedNumber(u)
+	return card, nil
+}
+
+// printedNumber returns the number that is shown with a user's name, and its kind. Both are "" if there is none.
+func printedNumber(u attendance.User) (kind, number string) {
+	for _, k := range []attendance.IdentifierKind{attendance.NIS, attendance.NISN, attendance.NIP} {
+		if u.Identifier(k) != "" {
+			return k.String(), u.Identifier(k)
 		}
 	}
-	return card, nil
+	return "", ""
 }
 
 // issueCards makes the selected cards that are missing, and shows the selection.

@@ -1,8 +1,6 @@
 package pages
 
 import (
-	"net/http"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
@@ -16,7 +14,6 @@ func (s *Site) reissueRoutes() []auth.Route {
 	return []auth.Route{
 		get(reissuePath, pupil, p.show),
 		post(reissuePath, pupil, p.form(s.reissueCard)),
-		post("/people/{id}/password", pupil, p.form(s.resetPassword)),
 	}
 }
 
@@ -36,10 +33,10 @@ func readReissue(r *request, d *ui.Reissue) error {
 			return err
 		}
 		d.Pupil, d.Day = uiPerson(u), tx.Today().String()
-		d.HasGate = settings.Gate.IsOn(tx.ReadTx)
+		d.HasGate, d.HasChip = settings.Gate.IsOn(tx.ReadTx), u.Card != ""
 		return nil
 	})
-	if err != nil || u.PrintedCard == "" || d.Password != "" { // A new password is shown without the card.
+	if err != nil || u.PrintedCard == "" {
 		return err
 	}
 
@@ -56,14 +53,4 @@ func (s *Site) reissueCard(r *request, in *form, _ *ui.Reissue) (next, error) {
 		return nil, err
 	}
 	return done(reissuePath, "cards_issued"), people.ReissueCard(r.Context(), r.Caller, s.Auth.Rand, in.key, pupil)
-}
-
-// resetPassword shows the new password once.
-func (s *Site) resetPassword(r *request, _ *form, d *ui.Reissue) (next, error) {
-	pupil, err := r.PathID()
-	if err != nil {
-		return nil, err
-	}
-	d.Password, err = s.People.ResetPassword(r.Context(), r.Caller, pupil)
-	return stay(http.StatusOK), err
 }

@@ -14,9 +14,9 @@
 //   - family: the guardians' pages, their links, and the messaging gateway.
 //   - admin: the school's people, groups, schedules and settings.
 //
-// Files without a prefix contain the route table, the menus, and general pages such as the account and the guide. They
-// may use every area. An area should use only the areas listed before it, so a shared helper belongs to the first area
-// that needs it.
+// Files without a prefix contain the route table, the menus, and general pages such as a person's page and the guide.
+// They may use every area. An area should use only the areas listed before it, so a shared helper belongs to the first
+// area that needs it.
 //
 // # Pages
 //

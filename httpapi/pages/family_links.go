@@ -3,7 +3,6 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"runtime"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -11,16 +10,13 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/people"
-	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/ui"
-	qr "github.com/piglig/go-qr"
-	"golang.org/x/sync/errgroup"
 )
 
-// linksPerSheet is how many slips fit on A4.
-const linksPerSheet = 8
+// slipsPerSheet is how many slips fit on A4.
+const slipsPerSheet = 8
 
 func (s *Site) linkRoutes() []auth.Route {
 	p, class := newPage(s, "class", s.readLinks, "user_id"), access.Staff.About(access.OneGroup)
@@ -133,24 +129,11 @@ func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) error
 		drawn.Address = linkAt(d.Origin, slip.Link)
 		issued = append(issued, drawn)
 	}
-	if err := drawCodes(issued); err != nil {
-		return problem.NotFound("The name of the host is too long.")
+	if err := drawCodes(issued, func(s *ui.LinkSlip) (string, *ui.QR) { return s.Address, &s.Code }); err != nil {
+		return err
 	}
-	d.Sheets = append(d.Sheets, sheetsOf(g, issued, linksPerSheet)...)
+	d.Sheets = append(d.Sheets, sheetsOf(g, issued, slipsPerSheet)...)
 	return nil
-}
-
-// drawCodes sets the QR code of each slip. Choosing the most readable mask is slow, so it uses all cores.
-func drawCodes(slips []ui.LinkSlip) error {
-	var workers errgroup.Group
-	workers.SetLimit(runtime.GOMAXPROCS(0))
-	for i := range slips {
-		workers.Go(func() (err error) {
-			slips[i].Code, err = drawQR(slips[i].Address, qr.Medium)
-			return err
-		})
-	}
-	return workers.Wait()
 }
 
 // issueLinks makes the selected links that are missing, and shows the selection.

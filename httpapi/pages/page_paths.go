@@ -96,7 +96,7 @@ const (
 	printPath        = cardsPath + "/{id}/print"
 	barcodesPath     = "/admin/barcodes"
 
-	// reissuePath is the route on which a pupil gets a new card or password.
+	// reissuePath is the route on which a pupil gets a new card.
 	reissuePath = "/people/{id}/card"
 
 	tokensPath = "/admin/tokens"

@@ -1,10 +1,13 @@
 package pages
 
 import (
+	"runtime"
 	"strconv"
 
 	qr "github.com/piglig/go-qr"
+	"golang.org/x/sync/errgroup"
 
+	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -37,4 +40,22 @@ func drawQR(text string, level qr.Ecc) (ui.QR, error) {
 		}
 	}
 	return ui.QR{Size: size + 2*quietZone, Path: string(path)}, nil
+}
+
+// drawCodes sets the QR code of each slip. of returns a slip's URL, and the field for its code. Choosing the most
+// readable mask is slow, so drawCodes uses all cores.
+func drawCodes[T any](slips []T, of func(*T) (string, *ui.QR)) error {
+	var workers errgroup.Group
+	workers.SetLimit(runtime.GOMAXPROCS(0))
+	for i := range slips {
+		url, code := of(&slips[i])
+		workers.Go(func() (err error) {
+			*code, err = drawQR(url, qr.Medium)
+			return err
+		})
+	}
+	if err := workers.Wait(); err != nil {
+		return problem.NotFound("The name of the host is too long.")
+	}
+	return nil
 }

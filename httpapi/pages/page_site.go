@@ -250,7 +250,7 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 		placeIn(&f, path, hidden)
 	}
 	switch page := page.(type) {
-	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonDay, ui.AtRisk, ui.Weeks, ui.People:
+	case ui.Recap, ui.MonthEnd, ui.Timesheets, ui.History, ui.PersonPage, ui.AtRisk, ui.Weeks, ui.People:
 		f.Snapshot = f.Here != ""
 	case ui.Home:
 		f.Here = page.Prefix() + f.Here

@@ -33,7 +33,7 @@ func (s *Site) Routes() []auth.Route {
 		s.deskRoutes(),
 		s.untakenRoutes(),
 		s.buttonRoutes(),
-		s.personDayRoutes(),
+		s.daySlipRoutes(),
 		s.batchRoutes(),
 		s.recordRoutes(),
 		s.onlineRoutes(),
@@ -60,6 +60,7 @@ func (s *Site) Routes() []auth.Route {
 		// Administrators set up the school on these.
 		s.importRoutes(),
 		s.peopleRoutes(),
+		s.personRoutes(),
 		s.groupRoutes(),
 		s.dutiesRoutes(),
 		s.promotionRoutes(),

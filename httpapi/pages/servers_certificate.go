@@ -16,7 +16,7 @@ import (
 
 func (s *Site) certificateRoutes() []auth.Route {
 	return []auth.Route{
-		get(certificatePath, access.Browsers, newPage(s, "", s.readCertificate).show),
+		get(certificatePath, access.Browsers, newPage(s, "", s.readCertificate, "login").show),
 		file(certificatePath+"/hadir.crt", s.authorityFile),
 	}
 }
@@ -28,6 +28,9 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 		Fingerprint: strings.ReplaceAll(served.Fingerprint, ":", " "), DomainURL: served.DomainURL,
 		URL: "https://" + host, PageURL: "http://" + host + certificatePath,
 		Name: served.Name, HasRootKey: served.HasRootKey,
+	}
+	if login := r.query.Text("login"); login != "" {
+		d.SignInURL = address(d.URL+firstPath, "login", login)
 	}
 	if !served.OffersAuthority() {
 		d.Fingerprint, d.DomainURL = "", ""

@@ -11,6 +11,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -115,6 +116,18 @@ func TestNodesThatWereSetUpShareOneAuthority(t *testing.T) {
 			t.Errorf("%s leads to %s with %v, %v", addr, resp.Request.URL, resp.Header, err)
 		}
 	}
+}
+
+func TestPasswordSlipLeadsThroughTheCertificateToTheSignIn(t *testing.T) {
+	nodes, admin := startChosen(t, 1)
+	secure, install := "https://"+nodes[0].addr, "http://"+nodes[0].addr+"/certificate"
+	admin.send(secure+"/admin/people", url.Values{"name": {"Guru Contoh"}, "role": {"teacher"}}, "/people/2/password")
+
+	slip := admin.send(secure+"/people/2/password", nil, install)
+	if !strings.Contains(slip, "Pasang sertifikat sekolah") {
+		t.Errorf("the slip has no step for the certificate: %s", slip)
+	}
+	admin.open(install+"?login=guru.contoh", `href="`+secure+`/?login=guru.contoh"`)
 }
 
 func TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes(t *testing.T) {

@@ -54,5 +54,5 @@ func TestCardsOfNextWeeksClassArePrintedFromTheTableAndScan(t *testing.T) {
 	}
 	p.checkAccessibility(requireAxe(t), "the printed cards")
 	p.open(fmt.Sprint("/people/", members[0], "/card"))
-	p.checkAccessibility(requireAxe(t), "the card and the password of a pupil")
+	p.checkAccessibility(requireAxe(t), "the card of a pupil")
 }

@@ -36,10 +36,10 @@ func TestImportedPupilSignsInWithTheirSlip(t *testing.T) {
 	p.click(".report button.main")
 	loaded(".report a.main")
 	p.click(".report a.main")
-	loaded(".slips")
+	loaded(".passwordslip")
 	p.checkAccessibility(axe, "slips")
 
-	const slip = ".slips:last-of-type "
+	const slip = ".cutsheet:last-of-type "
 	pupil := newTab(t, newDevice(t, b, chromium.Phone), demo.Client.Base)
 	pupil.signIn(person{Email: p.text(slip + "dd"), Password: p.text(slip + "dd:last-child")})
 	if text := pupil.text("body"); !strings.Contains(text, "Dewi") {

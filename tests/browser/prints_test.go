@@ -68,7 +68,7 @@ func (p printout) check(v visitor, browser string) {
 	var texts []string
 	var codes int
 	v.eval(fmt.Sprintf(textsOf, p.whole), &texts)
-	v.eval(`document.querySelectorAll(".idcard, .linkslip").length`, &codes)
+	v.eval(`document.querySelectorAll(".idcard, .linkslip, .passwordslip").length`, &codes)
 	pdf, err := v.PDF()
 	must(t, err)
 	if dir := os.Getenv("HADIR_PRINTS"); dir != "" {
@@ -175,7 +175,7 @@ func preparePrints(t *testing.T, s *demo) []printout {
 			v.write("#current_password", s.account(v.t, "admin").Password)
 			v.click("button.main")
 		}},
-		{"passwords", "/admin/people/import", 2, ".slips li", importClass},
+		{"passwords", "/admin/people/import", 5, ".holder strong, .passwordslip dd, .passwordslip li", importClass},
 	}
 }
 

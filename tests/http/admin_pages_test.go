@@ -292,7 +292,7 @@ func TestOwnPasswordPage(t *testing.T) {
 	w := newWorld(t)
 	b := w.signedIn(adminID)
 	_, page := getPage(w, b, "/admin/people/1")
-	wantParts(t, page, `name="current_password"`)
+	wantParts(t, page, `class="row" href="/account"`)
 	r, page := postPage(w, b, "/admin/people/1/password", url.Values{"password": {"rahasia sekali"}})
 	if wantParts(t, page, `id="wrong-current_password"`); r.StatusCode != http.StatusBadRequest {
 		t.Errorf("without the current password: %d", r.StatusCode)
@@ -506,14 +506,14 @@ func TestFormsKeepTheirInputWithoutAQuorum(t *testing.T) {
 		"/admin/people":            {"name=Dewi&email=dewi@x&role=teacher&password=rahasia+sekali", `value="dewi@x"`},
 		"/admin/people/3":          {"name=Anita&email=ani@x&role=student", `value="Anita"`},
 		"/admin/people/3/password": {"password=rahasia+sekali", `name="password"`},
-		"/admin/people/3/sessions": {"", "<details class=\"card\" open>"},
-		"/admin/people/3/active":   {"active=false", "<details class=\"card\" open>"},
-		"/admin/people/6/active":   {"active=true", "<details class=\"card\" open>"},
+		"/admin/people/3/sessions": {"", `id="sign-out" open>`},
+		"/admin/people/3/active":   {"active=false", `id="leaving" open>`},
+		"/admin/people/6/active":   {"active=true", `id="leaving" open>`},
 		"/admin/groups":            {"name=X-9&kind=department", `value="X-9"`},
 		"/admin/groups/1":          {"name=X-9&kind=class", `value="X-9"`},
 		"/admin/groups/1/join":     {"as=member&who=citra@sekolah.test&others.5=stay", "citra@sekolah.test</textarea>"},
 		"/admin/groups/1/leave":    {"as=member&pick.3=on", "Ani"},
-		"/admin/groups/1/delete":   {"", "<details class=\"card\" open>"},
+		"/admin/groups/1/delete":   {"", `id="delete" open>`},
 		"/admin/params":            {paramsForm, `value="6"`},
 		"/admin/tokens":            {"name=gate", `value="gate"`},
 		"/admin/tokens/1/revoke":   {"", "gate"},

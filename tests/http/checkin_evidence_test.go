@@ -63,9 +63,8 @@ func TestCheckInHasEvidenceAndIsNeverRefusedForIt(t *testing.T) {
 		file := s.must(teacherID, "GET /attendances?format=csv", "")
 		wantParts(t, string(file.body), ","+tc.csv+",false,none,false\r\n")
 		wantParts(t, wordsOf(s.page(teacherID, "/records")), "06:50:00 Ani X-1 n1 "+tc.row+" Arrived")
-		for _, path := range []string{"/groups/1", "/people/3/days/" + tuesday} {
-			wantParts(t, wordsOf(s.page(teacherID, path)), "Present 06:50 · "+tc.text)
-		}
+		s.wantWords(teacherID, "/groups/1", "Present 06:50 · "+tc.text)
+		s.wantWords(teacherID, "/people/3/days/"+tuesday, "Present 06:50 Today · "+tc.text)
 	}
 }
 

@@ -59,9 +59,9 @@ func TestDeskSendsAPupilHomeOnce(t *testing.T) {
 	if notes := s.must(adminID, "GET /notes", ""); len(ids(notes, "id")) != 1 {
 		t.Errorf("notes after a retry: %s", notes.body)
 	}
-	s.wantWords(teacherID, "/desk", "Sick 06:55 · gate · Sent home 09:30")
+	s.wantWords(teacherID, "/desk", "Sick · arrived 06:55 · gate · Sent home 09:30")
 	s.wantWords(teacherID, "/desk/inside", "!Citra")
-	s.wantWords(teacherID, "/people/5/days/"+monday, "Sick 06:55", "sent home", "!came despite leave")
+	s.wantWords(teacherID, "/people/5/days/"+monday, "Sick · arrived 06:55", "sent home", "!came despite leave")
 	s.wantAgreement()
 
 	s.press(teacherID, "/desk", "withdrawn")

@@ -164,7 +164,7 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	s.form(teacherID, "/people/4/guardians", "id=1&relation=mother&name=Wagiyem", http.StatusBadRequest)
 	s.form(teacherID, page, "id=1&relation=guardian&name=Wagiyem&phone=", http.StatusSeeOther)
 	s.form(teacherID, page+"/delete", "delete=2", http.StatusSeeOther)
-	wantParts(t, wordsOf(s.page(adminID, "/admin/people/3")), "Parents Wagiyem Guardian · no number Add or edit")
+	s.wantWords(adminID, "/admin/people/3", "Wagiyem Guardian · no number", "!Contact")
 	s.want(s.do(adminID, "GET", "/people/2/guardians", ""), http.StatusNotFound, "")
 }
 

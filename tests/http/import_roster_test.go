@@ -515,7 +515,7 @@ func TestImportPageChecksAppliesAndPrints(t *testing.T) {
 	for want, way := range map[string]home.Settings{
 		w.url + "<br>Hanya lewat Wi-Fi sekolah": {IsOpen: true, Address: public},
 		w.url + "<br>Dari rumah: " + public:     {IsOpen: true, Address: public, AdmitsMembers: true},
-		"X-1 · " + public + "</p>":              {IsDirect: true, Address: public},
+		`"written">` + public + "</p>":          {IsDirect: true, Address: public},
 	} {
 		w.setHome(way)
 		w.wantPage(w.get(adminID, applied+"/slips"), http.StatusOK, want)

@@ -17,7 +17,7 @@ func TestSchoolWithoutAGateIsNotOfferedWhatNeedsOne(t *testing.T) {
 	}{
 		{sariID, "/me", `href="/records"`}, {sariID, "/me", `href="/reviews"`}, {sariID, "/me", `href="/dashboard"`},
 		{adminID, "/admin/checklist", "step-front_desk"},
-		{adminID, "/admin/people/11", "no password"},
+		{adminID, "/admin/people/11", `href="/people/11/card"`},
 	} {
 		s.node.setUp(t, settings.Gate.Put(true))
 		wantParts(t, s.page(c.who, c.path), c.part)
@@ -26,7 +26,7 @@ func TestSchoolWithoutAGateIsNotOfferedWhatNeedsOne(t *testing.T) {
 	}
 
 	wantParts(t, s.page(adminID, "/admin"), `href="/records"`)
-	wantParts(t, s.page(adminID, "/admin/people/7"), "no password")
+	s.wantWords(adminID, "/admin/people/7", "Password Not made yet")
 }
 
 func TestPersonHasTheNumbersOfTheirRole(t *testing.T) {

@@ -176,13 +176,12 @@ func TestHomeroomTeacherReplacesTheCardAndThePasswordOfOwnPupilsOnly(t *testing.
 	s.wantCard("07:00", lost, "unknown 07:00")
 	s.wantCard("07:01", s.printedCode(aniID), "in 07:01 Ani · X-1")
 
-	page := s.form(teacherID, "/people/3/password", "", http.StatusOK).body
-	password := regexp.MustCompile(`id="password">(\w+)<`).FindSubmatch(page)[1]
-	session := s.signIn(emails[aniID], string(password))
+	_, password := s.makeSlip(teacherID, aniID)
+	session := s.signIn(emails[aniID], password)
 	wantParts(t, string(session.body), `"must_change_password":true`)
 	events := string(s.must(adminID, "GET /logs?limit=200", "").body)
 	wantParts(t, events, `"user.password_set"`, `"principal":"user:2"`)
-	wantNone(t, events, string(password))
+	wantNone(t, events, password)
 
 	// An administrator who is a member of the class stays out of reach, like the pupil of another class.
 	s.must(adminID, "PATCH /groups/1", `{"add_members":[1]}`)

@@ -19,6 +19,8 @@ import (
 var notOffered = map[string]string{
 	"GET /dashboard/changed": "only a school with more closed sheets than one request checks polls it",
 
+	"POST /admin/people/{id}/password": "a form of release 0.6.0",
+
 	"GET /more":                    "an address of release 0.3.0, kept for bookmarks",
 	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",
 	"GET /admin/calendar":          "an address of release 0.4.0, kept for bookmarks",

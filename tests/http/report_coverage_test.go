@@ -2,6 +2,7 @@ package http_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 )
 
@@ -11,7 +12,7 @@ func TestEveryReportNamesItsFirstCountedDay(t *testing.T) {
 	t.Parallel()
 	s := newJournalSchool(t)
 	pages := []string{
-		"/recap", "/recap?group_id=1", "/recap?all=true", "/timesheets?user_id=3", "/people/3/days/" + monday,
+		"/recap", "/recap?group_id=1", "/recap?all=true", "/timesheets?user_id=3",
 		journalPath + "?from=2026-11-01", journalPath + "?from=2026-11-01&group_id=1",
 		"/at-risk?from=2026-11-01", "/weeks?from=2026-11-01",
 		"/recap?group_id=1&view=totals&from=2026-11-01", "/recap?group_id=1&view=report_card&from=2026-11-01",
@@ -19,11 +20,19 @@ func TestEveryReportNamesItsFirstCountedDay(t *testing.T) {
 	for _, path := range pages {
 		s.wantWords(adminID, path, "!Counted only")
 	}
+	// A person's page also shows the semester, which began before the class.
+	month := func() string {
+		_, calendar, _ := strings.Cut(s.page(adminID, "/people/3/days/"+monday), `id="month"`)
+		return calendar
+	}
+	wantNone(t, month(), "Counted only")
 
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2026-11-17"}`)
 	for _, path := range pages {
 		s.wantWords(adminID, path, countedSince)
 	}
+	wantParts(t, month(), countedSince)
+	s.wantWords(adminID, "/people/3/days/"+monday, countedSince+" November 2026")
 	s.wantWords(adminID, "/people/3/summons", "17 November 2026", "!1 July 2026")
 	reports := []string{"/recap?view=report_card", "/timesheets?user_id=3", "/at-risk?", "/lessons?group_id=1"}
 	for _, path := range reports {

@@ -129,7 +129,7 @@ func (m *schoolMonth) importPeople(file string) {
 
 // handOutSlips signs each teacher in on a phone, where she chooses her own password.
 func (m *schoolMonth) handOutSlips() {
-	const read = `[...document.querySelectorAll(".slips li")].map((slip) =>
+	const read = `[...document.querySelectorAll(".passwordslip")].map((slip) =>
 		[slip.querySelector("strong"), ...slip.querySelectorAll("dd")].map((part) => part.textContent))`
 	slips, err := chromium.Eval[[][]string](m.admin.Page, read)
 	m.admin.check(err)

@@ -1,0 +1,80 @@
+package pages
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/grade"
+	"github.com/hadir-school/hadir/attendance/names"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// readSlips reads the generated passwords of an import, to be printed and cut apart.
+func (s *Site) readSlips(r *request, d *ui.Slips) error {
+	job, instead := s.findImport(r)
+	if instead != nil {
+		return instead(r)
+	}
+	result, err := s.Importer.Result(r.Context(), r.Caller, job.ID)
+	if err != nil {
+		return err
+	}
+	names.Sort(result.Items, func(row roster.Row) string { return row.Name })
+	byClass := make(map[string][]ui.Slip)
+	for _, row := range result.Items {
+		if row.Role != attendance.Student.String() {
+			row.Class = "" // the password of a teacher must not reach the class
+		}
+		if row.Password != "" {
+			slip := ui.Slip{Name: row.Name, Class: row.Class, Login: row.Login, Password: row.Password}
+			byClass[row.Class] = append(byClass[row.Class], slip)
+		}
+	}
+	d.Back = importsPath + job.ID
+	classes := slices.Collect(maps.Values(byClass))
+	grade.Sort(classes, func(class []ui.Slip) string { return class[0].Class })
+	return s.fillSlips(r, d, classes...)
+}
+
+// fillSlips adds the QR codes to the slips of some classes, and spreads the slips over sheets. If phones need the
+// school's certificate, a code opens the page that installs it, which plain HTTP serves without a warning.
+func (s *Site) fillSlips(r *request, d *ui.Slips, classes ...[]ui.Slip) error {
+	if err := r.readState(func(tx *access.Scope) error { return s.addressSlips(r.Request, tx, d) }); err != nil {
+		return err
+	}
+
+	start := cmp.Or(d.Certificate, d.Address+firstPath)
+	code := func(slip *ui.Slip) (string, *ui.QR) { return address(start, "login", slip.Login), &slip.Code }
+	for _, slips := range classes {
+		if err := drawCodes(slips, code); err != nil {
+			return err
+		}
+		d.Sheets = append(d.Sheets, sheetsOf(attendance.Group{Name: slips[0].Class}, slips, slipsPerSheet)...)
+	}
+	return nil
+}
+
+// addressSlips sets the addresses of password slips. With a tunnel they keep the school's own address, because a
+// check-in through the tunnel counts as one from outside.
+func (s *Site) addressSlips(r *auth.Request, tx *access.Scope, d *ui.Slips) error {
+	way, err := home.Read(tx.ReadTx, tx.Hosting())
+	if err != nil {
+		return err
+	}
+	d.Address, d.Home = s.printedURL(r), way.MembersOrigin()
+	if way.IsDirect {
+		d.Address = cmp.Or(d.Home, d.Address)
+	}
+
+	served := s.Address.Served()
+	if host := ownHost(r, served); served.OffersAuthority() && d.Address == "https://"+host {
+		d.Certificate = "http://" + host + certificatePath
+	}
+	return nil
+}

@@ -1,0 +1,17 @@
+package ui
+
+// Slips is the page of generated passwords, after an import or for one person. Each class begins a sheet.
+type Slips struct {
+	Back        string // URL of the import's report, or of the person's page
+	Person      string // name of the only person; "" after an import
+	Address     string // at which people sign in
+	Home        string // at which they sign in from home; "" if there is none
+	Certificate string // URL of the page that installs the school's certificate; "" if Address needs none
+	Sheets      []CutSheet[Slip]
+}
+
+// Slip is one person's user name and password, for printing.
+type Slip struct {
+	Name, Class, Login, Password string
+	Code                         QR // contains an address with the user name, and never the password
+}
