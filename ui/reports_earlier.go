@@ -35,9 +35,10 @@ type EarlierField struct {
 	Value, Shown string // Shown was stored when the form was opened.
 }
 
-// EarlierNotice tells the reader of a report card about the days before attendance was counted.
+// EarlierNotice is the notice above a report card whose period begins before attendance was counted. It links to the
+// form for earlier totals, which teachers copy from the paper register.
 type EarlierNotice struct {
-	Later    string // names the pupils for whom fewer days count than for the class; "" for none
-	Included string // says which earlier totals are included or omitted; "" for none
-	Form     string // URL; "" unless the user may enter totals
+	Later    string // a sentence that names the pupils who are counted from a later day than their class; "" for none
+	Included string // a sentence that states which earlier totals the report includes or omits; "" for none
+	Form     string // the URL of the form; "" unless the user may enter totals
 }

@@ -19,7 +19,7 @@ func (s *composeProject) mustMake(targets ...string) {
 	must(s.t, err)
 }
 
-// makePrivate gives the clone the permissions that it has under umask 077.
+// makePrivate makes the project's files accessible only to their owner, as if they had been cloned under umask 077.
 func (s *composeProject) makePrivate() {
 	s.t.Helper()
 	_, err := s.command("chmod", "-R", "go=", ".")

@@ -51,8 +51,9 @@ func (c *Containers) Resume(ctx context.Context, service string) error {
 	return c.act(ctx, service, driver.restore)
 }
 
-// restoreAddress gives a container the address that its own hosts file has for its service, if that file has one.
-// docker network disconnect removes the address, and a plain docker network connect assigns another one.
+// restoreAddress reconnects a container to its network with its fixed IP address. Docker forgets that address when the
+// container is disconnected, so restoreAddress reads it from the service's entry in extra_hosts. It does nothing if
+// there is no such entry, or if the container already uses the address.
 func (c *Containers) restoreAddress(ctx context.Context, service string, found inspected) error {
 	hosts := found.HostConfig.ExtraHosts
 	i := slices.IndexFunc(hosts, func(host string) bool { return strings.HasPrefix(host, service+":") })

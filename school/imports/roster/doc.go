@@ -28,7 +28,8 @@
 //   - An identifier that a spreadsheet has altered, for example by dropping leading zeros, never creates a second
 //     user (match.go). The row matches the existing user if the names agree, and is rejected otherwise.
 //   - If a row's identifiers match no user, the row is matched by name, provided that the name is unique in its class
-//     (byname.go). A placeholder such as "-" is no identifier, whether it is in the file or already stored.
+//     (byname.go). Matching treats a placeholder, such as "-" for a NIS, as an empty field, both in the file and in
+//     stored users.
 //   - A row without an identifier creates a user only if a later import can recognize that user: a teacher by the
 //     name, and a pupil by the name and the class. A new namesake of an unlisted user causes a warning (newcomers.go).
 //   - A row renames a user only if enough other data confirms that they are the same person (identity.go).
