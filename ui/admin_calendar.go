@@ -76,7 +76,8 @@ type CalendarPreview struct {
 	Notes        []Remark   // how the file was read
 	Order        *DateOrder // nil unless the file leaves it open
 	New, Skipped []Holiday
-	Unlisted     int // further skipped lines
+	Unlisted     int  // further skipped lines
+	IsNational   bool // the entries are the national holidays with a fixed date
 }
 
 // DateOrder is the order of day and month in which a file was read.

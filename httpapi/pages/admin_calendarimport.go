@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/ui"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 // maxCalendarUpload has room for the copy of a file, which is in base64.
@@ -121,8 +122,21 @@ func readPreview(r *request, d *ui.CalendarPreview, c calendar.Calendar) error {
 	})
 }
 
+// readNationalHolidays previews the coming holidays with a fixed date, as if they were the entries of a file.
+func readNationalHolidays(r *request, d *ui.CalendarPreview) error {
+	zone, err := readZone(r.Request)
+	if err != nil {
+		return err
+	}
+
+	today, _ := attendance.Zone(zone).Day(attendance.MillisOf(r.Began))
+	d.IsNational = true
+	return readPreview(r, d, calendar.FixedHolidays(today, texts.Of(string(langOf(r.Request)))))
+}
+
 // readPicked reads the preview again, with the entries that were sent.
 func readPicked(r *request, d *ui.CalendarPreview) error {
+	d.IsNational = d.Values.Has("national")
 	return readPreview(r, d, calendar.Calendar{Entries: pickedEntries(d.Values)})
 }
 
@@ -144,5 +158,10 @@ func importCalendar(r *request, in *form, _ *ui.CalendarPreview) (next, error) {
 		}
 		days = append(days, attendance.SpecialDay{Name: e.Name, Dates: e.Dates})
 	}
-	return done(timePath, "days_imported"), facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
+
+	then := done(timePath, "days_imported")
+	if in.values.Has("national") {
+		then = done(timePath, "national_added")
+	}
+	return then, facts.AddDaysOff(r.Context(), r.Caller, in.key, days)
 }

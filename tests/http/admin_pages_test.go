@@ -105,7 +105,7 @@ func wantAbsent(t *testing.T, page string, parts ...string) {
 // adminPages are the pages for administrators.
 var adminPages = []string{
 	"/admin/checklist", "/admin/letterhead", "/admin/gateway", "/admin/home", "/admin/bells",
-	"/admin/time", "/admin/calendar/new", "/admin/calendar/import",
+	"/admin/time", "/admin/calendar/new", "/admin/calendar/import", "/admin/calendar/national",
 	"/admin/backups", "/admin/backups/sheet", "/admin/restored", "/admin/address/authority",
 	"/admin", "/admin/people", "/admin/people/3", "/admin/people/new", "/admin/people/import",
 	"/admin/groups", "/admin/groups/1", "/admin/audit",

@@ -69,3 +69,22 @@ func TestEveryCodeOfCalendarsHasAText(t *testing.T) {
 		}
 	}
 }
+
+func TestCalendarOffersTheFixedNationalHolidaysOnce(t *testing.T) {
+	t.Parallel()
+	const path = "/admin/calendar/national"
+	s := newSchool(t)
+	wantParts(t, s.page(adminID, "/admin/calendar/import"), `href="`+path+`"`)
+	page := s.page(adminID, path)
+	wantParts(t, page, "only the holidays with a fixed date", `name="national"`,
+		`0" value="2026-12-25 `, `1" value="2027-01-01 `, `2" value="2027-05-01 `, `3" value="2027-06-01 `)
+	wantNone(t, page, "pick.4")
+
+	saved := s.postForm(adminID, "/admin/calendar/import", "national=true&pick.0=2026-12-25+2026-12-25+Natal")
+	s.wantDone(saved, "/admin/time", "national_added")
+	wantNone(t, s.page(adminID, path), `value="2026-12-25 `)
+
+	s.setClock("2027-06-01", "07:00")
+	s.token[adminID] = ""
+	wantParts(t, s.page(adminID, path), `0" value="2027-06-01 `, `1" value="2027-08-17 `, `5" value="2028-06-01 `)
+}
