@@ -24,7 +24,8 @@ type Class struct {
 	IsUntaken     bool       // in a school without a gate
 	NotYetOnLeave int        // members who become absent later than Hours says
 	MayExcuse     bool
-	IsClass       bool // false for a department
+	IsClass       bool   // false for a department
+	StandInHref   string // "" unless the user may name a stand-in
 
 	Lost     []LostInterval // those that explain an unknown absence
 	Untaken  []Untaken      // the latest first

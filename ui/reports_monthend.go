@@ -37,7 +37,8 @@ type MonthEnd struct {
 	Path, Recap string // URLs of the page, and of the list of its sheets
 	Warning     string // that check-ins may be missing from the letters, or ""
 	School      SchoolRecap
-	Departments int // with a timesheet
+	Departments int  // with a timesheet
+	LastMonth   Link // zero once Month is over
 
 	Count       int // of the open things
 	Questions   []SchoolQuestion

@@ -39,6 +39,9 @@ func (s *Site) readClass(r *request, d *ui.Class) (err error) {
 		d.Name, d.Count = roll.Group.Name, countOf(roll)
 		d.IsUntaken = roll.NoGate && roll.IsUntaken()
 		d.IsClass = roll.Group.Kind == attendance.Class
+		if d.IsClass && tx.MayNameStandIns() {
+			d.StandInHref = returning(standInPathOf(d.ID, day), classPath(d.ID))
+		}
 		if d.Coming, err = readComingClass(tx, d.ID); err != nil {
 			return err
 		}

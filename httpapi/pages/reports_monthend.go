@@ -55,6 +55,9 @@ func (s *Site) readMonthEnd(r *request, d *ui.MonthEnd) error {
 			return err
 		}
 		d.School, d.Departments = uiSchool(recap.SchoolOf(m.Sheets), lang), len(m.Staff)
+		if last := lastMonth(tx); month.Since > last.Since {
+			d.LastMonth = ui.Link{Name: lang.Month(last.Since.Time()), Href: monthEndOf(last)}
+		}
 		d.TooLarge = m.IsTooLarge()
 		describeClosing(m, r.Kind() == access.Admin, d)
 

@@ -365,3 +365,17 @@ func TestPrincipalNamesAndRemovesAStandInForAMissingTeacher(t *testing.T) {
 	s.form(theHeadmistress, "/groups/1/stand-in/delete", "delete=2", http.StatusSeeOther)
 	s.wantRepairs(theSubstitute, ".", jan13)
 }
+
+func TestClassPageOffersAStandInWithAGate(t *testing.T) {
+	t.Parallel()
+	s := newSmallSchool(t, true)
+	wantNone(t, s.page(teacherID, "/groups/1"), "/stand-in")
+	wantNone(t, s.page(theHeadmistress, "/groups/3"), "/stand-in")
+
+	link := standInLink.FindStringSubmatch(s.page(theHeadmistress, "/groups/1"))
+	if link == nil {
+		t.Fatal("the class page offers no stand-in")
+	}
+	wantParts(t, s.chooseStandIn(html.UnescapeString(link[1]), "user_id=8"), "/groups/1?did=stand_in")
+	s.wantRepairs(theSubstitute, ".x", jan12, jan13)
+}

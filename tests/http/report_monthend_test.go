@@ -177,3 +177,10 @@ func TestFormOfRelease040ClosesAllGroups(t *testing.T) {
 	s.form(adminID, "/recap?month=2026-11", "anyway=on", http.StatusSeeOther)
 	s.wantWords(adminID, monthEnd+"/sheets", "Revision 1", "!Draft")
 }
+
+func TestMonthEndOfARunningMonthLinksToTheLastMonth(t *testing.T) {
+	t.Parallel()
+	s := newMonthEnd(t)
+	wantParts(t, s.page(teacherID, "/month-end/2026-12"), `href="/month-end/2026-11"`, "November 2026")
+	wantNone(t, s.page(teacherID, "/month-end/2026-11"), `id="last-month"`)
+}
