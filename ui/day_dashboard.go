@@ -83,7 +83,7 @@ type Summary struct {
 
 // Chips returns the figures that lead to a list of people, unless they are 0.
 func (s Summary) Chips() []Tally {
-	apart := []Tally{{"requests", s.Requests}, {"left", s.Left}, {"visitors", s.Visitors}}
+	apart := []Tally{{"requests", s.Requests}, {"left", s.Left}, s.visitors()}
 	return append(s.Only(partOrder...), slices.DeleteFunc(apart, func(t Tally) bool { return t.Count == 0 })...)
 }
 

@@ -18,6 +18,9 @@ const (
 	Unknown  Code = "not_taken" // neither a teacher nor the gate has shown whether the person has come
 	Later    Code = "later"     // would be NotYet, but the session has not opened; only today's lists have it
 	Skipped  Code = "skipped"   // in a lesson: missing, although at school
+
+	// Uncounted is shown instead of NoSchool until the school counts attendance. A [Count] includes it in NoSchool.
+	Uncounted Code = "uncounted"
 )
 
 var letters = map[Code]string{
@@ -41,6 +44,8 @@ type Count struct {
 	Left     int
 	Requests int // with a request for leave that waits for a decision
 	Visitors int // have come although they have no school
+
+	IsUncounted bool // the school does not count attendance yet
 }
 
 // partOrder is the order of the parts on all pages.
@@ -61,14 +66,26 @@ func (c *Count) Add(code Code) {
 
 // Figures returns the parts, and then those who have left or have come on a day off. It omits all that are 0.
 func (c Count) Figures() []Tally {
-	all := append(c.Only(partOrder...), Tally{"left", c.Left}, Tally{"visitors", c.Visitors})
+	all := append(c.Only(partOrder...), Tally{"left", c.Left}, c.visitors())
 	return slices.DeleteFunc(all, func(t Tally) bool { return t.Count == 0 })
+}
+
+// visitors returns the figure of Visitors. Its name mentions a day off only once attendance counts.
+func (c Count) visitors() Tally {
+	if c.IsUncounted {
+		return Tally{"arrived", c.Visitors}
+	}
+	return Tally{"visitors", c.Visitors}
 }
 
 // Only returns the parts with some codes, unless they are 0.
 func (c Count) Only(codes ...Code) (parts []Tally) {
 	for _, code := range codes {
-		if n := *c.part(code); n > 0 {
+		n := *c.part(code)
+		if code == NoSchool && c.IsUncounted {
+			code = Uncounted
+		}
+		if n > 0 {
 			parts = append(parts, Tally{string(code), n})
 		}
 	}

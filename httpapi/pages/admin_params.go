@@ -166,8 +166,7 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 	}
 
 	for _, c := range before.Changes(after) {
-		change := ui.Change{Name: c.Name, Before: ui.Quantity(c.Before), After: ui.Quantity(c.After)}
-		d.Changes = append(d.Changes, change)
+		d.Changes = append(d.Changes, uiSettingChange(c, langOf(r.Request)))
 	}
 	d.Loss = lossOf(before, after, attendance.MillisOf(r.Began))
 	impact, err := admin.PreviewParams(r.Context(), r.Caller, after.Params)
@@ -190,6 +189,17 @@ func setParams(r *request, in *form, d *ui.Params) (next, error) {
 	}
 	d.Form.Key = in.key // Nothing was proposed under it.
 	return stay(status), nil
+}
+
+// uiSettingChange returns a row of the preview, with its dates in the user's language.
+func uiSettingChange(c settings.Change, lang ui.Lang) ui.Change {
+	format := func(v settings.Value) ui.Quantity {
+		if day, err := attendance.ParseDay(v.Text); err == nil && c.Kind == settings.Date {
+			v.Text = lang.Date(day.Time())
+		}
+		return ui.Quantity(v)
+	}
+	return ui.Change{Name: c.Name, Before: format(c.Before), After: format(c.After)}
 }
 
 // changeSettings stores the changes. A switch that is turned is offered no more.

@@ -102,8 +102,10 @@ func (b rows) rolls(all ...register.Roll) (lists []ui.Roll, err error) {
 	for _, roll := range all {
 		list := ui.Roll{ID: roll.Group.ID, Name: roll.Group.Name}
 		for _, m := range roll.Members {
-			row := uiMember(b.tx, b.tx.NameInClass(m.ID, m.Name), m.Mark)
-			row.Code = partOf(m)
+			row := uiMemberOn(b.tx, m.Session.Day, b.tx.NameInClass(m.ID, m.Name), m.Mark)
+			if row.Code != ui.Uncounted {
+				row.Code = partOf(m)
+			}
 			if row.Contact, err = b.contact(m, roll.Group.Name); err != nil {
 				return nil, err
 			}

@@ -294,6 +294,7 @@ func (s *Site) readGroup(r *request, d *ui.Group) error {
 // rollOrder has those first for whom a teacher has something to do.
 var rollOrder = []ui.Code{
 	ui.Absent, ui.Unknown, ui.NotYet, ui.Late, ui.Sick, ui.Excused, ui.OnDuty, ui.Present, ui.Later, ui.NoSchool,
+	ui.Uncounted,
 }
 
 func byUrgency(a, b ui.Member) int {
@@ -302,9 +303,18 @@ func byUrgency(a, b ui.Member) int {
 
 // uiToday returns a member of today's lists, with the code under which the figures count them.
 func uiToday(tx *access.Scope, m register.Member) ui.Member {
-	member := uiMember(tx, tx.NameInClass(m.ID, m.Name), m.Lessons.Flag(m.Mark))
+	member := uiMemberOn(tx, m.Session.Day, tx.NameInClass(m.ID, m.Name), m.Lessons.Flag(m.Mark))
 	if partOf(m) == ui.Later {
 		member.Code = ui.Later
+	}
+	return member
+}
+
+// uiMemberOn is like uiMember, but distinguishes a day before attendance counts from a day off.
+func uiMemberOn(tx *access.Scope, day attendance.Day, name string, m attendance.Mark) ui.Member {
+	member := uiMember(tx, name, m)
+	if member.Code == ui.NoSchool && day < tx.Params().CountsFrom {
+		member.Code = ui.Uncounted
 	}
 	return member
 }

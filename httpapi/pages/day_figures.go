@@ -39,6 +39,7 @@ func everyone(rolls []register.Roll) iter.Seq2[*register.Member, *attendance.Gro
 func countOf(rolls ...register.Roll) (c ui.Count) {
 	for m := range everyone(rolls) {
 		c.Add(partOf(*m))
+		c.IsUncounted = c.IsUncounted || m.IsUncounted
 		c.Left += oneIf(m.Left())
 		c.Requests += oneIf(hasRequest(*m))
 		c.Visitors += oneIf(isVisitor(*m))
@@ -171,6 +172,7 @@ var filters = map[string]func(register.Member) bool{
 	"not_yet":   isIn(ui.NotYet),
 	"later":     isIn(ui.Later),
 	"no_school": isIn(ui.NoSchool),
+	"uncounted": isIn(ui.NoSchool),
 	"left":      register.Member.Left,
 	"requests":  hasRequest,
 	"visitors":  isVisitor,

@@ -129,7 +129,7 @@ func familyToday(tx *access.Scope, child link.Child, requests []link.Request) ui
 		SentHome: siteZone(tx.Params().Zone).local(child.SentHomeAt),
 	}
 	for _, m := range child.Marks {
-		d.Marks = append(d.Marks, uiMember(tx, "", m))
+		d.Marks = append(d.Marks, uiMemberOn(tx, child.Session.Day, "", m))
 	}
 	for _, n := range requests {
 		if n.State == attendance.Requested && n.Covers(child.Session.Day) {

@@ -189,7 +189,9 @@ func staffChips(t timesheet.Totals, lang ui.Lang) (chips []ui.Chip) {
 	for k := timesheet.Present; k <= timesheet.NotTaken; k++ {
 		add(t.Days[k] > 0, cmp.Or(kindTones[k], "info"), lang.Decimal(t.Days[k].Days()), "sheet.staff.kind."+k.String())
 	}
-	add(t.Worked > 0, "plain", sheet.Duration(int(t.Worked)).Text, "sheet.staff.column.worked")
+	if minutes := int(t.Worked); minutes > 0 {
+		chips = append(chips, ui.Chip{Tone: "plain", Text: lang.Text("timesheets.worked", minutes/60, minutes%60)})
+	}
 	add(t.Late > 0, "plain", lang.Decimal(float64(t.Late)), "timesheets.late")
 	add(t.Early > 0, "plain", lang.Decimal(float64(t.Early)), "sheet.staff.column.early")
 	add(t.NoCheckOuts > 0, "plain", lang.Decimal(float64(t.NoCheckOuts)), "sheet.staff.column.no_check_out")

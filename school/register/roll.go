@@ -86,6 +86,7 @@ type Member struct {
 
 	HasCorrectedLetter bool // so a note changes nothing
 	IsLater            bool // the session has not opened yet: at 09:00, one from 13:00 that opens at 11:30
+	IsUncounted        bool // the day is before the school counts attendance
 
 	presence attendance.Presence
 	remote   attendance.Sighting // see RemoteCheckIn
@@ -238,6 +239,7 @@ func (all attendees) member(a Attendee) Member {
 		m.Session = attendance.DatedSession{Day: day}
 	}
 	m.IsLater = m.Session.Number != 0 && all.at < a.Facts.Zone.At(day, m.Session.Start+m.Session.Opens)
+	m.IsUncounted = !a.Facts.Counts(day)
 	m.steady = a.steady
 	m.groups, m.turnouts = a.Facts.GroupsOn(day), a.Facts.OwnTurnouts(day)
 	m.lostSince = a.Facts.LostSince(m.Session, m.Mark)

@@ -27,7 +27,7 @@ var (
 	wayBack    = regexp.MustCompile(`back" href="([^"]+)"`)
 	reportCard = regexp.MustCompile(`(?i)report cards?`)
 	// gateThings are the words for what only a school with a gate has.
-	gateThings = regexp.MustCompile(`(?i)\b(cards?|kiosks?|machines?|doubtful|kartu|tablet absen|mesin|janggal)\b`)
+	gateThings = regexp.MustCompile(`(?i)\b(cards?|kiosks?|machines?|doubtful|kartu|tablet absen|mesin|tidak biasa)\b`)
 )
 
 // menuRows returns the tone and the line of each row of a menu, by address.

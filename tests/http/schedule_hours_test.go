@@ -215,8 +215,11 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 		for _, path := range []string{"/dashboard", "/desk", "/groups/1"} {
 			page := s.page(adminID, path)
 			wantParts(t, page, line)
-			wantAbsent(t, page, "no school today")
+			wantNone(t, wordsOf(page), "no school", "No school")
 		}
+		s.wantWords(adminID, "/admin/people", "Not counted yet")
+		s.wantWords(adminID, "/groups/1/members", "Budi Not counted yet")
+		s.wantWords(adminID, "/groups?show=uncounted", "Budi Not counted yet")
 	}
 	save := func(fields string) {
 		t.Helper()
@@ -227,6 +230,8 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 	save("&counts_from=&school_name=A")
 	wantUncounted("Attendance does not count yet")
 	s.form(adminID, "/admin/params", s.settingsForm()+"&counts_from=besok", http.StatusBadRequest)
+	preview := s.form(adminID, "/admin/params", s.settingsForm()+"&counts_from="+tuesday, http.StatusOK)
+	wantParts(t, string(preview.body), "<strong>24 Nov 2026</strong>")
 	save("&counts_from=" + tuesday)
 	save("&school_name=B")
 	wantUncounted("Attendance counts from")

@@ -99,7 +99,7 @@ func refusals(s *source) values {
 }
 
 func ofTheDay(s *source) map[string]values {
-	codes, kinds := s.from(rules, "codeNames").and(s.among("ui", "later")), s.from(rules, "kindNames")
+	codes, kinds := s.from(rules, "codeNames").and(s.among("ui", "later uncounted")), s.from(rules, "kindNames")
 	reasons := s.from(rules, "noteReasonNames")
 	return map[string]values{
 		"monthname.*": numbers(1, 12),
@@ -111,7 +111,7 @@ func ofTheDay(s *source) map[string]values {
 		"flag.*":       s.from(rules, "flagNames").but("not_taken"),
 		"kind.*":       kinds,
 		"show.*":       s.from(pages, "filters").but(strings.Join(codes, " ")),
-		"tallied.*":    codes.but("skipped").and(s.among("ui", "left visitors requests")),
+		"tallied.*":    codes.but("skipped").and(s.among("ui", "left arrived visitors requests")),
 		"banner.*":     s.from(pages, "bannerOf").but("off"),
 		"latereason.*": s.among("ui", "traffic overslept rain vehicle family"),
 		"incomplete.*": s.from("school/incomplete", "names").and(s.among("httpapi/pages", "starting")),
