@@ -131,7 +131,7 @@ func TestParentReportsASickChildThroughATunnel(t *testing.T) {
 	tunnel.Kill()
 	admin.awaitCheck(`data-fault="tunnel"`)
 	admin.want(admin.open("/admin"), `data-warning="home_down"`)
-	parent.want(parent.open(strings.TrimPrefix(slip, publicOrigin)), "502 Bad Gateway")
+	parent.want(parent.open(strings.TrimPrefix(slip, publicOrigin)), "The school server is not responding")
 	startTunnel(t, "8483", strings.NewReplacer())
 	admin.awaitCheck("The address leads to this school.")
 	parent.want(parent.open(child), "Demam")
