@@ -121,7 +121,7 @@ func TestAdminPagesAreForAdmins(t *testing.T) {
 		wantParts(t, page, `href="/admin"`)
 		w.wantPage(w.get(adminID, path+"?lang=en"), http.StatusOK, `<html lang="en">`)
 		for _, who := range []int{teacherID, aniID} {
-			w.wantPage(w.get(who, path), http.StatusForbidden, "Akun ini tidak boleh")
+			w.wantPage(w.get(who, path), http.StatusForbidden, "Hanya admin yang dapat")
 		}
 		if r := w.get(0, path); r.StatusCode != http.StatusSeeOther || r.Header.Get("Location") != "/" {
 			t.Errorf("%s for a guest: %d", path, r.StatusCode)

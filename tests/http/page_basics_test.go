@@ -98,7 +98,7 @@ func TestStudentPages(t *testing.T) {
 		t.Error("a part is a whole page")
 	}
 	r, page = getPage(w, b, "/cluster")
-	if wantParts(t, page, "Mintalah bantuan admin sekolah."); r.StatusCode != http.StatusForbidden {
+	if wantParts(t, page, "Ini khusus untuk guru dan admin."); r.StatusCode != http.StatusForbidden {
 		t.Errorf("the cluster for a student: %d", r.StatusCode)
 	}
 
