@@ -88,20 +88,20 @@ func TestPrintedLinkHasOneLimitOnAllNodesAndReadsWithoutAQuorum(t *testing.T) {
 	mother.checkAccessibility(requireAxe(t), "the entrance of a link")
 	try(mother, "7890", "Wulan Tautan")
 	mother.checkAccessibility(requireAxe(t), "the page of a child")
-
-	const isHintHidden = `document.querySelector("[data-when-offline]").hidden`
-	mother.await(isHintHidden)
-	must(t, mother.SetOffline(true))
-	mother.await("!" + isHintHidden)
-	must(t, mother.SetOffline(false))
-	mother.await(isHintHidden)
-
 	mother.click(".foot a")
 	mother.await("document.querySelector('.report')")
 	mother.checkAccessibility(requireAxe(t), "the sheet of a report")
 	mother.click(".report a.quiet")
 	mother.await("document.querySelector('#leave')?.checkVisibility()")
 	mother.checkAccessibility(requireAxe(t), "a request for leave")
+
+	mother.open("/family")
+	const isHintHidden = `document.querySelector("[data-when-offline]").hidden`
+	mother.await(isHintHidden)
+	must(t, mother.SetOffline(true))
+	mother.await("!" + isHintHidden)
+	must(t, mother.SetOffline(false))
+	mother.await(isHintHidden)
 
 	stranger := newDevice(t, b, chromium.Phone)
 	try(newTab(t, stranger, demo.node(0)), "0000", "4 tries left")
