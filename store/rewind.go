@@ -33,7 +33,7 @@ func (r *ReadTx) Rewind(
 		if fact.Seq < first || !fact.Kind().IsPersonal() {
 			return false, nil
 		}
-		at, err := r.savedAt(fact)
+		at, err := r.SavedAt(fact)
 		return at > to, err
 	}
 
@@ -49,9 +49,9 @@ func (r *ReadTx) Rewind(
 	return then, later, err
 }
 
-// savedAt returns when a person saved a version of a fact. A roll call or a lesson has the time of its form, and an
+// SavedAt returns when a person saved a version of a fact. A roll call or a lesson has the time of its form, and an
 // observation has a later time if the teacher has changed its row since.
-func (r *ReadTx) savedAt(f attendance.Fact) (attendance.Millis, error) {
+func (r *ReadTx) SavedAt(f attendance.Fact) (attendance.Millis, error) {
 	e, err := r.decisionOf(f.Seq)
 	if err != nil {
 		return 0, err

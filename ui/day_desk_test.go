@@ -103,7 +103,12 @@ func deskPages() map[string]any {
 			RollForm: ui.RollForm{MissesMany: true, AgainstLeave: []string{bad}, Seats: []ui.Seat{{
 				Member: ui.Member{Name: bad, Code: ui.Sick}, HasEvidence: true, Whys: []string{"sick", "away", "never"},
 				Seen: seen,
-			}}, Kept: []string{bad}, Skipped: ui.SkippedRows{Names: []string{bad}, HasOthers: true}},
+			}}, Skipped: ui.SkippedRows{Names: []string{bad}, HasOthers: true}},
+			Conflicts: []ui.Conflict{{
+				Name: bad, Stored: "sick", KeepHref: "/x", Overruling: "present", Action: "/x",
+				Other: ui.AnswerSource{Kind: "recorded", Answer: "sick", By: bad},
+				Own:   ui.AnswerSource{Kind: "recorded", Answer: "present", IsOwn: true},
+			}},
 		},
 		"class lists":      ui.ClassLists{Inputs: inputs, Lists: []sheet.Table{{Name: bad}}, MayPrintAll: true},
 		"no roll call":     ui.RollCall{},

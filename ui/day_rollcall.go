@@ -24,6 +24,12 @@ type RollCall struct {
 	Obstacle string // why the form cannot be saved; "" for none
 	DaysBack int    // how many days before today a teacher may save
 
+	// FirstDay is the later day on which roll calls begin. It is zero until the school has chosen that day.
+	FirstDay          time.Time
+	IsSchoolsFirstDay bool // the whole school begins then, and not only this class
+
+	Conflicts []Conflict
+
 	RollForm
 }
 
@@ -37,7 +43,6 @@ type RollForm struct {
 
 	RecordsUser bool // saving makes the teacher present
 
-	Kept    []string // the members for whom the last save has kept another person's change
 	Skipped SkippedRows
 
 	// The form has come back for one of these reasons, and the next save stores it.
@@ -100,6 +105,16 @@ type Seat struct {
 	Request     string // the reason or the code of a request for leave that waits for a decision; "" for none
 
 	Report *Note // of a guardian; saving the row with its letter approves it
+
+	Other AnswerSource // the stored answer of a lesson, if saving would replace it
+}
+
+// Answer returns the answer that the row would send.
+func (s Seat) Answer() string {
+	if s.IsTicked {
+		return string(Present)
+	}
+	return s.Why
 }
 
 // Seen is what a teacher has seen of a person. The zero value shows nothing.

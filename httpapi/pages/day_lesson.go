@@ -129,6 +129,9 @@ func readLesson(r *request, d *ui.Lesson) error {
 		describeLesson(draft, d)
 		d.IsToday = isForToday(d.Values, draft.Day == tx.Today())
 		addLessonSeats(tx, draft, d)
+		if err := markLessonConflicts(tx, draft, d); err != nil {
+			return err
+		}
 		if d.Skipped, err = readSkippedRows(tx, draft.GroupID, draft.Day, left); err != nil {
 			return err
 		}

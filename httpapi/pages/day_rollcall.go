@@ -48,7 +48,7 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 	day, _ := r.query.Day("date")
 	session := uint8(r.query.Number("session", 1, attendance.MaxSessions, 0))
 	ticksAll := r.query.Flag("all") || d.Values.Has("all")
-	kept, left := r.readRanges("kept"), r.readRanges("left")
+	overruled, left := r.readOverruled(), r.readRanges("left")
 
 	sent, err := sentAnswers(d.Values)
 	if err != nil { // The action has reported the error, or no form was sent.
@@ -60,10 +60,8 @@ func readRollCall(r *request, d *ui.RollCall) (err error) {
 		if err != nil {
 			return err
 		}
-		for _, seat := range call.Rows {
-			if kept.has(seat.ID) {
-				d.Kept = append(d.Kept, tx.NameInClass(seat.ID, seat.Name))
-			}
+		if d.Conflicts, err = readConflicts(r, tx, call, overruled.openIn(call)); err != nil {
+			return err
 		}
 		if d.Skipped, err = readSkippedRows(tx, d.ID, call.Session.Day, left); err != nil {
 			return err
@@ -114,6 +112,9 @@ func describeRollCall(tx *access.Scope, call register.RollCall, d *ui.RollCall) 
 	d.Today, d.DaysBack = tx.Today().String(), int(tx.Today()-tx.EarliestDayOfGroup(call.Group))
 	d.Session, d.IsTaken = session.Number, call.IsTaken
 	d.IsToday = isForToday(d.Values, session.Day == tx.Today() || !call.IsOver)
+	if call.Obstacle == register.BeforeFirstDay && call.FirstDay != attendance.Undecided {
+		d.FirstDay, d.IsSchoolsFirstDay = call.FirstDay.Time(), call.FirstDay == tx.Params().CountsFrom
+	}
 	if !call.IsOver && session.Day < tx.Today() {
 		d.Nights = []ui.Night{{Day: d.Day, Start: wallTime(session.Start), End: wallTime(session.End)}}
 	}
@@ -340,7 +341,10 @@ func readQuestions(r *request, in *form, t register.Answers, d *ui.RollForm) err
 		}
 
 		q := t.Questions(call)
-		d.MissesMany, d.AgainstLeave = q.MissesMany, q.AgainstLeave
+		d.MissesMany = q.MissesMany
+		for _, m := range q.AgainstLeave {
+			d.AgainstLeave = append(d.AgainstLeave, tx.NameInClass(m.ID, m.Name))
+		}
 		d.DeviceDay, err = otherDeviceDay(in, tx.Params().Zone, t.Day, call.Session.End)
 		return err
 	})
@@ -360,10 +364,11 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 			return err
 		}
 
-		switch overruled, skipped := t.Overruled(call), t.Skipped(call); {
+		overruled := r.readOverruled().openIn(call) // The form of one conflict passes the others on.
+		overruled.addForm(in.values, t, call, tx.Now())
+		switch skipped := t.Skipped(call); {
 		case len(overruled)+len(skipped) > 0:
-			params := append(keptParams(overruled, skipped), "date", t.Day.String(), "session", fmt.Sprint(t.Session))
-			then = done(rollCallRoute, "called", params...)
+			then = done(rollCallRoute, "called", overruled.params(call.Session, skipped)...)
 		case call.IsOver && t.Day < tx.Today():
 			then = in.orReturn("called", done("/groups/{id}", "called_earlier"))
 		default:

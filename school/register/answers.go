@@ -138,7 +138,7 @@ func (t Answers) changeOf(s Row) (c Change, ok bool) {
 // Questions are the reasons for which a form asks for confirmation before it saves.
 type Questions struct {
 	MissesMany   bool     // see [attendance.Rows.MissesMany]
-	AgainstLeave []string // the names of the members who get a tick although they are sick, excused or on duty
+	AgainstLeave []Member // who are marked present although they are sick, excused or on duty
 }
 
 // Questions returns the reasons to ask about the answers. r comes from [Answers.Read].
@@ -156,7 +156,7 @@ func (t Answers) Questions(r RollCall) (q Questions) {
 		isMissed := answer == Unknown || answer == Absent || answer == Away
 		rows.Add(expected, isMissed && !s.lacksWhatWasShown(c))
 		if answer.isThere() && s.Excused() {
-			q.AgainstLeave = append(q.AgainstLeave, s.Name)
+			q.AgainstLeave = append(q.AgainstLeave, s.Member)
 		}
 	}
 	q.MissesMany = rows.MissesMany()
@@ -169,15 +169,15 @@ func (t Answers) Overruled(r RollCall) (users []uint64) {
 	for _, s := range r.Rows {
 		c := t.Changes[s.ID]
 		isReportOpen := t.Reports[s.ID] != 0 && !s.Excused()
-		if isReportOpen || (c.Shown && !s.agreesWith(c.Answer)) {
+		if isReportOpen || (c.Shown && !s.AgreesWith(c.Answer)) {
 			users = append(users, s.ID)
 		}
 	}
 	return users
 }
 
-// agreesWith reports whether the row is what a teacher expects after giving an answer.
-func (s Row) agreesWith(a Answer) bool {
+// AgreesWith reports whether the row is what a teacher expects after giving an answer.
+func (s Row) AgreesWith(a Answer) bool {
 	switch a {
 	case Never:
 		return s.Answer == Absent
@@ -190,6 +190,18 @@ func (s Row) agreesWith(a Answer) bool {
 	default:
 		return s.Answer == a
 	}
+}
+
+// Overruling returns what a form that shows the row must send to replace the stored answer with a. It returns Unknown
+// for Away, which changes no attendance code.
+func (s Row) Overruling(a Answer) Answer {
+	if a == Away {
+		return Unknown
+	}
+	if a == Absent && s.Arrived() { // Absent would leave a check-in in force.
+		return Never
+	}
+	return a
 }
 
 // Skipped returns the users on the teacher's form who have no row in a roll call, because they have left the group.

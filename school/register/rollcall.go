@@ -47,6 +47,10 @@ type RollCall struct {
 	IsOver   bool     // the session has ended for all members
 	Obstacle Obstacle // why the caller cannot save it; "" for none
 
+	// FirstDay is set with the obstacle BeforeFirstDay. It is the first day on which the group has members and
+	// attendance counts, or [attendance.Undecided].
+	FirstDay attendance.Day
+
 	stored attendance.RollCall // zero unless IsTaken
 }
 
@@ -345,7 +349,7 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	case day > s.Today() && !isRunning:
 		return NotBegun, nil
 	case len(r.Rows) == 0 || r.Rows[0].Session.Number == 0:
-		return whyNoSession(s, r.Group.ID, day)
+		return r.whyNoSession(s)
 	case r.Session.Number > 1 && s.Now() < opens:
 		return NotBegun, nil
 	case len(closings) > 0:
@@ -358,9 +362,9 @@ func (r *RollCall) obstacle(s *access.Scope, users []uint64) (Obstacle, error) {
 	return "", nil
 }
 
-// whyNoSession returns the obstacle of a day on which no member of a group has a session.
-func whyNoSession(s *access.Scope, group uint64, day attendance.Day) (Obstacle, error) {
-	all, err := s.MembershipsIn(group)
+// whyNoSession returns the obstacle of a day on which no member of the group has a session. It sets r.FirstDay.
+func (r *RollCall) whyNoSession(s *access.Scope) (Obstacle, error) {
+	all, err := s.MembershipsIn(r.Group.ID)
 	if err != nil {
 		return "", err
 	}
@@ -371,8 +375,12 @@ func whyNoSession(s *access.Scope, group uint64, day attendance.Day) (Obstacle, 
 			first = min(first, m.Days[0].Since)
 		}
 	}
-	if day < s.Params().CountsFrom || (day < first && first != attendance.Forever) {
-		return BeforeFirstDay, nil
+	if from := s.Params().CountsFrom; first == attendance.Forever || first < from {
+		first = from
 	}
-	return NoSchool, nil
+	if r.Session.Day >= first {
+		return NoSchool, nil
+	}
+	r.FirstDay = first
+	return BeforeFirstDay, nil
 }

@@ -3,6 +3,8 @@ package http_test
 import (
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/attendance"
 )
 
 func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
@@ -26,10 +28,22 @@ func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
 	wantParts(t, s.page(teacherID, "/groups/3"), practice, "Ani", "Budi")
 	wantParts(t, s.page(adminID, "/groups/3/members"), "Ani", "Budi")
 	wantParts(t, s.page(teacherID, "/groups/3/class-list"), "Ani", "Budi")
-	wantParts(t, s.page(teacherID, "/groups/3/roll-call"), "before the first day")
+	wantParts(t, s.page(teacherID, "/groups/3/roll-call"), "first day of the class: Monday, 30 November 2026")
 
 	done := s.form(teacherID, practice, "pick.3=on&why.3=absent&why.4=sick", http.StatusOK)
 	wantParts(t, wordsOf(string(done.body)), "Budi Sakit")
 	s.wantLetters(4, monday, "not_yet")
 	wantAbsent(t, s.page(teacherID, "/groups/1/practice"), "Ani")
+}
+
+func TestRollCallBeforeCountingNamesTheFirstDay(t *testing.T) {
+	t.Parallel()
+	s := newRollSchool(t)
+	s.must(adminID, "PATCH /settings", `{"counts_from":"2026-11-30"}`)
+	s.wantWords(teacherID, rollOfClass, "first day that counts: Monday, 30 November 2026. Take the roll from")
+
+	params := attendance.DefaultParams()
+	params.CountsFrom = attendance.Undecided
+	s.node.setUp(t, attendance.SetParams{Params: params})
+	s.wantWords(teacherID, rollOfClass, "Ask the administrator to choose the first day.")
 }

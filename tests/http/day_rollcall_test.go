@@ -253,7 +253,7 @@ func TestRollKeepsWhatArrivedWhileItsFormWasOpen(t *testing.T) {
 			next := form.save()
 			s.wantClass(monday, "late 22, sick, late corrected")
 			if c.kept != "" {
-				s.wantWords(teacherID, next, "Please check: "+c.kept+".")
+				s.wantConflicts(next, c.kept)
 			} else {
 				wantParts(t, next, "/groups/1?did=called")
 			}

@@ -197,6 +197,7 @@ func TestSecondLessonAtOneTimeOpensTheFirstWithWhatWasTyped(t *testing.T) {
 	form.back(http.StatusConflict)
 	met := form.back(http.StatusConflict) // A repeated request gets the same page.
 	wantParts(t, met.page, `action="/lessons/1"`, "Saved topic: Pecahan")
+	wantOrder(t, "the rows", met.page, `id="seat-4"`, "You recorded <b>not in class</b>", `id="seat-3"`)
 	met.wantFields("topic=Desimal&pick.3=&why.3=absent&why.4=late")
 	s.wantMarks(1, "3 skipped, 4 absent")
 

@@ -127,7 +127,7 @@ func ofTheDay(s *source) map[string]values {
 		"decider.*":       s.from("school/facts", "Decider"),
 		"leavereason.*":   reasons,
 		"note.*":          s.from("school/facts", "NoteActs"),
-		"call.obstacle.*": s.from("school/register", "Obstacle").but("too_old"),
+		"call.obstacle.*": s.from("school/register", "Obstacle").but("too_old before_first_day"),
 		"notestate.*":     s.from(rules, "noteStateNames"),
 		"request.*":       reasons.and(s.among(rules, "sick excused on_duty late")),
 		"staffleave.*":    s.from("school/reports/timesheet", "kindNames").but("present absent not_taken"),
@@ -163,6 +163,10 @@ func ofDevices(s *source) map[string]values {
 		"checkin.accepted.*": kinds,
 		// The page of the API has the places of parameters in the same group.
 		"place.*": s.from("ui/src/lib", "why").and(values{"path", "query", "header"}),
+
+		"conflict.source.*": s.from("school/register", "SourceKind").but("checked_in"),
+		"conflict.answer.*": s.among("school/register", "present late sick excused on_duty absent never away").
+			and(s.from("ui", "NotPart")),
 
 		"kiosk.*":           kioskLooks.and(kinds),
 		"kiosk.*.text":      kioskLooks,

@@ -1,0 +1,107 @@
+package pages
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/lessons"
+	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// readConflicts returns both answers for each member whose row the last save of a roll call has left unchanged.
+func readConflicts(
+	r *request, tx *access.Scope, call register.RollCall, overruled overruledAnswers,
+) (all []ui.Conflict, _ error) {
+	path := r.expand(rollCallRoute)
+	action := address(path, overruled.params(call.Session, nil)...)
+	for _, row := range call.Rows {
+		own, ok := overruled[row.ID]
+		if !ok || row.Session.Number == 0 {
+			continue
+		}
+		c, err := readConflict(r, tx, row, own)
+		if err != nil {
+			return nil, err
+		}
+
+		rest := maps.Clone(overruled)
+		delete(rest, row.ID)
+		c.KeepHref = address(path, append(rest.params(call.Session, nil), "did", "called")...)
+		if call.Obstacle == "" {
+			c.Action, c.Overruling = action, string(row.Overruling(own.answer))
+		}
+		all = append(all, c)
+	}
+	return all, nil
+}
+
+func readConflict(r *request, tx *access.Scope, row register.Row, own overruledAnswer) (ui.Conflict, error) {
+	c := ui.Conflict{
+		ID: row.ID, Name: tx.NameInClass(row.ID, row.Name), Stored: string(row.StoredAnswer()),
+		Was: string(row.Answer), Evidence: string(row.Evidence()),
+	}
+	source, err := row.Source(tx.ReadTx, r.Principal())
+	if err != nil {
+		return c, err
+	}
+	if c.Other, err = uiAnswerSource(tx, source, row.Session.Day); err != nil {
+		return c, err
+	}
+
+	if own.answer != register.Unknown {
+		source = register.Source{Kind: register.Recorded, Answer: own.answer, By: r.Principal(), At: own.at}
+		if c.Own, err = uiAnswerSource(tx, source, row.Session.Day); err != nil {
+			return c, err
+		}
+	}
+	c.Key, err = r.NewKey() // A draft of the whole roll call may keep the key of the page.
+	return c, err
+}
+
+// markLessonConflicts adds the stored answer to each row that differs in a form that has met a stored lesson, and puts
+// those rows first. d.Seats must be in the order of the draft.
+func markLessonConflicts(tx *access.Scope, draft lessons.Draft, d *ui.Lesson) error {
+	if !d.HasMet || !draft.HasPupils {
+		return nil
+	}
+	source, err := register.ReadSource(tx.ReadTx, attendance.Fact{Seq: draft.Seq, Content: draft.Lesson}, "")
+	if err != nil {
+		return err
+	}
+	saved, err := uiAnswerSource(tx, source, draft.Day)
+	if err != nil {
+		return err
+	}
+
+	for i, row := range draft.Rows {
+		saved.Answer = formAnswers[row.Answer]
+		if saved.Answer == "" || saved.Answer == d.Seats[i].Answer() {
+			continue
+		}
+		if row.Answer == lessons.Missing { // The pupil may be sick, or in another lesson.
+			saved.Answer = string(register.Away)
+		}
+		d.Seats[i].Other = saved
+	}
+	slices.SortStableFunc(d.Seats, func(a, b ui.Seat) int {
+		return oneIf(b.Other.Kind != "") - oneIf(a.Other.Kind != "")
+	})
+	return nil
+}
+
+// uiAnswerSource returns the source of an answer about a day.
+func uiAnswerSource(tx *access.Scope, source register.Source, day attendance.Day) (_ ui.AnswerSource, err error) {
+	savedOn, _ := tx.Params().Zone.Day(source.At)
+	shown := ui.AnswerSource{
+		Kind: string(source.Kind), Answer: string(source.Answer), At: siteZone(tx.Params().Zone).local(source.At),
+		IsSameDay: savedOn == day, ByGuardian: source.By.Kind == attendance.GuardianPrincipal,
+	}
+	if source.By.Kind == attendance.UserPrincipal {
+		shown.IsOwn = source.By.ID == tx.Viewer.ID
+		shown.By, err = namesOf(tx.ReadTx)(source.By.ID)
+	}
+	return shown, err
+}

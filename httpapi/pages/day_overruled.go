@@ -1,0 +1,110 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/register"
+)
+
+// overruledAnswer is a teacher's answer that another entry has overruled. It is zero if the answer is unknown.
+type overruledAnswer struct {
+	answer register.Answer
+	at     attendance.Millis
+}
+
+// overruledAnswers contains the overruled answers of a roll call, by user.
+//
+// The server does not store them, so they travel in the URL of the confirmation. A phone that sends a form in the
+// background keeps that URL until the teacher opens it. The parameter kept lists the users. The parameter answers has
+// one ANSWER_TIME_USERS for each distinct answer and time; a URL from version 0.6.0 lacks it.
+type overruledAnswers map[uint64]overruledAnswer
+
+// urlAnswers numbers the answers, so that a proxy's log does not spell out who is sick. The list is append-only.
+var urlAnswers = []register.Answer{
+	register.Unknown, register.Present, register.Late, register.Sick, register.Excused, register.Absent,
+	register.Away, register.Never,
+}
+
+// overruledParams contains the users of each overruled answer in a URL. The zero answer lists all users.
+type overruledParams map[overruledAnswer]idRanges
+
+func (r *request) readOverruled() overruledParams {
+	all := make(overruledParams)
+	for text := range strings.FieldsSeq(r.longParam("answers")) {
+		users, own, ok := parseOverruled(text)
+		if !ok {
+			r.query.Wrong("answers", invalid.Malformed)
+			return nil
+		}
+		all[own] = users
+	}
+	all[overruledAnswer{}] = r.readRanges("kept")
+	return all
+}
+
+// openIn returns the answers that still differ from the rows of a roll call.
+func (p overruledParams) openIn(call register.RollCall) overruledAnswers {
+	open := make(overruledAnswers)
+	for _, row := range call.Rows {
+		for own, users := range p {
+			if users.has(row.ID) {
+				open[row.ID] = cmp.Or(open[row.ID], own)
+			}
+		}
+		if own := open[row.ID]; own.answer != register.Unknown && row.AgreesWith(own.answer) {
+			delete(open, row.ID)
+		}
+	}
+	return open
+}
+
+func parseOverruled(text string) (users idRanges, own overruledAnswer, ok bool) {
+	parts := strings.Split(text, "_")
+	if len(parts) != 3 {
+		return nil, own, false
+	}
+	number, errNumber := strconv.ParseUint(parts[0], 10, 8)
+	at, errAt := strconv.ParseUint(parts[1], 10, deviceTimeBits)
+	if errNumber != nil || errAt != nil || int(number) >= len(urlAnswers) {
+		return nil, own, false
+	}
+	users, ok = parseRanges(parts[2])
+	return users, overruledAnswer{urlAnswers[number], attendance.Millis(at)}, ok
+}
+
+// addForm adds the overruled answers of a form that was saved. call is the roll call after that save.
+func (all overruledAnswers) addForm(v url.Values, t register.Answers, call register.RollCall, now attendance.Millis) {
+	for _, user := range t.Overruled(call) {
+		answer, ok := register.ParseAnswer(sentAnswer(v, fmt.Sprint(user))) // An accepted report is not in t.Changes.
+		if !ok {
+			answer = register.Unknown
+		}
+		all[user] = overruledAnswer{answer, min(cmp.Or(t.Changes[user].At, t.TakenAt, now), now)}
+	}
+}
+
+// params returns the parameters of the page that shows the answers, and that names the skipped users.
+func (all overruledAnswers) params(session attendance.DatedSession, skipped []uint64) []string {
+	var users []uint64
+	byAnswer := make(map[overruledAnswer][]uint64)
+	for user, own := range all {
+		users = append(users, user)
+		byAnswer[own] = append(byAnswer[own], user)
+	}
+	slices.Sort(users)
+
+	var answers []string
+	for own, ids := range byAnswer {
+		answers = append(answers, fmt.Sprintf("%d_%d_%s", slices.Index(urlAnswers, own.answer), own.at, rangesOf(ids)))
+	}
+	slices.Sort(answers)
+	return append(keptParams(users, skipped),
+		"answers", strings.Join(answers, " "), "date", session.Day.String(), "session", fmt.Sprint(session.Number))
+}

@@ -1,0 +1,36 @@
+package ui
+
+import (
+	"slices"
+	"time"
+)
+
+// Conflict is a member for whom a roll call has kept another entry instead of the teacher's answer.
+type Conflict struct {
+	ID         uint64
+	Name       string
+	Stored     string // the answer that counts now
+	Other, Own AnswerSource
+	KeepHref   string // the same page without this conflict
+
+	// These fill a roll call with a single row, which stores the teacher's answer.
+	Overruling    string // the answer to send; "" if there is no such form
+	Action, Key   string
+	Was, Evidence string // as in Seat
+}
+
+// AnswerSource is an answer with its author and time. It is unknown if Kind is empty.
+type AnswerSource struct {
+	Kind, Answer      string // values of package register
+	By                string // the author's name; "" unless a user is the author
+	IsOwn, ByGuardian bool
+	At                time.Time
+	IsSameDay         bool // it was saved on the day that it is about
+}
+
+// ConflictsAreWithColleagues reports whether other staff have recorded all conflicting answers.
+func (r RollCall) ConflictsAreWithColleagues() bool {
+	return !slices.ContainsFunc(r.Conflicts, func(c Conflict) bool {
+		return c.Other.Kind != "recorded" || c.Other.By == "" || c.Other.IsOwn
+	})
+}
