@@ -106,6 +106,10 @@ type cardResultJSON struct {
 	Late   attendance.Minute `json:"late,omitempty"`
 	Person string            `json:"person,omitempty"`
 
+	// Replaced marks an unknown printed card. Such a card has a holder from the start, so it was replaced, unless it is
+	// from another school or its holder was erased. It is not a look, which an open kiosk of version 0.6.0 would lack.
+	Replaced bool `json:"replaced,omitempty"`
+
 	Receipt *cardReceiptJSON `json:"receipt,omitempty"`
 }
 
@@ -144,6 +148,7 @@ func (s *Site) checkInCard(r *auth.Request) error {
 		if result, err = judgeCard(tx, answer.Result.Outcome); err != nil {
 			return err
 		}
+		result.Replaced = result.Look == "unknown" && req.Body.Badge.Kind == attendance.PrintedCard
 		result.Receipt, err = readCardReceipt(tx, answer.Result.Outcome)
 		return err
 	})
@@ -212,13 +217,4 @@ func mayEndStay(u attendance.User, m attendance.Mark, out attendance.Outcome) bo
 	since := out.Record.FirstSeenAt.Time().Sub(m.ArrivedAt.Time())
 	return u.Role != attendance.Student && out.Status != attendance.DuplicateStatus &&
 		since >= time.Duration(attendance.MinStay)*time.Minute
-}
-
-// shortName returns the first word of a name and the initial of the last, as in "Aditya P.". A whole queue reads it.
-func shortName(name string) string {
-	words := strings.Fields(name)
-	if len(words) < 2 {
-		return name
-	}
-	return words[0] + " " + string([]rune(words[len(words)-1])[0]) + "."
 }

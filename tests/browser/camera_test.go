@@ -216,3 +216,30 @@ func TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach(t *test
 	stranded.click("#camera-switch")
 	stranded.await("document.querySelector('#unsent').innerText")
 }
+
+func TestKioskRemembersItsCameraAndWorksWithoutIt(t *testing.T) {
+	t.Parallel()
+	demo, _ := sharedDemo(t)
+	b, err := chromium.Start(
+		chromedp.Flag("use-fake-device-for-media-stream", "device-count=2"),
+		chromedp.Flag("use-fake-ui-for-media-stream", true),
+	)
+	must(t, err)
+	t.Cleanup(b.Close)
+	p := cameraKiosk(t, demo, b, demo.node(0))
+	awaitCamera := func(label string) {
+		t.Helper()
+		p.await(fmt.Sprintf("document.querySelector('video').srcObject?.getTracks()[0].label === %q", label))
+	}
+
+	p.click("#camera-switch")
+	awaitCamera("fake_device_0")
+	p.click("#camera-next")
+	awaitCamera("fake_device_1")
+	p.open("/kiosk")
+	awaitCamera("fake_device_1")
+
+	value[bool](p, `localStorage.setItem("hadir-camera-choice", '{"id":"gone"}'), true`)
+	p.open("/kiosk")
+	awaitCamera("fake_device_0")
+}

@@ -64,6 +64,13 @@ func TestPrintedCardChecksInUntilItIsReplaced(t *testing.T) {
 	desk := s.unknownCardPage()
 	wantParts(t, s.page(adminID, desk+"?q=budi"), "This card was replaced", `href="/people/4/days/`+monday)
 	s.form(adminID, desk, "user_id=5", http.StatusForbidden)
+
+	for card, want := range map[string]any{lost: true, replacement: nil, "0071234567": nil} {
+		r := s.do(kioskID, "POST", "/kiosk/cards", fmt.Sprintf(`{"card":%q}`, card))
+		if r.StatusCode != http.StatusCreated || r.doc["replaced"] != want {
+			t.Errorf("card %s: %s, want replaced: %v", card, r.body, want)
+		}
+	}
 }
 
 func TestCodeOfAPrintedCardIsInNoResponseAndEndsWithItsHolder(t *testing.T) {

@@ -152,7 +152,7 @@ func ofTheDay(s *source) map[string]values {
 
 func ofDevices(s *source) map[string]values {
 	kinds, looks := s.from(rules, "kindNames"), s.from("ui", "looks")
-	kioskLooks := s.among(pages, "again stored unknown desk").and(s.among("ui/src", "late unreadable"))
+	kioskLooks := s.among(pages, "again stored unknown desk").and(s.among("ui/src", "late unreadable replaced"))
 	evidence := s.from(rules, "placementNames", "phoneNames").but("known unknown")
 	byHand := s.among(rules, "printed_card barcode ambiguous")
 	badges := s.among(rules, "card machine_pin")

@@ -38,6 +38,7 @@ interface Result {
   at?: number;
   late?: number;
   person?: string;
+  replaced?: boolean; // the unknown card is a printed one
 }
 
 const tones = {
@@ -84,14 +85,15 @@ function showWaiting(): void {
   write("count", [texts.count("kiosk.count", memory.count, memory.count), ...memory.latest].join(" · "));
 }
 
-function showResult({ look, type, at = kiosk.now(), late = 0, person = "" }: Result): void {
+function showResult({ look, type, at = kiosk.now(), late = 0, person = "", replaced }: Result): void {
   const { dataset } = element("result");
   const time = kiosk.clock().short(at);
   const isNewTone = tones[dataset["look"] as Result["look"]] !== tones[look];
   dataset["look"] = look;
-  write("heading", texts.get(`kiosk.${look}`, time, late));
+  const message = replaced ? "replaced" : look;
+  write("heading", texts.get(`kiosk.${message}`, time, late));
   write("person", person);
-  const advice = look === "again" && type ? `kiosk.again.${type}` : `kiosk.${look}.text`;
+  const advice = look === "again" && type ? `kiosk.again.${type}` : `kiosk.${message}.text`;
   write("advice", look === "in" || look === "out" ? "" : texts.get(advice, time));
   clearTimeout(timer);
   timer = setTimeout(hideResult, tones[look] === "pass" ? 2000 : 4000);

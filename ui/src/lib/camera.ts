@@ -1,4 +1,5 @@
-// The camera of a kiosk. A button turns it on, and the browser remembers that.
+// The camera of a kiosk. One button turns it on, and another switches to the next camera. The browser remembers both.
+import { cameraAfter, type CameraChoice, listCameras, openCamera } from "./camerachoice";
 import { detector } from "./detector";
 import { element } from "./paired";
 import { Sightings } from "./sightings";
@@ -13,11 +14,15 @@ const pause = (time: number): Promise<void> => new Promise((done) => setTimeout(
 /** onCamera calls read once with each card that the camera sees. barcodes reports whether a NIS counts as a card. */
 export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: string) => void): void {
   const [figure, button] = [element("camera"), element("camera-switch")];
+  const nextButton = element("camera-next");
   const video = figure.querySelector("video") as HTMLVideoElement;
   const caption = figure.querySelector("figcaption") as HTMLElement;
   const detect = detector(figure.dataset["worker"] ?? "", figure.dataset["library"] ?? "");
   const sightings = new Sightings();
   let wanted = recall<{ on: boolean }>("camera").on ?? false;
+  let choice: CameraChoice = recall<CameraChoice>("camera-choice");
+  let currentID = choice.id; // differs from the choice while another camera replaces one that is gone
+  let cameras: string[] = [];
   let running = false;
 
   function say(state: "ask" | "insecure" | "denied" | "failed"): void {
@@ -26,13 +31,32 @@ export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: str
     caption.textContent = texts.get(`kiosk.camera.${state}`);
   }
 
-  /** watch reads pictures until the camera is turned off or lost. A hidden page releases the camera. */
+  async function offerCameras(): Promise<void> {
+    cameras = await listCameras(navigator.mediaDevices);
+    nextButton.hidden = !wanted || cameras.length < 2;
+  }
+
+  /** noteOpened remembers a chosen camera once it works. A replacement is not remembered: the chosen one may return. */
+  function noteOpened(stream: MediaStream): void {
+    const { deviceId, facingMode } = stream.getVideoTracks()[0]?.getSettings() ?? {};
+    currentID = deviceId;
+    figure.dataset["facing"] = facingMode ?? "";
+    if (deviceId !== choice.id) return;
+    choice.facing = facingMode;
+    remember("camera-choice", choice);
+  }
+
+  /** watch reads pictures until the camera is turned off, switched or lost. A hidden page releases the camera. */
   async function watch(): Promise<void> {
-    const stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: "user", width: 1280, height: 720 } });
+    const opened = choice;
+    // The button is also offered after a failure, so that the user can leave a broken camera.
+    const stream = await openCamera(navigator.mediaDevices, opened).finally(() => offerCameras().catch(console.error));
     try {
+      if (choice !== opened) return;
+      noteOpened(stream);
       video.srcObject = stream;
       await video.play();
-      while (wanted && stream.active && !document.hidden) {
+      while (wanted && choice === opened && stream.active && !document.hidden) {
         if (video.paused) await video.play(); // as after a call on an iPad
         if (video.readyState >= video.HAVE_CURRENT_DATA) {
           const scan = sightings.next(await detect(video, barcodes()), performance.now(), barcodes());
@@ -48,6 +72,7 @@ export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: str
 
   async function run(): Promise<void> {
     figure.hidden = !wanted;
+    nextButton.hidden = !wanted || cameras.length < 2;
     button.textContent = texts.get(wanted ? "kiosk.camera.stop" : "kiosk.camera.start");
     if (running) return;
     running = true;
@@ -69,6 +94,12 @@ export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: str
     wanted = !wanted;
     remember("camera", { on: wanted });
     button.blur();
+    void run();
+  });
+  nextButton.addEventListener("click", () => {
+    choice = cameraAfter(cameras, currentID);
+    currentID = choice.id;
+    nextButton.blur(); // Otherwise the Enter key of a card reader would press it.
     void run();
   });
   document.addEventListener("visibilitychange", () => void run());
