@@ -29,6 +29,7 @@ type Step struct {
 	Done     bool
 	Optional bool      // it may be put aside
 	IsExtra  bool      // many schools leave it out
+	CanWait  bool      // it is begun, and goes on beside the other steps
 	Aside    bool      // it was put aside
 	Figures  []any     // values of the text sofar.KEY; empty for none
 	From     time.Time // before which it cannot be done; zero if it can be done now
@@ -68,14 +69,23 @@ func (c Checklist) AsksFor(key string) bool {
 	return slices.ContainsFunc(c.Open(), func(s Step) bool { return s.Key == key })
 }
 
-// Next returns the first step that can be done now; nil for none.
+// Next returns the first step that can be done now; nil for none. A step that can wait comes last.
 func (c Checklist) Next() *Step {
-	for _, s := range c.Open() {
-		if s.From.IsZero() {
-			return &s
-		}
+	ready := slices.DeleteFunc(c.Open(), func(s Step) bool { return !s.From.IsZero() })
+	if len(ready) == 0 {
+		return nil
 	}
-	return nil
+	return &ready[max(0, slices.IndexFunc(ready, func(s Step) bool { return !s.CanWait }))]
+}
+
+// Covered returns the warnings that an open step will fix. Pages show them below the steps.
+func (c Checklist) Covered(all []Warning) []Warning {
+	return slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return !c.AsksFor(w.Step) })
+}
+
+// Uncovered returns the warnings that [Checklist.Covered] leaves out.
+func (c Checklist) Uncovered(all []Warning) []Warning {
+	return slices.DeleteFunc(slices.Clone(all), func(w Warning) bool { return c.AsksFor(w.Step) })
 }
 
 // maxLaterSteps keeps today's attendance in reach on a phone.

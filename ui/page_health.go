@@ -14,6 +14,7 @@ type Warning struct {
 	Href   string // "" on the page of the remedy itself
 	Values []any  // of warning.KEY
 	Grave  bool   // red instead of amber
+	Step   string // key of the setup step that fixes it; "" for none
 
 	NamesCards bool // in a further sentence, after a restore in a school with a gate
 }

@@ -53,6 +53,10 @@ var viewFuncs = map[string]any{
 		v.Back = Link{Name: name, Href: href}
 		return v
 	},
+	"warned": func(warnings []Warning, v view) view {
+		v.Warnings = warnings
+		return v
+	},
 	"full": func(v view) view {
 		v.Full = true
 		return v

@@ -27,6 +27,8 @@ type step struct {
 	required bool
 	// isExtra marks a step that many schools leave out. When only such steps are open, one button puts them aside.
 	isExtra bool
+	// isGradual marks a step that takes weeks. Once it is begun, the other steps come first.
+	isGradual bool
 	// forGate hides the step from a school without a gate.
 	forGate bool
 	// progress must be cheap, and ask no other node.
@@ -35,7 +37,7 @@ type step struct {
 
 // Both checklists have these steps.
 var (
-	guardiansStep = step{key: "guardians", path: groupsPath, progress: checklist.Guardians}
+	guardiansStep = step{key: "guardians", path: groupsPath, isGradual: true, progress: checklist.Guardians}
 	cardsStep     = step{key: "cards", path: cardsPath, forGate: true, progress: checklist.Cards}
 )
 
@@ -239,7 +241,7 @@ func readSteps(school checklist.School, steps []step, prefix string) (all []ui.S
 
 		row := ui.Step{Key: st.key, Name: prefix + st.key, Number: len(all) + 1, Href: st.path, Optional: !st.required}
 		row.Done, row.Figures = p.Done, p.Figures
-		row.IsExtra = st.isExtra
+		row.IsExtra, row.CanWait = st.isExtra, st.isGradual && len(p.Figures) > 0
 		row.Aside = !p.Done && slices.Contains(aside, row.Name)
 		if p.From != 0 {
 			row.From = p.From.Time()
@@ -281,7 +283,7 @@ func (s *Site) addNextStep(r *request) error {
 		}
 		st := list.Next()
 		isWorkedOn := func(x ui.Step) bool { return (x.Done || len(x.Figures) > 0) && endsOn(x, here) }
-		if st != nil && st.Href != here && slices.ContainsFunc(list.Steps, isWorkedOn) {
+		if st != nil && !st.CanWait && st.Href != here && slices.ContainsFunc(list.Steps, isWorkedOn) {
 			r.inputs.Form.NextStep = st
 		}
 		return nil

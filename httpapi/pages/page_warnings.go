@@ -37,6 +37,11 @@ var remedies = map[string]string{
 	"operator": hostedHelp, "operator_grave": hostedHelp, "operator_stopping": hostedHelp,
 }
 
+// fixingSteps maps the findings that every new school has to the setup steps that fix them.
+var fixingSteps = map[string]string{
+	"no_backup": health.BackupStep, "same_disk": health.BackupStep, "no_sheet": health.SheetStep,
+}
+
 const (
 	hostedHelp = "/guide/hosted"
 	ageHelp    = "/guide/trouble#the-program-is-old"
@@ -104,6 +109,7 @@ func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning
 
 	for _, f := range v {
 		w := ui.Warning{Key: f.Key, Href: cmp.Or(remedies[f.Key], clusterPath), Grave: f.Level >= health.Grave}
+		w.Step = fixingSteps[f.Key]
 		w.NamesCards = f.Key == "restored" && hasGate
 		for _, value := range f.Values {
 			if t, isTime := value.(attendance.Millis); isTime {

@@ -12,6 +12,8 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/internal/clock/clocktest"
+	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/facts"
 )
 
@@ -201,4 +203,37 @@ func TestOnlyTheFirstKioskGetsAProposedName(t *testing.T) {
 	wantAbsent(t, s.page(adminID, "/admin/tokens?scope=display"), proposal)
 	s.posted("/admin/tokens", "name=Gate&scope=kiosk", http.StatusCreated)
 	wantAbsent(t, s.page(adminID, form), proposal)
+}
+
+func TestBegunPhoneNumbersGiveWayToTheOtherSteps(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, withoutDemo)
+	day := `[{"start":"07:00","end":"14:15"}]`
+	week := attendance.Version{Since: 20_000, Week: facts.UsualWeek()}
+	w.node.setUp(t, attendance.PutFact{Content: facts.NewSiteSchedule(week)})
+	w.node.setUp(t, attendance.PutFact{Content: facts.SiteAssignment(1)})
+	hours := fmt.Sprintf(`{"since":%q,"week":[%s[],[]]}`, week.Since, strings.Repeat(day+",", 5))
+	w.want(w.do(adminID, "PATCH", "/api/v1/schedules/1", hours), http.StatusOK, "")
+	for _, step := range []string{"homerooms", "principal", "front_desk"} {
+		w.wantDone(w.postForm(adminID, "/admin/checklist", "aside="+step), "/admin/checklist", "changed")
+	}
+	wantOrder(t, "Home", w.englishPage("/admin"), "step-guardians", "step-calendar")
+
+	w.addGuardian(aniID, "6280000001234")
+	wantOrder(t, "Home", w.englishPage("/admin"), "step-calendar", "step-guardians")
+	w.englishPage("/admin/time?did=changed", `id="next-step"><a class="row" href="/admin/calendar`)
+}
+
+func TestHomeShowsOnlyFailuresOfBackupsAboveTheSteps(t *testing.T) {
+	t.Parallel()
+	k := &fakeKeeper{}
+	w := newWorld(t, withoutDemo, func(c *httpapi.Config) { c.Backups = newBackups(k) })
+	w.config.Backups.ByDefault = true
+	result := backup.Result{Good: clocktest.Start, SameDisk: true, Fault: backup.ErrMissing}
+	k.set(nil, backup.Report{Node: "n1", Result: result})
+
+	above, below, _ := strings.Cut(w.englishPage("/admin"), `id="checklist"`)
+	wantParts(t, above, "backup_failed")
+	wantAbsent(t, above, "same_disk", "no_sheet", "All is well")
+	wantParts(t, below, "same_disk", "no_sheet")
 }
