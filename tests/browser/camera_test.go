@@ -239,7 +239,7 @@ func TestKioskRemembersItsCameraAndWorksWithoutIt(t *testing.T) {
 	p.open("/kiosk")
 	awaitCamera("fake_device_1")
 
-	value[bool](p, `localStorage.setItem("hadir-camera-choice", '{"id":"gone"}'), true`)
+	value[bool](p, `localStorage.setItem("hadir-camera-choice", '{"id":"gone","label":"USB"}'), true`)
 	p.open("/kiosk")
 	awaitCamera("fake_device_0")
 }

@@ -22,7 +22,7 @@ export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: str
   let wanted = recall<{ on: boolean }>("camera").on ?? false;
   let choice: CameraChoice = recall<CameraChoice>("camera-choice");
   let currentID = choice.id; // differs from the choice while another camera replaces one that is gone
-  let cameras: string[] = [];
+  let cameras: CameraChoice[] = [];
   let running = false;
 
   function say(state: "ask" | "insecure" | "denied" | "failed"): void {
@@ -41,9 +41,7 @@ export function onCamera(texts: Texts, barcodes: () => boolean, read: (text: str
     const { deviceId, facingMode } = stream.getVideoTracks()[0]?.getSettings() ?? {};
     currentID = deviceId;
     figure.dataset["facing"] = facingMode ?? "";
-    if (deviceId !== choice.id) return;
-    choice.facing = facingMode;
-    remember("camera-choice", choice);
+    if (deviceId === choice.id) remember("camera-choice", choice);
   }
 
   /** watch reads pictures until the camera is turned off, switched or lost. A hidden page releases the camera. */

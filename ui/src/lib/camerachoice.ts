@@ -3,26 +3,35 @@
 /** CameraChoice identifies a camera. An empty choice means the front camera. */
 export interface CameraChoice {
   id?: string | undefined;
-  facing?: string | undefined; // the fallback for id, which a browser may change between visits
+  label?: string | undefined; // finds the camera again if the browser changes its id between visits
 }
 
 const size = { width: 1280, height: 720 };
 
-/** openCamera opens the chosen camera. If that is gone, it opens another one, preferably on the same side. */
-export async function openCamera(devices: MediaDevices, { id, facing }: CameraChoice): Promise<MediaStream> {
+/** openCamera opens the chosen camera. If that is gone, it opens the front camera. */
+export async function openCamera(devices: MediaDevices, { id, label }: CameraChoice): Promise<MediaStream> {
+  const open = (which: MediaTrackConstraints): Promise<MediaStream> => devices.getUserMedia({ video: { ...size, ...which } });
   try {
-    if (id) return await devices.getUserMedia({ video: { ...size, deviceId: { exact: id } } });
+    if (id) return await open({ deviceId: { exact: id } });
   } catch (error) {
     if (!["OverconstrainedError", "NotFoundError"].includes((error as Error).name)) throw error;
   }
-  return devices.getUserMedia({ video: { ...size, facingMode: facing || "user" } });
+
+  const front = await open({ facingMode: "user" });
+  if (!label) return front;
+  const chosen = (await listCameras(devices)).find((camera) => camera.label === label);
+  if (!chosen) return front;
+  for (const track of front.getTracks()) track.stop(); // A phone opens one camera at a time.
+  return open({ deviceId: { exact: chosen.id } });
 }
 
-/** listCameras returns the ids of the cameras. Browsers reveal them only after the user has allowed a camera. */
-export async function listCameras(devices: MediaDevices): Promise<string[]> {
+/** listCameras returns the cameras. Browsers may reveal them only after one has been opened. */
+export async function listCameras(devices: MediaDevices): Promise<Array<{ id: string; label: string }>> {
   const all = await devices.enumerateDevices();
-  return all.filter(({ kind, deviceId }) => kind === "videoinput" && deviceId).map(({ deviceId }) => deviceId);
+  return all.filter(({ kind, deviceId }) => kind === "videoinput" && deviceId).map(({ deviceId, label }) => ({ id: deviceId, label }));
 }
 
 /** cameraAfter returns the camera that follows the current one, or the first camera if the current one is unknown. */
-export const cameraAfter = (ids: string[], current = ""): CameraChoice => ({ id: ids[(ids.indexOf(current) + 1) % ids.length] });
+export function cameraAfter(cameras: CameraChoice[], currentID: string | undefined): CameraChoice {
+  return cameras[(cameras.findIndex(({ id }) => id === currentID) + 1) % cameras.length] ?? {};
+}
