@@ -256,6 +256,7 @@ func New(c Config) (*API, error) {
 		HealthAllow: c.MetricsAllow, Timekeeper: c.Node,
 		Rolls: rolls, Suspects: new(register.Suspects), Requests: new(facts.Requests),
 		Untaken: new(untaken.Index), Past: letters, Feed: new(register.Feed),
+		IsPage: func(path string) bool { return a.router.isPage(path) },
 	})
 	if err != nil {
 		a.Close(context.Background())

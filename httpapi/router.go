@@ -71,6 +71,13 @@ func (routes router) match(r *http.Request) (methods, map[string]string) {
 	return nil, nil
 }
 
+// isPage reports whether a browser can open a path as a whole page.
+func (routes router) isPage(path string) bool {
+	m, _ := routes.match(&http.Request{URL: &url.URL{Path: path}})
+	route := m[http.MethodGet]
+	return route != nil && route.Page && !route.Part
+}
+
 // pageWithoutSlash returns the address of the page that a GET or HEAD request names with a trailing slash, such as
 // /guide?lang=en for /guide/?lang=en. It reports false if there is no such page. Paths of the API must match exactly.
 func (routes router) pageWithoutSlash(r *http.Request) (string, bool) {

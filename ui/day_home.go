@@ -5,16 +5,6 @@ import (
 	"time"
 )
 
-// SignIn is the sign-in page.
-type SignIn struct {
-	Login    string
-	Error    string // key of the error text; "" for none
-	Accounts []Account
-}
-
-// Account is an account that the sign-in page of a demo offers.
-type Account struct{ Name, Email, Password, Role, Duty string }
-
 // Home is the check-in page.
 type Home struct {
 	Classes []string // of the user

@@ -30,6 +30,10 @@ type Frame struct {
 
 	// HasShiftedDays reports whether a pending time correction affects a day on the page, and Pulse has no warning.
 	HasShiftedDays bool
+	// HereParams contains the query parameters that the language links keep.
+	HereParams map[string]string
+	// FormPage is set in the response to a form. It is the URL of the page from which the form was sent.
+	FormPage string
 }
 
 // NavItem is a tab. Its key selects the text and the icon.
@@ -59,6 +63,7 @@ type User struct {
 	Role string // student, teacher or admin
 
 	CalledName  string // for a greeting
+	Login       string // for signing in again
 	NonTeaching bool
 }
 

@@ -158,6 +158,11 @@ func (acc account) attemptBy(r *web.Request, earlier access.Claims) attempt {
 // SignIn checks a password and starts a session, which it also stores in the browser. login is any identifier that
 // signs in. An unknown one gets the response of a wrong password, in the same time.
 func (a *Authenticator) SignIn(r *web.Request, login, password string) (SignIn, error) {
+	return a.SignInOnly(r, 0, login, password)
+}
+
+// SignInOnly is like SignIn, but treats the password of every other user as wrong. A user of 0 admits all users.
+func (a *Authenticator) SignInOnly(r *web.Request, user uint64, login, password string) (SignIn, error) {
 	name := attendance.ParseLogin(login)
 	find := func(tx *store.ReadTx) (attendance.User, error) { return tx.Holder(name) }
 	acc, err := a.verify(r, password, func() (account, attempt, error) {
@@ -167,7 +172,8 @@ func (a *Authenticator) SignIn(r *web.Request, login, password string) (SignIn, 
 			return acc, attempt{}, err
 		}
 
-		if !admitsUser(r, acc.user, acc.temporary) {
+		isOther := user != 0 && acc.user.ID != user
+		if isOther || !admitsUser(r, acc.user, acc.temporary) {
 			acc.hash = ""
 		}
 

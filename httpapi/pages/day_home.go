@@ -12,7 +12,6 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/register"
@@ -25,8 +24,6 @@ func (s *Site) homeRoutes() []auth.Route {
 	self, result := access.SignedIn.About(access.Self), newPage[ui.Result](s, "home", nil)
 	return []auth.Route{
 		get("/", access.Browsers.About(access.Self), s.firstPage).FromHome(),
-		post("/sign-in", access.Browsers, s.signInPage().form(s.signIn)).FromHome(),
-		post("/sign-out", access.Browsers, s.signOut).ForRescue().FromHome(),
 		get(checkInPath, self, s.home).FromHome(),
 		post(checkInPath, self, result.form(s.checkIn)).ForCheckIn().FromHome(),
 		part("/today", self, newPage(s, "", readLatestToday).part("today")).FromHome(),
@@ -87,54 +84,6 @@ func (s *Site) chosenNode(r *request) (chosen string, all []string) {
 // checksOut reports whether the pages offer a check-out for a person. The staff need it for their timesheets.
 func checksOut(tx *access.Scope, u attendance.User) bool {
 	return u.Role != attendance.Student || settings.PupilsCheckOut(tx.ReadTx)
-}
-
-func (s *Site) signInPage() page[ui.SignIn] { return newPage(s, "home", s.readSignIn) }
-
-func (s *Site) readSignIn(r *request, d *ui.SignIn) error {
-	if r.IsOutside { // The accounts of a demo have their passwords.
-		return nil
-	}
-	for _, a := range s.Accounts {
-		d.Accounts = append(d.Accounts, ui.Account(a))
-	}
-	return nil
-}
-
-// signInErrors are the texts of the problems that the sign-in form shows.
-var signInErrors = map[problem.Code]string{
-	problem.CodeUnauthenticated: "error.wrong", problem.CodeRateLimited: "error.limited", problem.CodeOverloaded: "error.busy",
-	problem.CodeNotReady: "error.not_ready",
-}
-
-func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
-	login := cmp.Or(in.text("login"), in.text("email")) // Forms of older nodes have email.
-	secret := in.text("password")
-	if len(login) > auth.MaxLogin || len(secret) > password.MaxLen {
-		d.Error = "error.wrong"
-		return stay(http.StatusUnauthorized), nil
-	}
-	session, err := s.Auth.SignIn(r.Request.Request, login, secret)
-	if err != nil {
-		p := problem.Of(err)
-		text, known := signInErrors[p.Code]
-		if !known {
-			return nil, err
-		}
-		r.Fail(p, err)
-		d.Login, d.Error = login, text
-		return stay(p.Status()), nil
-	}
-
-	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
-		return goTo(clusterPath), nil
-	}
-	return goTo(firstPath), nil
-}
-
-func (s *Site) signOut(r *auth.Request) error {
-	s.Auth.SignOutBrowser(r)
-	return r.Redirect("/")
 }
 
 // checkIn takes a check-in without a script: it has neither location nor client time.

@@ -74,6 +74,9 @@ type Config struct {
 	Health      *health.Checker
 	HealthAllow []netip.Prefix // networks that read the verdict without a session
 	Timekeeper  admin.Timekeeper
+
+	// IsPage reports whether a browser can open a path as a whole page.
+	IsPage func(path string) bool
 }
 
 // Site serves the pages. Its methods may be called concurrently.
@@ -138,9 +141,12 @@ func (s *Site) frame(r *auth.Request) ui.Frame {
 	if r.Route != nil && r.HTTP.Method == http.MethodGet && !r.Route.Part {
 		f.Here = r.HTTP.URL.EscapedPath()
 	}
+	if r.HTTP.Method == http.MethodPost {
+		f.FormPage = s.formPage(r)
+	}
 	if r.HasSession() {
 		f.User = &ui.User{ID: r.User.ID, Name: r.User.Name, Role: r.User.Role.String(), NonTeaching: r.User.NonTeaching}
-		f.User.CalledName = r.User.CalledName()
+		f.User.CalledName, f.User.Login = r.User.CalledName(), r.User.SignInName()
 		f.Nav = navigation[r.User.Role]
 	}
 	return f
@@ -254,6 +260,8 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 		f.Snapshot = f.Here != ""
 	case ui.Home:
 		f.Here = page.Prefix() + f.Here
+	case ui.SignIn:
+		f.HereParams = map[string]string{"next": page.Next, "login": r.HTTP.URL.Query().Get("login")}
 	case ui.Records:
 		f.Snapshot = f.Here != "" && !page.IsLive()
 	case ui.Cluster, ui.Replicas:
@@ -279,7 +287,7 @@ func (s *Site) SendProblem(r *auth.Request, p *problem.Problem) {
 	}
 	isPart := r.Route != nil && r.Route.Part && r.HTTP.Method == http.MethodGet
 	if p.Status() == http.StatusUnauthorized && r.Route != nil && !isPart {
-		_ = r.Redirect("/")
+		_ = r.Redirect(s.signInURL(r))
 		return
 	}
 	if r.Route == nil || isClosed { // the request was not admitted, and the navigation depends on the caller

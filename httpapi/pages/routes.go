@@ -14,6 +14,7 @@ func (s *Site) Routes() []auth.Route {
 	table := slices.Concat(
 		// Each user has these pages.
 		s.homeRoutes(),
+		s.signInRoutes(),
 		s.historyRoutes(),
 		s.accountRoutes(),
 		s.meRoutes(),

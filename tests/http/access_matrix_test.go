@@ -733,7 +733,7 @@ func refused(route routeInfo, kind string, r reply) bool {
 		return r.StatusCode == http.StatusForbidden
 	}
 	return r.StatusCode == http.StatusUnauthorized ||
-		(route.Page && r.StatusCode == http.StatusSeeOther && r.Header.Get("Location") == "/")
+		(route.Page && r.StatusCode == http.StatusSeeOther && leadsToSignIn(r.Header))
 }
 
 // TestAuthorizationMatrix requests every route as every kind of caller, about the caller, a member of

@@ -123,7 +123,7 @@ func TestAdminPagesAreForAdmins(t *testing.T) {
 		for _, who := range []int{teacherID, aniID} {
 			w.wantPage(w.get(who, path), http.StatusForbidden, "Hanya admin yang dapat")
 		}
-		if r := w.get(0, path); r.StatusCode != http.StatusSeeOther || r.Header.Get("Location") != "/" {
+		if r := w.get(0, path); r.StatusCode != http.StatusSeeOther || !leadsToSignIn(r.Header) {
 			t.Errorf("%s for a guest: %d", path, r.StatusCode)
 		}
 		w.wantPage(w.get(adminID, path+"?colour=blue"), http.StatusOK)

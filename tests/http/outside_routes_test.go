@@ -32,6 +32,7 @@ var (
 		GET /api/v1/attendances, GET /api/v1/recap, GET /api/v1/timesheets, GET /api/v1/at-risk,
 		GET /api/v1/lessons,
 
+		GET /sign-in/again,
 		GET /, POST /sign-in, POST /sign-out, POST /sign-out/everywhere, GET /check-in, POST /check-in, GET /today,
 		GET /history/sick, POST /history/sick,
 		GET /history, POST /history, GET /me, GET /more, GET /offline, GET /offline/roll,

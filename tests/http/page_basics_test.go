@@ -61,7 +61,8 @@ func TestStudentPages(t *testing.T) {
 	w.want(w.get(0, "/assets/secret.css"), http.StatusNotFound, "not_found")
 
 	r, page = postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {"wrong"}})
-	if wantParts(t, page, "Nomor atau email dan kata sandi tidak cocok.", emails[aniID]); r.StatusCode != http.StatusUnauthorized {
+	wantParts(t, page, "Akun dan kata sandi tidak cocok.", emails[aniID])
+	if r.StatusCode != http.StatusUnauthorized {
 		t.Errorf("wrong password: %d", r.StatusCode)
 	}
 	_, page = postPage(w, b, "/sign-in", url.Values{"email": {emails[aniID]}, "password": {testPassword}})

@@ -25,6 +25,7 @@ var notOffered = map[string]string{
 	"GET /admin/hours":             "an address of release 0.4.0, kept for bookmarks",
 	"GET /admin/calendar":          "an address of release 0.4.0, kept for bookmarks",
 	"GET /n/{node}/api/v1/cluster": "only a script composes its address",
+	"GET /sign-in/again":           "only a script asks for it",
 	"GET /offline/classes":         "only a script asks for it",
 	"GET /admin/replicas/state":    "only a script asks for it",
 	"POST /admin/params/gate":      "a form of release 0.4.0",

@@ -212,7 +212,7 @@ func TestCredentialsOfAnotherSchoolOpenNoRoute(t *testing.T) {
 				continue
 			}
 			response := w.visit(route, header...)
-			isRefused := response.Code == http.StatusUnauthorized || response.Header().Get("Location") == "/"
+			isRefused := response.Code == http.StatusUnauthorized || leadsToSignIn(response.Header())
 			if route.IsFamily() {
 				isRefused = response.Code == http.StatusNotFound
 			}

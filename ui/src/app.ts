@@ -1,4 +1,5 @@
 // The script of every page.
+import { submitOnce } from "./lib/once";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
 import { throttled } from "./lib/throttle";
@@ -36,14 +37,12 @@ if (pulse) {
 // A form with data-once is sent only once, however often its button is pressed.
 document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => {
   if (form.closest("[x-data]")) return; // a component sends it
-  let sent = false;
-  form.addEventListener("submit", (event) => {
-    if (sent) event.preventDefault();
-    sent = true;
-    form.dataset["sent"] = "true";
-    form.querySelectorAll("button").forEach((button) => button.setAttribute("aria-busy", "true"));
-  });
+  form.addEventListener("submit", submitOnce);
 });
+
+// The response to a form takes the URL of the form's page, so that Back and Reload do not offer to submit it again.
+const { formPage } = document.body.dataset;
+if (formPage) history.replaceState(null, "", formPage + location.hash);
 
 // A page from the back-forward cache has idempotency keys that were used already.
 addEventListener("pageshow", (event) => {

@@ -1,11 +1,13 @@
 // The script of the desks. It sends the buttons of the rows without leaving the page, and keeps the rows in their
 // places while the user works on them.
-import { pageOf, reasonIn } from "./lib/deliver";
+import { isSignedOut, pageOf, reasonIn } from "./lib/deliver";
 import { encode, type Fields, read } from "./lib/fields";
+import { submitOnce } from "./lib/once";
 import { noteConfirmed } from "./lib/resend";
 import { seek } from "./lib/seek";
 import { send } from "./lib/send";
 import { originOf, readSender } from "./lib/sender";
+import { guardTexts, withSession } from "./lib/session";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 import { ulid } from "./lib/ulid";
@@ -83,7 +85,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   refusals.delete(id);
   outcomes.delete(id);
   show();
-  const response = await send({
+  const response = await withSession(() => send({
     post: () => fetch(action, { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
     waiting: () => {
       waiting.add(id);
@@ -91,13 +93,16 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
     },
     sleep,
     random: Math.random,
-  });
+  }));
   unanswered.delete(id);
   waiting.delete(id);
-  if (response.redirected) return location.assign("/"); // the session has ended
-  if (!response.ok) refusals.set(id, texts.get("send.refused", name, reasonIn(await pageOf(response))));
-  else if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender.epoch, response);
-  if (response.ok && done) outcomes.set(id, done);
+  if (isSignedOut(response) || !response.ok) {
+    const reason = response.ok ? guardTexts().get("guard.signed_out") : reasonIn(await pageOf(response));
+    refusals.set(id, texts.get("send.refused", name, reason));
+  } else {
+    if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender.epoch, response);
+    if (done) outcomes.set(id, done);
+  }
   const index = Number(response.headers.get("X-Hadir-Index"));
   show();
   refresh(index);
@@ -141,11 +146,7 @@ if (unansweredSearch) seek(document.querySelector("#q") as HTMLInputElement, par
 // The form for a late arrival is loaded once: a refresh would replace its key and the chosen reason.
 const sheet = document.querySelector<HTMLElement>(".sheet [data-poll]");
 sheet?.addEventListener("hadir:shown", () => sheet.querySelector(".reason") && (sheet.dataset["poll"] = ""));
-sheet?.addEventListener("submit", (event) => {
-  const form = event.target as HTMLFormElement;
-  if (form.querySelector("[aria-busy]")) event.preventDefault();
-  form.querySelectorAll("button").forEach((button) => button.setAttribute("aria-busy", "true"));
-});
+sheet?.addEventListener("submit", submitOnce);
 
 toast.addEventListener("click", () => {
   refusals.clear();
@@ -154,4 +155,5 @@ toast.addEventListener("click", () => {
 
 // Changes that wait exist only in this page.
 addEventListener("beforeunload", (event) => unanswered.size > 0 && event.preventDefault());
+document.addEventListener("hadir:session-ended", (event) => unanswered.size + refusals.size > 0 && event.preventDefault());
 addEventListener("beforeprint", () => part.querySelectorAll("details").forEach((details) => (details.open = true)));

@@ -70,7 +70,7 @@ async function save(card: Card, learned: string): Promise<void> {
   });
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   const tally = page.getElementById("tally");
-  const reason = page.querySelector("#wrong-card") ?? page.querySelector(".problem") ?? page.querySelector("h1");
+  const reason = page.querySelector("#wrong-card") ?? page.querySelector(".problem, #unsaved") ?? page.querySelector("h1");
   if (!response.ok || !tally) return fail(card, reason?.textContent ?? "");
 
   const fresh = page.querySelector<HTMLElement>(`li[data-user="${card.user}"]`);

@@ -44,7 +44,7 @@ export function poll(part: HTMLElement): void {
     const address = index ? `${url}${url.includes("?") ? "&" : "?"}${query}` : url;
     const response = await fetch(address, { headers: { Accept: "text/html" }, signal: abortAfter(growing(timeout, failed)) });
     if (!isFromNode(response) && !url.startsWith("/demo/")) throw new Error("a proxy has responded");
-    if (response.status === 401) return location.assign(part.dataset["signIn"] ?? "/");
+    if (response.status === 401) return leaveToSignIn(part);
     const refused = response.status === 403; // the right has ended: the response is a page that says so
     if (!response.ok && !refused) throw new Error(String(response.status));
     const html = await response.text();
@@ -98,6 +98,12 @@ export function poll(part: HTMLElement): void {
   };
   if (!part.matches(".pulse")) [document, part].forEach((target) => target.addEventListener("hadir:changed", changed));
   document.addEventListener("visibilitychange", () => void refresh());
+}
+
+/** leaveToSignIn opens the sign-in page. It throws if a listener keeps the page open, so the part counts as outdated. */
+function leaveToSignIn(part: HTMLElement): void {
+  if (!document.dispatchEvent(new Event("hadir:session-ended", { cancelable: true }))) throw new Error("the session has ended");
+  location.assign(part.dataset["signIn"] ?? `/?next=${encodeURIComponent(location.pathname + location.search)}`);
 }
 
 /** isPointedAt reports whether the mouse or the focus of the keyboard is in an element. */

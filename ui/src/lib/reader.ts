@@ -39,6 +39,7 @@ export function onScan(field: HTMLInputElement, read: (scan: Scan) => void): () 
     keyAt = undefined;
   });
   document.addEventListener("keydown", (event) => {
+    if (document.activeElement?.closest("#sign-in-again")) return; // The user is typing a password.
     const isScanning = !field.form || field.value !== "" || performance.now() - activeAt < afterScan;
     const { key = "" } = event;
     keyAt = undefined;

@@ -6,6 +6,7 @@ import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
 import { answerIn, changeTimes, type Fields, read, restore } from "./fields";
 import { noteConfirmed } from "./resend";
 import { originOf, type Sender } from "./sender";
+import { withSession } from "./session";
 import type { Texts } from "./texts";
 import { watchTicks } from "./ticks";
 import { ulid } from "./ulid";
@@ -174,7 +175,7 @@ class OutboxForm {
     if (this.list.isResending()) this.showUnsent();
     await this.list.resent;
     let sent = this.fields;
-    const response = await deliver(this.url, () => (sent = this.fieldsToSend()), () => this.isPaused || this.showUnsent());
+    const response = await withSession(() => deliver(this.url, () => (sent = this.fieldsToSend()), () => this.isPaused || this.showUnsent()));
 
     const latest = (this.isInStorage && unsent(this.sender.user).get(this.url)?.fields) || this.fields;
     if (this.isPaused || latest["key"] !== sent["key"]) { // It has changed meanwhile.
@@ -193,7 +194,8 @@ class OutboxForm {
   private async delete(form: HTMLFormElement): Promise<void> {
     const fields = { ...read(form), ...originOf(this.sender), delete: "on" };
     await this.list.resent;
-    const response = await deliver(urlOf(form), () => fields, () => (this.status.textContent = this.texts.get("unsent.unkept")));
+    const waiting = (): string => (this.status.textContent = this.texts.get("unsent.unkept"));
+    const response = await withSession(() => deliver(urlOf(form), () => fields, waiting));
     if (!isStored(response)) {
       this.status.textContent = isSignedOut(response) ? this.texts.get("unsent.signed_out") : reasonIn(await pageOf(response));
       return;

@@ -1,0 +1,113 @@
+package pages
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
+	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/school/problem"
+	"github.com/hadir-school/hadir/ui"
+)
+
+func (s *Site) signInRoutes() []auth.Route {
+	return []auth.Route{
+		post("/sign-in", access.Browsers, s.signInPage().form(s.signIn)).FromHome(),
+		part("/sign-in/again", access.Browsers, s.checkSession).FromHome(),
+		post("/sign-out", access.Browsers, s.signOut).ForRescue().FromHome(),
+	}
+}
+
+func (s *Site) signInPage() page[ui.SignIn] {
+	return newPage(s, "home", s.readSignIn, "login", "unsaved")
+}
+
+// signInURL returns the URL of the sign-in page for a request without a session. Signing in then leads to the requested
+// page, or to the page from which the form was sent.
+func (s *Site) signInURL(r *auth.Request) string {
+	if r.HTTP.Method == http.MethodPost {
+		return address(firstPath, "next", s.formPage(r), "unsaved", "true")
+	}
+	return address(firstPath, "next", s.returnURL(r.HTTP.URL.RequestURI()))
+}
+
+func (s *Site) readSignIn(r *request, d *ui.SignIn) error {
+	d.Login = cmp.Or(d.Login, r.query.Text("login")) // The QR code of a password slip contains it.
+	d.Next = cmp.Or(d.Next, s.returnURL(r.longParam("next")))
+	d.IsUnsaved = r.query.Flag("unsaved")
+	if r.IsOutside { // The buttons for a demo's accounts contain their passwords.
+		return nil
+	}
+
+	for _, a := range s.Accounts {
+		d.Accounts = append(d.Accounts, ui.Account(a))
+	}
+	return nil
+}
+
+// checkSession responds with 204 if the browser is signed in as the user in the query. Otherwise it sends the dialog
+// in which that user signs in again. Pages request it before they submit a form. The dialog contains no personal data.
+func (s *Site) checkSession(r *auth.Request) error {
+	q := readQuery(r.HTTP.URL.RawQuery, "user_id", "saves")
+	d := ui.SignInDialog{User: q.Number("user_id", 0, input.MaxID, 0), Saves: q.Flag("saves")}
+	if err := q.Done(); err != nil {
+		return err
+	}
+
+	if r.HasSession() && r.User.ID == d.User {
+		return r.SendNothing()
+	}
+	return s.send(r, http.StatusOK, ui.TemplateOf(d), s.frame(r), d)
+}
+
+// signInErrors contains the text keys of the problems that the sign-in form shows.
+var signInErrors = map[problem.Code]string{
+	problem.CodeUnauthenticated: "error.wrong", problem.CodeRateLimited: "error.limited",
+	problem.CodeOverloaded: "error.busy", problem.CodeNotReady: "error.not_ready",
+}
+
+// signIn starts a session. The dialog adds the field user_id, which admits only that user, and gets 204 on success.
+func (s *Site) signIn(r *request, in *form, d *ui.SignIn) (next, error) {
+	only, err := in.number("user_id", 63)
+	if err != nil {
+		return nil, err
+	}
+	d.Next = s.returnURL(in.text("next"))
+	login := cmp.Or(in.text("login"), in.text("email")) // Forms of earlier releases name the field email.
+	secret := in.text("password")
+	if len(login) > auth.MaxLogin || len(secret) > password.MaxLen {
+		d.Error = "error.wrong"
+		return stay(http.StatusUnauthorized), nil
+	}
+
+	session, err := s.Auth.SignInOnly(r.Request.Request, only, login, secret)
+	if err != nil {
+		p := problem.Of(err)
+		text, known := signInErrors[p.Code]
+		if !known {
+			return nil, err
+		}
+		if only != 0 && p.Code == problem.CodeUnauthenticated {
+			text = "error.same_user"
+		}
+		r.Fail(p, err)
+		d.Login, d.Error = login, text
+		return stay(p.Status()), nil
+	}
+
+	if only != 0 {
+		return (*request).SendNothing, nil
+	}
+	if s.Operator.Demo != nil && session.User.Role == attendance.Admin {
+		return goTo(cmp.Or(d.Next, clusterPath)), nil
+	}
+	return goTo(cmp.Or(d.Next, firstPath)), nil
+}
+
+func (s *Site) signOut(r *auth.Request) error {
+	s.Auth.SignOutBrowser(r)
+	return r.Redirect(firstPath)
+}

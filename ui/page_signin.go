@@ -1,0 +1,19 @@
+package ui
+
+// SignIn is the sign-in page.
+type SignIn struct {
+	Login     string
+	Error     string // key of the error text; "" for none
+	Next      string // URL of the page that follows; "" for the user's first page
+	IsUnsaved bool   // a form was sent without a session
+	Accounts  []Account
+}
+
+// Account is an account that the sign-in page of a demo offers.
+type Account struct{ Name, Email, Password, Role, Duty string }
+
+// SignInDialog lets the user of an open page sign in again without leaving that page.
+type SignInDialog struct {
+	User  uint64
+	Saves bool // a form is submitted afterwards
+}

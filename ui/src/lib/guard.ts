@@ -1,0 +1,82 @@
+// Protects the input of every form that the browser submits itself. Such a form is held back until a server has confirmed
+// the session, so it stays on the page, with its files and passwords, if the session has ended or the server is unreachable.
+import { markSent, unmarkSent } from "./once";
+import { ensureSession, guardTexts, openDialog } from "./session";
+
+// A check-in has no input, must not wait, and is handled by the service worker without a connection.
+const guarded = 'main form[method="post"]:not([action="/check-in"])';
+const typedFields = "textarea, select, input:not([type=hidden]):not([type=checkbox])";
+
+const edited = new WeakSet<Element>();
+const held = new WeakSet<HTMLFormElement>();
+let released: HTMLFormElement | undefined; // during its submit event
+let hasAsked = false; // after a refresh has found the session ended
+
+export function guardForms(): void {
+  // In the response to a form, the server has filled in the user's input again.
+  if (document.body.dataset["formPage"]) {
+    document.querySelectorAll(guarded).forEach((form) => form.querySelector(typedFields) && edited.add(form));
+  }
+  document.addEventListener("input", ({ target }) => {
+    const { form } = target as HTMLInputElement;
+    if (form) edited.add(form);
+  });
+
+  // Listeners on the window run last, so they skip the events that other modules have handled.
+  addEventListener("submit", hold);
+  addEventListener("click", confirmLink);
+  document.addEventListener("hadir:session-ended", keepPage);
+}
+
+function hold(event: SubmitEvent): void {
+  const form = event.target as HTMLFormElement;
+  if (event.defaultPrevented || form === released || !form.matches(guarded)) return;
+  if (event.submitter === undefined) return; // An old browser does not report the button.
+
+  event.preventDefault();
+  if (!held.has(form)) void checkAndSubmit(form, event.submitter);
+}
+
+async function checkAndSubmit(form: HTMLFormElement, button: HTMLElement | null): Promise<void> {
+  document.querySelector("#form-offline")?.remove();
+  held.add(form);
+  markSent(form);
+  const session = await ensureSession();
+  held.delete(form);
+  unmarkSent(form);
+
+  if (session === "ended") return;
+  if (session === "offline") return showOffline(form);
+  if (!button) return form.submit();
+  released = form;
+  button.click();
+  released = undefined;
+}
+
+function showOffline(form: HTMLFormElement): void {
+  const notice = Object.assign(document.createElement("p"), { id: "form-offline", className: "alert grave" });
+  notice.setAttribute("role", "alert");
+  notice.textContent = guardTexts().get("guard.offline");
+  notice.addEventListener("click", () => notice.remove());
+  (form.closest("dialog") ?? document.body).append(notice);
+}
+
+/** confirmLink asks before a link inside a form discards the form's input. A roll call is stored on the phone. */
+function confirmLink(event: MouseEvent): void {
+  const link = (event.target as Element).closest('a[href^="/"]:not([target]):not([download])');
+  const form = link?.closest(`${guarded}:not(.roll)`);
+  if (!form || !edited.has(form) || event.defaultPrevented || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  if (!confirm(guardTexts().get("guard.leave"))) event.preventDefault();
+}
+
+/** keepPage stops a live page with unsaved input from leaving for the sign-in page, and offers the dialog instead. */
+function keepPage(event: Event): void {
+  const forms = [...document.querySelectorAll<HTMLFormElement>(guarded)];
+  if (openDialog() || forms.some((form) => held.has(form))) return event.preventDefault();
+  if (!forms.some((form) => edited.has(form))) return;
+
+  event.preventDefault();
+  if (hasAsked) return;
+  hasAsked = true;
+  void ensureSession(false).then((session) => (hasAsked = session === "ended"));
+}
