@@ -295,7 +295,8 @@ func TestGuardianSeesOneChildAndNoInternalText(t *testing.T) {
 		"T Late by 150 min Arrived at 09:30 · Left at 14:20", "Guru Homeroom teacher", "phone (0266) 531-001",
 		"H Present 1 T Late 1 10 S Sick 1", "A Absent 16 reached 3",
 		"Please talk to the homeroom teacher about your child's attendance.")
-	wantNone(t, withoutIDs(page), "internal", "<script", "Wagiyem", "7890")
+	wantNone(t, withoutIDs(page), "internal", "Wagiyem", "7890")
+	wantNone(t, strings.Replace(page, `<script type="module" src="/assets/family`, "", 1), "<script")
 	wantParts(t, page, `href="tel:0266531001"`, "date=2026-10-31")
 	for _, target := range regexp.MustCompile(`(?:href|action)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
 		if !regexp.MustCompile(`^(/family$|/family/3\b|/assets/|tel:)`).MatchString(target[1]) {

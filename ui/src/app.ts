@@ -2,9 +2,11 @@
 import { submitOnce } from "./lib/once";
 import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
+import { clearOnSignOut } from "./lib/tabs";
 import { throttled } from "./lib/throttle";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
+if (document.body.dataset["viewer"]) clearOnSignOut("user", "/");
 
 // The first page of the staff cannot check in. It hands over a scanned gate code, and a check-in that is still unsent.
 if (document.querySelector(".rail .brand + a")?.getAttribute("href") === location.pathname && !document.querySelector(".checkin")) {

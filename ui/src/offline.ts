@@ -2,6 +2,7 @@
 import { type Classes, keptClasses, openRolls, type Pupil, type Roll } from "./lib/classes";
 import { forgetOldNames } from "./lib/confirmedforms";
 import { takeOverForm } from "./lib/rollform";
+import { clearOnSignOut } from "./lib/tabs";
 import { ulid } from "./lib/ulid";
 import { UnsentList } from "./lib/unsentlist";
 
@@ -84,3 +85,5 @@ if (classes) {
   takeOverForm(list);
   void list.sendDue().then((confirmation) => confirmation && !roll && location.replace(confirmation));
 }
+
+clearOnSignOut("user", "/");

@@ -5,6 +5,7 @@ import { forgetConfirmed } from "./lib/confirmedforms";
 import { isFromNode } from "./lib/node";
 import { forget } from "./lib/profile";
 import { currentEpoch } from "./lib/sender";
+import { announceSignOut } from "./lib/tabs";
 import { abortAfter } from "./lib/timeout";
 import { forgetUnsent, onlyOnThisPhone } from "./lib/unsent";
 
@@ -21,6 +22,7 @@ async function signOut(url: string): Promise<void> {
   forgetConfirmed(user);
   forgetClasses();
   forget();
+  announceSignOut("user");
   location.replace("/");
 }
 

@@ -1,0 +1,28 @@
+// Signing out clears the browser's other tabs. The message goes through localStorage, so a tab that was frozen at that
+// moment finds it when it wakes up.
+import { recall, remember } from "./storage";
+
+/** Account is a kind of sign-in. A teacher who is also a parent has both, and ends them separately. */
+export type Account = "user" | "guardian";
+
+const lastSignOut = (account: Account): number | undefined => recall<{ time: number }>(`signed-out-${account}`).time;
+
+/** announceSignOut notifies the other tabs. */
+export function announceSignOut(account: Account): void {
+  remember(`signed-out-${account}`, { time: Date.now() });
+}
+
+/** clearOnSignOut empties this page after a sign-out in another tab, which needs no connection, and then opens a path. */
+export function clearOnSignOut(account: Account, path: string): void {
+  let known = lastSignOut(account);
+  const check = (): void => {
+    if (lastSignOut(account) === known) return;
+    known = lastSignOut(account);
+    document.title = "";
+    document.body.textContent = "";
+    location.replace(path);
+  };
+  addEventListener("storage", check);
+  addEventListener("pageshow", check);
+  document.addEventListener("visibilitychange", () => document.hidden || check());
+}
