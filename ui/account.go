@@ -10,6 +10,8 @@ type AccountPage struct {
 	Guessable bool // it is made of the user's or the school's names
 	Sessions  []ListedSignIn
 	Uses      []Use
+
+	OmitsCurrent bool // the user has just typed the current password, so the form omits its field
 }
 
 // MustChange reports whether the password must be changed before any other page opens.

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/password"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -59,7 +60,8 @@ func (a *Authenticator) SetPassword(r *Request, key string, change people.Passwo
 	return s, nil
 }
 
-// checkOwnChange refuses a new password that would lock its own caller out, because it counts as wrong.
+// checkOwnChange refuses a new password that would lock its own caller out, because it counts as wrong. If the
+// request omits the current password, it also refuses a new password that equals the stored password.
 func (a *Authenticator) checkOwnChange(r *Request, change people.PasswordChange) error {
 	if change.User != r.User.ID {
 		return nil
@@ -70,6 +72,23 @@ func (a *Authenticator) checkOwnChange(r *Request, change people.PasswordChange)
 	}
 	if acc.refused {
 		return problem.InvalidField("password", invalid.Common)
+	}
+	if change.Current != nil || acc.hash == "" {
+		return nil
+	}
+
+	ctx, cancel := context.WithTimeout(r.Context(), 2*a.Budget)
+	defer cancel()
+	var isSame bool
+	err = a.hashers.all.Do(ctx, func() (err error) {
+		isSame, err = password.Verify(acc.hash, change.Password)
+		return err
+	})
+	if err != nil {
+		return orOverloaded(err)
+	}
+	if isSame {
+		return problem.InvalidField("password", invalid.NoChange)
 	}
 	return nil
 }

@@ -47,6 +47,7 @@ func (s *Site) withOwnPassword(next handler) handler {
 
 func (s *Site) readAccount(r *request, d *ui.AccountPage) error {
 	d.Person = uiPerson(r.User)
+	d.OmitsCurrent = people.HasJustTypedTemporaryPassword(r.Caller, r.Began)
 	return r.readState(func(tx *access.Scope) error {
 		u, err := tx.User(r.User.ID) // r.User may be older than the form that has led here
 		if err != nil {
@@ -86,7 +87,7 @@ func (s *Site) changePassword(r *request, in *form, _ *ui.AccountPage) (next, er
 	if in.text("repeated_password") != in.text("password") {
 		in.Wrong("repeated_password", invalid.Conflict, "password")
 	}
-	change, err := people.ReadPasswordChange(in.Body, r.Caller, r.User.ID)
+	change, err := readOwnPassword(r, in)
 	if err != nil {
 		return nil, err
 	}
@@ -95,6 +96,13 @@ func (s *Site) changePassword(r *request, in *form, _ *ui.AccountPage) (next, er
 	}
 	_, err = s.Auth.SetPassword(r.Request, in.key, change)
 	return done(accountPath, "password_changed"), err
+}
+
+func readOwnPassword(r *request, in *form) (people.PasswordChange, error) {
+	if in.text("current_password") == "" && people.HasJustTypedTemporaryPassword(r.Caller, r.Began) {
+		return people.ReadFirstPassword(in.Body, r.Caller)
+	}
+	return people.ReadPasswordChange(in.Body, r.Caller, r.User.ID)
 }
 
 func setOwnNickname(r *request, in *form, _ *ui.AccountPage) (next, error) {

@@ -50,12 +50,12 @@ func TestDayWithoutPowerGoesFromTheQuestionToTheSignedSheet(t *testing.T) {
 
 	phone := newTab(t, newDevice(t, b, chromium.Phone), s.node(0))
 	phone.signIn(teacher)
-	must(t, phone.Type("#current_password", teacher.Password)) // The first sign-in asks for a password of her own.
+	// The first sign-in asks for a password of her own.
 	for _, field := range []string{"#password", "#repeated_password"} {
 		must(t, phone.Type(field, "her own candle at home"))
 	}
 	phone.click("button.main")
-	phone.await(`!document.querySelector("#current_password") || document.querySelector(".done")`)
+	phone.await(`!document.querySelector("#repeated_password") || document.querySelector(".done")`)
 	phone.open("/")
 	phone.awaitText("#untaken", fmt.Sprintf("No roll for %s", yesterday.Weekday()))
 	phone.checkAccessibility(requireAxe(t), "a class that is not taken")

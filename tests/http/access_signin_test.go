@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+	"time"
 )
 
 // leadsToSignIn reports whether the header of a response redirects to the sign-in page.
@@ -87,4 +88,24 @@ func TestSignInPageFillsInTheLoginOfASlip(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.wantPage(w.get(0, "/?login=endang"), http.StatusOK, `value="endang"`, "?lang=en&login=endang")
+}
+
+func TestTemporaryPasswordIsAskedAgainOnlyAfterTenMinutes(t *testing.T) {
+	t.Parallel()
+	const temporary, own = "lampu-merah-3141", "perahu-hijau-2718"
+	const field = `name="current_password"`
+	w := newWorld(t)
+	change := func(to string) reply { return w.postForm(aniID, "/account/password", passwordForm("", to, to)) }
+	signIn := func() { w.token[aniID] = fmt.Sprint(w.signIn(emails[aniID], temporary).doc["token"]) }
+	w.wantPage(change(own), http.StatusBadRequest, field) // A user's own password is always required.
+
+	school{w}.must(adminID, "POST /users/3/password", `{"password":"`+temporary+`"}`)
+	signIn()
+	w.clock.Advance(10 * time.Minute)
+	w.wantPage(change(own), http.StatusBadRequest, field)
+
+	signIn()
+	wantNone(t, w.wantPage(w.get(aniID, "/account"), http.StatusOK), field)
+	w.wantPage(change(temporary), http.StatusBadRequest, `id="wrong-password"`)
+	w.wantDone(change(own), "/account", "password_changed")
 }

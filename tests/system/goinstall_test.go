@@ -241,8 +241,7 @@ func takeCheckInAndRoll(t *testing.T, program string, env []string) *pc {
 	phone := newPC(t, nil)
 	phone.base = p.base
 	phone.sendForm("/", "/sign-in", "login", harness.StudentEmail(0), "password", harness.StudentPassword)
-	phone.sendForm("/", "/account/password", "current_password", harness.StudentPassword,
-		"password", pcPassword, "repeated_password", pcPassword)
+	phone.sendForm("/", "/account/password", "password", pcPassword, "repeated_password", pcPassword)
 	if page := phone.openWhole("/"); strings.Contains(page, notice) {
 		t.Errorf("a pupil gets the administrator's notice:\n%s", page)
 	}

@@ -138,7 +138,6 @@ func (m *schoolMonth) handOutSlips() {
 		p := &phone{newVisitor(m.t, m.browser, chromium.Phone, new(int)), slip[1], slip[2]}
 		m.phones[slip[0]] = p
 		m.openAddress(slip[0])
-		p.fill("#current_password", p.password)
 		p.password = "lampu dan papan tulis hijau"
 		p.fill("#password", p.password)
 		p.fill("#repeated_password", p.password)
