@@ -49,8 +49,9 @@ type NewBatch struct {
 // BatchGroup is a group with its members, each of which can be picked.
 type BatchGroup struct {
 	BatchBox
-	Members []BatchBox
-	Open    bool // a member is picked
+	Members  []BatchBox
+	Teachers []BatchBox // The box of the group excludes them.
+	Open     bool       // a member is picked
 }
 
 // BatchBox is the box of a person or a group.

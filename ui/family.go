@@ -18,6 +18,7 @@ type FamilyProblem struct {
 	Code       string // see ErrorPage
 	IsUnopened bool   // the device requests the page of a child, and has never opened its link
 	OffersKey  bool   // see FamilyAsk
+	IsUnsaved  bool   // a form was sent without a valid link
 }
 
 // FamilyAsk is the page of a phone that knows no child yet.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -28,9 +30,11 @@ func batchAt(id uint64) string { return fmt.Sprint(batchesPath, "/", id) }
 func (s *Site) batchRoutes() []auth.Route {
 	ofClass, ofAll := newPage(s, "class", s.readClassBatch, "pick"), newPage(s, "desk", readNewBatch)
 	p, person := newPage(s, "", readBatch), access.Staff.About(access.Person)
+	group := access.Staff.About(access.OneGroup)
 	return []auth.Route{
-		get(classBatchPath, access.Staff.About(access.OneGroup), ofClass.show).FromHome(),
+		get(classBatchPath, group, ofClass.show).FromHome(),
 		post(classBatchPath, person, ofClass.form(askingAboutPast(classBatchPath, addBatch))).FromHome(),
+		post(classBatchPath+"/choose", group, ofClass.form(chooseOthers(ofAll))).FromHome(),
 		get(batchesPath, access.Staff.About(access.People), ofAll.show).FromHome(),
 		post(batchesPath, person, ofAll.form(askingAboutPast(batchesPath, addBatch))).FromHome(),
 		get(batchPath, person, p.show).FromHome(),
@@ -38,8 +42,33 @@ func (s *Site) batchRoutes() []auth.Route {
 	}
 }
 
-// readClassBatch reads the form for the members of one group. All are ticked, unless the parameter pick is set. While
-// the note cannot yield, those who have leave are not.
+// chooseOthers returns the action of the buttons that change the selection in a class's form. They keep the other
+// fields, and save nothing. "Untick all" clears the boxes, and "Several classes" continues on the page ofAll.
+func chooseOthers(ofAll page[ui.NewBatch]) action[ui.NewBatch] {
+	return func(r *request, in *form, d *ui.NewBatch) (next, error) {
+		group, err := r.PathID()
+		if err != nil {
+			return nil, err
+		}
+		err = r.readState(func(tx *access.Scope) error { return tx.ToChange(tx.Today().Only()).NeedGroup(group) })
+		if err != nil {
+			return nil, err
+		}
+
+		maps.DeleteFunc(d.Values, func(name string, _ []string) bool { return strings.HasPrefix(name, "pick.") })
+		if in.text("choose") != "classes" || d.Values == nil {
+			return stay(http.StatusOK), nil
+		}
+
+		for _, user := range in.pickedIDs() {
+			d.Values.Set(fmt.Sprintf("pick.%d.%d", user, group), "on")
+		}
+		return ofAll.with(http.StatusOK, *d), nil
+	}
+}
+
+// readClassBatch reads the form for one group. A new form ticks all members, unless the URL of an earlier release sets
+// the parameter pick. Members who have leave are ticked only if the new note can yield to that leave.
 func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -67,6 +96,9 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 			}
 			group.Members = append(group.Members, seat)
 		}
+		if group.Teachers, err = teacherBoxes(tx, d.Inputs, id, day, ""); err != nil {
+			return err
+		}
 		if len(group.Members) > 0 {
 			d.Groups = []ui.BatchGroup{group}
 		}
@@ -75,6 +107,26 @@ func (s *Site) readClassBatch(r *request, d *ui.NewBatch) error {
 		}
 		return nil
 	})
+}
+
+// teacherBoxes returns a box for each teacher of a group whose leave the caller may enter. A teacher who accompanies a
+// trip without leave would be absent. suffix ends the name of each box.
+func teacherBoxes(
+	tx *access.Scope, in ui.Inputs, group uint64, day attendance.Day, suffix string,
+) (boxes []ui.BatchBox, err error) {
+	for _, id := range tx.PeopleOf(group, store.Responsible) {
+		if !mayExcuse(tx, id, day) || slices.Contains(tx.GroupsOf(id, store.Member), group) {
+			continue
+		}
+		u, err := tx.User(id)
+		if err != nil {
+			return nil, err
+		}
+		if u.Active {
+			boxes = append(boxes, boxOf(in, fmt.Sprint(id, suffix), u.Name))
+		}
+	}
+	return boxes, nil
 }
 
 // mayExcuseRoll reports whether the caller may enter a note of a day for a member of a group.
@@ -110,6 +162,9 @@ func readNewBatch(r *request, d *ui.NewBatch) error {
 				// A person may be in two groups.
 				box := boxOf(d.Inputs, fmt.Sprintf("%d.%d", u.ID, g.ID), tx.NameInClass(u.ID, u.Name))
 				group.Members, group.Open = append(group.Members, box), group.Open || box.Picked
+			}
+			if group.Teachers, err = teacherBoxes(tx, d.Inputs, g.ID, tx.Today(), fmt.Sprint(".", g.ID)); err != nil {
+				return err
 			}
 			if len(members) > 0 {
 				d.Groups = append(d.Groups, group)

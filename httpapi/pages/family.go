@@ -296,6 +296,7 @@ func (s *Site) sendFamilyProblem(r *auth.Request, p *problem.Problem) {
 	}
 	page := ui.FamilyProblem{Status: p.Status(), Code: problemKey(p), IsUnopened: r.LacksFamilyCookie()}
 	if page.Status == http.StatusNotFound {
+		page.IsUnsaved = r.HTTP.Method == http.MethodPost && r.Var("id") != ""
 		var err error
 		if page.OffersKey, err = s.offersKeys(r); err != nil {
 			s.Log.Debug("cannot read whether keys are offered", "request", r.ID, "error", err)

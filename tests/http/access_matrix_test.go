@@ -148,6 +148,9 @@ func button(path, body string) probe {
 var probes = map[string]probe{
 	"POST /api/v1/note-batches": {body: `{"user_ids":[{user}],"first":"2026-11-23","code":"sick"}`, noOwn: true},
 
+	"POST /groups/{id}/notes/choose": {
+		path: "/groups/{group}/notes/choose", body: "choose=none", media: formMedia, noOwn: true,
+	},
 	"GET /groups/{id}/notes":  {path: "/groups/{group}/notes", noOwn: true},
 	"POST /groups/{id}/notes": button("/groups/{group}/notes", "code=sick&pick.{user}=on&first="+monday),
 	"GET /note-batches":       {shows: `name="pick.{user}.`, noOwn: true},

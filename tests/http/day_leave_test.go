@@ -96,6 +96,33 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	s.wantWords(teacherID, slip, "is not valid", "!Dokter")
 }
 
+func TestChoosingOtherPeopleKeepsTheFieldsOfATrip(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "08:30")
+	choose := func(what string) string {
+		const trip = "code=excused&text=Lomba&first=2026-12-04&pick.3=on&pick.2=on&choose="
+		return s.wantPage(s.postForm(adminID, "/groups/1/notes/choose", trip+what), http.StatusOK,
+			`value="Lomba"`, `value="2026-12-04"`, `value="excused" selected`)
+	}
+
+	wantAbsent(t, choose("none"), "checked")
+	wantParts(t, choose("classes"), `action="/note-batches"`,
+		`"pick.3.1" value="on" checked`, `"pick.2.1" value="on" checked`, `"pick.4.1" value="on">`)
+	s.want(s.get(adminID, "/note-batches/1"), http.StatusNotFound, "")
+}
+
+func TestTripOffersTheTeacherOnlyToThoseWhoMayExcuseHer(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "08:30")
+	wantAbsent(t, s.page(teacherID, "/groups/1/notes"), `"pick.2"`)
+	wantParts(t, s.page(adminID, "/groups/1/notes"), `"pick.2" value="on">`)
+
+	s.form(adminID, "/groups/1/notes", "code=on_duty&pick.2=on&pick.3=on&first="+monday, http.StatusSeeOther)
+	s.wantWords(adminID, "/note-batches/1", "2 people", "Guru")
+}
+
 func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)

@@ -46,7 +46,7 @@ var (
 		GET /groups/{id}/practice, POST /groups/{id}/practice,
 		GET /groups/{id}/roll-call, POST /groups/{id}/roll-call, GET /groups/{id}/guardians,
 		GET /groups/{id}/stand-in, POST /groups/{id}/stand-in, POST /groups/{id}/stand-in/delete,
-		GET /groups/{id}/notes, POST /groups/{id}/notes,
+		GET /groups/{id}/notes, POST /groups/{id}/notes, POST /groups/{id}/notes/choose,
 		GET /teaching, GET /lessons/new, POST /lessons/new,
 		GET /lessons/{id}, POST /lessons/{id}, POST /lessons/{id}/delete,
 		GET /note-batches, POST /note-batches, GET /note-batches/{id}, POST /note-batches/{id},
