@@ -86,7 +86,14 @@ type Bells struct {
 	Breaks int       // how many the form has
 	Days   []BellDay // Monday to Sunday, and then the days with special hours
 
-	Teachers, NonTeaching []Person // the active users with the role teacher
+	Teachers, NonTeaching []StaffBox // the active users with the role teacher
+	Picked                []uint64   // those whom a refused form has ticked
+}
+
+// StaffBox is the checkbox of a member of staff.
+type StaffBox struct {
+	Person
+	IsPicked bool
 }
 
 // BellDay sums up the periods of a day.

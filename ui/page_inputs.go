@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"fmt"
 	"net/url"
 	"time"
 )
@@ -15,6 +16,17 @@ type Inputs struct {
 
 // OwnInputs returns the inputs of the page that embeds them, for its handler to fill.
 func (in *Inputs) OwnInputs() *Inputs { return in }
+
+// IsPicked reports whether the form was submitted with a tick in the box pick.ID.
+func (in Inputs) IsPicked(id any) bool { return in.Values.Has(fmt.Sprint("pick.", id)) }
+
+// ValueOr returns the submitted value of a field, or initial if the field was not submitted.
+func (in Inputs) ValueOr(name, initial string) string {
+	if in.Values.Has(name) {
+		return in.Values.Get(name)
+	}
+	return initial
+}
 
 // clockField contains the attributes of a field of the type "time". It is a text field, because on a 12-hour clock the
 // browser's own field keeps its PM: 11.30 typed over 14:15 would become 23:30.

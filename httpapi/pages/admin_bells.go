@@ -79,11 +79,14 @@ func readWhoTeaches(tx *access.Scope, d *ui.Bells) error {
 		return err
 	}
 
+	box := func(u attendance.User) ui.StaffBox {
+		return ui.StaffBox{Person: uiPerson(u), IsPicked: slices.Contains(d.Picked, u.ID)}
+	}
 	for _, u := range teachers {
-		d.Teachers = append(d.Teachers, uiPerson(u))
+		d.Teachers = append(d.Teachers, box(u))
 	}
 	for _, u := range others {
-		d.NonTeaching = append(d.NonTeaching, uiPerson(u))
+		d.NonTeaching = append(d.NonTeaching, box(u))
 	}
 	return nil
 }
@@ -96,6 +99,7 @@ func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 		return nil, invalid.New(nonTeachingBox, invalid.NotBoolean)
 	}
 	users := in.pickedIDs()
+	d.Picked = users
 	if len(users) == 0 {
 		return nil, invalid.New("who_teaches", invalid.Missing)
 	}

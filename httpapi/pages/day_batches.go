@@ -136,7 +136,7 @@ func mayExcuseRoll(tx *access.Scope, roll register.Roll, day attendance.Day) boo
 
 // boxOf returns a box of a form, which is ticked if it was sent so.
 func boxOf(in ui.Inputs, field, name string) ui.BatchBox {
-	return ui.BatchBox{Field: field, Name: name, Picked: in.Values.Has("pick." + field)}
+	return ui.BatchBox{Field: field, Name: name, Picked: in.IsPicked(field)}
 }
 
 // groupBox begins the name of the box for a whole group.

@@ -99,9 +99,20 @@ func readStandIn(r *request, d *ui.StandIn) error {
 			return err
 		}
 		all[0].Picked = all[0].Letter == "" || all[0].IsThere
+		keepCandidate(all, d.Values.Get("user_id"))
 		d.Candidates, d.Others = all[:min(len(all), maxCandidates)], all[min(len(all), maxCandidates):]
 		return nil
 	})
+}
+
+// keepCandidate selects the teacher whom a refused form has named, if any.
+func keepCandidate(all []ui.Candidate, id string) {
+	if id == "" {
+		return
+	}
+	for i, c := range all {
+		all[i].Picked = fmt.Sprint(c.ID) == id
+	}
 }
 
 // readCandidates returns the teachers who could stand in for a class on a day. Those at school come first and those who

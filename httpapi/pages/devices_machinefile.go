@@ -34,6 +34,7 @@ func (s *Site) previewMachineFile(r *request) (jobs.Job, error) {
 	if err := cmp.Or(errID, err); err != nil {
 		return jobs.Job{}, err
 	}
+	r.inputs.Values = url.Values{"order": {string(fields["order"])}}
 	order, known := usb.ParseOrder(string(fields["order"]))
 	if !known {
 		return jobs.Job{}, problem.InvalidField("order", invalid.Malformed)

@@ -166,6 +166,10 @@ func (s *Site) replacePrintedCard(r *request, in *form, _ *ui.PrintedCards) (nex
 }
 
 func readBarcodes(r *request, d *ui.Barcodes) error {
+	if d.Values != nil { // The form was refused.
+		d.Admitted = d.Values.Has("admit")
+		return nil
+	}
 	return r.readState(func(tx *access.Scope) (err error) {
 		d.Admitted, err = people.AdmitsBarcodes(tx.ReadTx)
 		return err

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"maps"
 	"net/http"
 	"net/url"
 
@@ -43,9 +44,10 @@ func (s *Site) readFromHome(r *request, d *ui.FromHome) error {
 		}
 		d.Origin, d.Last = way.Origin(), way.Address
 		d.Fault = string(fault)
-		if !d.Values.Has("public_address") {
-			d.Values = url.Values{"public_address": {way.Address}}
-		}
+
+		values := url.Values{"public_address": {way.Address}}
+		maps.Copy(values, d.Values)
+		d.Values = values
 		return nil
 	})
 }
