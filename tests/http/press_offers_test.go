@@ -62,9 +62,9 @@ func TestEveryOfferOfEveryPageWorks(t *testing.T) {
 
 // breadthOf returns how much of the pages a visitor presses. The guide is the same for all, so guests read it.
 func breadthOf(role string, isWide bool) presstest.Breadth {
-	b := presstest.Breadth{PerFamily: 1}
+	b := presstest.Breadth{PerFamily: 1, Refusals: true}
 	if isWide {
-		b = presstest.Breadth{PerFamily: 2, Choices: true}
+		b = presstest.Breadth{PerFamily: 2, Choices: true, Refusals: true}
 	}
 	if !strings.HasPrefix(role, "guest") {
 		b.Leaves = []string{"/guide"}
@@ -90,7 +90,7 @@ func (s *crawls) trace(c tracedRequest) {
 func (s *crawls) crawl(t *testing.T, school string, site *pressedSite, visitors map[string]presstest.Visitor) {
 	t.Helper()
 	site.trace = s.trace
-	var links, forms int
+	var links, forms, refused int
 	for _, role := range slices.Sorted(maps.Keys(visitors)) {
 		report, err := presstest.Crawl(t.Context(), site, visitors[role], breadthOf(role, s.isWide))
 		if err != nil {
@@ -98,12 +98,13 @@ func (s *crawls) crawl(t *testing.T, school string, site *pressedSite, visitors 
 			continue
 		}
 		links, forms = links+report.Links, forms+report.Forms
+		refused += report.Refused
 
 		for _, f := range report.Faults {
 			t.Errorf("%s, %s: %s offers %s, which ends in %d: %s", school, role, f.Page, f.Offer, f.Status, f.Text)
 		}
 	}
-	t.Logf("%s: pressed %d links and %d forms", school, links, forms)
+	t.Logf("%s: pressed %d links and %d forms, and refused %d kinds of forms", school, links, forms, refused)
 }
 
 // wantAllPagesReached checks that each route of a page was either reached, or is in notOffered.

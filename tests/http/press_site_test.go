@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -56,6 +57,33 @@ func (s *pressedSite) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // HasRoute implements presstest.Router.
 func (*pressedSite) HasRoute(method, path string) bool { return fullTable().HasRoute(method, path) }
+
+// Refuse implements presstest.Refuser.
+func (s *pressedSite) Refuse() {
+	s.node.set(func(n *fakeNode) { n.proposeErr = cluster.ErrNoLeader })
+}
+
+// MayReset implements presstest.Refuser.
+func (*pressedSite) MayReset(path, field string, sent url.Values) bool {
+	name, id, _ := strings.Cut(field, ".")
+	switch name {
+	case "why": // The row of a present pupil hides its reasons.
+		return sent.Has("pick." + id)
+	case "others": // The question about a second class is not asked of a teacher.
+		return sent.Get("as") == "teacher"
+	case "anyway", "confirmed", "closed": // Each attempt is confirmed separately.
+		return true
+	case "digits", "code": // These are secrets, like a password.
+		return slices.Contains([]string{"/family", "/gate", "/kiosk", "/wall"}, path)
+	case "card": // A card reader would append the next card.
+		return strings.HasPrefix(path, "/admin/cards/") || path == "/kiosk/reader"
+	case "text": // A late slip hides this field while a usual reason is chosen.
+		return sent.Get("reason") != "" && (strings.HasSuffix(path, "/slip") || strings.HasSuffix(path, "/arrival"))
+	case "who": // A name that matches one person comes back with that person's number.
+		return sent.Get(field) == "Ani"
+	}
+	return false
+}
 
 // outsidePace keeps a visitor from outside within the rate.
 const outsidePace = 50 * time.Millisecond

@@ -34,6 +34,7 @@ type Breadth struct {
 	PerFamily int  // offers that are pressed
 	Choices   bool // each form is also sent with the other choices of its lists and radio buttons
 	OnlyLinks bool // no form is sent
+	Refusals  bool // each kind of form must keep its values after a refusal; the site must be a Refuser
 	// Leaves has the prefixes of paths whose pages are opened, but whose offers are left alone.
 	Leaves []string
 }
@@ -49,6 +50,7 @@ type Fault struct {
 // Report is the result of a crawl.
 type Report struct {
 	Links, Forms int
+	Refused      int // kinds of forms that were checked for Breadth.Refusals
 	Faults       []Fault
 }
 
@@ -115,6 +117,9 @@ func (c *crawler) exploreFork(ctx context.Context, site Site, b browser, queue [
 			if err := c.exploreFork(ctx, fork, b, []offer{o}); err != nil {
 				return err
 			}
+			if err := c.checkRefusals(ctx, fork, b, o); err != nil {
+				return fmt.Errorf("%s: %w", o, err)
+			}
 		}
 		return nil
 	})
@@ -145,10 +150,7 @@ func (c *crawler) press(ctx context.Context, b browser, o offer) ([]offer, error
 		}
 	}
 	if isFault(o, response.Code, doc) {
-		c.report.Faults = append(c.report.Faults, Fault{
-			Page: o.page.RequestURI(), Offer: o.String(), Status: response.Code,
-			Text: gist(doc, response.Body.String()),
-		})
+		c.addFault(o, response.Code, gist(doc, response.Body.String()))
 		return nil, nil
 	}
 
@@ -159,6 +161,11 @@ func (c *crawler) press(ctx context.Context, b browser, o offer) ([]offer, error
 		at = o.page
 	}
 	return offersOf(at, doc, c.answers, c.Choices)
+}
+
+func (c *crawler) addFault(o offer, status int, text string) {
+	fault := Fault{Page: o.page.RequestURI(), Offer: o.String(), Status: status, Text: text}
+	c.report.Faults = append(c.report.Faults, fault)
 }
 
 // choose returns the offers of a page that are worth pressing. One page gets about half of a family's share, so that

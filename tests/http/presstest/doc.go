@@ -15,6 +15,9 @@
 // ids and dates. To keep the crawl finite, only a few offers per family are tried. A [Router] verifies that the
 // remaining offers match a route.
 //
+// With [Breadth.Refusals], each kind of form is also submitted with changed values to a [Refuser], and must come back
+// with those values. Submitted without a session, it must lead to a page that says that nothing was saved.
+//
 // To follow one specific path through the pages, use a [Browser], which reads and submits forms as the crawler does.
 //
 // # Invariants
