@@ -86,9 +86,25 @@ func prepareReset(ctx context.Context, c *access.Caller, user uint64) (u attenda
 // maxLoginWord is the number of letters that a user name takes from one word of a name.
 const maxLoginWord = 12
 
-// freeLogin returns an unused user name that is easy to type on a phone. It consists of the first two words of a name,
-// without titles and initials: "Dra. Sri Rahayu, M.Pd." gets sri.rahayu, and her namesake sri.rahayu2.
+// freeLogin returns an unused user name for a person. A namesake of sri.rahayu gets sri.rahayu2.
 func freeLogin(name string, isTaken func(string) bool) string {
+	stem := loginStem(name)
+	login := stem
+	for n := 2; isTaken(login); n++ {
+		login = fmt.Sprint(stem, n)
+	}
+	return login
+}
+
+// HasGeneratedLogin reports whether a user has a user name of the kind that [People.ResetPassword] derives from their
+// name.
+func HasGeneratedLogin(u attendance.User) bool {
+	return u.Login != "" && strings.TrimRight(u.Login, "0123456789") == loginStem(u.Name)
+}
+
+// loginStem returns a user name that is easy to type on a phone. It consists of the first two words of a name, without
+// titles and initials: "Dra. Sri Rahayu, M.Pd." gets sri.rahayu.
+func loginStem(name string) string {
 	bare, _, _ := strings.Cut(name, ",")
 	isAbbreviated := func(word string) bool { return strings.HasSuffix(word, ".") }
 	bare = strings.Join(slices.DeleteFunc(strings.Fields(bare), isAbbreviated), " ")
@@ -99,10 +115,5 @@ func freeLogin(name string, isTaken func(string) bool) string {
 		words[i] = word[:min(len(word), maxLoginWord)]
 	}
 
-	stem := cmp.Or(strings.Join(words, "."), "user")
-	login := stem
-	for n := 2; isTaken(login); n++ {
-		login = fmt.Sprint(stem, n)
-	}
-	return login
+	return cmp.Or(strings.Join(words, "."), "user")
 }

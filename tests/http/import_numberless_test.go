@@ -1,6 +1,7 @@
 package http_test
 
 import (
+	"fmt"
 	"net/http"
 	"net/url"
 	"slices"
@@ -44,6 +45,24 @@ func TestLaterListCompletesPeopleWithoutNumbers(t *testing.T) {
 		t.Errorf("the numbers went to other people:\n%+v\n%+v", first.Items, second.Items)
 	}
 	w.wantOutcomes(w.importFile(namesAndClasses, ""), "unchanged, unchanged, unchanged, updated name")
+}
+
+func TestLaterListCompletesPeopleWhoGotAUserNameFromASlip(t *testing.T) {
+	t.Parallel()
+	for file, want := range map[string]string{
+		"nama,nip,peran\nLaras,78,guru\n":                        "updated nip",
+		"nama,nuptk,peran\nLaras,9900000000000004,guru\n":        "unchanged",
+		"nama,nip,nuptk,peran\nLaras,78,9900000000000004,guru\n": "updated nip",
+		"nama,nis,kelas\nDewi,101,7A\n":                          "updated nis",
+	} {
+		w := newImportWorld(t)
+		for _, row := range w.importFile("nama,kelas,peran\nLaras,,guru\nDewi,7A,siswa\n", "").Items {
+			w.wantPage(w.postForm(adminID, fmt.Sprint("/people/", row.ID, "/password"), ""), http.StatusOK,
+				strings.ToLower(row.Name))
+		}
+		w.wantOutcomes(w.importFile(file, ""), want)
+		w.wantOutcomes(w.importFile(file, ""), "unchanged")
+	}
 }
 
 func TestLineIsMatchedRefusedOrWarnedOfAmongPeopleWithoutNumbers(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/grade"
 	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
 )
 
@@ -170,8 +171,10 @@ func (e *entry) fitsNextYear(c candidate) bool {
 
 // agreesWith reports whether the role, the identifiers and the sex of a line allow it to be about a candidate.
 func (e *entry) agreesWith(c candidate) bool {
-	// A name alone gives no further way to sign in to a teacher's account that is in use.
-	if c.Role == attendance.Teacher && c.SignInName() != "" && (e.user.SignInName() != "" || e.password != "") {
+	// A name alone never sets the password of a teacher who can sign in, and adds only a teacher's first number.
+	setsPassword := c.SignInName() != "" && e.password != ""
+	addsSignIn := c.SignInName() != "" && !awaitsNumber(*c.User) && e.user.SignInName() != ""
+	if c.Role == attendance.Teacher && (setsPassword || addsSignIn) {
 		return false
 	}
 
@@ -189,7 +192,7 @@ func (e *entry) sharesPlace(c candidate) bool {
 	case len(e.classes) == 1 && slices.Contains(c.classes, e.place()):
 		return true
 	}
-	return !hasNumber(*c.User) && (c.isUnplaced || len(e.classes) == 0 && !e.hasClassColumn)
+	return awaitsNumber(*c.User) && (c.isUnplaced || len(e.classes) == 0 && !e.hasClassColumn)
 }
 
 // role returns the role among which the name of a line is matched.
@@ -210,3 +213,12 @@ func (e *entry) place() grade.Class {
 
 // hasNumber reports whether a user has an identifier of one of the matchKinds.
 func hasNumber(u attendance.User) bool { return u.SignInName() != "" || u.Dapodik != "" }
+
+// awaitsNumber reports whether a stored user has no identifier that a school's list would contain. A user name such as
+// sri.rahayu does not count, because a password slip gives one to every person without a number.
+func awaitsNumber(u attendance.User) bool {
+	if people.HasGeneratedLogin(u) {
+		u.Login = ""
+	}
+	return !hasNumber(u)
+}

@@ -119,6 +119,9 @@ func (e *entry) identifier(kind attendance.IdentifierKind) attendance.Identifier
 func (e *entry) differsFrom(u *attendance.User) bool {
 	return slices.ContainsFunc(matchKinds, func(kind attendance.IdentifierKind) bool {
 		a, b := e.user.Identifier(kind), u.Identifier(kind)
+		if kind == attendance.Login && e.isNUPTK && people.HasGeneratedLogin(*u) { // A user name is not another NUPTK.
+			return false
+		}
 		return kind != attendance.Email && a != "" && b != "" && !people.SameNumber(a, b)
 	})
 }

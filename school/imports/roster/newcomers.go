@@ -113,7 +113,7 @@ func (p *planner) findLookalike(e *entry, numberless nameIndex) (why invalid.Fie
 	// A school's own list may have "M. Rizky" where the national register has "Muhammad Rizki Pratama".
 	classmates := p.unmatched.byClass[e.place()]
 	for _, c := range slices.Concat(classmates[:min(len(classmates), maxCompared)], numberless.near(e.user.Name)) {
-		hasOnlyName := !hasNumber(e.user) || !hasNumber(*c.User)
+		hasOnlyName := !hasNumber(e.user) || awaitsNumber(*c.User)
 		if hasOnlyName && !isListed(c.User) && e.agreesWith(c) && isRespelled(c.Name, e.user.Name) {
 			return invalid.New(nameField, invalid.SimilarName, c.Name), true
 		}
@@ -129,7 +129,7 @@ func (p *planner) indexNumberless() nameIndex {
 	index := make(nameIndex)
 	for i := range p.stored.users {
 		u := &p.stored.users[i]
-		if !u.Active || u.Role != attendance.Student || hasNumber(*u) || p.matched[u.ID] != "" {
+		if !u.Active || u.Role != attendance.Student || !awaitsNumber(*u) || p.matched[u.ID] != "" {
 			continue
 		}
 		for _, start := range wordStarts(u.Name) {
