@@ -148,7 +148,7 @@ func (p personDay) fill(tx *access.Scope, d *ui.PersonDay) (err error) {
 	d.Class, d.Day = p.class, p.day.Time()
 	d.IsToday = p.day == tx.Today()
 	for i, m := range p.marks {
-		mark := uiMember(tx, fmt.Sprint(i+1), m)
+		mark := uiMemberOn(tx, p.day, fmt.Sprint(i+1), m)
 		if mark.Evidence, err = evidenceAt(tx.ReadTx, p.facts.ArrivalAt(m.ArrivedAt)); err != nil {
 			return err
 		}
