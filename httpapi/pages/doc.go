@@ -61,7 +61,7 @@
 //
 // If the action returns an error, the page is read and rendered again, with the error's HTTP status. The form gets a
 // new idempotency key, unless the outcome is unknown: then it keeps its key, so that a retry is safe. A missing
-// permission or a missing object results in the error page.
+// object results in the error page, and so does a missing permission unless other input would be permitted.
 //
 // Use page.upload for a form with files, page.download for a link to a file, and page.part for a fragment that
 // JavaScript polls. A form that is submitted as a query reports its errors through request.refuseQuery.

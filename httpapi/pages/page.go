@@ -190,15 +190,15 @@ func (p page[T]) send(r *request, d *T) error {
 }
 
 // refuse puts a problem and its invalid fields on the page, which gets the status of the problem. It returns the errors
-// that are for the error page: those that other input cannot mend, and all errors of a page without ui.Inputs.
+// that are for the error page: those that other input cannot fix, and all errors of a page without ui.Inputs.
 func (r *request) refuse(why error) error {
 	p := problem.Of(why)
 	switch p.Code {
-	case problem.CodeUnauthenticated, problem.CodeForbidden, problem.CodeCrossOrigin, problem.CodeNotFound,
-		problem.CodeMethod, problem.CodeInternal:
+	case problem.CodeUnauthenticated, problem.CodeCrossOrigin, problem.CodeNotFound, problem.CodeMethod,
+		problem.CodeInternal:
 		return why
 	}
-	if r.inputs == nil {
+	if r.inputs == nil || (p.Code == problem.CodeForbidden && !p.Rule.DependsOnInput()) {
 		return why
 	}
 

@@ -1,5 +1,7 @@
 package problem
 
+import "slices"
+
 // Rule names the permission rule that has refused a request. Pages explain each rule with the text
 // problem.forbidden.RULE, which says who has the permission and what to do next. The API reports only [CodeForbidden].
 //
@@ -47,6 +49,13 @@ const (
 	RuleCardHolder      Rule = "card_holder"
 	RulePrintedCard     Rule = "printed_card"
 )
+
+// DependsOnInput reports whether the caller may succeed with another value in the same form, such as another date.
+func (r Rule) DependsOnInput() bool {
+	return slices.Contains([]Rule{
+		RuleOwnDays, RuleRecentDays, RuleFutureDay, RuleClosedMonth, RuleOwnRequest, RuleEnterLesson, RuleCardHolder,
+	}, r)
+}
 
 // Forbidden returns the problem of a caller who lacks a permission. detail explains it to API clients.
 func Forbidden(rule Rule, detail string) *Problem {

@@ -161,3 +161,11 @@ func TestPupilsDayExtendsAnOldNote(t *testing.T) {
 	s.form(teacherID, aniToday+"/notes/end", "form=end-1&id=1&seq=999&last="+tuesday, http.StatusSeeOther)
 	s.wantLetters(aniID, tuesday, "sick")
 }
+
+func TestLeaveWithAForbiddenDateKeepsItsForm(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.setClock(monday, "08:30")
+	r := s.postForm(teacherID, "/groups/1/notes?lang=en", "code=sick&text=Demam&first=2025-11-23&pick.3=on")
+	s.wantPage(r, http.StatusForbidden, `value="Demam"`, `value="2025-11-23"`, "or ask the admin")
+}
