@@ -17,7 +17,11 @@ type view struct {
 	OwnHeading bool   // the content has the h1
 	Synced     bool   // the sync indicator is shown while all is well, too
 	IsNotLive  bool   // the content should update itself, but the JavaScript is not built
+	NoInput    bool   // the page's forms consist only of buttons and filters
 }
+
+// IsGuarded reports whether the page loads the JavaScript that protects the input of its forms.
+func (v view) IsGuarded() bool { return v.User != nil && !v.Lean && !v.NoInput }
 
 // viewFuncs describe a page to its frame, as in: titled . .Page.Name | back "/admin/people" (t "hub.people").
 var viewFuncs = map[string]any{
@@ -59,6 +63,10 @@ var viewFuncs = map[string]any{
 	},
 	"full": func(v view) view {
 		v.Full = true
+		return v
+	},
+	"noinput": func(v view) view {
+		v.NoInput = true
 		return v
 	},
 	"synced": func(v view) view {

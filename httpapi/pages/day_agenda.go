@@ -26,6 +26,13 @@ func (s *Site) agendaRoutes() []auth.Route {
 
 // firstPage opens the caller's first tab, or for a guest the sign-in page.
 func (s *Site) firstPage(r *auth.Request) error {
+	if r.Caller != nil && r.HTTP.URL.Query().Has("unsaved") { // The form belongs to another user.
+		if err := r.Need(r.Context(), r.User.ID); err != nil { // Every response must consult the scope.
+			return err
+		}
+		return s.signInPage().show(r)
+	}
+
 	if s.Incomplete() == 0 { // Otherwise the strong read would only delay the page.
 		if err := s.Auth.Extend(r); err != nil {
 			s.Log.Info("cannot extend a session", "request", r.ID, "error", err)

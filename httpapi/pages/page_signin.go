@@ -3,6 +3,7 @@ package pages
 import (
 	"cmp"
 	"net/http"
+	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
@@ -61,6 +62,18 @@ func (s *Site) checkSession(r *auth.Request) error {
 		return r.SendNothing()
 	}
 	return s.send(r, http.StatusOK, ui.TemplateOf(d), s.frame(r), d)
+}
+
+// onlyForViewer refuses a form whose parameter viewer names a user other than the caller. That happens on a shared PC,
+// when the next person has signed in while an older tab is still open.
+func onlyForViewer(do handler) handler {
+	return func(r *auth.Request) error {
+		viewer := r.HTTP.URL.Query().Get("viewer")
+		if viewer != "" && r.HasSession() && viewer != strconv.FormatUint(r.User.ID, 10) {
+			return access.ErrNoSession
+		}
+		return do(r)
+	}
 }
 
 // signInErrors contains the text keys of the problems that the sign-in form shows.

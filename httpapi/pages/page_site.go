@@ -260,7 +260,12 @@ func (s *Site) screen(r *auth.Request, status int, active string, days attendanc
 		f.Snapshot = f.Here != ""
 	case ui.Home:
 		f.Here = page.Prefix() + f.Here
+	case ui.ErrorPage:
+		if status >= http.StatusInternalServerError { // Reload then retries the form with its idempotency key.
+			f.FormPage = ""
+		}
 	case ui.SignIn:
+		f.User, f.Warnings = nil, nil // Another user may be signed in.
 		f.HereParams = map[string]string{"next": page.Next, "login": r.HTTP.URL.Query().Get("login")}
 	case ui.Records:
 		f.Snapshot = f.Here != "" && !page.IsLive()

@@ -1,6 +1,7 @@
 package pages
 
 import (
+	"net/http"
 	"slices"
 
 	"github.com/hadir-school/hadir/httpapi/auth"
@@ -115,6 +116,9 @@ func (s *Site) Routes() []auth.Route {
 	for i, route := range table {
 		if needsOwnPassword(route) {
 			table[i].Do = s.withOwnPassword(route.Do)
+		}
+		if route.Method == http.MethodPost && !route.Access.Public() {
+			table[i].Do = onlyForViewer(route.Do)
 		}
 	}
 	return table

@@ -79,7 +79,7 @@ func (s sessionSchool) formIsSavedOnce(t *testing.T) {
 
 	p.click(save)
 	p.await(signInDialog)
-	p.runAxe(requireAxe(t), "the sign-in dialog")
+	p.checkAccessibility(requireAxe(t), "the sign-in dialog")
 	teacher := s.account(t, "teacher")
 	value[string](p, fmt.Sprintf(`document.querySelector("#again-login").value = %q`, teacher.Email))
 	p.signInAgain(teacher.Password)
@@ -172,7 +172,7 @@ func (s sessionSchool) guardianSignOutClearsTabs(t *testing.T) {
 }
 
 // editForms types into each form with fields, stores those forms in window.edited, and returns their actions. It skips
-// the enrolment of cards, which reports each card that it could not save.
+// the enrolment of cards, which empties its field for the next card.
 const editForms = `(() => {
 	const fields = "textarea, select, input:not([type=hidden])";
 	window.edited = [...document.querySelectorAll('form[method="post"]:not(.turn)')]

@@ -33,7 +33,7 @@ func TestSignIn(t *testing.T) {
 	}
 
 	// The demo has a button for one account of each role and duty.
-	buttons := value[int](p, "document.querySelectorAll('form:has([type=hidden]) button').length")
+	buttons := value[int](p, "document.querySelectorAll('.roles button').length")
 	if buttons != 7 {
 		t.Errorf("%d buttons to sign in, want 7", buttons)
 	}

@@ -109,3 +109,15 @@ func TestTemporaryPasswordIsAskedAgainOnlyAfterTenMinutes(t *testing.T) {
 	w.wantPage(change(temporary), http.StatusBadRequest, `id="wrong-password"`)
 	w.wantDone(change(own), "/account", "password_changed")
 }
+
+func TestFormOfAnotherUsersPageIsNotSaved(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	action := fmt.Sprint("/account/nickname?viewer=", teacherID)
+
+	r := w.postForm(adminID, action, "nickname=Bu+Laras")
+	w.wantPage(w.get(adminID, r.Header.Get("Location")), http.StatusOK, `id="unsaved"`, `action="/sign-in"`)
+	wantNone(t, w.wantPage(w.get(adminID, "/account"), http.StatusOK), "Bu Laras")
+
+	w.wantDone(w.postForm(teacherID, action, "nickname=Bu+Laras"), "/account", "changed")
+}

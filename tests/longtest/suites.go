@@ -53,7 +53,7 @@ var All = []Suite{
 			"httpapi/outside.go httpapi/auth/outside.go node/serve/outside.go httpapi/pages/family*.go"),
 	long("press", "./tests/http", "TestEveryOfferOfEveryPageWorks", "TestNoPageAssumesAGateBeforeTheRoll").
 		checks("httpapi/pages tests/http/press* ui/templates school/access"),
-	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession").
+	long("forms", "./tests/browser", "TestEveryFormOutlivesItsSession", "TestPagesAtTheEndOfASession").
 		checks("ui/src ui/templates httpapi/pages/page_signin.go"),
 	long("mornings", "./school/parents/notices", "TestMornings", "TestKeptOpenItemsEqualFreshOnes").
 		checks("school/parents/notices"),

@@ -4,6 +4,7 @@ import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
 import { clearOnSignOut } from "./lib/tabs";
 import { throttled } from "./lib/throttle";
+import { asViewer } from "./lib/viewer";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
 if (document.body.dataset["viewer"]) clearOnSignOut("user", "/");
@@ -40,6 +41,14 @@ if (pulse) {
 document.querySelectorAll<HTMLFormElement>("form[data-once]").forEach((form) => {
   if (form.closest("[x-data]")) return; // a component sends it
   form.addEventListener("submit", submitOnce);
+});
+
+// Another user may have signed in since this page was loaded. This listener runs last, just before the submission.
+addEventListener("submit", ({ target, submitter, defaultPrevented }) => {
+  const form = target as HTMLFormElement;
+  if (defaultPrevented || !form.matches('[data-viewer] [method="post"]')) return;
+  const [element, name] = submitter?.hasAttribute("formaction") ? [submitter, "formaction"] : [form, "action"];
+  element.setAttribute(name, asViewer(element.getAttribute(name) ?? ""));
 });
 
 // The response to a form takes the URL of the form's page, so that Back and Reload do not offer to submit it again.

@@ -11,6 +11,7 @@ import { guardTexts, withSession } from "./lib/session";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 import { ulid } from "./lib/ulid";
+import { asViewer } from "./lib/viewer";
 
 const holdTime = 4000; // after a touch, for which the rows keep their order
 const minBusyTime = 500; // of a row, so that a double tap misses the button that undoes the first one
@@ -86,7 +87,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
   outcomes.delete(id);
   show();
   const response = await withSession(() => send({
-    post: () => fetch(action, { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
+    post: () => fetch(asViewer(action), { method: "POST", body: encode(fields), signal: abortAfter(timeout) }),
     waiting: () => {
       waiting.add(id);
       show();

@@ -5,11 +5,13 @@ import { element, write } from "./lib/paired";
 import { onScan } from "./lib/reader";
 import type { Scan } from "./lib/scanner";
 import { send } from "./lib/send";
+import { withSession } from "./lib/session";
 import { recall, remember } from "./lib/storage";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
 import { play } from "./lib/tones";
 import { ulid } from "./lib/ulid";
+import { asViewer } from "./lib/viewer";
 
 const timeout = 10_000; // of one attempt
 const reactionTime = 1000; // after a refusal, in which a card was meant for the next person
@@ -62,12 +64,13 @@ function showTurn(next: HTMLElement | undefined): void {
 /** save sends a card until the server has decided, and shows the result. */
 async function save(card: Card, learned: string): Promise<void> {
   const body = new URLSearchParams({ card: card.text, key: ulid(Date.now()), format: card.typed ? "typed" : learned });
-  const response = await send({
-    post: () => fetch(`${location.pathname}?user_id=${card.user}`, { method: "POST", body, signal: abortAfter(timeout) }),
+  const url = asViewer(`${location.pathname}?user_id=${card.user}`);
+  const response = await withSession(() => send({
+    post: () => fetch(url, { method: "POST", body, signal: abortAfter(timeout) }),
     waiting: () => say(texts.get("enrol.waiting"), "alert"),
     sleep: (ms) => new Promise((done) => setTimeout(done, ms)),
     random: Math.random,
-  });
+  }));
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   const tally = page.getElementById("tally");
   const reason = page.querySelector("#wrong-card") ?? page.querySelector(".problem, #unsaved") ?? page.querySelector("h1");

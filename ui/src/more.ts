@@ -4,7 +4,6 @@ import { clockOf } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { loadFormsIfAny } from "./lib/formloader";
-import { guardForms } from "./lib/guard";
 import { keepCutOff } from "./lib/hours";
 import { optional } from "./lib/optional";
 import { recall, remember } from "./lib/profile";
@@ -14,7 +13,6 @@ import { showSums } from "./lib/sums";
 import { indicate } from "./lib/sync";
 import { throttled } from "./lib/throttle";
 
-if (document.body.dataset["viewer"]) guardForms();
 document.querySelectorAll<HTMLDialogElement>("dialog.sheet").forEach(sheet);
 document.querySelectorAll<HTMLInputElement>('input[name="absent_from"]').forEach(keepCutOff);
 document.querySelectorAll<HTMLElement>("[data-sums]").forEach(showSums);

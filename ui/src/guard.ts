@@ -1,32 +1,16 @@
 // Protects the input of every form that the browser submits itself. Such a form is held back until a server has confirmed
 // the session, so it stays on the page, with its files and passwords, if the session has ended or the server is unreachable.
-import { markSent, unmarkSent } from "./once";
-import { ensureSession, guardTexts, openDialog } from "./session";
+import { markSent, unmarkSent } from "./lib/once";
+import { ensureSession, guardTexts, openDialog } from "./lib/session";
 
 // A check-in has no input, must not wait, and is handled by the service worker without a connection.
-const guarded = 'main form[method="post"]:not([action="/check-in"])';
+const guarded = 'main form[method="post"]:not([action^="/check-in"])';
 const typedFields = "textarea, select, input:not([type=hidden]):not([type=checkbox])";
 
 const edited = new WeakSet<Element>();
 const held = new WeakSet<HTMLFormElement>();
 let released: HTMLFormElement | undefined; // during its submit event
 let hasAsked = false; // after a refresh has found the session ended
-
-export function guardForms(): void {
-  // In the response to a form, the server has filled in the user's input again.
-  if (document.body.dataset["formPage"]) {
-    document.querySelectorAll(guarded).forEach((form) => form.querySelector(typedFields) && edited.add(form));
-  }
-  document.addEventListener("input", ({ target }) => {
-    const { form } = target as HTMLInputElement;
-    if (form) edited.add(form);
-  });
-
-  // Listeners on the window run last, so they skip the events that other modules have handled.
-  addEventListener("submit", hold);
-  addEventListener("click", confirmLink);
-  document.addEventListener("hadir:session-ended", keepPage);
-}
 
 function hold(event: SubmitEvent): void {
   const form = event.target as HTMLFormElement;
@@ -47,9 +31,9 @@ async function checkAndSubmit(form: HTMLFormElement, button: HTMLElement | null)
 
   if (session === "ended") return;
   if (session === "offline") return showOffline(form);
-  if (!button) return form.submit();
   released = form;
-  button.click();
+  if (button) button.click();
+  else if (form.dispatchEvent(new Event("submit", { bubbles: true, cancelable: true }))) form.submit();
   released = undefined;
 }
 
@@ -80,3 +64,17 @@ function keepPage(event: Event): void {
   hasAsked = true;
   void ensureSession(false).then((session) => (hasAsked = session === "ended"));
 }
+
+// In the response to a form, the server has filled in the user's input again.
+if (document.body.dataset["formPage"]) {
+  document.querySelectorAll(guarded).forEach((form) => form.querySelector(typedFields) && edited.add(form));
+}
+document.addEventListener("input", ({ target }) => {
+  const { form } = target as HTMLInputElement;
+  if (form) edited.add(form);
+});
+
+// These listeners run after those of other modules, and skip the events that were handled there.
+document.addEventListener("submit", hold);
+addEventListener("click", confirmLink);
+document.addEventListener("hadir:session-ended", keepPage);
