@@ -12,6 +12,8 @@ type PersonPage struct {
 	SeesGuardians bool
 
 	CardURL, LinkURL string // of the pages that print the card and the parents' slip; "" hides the row
+	NeedsDepartment  bool   // a card can be printed only after this member of staff has joined a department
+	GeneratedLogin   string // the user name from a password slip; "" for none
 	HasCard          bool
 
 	MayResetPassword, HasPassword bool

@@ -110,12 +110,16 @@ func readCredentials(tx *access.Scope, u attendance.User, d *ui.PersonPage) (err
 	}
 	d.Kind, d.Number = printedNumber(u)
 	d.HasPassword, d.HasCard = tx.PasswordHash(u.ID) != "", u.PrintedCard != ""
+	if people.HasGeneratedLogin(u) {
+		d.GeneratedLogin = u.Login
+	}
 	if !u.Active {
 		return nil
 	}
 
 	if settings.Gate.IsOn(tx.ReadTx) {
 		d.CardURL = cardURL(tx, u)
+		d.NeedsDepartment = d.CardURL == ""
 	}
 	if u.Role == attendance.Student {
 		d.LinkURL, err = linkURL(tx, u.ID)

@@ -59,6 +59,8 @@ func TestLaterListCompletesPeopleWhoGotAUserNameFromASlip(t *testing.T) {
 		for _, row := range w.importFile("nama,kelas,peran\nLaras,,guru\nDewi,7A,siswa\n", "").Items {
 			w.wantPage(w.postForm(adminID, fmt.Sprint("/people/", row.ID, "/password"), ""), http.StatusOK,
 				strings.ToLower(row.Name))
+			w.wantPage(w.get(adminID, fmt.Sprint("/admin/people/", row.ID)), http.StatusOK,
+				"<strong>"+strings.ToLower(row.Name))
 		}
 		w.wantOutcomes(w.importFile(file, ""), want)
 		w.wantOutcomes(w.importFile(file, ""), "unchanged")
