@@ -9,12 +9,16 @@ export function sumOf(typed: string[]): number {
 export function showSums(output: HTMLElement): void {
   const form = output.closest("form") as HTMLFormElement;
   const texts = new Texts(output.dataset["texts"] ?? "{}");
-  const column = (code: string): string => {
+  const column = (code: string): number => {
     const fields = [...form.querySelectorAll<HTMLInputElement>(`[data-code="${code}"]`)];
-    return texts.get(`tallied.${code}`, sumOf(fields.map((field) => field.value)));
+    return sumOf(fields.map((field) => field.value));
   };
   const show = (): void => {
-    output.textContent = ["sick", "excused", "absent"].map(column).join(" · ");
+    output.textContent = [
+      texts.get("tallied.sick", column("sick")),
+      texts.get("tallied.excused", column("excused")),
+      texts.get("tallied.absent", column("absent")),
+    ].join(" · ");
   };
   form.addEventListener("input", show);
   addEventListener("pageshow", show); // The browser may have restored the fields.
