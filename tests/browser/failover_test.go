@@ -100,6 +100,8 @@ func TestPageShowsKillFreezeAndLostMajorityAndLosesNothing(t *testing.T) {
 	checkLooks("idle servers")
 	p.press("Start a school morning")
 	p.await(hasDots)
+	// The demo measures only the faults of a running morning, and dots can appear before its first check-in.
+	p.await(`/=\s+[1-9]\d*\s+recorded/.test(document.querySelector("main").innerText)`)
 
 	for _, fault := range []struct{ button, headline, remedy string }{
 		{"Kill", " went down.", "Start"},
