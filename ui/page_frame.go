@@ -73,6 +73,9 @@ type Pulse struct {
 	Epoch  string   // changes with each restore, after which phones resend their forms
 	Leader string   // "" if there is none
 	Worst  *Warning // of the verdict, for an administrator; nil if all is well
+	// School survives restores. Browsers send what they have stored only to the same school.
+	School     string
+	IsRestored bool // whether the school has had an earlier epoch
 	// Time is the server's. A script compares it with the browser's, unless TimeIsChecked is set.
 	Time time.Time
 	// TimeIsChecked reports whether a time source vouches for the time, or whether it is in doubt anyway.

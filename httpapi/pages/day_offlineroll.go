@@ -27,6 +27,7 @@ func (s *Site) offlineRoll(r *auth.Request) error {
 // keptClassesJSON has all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.
 type keptClassesJSON struct {
 	User    string            `json:"user"`
+	School  string            `json:"school"`
 	Epoch   string            `json:"epoch"`
 	Now     attendance.Millis `json:"now"`
 	IsFirst bool              `json:"is_first"`
@@ -59,6 +60,7 @@ func sendKeptClasses(r *auth.Request) error {
 	var kept keptClassesJSON
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {
 		kept = keptClassesJSON{User: fmt.Sprint(tx.Viewer.ID), Now: tx.Now(), IsFirst: !settings.Gate.IsOn(tx.ReadTx)}
+		kept.School = resend.SchoolOf(tx.ReadTx)
 		kept.Epoch = resend.Epoch(tx.Meta().History())
 		plan, err := register.PlanRolls(tx, attendance.DayRange{Since: tx.Today(), Until: tx.Today() + keptDays})
 		if err != nil {

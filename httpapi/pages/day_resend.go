@@ -2,6 +2,7 @@ package pages
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -42,6 +43,9 @@ func resendable[T any](kind formKind, save action[T]) action[T] {
 		}
 
 		isStored, err := kind.prepare(r, f)
+		if errors.Is(err, access.ErrNoSession) {
+			return nil, err
+		}
 		if err != nil {
 			return errorPage(err), nil
 		}
@@ -70,6 +74,9 @@ func readKeptForm(in *form) (*keptForm, error) {
 // prepare adapts a form from another history, unless the state contains it already.
 func (k formKind) prepare(r *request, f *keptForm) (isStored bool, _ error) {
 	_, err := r.Read(access.Strong, func(tx *access.Scope) error {
+		if school := f.text("origin_school"); school != "" && school != resend.SchoolOf(tx.ReadTx) {
+			return access.ErrNoSession // The form waits for a session in its own school.
+		}
 		if f.receipt == 0 && f.origin.IsCurrent(tx.ReadTx) {
 			return nil
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
+	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -33,6 +34,7 @@ type kioskStateJSON struct {
 	Barcodes   bool `json:"barcodes,omitempty"` // a NIS or a NISN counts as a card
 
 	// A kiosk compares its receipts with these. FormerEpochs has the last surviving event of each earlier epoch.
+	School       string            `json:"school"`
 	Epoch        string            `json:"epoch"`
 	FormerEpochs map[string]uint64 `json:"former_epochs,omitempty"`
 }
@@ -74,7 +76,7 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	return kioskStateJSON{
 		pairedJSON: common, Format: keepReader(r), Departures: f.Departures(days, classes...),
 		BySchedule: tx.Meta().Level >= attendance.DirectionLevel, Barcodes: barcodes,
-		Epoch: tx.Meta().History(), FormerEpochs: former,
+		School: resend.SchoolOf(tx.ReadTx), Epoch: tx.Meta().History(), FormerEpochs: former,
 	}, nil
 }
 
@@ -115,6 +117,7 @@ type cardResultJSON struct {
 
 // cardReceiptJSON is a [checkin.Receipt].
 type cardReceiptJSON struct {
+	School string            `json:"school"`
 	Epoch  string            `json:"epoch"`
 	Seq    uint64            `json:"seq"`
 	At     attendance.Millis `json:"at"`
@@ -168,6 +171,7 @@ func readCardReceipt(tx *access.Scope, out attendance.Outcome) (body *cardReceip
 		return nil, err
 	}
 	body = &cardReceiptJSON{Epoch: receipt.History, Seq: receipt.Seq, At: receipt.At, Holder: receipt.Holder}
+	body.School = resend.SchoolOf(tx.ReadTx)
 	if receipt.Kind != 0 {
 		body.Type = receipt.Kind.String()
 	}

@@ -160,8 +160,9 @@ func (s *Site) pulse(status cluster.Status, now time.Time) ui.Pulse {
 	reasons := s.Doubts().Today()
 	p := ui.Pulse{
 		Node: s.Node.Name(), Leader: status.Leader, Incomplete: reasons.Gravest(),
-		Epoch: resend.Epoch(status.History()),
-		Time:  now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
+		Epoch: resend.Epoch(status.History()), School: resend.School(status.Cluster, status.Former),
+		IsRestored: status.Epoch > 1,
+		Time:       now, TimeIsChecked: status.Time.Trust == siteclock.BySource || status.Time.Doubt != "",
 	}
 	if status.Starting && reasons&(incomplete.DiskFull|incomplete.WrongTime) == 0 { // it explains the other reasons
 		p.Incomplete = "starting"

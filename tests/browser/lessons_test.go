@@ -227,7 +227,7 @@ func (d lessonDay) signOutWithAnUnsentLesson(t *testing.T) {
 	value[any](d.p, "window.confirm = () => true, null")
 	d.p.click("[data-sign-out]")
 	d.p.await("document.querySelector('#login')")
-	if stored := value[string](d.p, "JSON.stringify(localStorage)"); strings.Contains(stored, "Bunyi") {
+	if stored := d.p.storage(); strings.Contains(stored, "Bunyi") {
 		t.Errorf("after signing out, the phone keeps %s", stored)
 	}
 }

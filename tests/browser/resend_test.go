@@ -23,14 +23,31 @@ func startLessonDay(t *testing.T, zone *time.Location, env []string) lessonDay {
 	return d
 }
 
-// takeStorage copies what another tab keeps in its localStorage.
+// takeStorage copies the confirmed forms of another tab, as if both tabs belonged to the same school.
 func (p *tab) takeStorage(from *tab) {
 	p.t.Helper()
+	const (
+		item   = "localStorage['hadir-confirmed-forms']"
+		school = "document.querySelector('[data-school]').dataset.school"
+	)
 	p.open("/?lang=en")
-	value[any](p, fmt.Sprintf("Object.assign(localStorage, %s), null", from.storage()))
+	forms := strings.ReplaceAll(value[string](from, item), value[string](from, school), value[string](p, school))
+	value[any](p, fmt.Sprintf("%s = %q", item, forms))
 }
 
-func (p *tab) storage() string { return value[string](p, "JSON.stringify(localStorage)") }
+// storage returns the content of localStorage, and the copies of the forms on disk.
+func (p *tab) storage() string {
+	p.t.Helper()
+	return value[string](p, `(async () => {
+		const result = (request) => new Promise((done) => (request.onsuccess = () => done(request.result)));
+		const all = [localStorage];
+		for (const name of ["hadir-lessons", "hadir-confirmed-forms"]) {
+			const database = await result(indexedDB.open(name));
+			all.push(await result(database.transaction("copies").objectStore("copies").getAll()));
+		}
+		return JSON.stringify(all);
+	})()`)
+}
 
 func (d lessonDay) saveTopic(t *testing.T, link, topic string) {
 	t.Helper()

@@ -33,19 +33,25 @@ func startSingleServer(t *testing.T, pupils int) *singleServer {
 	c.Nodes[0].SetProgram(bin, env...)
 	must(t, c.Up(within(t, time.Minute)))
 	s := &singleServer{demo{admin: c.Admin}, c, c.Nodes[0].URL, time.Now().In(zone).Format(time.DateOnly)}
+	for i := range pupils {
+		s.students = append(s.students, person{ID: uint64(harness.FirstStudent + i)})
+	}
+	s.setUp(t)
+	return s
+}
 
+// setUp enters today's hours and the pupils' cards.
+func (s *singleServer) setUp(t *testing.T) {
+	t.Helper()
 	type object = map[string]any
 	hours := []object{{"start": "00:15", "absent_from": "00:25", "tolerance": 0, "end": "06:00"}}
 	day := object{"name": "Early", "first": s.today, "kind": "hours", "sessions": hours}
 	s.call(t, http.MethodPatch, "/settings", object{"counts_from": s.today}, nil)
 	s.call(t, http.MethodPost, "/special-days", day, nil)
-	for i := range pupils {
-		id := uint64(harness.FirstStudent + i)
-		card := object{"value": fmt.Sprint(1_000_000_000 + id)}
-		s.call(t, http.MethodPut, fmt.Sprintf("/users/%d/identifiers/card", id), card, nil)
-		s.students = append(s.students, person{ID: id})
+	for _, pupil := range s.students {
+		card := object{"value": fmt.Sprint(1_000_000_000 + pupil.ID)}
+		s.call(t, http.MethodPut, fmt.Sprintf("/users/%d/identifiers/card", pupil.ID), card, nil)
 	}
-	return s
 }
 
 func (s *singleServer) backUp(t *testing.T) []byte {
@@ -213,4 +219,79 @@ func TestKioskResendsAfterThePairingFormAndAfterASecondRestore(t *testing.T) {
 	kiosk.enterPairingCode(&s.demo, "kiosk")
 	kiosk.testReader(s.students[0])
 	s.awaitArrivals(t, want)
+}
+
+func TestAnotherSchoolAtTheSameAddressGetsNothingAndDiscardsNothing(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	s := startSingleServer(t, 4)
+	backup := s.backUp(t)
+	confirmed, unsent := s.students[0], s.students[1]
+	sick := s.students[2].ID
+	teacher := person{Email: harness.TeacherEmail, Password: harness.StudentPassword}
+
+	kiosk := newKiosk(t, &s.demo, b, s.url)
+	kiosk.show(typed(confirmed), "late")
+	must(t, kiosk.SetOffline(true))
+	kiosk.show(typed(unsent), "stored")
+	phone := newTab(t, newDevice(t, b, chromium.Phone), s.url)
+	phone.signIn(teacher)
+	phone.open("/groups/1/roll-call?all=true")
+	phone.clickWhenLoaded(fmt.Sprintf("[name='pick.%d']", sick))
+	phone.clickWhenLoaded(fmt.Sprintf("[name='why.%d'][value=sick]", sick))
+	phone.clickWhenLoaded(".roll .save")
+	phone.awaitText(".done", "is saved")
+	phone.open("/me")
+	pairAgain := func() {
+		must(t, kiosk.SetOffline(false))
+		kiosk.await("document.querySelector('#pairing') && document.readyState === 'complete'")
+		kiosk.enterPairingCode(&s.demo, "kiosk")
+		kiosk.testReader(confirmed)
+	}
+
+	// The new school has the same ids and cards.
+	s.loseDisk(t)
+	s.setUp(t)
+	pairAgain()
+	kiosk.awaitText("#count", "0 cards")
+	kiosk.admit(s.students[3:]) // Older cards would be sent first.
+	phone.signIn(teacher)
+	phone.signOut() // It would ask about a form that the server lacks.
+	phone.await("document.readyState === 'complete' && document.querySelector('#form-waits').hidden")
+	if got := s.arrivals(t); got[confirmed.ID].at != "" || got[unsent.ID].at != "" || got[sick].code == "sick" {
+		t.Errorf("the new school has %v", got)
+	}
+
+	must(t, kiosk.SetOffline(true))
+	s.loseDisk(t)
+	s.restore(t, backup)
+	pairAgain()
+	phone.signIn(teacher)
+	s.awaitRecord(t, confirmed)
+	s.awaitRecord(t, unsent)
+	s.awaitArrivals(t, map[uint64]arrival{sick: {code: "sick"}})
+}
+
+func TestFormIsCalledKeptOnlyWhenItIsOnDisk(t *testing.T) {
+	t.Parallel()
+	b := requireBrowser(t)
+	s := startSingleServer(t, 2)
+	p := newTab(t, newDevice(t, b, chromium.Phone), s.url)
+	p.signIn(person{Email: harness.TeacherEmail, Password: harness.StudentPassword})
+	p.open("/groups/1/roll-call?all=true")
+	p.clickWhenLoaded(tick(s.students[0]))
+	p.clickWhenLoaded(fmt.Sprintf("[name='why.%d'][value=sick]", s.students[0].ID))
+
+	must(t, p.SetOffline(true))
+	value[any](p, "window.put = IDBObjectStore.prototype.put, IDBObjectStore.prototype.put = null")
+	p.clickWhenLoaded(".roll .save")
+	p.awaitText(".roll .unsent", "cannot keep it")
+	value[any](p, "IDBObjectStore.prototype.put = put, null")
+	p.awaitText(".roll .unsent", "kept on this phone")
+
+	value[any](p, "localStorage.clear(), location.href = 'about:blank'") // A crash can have this effect.
+	p.await("location.href === 'about:blank'")
+	must(t, p.SetOffline(false))
+	p.open("/history")
+	s.awaitArrivals(t, map[uint64]arrival{s.students[0].ID: {code: "sick"}})
 }

@@ -235,7 +235,7 @@ func (p *tab) submitFormsWithoutSession() int {
 			p.t.Errorf("%s had the values %q, and has %q", action, before, after)
 		}
 	}
-	value[any](p, "localStorage.clear(), null") // A stored roll call would be sent from the next page.
+	value[any](p, "delete localStorage['hadir-lessons']") // A stored roll call would be sent from the next page.
 	must(p.t, restore())
 	return len(actions)
 }

@@ -217,6 +217,21 @@ func TestResentLessonNeverReachesAnotherTeacherWithItsID(t *testing.T) {
 	s.wantLost(form)
 }
 
+func TestFormIsSavedOnlyInItsOwnSchool(t *testing.T) {
+	t.Parallel()
+	form := newSchoolByRoll(t).openRoll(teacherID, rollOfClass).all().kept()
+	s := newSchoolByRoll(t)
+	form.values.Set("origin_school", "another")
+	s.wantNoProposal(func() {
+		r := s.form(teacherID, form.action, form.values.Encode(), http.StatusSeeOther)
+		wantAbsent(t, r.Header.Get("Location"), "did=")
+	})
+
+	form.values.Set("origin_school", fmt.Sprint(s.get(teacherID, "/offline/classes").doc["school"]))
+	s.resend(form)
+	s.wantAni(monday, "present")
+}
+
 func TestFormIsNotSavedInTheSessionOfAnotherUser(t *testing.T) {
 	t.Parallel()
 	form := newSchoolByRoll(t).openRoll(teacherID, rollOfClass).all().kept()

@@ -42,7 +42,8 @@ func TestResentCardThatHasSurvivedStoresNothing(t *testing.T) {
 	key := uuid.NewString()
 	first := s.postAnisCard(key, "06:57", "") // The kiosk's clock is two minutes ahead.
 	m := s.storedMeta()
-	wantParts(t, first, fmt.Sprintf(`"receipt":{"epoch":%q,"seq":%d,"at":%d,"type":"in","holder_id":%d}`,
+	wantParts(t, first, fmt.Sprintf(`"receipt":{"school":"a8159489b44e28aa",`+
+		`"epoch":%q,"seq":%d,"at":%d,"type":"in","holder_id":%d}`,
 		m.History(), m.Seq, s.clock.Now().UnixMilli(), aniID))
 
 	if again := s.postAnisCard(key, "06:55", resentByAni); again != first || s.storedMeta().Seq != m.Seq {

@@ -11,6 +11,7 @@ import { proofHeaders, scanOf } from "./lib/proof";
 import {
   codeOf, type Decision, decisionOf, detailsOf, type Format, type Letter, type Look, lookOf, type Progress, type Step, stepsOf, viaOf,
 } from "./lib/receipt";
+import { currentServer } from "./lib/school";
 import { follow, followNode, type Watcher } from "./lib/stream";
 import { Texts } from "./lib/texts";
 import { abortAfter } from "./lib/timeout";
@@ -55,7 +56,10 @@ Alpine.data("checkin", () => ({
       ? { user: Number(data["user"]), offset: Number(data["offset"]), ahead: Number(data["now"]) - Date.now(), locate: "locate" in data }
       : recall();
     if (!profile) return this.$el.querySelector(".taps")?.setAttribute("hidden", ""); // No user is known who could check in.
-    if (online) remember(profile);
+    if (online) {
+      profile.school = currentServer().school;
+      remember(profile);
+    }
     const { user: owner } = profile;
     const clock = new Clock(Date.now() + profile.ahead, performance.now(), profile.offset, document.documentElement.lang);
     const format: Format = { text, time: (ms) => clock.exact(ms), distance, hasOneServer: "singleServer" in data };
@@ -120,6 +124,7 @@ Alpine.data("checkin", () => ({
     const outbox = new Outbox(
       {
         ...deps,
+        school: () => profile.school,
         seemsOffline: () => !navigator.onLine || !online,
         send: async (checkIn) => {
           const reply = await deps.send(checkIn);

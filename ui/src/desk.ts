@@ -101,7 +101,7 @@ async function submit(form: HTMLFormElement, button: HTMLButtonElement, row: Ele
     const reason = response.ok ? guardTexts().get("guard.signed_out") : reasonIn(await pageOf(response));
     refusals.set(id, texts.get("send.refused", name, reason));
   } else {
-    if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender.epoch, response);
+    if (isKept) noteConfirmed(action, { user: sender.user, title, fields }, sender, response);
     if (done) outcomes.set(id, done);
   }
   const index = Number(response.headers.get("X-Hadir-Index"));

@@ -26,6 +26,7 @@ interface KioskState extends State, History {
 
 /** Memory outlives the page. */
 interface Memory {
+  school?: string; // with which the kiosk was last paired
   day: string;
   count: number; // of the cards on that day
   latest: string[]; // times of the last ones
@@ -54,6 +55,16 @@ let current: Body | undefined; // of the card whose result is shown or awaited
 let showUnsent: (() => void) | undefined; // shows the current card's result if no server responds
 let broken = false; // the script has failed to send
 let timer = 0; // shows or hides that result
+
+/** noteSchool records the school of the next cards. Another school starts with a new count. */
+function noteSchool(school: string | undefined): void {
+  if (!school || school === memory.school) return;
+  if (memory.school) Object.assign(memory, { count: 0, latest: [] });
+  memory.school = school;
+  kiosk.remember();
+}
+
+noteSchool(document.body.dataset["school"]); // The offline page names no school.
 
 /** usual returns the direction of most cards at this time. */
 function usual(): Direction {
@@ -142,7 +153,7 @@ async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
 }
 
 // The cards of a kiosk always count at their own time, so a delay needs no mark.
-const outbox = new Outbox({ ...deps, store, send, changed, failed }, owner, { maxDelay: Infinity, maxWait: 3000 });
+const outbox = new Outbox({ ...deps, store, send, changed, failed, school: () => memory.school }, owner, { maxDelay: Infinity, maxWait: 3000 });
 
 /** resend sends a confirmed card once no new card waits. It bypasses the outbox, so it shows no result. */
 async function resend(key: string, body: Body): ReturnType<Deps["send"]> {
@@ -188,6 +199,7 @@ async function resume(): Promise<void> {
   void outbox.drain();
   const unsent = await waitingCards();
   const state = await kiosk.refresh(unsent.length > 0 ? `?unsent=${unsent.length}` : "");
+  noteSchool(state?.school);
   if (state) confirmed.reconcile(state).catch(console.error);
   if (state || kiosk.isTimeUnknown) warn(kiosk.clock(), state?.time_is_checked ? undefined : state?.now);
   element("clock-unknown").hidden = !kiosk.isTimeUnknown;

@@ -49,7 +49,9 @@ loadFormsIfAny();
 const user = Number(document.querySelector<HTMLElement>("#unsent")?.dataset["user"]);
 if (now && user && document.querySelector('form[action="/check-in"]')) {
   const ahead = Number(now.dataset["now"]) - Date.now();
-  if (recall()?.user !== user) remember({ user, offset: Number(now.dataset["offset"]), ahead });
+  const school = document.querySelector<HTMLElement>("[data-school]")?.dataset["school"];
+  const known = recall();
+  if (known?.user !== user || (known.school ?? school) !== school) remember({ user, school, offset: Number(now.dataset["offset"]), ahead });
   optional(() => navigator.serviceWorker?.register("/sw.js"));
 }
 

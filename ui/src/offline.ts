@@ -1,6 +1,7 @@
 // The roll without a signal. It fills the form of the shell with a class that this phone has kept.
 import { type Classes, keptClasses, openRolls, type Pupil, type Roll } from "./lib/classes";
 import { forgetOldNames } from "./lib/confirmedforms";
+import { recoverForms } from "./lib/keptforms";
 import { takeOverForm } from "./lib/rollform";
 import { clearOnSignOut } from "./lib/tabs";
 import { ulid } from "./lib/ulid";
@@ -71,7 +72,6 @@ function askedRoll(begun: Roll[], open: Roll[]): Roll | undefined {
 }
 
 find("#saved").hidden = !location.search.includes("did=called"); // The roll is stored, and its confirmation did not load.
-forgetOldNames();
 const classes = keptClasses();
 if (classes) {
   const now = Date.now() + classes.ahead;
@@ -84,6 +84,9 @@ if (classes) {
   const list = new UnsentList({ ...classes, epoch: classes.epoch ?? "" }); // Version 0.5.0 has stored no epoch.
   takeOverForm(list);
   void list.sendDue().then((confirmation) => confirmation && !roll && location.replace(confirmation));
+  void list.recovered.then(forgetOldNames);
+} else {
+  void recoverForms({ epoch: "" }).then(forgetOldNames);
 }
 
 clearOnSignOut("user", "/");

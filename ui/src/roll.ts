@@ -3,7 +3,8 @@ import { confirmed, expireConfirmed, needsAttention } from "./lib/confirmedforms
 import { optional } from "./lib/optional";
 import { outdated } from "./lib/resend";
 import { takeOverForm } from "./lib/rollform";
-import { currentEpoch, readSender } from "./lib/sender";
+import { currentServer } from "./lib/school";
+import { readSender } from "./lib/sender";
 import { UnsentList } from "./lib/unsentlist";
 
 const sender = readSender();
@@ -15,31 +16,34 @@ for (const type of ["input", "submit"]) document.addEventListener(type, () => (h
 
 let { epoch } = sender;
 document.querySelector(".pulse")?.addEventListener("hadir:shown", () => {
-  if ([epoch, ""].includes(currentEpoch())) return;
-  epoch = currentEpoch();
+  const server = currentServer();
+  if (server.school !== sender.school || [epoch, ""].includes(server.epoch)) return;
+  epoch = server.epoch;
   list.resend(epoch);
 });
 
 /** reloadAfterResend replaces a page that was read without the resent forms, and may ask for their roll call again. */
 function reloadAfterResend(): void {
   const url = new URL(location.pathname + location.search, location.href);
-  if (!confirmed(sender.user).some(needsAttention)) url.searchParams.set("did", "resent");
+  if (!confirmed(sender).some(needsAttention)) url.searchParams.set("did", "resent");
   location.replace(url.href);
 }
 
 async function sendAll(): Promise<void> {
-  const isOutdated = (): boolean => outdated(sender.user, sender.epoch).length > 0;
-  const wasOutdated = isOutdated();
   list.resend(sender.epoch);
   takeOverForm(list);
 
+  await list.recovered;
+  expireConfirmed(sender.epoch);
+  list.noteSeen(location.href);
+
+  const isOutdated = (): boolean => outdated(sender).length > 0;
+  const wasOutdated = isOutdated();
   const confirmation = await list.sendDue();
   if (!isAboutRolls || hasInput) return;
   if (confirmation && list.shown === undefined) location.replace(confirmation);
   else if (wasOutdated && !isOutdated()) reloadAfterResend();
 }
 
-expireConfirmed(sender.epoch);
-list.noteSeen(location.href);
 void sendAll();
 if (isAboutRolls) optional(() => navigator.storage?.persist());

@@ -2,14 +2,17 @@
 // and the page says that they wait, without naming them.
 import { forgetClasses } from "./lib/classes";
 import { expireConfirmed } from "./lib/confirmedforms";
-import { currentEpoch } from "./lib/sender";
-import { onlyOnThisPhone } from "./lib/unsent";
+import { onlyOnThisPhone, recoverForms } from "./lib/keptforms";
+import { currentServer } from "./lib/school";
 
 function showWaiting(): void {
-  (document.querySelector("#form-waits") as HTMLElement).hidden = onlyOnThisPhone(currentEpoch()).length === 0;
+  (document.querySelector("#form-waits") as HTMLElement).hidden = onlyOnThisPhone(currentServer()).length === 0;
 }
 
 forgetClasses();
-expireConfirmed(currentEpoch());
 showWaiting();
+void recoverForms(currentServer()).then(() => {
+  expireConfirmed(currentServer().epoch);
+  showWaiting();
+});
 document.querySelector(".pulse")?.addEventListener("hadir:shown", showWaiting);

@@ -1,40 +1,44 @@
 // The buttons that sign out. Once a server has answered, the profile, the classes and the user's own forms leave this
 // phone. Waiting check-ins stay, under their owner.
 import { forgetClasses } from "./lib/classes";
-import { forgetConfirmed } from "./lib/confirmedforms";
+import { forgetForms, onlyOnThisPhone, recoverForms } from "./lib/keptforms";
 import { isFromNode } from "./lib/node";
 import { forget } from "./lib/profile";
-import { currentEpoch } from "./lib/sender";
+import { currentServer } from "./lib/school";
 import { announceSignOut } from "./lib/tabs";
 import { abortAfter } from "./lib/timeout";
-import { forgetUnsent, onlyOnThisPhone } from "./lib/unsent";
 
 const timeout = 15_000;
 
 const failure = document.querySelector("#still-signed-in") as HTMLElement;
 const { user = "", question } = failure.dataset;
+const recovered = recoverForms(currentServer());
 
 async function signOut(url: string): Promise<void> {
   const response = await fetch(url, { method: "POST", body: new URLSearchParams(), signal: abortAfter(timeout) });
   if (!isFromNode(response) || !response.redirected) throw new Error(`status ${response.status}`);
 
-  forgetUnsent(user);
-  forgetConfirmed(user);
   forgetClasses();
   forget();
+  await forgetForms({ ...currentServer(), user });
   announceSignOut("user");
   location.replace("/");
+}
+
+async function confirmAndSignOut(button: HTMLButtonElement): Promise<void> {
+  await recovered;
+  const titles = onlyOnThisPhone(currentServer()).flatMap((form) => (form.user === user ? form.title : []));
+  if (titles.length > 0 && !confirm([question, ...new Set(titles)].join("\n"))) return;
+
+  failure.hidden = true;
+  button.setAttribute("aria-busy", "true");
+  await signOut(button.getAttribute("formaction") ?? button.form?.action ?? "");
 }
 
 for (const button of document.querySelectorAll<HTMLButtonElement>("[data-sign-out]")) {
   button.addEventListener("click", (event) => {
     event.preventDefault();
-    const titles = onlyOnThisPhone(currentEpoch()).flatMap((form) => (form.user === user ? form.title : []));
-    if (titles.length > 0 && !confirm([question, ...new Set(titles)].join("\n"))) return;
-
-    failure.hidden = true;
-    button.setAttribute("aria-busy", "true");
-    signOut(button.getAttribute("formaction") ?? button.form?.action ?? "").catch((error: unknown) => {
+    confirmAndSignOut(button).catch((error: unknown) => {
       console.warn("cannot sign out", error);
       button.removeAttribute("aria-busy");
       failure.hidden = false;

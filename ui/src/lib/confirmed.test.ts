@@ -69,19 +69,41 @@ test.each([undefined, reply(201), reply(202, {}), reply(401, {}), reply(503, {})
 });
 
 test("a refused card delays no other and stays, and a card without a new receipt is deleted", async () => {
+  now = 8 * day;
   replies = [reply(400, {}), reply(201, {})];
   await load().reconcile(restored);
   await load().reconcile(restored);
   expect(takeSent()).toBe("bcb");
-  expect([...rows.keys()]).toEqual(["a", "b"]);
+  expect([...rows.keys()]).toEqual(["b"]);
 });
 
-test("cards expire three days after their first confirmation", async () => {
+test("cards expire three days after their last confirmation", async () => {
   const cards = load();
   now = 3 * day;
   await cards.reconcile(restored);
   expect(rows.size).toBe(3);
   now += day / 24;
   await cards.reconcile(restored);
+  expect([...rows.keys()]).toEqual(["b", "c"]);
+  now += 3 * day;
+  await cards.reconcile(restored);
   expect(rows.size).toBe(0);
+});
+
+test.each([
+  ["its own school", { school: "own", epoch: "old" }],
+  ["a new school", { school: "other", epoch: "spare" }],
+])("another school neither gets nor expires the cards of a kiosk that was upgraded by %s", async (_, first) => {
+  await load().reconcile(first);
+  now = 8 * day;
+  await load().reconcile({ school: "other", epoch: "restored spare", former_epochs: { spare: 0 } });
+  expect([takeSent(), rows.size]).toEqual(["", 3]);
+
+  await load().reconcile({ ...restored, school: "own" });
+  expect(takeSent()).toBe("bc");
+});
+
+test("cards of version 0.6.0 survive a backup that is older than their epoch", async () => {
+  await load().reconcile({ school: "own", epoch: "new", former_epochs: { older: 5 } });
+  expect(takeSent()).toBe("abc");
 });

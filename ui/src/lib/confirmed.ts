@@ -5,13 +5,14 @@
 // response or a second restore needs no further state.
 import { openStore } from "./disk";
 import type { Body, Direction, Reply } from "./outbox";
+import { belongsTo, type Labelled, labelled, type Server } from "./school";
 
 const keepTime = 3 * 24 * 3_600_000;
 const scanInterval = 10 * 60_000;
 const pageSize = 100; // Reading all cards at once would delay the key events of a reader.
 
 /** Receipt is the server's decision about a card. */
-export interface Receipt {
+export interface Receipt extends Labelled {
   epoch: string;
   seq: number;
   at: number;
@@ -24,11 +25,12 @@ export interface Card {
   key: string;
   body: Body;
   receipt: Receipt;
-  confirmedAt: number; // first confirmation, by the server's clock
+  confirmedAt: number; // when the receipt arrived, by the server's clock
 }
 
 /** History describes which events the server has. */
 export interface History {
+  school?: string;
   epoch?: string; // A node of 0.5.0 sends none.
   former_epochs?: Record<string, number>; // the last event that has survived, by epoch
 }
@@ -56,8 +58,14 @@ export function cardStore(): CardStore {
 
 const receiptOf = (answer: unknown): Receipt | undefined => (answer as { receipt?: Receipt } | undefined)?.receipt;
 
-function isLost({ epoch, seq }: Receipt, history: History): boolean {
-  return epoch !== history.epoch && seq > (history.former_epochs?.[epoch] ?? 0);
+const serverOf = ({ school, epoch = "", former_epochs }: History): Server => ({ school, epoch, isRestored: former_epochs !== undefined });
+
+const isOwn = (receipt: Receipt, history: History): boolean => belongsTo(serverOf(history), receipt, receipt.epoch);
+
+/** isLost reports whether a restore of the school that has issued a receipt has lost its event. */
+function isLost(receipt: Receipt, history: History): boolean {
+  const { epoch, seq } = receipt;
+  return isOwn(receipt, history) && epoch !== history.epoch && seq > (history.former_epochs?.[epoch] ?? 0);
 }
 
 export class ConfirmedCards {
@@ -73,8 +81,8 @@ export class ConfirmedCards {
   }
 
   /**
-   * reconcile resends the cards that a history lacks, oldest first, and deletes the expired ones. So no card expires
-   * while the server is down. If the server stops deciding, the next call continues.
+   * reconcile resends the cards that a history lacks, oldest first, and deletes the old cards that it contains. So no
+   * card expires while its school's server is down. If the server stops deciding, the next call continues.
    */
   async reconcile(history: History): Promise<void> {
     const { epoch } = history;
@@ -97,11 +105,18 @@ export class ConfirmedCards {
       const page = await this.deps.store.after(last);
       if (page.length === 0) return true;
       for (const card of page) {
-        if (isLost(card.receipt, history) && !(await this.resend(card))) return false;
-        if (this.deps.now() - card.confirmedAt > keepTime) await this.deps.store.remove(card.key);
+        if (!isLost(card.receipt, history)) await this.expireOrLabel(card, history);
+        else if (!(await this.resend(card))) return false;
         last = card.key;
       }
     }
+  }
+
+  /** expireOrLabel deletes an old card of a history's school, and labels a remaining card of version 0.6.0. */
+  private async expireOrLabel(card: Card, history: History): Promise<void> {
+    const receipt = labelled(serverOf(history), card.receipt, card.receipt.epoch);
+    if (isOwn(receipt, history) && this.deps.now() - card.confirmedAt > keepTime) await this.deps.store.remove(card.key);
+    else if (receipt !== card.receipt) await this.deps.store.put({ ...card, receipt });
   }
 
   /** resend sends a card as it was decided, and reports whether the scan can continue. */
@@ -113,7 +128,7 @@ export class ConfirmedCards {
     if (reply?.status !== 201 || !reply.answer) return false;
 
     const receipt = receiptOf(reply.answer);
-    await (receipt ? this.deps.store.put({ ...card, receipt }) : this.deps.store.remove(card.key));
+    await (receipt ? this.deps.store.put({ ...card, receipt, confirmedAt: this.deps.now() }) : this.deps.store.remove(card.key));
     return true;
   }
 }

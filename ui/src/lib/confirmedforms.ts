@@ -1,11 +1,19 @@
 // The roll calls and lessons that a server has confirmed, oldest first. A restore from a backup may lose them, so this
 // phone keeps them for three days, or until their user signs out. See resend.ts.
 import type { Answer } from "./answers";
+import { DurableMap, type Layout } from "./durable";
 import type { Fields } from "./fields";
+import { confirmedName, copyStore } from "./formdisk";
+import { belongsTo, type Labelled, type Server } from "./school";
 import { recall, remember } from "./storage";
 
+/** Owner is a user of a school. In another school, the same id is another person. */
+export interface Owner extends Server {
+  user: string;
+}
+
 /** SavedForm is what this phone keeps of any form. */
-export interface SavedForm {
+export interface SavedForm extends Labelled {
   user: string;
   title: string;
   fields: Fields;
@@ -16,68 +24,74 @@ export interface SavedForm {
 
 export interface Confirmed extends SavedForm {
   url: string;
-  confirmedAt: number; // for the first time, by this phone's clock
   epoch: string; // in which a server has last decided it
+  confirmedAt: number; // the time of that decision, by this phone's clock
   receipt: string; // by which a server finds that decision
   lostRows?: string[] | undefined; // it is stored without these pupils, whom a restore has lost
 }
 
-const name = "confirmed-forms";
 const maxAge = 3 * 86_400_000;
 const maxNameAge = 7 * 86_400_000;
 
-const write = (forms: Confirmed[]): boolean => remember(name, { forms });
-const isSame = (a: Confirmed, b: Confirmed): boolean => a.url === b.url && a.fields["key"] === b.fields["key"];
+const idOf = (form: Confirmed): string => `${form.url}#${form.fields["key"] ?? ""}`;
+
+const layout: Layout<Confirmed> = {
+  read: () => Object.fromEntries(allConfirmed().map((form) => [idOf(form), form])),
+  write: (forms) => remember(confirmedName, { forms: Object.values(forms) }),
+};
+
+export const confirmedForms = new DurableMap(confirmedName, layout, copyStore(confirmedName));
+
+/** epochOf returns the last epoch that a form is known from, or "" for a form of version 0.5.0. */
+export const epochOf = (form: SavedForm & { epoch?: string }): string => form.epoch || (form.fields["origin_epoch"] ?? "");
+
+export const isFrom = (server: Server, form: SavedForm): boolean => belongsTo(server, form, epochOf(form));
+export const isOwn = (owner: Owner, form: SavedForm): boolean => form.user === owner.user && isFrom(owner, form);
 
 /** needsAttention reports whether the teacher has yet to read why a form was not stored as she entered it. */
 export const needsAttention = (form: Confirmed): boolean => (form.refusal ?? form.overruledURL ?? form.lostRows) !== undefined;
 
-/** allConfirmed returns the forms of all users. */
-export const allConfirmed = (): Confirmed[] => recall<{ forms: Confirmed[] }>(name).forms ?? [];
+/** allConfirmed returns the forms of all users and schools. */
+export const allConfirmed = (): Confirmed[] => recall<{ forms: Confirmed[] }>(confirmedName).forms ?? [];
 
 /**
  * expireConfirmed removes the old forms that the server has in its current epoch, unless they need attention. So a form
  * from Friday outlasts a server that is restored on Tuesday.
  */
 export function expireConfirmed(epoch: string): void {
-  const forms = allConfirmed();
-  const kept = forms.filter((form) => form.epoch !== epoch || needsAttention(form) || Math.abs(Date.now() - form.confirmedAt) < maxAge);
-  if (kept.length < forms.length) write(kept);
+  for (const form of allConfirmed()) {
+    if (form.epoch === epoch && !needsAttention(form) && Math.abs(Date.now() - form.confirmedAt) >= maxAge) removeConfirmed(form);
+  }
 }
 
 /** forgetOldNames removes the pupils' names from week-old forms while no server responds. The forms can still be resent. */
 export function forgetOldNames(): void {
-  const forms = allConfirmed();
   const isOld = (form: Confirmed): boolean => form.answers !== undefined && !needsAttention(form) && Date.now() - form.confirmedAt >= maxNameAge;
-  if (forms.some(isOld)) write(forms.map((form) => (isOld(form) ? { ...form, answers: undefined } : form)));
+  for (const form of allConfirmed().filter(isOld)) updateConfirmed({ ...form, answers: undefined });
 }
 
-export const confirmed = (user: string): Confirmed[] => allConfirmed().filter((form) => form.user === user);
+export const confirmed = (owner: Owner): Confirmed[] => allConfirmed().filter((form) => isOwn(owner, form));
 
 /** withRoom removes the oldest confirmed forms until store succeeds, and reports whether it did. */
 export function withRoom(store: () => boolean): boolean {
   while (!store()) {
-    const forms = allConfirmed();
-    const oldest = forms.find((form) => !needsAttention(form));
-    if (!oldest || !write(forms.filter((form) => form !== oldest))) return false;
+    const oldest = allConfirmed().find((form) => !needsAttention(form));
+    if (!oldest || !removeConfirmed(oldest)) return false;
   }
   return true;
 }
 
+const isKept = (form: Confirmed): boolean => idOf(form) in layout.read();
+
 /** addConfirmed appends a form, unless another tab has done that. */
 export function addConfirmed(form: Confirmed): void {
-  if (!allConfirmed().some((other) => isSame(other, form))) withRoom(() => write([...allConfirmed(), form]));
+  if (!isKept(form)) withRoom(() => confirmedForms.set(idOf(form), form));
 }
 
 /** updateConfirmed replaces a form in its place. It adds no form. */
 export function updateConfirmed(form: Confirmed): void {
-  withRoom(() => write(allConfirmed().map((other) => (isSame(other, form) ? form : other))));
+  withRoom(() => !isKept(form) || confirmedForms.set(idOf(form), form));
 }
 
-export function removeConfirmed(form: Confirmed): void {
-  write(allConfirmed().filter((other) => !isSame(other, form)));
-}
-
-export function forgetConfirmed(user: string): void {
-  write(allConfirmed().filter((form) => form.user !== user));
-}
+/** removeConfirmed reports whether it could remove a form. */
+export const removeConfirmed = (form: Confirmed): boolean => confirmedForms.set(idOf(form), undefined);

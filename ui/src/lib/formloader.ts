@@ -1,9 +1,15 @@
-import { confirmed } from "./confirmedforms";
-import { unsent } from "./unsent";
+import { confirmedName, openCopies, unsentName } from "./formdisk";
+import { recall } from "./storage";
 
-/** loadFormsIfAny loads the script of the roll calls if this phone keeps a form of the page's user. */
+/** loadFormsIfAny loads the script of the roll calls if this phone keeps a form. After a crash, only the disk may have it. */
 export function loadFormsIfAny(): void {
-  const { user = "", script } = document.querySelector<HTMLElement>("#unsent")?.dataset ?? {};
-  if (confirmed(user).length + unsent(user).size === 0) return;
-  document.head.append(Object.assign(document.createElement("script"), { type: "module", src: script }));
+  const src = document.querySelector<HTMLElement>("#unsent")?.dataset["script"];
+  if (!src) return;
+
+  // A browser runs a module once, however often it is added.
+  const load = (): void => document.head.append(Object.assign(document.createElement("script"), { type: "module", src }));
+  for (const name of [unsentName, confirmedName]) {
+    if (Object.values(recall(name)).flat().length > 0) load();
+    else openCopies(name)("readonly", (store) => store.count()).then((count) => count > 0 && load(), console.warn);
+  }
 }

@@ -26,7 +26,7 @@ let timers: Array<() => void>;
 let states: string[];
 let stored: boolean; // whether each check-in was on disk when it was sent
 
-function page(later = 0, seemsOffline = false): Outbox {
+function page(later = 0, seemsOffline = false, school?: string): Outbox {
   return new Outbox(
     {
       store: disk,
@@ -40,6 +40,7 @@ function page(later = 0, seemsOffline = false): Outbox {
       },
       now: () => Date.UTC(2026, 10, 23) + later + sent.length,
       seemsOffline: () => seemsOffline,
+      school: () => school,
       random: () => 0.5,
       exclusive: (work) => work(),
       changed: (checkIn) => states.push(checkIn.state),
@@ -66,6 +67,16 @@ test("a check-in is stored before it is sent, and deleted when it is decided", a
   expect(stored).toBe(true);
   expect(states).toEqual(["waiting", "decided"]);
   expect(disk.rows.size).toBe(0);
+});
+
+test.each([["own", 0], [undefined, 1]])("of a check-in for the school %s, another school gets %d", async (school, count) => {
+  await page(0, false, school).add(body);
+  await settled();
+  sent = [];
+  await page(0, false, "other").drain();
+  expect(sent).toHaveLength(count);
+  await page(0, false, "own").drain();
+  expect(sent).toHaveLength(count + 1);
 });
 
 test("repeated check-ins while one is waiting are one key and one body", async () => {

@@ -29,6 +29,7 @@ export type State =
 export interface CheckIn {
   key: string;
   owner: number; // user id: several people may sign in on one phone
+  school?: string | undefined; // see school.ts. Version 0.6.0 has stored none.
   body: Body;
   gateCode?: string;
   madeAt: number; // by this phone's clock
@@ -55,6 +56,7 @@ export interface Reply {
 export interface Deps {
   store: Store;
   send(checkIn: CheckIn): Promise<Reply | undefined>; // undefined unless a node has responded
+  school?(): string | undefined; // the last one that has responded at this address
   seemsOffline?(): boolean; // only a hint, because a server on the same machine is reachable without a network
   now(): number;
   random(): number;
@@ -94,15 +96,18 @@ export class Outbox {
       return waiting;
     }
     const checkIn: CheckIn = { key: ulid(now), owner: this.owner, body, gateCode, madeAt: now, tries: 0, state: "waiting", status: 0 };
+    checkIn.school = this.deps.school?.();
     await this.deps.store.put(checkIn);
     this.deps.changed(checkIn);
     void this.drain();
     return checkIn;
   }
 
-  /** undecided returns this person's check-ins that are not decided, oldest first. */
+  /** undecided returns this person's check-ins that are not decided, oldest first. Those for another school wait for it. */
   async undecided(): Promise<CheckIn[]> {
-    return (await this.deps.store.all()).filter((c) => c.owner === this.owner && (c.state === "waiting" || c.state === "recorded"));
+    const school = this.deps.school?.();
+    const isOwn = (c: CheckIn): boolean => c.owner === this.owner && (!c.school || !school || c.school === school);
+    return (await this.deps.store.all()).filter((c) => isOwn(c) && (c.state === "waiting" || c.state === "recorded"));
   }
 
   /** settle stores a decision that did not come as the response to send. */

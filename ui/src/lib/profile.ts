@@ -4,6 +4,7 @@ import * as storage from "./storage";
 
 export interface Profile {
   user: number;
+  school?: string | undefined; // of that user
   offset: number; // of the site's time zone from UTC, in minutes
   ahead: number; // server's clock minus this phone's, in milliseconds
   locate?: boolean; // the school has an area

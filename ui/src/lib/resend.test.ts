@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { summarize } from "./answers";
-import { addConfirmed, type Confirmed, confirmed, expireConfirmed, forgetConfirmed } from "./confirmedforms";
+import { addConfirmed, type Confirmed, confirmed, expireConfirmed, type Owner } from "./confirmedforms";
 import { deliverWhile } from "./deliver";
+import { forgetForms, onlyOnThisPhone, recoverForms } from "./keptforms";
 import { outdated, resend } from "./resend";
 import { originOf } from "./sender";
-import { forgetUnsent, keep, onlyOnThisPhone, type Unsent, unsent } from "./unsent";
+import { keep, type Unsent, unsent } from "./unsent";
 
 let items: Record<string, string>;
 let quota: number;
@@ -29,11 +30,13 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
+const owner = (user: string, epoch = "a"): Owner => ({ user, school: "own", epoch, isRestored: epoch !== "a" });
 const draft = (user: string, title = ""): Unsent => ({ user, title, fields: {}, isDue: true });
-const titles = (user: string): string[] => confirmed(user).map(({ title }) => title);
+const titles = (user: string): string[] => confirmed(owner(user)).map(({ title }) => title);
 
 function confirm(key: string, more: Partial<Confirmed> = {}): void {
-  addConfirmed({ url: "/roll", user: "1", title: key, fields: { key, taken_at: "5" }, confirmedAt: 0, epoch: "a", receipt: "7", ...more });
+  const decision = { school: "own", epoch: "a", confirmedAt: 0, receipt: "7" };
+  addConfirmed({ url: "/roll", user: "1", title: key, fields: { key, taken_at: "5" }, ...decision, ...more });
 }
 
 /** serve redirects each request to the query that respond returns. It returns the bodies of the requests. */
@@ -50,27 +53,27 @@ test("each restore resends the user's forms once, in order, with their keys, tim
   ["first", "second", "first"].forEach((key) => confirm(key));
   confirm("other", { user: "2" });
   const bodies = serve(() => "did=called&receipt=9");
-  for (const epoch of ["a", "b", "b", "c"]) await resend("1", epoch);
+  for (const epoch of ["a", "b", "b", "c"]) await resend(owner("1", epoch));
 
-  const round = (receipt: number): string[] => ["first", "second"].map((key) => `key=${key}&taken_at=5&receipt=${receipt}&anyway=on`);
+  const round = (receipt: number): string[] => ["first", "second"].map((key) => `key=${key}&taken_at=5&origin_school=own&receipt=${receipt}&anyway=on`);
   expect(bodies).toEqual([...round(7), ...round(9)]);
 });
 
 test("forms wait for a sign-in that the restore has ended", async () => {
   confirm("first");
   serve(() => "");
-  expect(await resend("1", "b")).toBe(false);
-  expect(outdated("1", "b")).toHaveLength(1);
-  expect(["a", "b"].map((epoch) => onlyOnThisPhone(epoch).length)).toEqual([0, 1]);
+  expect(await resend(owner("1", "b"))).toBe(false);
+  expect(outdated(owner("1", "b"))).toHaveLength(1);
+  expect(["a", "b"].map((epoch) => onlyOnThisPhone(owner("1", epoch)).length)).toEqual([0, 1]);
 });
 
 test("a resend does not bring back forms that a sign-out in another tab has removed", async () => {
   confirm("first");
   serve(() => {
-    forgetConfirmed("1");
+    void forgetForms(owner("1"));
     return "did=called";
   });
-  await resend("1", "b");
+  await resend(owner("1", "b"));
   expect(titles("1")).toEqual([]);
 });
 
@@ -91,7 +94,7 @@ test("confirmed forms leave after three days, unless they are refused or a resto
   expect(titles("1")).toEqual(["stored", "refused"]);
   expireConfirmed("a");
   expect(titles("1")).toEqual(["refused"]);
-  expect(JSON.stringify(items)).not.toContain("stored");
+  expect(items["hadir-confirmed-forms"]).not.toContain("stored");
 });
 
 test("in a full storage the oldest confirmed form makes room for an unsent one", () => {
@@ -99,22 +102,21 @@ test("in a full storage the oldest confirmed form makes room for an unsent one",
   confirm("old");
   confirm("new");
   quota = sizeOf(items);
-  expect(keep("1", "/roll", draft("1"))).toBe(true);
+  expect(keep(owner("1"), "/roll", draft("1"))).toBe(true);
   expect(titles("1")).toEqual(["refused", "new"]);
-  expect(keep("1", "/lesson", draft("1", "x".repeat(quota)))).toBe(false);
-  expect([...unsent("1").keys()]).toEqual(["/roll"]);
+  expect(keep(owner("1"), "/lesson", draft("1", "x".repeat(quota)))).toBe(false);
+  expect([...unsent(owner("1")).keys()]).toEqual(["/roll"]);
 });
 
 test("two users keep their own forms for one URL, also one from version 0.5.0", () => {
   items["hadir-lessons"] = JSON.stringify({ "/roll": draft("1", "old") });
   confirm("first");
-  keep("2", "/roll", draft("2", "new"));
-  expect(["1", "2"].map((user) => unsent(user).get("/roll")?.title)).toEqual(["old", "new"]);
+  keep(owner("2"), "/roll", draft("2", "new"));
+  expect(["1", "2"].map((user) => unsent(owner(user)).get("/roll")?.title)).toEqual(["old", "new"]);
 
-  forgetUnsent("2");
-  forgetConfirmed("2");
-  expect([unsent("1").size, unsent("2").size, titles("1")]).toEqual([1, 0, ["first"]]);
-  keep("1", "/roll", undefined);
+  void forgetForms(owner("2"));
+  expect([unsent(owner("1")).size, unsent(owner("2")).size, titles("1")]).toEqual([1, 0, ["first"]]);
+  keep(owner("1"), "/roll", undefined);
   expect(items["hadir-lessons"]).toBe("{}");
 });
 
@@ -126,4 +128,32 @@ test("a draft from before a restore keeps its origin", () => {
 
 test("the readable copy groups the names by their reason", () => {
   expect(summarize([["1", "Ani"], ["2", "Budi", "Sick"], ["3", "Citra", "Sick"]])).toEqual(["Sick: Budi, Citra"]);
+});
+
+test.each([{ school: "own" }, {}])("another school neither gets, shows nor removes forms with the label %j", async (label) => {
+  confirm("confirmed", { school: undefined, ...label });
+  items["hadir-lessons"] = JSON.stringify({ "/roll#1": { ...draft("1", "unsent"), fields: { origin_epoch: "a" }, ...label } });
+  const bodies = serve(() => "did=called");
+  vi.setSystemTime(8 * 86_400_000);
+
+  for (const isRestored of [false, true]) {
+    const other = { user: "1", school: "other", epoch: `other-${isRestored}`, isRestored };
+    await recoverForms(other);
+    expireConfirmed(other.epoch);
+    await resend(other);
+    expect([...bodies, ...unsent(other), ...confirmed(other), ...onlyOnThisPhone(other)]).toEqual([]);
+    keep(other, "/roll", draft("1"));
+    await forgetForms(other);
+  }
+
+  await resend(owner("1", "b"));
+  expireConfirmed("b");
+  expect([bodies.length, titles("1"), unsent(owner("1", "b")).get("/roll")?.title]).toEqual([1, ["confirmed"], "unsent"]);
+});
+
+test("a form of version 0.6.0 gets its school on the first page after the upgrade", async () => {
+  confirm("old", { school: undefined });
+  await recoverForms(owner("1"));
+  expect(outdated({ ...owner("1", "b"), school: "other" })).toEqual([]);
+  expect(outdated(owner("1", "b"))).toHaveLength(1);
 });

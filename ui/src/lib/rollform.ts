@@ -4,6 +4,7 @@ import { type Answer, readAnswers } from "./answers";
 import type { SavedForm } from "./confirmedforms";
 import { deliver, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
 import { answerIn, changeTimes, type Fields, read, restore } from "./fields";
+import { flushForms } from "./keptforms";
 import { noteConfirmed } from "./resend";
 import { originOf, type Sender } from "./sender";
 import { withSession } from "./session";
@@ -20,6 +21,7 @@ export function takeOverForm(list: UnsentList): void {
   const form = document.querySelector<HTMLFormElement>(".roll[data-group]");
   if (!form) return;
   new OutboxForm(form, list).resume();
+  void list.recovered.then((urls) => urls.includes(urlOf(form)) && location.reload()); // The disk had a newer version.
   if (!location.search.includes("date=")) reloadTomorrow(form);
 }
 
@@ -45,6 +47,7 @@ class OutboxForm {
   private isDue = false;
   private isInStorage = false;
   private isSending = false;
+  private isWaiting = false; // for a connection, or for older forms
   private isPaused = false; // the teacher changes a roll that is due, and has yet to save that
 
   constructor(private readonly form: HTMLFormElement, private readonly list: UnsentList) {
@@ -74,7 +77,7 @@ class OutboxForm {
 
   /** resume brings back what the teacher has entered before, and sends it if it is due. */
   resume(): void {
-    const stored = unsent(this.sender.user).get(this.url);
+    const stored = unsent(this.sender).get(this.url);
     if (!stored || stored.overruledURL) return;
 
     const isToday = Boolean(this.field("is_today").value);
@@ -130,11 +133,11 @@ class OutboxForm {
 
   private store(): void {
     const form = { ...this.saved(), isDue: this.isDue, isRefused: this.refusal !== undefined };
-    this.isInStorage = keep(form.user, this.url, form);
+    this.isInStorage = keep(this.sender, this.url, form);
   }
 
   private discard(): void {
-    keep(this.sender.user, this.url, undefined);
+    keep(this.sender, this.url, undefined);
   }
 
   private save(): void {
@@ -145,7 +148,7 @@ class OutboxForm {
     this.isPaused = false;
     this.refusal = undefined;
     this.store();
-    if (this.isSending) this.showUnsent();
+    if (this.isSending) void this.showUnsent();
     else void this.send();
   }
 
@@ -155,16 +158,21 @@ class OutboxForm {
     this.status.textContent = this.texts.get("unsent.paused");
   }
 
-  /** showUnsent shows that the form is not sent. A roll folds to the pupils who are missing. */
-  private showUnsent(): void {
-    this.status.textContent = this.isInStorage ? this.texts.get("unsent.waiting") : this.texts.get("unsent.unkept");
+  /** showUnsent shows that the form is not sent, and whether it is on disk. A roll folds to the pupils who are missing. */
+  private async showUnsent(): Promise<void> {
+    this.isWaiting = true;
+    await this.list.recovered;
+    const isOnDisk = this.isInStorage && (await flushForms());
+    if (!this.isWaiting || this.isPaused) return;
+
+    this.status.textContent = isOnDisk ? this.texts.get("unsent.waiting") : this.texts.get("unsent.unkept");
     this.form.classList.toggle("waits", this.isRoll);
   }
 
   /** fieldsToSend throws if nothing may be sent now. The page reloads if another tab has sent or changed the form. */
   private fieldsToSend(): Fields {
     if (this.isPaused) throw new Error("the form is being changed");
-    if (!this.isInStorage || unsent(this.sender.user).get(this.url)?.fields["key"] === this.fields["key"]) return this.fields;
+    if (!this.isInStorage || unsent(this.sender).get(this.url)?.fields["key"] === this.fields["key"]) return this.fields;
     location.reload();
     throw new Error("another tab has the form");
   }
@@ -172,18 +180,20 @@ class OutboxForm {
   private async send(): Promise<void> {
     this.isSending = true;
     this.status.textContent = this.texts.get("unsent.sending");
-    if (this.list.isResending()) this.showUnsent();
+    if (this.list.isResending()) void this.showUnsent();
     await this.list.resent;
     let sent = this.fields;
-    const response = await withSession(() => deliver(this.url, () => (sent = this.fieldsToSend()), () => this.isPaused || this.showUnsent()));
+    const response = await withSession(() => deliver(this.url, () => (sent = this.fieldsToSend()), () => void this.showUnsent()));
+    this.isWaiting = false;
 
-    const latest = (this.isInStorage && unsent(this.sender.user).get(this.url)?.fields) || this.fields;
+    const latest = (this.isInStorage && unsent(this.sender).get(this.url)?.fields) || this.fields;
     if (this.isPaused || latest["key"] !== sent["key"]) { // It has changed meanwhile.
-      if (isStored(response)) noteConfirmed(this.url, { ...this.saved(), fields: sent }, this.sender.epoch, response);
+      if (isStored(response)) noteConfirmed(this.url, { ...this.saved(), fields: sent }, this.sender, response);
       return this.send();
     }
     if (isStored(response)) {
       this.list.noteStored(this.url, this.saved(), response);
+      await flushForms();
       return location.replace(response.url);
     }
     await this.showRefusal(response);
@@ -203,7 +213,8 @@ class OutboxForm {
 
     const { user, title } = this.saved();
     this.discard();
-    noteConfirmed(urlOf(form), { user, title: this.texts.get("unsent.deletion", title), fields }, this.sender.epoch, response);
+    noteConfirmed(urlOf(form), { user, title: this.texts.get("unsent.deletion", title), fields }, this.sender, response);
+    await flushForms();
     location.replace(response.url);
   }
 

@@ -1,17 +1,14 @@
 // The user of a page, and the state of the server that the page shows.
+import type { Owner } from "./confirmedforms";
 import type { Fields } from "./fields";
+import { currentServer } from "./school";
 
-export interface Sender {
-  user: string;
-  epoch: string; // changes with each restore
+export interface Sender extends Owner {
   now: number; // of the site, when the page was read
   ahead: number; // the site's clock minus this phone's, in milliseconds
 }
 
 const dataOf = (selector: string): DOMStringMap => document.querySelector<HTMLElement>(selector)?.dataset ?? {};
-
-/** currentEpoch returns the epoch of the last pulse, which an open page refreshes. */
-export const currentEpoch = (): string => dataOf("[data-history]")["history"] ?? "";
 
 /** readSender returns the sender of a page that a server has rendered. */
 export function readSender(): Sender {
@@ -19,14 +16,15 @@ export function readSender(): Sender {
   const [response] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   const receivedAt = Date.now() - Math.round(performance.now() - (response?.responseStart ?? 0));
   const now = Number(dataOf(".printed time")["now"] ?? receivedAt);
-  return { user: dataOf("#unsent")["user"] ?? "", epoch: currentEpoch(), now, ahead: now - receivedAt };
+  return { user: dataOf("#unsent")["user"] ?? "", ...currentServer(), now, ahead: now - receivedAt };
 }
 
 /**
  * originOf returns the fields from which a restored server knows what the ids in a form mean. earlier is the previous
  * version of the form. If that is from before a restore, so are its ids, and its origin stays.
  */
-export function originOf({ user, epoch, now }: Sender, earlier: Fields = {}): Fields {
+export function originOf({ user, school, epoch, now }: Sender, earlier: Fields = {}): Fields {
   const { origin_epoch = epoch, origin_time = null } = earlier;
-  return { origin_user: user, origin_epoch, origin_time: origin_epoch === epoch ? String(now) : origin_time };
+  const readAt = origin_epoch === epoch ? String(now) : origin_time;
+  return { ...(school && { origin_school: school }), origin_user: user, origin_epoch, origin_time: readAt };
 }

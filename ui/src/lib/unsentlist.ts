@@ -3,6 +3,7 @@ import { readAnswers } from "./answers";
 import { markTaken } from "./classes";
 import { type Confirmed, confirmed, needsAttention, removeConfirmed, type SavedForm, updateConfirmed } from "./confirmedforms";
 import { deliverWhile, isOverruled, isSignedOut, isStored, pageOf, reasonIn } from "./deliver";
+import { flushForms, recoverForms } from "./keptforms";
 import { noteConfirmed, outdated, resend } from "./resend";
 import { originOf, type Sender } from "./sender";
 import { Texts } from "./texts";
@@ -13,8 +14,10 @@ import { button, element, link, notice, refusal } from "./unsentrow";
 export class UnsentList {
   readonly element = document.querySelector("#unsent") as HTMLElement;
   readonly texts = new Texts(this.element.dataset["texts"] ?? "{}");
+  /** recovered is the result of recoverForms. */
+  readonly recovered: Promise<string[]>;
   /** resent settles after the confirmed forms. A newer form waits for it, because it may build on them. */
-  resent = Promise.resolve();
+  resent: Promise<unknown>;
   /** shown is the URL of the form on the page, which sends itself. */
   shown: string | undefined;
   private epoch: string;
@@ -22,17 +25,19 @@ export class UnsentList {
 
   constructor(readonly sender: Sender) {
     this.epoch = sender.epoch;
+    this.recovered = recoverForms(sender);
+    this.resent = this.recovered;
   }
 
   /** resend sends the confirmed forms of other epochs again. */
   resend(epoch: string): void {
     this.epoch = epoch;
     this.resent = this.resent.then(async () => {
-      if (outdated(this.sender.user, epoch).length === 0) return;
+      if (outdated({ ...this.sender, epoch }).length === 0) return;
       this.report(notice(this.texts.get("unsent.resending")));
-      if (!(await resend(this.sender.user, epoch))) return this.askToSignIn();
+      if (!(await resend({ ...this.sender, epoch }))) return this.askToSignIn();
 
-      const isComplete = !confirmed(this.sender.user).some(needsAttention);
+      const isComplete = !confirmed(this.sender).some(needsAttention);
       this.report(...(isComplete ? [element("p", "done", this.texts.get("did.resent"))] : []));
       document.dispatchEvent(new Event("hadir:refresh"));
     });
@@ -40,25 +45,25 @@ export class UnsentList {
 
   /** isResending reports whether a newer form has to wait for confirmed ones. */
   isResending(): boolean {
-    return outdated(this.sender.user, this.epoch).length > 0;
+    return outdated({ ...this.sender, epoch: this.epoch }).length > 0;
   }
 
   /** sendDue sends the forms that wait. It returns the URL of the last confirmation, unless answers were overruled. */
   async sendDue(): Promise<string | undefined> {
-    const { user } = this.sender;
     let confirmation: string | undefined;
+    await this.recovered;
     this.show();
     await this.resent;
 
     for (const [url, stored] of this.others().filter(([, { isDue }]) => isDue)) {
       const form = { ...stored, fields: { ...originOf(this.sender), ...stored.fields } }; // Version 0.5.0 has no origin.
-      const isCurrent = (): boolean => unsent(user).get(url)?.fields["key"] === form.fields["key"];
+      const isCurrent = (): boolean => unsent(this.sender).get(url)?.fields["key"] === form.fields["key"];
       const response = await deliverWhile(isCurrent, url, form.fields);
       if (!response || !isCurrent()) continue; // Another tab has sent or changed it.
       if (isSignedOut(response)) return void this.askToSignIn(); // It stays due.
 
       if (isStored(response)) this.noteStored(url, form, response);
-      else await noteRefused(url, form, response);
+      else await noteRefused(this.sender, url, form, response);
       if (isStored(response) && !isOverruled(response)) {
         this.status.push(element("p", "done", this.texts.get("unsent.sent", form.title)));
         confirmation = response.url;
@@ -66,30 +71,30 @@ export class UnsentList {
       this.show();
     }
     this.show();
+    await flushForms();
     return this.others().some(([, form]) => form.overruledURL) ? undefined : confirmation;
   }
 
   /** noteStored moves a form to the confirmed ones. Overruled answers stay listed until the teacher has seen them. */
   noteStored(url: string, form: SavedForm, response: Response): void {
     const { user, title } = form;
-    keep(user, url, isOverruled(response) ? { user, title, fields: {}, isDue: false, overruledURL: response.url } : undefined);
-    noteConfirmed(url, form, this.sender.epoch, response);
+    keep(this.sender, url, isOverruled(response) ? { user, title, fields: {}, isDue: false, overruledURL: response.url } : undefined);
+    noteConfirmed(url, form, this.sender, response);
     markTaken(url);
   }
 
   /** noteSeen removes the notices about overruled answers that lead to a page. */
   noteSeen(page: string): void {
-    const { user } = this.sender;
-    for (const [url, form] of unsent(user)) {
-      if (form.overruledURL === page) keep(user, url, undefined);
+    for (const [url, form] of unsent(this.sender)) {
+      if (form.overruledURL === page) keep(this.sender, url, undefined);
     }
-    for (const form of confirmed(user)) {
+    for (const form of confirmed(this.sender)) {
       if (form.overruledURL === page) updateConfirmed({ ...form, overruledURL: undefined });
     }
   }
 
   private others(): Array<[string, Unsent]> {
-    return [...unsent(this.sender.user)].filter(([url, form]) => url !== this.shown || form.overruledURL);
+    return [...unsent(this.sender)].filter(([url, form]) => url !== this.shown || form.overruledURL);
   }
 
   private askToSignIn(): void {
@@ -102,7 +107,7 @@ export class UnsentList {
   }
 
   private show(): void {
-    const resent = confirmed(this.sender.user).filter(needsAttention).map((form) => this.confirmedRow(form));
+    const resent = confirmed(this.sender).filter(needsAttention).map((form) => this.confirmedRow(form));
     this.element.textContent = "";
     this.element.append(...this.status, ...resent, ...this.others().map(([url, form]) => this.unsentRow(url, form)));
     this.element.hidden = this.element.children.length === 0;
@@ -122,7 +127,7 @@ export class UnsentList {
     const open = link(texts.get("unsent.open"), form.overruledURL ?? url);
     if (form.isDue) return notice(texts.get("unsent.listed", form.title), open); // A server may have it already.
 
-    const discard = this.action(texts.get("unsent.discard"), () => keep(form.user, url, undefined), "danger");
+    const discard = this.action(texts.get("unsent.discard"), () => keep(this.sender, url, undefined), "danger");
     if (form.overruledURL) return notice(texts.get("unsent.overruled", form.title), open, discard);
     if (form.isRefused) return refusal(texts, texts.get("unsent.needs_you", form.title), form, open, discard);
     return notice(texts.get("unsent.listed", form.title), open, discard);
@@ -148,9 +153,9 @@ export class UnsentList {
 }
 
 /** noteRefused keeps a form with its reason. It gets a new key, because the old one may be bound to the refusal. */
-async function noteRefused(url: string, form: Unsent, response: Response): Promise<void> {
+async function noteRefused(sender: Sender, url: string, form: Unsent, response: Response): Promise<void> {
   const page = await pageOf(response);
   const fields = { ...form.fields, key: ulid(Date.now()) };
   const answers = form.answers ?? readAnswers(page);
-  keep(form.user, url, { ...form, fields, answers, isDue: false, isRefused: true, refusal: reasonIn(page) });
+  keep(sender, url, { ...form, fields, answers, isDue: false, isRefused: true, refusal: reasonIn(page) });
 }
