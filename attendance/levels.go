@@ -172,4 +172,6 @@ const (
 	SecondClassLevel = 18
 	// FirstCountedLevel adds Closing.FirstCounted.
 	FirstCountedLevel = 18
+	// LostTimeLevel excludes [LostIntervals] from the age of check-ins, claims and idempotency keys.
+	LostTimeLevel = 18
 )

@@ -123,6 +123,10 @@ func (o *Observation) fields(c codec) {
 type Observed struct {
 	ID, Seq uint64
 	Observation
+
+	// DoubtedAt is the time of a later restore that has lost a part of the session, or 0. It is set only in a
+	// [JudgeInput], and only for an observation that can state an absence.
+	DoubtedAt Millis
 }
 
 // Observations is a list of one person's observations, ascending by day, session and time.
@@ -132,7 +136,7 @@ type Observations []Observed
 func ObservationsIn(facts []Fact) (all Observations) {
 	for _, f := range facts {
 		if o, ok := f.Content.(Observation); ok {
-			all = append(slices.Grow(all, len(facts)-len(all)), Observed{f.ID, f.Seq, o})
+			all = append(slices.Grow(all, len(facts)-len(all)), Observed{ID: f.ID, Seq: f.Seq, Observation: o})
 		}
 	}
 	all.Sort()

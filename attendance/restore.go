@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -54,6 +55,57 @@ type LostIntervals []Span
 
 // Overlap reports whether one of the intervals overlaps a span.
 func (all LostIntervals) Overlap(s Span) bool { return slices.ContainsFunc(all, s.Overlaps) }
+
+// RestoredAt returns the end of the last interval that overlaps a span, or 0.
+func (all LostIntervals) RestoredAt(s Span) (end Millis) {
+	for _, lost := range all {
+		if lost.Overlaps(s) {
+			end = max(end, lost.Until)
+		}
+	}
+	return end
+}
+
+// Age returns the time from t until now, without the lost time. If Monday 02:00 to Friday 02:00 is lost, a check-in
+// from Monday 07:00 is five hours old on Friday at 07:00.
+func (all LostIntervals) Age(t, now Millis) Millis {
+	age := now - t
+	for _, lost := range all.before(now) {
+		age -= lost.overlap(Span{t, now})
+	}
+	return age
+}
+
+// Extend returns an age limit that is lengthened by the lost time within its reach. A time is at most that long before
+// now exactly if its [LostIntervals.Age] is at most the limit.
+func (all LostIntervals) Extend(limit, now Millis) Millis {
+	for _, lost := range all.before(now) {
+		if lost.Until >= now-limit {
+			limit += lost.Until - lost.From
+		}
+	}
+	return limit
+}
+
+// before returns the lost time before t as disjoint spans, the latest first.
+func (all LostIntervals) before(t Millis) (spans []Span) {
+	sorted := slices.Clone(all)
+	slices.SortFunc(sorted, func(a, b Span) int { return cmp.Compare(b.Until, a.Until) })
+	for _, lost := range sorted {
+		if lost.From < t {
+			spans = append(spans, Span{lost.From, min(lost.Until, t)})
+			t = lost.From
+		}
+	}
+	return spans
+}
+
+// ResolvesDoubt reports whether marking the person absent at a time confirms an absence that a restore has put in
+// doubt; see [Absence.DoubtedAt]. The person must have the session.
+func (f *JudgeInput) ResolvesDoubt(s DatedSession, at Millis) bool {
+	doubtedAt := f.Absence(s.Day, s.Number).DoubtedAt
+	return doubtedAt != 0 && at >= doubtedAt && Judge(*f, s.Day, MaxMillis).Marks[s.Number-1].Code == Absent
+}
 
 // Overlaps reports whether two spans share an instant.
 func (s Span) Overlaps(other Span) bool { return s.overlap(other) > 0 }

@@ -86,3 +86,22 @@ func TestRestoreAffectsEveryoneFromTheDayOfItsBackup(t *testing.T) {
 		}
 	}
 }
+
+func TestLostTimeDoesNotCountTowardsAnAge(t *testing.T) {
+	const now = 100
+	lost := LostIntervals{{40, 50}, {95, MaxMillis}, {10, 20}, {40, 60}, {55, 70}, {110, 120}}
+	var age Millis
+	for at := Millis(now - 1); at >= 0; at-- {
+		if !lost.Overlap(Span{at, at + 1}) {
+			age++
+		}
+		if got := lost.Age(at, now); got != age {
+			t.Errorf("the age of %d is %d, want %d", at, got, age)
+		}
+		for limit := range Millis(now) {
+			if isWithin := now-at <= lost.Extend(limit, now); isWithin != (age <= limit) {
+				t.Errorf("time %d of age %d is within the limit %d: %t", at, age, limit, isWithin)
+			}
+		}
+	}
+}

@@ -47,7 +47,7 @@ func story(t *testing.T, sessions []Hours, events string) JudgeInput {
 			if words[0] == "missed" {
 				o.LessonID = 0
 			}
-			f.Observations = append(f.Observations, Observed{seq, seq, o})
+			f.Observations = append(f.Observations, Observed{ID: seq, Seq: seq, Observation: o})
 			f.Observations.Sort()
 		case "note":
 			note := Note{Dates: Dates{storyDay, storyDay}, Session: number, Code: Sick, State: Approved}

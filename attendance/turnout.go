@@ -18,6 +18,11 @@ type Absence struct {
 	IsConfirmed bool // corrected, or marked absent from AbsentFrom on; delayed check-ins cannot disprove it
 	IsUnlisted  bool // stated only by a roll call of the whole group that does not list the person as missing
 	HasTrace    bool // a lone check-out, a pending claim, an unfinished morning stay, or a saved roll call
+
+	// DoubtedAt is the time of a restore that has lost a part of the session, if all observations of the absence are
+	// older. Otherwise it is 0. A pupil who was marked absent at 07:20 may have come at 08:00, or been reported sick.
+	// If a restore at 10:00 has lost those hours, the pupil is Unknown until a person records the absence again.
+	DoubtedAt Millis
 }
 
 // Absence returns the evidence about the person's absence from a session. The session must exist for that person.
@@ -32,11 +37,15 @@ func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 	a.IsCorrected = j.near[i].fix.statesAbsence()
 	a.IsConfirmed = a.IsCorrected
 	for _, o := range j.observed(i) {
-		if o.Saw == 0 {
-			a.IsStated, a.IsUnlisted = true, true
+		isMiss := j.isMiss(o, &leave)
+		if !isMiss && o.Saw != 0 {
+			continue
 		}
-		if j.isMiss(o, &leave) {
-			a.IsStated, a.IsUnlisted = true, false
+		if !a.IsStated || o.DoubtedAt == 0 {
+			a.DoubtedAt = o.DoubtedAt
+		}
+		a.IsStated, a.IsUnlisted = true, !isMiss
+		if isMiss {
 			a.IsConfirmed = a.IsConfirmed || j.minute(o.At) >= leave.AbsentFrom()
 		}
 	}

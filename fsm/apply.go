@@ -61,12 +61,17 @@ func (m *Machine) applyEntry(tx *store.Tx, e Entry, content attendance.Entry) ([
 
 // applyCommands decides the commands of an entry in order. Each command sees the effects of those before it.
 func applyCommands(tx *store.Tx, index uint64, content attendance.Entry) ([]attendance.Outcome, error) {
+	lost, err := lostTime(tx, content.Level)
+	if err != nil {
+		return nil, fmt.Errorf("entry %d, lost intervals: %w", index, err)
+	}
+
 	outcomes := make([]attendance.Outcome, len(content.Commands))
 	for i, c := range content.Commands {
-		advanceClock(tx, content.ProposedAt)
+		advanceClock(tx, content.ProposedAt, lost)
 		a := applier{
 			Tx: tx, Command: c,
-			entry: index, level: content.Level, proposedAt: content.ProposedAt, salt: content.Salt,
+			entry: index, level: content.Level, proposedAt: content.ProposedAt, salt: content.Salt, lost: lost,
 		}
 		outcome, err := a.apply()
 		if err != nil {
@@ -88,13 +93,22 @@ func checkpointEntry(tx *store.Tx, newEvents int) error {
 	return tx.WriteRows(rowsPerEvent * newEvents)
 }
 
+// lostTime returns the intervals that do not count towards the age limits at a command level. The retention of
+// idempotency keys is the longest of the configurable limits.
+func lostTime(tx *store.Tx, level uint32) (attendance.LostIntervals, error) {
+	if level < attendance.LostTimeLevel {
+		return nil, nil
+	}
+	return tx.LostIntervalsSince(tx.Meta().Clock - max(tx.Params().KeyRetention, attendance.MaxClaimAge))
+}
+
 // advanceClock moves the replicated clock forward to proposedAt, if that is later. Idempotency keys that have expired
 // by then stay expired, even if the clock is set back or the retention is raised afterwards.
-func advanceClock(tx *store.Tx, proposedAt attendance.Millis) {
+func advanceClock(tx *store.Tx, proposedAt attendance.Millis, lost attendance.LostIntervals) {
 	retention := tx.Params().KeyRetention
 	tx.SetMeta(func(m *store.Meta) {
 		m.Clock = max(m.Clock, proposedAt)
-		m.KeyFloor = max(m.KeyFloor, m.Elapsed()-retention)
+		m.KeyFloor = max(m.KeyFloor, m.Elapsed()-lost.Extend(retention, m.Clock))
 	})
 }
 
@@ -140,6 +154,8 @@ type applier struct {
 	proposedAt attendance.Millis // the leader's time when it proposed the entry
 	salt       attendance.Salt   // for the hashes of personal data
 	via        attendance.Via    // the API token that sent the command; set by admitToken
+
+	lost attendance.LostIntervals // see lostTime
 }
 
 // withoutKey returns an applier for the command's side effects, whose events must not carry its idempotency key.

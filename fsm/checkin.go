@@ -53,7 +53,8 @@ func (a *applier) isExpiredClaim(tap attendance.Tap, session attendance.Span) bo
 	if !tap.IsClaim() || a.level < attendance.ClaimLevel {
 		return false
 	}
-	return a.Params().ClaimExpired(a.level, tap.At, a.receipt(tap), session)
+	received := tap.At + a.lost.Age(tap.At, a.receipt(tap))
+	return a.Params().ClaimExpired(a.level, tap.At, received, session)
 }
 
 // decideFor runs checks 3 to 7 of [applier.checkIn] and stores the decision. exists reports whether user was found.
@@ -196,7 +197,7 @@ func (a *applier) directionOf(in attendance.CheckIn, userID uint64, at attendanc
 //	stored at 06:40, the node's clock in doubt   06:40
 func (a *applier) timeOf(in attendance.CheckIn) (attendance.Millis, attendance.Reason) {
 	clock := a.Meta().Clock
-	received, reason := a.Params().DecisionTime(in.Claim(a.proposedAt), clock, a.floor())
+	received, reason := a.timeLimits().DecisionTime(in.Claim(a.proposedAt), clock, a.floor())
 	if !a.usesClientTime(in) {
 		if in.InDoubt {
 			return received, attendance.ClockSuspect
@@ -223,7 +224,7 @@ func (a *applier) clientTimeOf(in attendance.CheckIn, latest attendance.Millis) 
 	if a.level >= attendance.ClaimLevel && !a.trustsClientTime(in) && !in.WallClock {
 		clientTime = min(clientTime, latest)
 	}
-	return a.Params().OwnTime(clientTime, latest, a.Meta().Clock, a.floor())
+	return a.timeLimits().OwnTime(clientTime, latest, a.Meta().Clock, a.floor())
 }
 
 // usesClientTime reports whether a check-in counts at the client's time instead of the time of receipt.
@@ -240,12 +241,22 @@ func (a *applier) trustsClientTime(in attendance.CheckIn) bool {
 	return a.Principal.Kind == attendance.DevicePrincipal
 }
 
+// timeLimits returns the parameters with a Deferral that is extended by the time that restores have lost.
+func (a *applier) timeLimits() attendance.Params {
+	p := a.Params()
+	p.Deferral = a.lost.Extend(p.Deferral, a.Meta().Clock)
+	return p
+}
+
 // floor returns the time below which the history is incomplete: accepted check-ins may have been deleted, or their
 // idempotency keys may have expired, so a retry could be accepted twice. Params.Deferral normally sends a check-in to
 // review long before that. The floor matters after that parameter was raised.
 func (a *applier) floor() attendance.Millis {
 	m := a.Meta()
-	return max(m.Floor, m.KeyFloor-m.SetBack+1-a.Params().Window)
+	expired := m.KeyFloor - m.SetBack
+	// A backup from below LostTimeLevel expires keys into its lost interval, in which the state has none to lose.
+	expired -= a.lost.Extend(0, expired)
+	return max(m.Floor, expired+1-a.Params().Window)
 }
 
 // applyRule applies the duplicate rule, [attendance.Params.Conflict], and stores an event of type accepted or

@@ -10,9 +10,15 @@ import (
 // TryShift applies all steps of a time correction, as if it were accepted now. It bypasses the log, so tx must belong
 // to a scratch copy of the state; see [store.ReadTx.WithScratch].
 func TryShift(ctx context.Context, tx *store.Tx, s attendance.Shift, now attendance.Millis) error {
-	advanceClock(tx, now)
+	m := tx.Meta()
+	lost, err := lostTime(tx, m.Level)
+	if err != nil {
+		return err
+	}
+	advanceClock(tx, now, lost)
+
 	command := attendance.SystemCommand("", "", attendance.PutShift{Shift: s})
-	a := applier{Tx: tx, Command: command, entry: tx.Meta().Applied + 1, level: tx.Meta().Level, proposedAt: now}
+	a := applier{Tx: tx, Command: command, entry: m.Applied + 1, level: m.Level, proposedAt: now, lost: lost}
 	if err := a.beginDay(); err != nil {
 		return err
 	}

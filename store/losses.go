@@ -46,7 +46,11 @@ func (r *ReadTx) Losses() (all []Loss, _ error) {
 }
 
 // LostIntervals returns the time from the surviving state to the restore, for each loss. The result is never nil.
+// A read-only transaction caches it, so the caller must not modify it.
 func (r *ReadTx) LostIntervals() (attendance.LostIntervals, error) {
+	if r.lost != nil {
+		return r.lost, nil
+	}
 	losses, err := r.Losses()
 	if err != nil {
 		return nil, err
@@ -60,7 +64,46 @@ func (r *ReadTx) LostIntervals() (attendance.LostIntervals, error) {
 		}
 		all[i] = attendance.Span{From: l.Clock, Until: end}
 	}
+	if !r.tx.Writable() {
+		r.lost = all
+	}
 	return all, nil
+}
+
+// LostIntervalsSince is like [ReadTx.LostIntervals] for an age limit that reaches back to t. It reads no events, and
+// returns nil, if all intervals are known to have ended before t.
+func (r *ReadTx) LostIntervalsSince(t attendance.Millis) (attendance.LostIntervals, error) {
+	losses, err := r.Losses()
+	if err != nil {
+		return nil, err
+	}
+	mayEndLater := func(l Loss) bool { return l.RestoredAt >= t || l.RestoredAt <= l.Clock }
+	if !slices.ContainsFunc(losses, mayEndLater) {
+		return nil, nil
+	}
+	return r.LostIntervals()
+}
+
+// Cutoff returns the earliest time that is within an age limit at now. Lost intervals do not count towards the age.
+func (r *ReadTx) Cutoff(limit, now attendance.Millis) (attendance.Millis, error) {
+	lost, err := r.LostIntervalsSince(now - limit)
+	if err != nil {
+		return 0, err
+	}
+	return now - lost.Extend(limit, now), nil
+}
+
+// FirstRecentDay returns the day that lies [attendance.NoteDaysBack] days before today, not counting lost intervals.
+// On 20 March, that is 13 March. If a restore has lost the time from 10 to 18 March, it is 5 March.
+func (r *ReadTx) FirstRecentDay(today attendance.Day) (attendance.Day, error) {
+	zone := r.params.Zone
+	midnight := zone.Start(today)
+	cutoff, err := r.Cutoff(midnight-zone.Start(today-attendance.NoteDaysBack), midnight)
+	if err != nil {
+		return 0, err
+	}
+	first, _ := zone.Day(cutoff)
+	return first, nil
 }
 
 // endOf returns when a loss has ended. The clock of a new PC may be wrong by years, so the result is the earliest

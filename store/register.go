@@ -204,6 +204,9 @@ func (g *Register) facts(u attendance.User) (f attendance.JudgeInput, err error)
 	if f.Observations, err = g.observations(u.ID, f.Groups); err != nil {
 		return f, err
 	}
+	if err := g.tx.markDoubted(&f); err != nil {
+		return f, err
+	}
 
 	from, until := f.Zone.Bounds(f.Reach(g.period))
 	if f.Claims, err = g.claims(u.ID, from, until); err != nil {

@@ -31,7 +31,6 @@ type Turnouts struct {
 	inAny     map[attendance.Day]bool       // see workedInAnyClass
 	closings  map[during]attendance.Closing // the last one, by group and month; zero for an open month
 	waiting   map[uint64][]attendance.Tap   // see Waiting; nil until they are read
-	lost      attendance.LostIntervals      // nil until they are read
 }
 
 // Judged contains a user, the user's attendance code for each day of a range, and the data they were computed from.
@@ -136,7 +135,7 @@ func (t *Turnouts) markUnknown(j *Judged) error {
 //
 //   - A correction that states the absence makes it Absent.
 //   - In a closed month, the code in the last revision applies.
-//   - A teacher's statement of the absence makes it Absent.
+//   - A teacher's statement of the absence makes it Absent, or Unknown if a restore may have lost what followed.
 //   - A trace of the user, such as a lone check-out, makes it Unknown.
 //   - A restore that may have lost the arrival makes it Unknown. For example, after a backup from 06:45 is restored at
 //     09:00, a missing check-in proves nothing about that morning.
@@ -154,11 +153,14 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 	if signed != 0 {
 		return signed == attendance.Unknown, nil
 	}
-	if a.IsStated || a.HasTrace {
-		return !a.IsStated, nil
+	if a.IsStated {
+		return a.DoubtedAt != 0, nil
+	}
+	if a.HasTrace {
+		return true, nil
 	}
 
-	lost, err := t.LostIntervals()
+	lost, err := t.tx.LostIntervals()
 	if err != nil {
 		return false, err
 	}
@@ -174,14 +176,6 @@ func (t *Turnouts) IsUnknown(user uint64, a attendance.Absence) (bool, error) {
 		return true, nil
 	}
 	return t.IsWaitingFor(user, a.Session)
-}
-
-// LostIntervals returns the result of [ReadTx.LostIntervals], which it reads at most once.
-func (t *Turnouts) LostIntervals() (_ attendance.LostIntervals, err error) {
-	if t.lost == nil {
-		t.lost, err = t.tx.LostIntervals()
-	}
-	return t.lost, err
 }
 
 // GateWorked reports whether enough people checked in for the session of an absence; see

@@ -133,12 +133,12 @@ func readOwnMonth(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	}
 	days := day.Month()
 	if days.Has(today) {
-		days = min(days.Since, today-attendance.NoteDaysBack).Onwards()
+		days = min(days.Since, tx.RecentDays().Since).Onwards()
 	}
 	request := attendance.Note{
 		UserID: user, Dates: attendance.Dates{First: today, Last: today}, Code: attendance.Sick, State: attendance.Requested,
 	}
-	d.MayRequest, d.Earliest = facts.MayChange(tx, nil, request), (today - attendance.NoteDaysBack).String()
+	d.MayRequest, d.Earliest = facts.MayChange(tx, nil, request), tx.RecentDays().Since.String()
 	if d.Values == nil {
 		d.Values = url.Values{"first": {today.String()}}
 	}

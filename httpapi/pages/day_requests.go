@@ -67,7 +67,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 	today, days := tx.Today(), day.Month()
 	isPresent := days.Has(today)
 	if isPresent {
-		days = min(days.Since, today-attendance.NoteDaysBack).Onwards()
+		days = min(days.Since, tx.RecentDays().Since).Onwards()
 	}
 	all, err := tx.FactsAbout(tx.Viewer.ID, attendance.Always())
 	if err != nil {
@@ -77,7 +77,7 @@ func readOwnLeave(tx *access.Scope, day attendance.Day, d *ui.History) error {
 
 	d.Staff = &ui.OwnLeave{}
 	if tx.Viewer.Role != attendance.Admin {
-		d.Earliest = (today - attendance.NoteDaysBack).String()
+		d.Earliest = tx.RecentDays().Since.String()
 	}
 	if d.Values == nil {
 		d.Values = url.Values{"first": {today.String()}}

@@ -85,19 +85,15 @@ func adaptRollCall(r *request, tx *access.Scope, f *keptForm) error {
 		return err
 	}
 	for _, row := range call.Rows {
-		if err := f.restateRow(tx, row); err != nil {
+		if err := f.adaptRow(tx, row); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// restateRow turns a row that the teacher has left as shown into her own answer, if the restore has lost the check-in
-// or the note behind it. Those may never come back, whereas other teachers resend their forms.
-//
-// Ani checks in with her phone at 07:00, so the form of 07:20 opens with her as present, and stores nothing about her.
-// After a restore, that row is the only evidence that she came.
-func (f *keptForm) restateRow(tx *access.Scope, row register.Row) error {
+// adaptRow removes a lost report from a row, and enters the result of [register.Row.Restate] as the teacher's answer.
+func (f *keptForm) adaptRow(tx *access.Scope, row register.Row) error {
 	id := fmt.Sprint(row.ID)
 	hasReport, err := f.origin.HasRequest(tx.ReadTx, sentReport(f.values, id), row.ID)
 	if err != nil {
@@ -107,13 +103,14 @@ func (f *keptForm) restateRow(tx *access.Scope, row register.Row) error {
 		f.values.Del("report_" + id)
 	}
 
-	shown, restatable := openedRow(f.values, id), []register.Answer{register.Sick, register.Excused}
-	if shown.Evidence == register.CheckedInThere {
-		restatable = []register.Answer{register.Present}
+	answer := row.Restate(openedRow(f.values, id))
+	if answer == register.Unknown || !isAsShown(f.values, id) {
+		return nil
 	}
-	isLost := row.Missing() && !row.HasCorrectedLetter
-	if isLost && slices.Contains(restatable, shown.Answer) && isAsShown(f.values, id) {
-		f.values.Set("was."+id, string(register.Unknown))
+	f.values.Set("was."+id, string(register.Unknown))
+	if answer != register.Present {
+		f.values.Del("pick." + id)
+		f.values.Set("why."+id, string(answer))
 	}
 	return nil
 }

@@ -26,7 +26,7 @@ func readTeachingPage(r *request, d *ui.TeachingPage) error {
 		if d.Teaching, err = readTeaching(tx, day); err != nil {
 			return err
 		}
-		for back := range attendance.Day(attendance.NoteDaysBack + 1) {
+		for back := range attendance.Day(tx.RecentDays().Len()) {
 			other := tx.Today() - back
 			d.Days = append(d.Days, ui.DayLink{Day: other.Time(), Href: address(teachingPath, "date", other.String())})
 		}

@@ -198,14 +198,14 @@ func uiQuestions(r *request, runs []attendance.Dates) (questions []ui.SchoolQues
 	return questions, nil
 }
 
-// readRecentUntakenStaff returns the rolls of the staff that were not taken in the seven days before today. Each roll
+// readRecentUntakenStaff returns the rolls of the staff that were not taken on the recent days before today. Each roll
 // returns to a page.
 func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err error) {
 	err = r.readState(func(tx *access.Scope) error {
 		if !settings.StaffAttendance.IsOn(tx.ReadTx) {
 			return nil
 		}
-		days := attendance.DayRange{Since: tx.Today() - attendance.NoteDaysBack, Until: tx.Today()}
+		days := attendance.DayRange{Since: tx.RecentDays().Since, Until: tx.Today()}
 		departments, err := timesheet.Departments(tx, days)
 		if err != nil || len(departments) == 0 {
 			return err

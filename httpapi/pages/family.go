@@ -193,8 +193,11 @@ func readChildsYear(tx *access.Scope, child link.Child, day attendance.Day, d *u
 	if err != nil {
 		return err
 	}
-	today := tx.Today()
-	first, shown := link.FirstDays(today), day.Month()
+	first, err := link.FirstDays(tx)
+	if err != nil {
+		return err
+	}
+	today, shown := tx.Today(), day.Month()
 	if shown.Has(today) {
 		shown = min(shown.Since, first.First).Onwards()
 	}

@@ -73,10 +73,16 @@ func (s *Scope) EarliestDayOfGroup(g attendance.Group) attendance.Day {
 func (s *Scope) earliestDay(isReached func(audience) bool) attendance.Day {
 	for _, first := range []attendance.Day{0, s.duties.lastMonth()} {
 		if isReached(s.granted(reachBack, first.Onwards()).always) {
-			return first
+			return min(first, s.duties.firstRecent)
 		}
 	}
-	return s.duties.today - attendance.NoteDaysBack
+	return s.duties.firstRecent
+}
+
+// RecentDays returns today and the seven days before, not counting the time that restores have lost. The caller must be
+// a user.
+func (s *Scope) RecentDays() attendance.DayRange {
+	return attendance.DayRange{Since: s.duties.firstRecent, Until: s.duties.today + 1}
 }
 
 // MayTakeRoll reports whether the caller may save the roll call of a group on a day that has begun. The result is the

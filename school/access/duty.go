@@ -82,8 +82,9 @@ type Duties struct {
 	areWider bool                  // settings.WiderRights is on
 	deskDays []attendance.Day      // for which the duties as the front desk are entered
 
-	today  attendance.Day
-	nights store.Nights // empty unless the teacher has a duty yesterday, today or tomorrow
+	today       attendance.Day
+	firstRecent attendance.Day // see [store.ReadTx.FirstRecentDay]
+	nights      store.Nights   // empty unless the teacher has a duty yesterday, today or tomorrow
 }
 
 // DutiesAt returns the duties of a user at a time. A duty holds on its calendar day. It also holds from the opening to
@@ -94,7 +95,12 @@ type Duties struct {
 func DutiesAt(tx *store.ReadTx, u attendance.User, now attendance.Millis) (Duties, error) {
 	zone := tx.Params().Zone
 	today, _ := zone.Day(now)
-	d := Duties{today: today, areWider: u.Role == attendance.Teacher && settings.WiderRights.IsOn(tx)}
+	firstRecent, err := tx.FirstRecentDay(today)
+	if err != nil {
+		return Duties{}, err
+	}
+	d := Duties{today: today, firstRecent: firstRecent}
+	d.areWider = u.Role == attendance.Teacher && settings.WiderRights.IsOn(tx)
 
 	hasReadNights := false
 	for day := today - 1; day <= today+1; day++ {

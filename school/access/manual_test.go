@@ -99,7 +99,7 @@ func daysInCode(who capacity, w audience, what action) int {
 	const monday attendance.Day = 20_780
 	var held capacities
 	held[who] = true
-	duties := Duties{today: monday, deskDays: []attendance.Day{monday}}
+	duties := Duties{today: monday, firstRecent: monday - 7, deskDays: []attendance.Day{monday}}
 
 	switch {
 	case held.grant(what, attendance.Always(), duties).all() == w:

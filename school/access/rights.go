@@ -121,7 +121,7 @@ const (
 	// daysInGroup are the days that a person spent in the caller's group. [Scope.DaysOf] has the rule.
 	daysInGroup
 
-	// recentDays are today and the seven days before. On Tuesday at 08:00, they begin with the Tuesday before.
+	// recentDays are [Scope.RecentDays]. On Tuesday at 08:00, they begin with the Tuesday before.
 	recentDays
 
 	// twoMonths begin with the last month. On 1 March and on 31 March, they begin with 1 February.
@@ -207,7 +207,7 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 			case r.days == daysInGroup:
 				g.inGroup |= r.audience
 			case r.days == recentDays:
-				if days.Since >= duties.today-attendance.NoteDaysBack && days.Until <= duties.today+1 {
+				if days.Since >= duties.firstRecent && days.Until <= duties.today+1 {
 					g.always |= r.audience
 				}
 			case r.days == twoMonths:

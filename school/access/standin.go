@@ -167,7 +167,7 @@ func (s *Scope) covers(g grant, user uint64) bool {
 // A stand-in saves Friday's roll without a signal, and the phone sends it on Monday. The roll is stored, although the
 // stand-in can no longer open it.
 func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) (hasEnded bool, _ error) {
-	if !s.capacities[homeroomTeacher] || day >= s.duties.today || day < s.duties.today-attendance.NoteDaysBack {
+	if !s.capacities[homeroomTeacher] || day >= s.duties.today || day < s.duties.firstRecent {
 		return false, nil
 	}
 	all, err := s.StandIns(day)

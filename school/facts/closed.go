@@ -90,10 +90,10 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// needsWiderRights reports whether a new fact begins over seven days ago. Without those rights it is forbidden before
-// its month is looked at, and programs know that code.
+// needsWiderRights reports whether a new fact begins before the recent days. Without those rights it is forbidden
+// before its month is looked at, and programs know that code.
 func needsWiderRights(s *access.Scope, c attendance.Content) bool {
-	return c.Days().Since < s.Today()-attendance.NoteDaysBack
+	return c.Days().Since < s.RecentDays().Since
 }
 
 // differIn reports whether two notes about a user differ in what they say about a session of some months.

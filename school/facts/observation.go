@@ -125,7 +125,7 @@ func (x *lessonObserver) addMiss(o attendance.Observation, f attendance.JudgeInp
 	x.changes.Added = append(x.changes.Added, o)
 	// After a restore, the absence that the form has shown may still be on another phone.
 	mayConfirm := f.Confirms(look) || (known == attendance.ExpectUnknown && f.IsOverdue(look))
-	if shown == attendance.ExpectAway && mayConfirm {
+	if shown == attendance.ExpectAway && (mayConfirm || f.ResolvesDoubt(look.Session, look.At)) {
 		x.confirmed = append(x.confirmed, o)
 	}
 }

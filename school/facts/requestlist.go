@@ -143,7 +143,7 @@ func readListed(s *access.Scope, id uint64) (f attendance.Fact, ok bool, err err
 		return f, false, nil
 	}
 	n := as[attendance.Note](f.Content)
-	if err != nil || !attendance.IsRuling(n) || n.Last < s.Today()-attendance.NoteDaysBack {
+	if err != nil || !attendance.IsRuling(n) || n.Last < s.RecentDays().Since {
 		return f, n.State == attendance.Requested, err
 	}
 	change, err := s.Event(f.Seq)

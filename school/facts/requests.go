@@ -89,7 +89,7 @@ func isListedFor(s *access.Scope, r Request) (bool, error) {
 func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) {
 	days := request.Days()
 	closed, err := recap.ClosedMonths(s.ReadTx, request.UserID, days)
-	if err != nil || len(closed) > 0 || request.First < s.Today()-attendance.NoteDaysBack {
+	if err != nil || len(closed) > 0 || request.First < s.RecentDays().Since {
 		return false, err
 	}
 	daysIn, err := s.DaysIn(request.UserID, days)
@@ -136,7 +136,7 @@ func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool,
 func isPrincipalsDecision(s *access.Scope, old, changed attendance.Content) (bool, error) {
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	states := []attendance.NoteState{before.State, after.State}
-	isRecent := before.First >= s.Today()-attendance.NoteDaysBack
+	isRecent := before.First >= s.RecentDays().Since
 	after.State = before.State
 	switch {
 	case s.Everyone() || !s.ToOverseeStaff().Everyone():

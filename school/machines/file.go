@@ -233,7 +233,11 @@ func (f *fileRun) counts(x examiner, machine attendance.Token, l Line) (bool, er
 	if !u.Active || !isServed || mayBePadded(x.ReadTx, l.PIN) {
 		return false, nil
 	}
-	if day, _ := x.Params().Zone.Day(l.At); day < f.Since || f.Since == 0 && l.At < x.Now()-x.Params().Deferral {
+	cutoff, err := x.Cutoff(x.Params().Deferral, x.Now())
+	if err != nil {
+		return false, err
+	}
+	if day, _ := x.Params().Zone.Day(l.At); day < f.Since || f.Since == 0 && l.At < cutoff {
 		f.report.Older++
 		return false, nil
 	}

@@ -208,7 +208,15 @@ func readClock(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 
 // needsPerson reports whether a line with a time belongs in the bundle. Today's unknown PINs are for the front desk.
 func needsPerson(s *access.Scope, line attendance.MachineLine, at attendance.Millis) (bool, error) {
-	if _, reason := s.Params().OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
+	p := s.Params()
+	cutoff, err := s.Cutoff(p.Deferral, s.Now())
+	if err != nil {
+		return false, err
+	}
+	if s.Meta().Level >= attendance.LostTimeLevel { // An older state machine would open a review for each line.
+		p.Deferral = s.Now() - cutoff
+	}
+	if _, reason := p.OwnTime(at, s.Now(), s.Now(), s.Meta().Floor); reason != attendance.NoReason {
 		return true, nil
 	}
 	if at >= s.Params().Zone.Start(s.Today()) {

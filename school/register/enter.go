@@ -85,7 +85,7 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 		}
 		mustStore = mustStore && (o.IsTick() || o.At != s.look.At)
 	}
-	if mustStore {
+	if mustStore || s.resolvesDoubt() {
 		x.Added = append(x.Added, miss)
 	}
 }
@@ -94,7 +94,7 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 // miss only if that states or confirms an absence: after leave until 10:00, a miss at 07:19 is void, and one at 11:00
 // counts.
 func (s Row) lacksMiss() bool {
-	if len(s.own) == 0 {
+	if len(s.own) == 0 || s.resolvesDoubt() {
 		return true
 	}
 	f := &s.person.Facts

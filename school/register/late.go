@@ -24,15 +24,24 @@ type Evidence string
 
 // The kinds of evidence. A form from 0.5.0 names none of them.
 const (
-	NoEvidence     Evidence = "none"
-	SeenByTeacher  Evidence = "teacher"
-	CheckedInThere Evidence = "check_in"
+	NoEvidence      Evidence = "none"
+	SeenByTeacher   Evidence = "teacher"
+	CheckedInOnTime Evidence = "on_time"
+	CheckedInLate   Evidence = "late"
+	CheckedInThere  Evidence = "check_in" // on time or late; only in a form from 0.6.0
 )
+
+func (e Evidence) isCheckIn() bool {
+	return e == CheckedInOnTime || e == CheckedInLate || e == CheckedInThere
+}
 
 // Evidence returns the strongest evidence that the member has come.
 func (s Row) Evidence() Evidence {
+	if s.checkedInAt != 0 && s.IsLate() {
+		return CheckedInLate
+	}
 	if s.checkedInAt != 0 {
-		return CheckedInThere
+		return CheckedInOnTime
 	}
 	if s.IsVouchedFor {
 		return SeenByTeacher
@@ -139,20 +148,16 @@ func (s Row) lacksWhatWasShown(c Change) bool {
 // overrulesMissingEvidence reports whether an attendance code contradicts evidence that the form has shown and the
 // server lacks. After a restore, a roll call may arrive before the kiosk has resent the card that it overrules.
 func (s Row) overrulesMissingEvidence(want attendance.Code) bool {
-	switch s.shownEvidence {
-	case CheckedInThere:
+	if s.shownEvidence.isCheckIn() {
 		return s.checkedInAt == 0 && want != attendance.Present
-	case SeenByTeacher:
-		return !s.IsVouchedFor && (want == attendance.Absent || want == attendance.Late)
-	default:
-		return false
 	}
+	return s.shownEvidence == SeenByTeacher && !s.IsVouchedFor && (want == attendance.Absent || want == attendance.Late)
 }
 
 // laterAnswers returns the observations that later saves of a group's roll call have stored.
 func (s Row) laterAnswers(group uint64) attendance.Observations {
 	all := slices.Clone(s.later.Observations.In(s.Session.Day, s.Session.Number))
-	return slices.DeleteFunc(all, func(o attendance.Observed) bool { return !o.IsOfRoll() || o.GroupID != group })
+	return slices.DeleteFunc(all, func(o attendance.Observed) bool { return !isOfRollCall(o, group) })
 }
 
 // replacement returns the last of the later answers that would have replaced an answer, and reports whether there is

@@ -64,7 +64,11 @@ func (r RollCall) OffersAll() bool {
 }
 
 // isOwn reports whether a roll call of the group is the source of an observation.
-func (r RollCall) isOwn(o attendance.Observed) bool { return o.IsOfRoll() && o.GroupID == r.Group.ID }
+func (r RollCall) isOwn(o attendance.Observed) bool { return isOfRollCall(o, r.Group.ID) }
+
+func isOfRollCall(o attendance.Observed, group uint64) bool {
+	return o.IsOfRoll() && o.GroupID == group
+}
 
 // Row is one member on the form of a roll call.
 type Row struct {

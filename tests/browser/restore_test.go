@@ -184,6 +184,7 @@ func testRestoreDuringArrivals(t *testing.T, isKioskFirst bool) {
 		s.awaitArrivals(t, map[uint64]arrival{sick: want[sick]})
 		must(t, kiosk.SetOffline(false))
 	}
+	want[absent] = restored[absent] // The restore may have lost a later arrival.
 	s.awaitArrivals(t, want)
 	for _, pupil := range s.students[:6] {
 		s.awaitRecord(t, pupil)

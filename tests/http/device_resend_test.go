@@ -90,13 +90,7 @@ func TestClassPageExplainsTheUnknownAbsencesOfALostInterval(t *testing.T) {
 	wantParts(t, s.letters("group_id=1&date="+monday), "absent")
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "data-restored")
 
-	if err := s.node.machine.State().Update(func(tx *store.Tx) error {
-		loss := store.LossAfter(tx.Meta(), attendance.MillisOf(s.clock.Now()))
-		tx.SetMeta(func(m *store.Meta) { m.Epoch++ })
-		return tx.AddLoss(loss)
-	}); err != nil {
-		t.Fatal(err)
-	}
+	s.markRestored()
 	for _, day := range []string{monday, tuesday} {
 		s.setClock(day, "09:05")
 		wantParts(t, wordsOf(s.page(teacherID, "/groups/1")), "was restored", "06:59 to", "09:00 may be missing")

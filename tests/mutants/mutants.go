@@ -135,8 +135,9 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "clock-once-per-entry", breaks: "commands after SetClock in the same entry use the new clock",
-		edits: []edit{{apply, "\t\tadvanceClock(tx, content.ProposedAt)", "\t\tif i == 0 {\n\t\t\tadvanceClock(tx, content.ProposedAt)\n\t\t}"}},
-		pkgs:  fsmTests,
+		edits: []edit{{apply, "\t\tadvanceClock(tx, content.ProposedAt, lost)",
+			"\t\tif i == 0 {\n\t\t\tadvanceClock(tx, content.ProposedAt, lost)\n\t\t}"}},
+		pkgs: fsmTests,
 	},
 	{
 		name: "set-back-forgotten", breaks: "a second SetClock forgets how far the first went",
@@ -152,7 +153,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "key-floor-raw-clock", breaks: "after SetClock keys are valid for too long, and some not at all",
-		edits: []edit{{apply, "m.Elapsed()-retention", "m.Clock-retention"}},
+		edits: []edit{{apply, "m.Elapsed()-lost.", "m.Clock-lost."}},
 		pkgs:  fsmTests,
 	},
 	{

@@ -41,12 +41,18 @@ type Leave struct {
 }
 
 // FirstDays returns the days on which a leave may begin.
-func FirstDays(today attendance.Day) attendance.Dates {
-	return attendance.Dates{First: today - attendance.NoteDaysBack, Last: today + MaxDaysAhead}
+func FirstDays(s *access.Scope) (attendance.Dates, error) {
+	today := s.Today()
+	first, err := s.FirstRecentDay(today)
+	if err != nil {
+		return attendance.Dates{}, err
+	}
+	return attendance.Dates{First: first, Last: today + MaxDaysAhead}, nil
 }
 
-func (l Leave) check(today attendance.Day) error {
-	switch allowed := FirstDays(today); {
+// check validates a leave that must begin on one of the allowed days.
+func (l Leave) check(allowed attendance.Dates) error {
+	switch {
 	case l.Code != attendance.Sick && l.Code != attendance.Excused:
 		return invalid.New("code", invalid.Choice, "sick, excused")
 	case !allowed.Days().Has(l.First):
@@ -80,10 +86,14 @@ func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave) er
 		if isRepeated = known; known {
 			return access.Refusal(first)
 		}
-		if err := l.check(s.Today()); err != nil {
+		allowed, err := FirstDays(s)
+		if err != nil {
 			return err
 		}
-		isRepeated, err = checkRoom(s, note)
+		if err := l.check(allowed); err != nil {
+			return err
+		}
+		isRepeated, err = checkRoom(s, note, allowed.First)
 		return err
 	}); err != nil || isRepeated {
 		return err
@@ -92,9 +102,9 @@ func RequestLeave(ctx context.Context, c *access.Caller, key string, l Leave) er
 	return err
 }
 
-// checkRoom reports whether a request is open already, or returns ErrTooMany.
-func checkRoom(s *access.Scope, note attendance.Note) (isOpen bool, err error) {
-	recent, err := requestsOf(s, FirstDays(s.Today()).First.Onwards())
+// checkRoom reports whether a request is open already, or returns ErrTooMany. It counts the requests since a day.
+func checkRoom(s *access.Scope, note attendance.Note, since attendance.Day) (isOpen bool, err error) {
+	recent, err := requestsOf(s, since.Onwards())
 	if err != nil {
 		return false, err
 	}

@@ -255,7 +255,7 @@ func (v *view) plan(pupil uint64, day attendance.Day) (plan, error) {
 	if p.baseline, err = v.readBaseline(); err != nil {
 		return plan{}, err
 	}
-	if p.lost, err = v.turnouts.LostIntervals(); err != nil {
+	if p.lost, err = v.LostIntervals(); err != nil {
 		return plan{}, err
 	}
 	return p, nil

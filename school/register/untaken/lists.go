@@ -19,10 +19,10 @@ type Session struct {
 	HasRoll bool // a roll call exists but lacks a pupil, who may have joined later; only Recent sets it
 }
 
-// Recent returns the sessions of a class that its teacher can still enter, the latest first: those of today and of the
-// seven days before, unless their month is closed. It checks no rights.
+// Recent returns the sessions of a class that its teacher can still enter, the latest first: those of
+// [access.Scope.RecentDays], unless their month is closed. It checks no rights.
 func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, error) {
-	days := attendance.DayRange{Since: s.Today() - attendance.NoteDaysBack, Until: s.Today() + 1}
+	days := s.RecentDays()
 	if class.Kind != attendance.Class {
 		return nil, nil
 	}

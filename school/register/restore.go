@@ -1,0 +1,43 @@
+package register
+
+// This file contains the rules for a roll call in a session of which a restore has lost a part.
+
+// resolvesDoubt reports whether saving the member as missing confirms an absence from before a restore. A resent form
+// confirms nothing, because its rows are as of the time at which the teacher saved them.
+func (s Row) resolvesDoubt() bool {
+	return s.Missing() && !s.onLeave && s.person.Facts.ResolvesDoubt(s.Session, s.person.now)
+}
+
+// Restate returns the answer that stands for a row which the teacher has left as shown, if a restore has lost the
+// check-in or the note behind it. Otherwise it returns Unknown. Check-ins and notes may never come back, whereas other
+// teachers resend their forms. s comes from [Answers.Read].
+//
+// Ani checks in with her phone at 07:18, so the form of 07:20 opens with her as present and late, and stores nothing
+// about her. After a restore, that row is the only evidence that she came, and the result is Late.
+func (s Row) Restate(shown OpenedRow) Answer {
+	if !s.Missing() || s.HasCorrectedLetter {
+		return Unknown
+	}
+	if shown.Evidence.isCheckIn() {
+		return s.restateArrival(shown)
+	}
+	if shown.Answer == Sick || shown.Answer == Excused {
+		return shown.Answer
+	}
+	return Unknown
+}
+
+// restateArrival is Restate for a row with a check-in. A form from 0.6.0 does not say whether the check-in was late, so
+// it proves a punctual arrival only if it was saved before lateness began.
+func (s Row) restateArrival(shown OpenedRow) Answer {
+	if !shown.Answer.isThere() {
+		return Unknown
+	}
+	if shown.Answer == Late || shown.Evidence == CheckedInLate {
+		return Late
+	}
+	if shown.Evidence == CheckedInOnTime || s.answerOnArrival() == Present {
+		return Present
+	}
+	return Unknown
+}

@@ -1,0 +1,54 @@
+package store
+
+import "github.com/hadir-school/hadir/attendance"
+
+// markDoubted sets [attendance.Observed.DoubtedAt] in the observations of f.
+func (r *ReadTx) markDoubted(f *attendance.JudgeInput) error {
+	for i := range f.Observations {
+		o := &f.Observations[i]
+		if o.IsTick() || o.IsOwn() {
+			continue
+		}
+		restoredAt, err := r.restoredAt(f, o.Day, o.Session)
+		if err != nil {
+			return err
+		}
+		if o.At >= restoredAt {
+			continue
+		}
+
+		statedAt, err := r.statedAt(*o)
+		if err != nil {
+			return err
+		}
+		if statedAt < restoredAt {
+			o.DoubtedAt = restoredAt
+		}
+	}
+	return nil
+}
+
+// restoredAt returns the time of the last restore that has lost a part of a person's session, or 0.
+func (r *ReadTx) restoredAt(f *attendance.JudgeInput, day attendance.Day, number uint8) (attendance.Millis, error) {
+	lost, err := r.LostIntervals()
+	if err != nil || len(lost) == 0 {
+		return 0, err
+	}
+
+	sessions := f.Sessions(day)
+	if int(number) > len(sessions) {
+		return 0, nil
+	}
+	session := attendance.DatedSession{Day: day, Number: number, Hours: sessions[number-1]}
+	return lost.RestoredAt(session.Arrivals(f.Zone)), nil
+}
+
+// statedAt returns the time up to which an observation speaks for its session. Monday's roll call that is entered on
+// Tuesday states what the teacher knows on Tuesday. A lesson that ends at 08:45 says nothing about 09:00, whenever it
+// is entered.
+func (r *ReadTx) statedAt(o attendance.Observed) (attendance.Millis, error) {
+	if !o.IsOfRoll() || !o.Afterwards || o.Seq < r.meta.FirstSeq {
+		return o.At, nil
+	}
+	return r.SavedAt(attendance.Fact{Seq: o.Seq, Content: o.Observation})
+}
