@@ -19,6 +19,7 @@ type Frame struct {
 
 	Letterhead    Letterhead
 	Operator      string    // whom a hosted school calls
+	IsOffline     bool      // browsers cache the page, and show it when no server responds
 	IsOutside     bool      // the page has come through a tunnel
 	OnlyGuardians bool      // likewise, and the first page and the guide are closed there
 	IsCopy        bool      // the school is a restored copy, which sends nothing

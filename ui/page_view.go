@@ -13,6 +13,7 @@ type view struct {
 	Heading    string // stands in the header instead of Title; "" for none
 	Above      string // the line above the heading; "" for the name of the way back, or else the date
 	Back       Link   // replaces the way back to the page's tab; zero for none
+	NextDay    string // the URL that replaces the page if it is left open overnight; "" for its own URL
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
 	Synced     bool   // the sync indicator is shown while all is well, too
@@ -55,6 +56,10 @@ var viewFuncs = map[string]any{
 	},
 	"back": func(href, name string, v view) view {
 		v.Back = Link{Name: name, Href: href}
+		return v
+	},
+	"nextday": func(href string, v view) view {
+		v.NextDay = href
 		return v
 	},
 	"warned": func(warnings []Warning, v view) view {

@@ -21,7 +21,7 @@ const keptDays = 7
 
 // offlineRoll sends the empty roll that a phone keeps. It is the same for all users, without personal data.
 func (s *Site) offlineRoll(r *auth.Request) error {
-	return s.send(r, http.StatusOK, "offlineroll", ui.Frame{Lang: langOf(r)}, ui.BlankRoll())
+	return s.send(r, http.StatusOK, "offlineroll", ui.Frame{Lang: langOf(r), IsOffline: true}, ui.BlankRoll())
 }
 
 // keptClassesJSON has all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.

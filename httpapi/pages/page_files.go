@@ -19,7 +19,7 @@ import (
 // for all users, without personal data.
 func (s *Site) offline(r *auth.Request) error {
 	d := ui.Home{Taps: tapsFor(""), HasAuthority: s.Address.Served().OffersAuthority() && !r.IsOutside}
-	return s.send(r, http.StatusOK, "offline", ui.Frame{Lang: langOf(r)}, d)
+	return s.send(r, http.StatusOK, "offline", ui.Frame{Lang: langOf(r), IsOffline: true}, d)
 }
 
 // worker returns the service worker. It is at the root, because a worker serves only what is

@@ -4,6 +4,7 @@ import { poll } from "./lib/poll";
 import { recall } from "./lib/profile";
 import { clearOnSignOut } from "./lib/tabs";
 import { throttled } from "./lib/throttle";
+import { showTodayOnNewDay, watchInput } from "./lib/today";
 import { asViewer } from "./lib/viewer";
 
 document.querySelectorAll<HTMLElement>("[data-poll]").forEach(poll);
@@ -18,21 +19,22 @@ if (document.querySelector(".rail .brand + a")?.getAttribute("href") === locatio
   handOver();
 }
 
+const hasInput = watchInput();
+showTodayOnNewDay(hasInput);
+
 const refreshSoon = throttled("hadir:refresh", 500);
 
-// When the warning about missing check-ins ends, the letters that lack them must go, too. A page that cannot refresh
-// its parts is loaded again, unless the user has begun to fill in a form.
+// When the warning about missing check-ins ends, the attendance codes on the page are outdated. A page that cannot
+// refresh its parts is reloaded, unless the user has begun to fill in a form.
 const pulse = document.querySelector<HTMLElement>(".pulse");
 if (pulse) {
   const warns = (): boolean => pulse.querySelector(".incomplete") !== null;
   let warned = warns();
-  let typed = false;
-  document.addEventListener("input", () => (typed = true));
   pulse.addEventListener("hadir:shown", () => {
     const ended = warned && !warns();
     warned = warns();
     if (!ended) return;
-    if (pulse.hasAttribute("data-reload") && !typed) location.reload();
+    if (pulse.hasAttribute("data-reload") && !hasInput()) location.reload();
     else refreshSoon();
   });
 }

@@ -1,7 +1,7 @@
 // The check-in page. Without this script its two buttons are plain forms.
 import Alpine from "@alpinejs/csp";
 import { browser } from "./lib/browser";
-import { Clock } from "./lib/clock";
+import { pageClock } from "./lib/clock";
 import { differs, watchClock } from "./lib/compare";
 import { optional } from "./lib/optional";
 import { type Body, type CheckIn, type Direction, Outbox } from "./lib/outbox";
@@ -61,17 +61,17 @@ Alpine.data("checkin", () => ({
       remember(profile);
     }
     const { user: owner } = profile;
-    const clock = new Clock(Date.now() + profile.ahead, performance.now(), profile.offset, document.documentElement.lang);
+    const clock = pageClock();
     const format: Format = { text, time: (ms) => clock.exact(ms), distance, hasOneServer: "singleServer" in data };
     let place: Place = { state: "seeking" };
-    let lastResponse = online ? performance.now() : -recent;
+    let lastResponse = online ? clock.now() : 0;
     let connected = false;
     let current: CheckIn | undefined; // shown on the receipt
     let sending = false;
     let broken = false; // the script or the disk has failed
     let sendPlainly: (() => void) | undefined; // the form that was pressed, until its first attempt has ended
     let scan = scanOf(optional(() => sessionStorage.getItem(scanKey)) ?? ""); // from before a reload
-    if (scan && scan.until < clock.now(performance.now())) scan = undefined;
+    if (scan && scan.until < clock.now()) scan = undefined;
     // By sequence number, because the stream may be faster than the response with the number.
     const progress = new Map<number, Progress>();
     // Keys of this person's check-ins that wait on a node, from any device.
@@ -100,7 +100,7 @@ Alpine.data("checkin", () => ({
       look(current.body.type ?? "in", now, detail, clock.short(Date.parse(at)), letter.late ?? "");
       this.code = current.key;
       // The phone's clock measured the time; the steps show the server's.
-      const madeAt = clock.now(performance.now()) - (Date.now() - current.madeAt);
+      const madeAt = clock.now() - (Date.now() - current.madeAt);
       const copies = progress.get(d.attendance?.seq ?? 0);
       this.via = viaOf(current, format);
       this.steps = stepsOf(current, madeAt, copies, format);
@@ -128,7 +128,7 @@ Alpine.data("checkin", () => ({
         seemsOffline: () => !navigator.onLine || !online,
         send: async (checkIn) => {
           const reply = await deps.send(checkIn);
-          if (reply) lastResponse = performance.now();
+          if (reply) lastResponse = clock.now();
           if (reply?.status === 401) location.assign("/");
           if (!reply) sending = false; // After a reply, the receipt waits until the outbox has stored it.
           broken = false;
@@ -144,7 +144,10 @@ Alpine.data("checkin", () => ({
           show();
         },
         changed: (checkIn) => {
-          if (!current || current.key === checkIn.key || checkIn.state === "refused") current = checkIn;
+          // The receipt for a check-in that has waited overnight would hide today's button. A failure offers that button.
+          const isToday = clock.day(Date.parse(checkIn.body.client_time)) === clock.day(clock.now());
+          const getsReceipt = isToday || decisionOf(checkIn.answer) === "rejected";
+          if ((!current && getsReceipt) || current?.key === checkIn.key || checkIn.state === "refused") current = checkIn;
           if (checkIn.tries > 0) sending = false;
           show();
           void count();
@@ -160,8 +163,8 @@ Alpine.data("checkin", () => ({
 
     const press = async (form: HTMLFormElement): Promise<void> => {
       const type = form.dataset["kind"] as Direction;
-      const reachable = connected || performance.now() - lastResponse < recent;
-      const now = new Date(Date.now() + profile.ahead); // a claim counts at this time, and the phone's clock may be wrong
+      const reachable = connected || clock.now() - lastResponse < recent;
+      const now = new Date(clock.now()); // a claim counts at this time, and the phone's clock may be wrong
       const body: Body = { type, client_time: now.toISOString(), ...(profile.locate ? locationOf(place) : {}) };
       current = undefined; // a refresh of the page must not show the earlier receipt again
       sending = reachable;
@@ -229,7 +232,7 @@ Alpine.data("checkin", () => ({
         this.reconnecting = online && !connected;
         if (!connected || (!online && this.failed)) return; // a new page would hide the refusal
         if (!online) return location.replace("/check-in");
-        lastResponse = performance.now();
+        lastResponse = clock.now();
         void outbox.drain();
       },
     };
@@ -271,23 +274,22 @@ Alpine.data("checkin", () => ({
     addEventListener("hashchange", readScan);
     readScan();
 
-    const server = clock.now(performance.now());
+    const server = clock.now();
     watchClock(clock);
     // The staff get the warning of all their pages instead, while the server's clock may be the wrong one.
     if (differs(server) && !document.querySelector("[data-server-time]")) {
       this.skew = text("checkin.skew", Math.round(Math.abs(Date.now() - server) / 60_000));
     }
-    const day = clock.day(clock.now(performance.now()));
     this.first = document.querySelector<HTMLElement>(".taps")?.dataset["first"] ?? "";
     const tick = (): void => {
-      const now = clock.now(performance.now());
+      const now = clock.now();
       this.time = clock.short(now);
       this.seconds = clock.exact(now).slice(5);
       this.gateLeft = Math.floor(((scan?.until ?? 0) - now) / 1000);
       this.gate = !scan || this.look ? "" : this.gateLeft > 0 ? "fresh" : "expired";
       const next = document.querySelector<HTMLElement>("[data-next]")?.dataset["next"] ?? this.first;
       const turned = next !== this.first && (next === "out" || !this.look); // the page has other buttons now
-      if (clock.day(now) !== day || turned) return location.reload();
+      if (turned) return location.reload();
       setTimeout(tick, 1000 - (now % 1000));
     };
     tick();

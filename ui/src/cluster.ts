@@ -2,7 +2,7 @@
 // parts in stage/. Each of these turns a Scene into texts or a picture.
 import Alpine from "@alpinejs/csp";
 import { copy } from "./lib/clipboard";
-import { clockOf } from "./lib/clock";
+import { pageClock } from "./lib/clock";
 import { follow, type Frame } from "./lib/stream";
 import { indicate } from "./lib/sync";
 import { Texts } from "./lib/texts";
@@ -36,7 +36,7 @@ const stage = root.querySelector(".stage") as HTMLElement;
 const isDemo = "demo" in root.dataset;
 const isProxied = "proxied" in root.dataset;
 const words = new Words(new Texts(root.dataset["texts"] ?? "{}"), document.documentElement.lang);
-const clock = clockOf(root);
+const clock = pageClock();
 const lanes = new Lanes(document.querySelector("#lanes") as unknown as SVGElement, words, clock);
 const flow = new Flow(document.querySelector("#wires") as unknown as SVGElement);
 const [faults, rates] = [new Faults(), new Rates()];
@@ -70,7 +70,7 @@ const page = Alpine.reactive({
   problem: "",
 });
 
-let ahead = 0; // of the server's clock. The page's own starts late by the time of loading, and stops in sleep.
+let ahead = 0; // the server's clock minus the page's clock, which starts late by the time that loading took
 let scene: Scene | undefined;
 let morning: Morning | undefined;
 let queues: QueueFrame | undefined;
@@ -81,7 +81,7 @@ let streamNode = ""; // empty while the stream is lost
 
 /** now returns the server's time. It is never before that of a view, and follows a clock that is set back. */
 function now(view?: View): number {
-  const own = clock.now(performance.now());
+  const own = clock.now();
   const lead = Date.parse(view?.now ?? view?.as_of ?? "") - own;
   if (lead > ahead || (lead < ahead - setBack && !view?.stale)) ahead = lead;
   return own + ahead;

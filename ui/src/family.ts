@@ -1,5 +1,8 @@
 // The only JavaScript of the guardians' pages.
 import { announceSignOut, clearOnSignOut } from "./lib/tabs";
+import { showTodayOnNewDay, watchInput } from "./lib/today";
+
+showTodayOnNewDay(watchInput());
 
 // A sign-out removes the children from the other tabs.
 if (document.querySelector("[data-signed-out]")) announceSignOut("guardian");

@@ -1,6 +1,6 @@
 // What the check-in page does not need, because it has to load on a weak signal. It follows app.ts.
 import { keptClasses } from "./lib/classes";
-import { clockOf } from "./lib/clock";
+import { pageClock } from "./lib/clock";
 import { offerDeviceTime, watchClock } from "./lib/compare";
 import { aboutGroup, type Facts } from "./lib/facts";
 import { loadFormsIfAny } from "./lib/formloader";
@@ -21,20 +21,17 @@ document.addEventListener("click", (event) => {
   if ((event.target as Element).closest("[data-print]")) print();
 });
 
+const clock = pageClock();
 const printedAt = document.querySelector<HTMLElement>(".printed time");
-if (printedAt) {
-  const clock = clockOf(printedAt);
-  const ahead = clock.now(performance.now()) - Date.now(); // the monotonic clock stops while a laptop sleeps
-  addEventListener("beforeprint", () => (printedAt.textContent = clock.short(Date.now() + ahead)));
-}
+if (printedAt) addEventListener("beforeprint", () => (printedAt.textContent = clock.short(clock.now())));
 
 // A page with data-autoprint follows a button that promises a print.
 if (document.querySelector("[data-autoprint]")) addEventListener("load", () => print());
 
 const now = document.querySelector<HTMLElement>(".printed time, [data-differs][data-now]");
 if (now) {
-  offerDeviceTime(now);
-  watchClock(clockOf(now));
+  offerDeviceTime(clock);
+  watchClock(clock);
 }
 
 // A form with the field "device" is sent with the time of the browser. The script of a roll sets that earlier.
@@ -59,7 +56,7 @@ const refreshSoon = throttled("hadir:refresh", 500);
 
 // Each page with a stream warns when the stream is lost, or when its node cannot decide.
 const sync = document.querySelector<HTMLElement>("#sync");
-const indicator = sync && now ? indicate(sync, clockOf(now)) : {};
+const indicator = sync && now ? indicate(sync, clock) : {};
 
 // A page with data-live refreshes its parts after each event of attendance, and at once after a change of a fact. With
 // the value "school" it also shows people whose events the user does not receive. With data-group it has a row

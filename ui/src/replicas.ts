@@ -1,7 +1,7 @@
 // The demo's Replicas page. This file collects what each node reports in a Scene. The parts in replicas/ act on the
 // scene, and turn it into texts.
 import Alpine from "@alpinejs/csp";
-import { clockOf } from "./lib/clock";
+import { pageClock } from "./lib/clock";
 import { Texts } from "./lib/texts";
 import { Actions, newestSeq } from "./replicas/actions";
 import { columnOf } from "./replicas/columns";
@@ -17,7 +17,7 @@ const steps: Step[] = ["balance", "realtime", "conflict", "sync", "resilience"];
 
 const root = document.querySelector("#replicas") as HTMLElement;
 const words = new Words(new Texts(root.dataset["texts"] ?? "{}"), document.documentElement.lang);
-const format = { words, clock: clockOf(root), names: JSON.parse(root.dataset["names"] ?? "{}") as Record<number, string> };
+const format = { words, clock: pageClock(), names: JSON.parse(root.dataset["names"] ?? "{}") as Record<number, string> };
 const nodes = JSON.parse(root.dataset["nodes"] ?? "[]") as string[];
 
 const scene: Scene = {

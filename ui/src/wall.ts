@@ -1,5 +1,5 @@
 // The wall display. Its clock goes on without a connection, and all classes fit on the screen.
-import { clockOf } from "./lib/clock";
+import { pageClock } from "./lib/clock";
 
 const maxAge = 4500; // of the counts, before they turn grey
 const maxCell = 64; // pixels
@@ -8,8 +8,8 @@ const minCell = 6;
 const wall = document.querySelector("main") as HTMLElement;
 const time = wall.querySelector("time") as HTMLElement;
 const classes = wall.querySelector("ul") as HTMLElement;
-let clock = clockOf(time);
-let shownAt = performance.now();
+let clock = pageClock();
+let shownAt = clock.now();
 let fitted = ""; // the screen, the warning and the classes that the cells were fitted to
 
 /** fit sets the largest size of the cells at which all classes are visible. */
@@ -25,8 +25,8 @@ function fit(): void {
 }
 
 wall.addEventListener("hadir:shown", () => {
-  clock = clockOf(time);
-  shownAt = performance.now();
+  clock = pageClock();
+  shownAt = clock.now();
   wall.toggleAttribute("data-old", false);
   fit();
 });
@@ -34,6 +34,6 @@ addEventListener("resize", fit);
 fit();
 
 setInterval(() => {
-  time.textContent = clock.short(clock.now(performance.now()));
-  if (performance.now() - shownAt > maxAge) wall.toggleAttribute("data-old", true);
+  time.textContent = clock.short(clock.now());
+  if (clock.now() - shownAt > maxAge) wall.toggleAttribute("data-old", true);
 }, 500);

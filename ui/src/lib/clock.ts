@@ -1,17 +1,22 @@
-// The server's clock in the site's time zone. It runs on the monotonic clock of the page,
-// so that a phone with a wrong clock still shows the right time.
+// The server's clock in the site's time zone. Pages use it, because the device's own clock may be wrong.
+import { recall } from "./profile";
 
 export class Clock {
+  private readonly wallStart = Date.now();
+  private readonly monotonicStart = performance.now();
+
   constructor(
-    private readonly server: number, // server's time in milliseconds
-    private readonly monotonic: number, // performance.now() at that time
+    private readonly start: number, // the server's present time in milliseconds
     private readonly offset: number, // minutes east of UTC
-    private readonly lang: string,
+    private readonly lang = document.documentElement.lang,
   ) {}
 
-  /** now returns the server's time at a value of performance.now(). */
-  now(monotonic: number): number {
-    return this.server + (monotonic - this.monotonic);
+  /**
+   * now returns the server's time. The device's monotonic clock stops during sleep, and its wall clock can be set back,
+   * so the clock that has advanced further measures the elapsed time.
+   */
+  now(): number {
+    return this.start + Math.max(Date.now() - this.wallStart, performance.now() - this.monotonicStart);
   }
 
   /** exact returns a time of day with seconds, such as 06.58.14. */
@@ -32,7 +37,14 @@ export class Clock {
   }
 }
 
-/** clockOf returns a clock that starts at the data-now of an element. */
-export function clockOf({ dataset }: HTMLElement): Clock {
-  return new Clock(Number(dataset["now"]), performance.now(), Number(dataset["offset"]), document.documentElement.lang);
+/**
+ * pageClock returns a clock that starts at the time in the page, so it must be called while that time is fresh. An
+ * offline page contains no time, and continues from the last visit, or else from the device's clock.
+ */
+export function pageClock(): Clock {
+  const data = document.querySelector<HTMLElement>("[data-now]")?.dataset;
+  if (data) return new Clock(Number(data["now"]), Number(data["offset"]));
+
+  const { ahead, offset } = recall() ?? { ahead: 0, offset: -new Date().getTimezoneOffset() };
+  return new Clock(Date.now() + ahead, offset);
 }

@@ -1,6 +1,6 @@
 // Compares the server's clock with that of the browser, which a phone gets from its network. Both are instants, so the
 // time zone of the browser has no effect. They are shown in the time zone of the site.
-import { type Clock, clockOf } from "./clock";
+import type { Clock } from "./clock";
 
 const tolerance = 120_000;
 const warnTime = 60_000; // for which a warning outlasts the response that has caused it
@@ -48,9 +48,8 @@ export function watchClock(clock: Clock): void {
 }
 
 /** offerDeviceTime serves the two pages on which the server's clock can be corrected: the setup and the clock's own. */
-export function offerDeviceTime(page: HTMLElement): void {
-  const clock = clockOf(page);
-  const isOff = differs(clock.now(performance.now()));
+export function offerDeviceTime(clock: Clock): void {
+  const isOff = differs(clock.now());
   show("[data-differs]", isOff);
 
   const form = document.querySelector<HTMLFormElement>("[data-device-time]");

@@ -21,23 +21,27 @@ export interface State {
 export class Paired<S extends State, M = object> {
   readonly memory: M & { state?: S; ahead: number }; // ahead is the server's clock minus this browser's
   isTimeUnknown = false; // to the server, by its last response
-  private started: number; // server's time at the start of this page
+  private serverClock: Clock;
 
   /** name is the path of the page, without its slash. */
   constructor(private readonly name: string, initial: M) {
     this.memory = { ahead: 0, ...initial, ...recall(name) };
-    this.started = Date.now() + this.memory.ahead - performance.now();
+    this.serverClock = this.startClock();
     optional(() => navigator.storage?.persist());
     optional(() => navigator.serviceWorker?.register("/sw.js", { scope: `/${name}` }));
   }
 
-  /** now returns the server's time. The monotonic clock stops while a tablet sleeps, and the other one can be set back. */
+  private startClock(): Clock {
+    return new Clock(Date.now() + this.memory.ahead, (this.memory.state?.offset ?? 0) / 60_000);
+  }
+
+  /** now returns the server's time. */
   now(): number {
-    return Math.max(Date.now() + this.memory.ahead, this.started + performance.now());
+    return this.serverClock.now();
   }
 
   clock(): Clock {
-    return new Clock(0, 0, (this.memory.state?.offset ?? 0) / 60_000, document.documentElement.lang);
+    return this.serverClock;
   }
 
   remember(): void {
@@ -53,7 +57,7 @@ export class Paired<S extends State, M = object> {
     const state = response.ok ? ((await response.json().catch(() => undefined)) as S | undefined) : undefined;
     if (!state) return undefined;
     Object.assign(this.memory, { state, ahead: state.now - Date.now() });
-    this.started = state.now - performance.now();
+    this.serverClock = this.startClock();
     this.remember();
     return state;
   }

@@ -22,16 +22,6 @@ export function takeOverForm(list: UnsentList): void {
   if (!form) return;
   new OutboxForm(form, list).resume();
   void list.recovered.then((urls) => urls.includes(urlOf(form)) && location.reload()); // The disk had a newer version.
-  if (!location.search.includes("date=")) reloadTomorrow(form);
-}
-
-/** reloadTomorrow keeps a tab that was left open from offering yesterday's roll as today's. */
-function reloadTomorrow(form: HTMLFormElement): void {
-  const today = (): string => new Date(Date.now()).toDateString();
-  const opened = today();
-  document.addEventListener("visibilitychange", () => {
-    if (!document.hidden && form.matches(".untouched") && today() !== opened) location.reload();
-  });
 }
 
 /** OutboxForm is the form on the page. */

@@ -122,12 +122,26 @@ test("a hidden page reconnects when it is visible; a forbidden stream never does
   hidden = true;
   last().drop(1006);
   expect(waits()).toEqual([]);
+  hidden = false;
   stream.wake();
   expect(sockets.length).toBe(2);
   last().drop(4003);
   stream.wake();
   expect(sockets.length).toBe(2);
   expect(seen).toEqual(["down", "down", "ended"]);
+});
+
+test("a hidden page holds no connection, and resumes after its last event", () => {
+  const stream = open({ epoch: "c-1", seq: 4 });
+  last().receive({ t: "event", seq: 5 });
+  hidden = true;
+  stream.drop();
+  stream.wake(); // as when the network returns
+  expect([sockets.length, last().closed, waits()]).toEqual([1, true, []]);
+
+  hidden = false;
+  stream.wake();
+  expect(last().url.searchParams.get("after")).toBe("5");
 });
 
 test("wake does not open a second connection", () => {

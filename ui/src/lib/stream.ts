@@ -1,6 +1,7 @@
 // A connection to the stream that is restored when it is lost: the first attempt comes
 // within 400 ms, at any node, and resumes after the last event that was received.
 // A connection also counts as lost if it falls silent, or if its node is cut off while another node is ready.
+// A hidden page closes its connection, because a node allows each user only a few.
 import { wait } from "./backoff";
 import { optional } from "./optional";
 import { abortAfter, growing } from "./timeout";
@@ -83,7 +84,7 @@ export class Stream {
 
   /** start connects, and reconnects when the connection is lost. */
   start(): void {
-    if (this.ended || this.socket) return;
+    if (this.ended || this.socket || this.deps.hidden()) return;
     this.cancelRetry?.();
     this.cancelRetry = undefined;
     const query = new URLSearchParams({ topics: this.topics.join(",") });
@@ -110,7 +111,7 @@ export class Stream {
     this.start();
   }
 
-  /** drop ends the connection without waiting for its node, and connects again. */
+  /** drop ends the connection without waiting for its node, and connects again unless the page is hidden. */
   drop(): void {
     const { socket } = this;
     if (!socket) return;
@@ -218,13 +219,11 @@ const browser: Deps = {
   },
 };
 
-/** follow starts a stream and wakes it when the page is visible again or back online. */
+/** follow starts a stream that is connected while the page is visible and online. */
 export function follow(topics: string[], position: Position | undefined, watcher: Watcher, deps = browser): Stream {
   const stream = new Stream(topics, position, watcher, deps);
   stream.start();
-  document.addEventListener("visibilitychange", () => {
-    if (!document.hidden) stream.wake();
-  });
+  document.addEventListener("visibilitychange", () => (document.hidden ? stream.drop() : stream.wake()));
   addEventListener("online", () => stream.wake());
   addEventListener("pageshow", () => stream.wake());
   return stream;

@@ -40,8 +40,7 @@ export function indicatorOf({ node, status, hasEnded, asOf }: Connection, hasOne
 /** indicate returns the part of a watcher that updates the indicator. Without data-always, it shows only warnings. */
 export function indicate(element: HTMLElement, clock: Clock): Pick<Watcher, "connected" | "ended" | "status"> {
   const texts = new Texts(element.dataset["texts"] ?? "{}");
-  const ahead = clock.now(performance.now()) - Date.now(); // the monotonic clock stops while a laptop sleeps
-  const now = (): string => clock.exact(Date.now() + ahead);
+  const now = (): string => clock.exact(clock.now());
   let connection: Connection = { asOf: now() };
 
   const show = (next: Connection): void => {
