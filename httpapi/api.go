@@ -118,6 +118,8 @@ type Config struct {
 	BodyTimeout time.Duration
 	// DevicesFile keeps when each device was last heard. Optional: only memory does.
 	DevicesFile string
+	// CertificatesFile stores which devices lack the certificate. Optional: the reports are only in memory.
+	CertificatesFile string
 	// Hashers is the number of passwords that are hashed at a time. Optional: one per core.
 	Hashers int
 	// PasswordCost is that of new passwords. Optional: password.DefaultCost.
@@ -248,7 +250,7 @@ func New(c Config) (*API, error) {
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
 		Backups: c.Backups,
-		Devices: a.devices,
+		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,
 			Outside: c.Outside, SourceDate: c.SourceDate,

@@ -34,6 +34,11 @@ func (t Tokens) ShowsMachines() bool {
 	return t.UsesGate || t.AddsMachine() || len(t.Machines.Known)+len(t.Machines.Unknown) > 0
 }
 
+// AnyLacksCertificate reports whether a listed device lacks the certificate.
+func (t Tokens) AnyLacksCertificate() bool {
+	return slices.ContainsFunc(t.Rows, func(row Token) bool { return row.LacksCertificate })
+}
+
 // Scopes returns the kinds of devices that the form offers. A browser preselects the first.
 func (t Tokens) Scopes() []string {
 	all := []string{"kiosk", "display", "gate", "checkin", "api"}
@@ -65,4 +70,6 @@ type Token struct {
 	Created   time.Time
 	Heard     time.Time // of its last request; zero if no node has one on record
 	Connected bool      // that was just now
+
+	LacksCertificate bool // its browser does not trust the server's certificate
 }

@@ -103,9 +103,6 @@ func plainCSS(sheet string) ([]byte, error) {
 	return out, nil
 }
 
-// ServiceWorker returns the script of the service worker, or nil if the scripts were not built.
-func (p *Pages) ServiceWorker() []byte { return p.assets["sw.js"].Content }
-
 // AssetURL returns the URL of an asset by its plain name, or "" if it was not built.
 func (p *Pages) AssetURL(name string) string { return p.urls[name] }
 

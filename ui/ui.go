@@ -29,6 +29,7 @@ type Pages struct {
 	templates map[Lang]func() (*template.Template, error)
 	assets    map[string]Asset  // by plain name, such as app.css
 	urls      map[string]string // of the assets, by plain name
+	version   string            // see AssetsVersion
 	isHosted  bool
 }
 
@@ -51,6 +52,12 @@ func newPages(built fs.FS, isHosted bool) (*Pages, error) {
 	if err := p.loadAssets(built); err != nil {
 		return nil, fmt.Errorf("ui: assets: %w", err)
 	}
+	version, err := p.hashAssets()
+	if err != nil {
+		return nil, fmt.Errorf("ui: assets: %w", err)
+	}
+	p.version = version
+
 	for _, l := range texts.All {
 		lang := Lang(l.Tag)
 		p.templates[lang] = sync.OnceValues(func() (*template.Template, error) {
@@ -134,6 +141,7 @@ func (p *Pages) funcs(lang Lang) template.FuncMap {
 		},
 		"languages":      func() []texts.Language { return texts.All },
 		"otherlanguages": lang.others,
+		"assetsversion":  p.AssetsVersion,
 
 		"lang":    func() string { return string(lang) },
 		"number":  number,

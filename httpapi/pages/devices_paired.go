@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/store"
@@ -23,7 +24,14 @@ func pairedRoutes[T any](s *Site, path string, kind access.Kind, read stateReade
 		get(path, browsers, s.ifPaired(kind, p.show)),
 		post(path, browsers, s.pairingPage().form(s.pair)),
 		get(path+"/offline", browsers, p.show),
-		{Method: http.MethodGet, Path: path + "/state", Access: access.Access{}.And(kind), Do: s.sendState(read)},
+		s.stateRoute(path, kind, read),
+	}
+}
+
+// stateRoute returns the route from which a kind of device regularly reads its state.
+func (s *Site) stateRoute(path string, kind access.Kind, read stateReader) auth.Route {
+	return auth.Route{
+		Method: http.MethodGet, Path: path + "/state", Access: access.Access{}.And(kind), Do: s.sendState(read),
 	}
 }
 
@@ -53,7 +61,8 @@ type stateReader func(r *auth.Request, tx *access.Scope, common pairedJSON) (any
 // sendState returns the handler that responds with a state, and renews the pairing.
 func (s *Site) sendState(read stateReader) handler {
 	return func(r *auth.Request) error {
-		clock := s.Node.Status().Time
+		status := s.Node.Status()
+		clock := status.Time
 		if clock.Doubt != "" {
 			r.Header().Set("X-Hadir-Time", "unknown") // The code of the problem is also that of a node that starts.
 			return problem.ErrTimeUnknown
@@ -66,9 +75,35 @@ func (s *Site) sendState(read stateReader) handler {
 		}); err != nil {
 			return err
 		}
+
+		s.noteCertificate(r)
+		if !hasMixedVersions(status) { // A screen that reloaded now could get its files from two releases.
+			r.Header().Set("X-Hadir-Assets", s.ui.AssetsVersion())
+		}
 		r.KeepPaired()
 		return r.SendJSON(http.StatusOK, state)
 	}
+}
+
+// noteCertificate records whether the calling device trusts the certificate, if the device knows that.
+func (s *Site) noteCertificate(r *auth.Request) {
+	state := r.HTTP.Header.Get("X-Hadir-Certificate")
+	if state != "missing" && state != "trusted" {
+		return
+	}
+	report := activity.CertificateReport{IsMissing: state == "missing", At: attendance.MillisOf(r.Began)}
+	s.Certificates.Note(r.Device.ID, report)
+}
+
+// hasMixedVersions reports whether the reachable nodes run different versions, as during a rolling upgrade.
+func hasMixedVersions(status cluster.Status) bool {
+	versions := make(map[string]bool)
+	for _, n := range status.Nodes {
+		if n.Reachable {
+			versions[n.Version] = true
+		}
+	}
+	return len(versions) > 1
 }
 
 // pairingPage has the form for a code, which is sent to the path of the request.

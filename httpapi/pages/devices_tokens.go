@@ -47,6 +47,7 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 		d.Values = url.Values{"serial": {r.query.Text("serial")}}
 	}
 	heard := s.hearMachines(r)
+	certificates := s.Certificates.Last(r.Context())
 	d.Partial = !heard.isComplete
 	return r.readList(&d.List, tokensPath, nil, func(tx *access.Scope, after uint64) (_ uint64, err error) {
 		if d.Machines, err = heard.list(tx); err != nil {
@@ -65,6 +66,7 @@ func (s *Site) readTokens(r *request, d *ui.Tokens) error {
 				continue
 			}
 			row := uiToken(tx, t, heard.times)
+			row.LacksCertificate = certificates[t.ID].IsMissing && !row.Revoked && !row.Unpaired
 			if err := addTokenNames(tx.ReadTx, t, &row); err != nil {
 				return 0, err
 			}

@@ -19,8 +19,12 @@ func (s *Site) wallRoutes() []auth.Route {
 		get(auth.DisplayPath, browsers.About(access.Self), s.ifPaired(access.Display, p.show)),
 		post(auth.DisplayPath, browsers, s.pairingPage().form(s.pair)),
 		part(auth.DisplayPath+"/counts", access.Displays.About(access.People), p.part("counts")),
+		s.stateRoute(auth.DisplayPath, access.Display, wallState),
 	}
 }
+
+// wallState adds nothing to the common state, because the counts come with a part of the page.
+func wallState(_ *auth.Request, _ *access.Scope, common pairedJSON) (any, error) { return common, nil }
 
 // maxWallStale keeps a node that is cut off from replacing newer counts with its own.
 const maxWallStale = 2 * time.Second

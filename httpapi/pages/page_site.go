@@ -75,6 +75,8 @@ type Config struct {
 	HealthAllow []netip.Prefix // networks that read the verdict without a session
 	Timekeeper  admin.Timekeeper
 
+	// Certificates remembers which paired devices lack the certificate.
+	Certificates *activity.Certificates
 	// IsPage reports whether a browser can open a path as a whole page.
 	IsPage func(path string) bool
 }

@@ -278,13 +278,14 @@ func (n *running) startHTTP(measure *metrics.Metrics) error {
 		Node: n.node, Clock: n.clock, Rand: rand.Reader, Log: n.log, Metrics: measure, TrustedProxies: n.proxies,
 		Journal: n.journal, Queue: n.queue, Backlog: n.backlog, Jobs: n.jobs, Webhooks: n.webhooks,
 		Archive: n.node, BackupKey: backupKeys[0], Exports: n.exporter, Watcher: n.node, MetricsAllow: n.scrapers,
-		StreamLimits: stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
-		Incomplete:   n.incomplete.Reasons,
-		Shifted:      n.shifts.Shifted,
-		ItemKeys:     n.items.Keys,
-		SourceDate:   n.proc.SourceDate,
-		Hosting:      n.hosting(),
-		DevicesFile:  filepath.Join(n.DataDir, "devices.json"),
+		StreamLimits:     stream.Limits{PerPerson: int(n.StreamPerPerson), PerNode: int(n.StreamClients)},
+		Incomplete:       n.incomplete.Reasons,
+		Shifted:          n.shifts.Shifted,
+		ItemKeys:         n.items.Keys,
+		SourceDate:       n.proc.SourceDate,
+		Hosting:          n.hosting(),
+		DevicesFile:      filepath.Join(n.DataDir, "devices.json"),
+		CertificatesFile: filepath.Join(n.DataDir, "device-trust.json"),
 	}
 	if n.Hosted == "" {
 		config.Outside = n.outside.update

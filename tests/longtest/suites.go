@@ -78,6 +78,9 @@ var All = []Suite{
 	long("certificates", "./node/certs/acme ./node/serve",
 		"TestOrdersAtPebble", "TestCertificateOfPebbleIsIssuedRenewedAndServedByAllNodes").
 		checks("node/certs school/site/domain"),
+	long("untrusted", "./tests/browser", "TestScreensReportAMissingCertificateUntilItIsInstalled").with("chromium").
+		checks("ui/src/lib/certificate.ts ui/src/lib/upkeep.ts ui/src/lib/paired.ts ui/src/sw.ts ui/src/pairing.ts " +
+			"httpapi/pages/devices_paired.go school/access/activity"),
 	long("load", "./tests/system", "TestClusterGrowsAndShrinksUnderLoad", "TestStreamHasNoGapAcrossNodes",
 		"TestNodeReturnsBySnapshotAfterLongAbsence").
 		checks("cluster httpapi/stream"),

@@ -167,6 +167,7 @@ const confirmed = new ConfirmedCards({ store: cardStore(), send: resend, now: ()
 
 /** scanned checks in the text of a whole scan, from any source. The server decides what the text means. */
 async function scanned(text: string): Promise<void> {
+  kiosk.upkeep.noteUse();
   const card = inDigits(text);
   hideResult();
   if (!isPlausible(card)) return showResult({ look: "unreadable" });
@@ -198,6 +199,7 @@ async function scanned(text: string): Promise<void> {
 async function resume(): Promise<void> {
   void outbox.drain();
   const unsent = await waitingCards();
+  if (!unsent.every(({ key }) => store.isSafe(key))) kiosk.upkeep.noteUse(); // A reload would lose those cards.
   const state = await kiosk.refresh(unsent.length > 0 ? `?unsent=${unsent.length}` : "");
   noteSchool(state?.school);
   if (state) confirmed.reconcile(state).catch(console.error);

@@ -1,5 +1,6 @@
 // The pairing form. An empty server shows it to every device until a backup is restored. The old pairing is then valid
 // again, so the device returns to its page unattended.
+import { checkCertificate } from "./lib/certificate";
 import { isFromNode } from "./lib/node";
 import { refreshInterval, responseTimeout } from "./lib/paired";
 import { abortAfter } from "./lib/timeout";
@@ -12,8 +13,10 @@ async function leaveIfPaired(): Promise<void> {
 }
 
 function check(): void {
+  void checkCertificate();
   leaveIfPaired().catch((error: unknown) => console.warn("cannot check the pairing", error));
 }
 
 addEventListener("online", check);
 setInterval(check, refreshInterval);
+void checkCertificate();

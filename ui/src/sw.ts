@@ -2,7 +2,10 @@
 // a connection, and never a page with personal data. A kiosk and a gate screen have workers of their own.
 // The pages of a teacher add an empty roll.
 import { isFromNode } from "./lib/node";
-import { cacheShell, firstPath, rollCache, rollShell } from "./lib/shell";
+import { cacheShell, firstPath, isExact, probeScope, rollCache, rollShell } from "./lib/shell";
+
+/** The server defines assetsVersion before this code, so browsers install the worker again when the assets change. */
+declare const assetsVersion: string;
 
 interface Extendable extends Event {
   waitUntil(work: Promise<unknown>): void;
@@ -48,8 +51,16 @@ async function open(request: Request): Promise<Response> {
   return (failed && (roll ?? (await caches.match(shell).catch(() => undefined)))) || response;
 }
 
+/** cacheShells caches this release's shell. On a teacher's phone, it also replaces the shell of the roll call. */
+async function cacheShells(): Promise<void> {
+  await cacheShell(cacheName, shell, [], assetsVersion);
+  if (device || !(await caches.has(rollCache))) return;
+  const aliases = (await rollFor(firstPath)) ? [firstPath] : [];
+  await cacheShell(rollCache, rollShell, aliases, assetsVersion);
+}
+
 worker.addEventListener("install", (event) => {
-  event.waitUntil(cacheShell(cacheName, shell).then(() => worker.skipWaiting()));
+  if (`/${device}` !== probeScope) event.waitUntil(cacheShells().then(() => worker.skipWaiting()));
 });
 
 worker.addEventListener("activate", (event) => {
@@ -64,7 +75,7 @@ worker.addEventListener("fetch", (event) => {
   // A certificate that the phone does not trust fails like a lost connection. The way to a new one must stay open.
   if (pathname.startsWith("/certificate")) return;
   if (pathname.includes("/assets/")) {
-    event.respondWith(caches.match(request).catch(() => undefined).then((kept) => kept ?? fetch(request)));
+    event.respondWith(caches.match(request).catch(() => undefined).then((kept) => (kept && isExact(kept) ? kept : fetch(request))));
   } else if (request.mode === "navigate") {
     event.respondWith(open(request));
   }

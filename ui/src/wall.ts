@@ -1,5 +1,6 @@
 // The wall display. Its clock goes on without a connection, and all classes fit on the screen.
 import { pageClock } from "./lib/clock";
+import { onResume, Paired, refreshInterval } from "./lib/paired";
 
 const maxAge = 4500; // of the counts, before they turn grey
 const maxCell = 64; // pixels
@@ -37,3 +38,8 @@ setInterval(() => {
   time.textContent = clock.short(clock.now());
   if (clock.now() - shownAt > maxAge) wall.toggleAttribute("data-old", true);
 }, 500);
+
+// The counts come with the page's fragment. The state request serves the certificate check and upgrades.
+const screen = new Paired("wall", {}, false);
+void onResume(() => screen.refresh());
+setInterval(() => void screen.refresh(), refreshInterval);

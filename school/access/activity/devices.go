@@ -3,11 +3,8 @@ package activity
 import (
 	"context"
 	"encoding/json"
-	"errors"
-	"io/fs"
 	"log/slog"
 	"maps"
-	"os"
 	"sync"
 	"time"
 
@@ -74,19 +71,11 @@ func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
 		peers: peers, log: log, path: path,
 		heard: Heard{}, resumed: Heard{}, backlog: Heard{}, fresh: Heard{}, saved: Heard{},
 	}
-	if path != "" {
-		var stored Heard
-		content, err := os.ReadFile(path)
-		if err == nil {
-			err = json.Unmarshal(content, &stored)
-		}
-		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			log.Warn("cannot read when devices were last heard", "file", path, "error", err)
-		}
-		maps.Copy(d.heard, stored)
-		maps.Copy(d.resumed, stored) // the file does not say whether they had caught up
-		maps.Copy(d.saved, stored)
+	if err := loadMap(path, d.heard); err != nil {
+		log.Warn("cannot read when devices were last heard", "file", path, "error", err)
 	}
+	maps.Copy(d.resumed, d.heard) // the file does not say whether they had caught up
+	maps.Copy(d.saved, d.heard)
 	peers.Answer(questionDevices, func(context.Context, []byte) ([]byte, error) { return json.Marshal(d.own()) })
 	return d
 }

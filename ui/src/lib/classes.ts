@@ -60,7 +60,7 @@ export async function refreshClasses(): Promise<void> {
 
   const ahead = classes.now - Date.now();
   await navigator.serviceWorker.register("/sw.js");
-  await cacheShell(rollCache, rollShell, ...(classes.is_first ? [firstPath] : []));
+  await cacheShell(rollCache, rollShell, classes.is_first ? [firstPath] : []);
   remember(name, { ...classes, ahead });
 }
 

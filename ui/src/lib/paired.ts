@@ -5,6 +5,7 @@ import { isFromNode } from "./node";
 import { optional } from "./optional";
 import { recall, remember } from "./storage";
 import { abortAfter } from "./timeout";
+import { Upkeep } from "./upkeep";
 
 export const responseTimeout = 4000;
 export const refreshInterval = 20_000;
@@ -21,14 +22,15 @@ export interface State {
 export class Paired<S extends State, M = object> {
   readonly memory: M & { state?: S; ahead: number }; // ahead is the server's clock minus this browser's
   isTimeUnknown = false; // to the server, by its last response
+  readonly upkeep: Upkeep;
   private serverClock: Clock;
 
   /** name is the path of the page, without its slash. */
-  constructor(private readonly name: string, initial: M) {
+  constructor(private readonly name: string, initial: M, hasShell = true) {
     this.memory = { ahead: 0, ...initial, ...recall(name) };
     this.serverClock = this.startClock();
-    optional(() => navigator.storage?.persist());
-    optional(() => navigator.serviceWorker?.register("/sw.js", { scope: `/${name}` }));
+    this.upkeep = new Upkeep(hasShell ? `/${name}` : undefined);
+    if (hasShell) optional(() => navigator.storage?.persist());
   }
 
   private startClock(): Clock {
@@ -50,7 +52,9 @@ export class Paired<S extends State, M = object> {
 
   /** refresh reads the state, and returns it if it is new. Without a connection the last state stays. */
   async refresh(query = ""): Promise<S | undefined> {
-    const response = await fetch(`/${this.name}/state${query}`, { signal: abortAfter(responseTimeout) }).catch(() => undefined);
+    void this.upkeep.check();
+    const headers = { "X-Hadir-Certificate": this.upkeep.certificate ?? "unknown" };
+    const response = await fetch(`/${this.name}/state${query}`, { headers, signal: abortAfter(responseTimeout) }).catch(() => undefined);
     this.isTimeUnknown = response?.headers.get("X-Hadir-Time") === "unknown";
     if (!response || !isFromNode(response)) return undefined;
     if (response.status === 401 || response.status === 403) return void location.replace(`/${this.name}`); // the pairing form
@@ -59,14 +63,18 @@ export class Paired<S extends State, M = object> {
     Object.assign(this.memory, { state, ahead: state.now - Date.now() });
     this.serverClock = this.startClock();
     this.remember();
+    this.upkeep.reloadIfOutdated(response.headers.get("X-Hadir-Assets"));
     return state;
   }
 }
 
-/** onResume calls work now, and again after a lost connection or a hidden page. It keeps the screen on. */
+/**
+ * onResume calls work now, and again after a lost connection, a hidden page or a change of the certificate.
+ * It keeps the screen on.
+ */
 export function onResume<T>(work: () => T): T {
   keepAwake();
-  addEventListener("online", work);
+  for (const type of ["online", "hadir:certificate"]) addEventListener(type, work);
   document.addEventListener("visibilitychange", work);
   return work();
 }

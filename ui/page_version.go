@@ -1,0 +1,45 @@
+package ui
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io/fs"
+	"maps"
+
+	"github.com/hadir-school/hadir/ui/texts"
+)
+
+// hashAssets returns a hash of everything from which a browser's offline pages are made: assets, templates and texts.
+func (p *Pages) hashAssets() (string, error) {
+	templates, err := fs.Glob(files, "templates/*.html")
+	if err != nil {
+		return "", err
+	}
+
+	hash := sha256.New()
+	hash.Write(fmt.Append(nil, p.urls)) // Package fmt sorts maps, and each URL contains the hash of its asset.
+	for _, language := range texts.All {
+		hash.Write(fmt.Append(nil, maps.Collect(language.Texts())))
+	}
+	for _, name := range templates {
+		content, err := files.ReadFile(name)
+		if err != nil {
+			return "", err
+		}
+		hash.Write(content)
+	}
+	return fmt.Sprintf("%.8x", hash.Sum(nil)), nil
+}
+
+// AssetsVersion returns a string that changes whenever an asset, a template or a text changes.
+func (p *Pages) AssetsVersion() string { return p.version }
+
+// ServiceWorker returns the code of the service worker, or nil if the JavaScript was not built. The code contains
+// [Pages.AssetsVersion], because a browser installs a worker again only if its bytes have changed.
+func (p *Pages) ServiceWorker() []byte {
+	worker, ok := p.assets["sw.js"]
+	if !ok {
+		return nil
+	}
+	return fmt.Appendf(nil, "const assetsVersion=%q;%s", p.version, worker.Content)
+}

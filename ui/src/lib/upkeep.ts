@@ -1,0 +1,45 @@
+// Keeps an unattended screen on the server's release, and watches its certificate.
+import { type Certificate, checkCertificate } from "./certificate";
+import { optional } from "./optional";
+
+const checkInterval = 600_000; // while the certificate is trusted
+const idleTime = 60_000; // A card that is read during a reload gets no result, so the gate must have been quiet this long.
+
+export class Upkeep {
+  certificate: Certificate | undefined;
+  private checkedAt = 0;
+  private usedAt = performance.now();
+
+  /** scope is the scope of the screen's service worker, if it has one. */
+  constructor(private readonly scope: string | undefined) {
+    for (const type of ["keydown", "input", "pointerdown"]) addEventListener(type, () => this.noteUse(), true);
+  }
+
+  /** noteUse postpones a reload. */
+  noteUse(): void {
+    this.usedAt = performance.now();
+  }
+
+  /**
+   * check tests the certificate when that is due, and announces that it is missing or was installed. It also updates the
+   * service worker, which the browser itself does only after a navigation.
+   */
+  async check(): Promise<void> {
+    const { scope, certificate: before } = this;
+    if (before === "trusted" && performance.now() - this.checkedAt < checkInterval) return;
+    this.checkedAt = performance.now();
+    if (scope) optional(async () => (await navigator.serviceWorker?.register("/sw.js", { scope }))?.update());
+    this.certificate = (await checkCertificate()) ?? before;
+    if ((this.certificate === "missing") !== (before === "missing")) dispatchEvent(new Event("hadir:certificate"));
+  }
+
+  /**
+   * reloadIfOutdated reloads an idle screen whose assets differ from the version that a server has just reported.
+   * A screen without the certificate stays, because a reload could stop at the browser's warning.
+   */
+  reloadIfOutdated(version: string | null): void {
+    const own = document.querySelector<HTMLMetaElement>('meta[name="assets"]')?.content;
+    if (!version || version === own || this.certificate === "missing") return;
+    if (performance.now() - this.usedAt >= idleTime) location.reload();
+  }
+}
