@@ -30,8 +30,26 @@ func ParseMonth(s string) (DayRange, bool) {
 	return first.Month(), first > 0
 }
 
-// MaxLines is the maximum number of people in a closing, which must fit in one command.
-const MaxLines = 100
+const (
+	// MaxLines is the maximum number of people in a closing. It allows a full group to replace all of its members
+	// within the month.
+	MaxLines = 2 * MaxGroupMembers
+	// maxSmallLines replaces MaxLines below LargeClosingLevel.
+	maxSmallLines = 100
+
+	// maxLineBytes bounds an encoded line: a user id, 31 days with their count, and three totals of minutes.
+	maxLineBytes = 5 + 32 + 3*3
+	// maxClosingCommand holds the largest closing. A closing is a single command, so it is stored whole or not at all.
+	maxClosingCommand = MaxCommandBytes + MaxLines*maxLineBytes
+)
+
+// MaxLinesAt returns the maximum number of people in a closing at a command level.
+func MaxLinesAt(level uint32) int {
+	if level < LargeClosingLevel {
+		return maxSmallLines
+	}
+	return MaxLines
+}
 
 // Edition is the version of the rules that compute attendance codes and hours worked. It equals the command level of
 // the last release that changed a result for previously stored data.
@@ -90,7 +108,12 @@ func (x Closing) Line(user uint64) (l Line, ok bool) {
 // Coverage returns the part of the month that the revision states as covered.
 func (x Closing) Coverage() Coverage { return Coverage{x.Days(), max(x.Month, x.FirstCounted)} }
 
+func (x Closing) isLarge() bool { return len(x.Lines) > maxSmallLines }
+
 func (x Closing) level() uint32 {
+	if x.isLarge() {
+		return LargeClosingLevel
+	}
 	if x.hasLayout4() {
 		return FirstCountedLevel
 	}
@@ -165,7 +188,7 @@ func (x Closing) canon(c codec) Content {
 
 func (x *Closing) canonSheet(c codec) {
 	c.fields(&x.GroupID, (*int32)(&x.Month))
-	items(c, &x.Lines, MaxGroupMembers, (*Line).canon)
+	items(c, &x.Lines, MaxLines, (*Line).canon)
 }
 
 func (x Closing) hasLayout3() bool { return x.Edition != 0 || x.HasMinutes }
@@ -196,7 +219,7 @@ func (x *Closing) canonMinutes(c codec) {
 
 // canon has one byte for a day, with the second session in the upper half.
 func (l *Line) canon(c codec) {
-	var packed []byte
+	packed := make([]byte, 0, len(l.Days))
 	for _, day := range l.Days {
 		packed = append(packed, byte(day[0]|day[1]<<4))
 	}
@@ -204,6 +227,7 @@ func (l *Line) canon(c codec) {
 	if c.r == nil {
 		return
 	}
+	l.Days = slices.Grow(l.Days, len(packed))
 	for _, b := range packed {
 		l.Days = append(l.Days, Letters{Code(b & 0xf), Code(b >> 4)})
 	}

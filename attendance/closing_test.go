@@ -1,6 +1,7 @@
 package attendance
 
 import (
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -18,10 +19,10 @@ func TestPercentageIsRoundedAsOnPaper(t *testing.T) {
 	}
 }
 
-func TestLargestClosingFitsInACommand(t *testing.T) {
+func TestClosingOfAHundredPeopleFitsInACommandOfItsLevel(t *testing.T) {
 	name := strings.Repeat("x", MaxName)
 	x := Closing{GroupID: 1 << 20, Month: 20_788, Revision: 1_000, Name: name, Reason: name} // December
-	for user := range uint64(MaxLines) {
+	for user := range uint64(maxSmallLines) {
 		x.Lines = append(x.Lines, Line{UserID: 1<<20 + user, Days: slices.Repeat([]Letters{{Absent, Absent}}, 31)})
 	}
 	c := Command{
@@ -44,6 +45,37 @@ func TestLargestClosingFitsInACommand(t *testing.T) {
 	}
 	if _, err := DecodeEntry(b); err != nil {
 		t.Errorf("with minutes: %v", err)
+	}
+}
+
+func TestLargeClosingNeedsItsLevelAndFitsInAnEntry(t *testing.T) {
+	const month = 31 * DayMinutes
+	name, days := strings.Repeat("x", MaxName), slices.Repeat([]Letters{{Absent, Absent}}, 31)
+	for _, tt := range []struct {
+		people uint64
+		level  uint32
+		ok     bool
+	}{{100, 17, true}, {101, 17, false}, {101, 18, true}, {MaxLines, 18, true}, {MaxLines + 1, 18, false}} {
+		x := Closing{GroupID: 1, Month: 20_788, Revision: 1, Name: name, Reason: name, Edition: 17, HasMinutes: true}
+		for user := range tt.people {
+			x.Lines = append(x.Lines, Line{1<<32 + user, days, WorkMinutes{month, month, month}})
+		}
+		c := SystemCommand(name[:MaxNodeID], name[:MaxKey], PutFact{Content: x})
+		b, err := EncodeEntry(Entry{Level: tt.level, Cluster: ClusterID{1}, Salt: Salt{1}, Commands: []Command{c}})
+		if (err == nil) != tt.ok || (len(x.Lines) <= MaxLinesAt(tt.level)) != tt.ok {
+			t.Fatalf("%+v: limit %d, error %v", tt, MaxLinesAt(tt.level), err)
+		}
+		if !tt.ok {
+			continue
+		}
+
+		e, err := DecodeEntry(b)
+		if err != nil {
+			t.Fatalf("%+v: %v", tt, err)
+		}
+		if !reflect.DeepEqual(e.Commands[0], c) {
+			t.Errorf("%+v: the decoded command differs", tt)
+		}
 	}
 }
 

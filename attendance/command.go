@@ -11,12 +11,13 @@ import (
 // Decoding rejects an entry that exceeds a limit.
 //
 // Only a PutItem, a PutRoll or a fact of level 16 or higher may exceed MaxCommandBytes. Only an entry that consists of
-// a single PutItem may exceed MaxEntryBytes.
+// a single PutItem or Closing may exceed MaxEntryBytes.
 const (
 	MaxCommands     = 256
 	MaxEntryBytes   = 128 << 10
 	MaxCommandBytes = 4 << 10
 	maxItemCommand  = MaxItemBytes + MaxCommandBytes
+	maxAnyCommand   = max(maxItemCommand, maxClosingCommand)
 
 	MaxKey         = 64
 	MaxNodeID      = 64

@@ -174,4 +174,6 @@ const (
 	FirstCountedLevel = 18
 	// LostTimeLevel excludes [LostIntervals] from the age of check-ins, claims and idempotency keys.
 	LostTimeLevel = 18
+	// LargeClosingLevel allows a [Closing] of more than 100 people.
+	LargeClosingLevel = 18
 )

@@ -53,7 +53,7 @@ func (op Op) Quiet() bool {
 	return false
 }
 
-// maxFactCommand holds a closing with its minutes, and a lesson with an observation for each pupil.
+// maxFactCommand holds a closing of 100 people with its minutes, and a lesson with an observation for each pupil.
 const maxFactCommand = 4 * MaxCommandBytes
 
 // maxBytes returns the limit for an encoded command, as far as its operation decides that.
@@ -64,17 +64,24 @@ func (op Op) maxBytes() int {
 	case OpPutRoll:
 		return maxRollCommand
 	case OpPutFact:
-		return maxFactCommand
+		return maxClosingCommand
 	}
 	return MaxCommandBytes
 }
 
 // maxBytesOf returns the limit for the command with a body. A node below MinutesLevel refuses every longer fact.
 func maxBytesOf(b Body) int {
-	if put, isFact := b.(PutFact); isFact && put.level() < MinutesLevel {
+	put, isFact := b.(PutFact)
+	if !isFact {
+		return b.Op().maxBytes()
+	}
+	if put.level() < MinutesLevel {
 		return MaxCommandBytes
 	}
-	return b.Op().maxBytes()
+	if x, ok := put.Content.(Closing); ok && x.isLarge() {
+		return maxClosingCommand
+	}
+	return maxFactCommand
 }
 
 // String returns the name of the operation, as in logs and audit events.

@@ -55,7 +55,7 @@ func EncodeEntry(e Entry) ([]byte, error) {
 // maxEntryBytes returns the limit for an entry with a number of commands.
 func maxEntryBytes(commands int) int {
 	if commands == 1 {
-		return maxItemCommand
+		return maxAnyCommand
 	}
 	return MaxEntryBytes
 }
@@ -124,7 +124,7 @@ func EncodeCommand(c Command) ([]byte, error) {
 
 // DecodeCommand reads what EncodeCommand wrote, as strictly as DecodeEntry.
 func DecodeCommand(b []byte) (Command, error) {
-	if len(b) > maxItemCommand {
+	if len(b) > maxAnyCommand {
 		return Command{}, fmt.Errorf("%w: command has %d bytes", ErrMalformed, len(b))
 	}
 	var w pb.Command

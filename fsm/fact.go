@@ -59,9 +59,8 @@ func (a *applier) putClosing(x attendance.Closing) (attendance.Outcome, error) {
 	if n := len(x.Lines); n > 0 && x.Lines[n-1].UserID >= a.Meta().NextUser { // users are never deleted
 		return a.refuse(attendance.UnknownUser, 0)
 	}
-	earlier, err := a.Closings(x.GroupID, x.Days())
-	if err != nil || int(x.Revision) != len(earlier)+1 {
-		return a.refuseOrFail(attendance.FactChanged, 0, err)
+	if int(x.Revision) != a.CountClosings(x.GroupID, x.Days())+1 {
+		return a.refuse(attendance.FactChanged, 0)
 	}
 	x.At = a.Meta().Clock
 	return a.saveFact(attendance.FactCreated, attendance.Fact{Content: x})

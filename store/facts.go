@@ -171,15 +171,26 @@ func (r *ReadTx) RollCall(group uint64, day attendance.Day, session uint8) (atte
 
 // Closings returns all revisions of a group's closed months that overlap p, sorted by month and revision.
 func (r *ReadTx) Closings(group uint64, p attendance.DayRange) (all []attendance.Closing, err error) {
-	facts, err := r.FactsAbout(closingBit|group, p)
-	if err != nil {
-		return nil, err
-	}
-	for _, f := range facts {
+	for k, v := range r.rows(bucketFacts, keyFact(closingBit|group, p.Since+1, nil), idLen) {
+		if lastDay := dayOf(k[idLen:]) - 1; lastDay.Month().Since >= p.Until {
+			break
+		}
+		f, err := decodeFact(v)
+		if err != nil {
+			return nil, err
+		}
 		x, _ := f.Content.(attendance.Closing)
 		all = append(all, x)
 	}
 	return all, nil
+}
+
+// CountClosings returns the number of revisions of a group's month, without decoding them.
+func (r *ReadTx) CountClosings(group uint64, month attendance.DayRange) (n int) {
+	for range r.rows(bucketFacts, keyFact(closingBit|group, month.Until, nil), idLen+dayLen) {
+		n++
+	}
+	return n
 }
 
 // PlaceFacts returns the places of the site, by id.

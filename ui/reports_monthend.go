@@ -49,6 +49,7 @@ type MonthEnd struct {
 	Closed, Waiting int    // groups
 	Changed         []Link // closed groups that differ from their revisions
 	MaxPeople       int    // 0 unless a group has more, and so stays open
+	AwaitsUpgrade   bool   // MaxPeople applies only until all nodes are upgraded
 
 	Unfinished   bool
 	NeedsReason  bool   // the form also stores revisions of Changed

@@ -93,11 +93,12 @@ type Revision struct {
 
 // Close is the form that closes the month of a group. The zero value shows nothing.
 type Close struct {
-	Action      string // URL; "" if there is nothing to close
-	Unfinished  bool
-	NeedsReason bool
-	Asks        bool // the form was sent without the confirmation that it needs, and nothing was closed
-	MaxPeople   int  // 0 unless the group has more
+	Action        string // URL; "" if there is nothing to close
+	Unfinished    bool
+	NeedsReason   bool
+	Asks          bool // the form was sent without the confirmation that it needs, and nothing was closed
+	MaxPeople     int  // 0 unless the group has more
+	AwaitsUpgrade bool // MaxPeople applies only until all nodes are upgraded
 
 	NotTaken     []OpenRoll
 	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A

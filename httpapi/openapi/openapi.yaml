@@ -1049,8 +1049,9 @@ paths:
       tags: [Days]
       summary: Close a month
       description: >-
-        Stores a revision for each group whose figures are new, so it may be repeated. Groups with more than 100 people
-        stay open. From then on a note or a correction of those days needs an administrator and a reason, and stores the
+        Stores a revision for each group whose figures are new, so it may be repeated. Below command level 18, groups
+        with more than 100 people stay open.
+        After closing, a note or a correction of those days needs an administrator and a reason, and stores the
         next revision. With wider rights the principal may close, too, but stores only first revisions.
       x-access: {admin: allowed}
       x-problems: [fact_changed, month_closed, no_leader, not_found, not_now, partly_done, unknown_outcome, upgrading]

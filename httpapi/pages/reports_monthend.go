@@ -84,7 +84,7 @@ func describeClosing(m monthend.Month, mayRevise bool, d *ui.MonthEnd) {
 	for _, s := range m.Sheets {
 		switch {
 		case s.IsTooLong():
-			d.MaxPeople = attendance.MaxLines
+			d.MaxPeople, d.AwaitsUpgrade = s.MaxRows(), s.AwaitsUpgrade()
 		case len(s.Revisions) == 0:
 			d.Waiting++
 			d.Unfinished = d.Unfinished || s.IsUnfinished()

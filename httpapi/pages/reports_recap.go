@@ -201,7 +201,7 @@ func recapPaper(s recap.Sheet, lang ui.Lang) ui.Paper {
 // uiClose returns the form that closes a sheet. mayRevise allows it for one that is closed and has changed.
 func uiClose(s recap.Sheet, mayRevise bool) (c ui.Close) {
 	if s.IsTooLong() {
-		c.MaxPeople = attendance.MaxLines
+		c.MaxPeople, c.AwaitsUpgrade = s.MaxRows(), s.AwaitsUpgrade()
 	}
 	if !s.NeedsClosing() || (s.HasChanged() && !mayRevise) {
 		return c

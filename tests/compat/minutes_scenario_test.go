@@ -21,3 +21,16 @@ func (w *writer) closedMinutes() {
 	x.Lines[0].Minutes = attendance.WorkMinutes{Worked: 400, Late: 20, Early: 15}
 	w.mustDo(admin, "", attendance.PutFact{Content: x})
 }
+
+// largeClosing covers a revision of more than 100 people.
+func (w *writer) largeClosing() {
+	group := w.mustDo(admin, "", attendance.PutGroup{Name: "Yayasan", Kind: attendance.Department}).ID
+	month := attendance.UTCDay(w.now).Month()
+	x := attendance.Closing{GroupID: group, Month: month.Since, Revision: 1, Name: "Yayasan"}
+	for range 101 {
+		user := w.mustDo(admin, "", attendance.PutUser{Name: "Guru", Role: attendance.Teacher, Active: new(true)}).ID
+		x.Lines = append(x.Lines, attendance.Line{UserID: user, Days: make([]attendance.Letters, month.Len())})
+	}
+	w.mustDo(admin, "large-closing", attendance.PutFact{Content: x})
+	w.mustReject(admin, "", attendance.PutFact{Content: x}, attendance.FactChanged)
+}

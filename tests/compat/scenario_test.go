@@ -261,6 +261,9 @@ func scenario(t *testing.T, m *fsm.Machine, level uint32) []fsm.Entry {
 	if level >= attendance.SecondClassLevel {
 		w.secondClass()
 	}
+	if level >= attendance.LargeClosingLevel {
+		w.largeClosing()
+	}
 	return w.log
 }
 

@@ -129,3 +129,31 @@ func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 	s.closeAt(attendance.NotTakenLevel - 1)
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
 }
+
+func TestLargeGroupIsClosedOnceAllNodesAreUpgraded(t *testing.T) {
+	t.Parallel()
+	const remedy, group = "Close it once all servers are upgraded.", `{"month":"2026-11","group_id":3}`
+	s := newSchool(t)
+	s.node.addStudents(t, 110)
+	s.must(adminID, "POST /groups", `{"name":"X-3","kind":"class"}`)
+	s.must(adminID, "POST /groups/3/join", `{"since":"2026-11-01","users":`+idList(10, 110)+`}`)
+	s.setClock("2026-12-01", "07:00")
+
+	s.setLevel(attendance.LargeClosingLevel - 1)
+	refusal := s.send(adminID, "POST /closings", group)
+	s.want(refusal, http.StatusConflict, "not_now")
+	wantParts(t, string(refusal.body), "until all nodes are upgraded")
+	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
+	for _, path := range []string{"/month-end/2026-11", "/recap?month=2026-11&group_id=3"} {
+		page := s.page(adminID, path)
+		wantParts(t, page, remedy)
+		wantAbsent(t, page, "The month is closed.")
+	}
+
+	s.setLevel(attendance.Level)
+	wantAbsent(t, s.page(adminID, "/month-end/2026-11"), remedy)
+	s.must(adminID, "POST /closings", group)
+	if got := s.sheet("month=2026-11&group_id=3").Revision; got != 1 {
+		t.Errorf("got revision %d, want 1", got)
+	}
+}

@@ -499,7 +499,7 @@ var mutants = append([]mutant{
 	},
 	{
 		name: "revision-twice", breaks: "two requests store the same revision of a month",
-		edits: []edit{{"fsm/fact.go", "int(x.Revision) != len(earlier)+1", "int(x.Revision) > len(earlier)+1"}},
+		edits: []edit{{"fsm/fact.go", "int(x.Revision) != a.CountClosings(", "int(x.Revision) > a.CountClosings("}},
 		pkgs:  fsmTests, run: "TestRevisionsOfAMonthAreNumberedWithoutGaps",
 	},
 	{

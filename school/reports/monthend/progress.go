@@ -34,7 +34,7 @@ func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err 
 			p.Closed++
 			continue
 		}
-		waits, err := canBeClosed(tx, g.ID, month)
+		waits, err := hadSchool(tx, g.ID, month)
 		if err != nil {
 			return p, err
 		}
@@ -45,10 +45,10 @@ func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err 
 	return p, nil
 }
 
-// canBeClosed reports whether a group had school in a month, and is small enough for a revision.
-func canBeClosed(tx *store.ReadTx, group uint64, month attendance.DayRange) (bool, error) {
+// hadSchool reports whether a group had school in a month.
+func hadSchool(tx *store.ReadTx, group uint64, month attendance.DayRange) (bool, error) {
 	members, err := classlist.Members(tx, group, month)
-	if err != nil || len(members) > attendance.MaxLines {
+	if err != nil {
 		return false, err
 	}
 

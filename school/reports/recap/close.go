@@ -17,7 +17,6 @@ import (
 var (
 	errUnfinished = problem.New(problem.CodeNotNow, "A month can be closed after its last school day.")
 	errEmpty      = problem.New(problem.CodeNotNow, "The month has no school days to close.")
-	errManyLines  = problem.New(problem.CodeNotNow, fmt.Sprintf("A group with more than %d people cannot be closed.", attendance.MaxLines))
 )
 
 var (
@@ -29,8 +28,23 @@ var (
 // ErrNotTaken is the refusal of CloseIfTaken.
 var ErrNotTaken = errors.New("the month has sessions that are not taken")
 
+// MaxRows returns the number of rows that a revision can store. It is lower until all nodes are upgraded.
+func (s Sheet) MaxRows() int { return attendance.MaxLinesAt(s.level) }
+
 // IsTooLong reports whether the sheet has more rows than a revision can store.
-func (s Sheet) IsTooLong() bool { return len(s.Rows) > attendance.MaxLines }
+func (s Sheet) IsTooLong() bool { return len(s.Rows) > s.MaxRows() }
+
+// AwaitsUpgrade reports whether the sheet is too long only until all nodes are upgraded.
+func (s Sheet) AwaitsUpgrade() bool { return s.IsTooLong() && len(s.Rows) <= attendance.MaxLines }
+
+// errTooLong returns the refusal to close a sheet that is too long.
+func (s Sheet) errTooLong() error {
+	detail := fmt.Sprintf("A group with more than %d people cannot be closed", s.MaxRows())
+	if s.AwaitsUpgrade() {
+		detail += " until all nodes are upgraded"
+	}
+	return problem.New(problem.CodeNotNow, detail+".")
+}
 
 // IsUnfinished reports whether a school day is today or later.
 func (s Sheet) IsUnfinished() bool {
@@ -80,7 +94,7 @@ func closeMonth(
 		case s.HasChanged() && !mayRevise:
 			return nil, errRevision
 		case sel.GroupID != 0 && s.IsTooLong():
-			return nil, errManyLines
+			return nil, s.errTooLong()
 		case !s.NeedsClosing():
 		case s.IsUnfinished():
 			return nil, errUnfinished
@@ -165,16 +179,9 @@ func ClosedMonths(tx *store.ReadTx, user uint64, days attendance.DayRange) (mont
 		return nil, err
 	}
 	for _, group := range slices.Sorted(maps.Keys(groups)) {
-		if len(groups[group]) == 0 {
-			continue
-		}
-		all, err := tx.Closings(group, days)
-		if err != nil {
-			return nil, err
-		}
-		for _, x := range all {
-			if x.Revision == 1 && groups[group].Overlaps(x.Days()) {
-				months = append(months, Selection{GroupID: group, Days: x.Days(), View: Days})
+		for month := days.Since.Month(); month.Since < days.Until; month = month.Until.Month() {
+			if groups[group].Overlaps(month) && tx.CountClosings(group, month) > 0 {
+				months = append(months, Selection{GroupID: group, Days: month, View: Days})
 			}
 		}
 	}

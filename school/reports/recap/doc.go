@@ -28,6 +28,8 @@
 //
 // # Trade-offs
 //
+//   - A revision is one command and one fact, whatever the size of the group, so a failover never leaves a part of it.
+//     In return, each revision repeats all lines, at up to 46 bytes for a person.
 //   - A note or correction and the resulting revision are separate commands. If the second command is lost, the sheet
 //     is marked as differing from its last revision. Other late changes, such as a new holiday or a device's
 //     check-in, have the same effect.

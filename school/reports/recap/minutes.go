@@ -7,7 +7,6 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/reports/sheet"
-	"github.com/hadir-school/hadir/store"
 )
 
 // needsMinutes reports whether the minutes of a sheet must be computed: to compare them with its last revision, or to
@@ -31,7 +30,7 @@ func (r reader) addMinutes(s *Sheet) error {
 		return err
 	}
 
-	now := r.Now()
+	now, revisions := r.Now(), NewRevisions(r.ReadTx)
 	for i := range s.Rows {
 		_, facts, err := register.Read(s.Rows[i].ID)
 		if err != nil {
@@ -41,7 +40,7 @@ func (r reader) addMinutes(s *Sheet) error {
 			if !facts.InAny(day, s.GroupID) {
 				continue
 			}
-			edition, err := HoursEdition(r.ReadTx, &facts, day)
+			edition, err := revisions.HoursEdition(&facts, day)
 			if err != nil {
 				return err
 			}
@@ -58,30 +57,36 @@ func editionAt(level uint32) uint32 { return min(level, attendance.Edition) }
 // HoursEdition returns the edition of the rules for a person's hours worked on a day. A closed month keeps the edition
 // of its first revision, so that neither an upgrade nor a colleague's correction changes signed hours. For a person in
 // several groups, the oldest edition applies.
-func HoursEdition(tx *store.ReadTx, f *attendance.JudgeInput, day attendance.Day) (uint32, error) {
-	edition := editionAt(tx.Meta().Level)
+func (r *Revisions) HoursEdition(f *attendance.JudgeInput, day attendance.Day) (uint32, error) {
+	edition := editionAt(r.tx.Meta().Level)
 	if _, ok := f.OwnObservation(day); !ok { // All editions agree, so no revision needs to be decoded.
 		return edition, nil
 	}
 
 	for _, group := range f.GroupsOn(day) {
-		revisions, err := tx.Closings(group, day.Only())
+		signed, err := r.Of(group, day)
 		if err != nil {
 			return 0, err
 		}
-		if len(revisions) > 0 {
-			edition = min(edition, revisions[0].Edition)
+		if signed.First.Revision != 0 {
+			edition = min(edition, signed.First.Edition)
 		}
 	}
 	return edition, nil
 }
 
-// minutesNote lists the minutes of each row. A printed month has no room for more columns.
-func (s Sheet) minutesNote(l sheet.Language) string {
+// rowsPerNote keeps a note below the 32,767 characters that a cell of a workbook can contain.
+const rowsPerNote = 100
+
+// minutesNotes lists the minutes of each row. A printed month has no room for more columns.
+func (s Sheet) minutesNotes(l sheet.Language) (notes []string) {
 	all := make([]string, len(s.Rows))
 	for i, row := range s.Rows {
 		m := row.Minutes
 		all[i] = fmt.Sprintf("%s %s / %d / %d", row.Name, sheet.Duration(int(m.Worked)).Text, m.Late, m.Early)
 	}
-	return l.Text("sheet.staff.minutes", strings.Join(all, " · "))
+	for part := range slices.Chunk(all, rowsPerNote) {
+		notes = append(notes, l.Text("sheet.staff.minutes", strings.Join(part, " · ")))
+	}
+	return notes
 }

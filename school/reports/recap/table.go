@@ -86,7 +86,7 @@ func (s Sheet) Table(l sheet.Language) sheet.Table {
 		t.Notes = append(t.Notes, s.NotTaken.Note(l))
 	}
 	if s.HasMinutes && s.isStored { // The present minutes are on the timesheets.
-		t.Notes = append(t.Notes, s.minutesNote(l))
+		t.Notes = append(t.Notes, s.minutesNotes(l)...)
 	}
 	return t
 }

@@ -148,7 +148,7 @@ func (t Totals) minutes() attendance.WorkMinutes {
 	return attendance.WorkMinutes{Worked: t.Worked, Late: t.Late, Early: t.Early}
 }
 
-// dayOf returns a day of a person as it stands at a time. edition is the result of [recap.HoursEdition].
+// dayOf returns a day of a person as it stands at a time. edition is the result of [recap.Revisions.HoursEdition].
 func dayOf(
 	f attendance.JudgeInput, verdict attendance.Verdict, date attendance.Day, now attendance.Millis, edition uint32,
 ) Day {

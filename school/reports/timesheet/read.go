@@ -86,7 +86,7 @@ var (
 
 // Read returns the selected sheets, or a problem unless the caller may see them.
 func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
-	r := reader{Scope: s.ToOverseeStaff(), Selection: sel}
+	r := reader{Scope: s.ToOverseeStaff(), Selection: sel, revisions: recap.NewRevisions(s.ReadTx)}
 	r.turnouts = s.Turnouts(sel.Days, s.Now())
 	report := Report{Selection: sel, School: s.Params().School, Zone: s.Params().Zone}
 	people, err := r.people()
@@ -124,8 +124,9 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 type reader struct {
 	*access.Scope
 	Selection
-	register *store.Register
-	turnouts *store.Turnouts
+	register  *store.Register
+	turnouts  *store.Turnouts
+	revisions *recap.Revisions
 }
 
 // people returns the ids of those who may have a sheet.
@@ -246,7 +247,7 @@ func (r reader) day(
 	if err != nil {
 		return Day{}, err
 	}
-	edition, err := recap.HoursEdition(r.ReadTx, &f, date)
+	edition, err := r.revisions.HoursEdition(&f, date)
 	if err != nil {
 		return Day{}, err
 	}
@@ -284,12 +285,12 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 			continue
 		}
 		g, errGroup := r.AnyGroup(id)
-		revisions, err := r.Closings(id, r.Days)
+		signed, err := r.revisions.Of(id, r.Days.Since)
 		if err := cmp.Or(errGroup, err); err != nil {
 			return err
 		}
 		s.Groups = append(s.Groups, g.Name)
-		all = append(all, statusAmong(revisions, s, f))
+		all = append(all, statusAmong(signed, s, f))
 	}
 	if len(all) == 0 || s.IsPartial || !r.IsMonth() {
 		return nil
@@ -308,11 +309,11 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 }
 
 // statusAmong compares the figures of a sheet with the last revision of a group's month.
-func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.JudgeInput) Status {
-	if len(revisions) == 0 || revisions[0].Revision != 1 { // else the retention is deleting them
+func statusAmong(signed recap.Signed, s *Sheet, f attendance.JudgeInput) Status {
+	if signed.First.Revision != 1 { // The month is open, or the retention is deleting its revisions.
 		return Status{}
 	}
-	last := revisions[len(revisions)-1]
+	last := signed.Last
 	line := attendance.Line{UserID: s.ID, Days: make([]attendance.Letters, len(s.Days))}
 	for i, d := range s.Days {
 		if f.InAny(d.Date, last.GroupID) {
@@ -329,7 +330,7 @@ func statusAmong(revisions []attendance.Closing, s *Sheet, f attendance.JudgeInp
 		status.Signed = &stored.Minutes
 	}
 	if last.Vouches(stored, line) {
-		status.Fingerprint = last.Fingerprint()
+		status.Fingerprint = signed.Fingerprint
 	}
 	return status
 }
