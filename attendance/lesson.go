@@ -258,7 +258,7 @@ func checkCharacters(field, s string, limit int) error {
 	return CheckText(field, s, limit*utf8.UTFMax)
 }
 
-// DecodeSlot and WasAttended depend on the order of these fields.
+// DecodeSlot, IsLessonOf and WasAttended depend on the order of these fields.
 func (l Lesson) canon(c codec) Content {
 	c.fields(&l.GroupID, &l.TeacherID, (*int32)(&l.Day), (*int32)(&l.From), (*int32)(&l.Until))
 	c.fields(&l.HasPeriods, &l.First, &l.Last, &l.Title, &l.Topic, (*uint8)(&l.State), &l.ForID, &l.At)
@@ -320,18 +320,31 @@ func (r *Reader) slot() Slot {
 	return Slot{r.Uint(), r.Uint(), Day(r.Int32()), Minute(r.Int32()), Minute(r.Int32())}
 }
 
-// WasAttended reports whether an encoded lesson fact lists any of the users as present or late. It does not allocate.
-func WasAttended(b []byte, users []uint64) (bool, error) {
-	r := Reader{b: b}
-	r.slot()
+// forID reads the fields that follow the slot, up to Lesson.ForID, and returns that id.
+func (r *Reader) forID() uint64 {
 	r.Bool() // periods
 	r.Uint() // first
 	r.Uint() // last
 	r.take() // title
 	r.take() // topic
 	r.Uint() // state
-	r.Uint() // replaced teacher
-	r.Int()  // time
+	return r.Uint()
+}
+
+// IsLessonOf reports whether an encoded lesson fact was held by a teacher, or by a substitute for that teacher. It does
+// not allocate.
+func IsLessonOf(b []byte, teacher uint64) (bool, error) {
+	r := Reader{b: b}
+	isOwn := r.slot().TeacherID == teacher || r.forID() == teacher
+	return isOwn, r.err
+}
+
+// WasAttended reports whether an encoded lesson fact lists any of the users as present or late. It does not allocate.
+func WasAttended(b []byte, users []uint64) (bool, error) {
+	r := Reader{b: b}
+	r.slot()
+	r.forID()
+	r.Int() // time
 
 	for range 2 { // The lists are Present and Late.
 		for n := r.Uint(); n > 0 && r.err == nil; n-- {

@@ -34,6 +34,12 @@ func (r *ReadTx) LessonsOfGroup(group uint64, p attendance.DayRange) iter.Seq2[a
 	return r.LessonsOf([]uint64{group}, p, func(attendance.Slot) bool { return true })
 }
 
+// LessonsOfTeacher yields the lessons during p that were held by a teacher, or by a substitute for that teacher.
+func (r *ReadTx) LessonsOfTeacher(teacher uint64, p attendance.DayRange) iter.Seq2[attendance.Fact, error] {
+	isOwn := func(stored []byte) (bool, error) { return attendance.IsLessonOf(stored, teacher) }
+	return decodeLessons(r.lessonRows(p), isOwn)
+}
+
 // LessonsAttended returns the lessons of a day that list any of the users as present or late.
 func (r *ReadTx) LessonsAttended(day attendance.Day, users []uint64) (all []attendance.Lesson, _ error) {
 	wasAttended := func(stored []byte) (bool, error) { return attendance.WasAttended(stored, users) }

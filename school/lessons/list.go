@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -71,14 +72,43 @@ func (l List) Page(s *access.Scope) (page []Marked, next uint64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
+	return page, next, addMarks(s, page)
+}
 
-	marker := NewMarker(s, daysOf(page))
-	for i := range page {
-		if page[i].Marks, err = marker.Marks(page[i].Lesson, page[i].Pupils()); err != nil {
-			return nil, 0, err
+// ErrTooMany means that a list selects more lessons than its limit.
+var ErrTooMany = errors.New("too many lessons are selected")
+
+// All returns the lessons of all pages, or ErrTooMany if they exceed Limit. Only selected lessons count.
+func (l List) All(s *access.Scope) (all []Marked, _ error) {
+	sees, err := s.SeesLessons()
+	if err != nil {
+		return nil, err
+	}
+	for {
+		page, next, err := l.read(s, sees)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, page...)
+		if l.Limit != 0 && len(all) > l.Limit {
+			return nil, ErrTooMany
+		}
+		if next == 0 {
+			return all, addMarks(s, all)
+		}
+		l.After = next
+	}
+}
+
+// addMarks computes the marks of all pupils in some lessons.
+func addMarks(s *access.Scope, all []Marked) (err error) {
+	marker := NewMarker(s, daysOf(all))
+	for i := range all {
+		if all[i].Marks, err = marker.Marks(all[i].Lesson, all[i].Pupils()); err != nil {
+			return err
 		}
 	}
-	return page, next, nil
+	return nil
 }
 
 // Unmarked returns all lessons that the caller may read, in the order of Page and without their marks.
@@ -118,6 +148,8 @@ func (l List) readOf(
 	stored := s.Lessons(days, selects)
 	if groups != nil {
 		stored = s.LessonsOf(groups, days, selects)
+	} else if l.WithSubstitutes && l.TeacherID != 0 {
+		stored = s.LessonsOfTeacher(l.TeacherID, days)
 	}
 	for f, err := range stored {
 		if err != nil {

@@ -1,6 +1,7 @@
 package lessons
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -41,6 +42,17 @@ func TestPageEndsAfterManyLessonsOfOthersAndLosesNone(t *testing.T) {
 	}
 	if len(sizes) != 2 || sizes[0]+sizes[1] != days {
 		t.Errorf("the pages have %v lessons, want %d on two", sizes, days)
+	}
+
+	for _, withSubstitutes := range []bool{false, true} {
+		l.Limit, l.WithSubstitutes = days, withSubstitutes
+		if all, err := schooltest.Read(s.School, admin, l.All); err != nil || len(all) != days {
+			t.Errorf("%+v: got %d lessons, want %d: %v", l, len(all), days, err)
+		}
+		l.Limit--
+		if _, err := schooltest.Read(s.School, admin, l.All); !errors.Is(err, ErrTooMany) {
+			t.Errorf("%+v: got %v, want ErrTooMany", l, err)
+		}
 	}
 }
 

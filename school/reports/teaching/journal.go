@@ -2,6 +2,7 @@ package teaching
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -108,12 +109,12 @@ func Read(s *access.Scope, sel Selection) (Journal, error) {
 		Users: make(map[uint64]attendance.User), Groups: make(map[uint64]string),
 	}
 	sel.Limit = maxLessons
-	all, next, err := sel.Page(s)
+	all, err := sel.All(s)
+	if errors.Is(err, lessons.ErrTooMany) {
+		return j, errTooLarge
+	}
 	if err != nil {
 		return j, err
-	}
-	if next != 0 {
-		return j, errTooLarge
 	}
 
 	var own, covered []lessons.Marked
@@ -278,35 +279,52 @@ type Listed struct {
 	Lessons, Held int // Held counts periods
 }
 
+// tally contains the totals of an index, by the id of a teacher or a group.
+type tally map[uint64]Listed
+
+// add counts the lessons of one day, by group or else by teacher.
+func (t tally) add(all []lessons.Marked, zone attendance.Zone, byGroup bool) {
+	byID := make(map[uint64][]lessons.Marked)
+	for _, m := range all {
+		id := m.TeacherID
+		if byGroup {
+			id = m.GroupID
+		}
+		byID[id] = append(byID[id], m)
+	}
+	for id, own := range byID {
+		held := Journal{Entries: entriesOf(own, zone, byGroup)}.Held()
+		t[id] = Listed{ID: id, Lessons: t[id].Lessons + len(own), Held: t[id].Held + held}
+	}
+}
+
 // ReadIndex returns the teachers and the groups of the lessons that the caller may read on some days, each by name.
 func ReadIndex(s *access.Scope, days attendance.DayRange) (teachers, groups []Listed, _ error) {
-	all, err := lessons.List{Days: days}.Unmarked(s)
-	if err != nil {
-		return nil, nil, err
+	byTeacher, byGroup := make(tally), make(tally)
+	for day := days.Since; day < days.Until; day++ { // Only one day's lessons are in memory at a time.
+		all, err := lessons.List{Days: day.Only()}.Unmarked(s)
+		if err != nil {
+			return nil, nil, err
+		}
+		byTeacher.add(all, s.Params().Zone, false)
+		byGroup.add(all, s.Params().Zone, true)
 	}
 
-	byTeacher, byGroup := make(map[uint64][]lessons.Marked), make(map[uint64][]lessons.Marked)
-	for _, m := range all {
-		byTeacher[m.TeacherID] = append(byTeacher[m.TeacherID], m)
-		byGroup[m.GroupID] = append(byGroup[m.GroupID], m)
-	}
-	listed := func(id uint64, name string, own []lessons.Marked, isOfPupils bool) Listed {
-		return Listed{id, name, len(own), Journal{Entries: entriesOf(own, s.Params().Zone, isOfPupils)}.Held()}
-	}
-
-	for id, own := range byTeacher {
+	for id, listed := range byTeacher {
 		u, err := s.User(id)
 		if err != nil {
 			return nil, nil, err
 		}
-		teachers = append(teachers, listed(id, u.Name, own, false))
+		listed.Name = u.Name
+		teachers = append(teachers, listed)
 	}
-	for id, own := range byGroup {
+	for id, listed := range byGroup {
 		g, err := s.AnyGroup(id)
 		if err != nil {
 			return nil, nil, err
 		}
-		groups = append(groups, listed(id, g.Name, own, true))
+		listed.Name = g.Name
+		groups = append(groups, listed)
 	}
 
 	for _, list := range [][]Listed{teachers, groups} {
