@@ -77,8 +77,8 @@
 //     changes no result.
 //   - The daily Prune command erases coordinates from events in seq order (locations.go).
 //   - Data that leaves a transaction is a copy, and never points into the database's memory.
-//   - A page of results contains at most [MaxPage] items, and a query examines a bounded number of rows. A query that
-//     reaches that bound returns a short page and a cursor.
+//   - A page of results contains at most [MaxPage] items. A query for records fills its page, however many other
+//     records it has to pass (query.go).
 //
 // # Integrity
 //

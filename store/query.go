@@ -1,11 +1,11 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"iter"
 	"slices"
 
 	"go.etcd.io/bbolt"
@@ -13,14 +13,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Limits of a page. maxExamined keeps one request from reading a whole busy day to find three rows.
-// maxDays keeps the search for a user with ten empty years cheap.
-const (
-	MaxPage     = 200
-	maxExamined = 5_000
-	maxDays     = 800
-	maxDay      = 10_000_000 // bounds From and To, so that days near them cannot overflow
-)
+// MaxPage is the maximum number of items in a page.
+const MaxPage = 200
+
+// maxDay bounds From and To, so that days near them cannot overflow.
+const maxDay = 10_000_000
+
+// rowsPerLookup is about the number of rows that a scan passes in the time needed to look up one user's day.
+const rowsPerLookup = 20
 
 // Query selects attendance records, newest first: by decision time, then by id.
 type Query struct {
@@ -72,8 +72,8 @@ func ParseCursor(s string) (Cursor, error) {
 	return c, nil
 }
 
-// Attendances returns one page of records and the cursor of the next page, which is zero at the end. Each call examines
-// a bounded number of rows, so a short or empty page may still be followed by more.
+// Attendances returns one page of records and the cursor of the next page, which is zero at the end. Only the last page
+// is short.
 func (r *ReadTx) Attendances(q Query) (page []attendance.Record, next Cursor, err error) {
 	q.Limit = max(1, min(q.Limit, MaxPage))
 	q.From, q.To = max(q.From, -maxDay), min(q.To, maxDay)
@@ -90,11 +90,10 @@ func (r *ReadTx) Attendances(q Query) (page []attendance.Record, next Cursor, er
 }
 
 type pager struct {
-	tx       *ReadTx
-	q        Query
-	page     []attendance.Record
-	examined int
-	last     Cursor // of the last row examined
+	tx   *ReadTx
+	q    Query
+	page []attendance.Record
+	last Cursor // of the last row examined
 
 	events   *bbolt.Cursor
 	eventKey []byte // the position of events; nil for none
@@ -119,10 +118,9 @@ func (p *pager) event(seq uint64) (attendance.Event, error) {
 // visit examines a row of an index, and adds its record to the page if the row and the event match
 // the query. It returns false, without examining the row, at the end of the page.
 func (p *pager) visit(at Cursor, matches bool) (more bool, err error) {
-	if len(p.page) == p.q.Limit || p.examined == maxExamined {
+	if len(p.page) == p.q.Limit {
 		return false, nil
 	}
-	p.examined++
 	p.last = at
 	if !matches {
 		return true, nil
@@ -145,54 +143,143 @@ func (p *pager) visit(at Cursor, matches bool) (more bool, err error) {
 
 // ofAll walks the day list backwards.
 func (p *pager) ofAll() (Cursor, error) {
-	c := p.tx.tx.Bucket(bucketDays).Cursor()
-	bound := keyDay(p.q.To+1, -1<<62, 0) // less than every key of the next day
-	if b := p.q.Before; !b.IsZero() {
-		if key := keyDay(b.Day, b.At, b.Seq); bytes.Compare(key, bound) < 0 {
-			bound = key
-		}
+	last := p.q.To
+	if !p.q.Before.IsZero() {
+		last = min(last, p.q.Before.Day)
 	}
-	for k, v := before(c, bound); k != nil && dayOf(k) >= p.q.From; k, v = c.Prev() {
-		kind, user, node, err := decodeDayRow(v)
-		if err != nil {
-			return Cursor{}, err
-		}
-		matches := (p.q.Kind == 0 || kind == p.q.Kind) && (p.q.Node == "" || string(node) == p.q.Node)
-		if matches && p.q.Among != nil {
-			_, matches = slices.BinarySearch(p.q.Among, user)
-		}
-		more, err := p.visit(Cursor{Day: dayOf(k), At: millisOf(k[4:]), Seq: seqOf(k[12:])}, matches)
-		if err != nil || !more {
-			return p.last, err
-		}
-	}
-	return Cursor{}, nil
-}
-
-// ofUser walks the accepted times of the user backwards, by UTC day. A local day overlaps up to
-// three UTC days, so it walks more days than the query has and filters by the local day.
-func (p *pager) ofUser() (Cursor, error) {
-	// Limit the walk to the days that have rows.
-	oldest, newest := p.tx.timeDays()
-	first, start := max(p.q.From-1, oldest), min(p.q.To+1, newest)
-	if b := p.q.Before; !b.IsZero() {
-		start = min(start, b.Day)
-	}
-	for day := start; day >= first; day-- {
-		if start-day == maxDays {
-			return Cursor{Day: day, At: attendance.MaxMillis, Seq: 1<<64 - 1}, nil
-		}
-		for _, row := range p.tx.userDay(day, p.q.UserID, nil) {
-			if b := p.q.Before; !b.IsZero() && row.cursor().compare(b) >= 0 {
-				continue
+	for day := range p.tx.recordDays(p.q.From, last) {
+		for at, row := range p.candidates(day) {
+			kind, user, node, err := decodeDayRow(row)
+			if err != nil {
+				return Cursor{}, err
 			}
-			more, err := p.visit(row.cursor(), p.q.Kind == 0 || row.kind == p.q.Kind)
+			more, err := p.visit(at, p.q.selects(kind, node) && p.q.includes(user))
 			if err != nil || !more {
 				return p.last, err
 			}
 		}
 	}
 	return Cursor{}, nil
+}
+
+// selects reports whether the query selects records of a type from a node.
+func (q *Query) selects(kind attendance.Kind, node []byte) bool {
+	return (q.Kind == 0 || kind == q.Kind) && (q.Node == "" || string(node) == q.Node)
+}
+
+// includes reports whether Among allows a user.
+func (q *Query) includes(user uint64) bool {
+	_, found := slices.BinarySearch(q.Among, user)
+	return found || q.Among == nil
+}
+
+// hasPassed reports whether a position belongs to an earlier page.
+func (q *Query) hasPassed(at Cursor) bool { return !q.Before.IsZero() && at.compare(q.Before) >= 0 }
+
+// candidates yields the remaining rows of a day that may match, newest first. The day's counters determine the cheapest
+// way to find them, so a search for a few people or for an unused node costs the same in a school of any size.
+func (p *pager) candidates(day attendance.Day) iter.Seq2[Cursor, []byte] {
+	if p.q.Among == nil && p.q.Kind == 0 && p.q.Node == "" {
+		return p.scan(day)
+	}
+
+	all, selected := p.count(day)
+	if selected == 0 {
+		return func(func(Cursor, []byte) bool) {}
+	}
+	if p.q.Among != nil && uint64(len(p.q.Among))*rowsPerLookup < all {
+		return p.lookUp(day)
+	}
+	return p.scan(day)
+}
+
+// count returns the number of records of a day, and how many of them have the query's type and node.
+func (p *pager) count(day attendance.Day) (all, selected uint64) {
+	prefix := keyStat(day, statNode)
+	for k, v := range p.tx.rows(bucketStats, prefix, len(prefix)) {
+		n, _ := binary.Uvarint(v)
+		all += n
+		if rest := k[len(prefix):]; p.q.selects(attendance.Kind(rest[0]), rest[1:]) {
+			selected += n
+		}
+	}
+	return all, selected
+}
+
+// scan yields all remaining rows of a day, newest first.
+func (p *pager) scan(day attendance.Day) iter.Seq2[Cursor, []byte] {
+	bound := appendDay(nil, day+1)
+	if b := p.q.Before; !b.IsZero() && b.Day == day {
+		bound = keyDay(day, b.At, b.Seq)
+	}
+	return func(yield func(Cursor, []byte) bool) {
+		c := p.tx.tx.Bucket(bucketDays).Cursor()
+		for k, v := before(c, bound); k != nil && dayOf(k) == day; k, v = c.Prev() {
+			if !yield(Cursor{Day: day, At: millisOf(k[4:]), Seq: seqOf(k[12:])}, v) {
+				return
+			}
+		}
+	}
+}
+
+// lookUp is like scan, but yields only the rows of the users in Among. It finds them through the accepted times of the
+// three UTC days that a local day can overlap.
+func (p *pager) lookUp(day attendance.Day) iter.Seq2[Cursor, []byte] {
+	var positions []Cursor
+	var times []timeRow
+	for utc := day - 1; utc <= day+1; utc++ {
+		for _, user := range p.q.Among {
+			times = p.tx.userDay(utc, user, times)
+			for _, t := range times {
+				positions = append(positions, Cursor{Day: day, At: t.at, Seq: t.seq})
+			}
+		}
+	}
+	positions = slices.DeleteFunc(positions, p.q.hasPassed)
+	slices.SortFunc(positions, Cursor.compare)
+
+	return func(yield func(Cursor, []byte) bool) {
+		for _, at := range slices.Backward(positions) {
+			row := p.tx.value(bucketDays, keyDay(day, at.At, at.Seq)) // It is nil for a time of another local day.
+			if row != nil && !yield(at, row) {
+				return
+			}
+		}
+	}
+}
+
+// ofUser walks the accepted times of the user backwards, by UTC day. A local day can overlap three UTC days, so it
+// walks more days than the query has, and visit filters by the local day.
+func (p *pager) ofUser() (Cursor, error) {
+	utc := p.q.To + 1 // the newest day that is still unread
+	if !p.q.Before.IsZero() {
+		utc = min(utc, p.q.Before.Day)
+	}
+	for day := range p.tx.recordDays(p.q.From, min(p.q.To, utc+1)) {
+		for utc = min(utc, day+1); utc >= day-1; utc-- {
+			for _, row := range p.tx.userDay(utc, p.q.UserID, nil) {
+				if p.q.hasPassed(row.cursor()) {
+					continue
+				}
+				more, err := p.visit(row.cursor(), p.q.Kind == 0 || row.kind == p.q.Kind)
+				if err != nil || !more {
+					return p.last, err
+				}
+			}
+		}
+	}
+	return Cursor{}, nil
+}
+
+// recordDays yields the local days that have records, from last back to first.
+func (r *ReadTx) recordDays(first, last attendance.Day) iter.Seq[attendance.Day] {
+	return func(yield func(attendance.Day) bool) {
+		c := r.tx.Bucket(bucketDays).Cursor()
+		k, _ := before(c, appendDay(nil, last+1))
+		for k != nil && dayOf(k) >= first && yield(dayOf(k)) {
+			k, _ = before(c, k[:dayLen])
+		}
+	}
 }
 
 func (c Cursor) compare(d Cursor) int {
@@ -224,24 +311,6 @@ func (r *ReadTx) RecordedSince(day attendance.Day) []bool {
 		return true
 	})
 	return has
-}
-
-// timeDays returns the first and the last day with accepted times; first is later if there is none.
-func (r *ReadTx) timeDays() (first, last attendance.Day) {
-	first, last = maxDay, -maxDay
-	c := r.tx.Bucket(bucketTimes).Cursor()
-	if k, _ := c.First(); k != nil {
-		first = dayOf(k)
-		k, _ = c.Last()
-		last = dayOf(k)
-	}
-	for _, tree := range r.mem.trees() {
-		if oldest, ok := tree.Min(); ok {
-			newest, _ := tree.Max()
-			first, last = min(first, oldest.day), max(last, newest.day)
-		}
-	}
-	return first, last
 }
 
 // before returns the last row below bound.

@@ -63,6 +63,26 @@ func drawRecords(t *rapid.T, s *State) []testRecord {
 	return all
 }
 
+// drawCrowd may add so many records of other users to one day that a query looks up its users instead of scanning.
+func drawCrowd(t *rapid.T, s *State) (all []testRecord) {
+	size := rapid.SampledFrom([]uint64{0, 4 * rowsPerLookup}).Draw(t, "crowd")
+	err := s.Update(func(tx *Tx) error {
+		day, _ := tx.Params().Zone.Day(testClock)
+		for user := uint64(10); user < 10+size; user++ {
+			e, err := accept(tx, user, attendance.In, testClock, "n2")
+			if err != nil {
+				return err
+			}
+			all = append(all, testRecord{e.Seq, user, attendance.In, testClock, day, "n2"})
+		}
+		return nil
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
 func TestPagesHaveEveryMatchOnceNewestFirst(t *testing.T) {
 	dir := scratch.Dir(t)
 	n := 0
@@ -77,7 +97,7 @@ func TestPagesHaveEveryMatchOnceNewestFirst(t *testing.T) {
 				t.Error(err)
 			}
 		}()
-		all := drawRecords(t, s)
+		all := append(drawRecords(t, s), drawCrowd(t, s)...)
 		today := attendance.UTCDay(testClock)
 		q := Query{
 			From:   today + attendance.Day(rapid.IntRange(-4, 2).Draw(t, "from")),
@@ -86,6 +106,10 @@ func TestPagesHaveEveryMatchOnceNewestFirst(t *testing.T) {
 			Kind:   attendance.Kind(rapid.IntRange(0, 2).Draw(t, "q.kind")),
 			Node:   rapid.SampledFrom([]string{"", "n1", "nobody"}).Draw(t, "q.node"),
 			Limit:  rapid.IntRange(1, 7).Draw(t, "limit"),
+		}
+		if rapid.Bool().Draw(t, "among") {
+			q.UserID, q.Among = 0, rapid.SampledFrom([][]uint64{{1, 2, 4}, {3}, {2, 11}, {}}).Draw(t, "q.among")
+			all = slices.DeleteFunc(all, func(r testRecord) bool { return !slices.Contains(q.Among, r.user) })
 		}
 		var want []uint64
 		slices.SortFunc(all, func(a, b testRecord) int {
@@ -109,7 +133,7 @@ func TestPagesHaveEveryMatchOnceNewestFirst(t *testing.T) {
 				for _, r := range page {
 					got = append(got, r.ID)
 				}
-				if len(page) > q.Limit {
+				if len(page) > q.Limit || (len(page) < q.Limit && !next.IsZero()) {
 					t.Fatalf("page of %d, limit %d", len(page), q.Limit)
 				}
 				return err
@@ -178,10 +202,10 @@ func TestNeighboursMatchASortedList(t *testing.T) {
 	})
 }
 
-func TestLongSearchIsSplitIntoPages(t *testing.T) {
+func TestSearchPassesAnyNumberOfOtherRecords(t *testing.T) {
 	s := newState(t)
 	update(t, s, func(tx *Tx) error {
-		for i := range 2*maxExamined + 10 {
+		for i := range 10_000 {
 			node := "common"
 			if i == 0 {
 				node = "rare"
@@ -195,25 +219,14 @@ func TestLongSearchIsSplitIntoPages(t *testing.T) {
 	view(t, s, func(tx *ReadTx) {
 		day, _ := tx.Params().Zone.Day(testClock)
 		q := Query{From: day, To: day, Node: "rare", Limit: 10}
-		pages, found := 0, 0
-		for {
-			page, next, err := tx.Attendances(q)
-			if err != nil {
-				t.Fatal(err)
-			}
-			pages, found = pages+1, found+len(page)
-			if next.IsZero() {
-				break
-			}
-			q.Before = next
-		}
-		if found != 1 || pages != 3 {
-			t.Errorf("found %d in %d pages, want 1 in 3", found, pages)
+		page, next, err := tx.Attendances(q)
+		if err != nil || len(page) != 1 || !next.IsZero() {
+			t.Errorf("found %d records, want 1; next %v, error %v", len(page), next, err)
 		}
 	})
 }
 
-func TestSearchThroughEmptyYearsIsSplitIntoPages(t *testing.T) {
+func TestSearchThroughEmptyYearsNeedsOnePage(t *testing.T) {
 	s := newState(t)
 	update(t, s, func(tx *Tx) error {
 		for _, days := range []attendance.Millis{0, 3_000} {
@@ -226,20 +239,9 @@ func TestSearchThroughEmptyYearsIsSplitIntoPages(t *testing.T) {
 	view(t, s, func(tx *ReadTx) {
 		day, _ := tx.Params().Zone.Day(testClock)
 		q := Query{From: day, To: day + 3_000, UserID: 1, Limit: 10}
-		pages, found := 0, 0
-		for {
-			page, next, err := tx.Attendances(q)
-			if err != nil {
-				t.Fatal(err)
-			}
-			pages, found = pages+1, found+len(page)
-			if next.IsZero() {
-				break
-			}
-			q.Before = next
-		}
-		if found != 2 || pages != 4 {
-			t.Errorf("found %d in %d pages, want 2 in 4", found, pages)
+		page, next, err := tx.Attendances(q)
+		if err != nil || len(page) != 2 || !next.IsZero() {
+			t.Errorf("found %d records, want 2; next %v, error %v", len(page), next, err)
 		}
 	})
 }

@@ -149,7 +149,7 @@ func adminPages() map[string]any {
 	records := ui.Records{
 		Inputs: ui.Inputs{Stale: true}, Downloads: ui.Downloads{XLSX: "/c?q=%3C"}, List: list,
 		Filter: ui.RecordFilter{Name: bad, Kind: "in", Node: "n1", User: 3},
-		Person: bad, Sparse: true, Part: "/records/rows?q=%3C",
+		Person: bad, Part: "/records/rows?q=%3C",
 		Days: []ui.CheckInDay{{Date: at, Rows: []ui.CheckInRow{
 			{Row: rows[0], Class: bad, HasLinks: true, Place: "gate", Device: bad, Means: "card"},
 			{Row: rows[1], Role: ani, Place: "outside", Distance: 2300, Accuracy: 20, Means: "phone", First: &rows[0]},

@@ -14,7 +14,6 @@ type Records struct {
 	Filter RecordFilter
 	Person string // name of the only person; "" for all people
 	Days   []CheckInDay
-	Sparse bool // the page is not full, because the search stopped at its limit
 
 	Live   Live
 	Part   string // the address from which the rows refresh; "" unless new check-ins belong on this page

@@ -26,8 +26,8 @@ func (s *Site) recordRoutes() []auth.Route {
 	}
 }
 
-// The minimum number of milliseconds between two refreshes of the rows. A search by name, and the list of a user who
-// sees only some people, may read thousands of records to fill a page.
+// The minimum number of milliseconds between two refreshes of the rows. A filtered list may pass thousands of
+// records to fill a page.
 const fastPace, slowPace = 180, 1000
 
 // readRecords lists the check-ins that the caller may see, newest first. A browser that refreshes the rows passes the
@@ -69,7 +69,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 			}
 		}
 		if !next.IsZero() {
-			d.Older, d.Sparse = address(recordsPath, append(filter, "cursor", next.String())...), len(page) < l.Limit
+			d.Older = address(recordsPath, append(filter, "cursor", next.String())...)
 		}
 
 		if q.Text("epoch") != d.Live.Epoch { // After a restore, the same seq names another event.
@@ -83,7 +83,7 @@ func (s *Site) readRecords(r *request, d *ui.Records) error {
 		}
 
 		d.Part, d.Pace = address(recordsPath+"/rows", filter...), slowPace
-		if l.Name == "" && view.Everyone() {
+		if l.Name == "" && l.Kind == 0 && l.Node == "" && view.Everyone() {
 			d.Pace = fastPace
 		}
 		d.Totals, err = s.recordTotals(r, tx, view)

@@ -69,7 +69,7 @@ func (l List) Filename(form sheet.Form) string {
 }
 
 // Page returns the records of a page that the caller may see, and where the next page
-// starts. It may be short and still have a next one.
+// starts. Only the last page is short.
 func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor, err error) {
 	taught, err := s.OwnGroupsDuring(attendance.Always())
 	if err != nil {
@@ -87,12 +87,12 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 	if l.Name == "" && (s.Everyone() || (l.UserID != 0 && l.UserID == s.Viewer.ID)) {
 		return s.Attendances(l.Query)
 	}
-	if l.Among, err = peopleOf(s, taught); err != nil {
+	if l.Among, err = l.candidates(s, taught); err != nil {
 		return nil, store.Cursor{}, err
 	}
 	limit, keeps := l.Limit, make(map[uint64]attendance.DaySet)
 	l.Limit = store.MaxPage
-	for range input.MaxPages {
+	for {
 		rows, after, err := s.Attendances(l.Query)
 		if err != nil {
 			return nil, store.Cursor{}, err
@@ -123,7 +123,34 @@ func (l List) Page(s *access.Scope) (page []attendance.Record, next store.Cursor
 		}
 		l.Before = after
 	}
-	return page, l.Before, nil
+}
+
+// candidates returns the people whose records the list may contain, ascending, or nil if that could be anyone.
+func (l List) candidates(s *access.Scope, taught []uint64) ([]uint64, error) {
+	visible, err := peopleOf(s, taught)
+	if err != nil || l.Name == "" || l.UserID != 0 {
+		return visible, err
+	}
+
+	named, hasName := []uint64{}, l.nameFilter()
+	for u, err := range s.AllUsers() {
+		if err != nil {
+			return nil, err
+		}
+		if _, isVisible := slices.BinarySearch(visible, u.ID); (isVisible || visible == nil) && hasName(u) {
+			named = append(named, u.ID)
+		}
+	}
+	return named, nil
+}
+
+// nameFilter returns a function that reports whether a user matches Name.
+func (l List) nameFilter() func(attendance.User) bool {
+	find, key := names.Find, names.Key(l.Name)
+	if l.ByWords {
+		find = names.FindWords
+	}
+	return func(u attendance.User) bool { return find(key, names.Key(u.Name)) != names.None }
 }
 
 // peopleOf returns the caller and everyone who has ever been in some groups, or nil if the caller sees others, too.
@@ -152,14 +179,10 @@ func (l List) keeps(s *access.Scope, user uint64) (attendance.DaySet, error) {
 	if errors.Is(err, store.ErrNotFound) {
 		return nil, nil
 	}
-	find := names.Find
-	if l.ByWords {
-		find = names.FindWords
-	}
-	if find(names.Key(l.Name), names.Key(u.Name)) == names.None {
+	if err != nil || !l.nameFilter()(u) {
 		return nil, err
 	}
-	return days, err
+	return days, nil
 }
 
 // dayOf returns the local day of a record.
