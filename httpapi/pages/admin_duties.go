@@ -43,8 +43,7 @@ func readDutiesPage(r *request, d *ui.Duties) error {
 }
 
 func readTeachers(tx *access.Scope, d *ui.Duties) error {
-	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
-	teachers, _, err := people.UsersByName(tx, active, 0, maxTeachers)
+	teachers, err := people.ActiveTeachers(tx)
 	if err != nil {
 		return err
 	}

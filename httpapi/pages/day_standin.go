@@ -118,8 +118,7 @@ func keepCandidate(all []ui.Candidate, id string) {
 // readCandidates returns the teachers who could stand in for a class on a day. Those at school come first and those who
 // are away last, each with the teachers without a class before the others.
 func readCandidates(tx *access.Scope, class uint64, day attendance.Day) (all []ui.Candidate, _ error) {
-	active := people.UserFilter{Role: attendance.Teacher, Active: new(true)}
-	teachers, _, err := people.UsersByName(tx.ToOverseeStaff(), active, 0, maxTeachers)
+	teachers, err := people.ActiveTeachers(tx.ToOverseeStaff())
 	if err != nil {
 		return nil, err
 	}
@@ -254,6 +253,3 @@ func removeStandIn(r *request, in *form, _ *ui.StandIn) (next, error) {
 	ref := facts.Ref{Kind: attendance.DutyFact, ID: id}
 	return then, facts.Delete(r.Context(), r.Caller, in.keyFor(fmt.Sprint(id)), ref, 0)
 }
-
-// maxTeachers bounds the teachers that the form offers.
-const maxTeachers = 1_000

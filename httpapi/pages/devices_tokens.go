@@ -3,6 +3,7 @@ package pages
 import (
 	"errors"
 	"fmt"
+	"math"
 	"net/http"
 	"net/url"
 	"slices"
@@ -31,9 +32,6 @@ func (s *Site) tokenRoutes() []auth.Route {
 		post(tokensPath+"/{id}/revoke", access.Admins, p.form(revokeToken)),
 	}
 }
-
-// maxChoices bounds the groups that the form offers.
-const maxChoices = 1_000
 
 // connectedFor is for how long after its last request a device counts as connected. A kiosk asks every 20 s.
 const connectedFor attendance.Millis = 2 * 60_000
@@ -88,7 +86,7 @@ func readTokenForm(tx *access.Scope, lang ui.Lang, d *ui.Tokens) error {
 		d.Name = lang.Text("tokens.name.first")
 	}
 
-	groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, maxChoices)
+	groups, _, err := people.GroupsByName(tx, people.GroupFilter{}, 0, math.MaxInt)
 	if err != nil {
 		return err
 	}

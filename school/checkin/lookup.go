@@ -40,17 +40,33 @@ func queuedAt(e store.OutboxEntry, b attendance.CheckIn) attendance.Millis {
 	return e.Receipt.Wall
 }
 
-// maxWaiting bounds the entries that Waiting reads. It holds a school's day.
-const maxWaiting = 10_000
+// waitingEntries yields all entries that wait in this node's outbox, in order. It ends after an error.
+func (svc *Service) waitingEntries(yield func(store.OutboxEntry, error) bool) {
+	for after := uint64(0); ; {
+		page, err := svc.Queue.Waiting(after, store.MaxPage)
+		if err != nil {
+			yield(store.OutboxEntry{}, err)
+			return
+		}
+		for _, e := range page {
+			if !yield(e, nil) {
+				return
+			}
+			after = e.N
+		}
+		if len(page) < store.MaxPage {
+			return
+		}
+	}
+}
 
 // Waiting returns each user's latest check-in in the interval [from, until) that is queued on this node.
 func (svc *Service) Waiting(tx *store.ReadTx, from, until attendance.Millis) (map[uint64]attendance.Sighting, error) {
 	latest := make(map[uint64]attendance.Sighting)
-	entries, err := svc.Queue.Waiting(0, maxWaiting)
-	if err != nil {
-		return nil, err
-	}
-	for _, e := range entries {
+	for e, err := range svc.waitingEntries {
+		if err != nil {
+			return nil, err
+		}
 		b := e.CheckIn()
 		user, err := tx.UserOf(b)
 		if err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -54,24 +55,20 @@ func (r Review) wasAtDesk(zone attendance.Zone) bool {
 // listing judges those within this time.
 const claimDays = 62
 
-// maxReviews bounds those that a page examines. It is high, because most may be harmless claims.
-const maxReviews = 50_000
-
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which
 // the list continues, or 0. Unless all is set, it omits harmless claims, and the badges that are a matter for the
 // front desk.
 func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review, next uint64, err error) {
 	s.MarkChecked() // An empty list also counts as checked.
-	oldest, examined := s.Today()-claimDays, 0
+	oldest := s.Today() - claimDays
 	if all {
 		oldest = 0
 	}
 	registers := make(map[attendance.Day]*store.Register)
 	for seq := range s.OpenSince(after, oldest) {
-		if len(page) == limit || examined == maxReviews {
+		if len(page) == limit {
 			return page, next, nil
 		}
-		examined++
 		next = seq
 		r, listed, err := review(s, seq)
 		if err != nil {
@@ -96,9 +93,9 @@ func Reviews(s *access.Scope, after uint64, limit int, all bool) (page []Review,
 	return page, 0, nil
 }
 
-// AllReviews returns the reviews that need a person after a seq, as many as one call of Reviews examines.
+// AllReviews returns all reviews after a seq that need a person.
 func AllReviews(s *access.Scope, after uint64) ([]Review, error) {
-	all, _, err := Reviews(s, after, maxReviews, false)
+	all, _, err := Reviews(s, after, math.MaxInt, false)
 	return all, err
 }
 

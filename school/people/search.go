@@ -3,6 +3,7 @@ package people
 import (
 	"cmp"
 	"errors"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -138,6 +139,12 @@ func UsersByName(s *access.Scope, f UserFilter, after uint64, limit int) ([]atte
 			}
 		})
 	})
+}
+
+// ActiveTeachers returns all active teachers whom the caller may see, by name.
+func ActiveTeachers(s *access.Scope) ([]attendance.User, error) {
+	all, _, err := UsersByName(s, UserFilter{Role: attendance.Teacher, Active: new(true)}, 0, math.MaxInt)
+	return all, err
 }
 
 // ByName returns a page of some users: active people first, and then by name.

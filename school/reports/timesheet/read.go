@@ -93,9 +93,6 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 	if err != nil {
 		return report, err
 	}
-	if len(people)*sel.Days.Len() > recap.MaxLetters {
-		return report, errTooLarge
-	}
 	if r.register, err = s.Register(sel.Days.Widen(2)); err != nil { // See attendance.Worked.
 		return report, err
 	}
@@ -110,6 +107,9 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 			report.Totals.add(sheet.Totals)
 			report.Coverage = report.Coverage.With(sheet.Coverage)
 			report.IsPartial = report.IsPartial || sheet.IsPartial
+		}
+		if len(report.Sheets)*sel.Days.Len() > recap.MaxLetters { // Former staff get no sheet, and do not count.
+			return Report{}, errTooLarge
 		}
 	}
 	names.Sort(report.Sheets, func(s Sheet) string { return s.Name })
