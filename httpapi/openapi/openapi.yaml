@@ -4,47 +4,59 @@ info:
   summary: Real-time distributed attendance
   version: '1.0'
   description: |-
-    Times are RFC 3339 in UTC with milliseconds. Durations have their unit in the name (_ms, _s). Ids are integers
-    unless noted. Text is UTF-8. GET also serves HEAD.
+    Times are RFC 3339 in UTC with milliseconds. The name of a duration ends with its unit (_ms, _s). Ids are integers
+    unless noted. Text is UTF-8. Every GET operation also supports HEAD.
 
-    Sign in at POST /api/v1/session and send the token as Authorization: Bearer, or let a browser keep the cookie.
-    Each operation lists the roles that may use it, and whose data they reach. own: the caller's. group: also that of
-    the members of the caller's groups. all: everyone's. allowed: the operation is not about other people.
-    A script sends an API token instead (POST /tokens), and has the role admin.
-    A duty widens a teacher's reach for days, notes, corrections, roll calls and check-ins: see POST /duties.
+    A check-in reports that a person arrives or leaves. The cluster decides it: it commits an outcome, such as accepted
+    or duplicate. An accepted check-in is a record. Each decision is stored as an event with a sequence number (seq). A
+    school session is a block of school hours, for which each person gets one attendance code, such as present, late or
+    absent. A group is a class or a department. The command level is the version of the replicated commands that all
+    nodes understand; it rises after an upgrade.
 
-    If a response to an operation with the header Idempotency-Key is lost, send the same request again under the same
-    key: it is decided once, and you receive that decision. The response headers Idempotency-Key and
-    Idempotency-Replayed report the key and whether the decision is an earlier one.
+    Sign in at POST /api/v1/session and send the token as Authorization: Bearer, or let a browser keep the cookie. A
+    script sends an API token instead (POST /tokens), which has the role admin. Each operation lists the roles that may
+    use it, and whose data they can access. own: the caller's data. group: also the data of the members of the caller's
+    groups. all: everyone's data. allowed: the operation does not concern other people. A duty, such as the front desk,
+    gives a teacher more permissions: see POST /duties.
 
-    Every response has X-Request-Id, X-Hadir-Node and X-Hadir-Index. Pass the index as min_index to a later read on
-    any node to see at least as much. Responses 429 and 503 have Retry-After, in seconds.
+    If you lose the response to a request with the header Idempotency-Key, send the same request again with the same
+    key. The cluster decides it only once, and returns the original decision. The response header Idempotency-Key
+    contains the key, and Idempotency-Replayed reports whether the decision was made for an earlier request.
 
-    A read shows every write that the same node has answered. It waits for them for at most 250 ms, and is stale after
-    that. Before a node with a leader refuses a password or a token, it catches up once, within the same limit.
+    Every response contains the headers X-Request-Id, X-Hadir-Node and X-Hadir-Index. Pass the index as min_index to a
+    later read on any node, to get data that is at least as new. Responses with status 429 or 503 contain Retry-After,
+    in seconds.
 
-    A body holds at most 64 KiB unless noted. Unknown fields are refused, and so are unknown parameters of operations
-    that have parameters. A field that is null counts as absent. Later releases may add fields to any response, so
-    ignore those that you do not know.
+    A read includes every write that the same node has acknowledged. It waits up to 250 ms for those writes, and is
+    marked stale if any is still missing. Before a node refuses a password or a token, it tries once to catch up with
+    the leader, if it knows one, within the same time limit.
 
-    Errors are application/problem+json (RFC 9457) with a stable code. Each operation lists the codes that are
-    particular to it. These may come from any operation: invalid_body, invalid_query, invalid_key, unauthenticated,
-    forbidden, cross_origin, not_found, method_not_allowed, body_timeout, too_large, unsupported_type, rate_limited,
-    internal, behind, no_leader, unknown_outcome, overloaded, not_ready, closing, upgrading, storage_unavailable,
-    key_reused. Through a tunnel from outside, most operations respond with school_only.
+    A request body is limited to 64 KiB unless noted. Unknown fields are refused. An operation that takes parameters
+    also refuses unknown parameters. A null field is treated as omitted. Later releases may add fields to any response,
+    so ignore fields that you do not recognise.
 
-    A hosted school, which an operator runs, lacks the operations about its machine: /cluster, /restore, /queue,
-    /webhooks, /export, /presence and /metrics respond with not_found. Its /readyz has no lines about the checks, and
-    its cookie is __Host-hadir_session.
+    Errors are application/problem+json (RFC 9457) with a stable code. Each operation lists its specific codes. Any
+    operation may also return invalid_body, invalid_query, invalid_key, unauthenticated, forbidden, cross_origin,
+    not_found, method_not_allowed, body_timeout, too_large, unsupported_type, rate_limited, internal, behind, no_leader,
+    unknown_outcome, overloaded, not_ready, closing, upgrading, storage_unavailable or key_reused. Through the
+    remote-access tunnel, most operations return school_only.
+
+    A school that is hosted by an operator cannot manage its server: /cluster, /restore, /queue, /webhooks, /export,
+    /presence and /metrics return not_found. Its /readyz omits the individual checks, and its cookie is named
+    __Host-hadir_session.
 servers: [{url: /, description: 'This node, or the load balancer in front of the cluster.'}]
 security: [{bearer: []}, {cookie: []}]
 tags:
-  - {name: Sessions, description: 'Sign in and out. Works on every node, with or without a quorum.'}
+  - name: Sessions
+    description: Sign in and out on any node. Signing in works without a quorum, but signing out needs one.
   - {name: Check-ins, description: 'Check in and out, and read the decision.'}
   - {name: Records, description: 'Attendance records, events, statistics and reviews.'}
-  - {name: Days, description: 'One letter for each person and session, and the facts that it depends on.'}
+  - name: Days
+    description: >-
+      The attendance code of each person and school session, and the facts from which it is computed, such as schedules
+      and leave notes.
   - {name: People, description: 'Users, groups, and the devices that check people in.'}
-  - {name: Jobs, description: 'Work that takes longer than a request: start it, then fetch the result.'}
+  - {name: Jobs, description: 'Long-running operations. Start a job, and fetch its result later.'}
   - {name: Stream, description: Decisions as they happen.}
   - {name: Cluster, description: 'State of the nodes, and the actions of an operator.'}
   - {name: Health, description: For probes and monitoring. Also served without the prefix /api/v1.}
@@ -68,8 +80,8 @@ paths:
       tags: [Sessions]
       summary: Sign in
       description: >-
-        Works without a quorum. Sessions of administrators last 12 hours, others 30 days. The response does not reveal
-        whether the login exists. Failed attempts are limited.
+        Works without a quorum. An administrator's session lasts 12 hours, and other sessions last 30 days. The response
+        does not reveal whether the login exists. Failed attempts are rate-limited.
       security: []
       requestBody:
         required: true
@@ -84,7 +96,7 @@ paths:
                   type: string
                   description: Login, email address, NIS, NISN or NIP of the user. Case and spaces are ignored.
                   examples: ['12345']
-                email: {type: string, description: Another name for login. Send one of the two.}
+                email: {type: string, description: Alias of login. Send only one of the two fields.}
                 password: {type: string, description: Password., examples: [rahasia]}
             example: {login: '12345', password: rahasia}
       responses:
@@ -123,7 +135,7 @@ paths:
       operationId: deleteSessions
       tags: [Sessions]
       summary: End all sessions of all users
-      description: Also replaces the secret that signs sessions. Device tokens stay valid.
+      description: Also replaces the secret that signs sessions, and revokes all API tokens. Device tokens stay valid.
       x-access: {admin: allowed}
       parameters:
         - name: everybody
@@ -141,24 +153,27 @@ paths:
       tags: [Check-ins]
       summary: Check in or out
       description: >-
-        A check-in is decided once, even if it is sent several times or to several nodes. Repeat the request under the
-        same key while the response is 503. 201, 409, 422 and a 202 with the status review are final. After a 202 with
-        the status queued, read the decision from status_url. Through a tunnel, a school may require a gate code or a
-        location inside its area. Without one, the response is 403 unproven_place, which is final.
+        A check-in is decided once, even if it is sent several times or to several nodes. After a 503, retry with the
+        same idempotency key. The responses 201, 409 and 422 are final, and so is a 202 with the status review. After a
+        202 with the status queued, read the decision from status_url. For check-ins through a tunnel, a school may
+        require a gate code or a location inside its area. A check-in with neither returns 403 unproven_place, which is
+        final.
       x-access: {student: own, teacher: group, admin: all, device: all}
       x-problems: [unproven_place]
       parameters:
         - $ref: '#/components/parameters/IdempotencyKey'
         - name: Hadir-Gate-Code
           in: header
-          description: The code that the caller has scanned at the gate. One that is wrong or old is ignored.
+          description: >-
+            Code that the caller has scanned from the screen at the gate. An invalid or expired code is ignored.
           schema: {type: string, examples: [3.119692552.n4bQgYhMfWWaL-qg]}
         - name: Hadir-Device-Signature
           in: header
           description: >-
-            Public key (65 bytes), r and s (32 each) of an ECDSA signature with P-256 and SHA-256, in base64url without
-            padding. The signed text is "hadir-check-in-1", the idempotency key as in the response, and the gate code
-            or nothing, joined by spaces. A wrong one is ignored.
+            ECDSA signature (P-256, SHA-256) that identifies the phone: the public key (65 bytes), r and s (32 bytes
+            each), in base64url without padding. The signed text joins three parts with spaces: "hadir-check-in-1", the
+            idempotency key as the response returns it, and the gate code, which may be empty. An invalid signature is
+            ignored.
           schema: {type: string}
       requestBody:
         required: true
@@ -169,24 +184,26 @@ paths:
               additionalProperties: false
               required: [type]
               properties:
-                type: {type: string, enum: [in, out], description: Direction.}
+                type: {type: string, enum: [in, out], description: 'Direction: in for an arrival, out for a departure.'}
                 user_id:
                   type: integer
-                  description: User to check in; defaults to the caller. A device sends this or card.
+                  description: User to check in; defaults to the caller. A device must send either user_id or card.
                   examples: [7]
                 card:
                   type: string
                   description: >-
-                    Number of a card, from a device. Its holder is found at the decision. Without one, the status is
-                    review and the reason unknown_card; the check-in counts if a user gets the card on the same day.
+                    Card number, which only a device may send. The cluster looks up the holder when it decides the
+                    check-in. An unassigned card gets the status review with the reason unknown_card. That check-in
+                    counts if the card is assigned to a user on the same day.
                   examples: ['0563537489']
                 card_format:
                   type: string
                   enum: [decimal, decimal_reversed, hex, hex_reversed, decimal_tail, hex_tail, wiegand, untested]
                   description: >-
-                    How the reader has written the card. By default it is decimal, or hexadecimal if it has a letter
-                    or begins with 0x. untested also takes eight digits for hexadecimal. The formats with tail drop the
-                    first of five bytes. wiegand reads 18824910 as 188,24910.
+                    Format in which the reader reports the card number. By default, the number is decimal, or
+                    hexadecimal if it contains a to f or begins with 0x. untested also reads any eight digits as
+                    hexadecimal. decimal_tail and hex_tail drop the first of five bytes. wiegand reads 18824910 as
+                    188,24910.
                 latitude: {type: number, description: Degrees with up to seven decimals., examples: [-6.2009]}
                 longitude: {type: number, description: Degrees with up to seven decimals., examples: [106.8451]}
                 accuracy_m: {type: number, description: Accuracy in metres., examples: [18]}
@@ -196,15 +213,16 @@ paths:
                   description: Why there is no location.
                 client_time:
                   $ref: '#/components/schemas/Time'
-                  description: Time by the client's clock. Required with offline, and otherwise only evidence.
+                  description: >-
+                    Time on the client's clock. Required with offline. Otherwise it is stored only as evidence.
                 offline:
                   type: boolean
                   description: >-
-                    True for a check-in that was stored at client_time and sent later. From a device it is decided at
-                    that time. From a user it is a claim, with the status review and the reason offline_claim.
-                    A claim is rejected if it is over 12 hours old or of an earlier school day (claim_expired), or
-                    if its session has an open one of that type (claim_exists).
-                    docs/integrate/checkins.md has the exceptions.
+                    True for a check-in that was made at client_time and sent later. With a device token, it counts at
+                    that time. From a user it is a claim, whose time cannot be verified: it gets the status review with
+                    the reason offline_claim. A claim is rejected with claim_expired if it is over 12 hours old or from
+                    an earlier school day. It is rejected with claim_exists if the person has an open claim of that type
+                    in the same school session. See docs/integrate/checkins.md for the exceptions.
             example:
               type: in
               latitude: -6.2009
@@ -249,7 +267,8 @@ paths:
                   latency_ms: {total: 4.1, forward: 0.6, commit: 2.9}
         '202':
           description: >-
-            review: an administrator must decide. queued: recorded on the disks listed in copies, and not decided yet.
+            With the status review, an administrator must decide. With the status queued, the check-in is stored on the
+            disks listed in copies, and is decided later.
           content:
             application/json:
               schema: {anyOf: [{$ref: '#/components/schemas/Decision'}, {$ref: '#/components/schemas/Queued'}]}
@@ -267,7 +286,7 @@ paths:
                   forwarded: true
                   latency_ms: {total: 4.1, forward: 0.6, commit: 2.9}
         '409':
-          description: Duplicate of the record in attendance.
+          description: Duplicate. The field attendance contains the existing record.
           content:
             application/json:
               schema:
@@ -301,7 +320,7 @@ paths:
                   forwarded: true
                   latency_ms: {total: 4.1, forward: 0.6, commit: 2.9}
         '422':
-          description: Rejected by a rule, or because the key belongs to another request.
+          description: Rejected by a rule, or because the idempotency key was used for a different request.
           content:
             application/json:
               schema:
@@ -322,8 +341,8 @@ paths:
       tags: [Check-ins]
       summary: Get the decision about a check-in
       description: >-
-        Works on every node. 404 means that no reachable node has queued the key, and that this node knows no decision
-        after it has tried to catch up with the leader.
+        Works on every node. It returns 404 if the key is in no reachable node's queue, and this node finds no decision
+        even after trying to catch up with the leader.
       x-access: {student: own, teacher: group, admin: all, device: all}
       parameters:
         - name: key
@@ -351,25 +370,36 @@ paths:
       tags: [Records]
       summary: List records, newest first
       description: >-
-        As CSV or XLSX, the whole list is one file with names, without limit and cursor. The file is complete
-        only if the chunked body ends properly. A workbook has two more columns than a CSV file: class, on the date of
-        the record, and nis. While check-ins may be missing, a file has a last column, warning.
+        CSV and XLSX return the whole list as one file that includes names; limit and cursor do not apply. The file is
+        complete only if the transfer ends without an error. XLSX adds two columns: class (on the record's date) and
+        nis. While check-ins may be missing, a file ends with the column warning.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
-        - {name: date, in: query, description: A single day of the site., schema: {type: string, format: date}}
+        - name: date
+          in: query
+          description: Only this day, in the school's time zone.
+          schema: {type: string, format: date}
         - {name: from, in: query, description: First day., schema: {type: string, format: date}}
         - {name: to, in: query, description: Last day., schema: {type: string, format: date}}
         - {name: user_id, in: query, description: Only records of this user., schema: {type: integer, minimum: 1}}
-        - {name: type, in: query, description: Direction., schema: {type: string, enum: [in, out]}}
+        - name: type
+          in: query
+          description: 'Direction: in for an arrival, out for a departure.'
+          schema: {type: string, enum: [in, out]}
         - {name: node_id, in: query, description: Only records received by this node., schema: {type: string}}
-        - {name: q, in: query, description: 'Only people whose name contains this text, in any spelling.', schema: {type: string}}
+        - name: q
+          in: query
+          description: Only people whose name contains this text, ignoring case, accents, apostrophes and spaces.
+          schema: {type: string}
         - name: by_words
           in: query
-          description: Lets `q` also match a name if each of its words begins a different word of that name.
+          description: >-
+            Also match a name if each word of q begins a different word of the name. For example, "m rizki" finds
+            Muhammad Rizki.
           schema: {type: boolean, default: false}
         - name: format
           in: query
-          description: Media type, for links that cannot set Accept.
+          description: Response format, for links that cannot set the Accept header.
           schema: {type: string, enum: [json, csv, xlsx]}
         - {$ref: '#/components/parameters/Spreadsheet'}
         - {$ref: '#/components/parameters/Limit'}
@@ -427,7 +457,7 @@ paths:
       operationId: getAttendancesIdLogs
       tags: [Records]
       summary: List the events of a record
-      description: The event that created the record and all later ones about it, oldest first.
+      description: Returns the event that created the record and all later events about it, oldest first.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
         - name: id
@@ -459,15 +489,16 @@ paths:
     get:
       operationId: getJournal
       tags: [Records]
-      summary: List refused requests of this node
+      summary: List the requests that this node has refused
       description: >-
-        Refusals, failed sign-ins and repeated decisions, newest first. None of them is an event. Above 100 per second
-        from one source, or 1,000 in total, they are summarised. A crash may lose the last second.
+        Returns refused requests, failed sign-ins and replayed decisions, newest first. These entries are local to the
+        node, and are not events. Above 100 per second from one source, or 1,000 per second in total, they are combined
+        into summary rows. A crash may lose the entries of the last second.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/Limit'}, {$ref: '#/components/parameters/Cursor'}]
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Journal'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -477,24 +508,28 @@ paths:
       tags: [Records]
       summary: List events
       description: >-
-        By seq, upwards with after or downwards with before. Pass next_cursor in the same parameter. A page may be
-        short or empty and still have a next one.
+        Events are ordered by seq: ascending with after, or descending with before. To get the next page, pass
+        next_cursor in that same parameter; this operation does not accept cursor. A short or empty page may be followed
+        by another page.
       x-access: {admin: allowed}
       parameters:
         - name: after
           in: query
-          description: List the events after this seq, upwards.
+          description: List the events after this seq, in ascending order.
           schema: {type: integer, minimum: 0}
         - name: before
           in: query
-          description: List the events before this seq, downwards.
+          description: List the events before this seq, in descending order.
           schema: {type: integer, minimum: 1}
         - {name: user_id, in: query, description: Only events about this user., schema: {type: integer, minimum: 1}}
         - name: event_type
           in: query
           description: Only events of this type, such as attendance.accepted.
           schema: {type: string}
-        - {name: node_id, in: query, description: Only events of requests to this node., schema: {type: string}}
+        - name: node_id
+          in: query
+          description: Only events for requests that this node received.
+          schema: {type: string}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
@@ -520,11 +555,12 @@ paths:
       tags: [Records]
       summary: List open reviews
       description: >-
-        Oldest first: check-ins that could not be decided, and the claims of offline phones for the last 62 days that
-        would change a letter or have no schedule.
+        A review is a check-in that waits for an administrator's decision. The list is ordered oldest first. By default,
+        it includes a claim (an offline check-in from a phone) only if the claim is from the last 62 days, and either
+        would change an attendance code or has no schedule.
       x-access: {teacher: group, admin: all}
       parameters:
-        - {name: all, in: query, description: Also all other open claims., schema: {type: boolean}}
+        - {name: all, in: query, description: Include all other open claims., schema: {type: boolean}}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/MinIndex'}
@@ -532,7 +568,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -547,19 +583,23 @@ paths:
                       properties:
                         seq:
                           type: integer
-                          description: Number of the event. Events are numbered without gaps.
+                          description: Sequence number of the event. Events are numbered without gaps.
                           examples: [10482]
                         waits_for:
                           type: string
                           enum: [tap, claim]
                           description: >-
-                            tap: a check-in that could not be decided. claim: the time of an offline phone.
-                        user_id: {type: integer, description: Id of the user; 0 for a card without a holder., examples: [7]}
+                            What must be decided. tap: a check-in that could not be decided automatically. claim: the
+                            time that an offline phone has reported.
+                        user_id: {type: integer, description: Id of the user; 0 for an unassigned card., examples: [7]}
                         card:
                           type: string
-                          description: Number of a card without a holder.
+                          description: Card number, if the card is unassigned.
                           examples: ['0563537489']
-                        machine_pin: {type: string, description: PIN without a holder., examples: ['17']}
+                        machine_pin:
+                          type: string
+                          description: Attendance machine PIN, if the PIN is unassigned.
+                          examples: ['17']
                         event: {$ref: '#/components/schemas/Event', description: Event to be reviewed.}
                         attendance:
                           $ref: '#/components/schemas/Attendance'
@@ -567,7 +607,8 @@ paths:
                         others:
                           type: integer
                           description: >-
-                            Of a claim: the records of other people that reached a node within a minute of its time.
+                            For a claim, the number of other people's records that reached a node within a minute of the
+                            claimed time.
                     description: Items of this page.
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
                   index: {$ref: '#/components/schemas/Index'}
@@ -579,8 +620,8 @@ paths:
       tags: [Records]
       summary: Decide many reviews
       description: >-
-        Each open review gets an event of its own, and those that are decided already stay as they are. After an error,
-        the same request decides the rest.
+        Emits one event for each open review. Reviews that are already decided are unchanged. After an error, repeat the
+        request to decide the remaining reviews.
       x-access: {admin: allowed}
       x-problems: [not_found]
       parameters:
@@ -598,7 +639,7 @@ paths:
                   type: array
                   maxItems: 5000
                   items: {type: integer}
-                  description: The reviews, such as those of an outage.
+                  description: Sequence numbers of the reviews, for example from GET /outages.
                 decision: {type: string, enum: [accept, reject], description: Whether the check-ins count.}
                 note: {type: string, description: 'Reason, in a sentence.', examples: [the network was down]}
             example: {seqs: [10482, 10483], decision: accept, note: the network was down}
@@ -616,17 +657,19 @@ paths:
                     type: array
                     items: {type: integer}
                     description: >-
-                      Reviews that have the opposite decision, or cannot be decided so, such as the caller's own. Decide
-                      one alone to get the reason.
+                      Reviews that already have the opposite decision, or for which this decision is refused, such as
+                      the caller's own check-in. Use POST /reviews/{seq} to get the reason.
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/outages:
     get:
       operationId: getOutages
       tags: [Records]
-      summary: List the claims that can be decided together
+      summary: List offline check-ins, grouped by network outage
       description: >-
-        An outage is the claims of several people that need a decision, of one day, made at most ten minutes and
-        delivered at most an hour apart. It omits the caller's own, and those with online_at, a record or doubtful evidence.
+        An outage groups the open claims (offline check-ins from phones) of several people on one day, so that they can
+        be decided together. Consecutive claimed times are at most ten minutes apart, and consecutive deliveries at most
+        an hour apart. It omits the caller's own claims, claims with online_at or doubtful evidence, and people who were
+        recorded in another way.
       x-access: {admin: allowed}
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
@@ -649,11 +692,15 @@ paths:
                       properties:
                         first_claimed_at: {$ref: '#/components/schemas/Time', description: Earliest claimed time.}
                         last_claimed_at: {$ref: '#/components/schemas/Time', description: Latest claimed time.}
-                        last_received_at: {$ref: '#/components/schemas/Time', description: Delivery of the last one to arrive.}
+                        last_received_at:
+                          $ref: '#/components/schemas/Time'
+                          description: Time at which the last claim was delivered.
                         others:
                           type: integer
-                          description: Records of other people that reached a node in that time, or within a minute of it.
-                        seqs: {type: array, items: {type: integer}, description: The reviews.}
+                          description: >-
+                            Number of other people's records that reached a node during the outage, or within a minute
+                            of it.
+                        seqs: {type: array, items: {type: integer}, description: Sequence numbers of the reviews.}
                     description: The outages.
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
                   index: {$ref: '#/components/schemas/Index'}
@@ -666,12 +713,16 @@ paths:
       tags: [Records]
       summary: Decide a review
       description: >-
-        An accepted check-in is checked for duplicates like any other. The field became has the result. An accepted
-        claim counts at its claimed time.
+        An accepted review is checked for duplicates like any check-in, and the field became contains the result. An
+        accepted claim (an offline check-in from a phone) counts at its claimed time.
       x-access: {admin: allowed}
       x-problems: [already_resolved, own_case, too_old, unknown_user]
       parameters:
-        - {name: seq, in: path, required: true, description: Seq of the event., schema: {type: integer, minimum: 1}}
+        - name: seq
+          in: path
+          required: true
+          description: Sequence number of the event.
+          schema: {type: integer, minimum: 1}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
@@ -692,7 +743,8 @@ paths:
                   format: date-time
                   description: >-
                     Time at which an accepted check-in counts, if the reason of its review is clock_suspect or too_old.
-                    It is at most 100 days before the review, and not in the future. Defaults to the timestamp of the event.
+                    It must be at most 100 days before the review, and not in the future. Defaults to the timestamp of
+                    the event.
             example: {decision: accept, note: seen at the gate}
       responses:
         '200':
@@ -704,8 +756,10 @@ paths:
     get:
       operationId: getStatsToday
       tags: [Records]
-      summary: Get the numbers of the day
-      description: Totals cover the whole site, and for a student only the own records. Groups are those that the caller may see.
+      summary: Get today's statistics
+      description: >-
+        The totals cover the whole school, except that a pupil gets only the totals of their own records. The response
+        lists only the groups that the caller may see.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
@@ -713,7 +767,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: The numbers of the day.
+          description: Today's statistics.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Stats'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -721,21 +775,25 @@ paths:
     get:
       operationId: getDays
       tags: [Days]
-      summary: List letters, by person and day
+      summary: List attendance codes, by person and day
       description: >-
-        Letters are computed for each request from all facts that are known now. Without any date, each person has the
-        day of their running session, which is today except during a night. Otherwise a missing date is today. The range has
-        at most 366 days. A day on which a person is in no group has no sessions, and is listed only with user_id.
+        Attendance codes are computed on each request, from the current check-ins and facts. A request without dates
+        returns today or, for a person in an overnight session, the day on which that session began. If only one of from
+        and to is given, the other defaults to today. The range is limited to 366 days. A day on which a person is in no
+        group has no sessions, and is listed only if user_id is given.
       x-access: {student: own, teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/Date'}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {$ref: '#/components/parameters/UserID'}
-        - {name: group_id, in: query, description: Only the days of membership in this group., schema: {type: integer}}
+        - name: group_id
+          in: query
+          description: Only the days on which a person is a member of this group.
+          schema: {type: integer}
         - name: as_of
           in: query
-          description: Time that decides between not_yet and absent; defaults to now.
+          description: Time used to distinguish not_yet from absent; defaults to now.
           schema: {type: string, format: date-time}
         - name: limit
           in: query
@@ -747,7 +805,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -758,7 +816,8 @@ paths:
                   next_change_at:
                     type: [string, 'null']
                     format: date-time
-                    description: 'When not_yet next becomes absent; null for never.'
+                    description: >-
+                      Next time at which a code changes from not_yet to absent; null if no such change is due.
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
@@ -769,43 +828,54 @@ paths:
     get:
       operationId: getRecap
       tags: [Days]
-      summary: Get the recap of a month or a semester
+      summary: Get the recap (attendance summary) of a month or a semester
       description: >-
-        One sheet for each group; pupils get their own rows. Accept or format selects a file with the same rows. A closed
-        month has its revision while its figures equal the stored ones. More than 300,000 people times days need
-        POST /reports/recap.
+        Returns one sheet for each group. A pupil gets only their own row. Use the Accept header or format to get the
+        same rows as a file. A closed month's sheet carries its revision number as long as it matches the stored
+        revision. If the number of people multiplied by the number of days exceeds 300,000, use POST /reports/recap.
       x-access: {student: own, teacher: group, admin: all}
       x-problems: [not_found, too_many_days]
       parameters: &recap
         - {name: group_id, in: query, description: Only this group., schema: {type: integer, minimum: 1}}
-        - {name: month, in: query, description: 'Month, such as 2026-11; the present one by default.', schema: {type: string}}
+        - name: month
+          in: query
+          description: Month, such as 2026-11; defaults to the current month.
+          schema: {type: string}
         - name: from
           in: query
-          description: First day, instead of month; the start of the semester by default.
+          description: First day, as an alternative to month; defaults to the start of the semester.
           schema: {type: string, format: date}
         - name: to
           in: query
-          description: Last day, instead of month; the end of the semester by default. At most 366 days.
+          description: >-
+            Last day, as an alternative to month; defaults to the end of the semester. The range is limited to 366 days.
           schema: {type: string, format: date}
         - name: view
           in: query
           description: >-
-            days has each day of a month, and is the default without from and to. totals has the sums. report_card also
-            counts a person's days in earlier groups, and adds the field report_card, which includes earlier totals.
+            The view days lists each day of a month, and is the default without from and to. The view totals lists only
+            the sums. The view report_card also counts a person's days in previous groups, and adds the field
+            report_card, which includes the totals from /earlier-totals.
           schema: {type: string, enum: [days, totals, report_card]}
-        - {name: revision, in: query, description: A stored revision of the group's month., schema: {type: integer, minimum: 1}}
+        - name: revision
+          in: query
+          description: Return this stored revision of the group's closed month.
+          schema: {type: integer, minimum: 1}
         - name: format
           in: query
-          description: Media type, for links that cannot set Accept.
+          description: Response format, for links that cannot set the Accept header.
           schema: {type: string, enum: [json, csv, xlsx]}
         - {$ref: '#/components/parameters/Spreadsheet'}
-        - {name: lang, in: query, description: Language of a file., schema: {type: string, enum: [id, en], default: id}}
+        - name: lang
+          in: query
+          description: Language of a CSV or XLSX file.
+          schema: {type: string, enum: [id, en], default: id}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: The sheets, in the order of a school.
+          description: The sheets, in class order.
           headers:
             Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
             X-Hadir-As-Of: {$ref: '#/components/headers/X-Hadir-As-Of'}
@@ -828,36 +898,52 @@ paths:
     get:
       operationId: getTimesheets
       tags: [Days]
-      summary: Get the timesheets of a month, or of any dates
+      summary: Get the staff timesheets for a month or a date range
       description: >-
-        Arrivals, departures, hours worked and leave of one person, of a department, or of all teachers and
-        administrators whom the caller may see. The letters are those of the recap. A teacher sees the own sheet, and
-        as its head those of a department. Of the duties, only the principal's adds to that. Accept or format selects a
-        file.
+        Returns the arrivals, departures, hours worked and leave of one person, one department, or all staff whom the
+        caller may see. The attendance codes are the same as in GET /recap. A teacher sees their own sheet, a head of
+        department sees the department's sheets, and the principal sees all sheets. Other duties grant no access. Use
+        the Accept header or format to get a file.
       x-access: {teacher: group, admin: all}
       x-problems: [not_found, too_many_days]
       parameters:
         - {name: user_id, in: query, description: Only this person., schema: {type: integer, minimum: 1}}
-        - {name: group_id, in: query, description: 'Only the days in this department, instead of user_id.', schema: {type: integer, minimum: 1}}
-        - {name: month, in: query, description: 'Month, such as 2026-11; the present one by default.', schema: {type: string}}
-        - {name: from, in: query, description: 'First day, with to and instead of month.', schema: {type: string, format: date}}
-        - {name: to, in: query, description: 'Last day. A sheet has at most 366 days.', schema: {type: string, format: date}}
+        - name: group_id
+          in: query
+          description: Only the days on which a person is in this department. Cannot be combined with user_id.
+          schema: {type: integer, minimum: 1}
+        - name: month
+          in: query
+          description: Month, such as 2026-11; defaults to the current month.
+          schema: {type: string}
+        - name: from
+          in: query
+          description: First day, as an alternative to month. Requires to.
+          schema: {type: string, format: date}
+        - name: to
+          in: query
+          description: Last day. The range is limited to 366 days.
+          schema: {type: string, format: date}
         - name: view
           in: query
-          description: days has each day, and is the default with user_id. totals has the sums of each person.
+          description: >-
+            The view days lists each day, and is the default with user_id. The view totals lists each person's sums.
           schema: {type: string, enum: [days, totals]}
         - name: format
           in: query
-          description: Media type, for links that cannot set Accept.
+          description: Response format, for links that cannot set the Accept header.
           schema: {type: string, enum: [json, csv, xlsx]}
         - {$ref: '#/components/parameters/Spreadsheet'}
-        - {name: lang, in: query, description: Language of a file., schema: {type: string, enum: [id, en], default: id}}
+        - name: lang
+          in: query
+          description: Language of a CSV or XLSX file.
+          schema: {type: string, enum: [id, en], default: id}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: The sheets, by name.
+          description: The sheets, ordered by name.
           headers:
             Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
             X-Hadir-As-Of: {$ref: '#/components/headers/X-Hadir-As-Of'}
@@ -868,7 +954,10 @@ paths:
                 type: object
                 required: [month, from, to, items, totals, index, as_of, stale, incomplete]
                 properties:
-                  month: {type: string, examples: ['2026-11'], description: 'Month of the sheets; empty unless they have one whole month.'}
+                  month:
+                    type: string
+                    examples: ['2026-11']
+                    description: Month of the sheets; empty unless they cover exactly one whole month.
                   from: {$ref: '#/components/schemas/Date', description: 'First day.'}
                   to: {$ref: '#/components/schemas/Date', description: 'Last day.'}
                   items: {type: array, items: {$ref: '#/components/schemas/Timesheet'}, description: 'Sheets.'}
@@ -884,10 +973,11 @@ paths:
     get:
       operationId: getAtRisk
       tags: [Days]
-      summary: List the pupils who have reached a limit
+      summary: List the pupils who have reached an absence or lateness limit
       description: >-
-        Each pupil is listed once, in the class of their last day in the period, with the days in earlier classes. The
-        principal and the counsellor see all classes. Accept or format selects a file with all pages.
+        Each pupil is listed once, under their last class in the period. Their totals include the days in previous
+        classes. The principal and the counsellor see all classes. Use the Accept header or format to get the whole list
+        as a file.
       x-access: {teacher: group, admin: all}
       x-problems: [not_found]
       parameters:
@@ -898,39 +988,47 @@ paths:
           schema: {type: string, format: date}
         - name: to
           in: query
-          description: Last day; the end of the semester by default. At most 366 days. Days after today do not count.
+          description: >-
+            Last day; defaults to the end of the semester. The range is limited to 366 days. Days after today do not
+            count.
           schema: {type: string, format: date}
         - name: sort
           in: query
-          description: Order. Figures descend. risk has those first who are furthest beyond the limits.
+          description: >-
+            Sort order. Numbers are sorted in descending order. With risk, the pupils who exceed the limits most come
+            first.
           schema: {type: string, enum: [risk, absent, missed, streak, late, trend, name, class], default: risk}
         - name: all
           in: query
-          description: Also the pupils below the limits, and those who have left.
+          description: Include the pupils who are below the limits or have left.
           schema: {type: boolean, default: false}
         - name: rule
           in: query
           description: >-
-            What the missed share and the trend count. basic counts S, I and A. school is the rule of the pages: it counts
-            I and A, and a share needs 20 known school days and three missed ones.
+            Which days count as missed, for the percentage and the trend. The rule basic counts sick, excused and absent
+            days. The rule school, which the web pages use, counts only excused and absent days. It applies the
+            percentage limit only after 20 known school days and three missed days.
           schema: {type: string, enum: [basic, school], default: basic}
         - name: limit
           in: query
-          description: Maximum number of items; not for a file.
+          description: Maximum number of items. Does not apply to a file.
           schema: {type: integer, minimum: 1, maximum: 2000, default: 2000}
         - {$ref: '#/components/parameters/Cursor'}
         - name: format
           in: query
-          description: Media type, for links that cannot set Accept.
+          description: Response format, for links that cannot set the Accept header.
           schema: {type: string, enum: [json, csv, xlsx]}
         - {$ref: '#/components/parameters/Spreadsheet'}
-        - {name: lang, in: query, description: Language of a file., schema: {type: string, enum: [id, en], default: id}}
+        - name: lang
+          in: query
+          description: Language of a CSV or XLSX file.
+          schema: {type: string, enum: [id, en], default: id}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           headers:
             Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
             X-Hadir-As-Of: {$ref: '#/components/headers/X-Hadir-As-Of'}
@@ -943,8 +1041,14 @@ paths:
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/RiskPupil'}, description: 'Pupils.'}
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
-                  at_risk: {type: integer, examples: [12], description: 'Number of pupils at a limit, without those who have left.'}
-                  enrolled: {type: integer, examples: [1020], description: 'Number of all pupils, without those who have left.'}
+                  at_risk:
+                    type: integer
+                    examples: [12]
+                    description: Number of pupils who have reached a limit, excluding pupils who have left.
+                  enrolled:
+                    type: integer
+                    examples: [1020]
+                    description: Total number of pupils, excluding pupils who have left.
                   limits: {$ref: '#/components/schemas/RiskLimits'}
                   from: {$ref: '#/components/schemas/Date'}
                   to: {$ref: '#/components/schemas/Date'}
@@ -959,7 +1063,7 @@ paths:
     get:
       operationId: getRiskLimits
       tags: [Days]
-      summary: Get the limits of risk
+      summary: Get the limits for pupils at risk
       x-access: {teacher: allowed, admin: allowed}
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
@@ -974,7 +1078,7 @@ paths:
     put:
       operationId: putRiskLimits
       tags: [Days]
-      summary: Replace the limits of risk
+      summary: Replace the limits for pupils at risk
       x-access: {admin: allowed}
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -993,10 +1097,22 @@ paths:
                   minimum: 0
                   maximum: 100
                   examples: [10]
-                  description: Share of the school days that are sick, excused or absent. It needs two such days.
-                streak_days: {type: integer, minimum: 0, maximum: 366, examples: [3], description: 'School days absent in a row.'}
+                  description: >-
+                    Percentage of school days missed. The parameter rule of GET /at-risk defines which days count. By
+                    default these are sick, excused and absent days, and at least two are required.
+                streak_days:
+                  type: integer
+                  minimum: 0
+                  maximum: 366
+                  examples: [3]
+                  description: Consecutive school days absent.
                 late_days: {type: integer, minimum: 0, maximum: 366, examples: [10], description: 'Days late.'}
-                trend_points: {type: integer, minimum: 0, maximum: 100, examples: [25], description: 'Points of the trend.'}
+                trend_points:
+                  type: integer
+                  minimum: 0
+                  maximum: 100
+                  examples: [25]
+                  description: Rise of the percentage missed in the last 10 school days, in percentage points.
             example: {absent_days: 3, missed_percent: 10, streak_days: 3, late_days: 5, trend_points: 25}
       responses:
         '200':
@@ -1009,7 +1125,9 @@ paths:
       operationId: getWeeks
       tags: [Days]
       summary: Get the attendance of classes by week
-      description: A day belongs to the class of that day, as in the recap. The principal and the counsellor see all classes.
+      description: >-
+        Each day counts for the class that the pupil was in on that day, as in GET /recap. The principal and the
+        counsellor see all classes.
       x-access: {teacher: group, admin: all}
       x-problems: [not_found]
       parameters:
@@ -1020,14 +1138,16 @@ paths:
           schema: {type: string, format: date}
         - name: to
           in: query
-          description: Last day; the end of the semester by default. At most 366 days. Days after today do not count.
+          description: >-
+            Last day; defaults to the end of the semester. The range is limited to 366 days. Days after today do not
+            count.
           schema: {type: string, format: date}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: The classes, in the order of a school.
+          description: The weekly totals, in class order.
           content:
             application/json:
               schema:
@@ -1035,7 +1155,10 @@ paths:
                 required: [items, weeks, from, to, index, as_of, stale, incomplete]
                 properties:
                   items: {type: array, items: {$ref: '#/components/schemas/ClassWeeks'}, description: 'Classes.'}
-                  weeks: {type: array, items: {$ref: '#/components/schemas/WeekTotals'}, description: 'All these classes together.'}
+                  weeks:
+                    type: array
+                    items: {$ref: '#/components/schemas/WeekTotals'}
+                    description: Weekly totals of all listed classes together.
                   from: {$ref: '#/components/schemas/Date'}
                   to: {$ref: '#/components/schemas/Date'}
                   index: {$ref: '#/components/schemas/Index'}
@@ -1049,10 +1172,10 @@ paths:
       tags: [Days]
       summary: Close a month
       description: >-
-        Stores a revision for each group whose figures are new, so it may be repeated. Below command level 18, groups
-        with more than 100 people stay open.
-        After closing, a note or a correction of those days needs an administrator and a reason, and stores the
-        next revision. With wider rights the principal may close, too, but stores only first revisions.
+        Stores a fixed copy of the month's attendance, called a revision, for each group whose results are new or have
+        changed. It is safe to repeat. Below command level 18, groups with more than 100 people stay open. In a closed
+        month, a note or a correction needs an administrator and a reason, and stores the next revision. With extended
+        permissions, the principal may also close a month, but can store only the first revision.
       x-access: {admin: allowed}
       x-problems: [fact_changed, month_closed, no_leader, not_found, not_now, partly_done, unknown_outcome, upgrading]
       requestBody:
@@ -1064,13 +1187,20 @@ paths:
               additionalProperties: false
               required: [month]
               properties:
-                month: {type: string, description: 'Month whose last school day is over.', examples: ['2026-11']}
+                month:
+                  type: string
+                  description: Month to close. Its last school day must be over.
+                  examples: ['2026-11']
                 group_id: {type: integer, description: 'Only this group.'}
-                reason: {type: string, description: 'Required after the first revision; at most 200 bytes. It is never erased.'}
+                reason:
+                  type: string
+                  description: >-
+                    Reason for the change, at most 200 bytes. Required after the first revision. Erasing personal data
+                    does not remove it.
             example: {month: '2026-11'}
       responses:
         '200':
-          description: The last revision of each group.
+          description: The latest revision of each group.
           content:
             application/json:
               schema:
@@ -1094,7 +1224,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -1115,7 +1245,7 @@ paths:
       tags: [Days]
       summary: Create a schedule
       description: >-
-        It applies through an assignment.
+        A schedule defines the school hours of each weekday. It takes effect when it is assigned with POST /assignments.
       x-access: {admin: allowed}
       x-problems: [too_many]
       parameters:
@@ -1134,7 +1264,9 @@ paths:
                 week: {$ref: '#/components/schemas/Week'}
                 breaks:
                   $ref: '#/components/schemas/Breaks'
-                  description: Needs since and week. If absent, the breaks that applied on that day stay, as far as the new hours contain them.
+                  description: >-
+                    Requires since and week. If omitted, the breaks that applied on since are kept, unless they fall
+                    outside the new hours.
             example:
               name: Regular
               since: '2026-07-13'
@@ -1175,8 +1307,8 @@ paths:
       tags: [Days]
       summary: Change a schedule
       description: >-
-        Absent fields stay as they are. since and week add a version, or replace the one of that day. Earlier days keep
-        their letters.
+        Omitted fields are unchanged. Sending since and week adds a version, or replaces the version that starts on that
+        day. Earlier days keep their attendance codes.
       x-access: {admin: allowed}
       x-problems: [fact_changed, too_many, unknown_fact]
       parameters:
@@ -1215,12 +1347,17 @@ paths:
       tags: [Days]
       summary: Delete a version of a schedule
       description: >-
-        The previous version then applies to its days. Deleting the only version deletes the schedule.
+        The previous version then also covers the days of the deleted version. Deleting the only version deletes the
+        schedule.
       x-access: {admin: allowed}
       x-problems: [fact_changed, schedule_in_use, unknown_fact]
       parameters:
         - {$ref: '#/components/parameters/FactID'}
-        - {name: since, in: path, required: true, description: Its first day., schema: {type: string, format: date}}
+        - name: since
+          in: path
+          required: true
+          description: First day of the version.
+          schema: {type: string, format: date}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: Deleted.}
@@ -1243,7 +1380,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -1264,8 +1401,9 @@ paths:
       tags: [Days]
       summary: Create an assignment
       description: >-
-        A person comes before a group, and a group before the site; then the later since, then the later change. Among
-        groups, one with replaces_class comes first.
+        Assigns a schedule to a person, a group or the whole school (site). If several assignments apply, the priority
+        is: person, group with replaces_class, other group, site. Ties go to the later since, and then to the later
+        change.
       x-access: {admin: allowed}
       x-problems: [erased_user, too_many, unknown_group, unknown_schedule, unknown_user]
       parameters:
@@ -1279,12 +1417,17 @@ paths:
               additionalProperties: false
               required: [schedule_id, since]
               properties: &assignments
-                to: {type: string, enum: [site, group, person], description: 'Target. Required for the site.'}
-                group_id: {type: integer, description: 'Group, if it is the target.'}
-                user_id: {type: integer, description: 'Person, if that is the target.'}
-                schedule_id: {type: integer, description: 'Schedule.'}
+                to:
+                  type: string
+                  enum: [site, group, person]
+                  description: Kind of target. Required only for site, which means the whole school.
+                group_id: {type: integer, description: 'Id of the group, if the target is a group.'}
+                user_id: {type: integer, description: 'Id of the user, if the target is a person.'}
+                schedule_id: {type: integer, description: Id of the schedule.}
                 since: {$ref: '#/components/schemas/Date', description: 'First day.'}
-                until: {$ref: '#/components/schemas/Date', description: 'Day after the last; absent for no end.'}
+                until:
+                  $ref: '#/components/schemas/Date'
+                  description: First day on which the assignment no longer applies; omitted if it has no end.
                 replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
             example: {to: site, schedule_id: 1, since: '2026-07-13'}
       responses:
@@ -1315,8 +1458,7 @@ paths:
       operationId: patchAssignmentsId
       tags: [Days]
       summary: Change an assignment
-      description: >-
-        Absent fields stay as they are.
+      description: Omitted fields are unchanged.
       x-access: {admin: allowed}
       x-problems: [erased_user, fact_changed, too_many, unknown_fact, unknown_group, unknown_schedule, unknown_user]
       parameters:
@@ -1366,7 +1508,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -1387,9 +1529,10 @@ paths:
       tags: [Days]
       summary: Create a special day
       description: >-
-        It replaces the sessions of the week. One for groups comes before one for all; then the later change.
-        Hours for all leave out those who usually start more than three hours before or after the site: see own-hours.
-        The front desk may do this for today's hours, with keep_days_off.
+        A special day replaces the schedule with a day off or with different hours. An entry for groups overrides an
+        entry for the whole school, and ties go to the later change. Hours for the whole school do not apply to people
+        whose usual start differs from the school's by more than three hours: see GET /special-days/{id}/own-hours. The
+        front desk may set only today's hours, and must send keep_days_off.
       x-access: {admin: allowed}
       x-problems: [own_case, too_many, unknown_group]
       parameters:
@@ -1405,12 +1548,20 @@ paths:
               properties: &special-days
                 name: {type: string, description: 'Name.'}
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
-                groups: {type: array, items: {type: integer}, description: 'Groups; empty for all.'}
-                kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
+                last:
+                  $ref: '#/components/schemas/Date'
+                  description: Last day; defaults to first. The range is limited to 366 days.
+                groups:
+                  type: array
+                  items: {type: integer}
+                  description: Ids of the affected groups; empty for the whole school.
+                kind:
+                  type: string
+                  enum: ['off', hours]
+                  description: off for days without school, or hours for days with different sessions.
                 sessions: {$ref: '#/components/schemas/Sessions'}
                 ends: {$ref: '#/components/schemas/Ends'}
-                keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
+                keep_days_off: {type: boolean, description: True if weekends and holidays in the range remain days off.}
                 replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
             example: {name: Natal, first: '2026-12-25', kind: 'off'}
       responses:
@@ -1442,7 +1593,7 @@ paths:
       tags: [Days]
       summary: Change a special day
       description: >-
-        Absent fields stay as they are. The front desk may do this for today's hours, with keep_days_off.
+        Omitted fields are unchanged. The front desk may change only an entry for today's hours that has keep_days_off.
       x-access: {admin: allowed}
       x-problems: [fact_changed, own_case, too_many, unknown_fact, unknown_group]
       parameters:
@@ -1467,7 +1618,7 @@ paths:
       operationId: deleteSpecialDaysId
       tags: [Days]
       summary: Delete a special day
-      description: The front desk may do this for today's hours, with keep_days_off.
+      description: The front desk may delete only an entry for today's hours that has keep_days_off.
       x-access: {admin: allowed}
       x-problems: [fact_changed, own_case, unknown_fact]
       parameters:
@@ -1482,8 +1633,9 @@ paths:
       tags: [Days]
       summary: List who keeps their own hours on a special day
       description: >-
-        The groups and people whose schedule starts more than three hours before or after that of the site, on some of
-        its days. The list is empty for days off, and for a special day with groups.
+        Returns the groups and people whose usual start differs from the school's by more than three hours, on any day
+        of the entry. The special hours do not apply to them. The list is empty for days off, and for an entry that
+        names groups.
       x-access: {admin: allowed}
       parameters:
         - {$ref: '#/components/parameters/FactID'}
@@ -1508,7 +1660,7 @@ paths:
                       properties:
                         id: {type: integer, description: Id of the group or the user., examples: [5]}
                         name: {type: string, description: Name., examples: [VII-5]}
-                        kind: {type: string, enum: [class, department, person], description: What the id names.}
+                        kind: {type: string, enum: [class, department, person], description: What the id refers to.}
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/settings:
     get:
@@ -1543,7 +1695,9 @@ paths:
               additionalProperties: false
               required: [counts_from]
               properties:
-                counts_from: {type: string, description: 'A day, always or undecided.'}
+                counts_from:
+                  type: string
+                  description: A date, always (every day counts) or undecided (no day counts yet).
             example: {counts_from: '2026-07-20'}
       responses:
         '200':
@@ -1555,8 +1709,10 @@ paths:
     get:
       operationId: getGateway
       tags: [Days]
-      summary: Get the gateway and the texts of messages to guardians
-      description: The token is never returned. Without a gateway the status is 404.
+      summary: Get the settings for messages to guardians
+      description: >-
+        Returns the message texts and the settings of the gateway, the HTTP service that delivers the messages. The
+        gateway's token is never returned. Returns 404 if no gateway is configured.
       x-access: {admin: allowed}
       x-problems: [not_found, not_now]
       parameters:
@@ -1572,8 +1728,10 @@ paths:
     put:
       operationId: putGateway
       tags: [Days]
-      summary: Replace the gateway and the texts of messages to guardians
-      description: A field that is left out gets its default. The fields are those of the response to GET. An API token gets a 403.
+      summary: Replace the settings for messages to guardians
+      description: >-
+        Omitted fields are reset to their defaults. GET /gateway describes the fields. A request with an API token
+        returns 403.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1586,21 +1744,36 @@ paths:
               properties:
                 preset:
                   enum: [fonnte, wablas, waha, whatsapp]
-                  description: Has the defaults of url, headers, body and private. whatsapp needs its url.
-                token: {type: string, description: 'Defaults to the stored one, if url, headers and body stay the same.'}
-                enabled: {type: boolean, description: Defaults to false.}
-                url: {type: string, description: Required without a preset.}
-                headers: {type: string, description: One in each line.}
-                body: {type: string, description: JSON or a form.}
-                private: {type: boolean, description: Allows an address that is not public.}
-                pause_seconds: {type: integer, minimum: 0, maximum: 60, description: Defaults to 5.}
-                lateness: {type: boolean, description: Defaults to false.}
-                arrivals: {type: boolean, description: Defaults to false.}
-                sent_home: {type: boolean, description: Defaults to false.}
-                language: {enum: [id, en], description: Defaults to id.}
-                absent_text: {type: string, description: 'Needs {name}.'}
-                late_text: {type: string, description: 'Needs {name}.'}
-                retraction_text: {type: string, description: 'Needs {name} and {status}.'}
+                  description: >-
+                    Provider whose defaults are used for url, headers, body and private. The preset whatsapp also
+                    requires url.
+                token:
+                  type: string
+                  description: >-
+                    Secret token for the gateway. Defaults to the stored token if url, headers and body are unchanged.
+                enabled: {type: boolean, description: Send messages. Defaults to false.}
+                url: {type: string, description: URL that receives each message. Required without a preset.}
+                headers: {type: string, description: 'HTTP headers, one per line.'}
+                body: {type: string, description: 'Template of the request body, as JSON or as a form.'}
+                private: {type: boolean, description: True if the gateway may have a non-public address.}
+                pause_seconds:
+                  type: integer
+                  minimum: 0
+                  maximum: 60
+                  description: Minimum pause between two messages, in seconds; defaults to 5.
+                lateness: {type: boolean, description: Send a message about a late arrival. Defaults to false.}
+                arrivals:
+                  type: boolean
+                  description: Let guardians opt in to a message at each arrival and departure. Defaults to false.
+                sent_home:
+                  type: boolean
+                  description: Send a message when a pupil is sent home ill. Defaults to false.
+                language: {enum: [id, en], description: Language of the messages; defaults to id (Indonesian).}
+                absent_text: {type: string, description: 'Template of the absence message. It must contain {name}.'}
+                late_text: {type: string, description: 'Template of the lateness message. It must contain {name}.'}
+                retraction_text:
+                  type: string
+                  description: Template of a retraction. It must contain {name} and {status}.
             example: {preset: fonnte, token: TOKEN, enabled: true}
       responses:
         '204': {description: Stored.}
@@ -1608,8 +1781,8 @@ paths:
     delete:
       operationId: deleteGateway
       tags: [Days]
-      summary: Remove the gateway with its token
-      description: An API token gets a 403.
+      summary: Remove the gateway and its token
+      description: A request with an API token returns 403.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
@@ -1620,7 +1793,8 @@ paths:
       operationId: postGatewayTrial
       tags: [Days]
       summary: Send a trial message through the stored gateway
-      description: It takes up to 20 seconds, and works while messages are off. A repeated request sends again.
+      description: >-
+        Takes up to 20 seconds, and works even while messages are disabled. Repeating the request sends another message.
       x-access: {admin: allowed}
       x-problems: [not_now]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -1633,7 +1807,9 @@ paths:
               additionalProperties: false
               required: [phone]
               properties:
-                phone: {type: string, description: As people write it.}
+                phone:
+                  type: string
+                  description: Recipient's phone number in any common notation, such as 0812-3456-7890.
             example: {phone: 0812-0000-0000}
       responses:
         '200':
@@ -1644,9 +1820,15 @@ paths:
                 type: object
                 required: [sent]
                 properties:
-                  sent: {type: boolean, description: The gateway has taken the message., examples: [true]}
-                  fault: {type: string, description: 'Why not, such as token or quota.', examples: [quota]}
-                  detail: {type: string, description: The reason in words., examples: [insufficient quota]}
+                  sent: {type: boolean, description: True if the gateway has accepted the message., examples: [true]}
+                  fault:
+                    type: string
+                    description: Error code if the message was not sent, such as token or quota.
+                    examples: [quota]
+                  detail:
+                    type: string
+                    description: Human-readable description of the error.
+                    examples: [insufficient quota]
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/notices:
     get:
@@ -1654,22 +1836,24 @@ paths:
       tags: [Days]
       summary: List the messages to guardians, by id
       description: >-
-        Without dates it has the current ones: those of today and of a running night, those that have changed today,
-        and the open ones. The front desk may list these, and a homeroom teacher those of her class.
+        A notice is a message about an absence or a late arrival, or the retraction of such a message. Without a date
+        filter, the list contains the current notices: those that concern today, changed today, or have not expired
+        (older retractions only while unresolved). The front desk may list the current notices, and a homeroom teacher
+        may list them for her class.
       x-access: {teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/Date'}
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {$ref: '#/components/parameters/UserID'}
-        - {name: group_id, in: query, description: Only those of this class., schema: {type: integer}}
+        - {name: group_id, in: query, description: Only notices about this class., schema: {type: integer}}
         - name: type
           in: query
-          description: Only those of this type.
+          description: Only notices of this type.
           schema: {enum: [absent, late, retraction]}
         - name: state
           in: query
-          description: Only those in this state.
+          description: Only notices in this state.
           schema: {enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired, told]}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
@@ -1678,7 +1862,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -1698,12 +1882,12 @@ paths:
     post:
       operationId: postNoticesSend
       tags: [Days]
-      summary: Send held notices, or retry failed ones
+      summary: Send held notices, or retry failed notices
       description: >-
-        It lifts the hold of these notices only. The letter is judged again before each is sent.
-        The front desk and the homeroom teacher may do this for the current notices and for those of open items.
-        A repeated request completes the first one.
-        A restored copy refuses it until it is confirmed.
+        Releases the hold on the given notices only. The attendance code is recomputed before each notice is sent. The
+        front desk and the homeroom teacher may send current notices, and the notices of open items in GET
+        /notices/pupils. Repeating the request completes any remaining work. A restored copy of a school refuses the
+        request until an administrator confirms the copy.
       x-access: {teacher: group, admin: all}
       x-problems: [not_now]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -1720,7 +1904,7 @@ paths:
             example: {ids: [1, 2]}
       responses:
         '200':
-          description: Decided. Notices that are being sent or are settled stay as they are.
+          description: Done. Notices that are being sent or are already resolved are unchanged.
           content:
             application/json: {schema: {$ref: '#/components/schemas/NoticesDecided'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1728,11 +1912,10 @@ paths:
     post:
       operationId: postNoticesDiscard
       tags: [Days]
-      summary: Discard notices that are not sent
+      summary: Discard unsent notices
       description: >-
-        A discarded notice is never sent.
-        The front desk and the homeroom teacher may do this for the current notices and for those of open items.
-        A repeated request completes the first one.
+        A discarded notice is never sent. The front desk and the homeroom teacher may discard current notices, and the
+        notices of open items in GET /notices/pupils. Repeating the request completes any remaining work.
       x-access: {teacher: group, admin: all}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -1748,7 +1931,7 @@ paths:
             example: {ids: [1, 2]}
       responses:
         '200':
-          description: Decided. Notices that are being sent or are settled stay as they are.
+          description: Done. Notices that are being sent or are already resolved are unchanged.
           content:
             application/json: {schema: {$ref: '#/components/schemas/NoticesDecided'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1756,10 +1939,11 @@ paths:
     get:
       operationId: getNoticesPupils
       tags: [Days]
-      summary: Show whether the parents of missing pupils were told
+      summary: Show whether the parents of absent pupils were notified
       description: >-
-        It has the pupils who are absent now and whose guardians the caller sees, and the caller's open items of the
-        last 30 days. The latest days are first. It has one page.
+        Lists the currently absent pupils whose guardians the caller may see, and the caller's open items of the last 30
+        days. An open item is a case that staff must follow up, because the parents were not notified. The list is a
+        single page, with the latest day first.
       x-access: {teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
@@ -1777,7 +1961,7 @@ paths:
                   items:
                     type: array
                     items: {$ref: '#/components/schemas/Telling'}
-                    description: 'One for each pupil and session.'
+                    description: One item for each pupil and session.
                   next_cursor: {$ref: '#/components/schemas/NextCursor'}
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
@@ -1787,10 +1971,11 @@ paths:
     post:
       operationId: postNoticesAnswer
       tags: [Days]
-      summary: Decide about the messages of one pupil
+      summary: Resolve the unsent messages about one pupil
       description: >-
-        It applies to all unsent messages of one session, and also settles an open item that has none.
-        The front desk and the pupil's homeroom teacher may do this. A repeated request completes the first one.
+        Applies to all unsent messages about one school session. It also resolves an open item of GET /notices/pupils
+        that has no message. The front desk and the pupil's homeroom teacher may do this. Repeating the request
+        completes any remaining work.
       x-access: {teacher: group, admin: all}
       x-problems: [not_now]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -1803,14 +1988,19 @@ paths:
               additionalProperties: false
               required: [user_id, date, act]
               properties:
-                user_id: {type: integer, description: 'Pupil.'}
-                date: {$ref: '#/components/schemas/Date', description: 'Day of the letter.'}
-                session: {type: integer, default: 1, description: 'Counted from 1.'}
-                act: {enum: [send, discard, told], description: 'With `told`, the caller has told the parents.'}
+                user_id: {type: integer, description: Id of the pupil.}
+                date: {$ref: '#/components/schemas/Date', description: Day of the school session.}
+                session:
+                  type: integer
+                  default: 1
+                  description: Number of the session within the day, starting at 1.
+                act:
+                  enum: [send, discard, told]
+                  description: Action to take. Use told if the caller has notified the parents personally.
             example: {user_id: 3, date: '2026-11-23', act: told}
       responses:
         '200':
-          description: Decided. Nothing changes if the item is settled, or its message is being sent.
+          description: Done. Nothing changes if the item is already resolved, or its message is being sent.
           content:
             application/json: {schema: {$ref: '#/components/schemas/NoticesDecided'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -1825,7 +2015,10 @@ paths:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {$ref: '#/components/parameters/UserID'}
-        - {name: state, in: query, description: Only this state., schema: {$ref: '#/components/schemas/NoteState'}}
+        - name: state
+          in: query
+          description: Only notes in this state.
+          schema: {$ref: '#/components/schemas/NoteState'}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/MinIndex'}
@@ -1833,7 +2026,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -1851,9 +2044,10 @@ paths:
       tags: [Days]
       summary: Create a note
       description: >-
-        For themselves users request sick or excused, pupils only if the school allows it. Staff also request
-        annual_leave and official_travel. A note needs a code or a reason.
-        A note that begins more than 7 days ago needs an administrator.
+        A note records sickness or leave, and requires a code or a reason. Users can request sick or excused for
+        themselves, but pupils can do so only if the school allows it. Staff can also request annual_leave and
+        official_travel. A note that begins more than 7 days ago needs an administrator or extended permissions
+        (docs/integrate/rights.md).
       x-access: {student: own, teacher: group, admin: all}
       x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_user]
       parameters:
@@ -1869,13 +2063,22 @@ paths:
               properties: &notes
                 user_id: {type: integer, description: 'Person; defaults to the caller. It cannot be changed.'}
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
-                session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-                code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only records a reason.'}
+                last:
+                  $ref: '#/components/schemas/Date'
+                  description: Last day; defaults to first. The range is limited to 366 days.
+                session:
+                  type: integer
+                  description: Session of the day, 1 or 2. The default, 0, covers all sessions.
+                code:
+                  type: string
+                  enum: [sick, excused, on_duty, late]
+                  description: Attendance code that the note gives. With late, the note only records a reason.
                 state: {$ref: '#/components/schemas/NoteState'}
                 text: {type: string, description: 'Explanation, at most 300 bytes.'}
-                from: {type: string, description: 'Time of day at which the leave begins, such as 09:00; "" for the start.'}
-                until: {type: string, description: 'Time of day at which the leave ends; "" for the end.'}
+                from:
+                  type: string
+                  description: Time of day at which the leave begins, such as 09:00; "" for the start of school.
+                until: {type: string, description: Time of day at which the leave ends; "" for the end of school.}
                 reason: {$ref: '#/components/schemas/NoteReason'}
                 continuous: {$ref: '#/components/schemas/NoteContinuous'}
                 yields: {$ref: '#/components/schemas/NoteYields'}
@@ -1909,8 +2112,9 @@ paths:
       tags: [Days]
       summary: Change a note
       description: >-
-        Absent fields stay as they are. Users can only withdraw their own request. A change of last, also with text,
-        needs the rights only for the days that it adds or takes away. A note that changes leaves its batch.
+        Omitted fields are unchanged. For their own request, users can only change the state to withdrawn. Changing only
+        last, optionally with text, needs permission only for the days that are added or removed. Changing a note
+        detaches it from its batch.
       x-access: {student: own, teacher: group, admin: all}
       x-problems: [erased_user, fact_changed, month_closed, own_case, partly_done, too_many, unknown_fact, unknown_user]
       parameters:
@@ -1949,8 +2153,8 @@ paths:
       tags: [Days]
       summary: Create one note for many people
       description: >-
-        Each person gets a note. The caller needs the rights of POST /notes for each, and one decision stores all
-        notes or none. At most 1,000 people.
+        Atomically creates the same note for up to 1,000 people. The caller needs the permissions of POST /notes for
+        each person.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_group, unknown_user]
       parameters:
@@ -1964,19 +2168,31 @@ paths:
               additionalProperties: false
               required: [first]
               properties:
-                user_ids: {type: array, items: {type: integer}, description: 'People.'}
+                user_ids: {type: array, items: {type: integer}, description: Ids of the users.}
                 group_ids:
                   type: array
                   items: {type: integer}
-                  description: 'Groups, for their active members of the first day. Each needs at least one.'
+                  description: >-
+                    Ids of groups. Their active members on the first day get the note. Each group must have at least one
+                    such member.
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
-                session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-                code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only records a reason.'}
-                state: {type: string, enum: [approved, withdrawn], description: 'The default is approved.'}
+                last:
+                  $ref: '#/components/schemas/Date'
+                  description: Last day; defaults to first. The range is limited to 366 days.
+                session:
+                  type: integer
+                  description: Session of the day, 1 or 2. The default, 0, covers all sessions.
+                code:
+                  type: string
+                  enum: [sick, excused, on_duty, late]
+                  description: Attendance code that the note gives. With late, the note only records a reason.
+                state:
+                  type: string
+                  enum: [approved, withdrawn]
+                  description: State of the notes; defaults to approved.
                 text: {type: string, description: 'Explanation, at most 300 bytes.'}
-                from: {type: string, description: 'Time of day at which the leave begins; "" for the start.'}
-                until: {type: string, description: 'Time of day at which the leave ends; "" for the end.'}
+                from: {type: string, description: Time of day at which the leave begins; "" for the start of school.}
+                until: {type: string, description: Time of day at which the leave ends; "" for the end of school.}
                 reason: {$ref: '#/components/schemas/NoteReason'}
                 continuous: {$ref: '#/components/schemas/NoteContinuous'}
                 yields: {$ref: '#/components/schemas/NoteYields'}
@@ -1993,7 +2209,7 @@ paths:
       operationId: getNoteBatchesId
       tags: [Days]
       summary: Get the notes of a batch
-      description: It has the notes that the caller may see.
+      description: Returns only the notes that the caller may see.
       x-access: {teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/FactID'}
@@ -2011,8 +2227,8 @@ paths:
       tags: [Days]
       summary: Change all notes of a batch
       description: >-
-        Absent fields stay as they are. The caller needs the rights for each note. To take one person out, withdraw or
-        delete that note.
+        Omitted fields are unchanged. The caller needs permission for every note. To remove one person from the batch,
+        withdraw or delete that person's note.
       x-access: {teacher: group, admin: all}
       x-problems: [fact_changed, month_closed, own_case, partly_done, unknown_fact]
       parameters:
@@ -2027,13 +2243,20 @@ paths:
               additionalProperties: false
               properties:
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
-                session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-                code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only records a reason.'}
-                state: {type: string, enum: [approved, withdrawn], description: 'The default is approved.'}
+                last:
+                  $ref: '#/components/schemas/Date'
+                  description: Last day; defaults to first. The range is limited to 366 days.
+                session:
+                  type: integer
+                  description: Session of the day, 1 or 2. The default, 0, covers all sessions.
+                code:
+                  type: string
+                  enum: [sick, excused, on_duty, late]
+                  description: Attendance code that the note gives. With late, the note only records a reason.
+                state: {type: string, enum: [approved, withdrawn], description: New state of the notes.}
                 text: {type: string, description: 'Explanation, at most 300 bytes.'}
-                from: {type: string, description: 'Time of day at which the leave begins; "" for the start.'}
-                until: {type: string, description: 'Time of day at which the leave ends; "" for the end.'}
+                from: {type: string, description: Time of day at which the leave begins; "" for the start of school.}
+                until: {type: string, description: Time of day at which the leave ends; "" for the end of school.}
                 reason: {$ref: '#/components/schemas/NoteReason'}
                 continuous: {$ref: '#/components/schemas/NoteContinuous'}
                 yields: {$ref: '#/components/schemas/NoteYields'}
@@ -2074,7 +2297,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -2095,8 +2318,10 @@ paths:
       tags: [Days]
       summary: Create a correction
       description: >-
-        A correction changes only what it names, and a new arrival time ends a standing letter. Records stay as they are.
-        Teachers correct today and the 7 days before.
+        A correction overrides the times or the attendance code of one school session, without changing the check-in
+        records. It changes only the fields that it sets, except that a new arrival time cancels a previously corrected
+        code. Teachers may correct today and the previous 7 days, or more with extended permissions
+        (docs/integrate/rights.md).
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, month_closed, own_case, partly_done, too_many, unknown_user]
       parameters:
@@ -2112,17 +2337,21 @@ paths:
               properties: &corrections
                 user_id: {type: integer, description: 'Person. It cannot be changed.'}
                 date: {$ref: '#/components/schemas/Date', description: 'Day.'}
-                session: {type: integer, description: '1, which is the default, or 2.'}
-                in: {type: string, description: 'Arrival: keep, which is the default, a time of day up to 47:59, or none, which discards the check-in that is the arrival now.'}
-                out: {type: string, description: 'Departure, like in.'}
+                session: {type: integer, description: 'Session of the day, 1 or 2; defaults to 1.'}
+                in:
+                  type: string
+                  description: >-
+                    Corrected arrival, as a time of day up to 47:59. The default, keep, leaves the arrival unchanged.
+                    The value none discards the check-in that currently counts as the arrival.
+                out: {type: string, description: Corrected departure. Accepts the same values as the field in.}
                 clear:
                   type: array
                   items: {type: string, enum: [in, out, code, discards]}
-                  description: 'Parts of the earlier corrections of the session that this one takes back.'
+                  description: Parts of the session's earlier corrections that this correction undoes.
                 code:
                   type: string
                   enum: [present, late, sick, excused, on_duty, absent, '']
-                  description: 'Letter. Without one the times decide.'
+                  description: Attendance code to set. Without it, the code is computed from the times.
                 reason: {type: string, description: 'Reason, in a few words.'}
                 text: {type: string, description: 'Explanation, at most 300 bytes.'}
             example: {user_id: 7, date: '2026-11-23', in: '06:55', reason: card forgotten}
@@ -2154,8 +2383,7 @@ paths:
       operationId: patchCorrectionsId
       tags: [Days]
       summary: Change a correction
-      description: >-
-        Absent fields stay as they are.
+      description: Omitted fields are unchanged.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, fact_changed, month_closed, own_case, partly_done, too_many, unknown_fact, unknown_user]
       parameters:
@@ -2206,7 +2434,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -2227,10 +2455,11 @@ paths:
       tags: [Days]
       summary: Create a duty
       description: >-
-        On its days the front desk sees and acts for everyone, for that day only. The principal sees the days of everyone,
-        and the counsellor those of all pupils. A stand-in sees and changes the days of the duty in one class, while it
-        lasts. A later release may add kinds. With wider rights, the principal may read duties, and create, change and
-        delete those of stand-ins.
+        A duty gives a teacher additional permissions. The front desk may read and change everyone's attendance, but
+        only for the current day of duty. The principal may read everyone's attendance, and the counsellor may read all
+        pupils' attendance. While the duty lasts, a stand-in may read and change one class's attendance on the days of
+        the duty. Later releases may add kinds. With extended permissions, the principal may read duties, and create,
+        change and delete stand-in duties.
       x-access: {admin: allowed}
       x-problems: [erased_user, not_a_teacher, too_many, unknown_group, unknown_user]
       parameters:
@@ -2246,10 +2475,20 @@ paths:
               properties: &duties
                 user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
                 kind: {type: string, enum: [front_desk, principal, counsellor, stand_in], description: 'Kind of duty.'}
-                group_id: {type: integer, description: 'Class. Only a stand-in has it, and needs it.'}
-                note_id: {type: integer, description: 'Leave of a teacher of that class. The stand-in has only days on which it is approved.'}
+                group_id:
+                  type: integer
+                  description: Id of the class. Required for a stand-in, and not allowed for other kinds.
+                note_id:
+                  type: integer
+                  description: >-
+                    Id of a leave note of that class's teacher. The duty then applies only on the days of that leave,
+                    and only while it is approved.
                 first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-                last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
+                last:
+                  $ref: '#/components/schemas/Date'
+                  description: >-
+                    Last day; defaults to first. Send 9999-12-31 for a duty without an end. A stand-in's duty is limited
+                    to 366 days.
                 weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
             example: {user_id: 2, kind: front_desk, first: '2026-07-13', last: '2026-12-18', weekday: 1}
       responses:
@@ -2280,8 +2519,7 @@ paths:
       operationId: patchDutiesId
       tags: [Days]
       summary: Change a duty
-      description: >-
-        Absent fields stay as they are.
+      description: Omitted fields are unchanged.
       x-access: {admin: allowed}
       x-problems: [erased_user, fact_changed, not_a_teacher, unknown_fact, unknown_group]
       parameters:
@@ -2332,7 +2570,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -2353,10 +2591,11 @@ paths:
       tags: [Days]
       summary: Create earlier totals
       description: >-
-        The days that a pupil missed from the start of a semester until last, before the pupil's attendance counted. Only the
-        report card uses them, in place of the attendance codes of those days. A pupil has at most one entry in a semester.
-        Their sum cannot exceed the school days of the period. The teachers of the pupil's present class may enter them, and
-        with wider rights the principal. Needs command level 18.
+        Earlier totals are the days that a pupil missed before hadir counted the pupil's attendance, from the start of a
+        semester to the day in last. Only the report card uses them, in place of the attendance codes of those days. A
+        pupil has at most one entry in a semester. The sum cannot exceed the school days of the period. The teachers of
+        the pupil's current class may enter them, and so may the principal with extended permissions. Needs command
+        level 18.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, too_many, unknown_user]
       parameters:
@@ -2404,8 +2643,7 @@ paths:
       operationId: patchEarlierTotalsId
       tags: [Days]
       summary: Change earlier totals
-      description: >-
-        Absent fields stay as they are.
+      description: Omitted fields are unchanged.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, fact_changed, too_many, unknown_fact]
       parameters:
@@ -2444,12 +2682,18 @@ paths:
       tags: [People]
       summary: List guardians, by id
       description: >-
-        Teachers see those of their present classes. The principal and the counsellor see all, and the front desk
-        those of active pupils, on its day.
+        Teachers see the guardians of their current classes. The principal and the counsellor see all guardians. On its
+        day of duty, the front desk sees the guardians of active pupils.
       x-access: {teacher: group, admin: all}
       parameters:
-        - {name: user_id, in: query, description: Only those of this pupil., schema: {type: integer, minimum: 1}}
-        - {name: group_id, in: query, description: Only those of the present members of this group., schema: {type: integer, minimum: 1}}
+        - name: user_id
+          in: query
+          description: Only the guardians of this pupil.
+          schema: {type: integer, minimum: 1}
+        - name: group_id
+          in: query
+          description: Only the guardians of this group's current members.
+          schema: {type: integer, minimum: 1}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/MinIndex'}
@@ -2457,7 +2701,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -2478,8 +2722,8 @@ paths:
       tags: [People]
       summary: Create a guardian
       description: >-
-        A pupil has at most two, each with a name, a number or both. Administrators and the teachers of the pupil's
-        class enter them.
+        A pupil has at most two guardians, each with a name, a phone number or both. Administrators and the teachers of
+        the pupil's class may enter them.
       x-access: {teacher: group, admin: all}
       x-problems: [erased_user, too_many, unknown_user]
       parameters:
@@ -2495,13 +2739,13 @@ paths:
               properties: &guardians
                 user_id: {type: integer, description: 'Pupil. It cannot be changed.'}
                 relation: {$ref: '#/components/schemas/Relation'}
-                name: {type: string, maxLength: 200, description: 'Name; empty for none.'}
+                name: {type: string, maxLength: 200, description: Name of the guardian; may be empty.}
                 phone:
                   type: string
                   maxLength: 100
                   description: >-
-                    One number as people write it, such as 0812-3456-7890 or +62 812 3456 7890. A foreign one needs
-                    its plus sign. An empty text or a placeholder such as "-" is no number.
+                    One phone number in any common notation, such as 0812-3456-7890 or +62 812 3456 7890. A foreign
+                    number needs its plus sign. An empty string or a placeholder such as "-" means no number.
             example: {user_id: 3, relation: mother, name: Sri Wahyuni, phone: 0800-0000-1234}
       responses:
         '201':
@@ -2531,8 +2775,7 @@ paths:
       operationId: patchGuardiansId
       tags: [People]
       summary: Change a guardian
-      description: >-
-        Absent fields stay as they are.
+      description: Omitted fields are unchanged.
       x-access: {teacher: group, admin: all}
       x-problems: [fact_changed, unknown_fact]
       parameters:
@@ -2579,7 +2822,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -2600,7 +2843,8 @@ paths:
       tags: [Days]
       summary: Create a place
       description: >-
-        A circle or a polygon, at most 16 in all. Check-ins outside all places are flagged, and count like others.
+        A place is a circle or a polygon that marks the school's area. A school can have up to 16 places. A check-in
+        outside all places is flagged, but still counts.
       x-access: {admin: allowed}
       x-problems: [too_many]
       parameters:
@@ -2651,8 +2895,7 @@ paths:
       operationId: patchPlacesId
       tags: [Days]
       summary: Change a place
-      description: >-
-        Absent fields stay as they are, and so does the evidence of earlier check-ins.
+      description: Omitted fields are unchanged. The evidence of earlier check-ins is not recomputed.
       x-access: {admin: allowed}
       x-problems: [fact_changed, unknown_fact]
       parameters:
@@ -2703,7 +2946,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page. It may be short and still have a next one.
+          description: A page of results. A short page may be followed by another page.
           content:
             application/json:
               schema:
@@ -2724,10 +2967,11 @@ paths:
       tags: [Days]
       summary: Take a roll call
       description: >-
-        It replaces the earlier one of its session. Members who are at school and missing get the flag not_in_class.
-        With marks or all_present it also gives letters, today or on an earlier day, and changes only the members
-        that it names. Its observations, notes and corrections are stored with it, all of them or none.
-        With missing alone it ticks no one, and states the absence of all members who were not seen.
+        Replaces the previous roll call of that group and session. Members who are at school but missing from the room
+        get the flag not_in_class. With marks or all_present, the roll call also sets attendance codes, for today or an
+        earlier day, and changes only the members that it covers. It is stored atomically with its observations, notes
+        and corrections. With only missing, it marks no one present, and confirms as absent all members who have not
+        been seen at school.
       x-access: {teacher: group, admin: all}
       x-problems: [unknown_group, month_closed, fact_changed, too_many, partly_done]
       parameters:
@@ -2741,36 +2985,44 @@ paths:
               additionalProperties: false
               required: [group_id, date]
               properties:
-                group_id: {type: integer, description: 'Group.'}
-                date: {$ref: '#/components/schemas/Date', description: 'Day. An earlier one needs marks or all_present.'}
-                session: {type: integer, description: '1, which is the default, or 2.'}
+                group_id: {type: integer, description: Id of the group.}
+                date:
+                  $ref: '#/components/schemas/Date'
+                  description: Day of the roll call. A past day requires marks or all_present.
+                session: {type: integer, description: 'Session of the day, 1 or 2; defaults to 1.'}
                 missing:
                   type: array
                   items: {type: integer}
                   description: >-
-                    Members who are not in the room; at most 1000. One who was seen keeps the letter. Required without
-                    marks and all_present.
+                    Ids of up to 1000 members who are not in the room. A member who was seen at school keeps their
+                    attendance code. Required unless marks or all_present is sent.
                 all_present:
                   type: boolean
                   description: >-
-                    Makes the members present who are not named, except those who have leave or have requested it, have
-                    gone home, or have a corrected letter.
+                    Marks all unlisted members present, except those who have leave or have requested it, have checked
+                    out, or have a corrected attendance code.
                 marks:
                   type: array
-                  description: 'The letters of some members; at most 1000.'
+                  description: Attendance codes for up to 1000 members.
                   items:
                     type: object
                     additionalProperties: false
                     required: [user_id, code]
                     properties:
-                      user_id: {type: integer, description: 'A member on that day, other than the caller.'}
+                      user_id:
+                        type: integer
+                        description: Id of a user who is a member on that day, other than the caller.
                       code:
                         type: string
                         enum: [present, late, sick, excused, absent]
                         description: >-
-                          The letter. present and late store a tick, and a correction only if the letter would still differ.
-                          A member who has checked in late stays late with present. absent means that the member did not come.
-                reason: {type: string, description: 'Reason of the corrections, with marks or all_present; "roll call" by default.'}
+                          Attendance code. present and late store an observation, and also a correction if the computed
+                          code would still differ. A member who checked in late stays late when marked present. absent
+                          means that the member did not come to school.
+                reason:
+                  type: string
+                  description: >-
+                    Reason stored with any corrections that marks or all_present cause; defaults to "roll call".
             example: {group_id: 1, date: '2026-11-23', missing: [7]}
       responses:
         '201':
@@ -2800,11 +3052,12 @@ paths:
     get:
       operationId: getLessons
       tags: [Days]
-      summary: List lessons with their marks, by day and start
+      summary: List lessons with their attendance, by day and start time
       description: >-
-        Teachers get their own lessons, those held for them, and those of their groups. The front desk gets today's, and the
-        principal and the counsellor get all. Accept or format selects the journal as a file: without limit and cursor, of this semester by
-        default, and with at most 366 days and 5,000 lessons.
+        Teachers get their own lessons, the lessons that substitutes held for them, and the lessons of their groups. The
+        front desk gets today's lessons, and the principal and the counsellor get all lessons. Use the Accept header or
+        format to get the teaching journal as one file, to which limit and cursor do not apply. The file covers the
+        current semester by default, and at most 366 days and 5,000 lessons.
       x-access: {teacher: group, admin: all}
       x-problems: [not_found, too_many_days]
       parameters:
@@ -2812,23 +3065,31 @@ paths:
         - {$ref: '#/components/parameters/From'}
         - {$ref: '#/components/parameters/To'}
         - {name: group_id, in: query, description: Only this group., schema: {type: integer}}
-        - {name: teacher_id, in: query, description: 'Only those that this teacher has held.', schema: {type: integer}}
-        - {name: user_id, in: query, description: Only those that list this pupil., schema: {type: integer}}
-        - {name: subject, in: query, description: 'Only this subject, in any case.', schema: {type: string}}
+        - {name: teacher_id, in: query, description: Only lessons that this teacher held., schema: {type: integer}}
+        - {name: user_id, in: query, description: Only lessons that list this pupil., schema: {type: integer}}
+        - name: subject
+          in: query
+          description: Only lessons in this subject; case-insensitive.
+          schema: {type: string}
         - name: format
           in: query
-          description: Media type, for links that cannot set Accept.
+          description: Response format, for links that cannot set the Accept header.
           schema: {type: string, enum: [json, csv, xlsx]}
         - name: view
           in: query
-          description: Rows of a file. pupils has a column for each lesson, and needs group_id and subject.
+          description: >-
+            Layout of the file. The view pupils has a row for each pupil and a column for each lesson, and requires
+            group_id and subject.
           schema: {type: string, enum: [lessons, pupils], default: lessons}
         - name: substitutes
           in: query
-          description: The view pupils with teacher_id also has the lessons that were held for that teacher.
+          description: With view=pupils and teacher_id, include the lessons that substitutes held for that teacher.
           schema: {type: boolean, default: false}
         - {$ref: '#/components/parameters/Spreadsheet'}
-        - {name: lang, in: query, description: Language of a file., schema: {type: string, enum: [id, en], default: id}}
+        - name: lang
+          in: query
+          description: Language of a CSV or XLSX file.
+          schema: {type: string, enum: [id, en], default: id}
         - {$ref: '#/components/parameters/Limit'}
         - {$ref: '#/components/parameters/Cursor'}
         - {$ref: '#/components/parameters/MinIndex'}
@@ -2864,10 +3125,11 @@ paths:
       tags: [Days]
       summary: Enter a lesson or an activity
       description: >-
-        Teachers enter their own, in any class or in a department of their own, for today and the 7 days before. A substitute
-        names in for_id a head of that department. A counsellor or a non-teaching head needs a lesson there within 60 days.
-        The front desk enters any teacher's for today. A lesson with pupils can be entered from 15 minutes before its start.
-        Its lists store observations, which decide the letters of its session unless the month is closed.
+        Teachers may enter their own lessons for today and the previous 7 days, in any class or in a department that
+        they head. A substitute in a department must name its head in for_id. If that head is a counsellor or
+        non-teaching staff, the head must have held a lesson there within the last 60 days. The front desk may enter any
+        teacher's lessons for today. A lesson with pupils can be entered from 15 minutes before its start. Marking
+        pupils present or absent affects their attendance codes for the school session, unless the month is closed.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, lesson_exists, unknown_group, too_many, erased_user, partly_done]
       parameters:
@@ -2882,22 +3144,50 @@ paths:
               required: [group_id, date, from, until, subject]
               properties:
                 group_id: &lesson_group_id {type: integer, description: 'A class, or a department such as a club.'}
-                teacher_id: &lesson_teacher_id {type: integer, description: 'Who has held it; the caller by default.'}
+                teacher_id: &lesson_teacher_id
+                  type: integer
+                  description: Teacher who held the lesson; defaults to the caller.
                 for_id: &lesson_for_id {type: integer, description: 'The teacher who was replaced; 0 for none.'}
                 date: &lesson_date {$ref: '#/components/schemas/Date', description: 'Day.'}
                 from: &lesson_from {type: string, description: 'Start, such as 08:45.'}
                 until: &lesson_until {type: string, description: 'End, at most 24:00.'}
-                first: &lesson_first {type: integer, description: 'First period, 0 to 20. An activity has none.'}
-                last: &lesson_last {type: integer, description: 'Last period. It equals first if only that is given.'}
-                subject: &lesson_subject {type: string, description: 'At most 40 characters.'}
-                topic: &lesson_topic {type: string, description: 'At most 300 characters. It must name no pupil, because an erasure cannot find names there.'}
-                state: &lesson_state {enum: [held, task, cancelled], description: 'held by default, which needs a pupil. cancelled has none.'}
-                present: &lesson_present {type: array, items: {type: integer}, description: 'Pupils of the group. All lists together have at most 200.'}
+                first: &lesson_first
+                  type: integer
+                  description: Number of the first period, 0 to 20. An activity has no periods.
+                last: &lesson_last {type: integer, description: Number of the last period; defaults to first.}
+                subject: &lesson_subject {type: string, description: 'Subject, at most 40 characters.'}
+                topic: &lesson_topic
+                  type: string
+                  description: >-
+                    Topic, at most 300 characters. Do not include a pupil's name, because erasing personal data cannot
+                    find it there.
+                state: &lesson_state
+                  enum: [held, task, cancelled]
+                  description: >-
+                    Defaults to held, which requires at least one pupil. With task, the class was left with an
+                    assignment. A cancelled lesson has no pupils.
+                present: &lesson_present
+                  type: array
+                  items: {type: integer}
+                  description: Ids of the group's pupils who were present. All lists together are limited to 200 pupils.
                 late: &lesson_late {type: array, items: {type: integer}, description: 'Pupils who came late.'}
                 missing: &lesson_missing {type: array, items: {type: integer}, description: 'Pupils who were not there.'}
-                sick: &lesson_sick {type: array, items: {type: integer}, description: 'Further missing pupils. Each gets a request for sick leave, unless a note exists.'}
-                excused: &lesson_excused {type: array, items: {type: integer}, description: 'Like sick, for other leave.'}
-                as_roll: &lesson_as_roll {type: boolean, description: 'Also stores a roll call, if the session has neither one nor an earlier lesson, and more of the class were unknown than inside. The letters follow the lesson either way.'}
+                sick: &lesson_sick
+                  type: array
+                  items: {type: integer}
+                  description: >-
+                    Additional missing pupils who are reported sick. A request for sick leave is created for each,
+                    unless a note already covers the lesson.
+                excused: &lesson_excused
+                  type: array
+                  items: {type: integer}
+                  description: Like sick, but creates requests with the code excused.
+                as_roll: &lesson_as_roll
+                  type: boolean
+                  description: >-
+                    Also store a roll call. This applies only if the session has neither a roll call nor an earlier
+                    lesson, and more of the class were unaccounted for than known to be at school. The lesson affects
+                    the attendance codes either way.
             example: {group_id: 1, date: '2026-11-23', from: '06:30', until: '07:00', subject: Tadarus, state: task}
       responses:
         '201':
@@ -2910,7 +3200,7 @@ paths:
     get:
       operationId: getLessonsId
       tags: [Days]
-      summary: Get a lesson with its marks
+      summary: Get a lesson with its attendance
       x-access: {teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/FactID'}
@@ -2928,7 +3218,8 @@ paths:
       tags: [Days]
       summary: Change a lesson
       description: >-
-        Absent fields stay as they are. A list replaces the stored one, and its pupils leave the other lists.
+        Omitted fields are unchanged. A list of pupils replaces the stored list, and removes those pupils from the other
+        lists.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, lesson_exists, fact_changed, unknown_fact, unknown_group, too_many, erased_user, partly_done]
       parameters:
@@ -2959,8 +3250,12 @@ paths:
                 sick: *lesson_sick
                 excused: *lesson_excused
                 as_roll: *lesson_as_roll
-                seq: {type: integer, description: 'The seq that was read. After another change, the code is fact_changed.'}
-                activity: {type: boolean, description: 'Takes the periods away.'}
+                seq:
+                  type: integer
+                  description: >-
+                    The lesson's seq as you last read it. If the lesson has changed since, the request fails with
+                    fact_changed.
+                activity: {type: boolean, description: Turns the lesson into an activity by removing its periods.}
             example: {topic: Pecahan}
       responses:
         '200':
@@ -2973,8 +3268,8 @@ paths:
       tags: [Days]
       summary: Delete a lesson
       description: >-
-        Its observations are deleted, unless the month is closed. Its requests for leave that still wait are withdrawn.
-        The roll call that came from it stays.
+        Also deletes the lesson's observations, unless the month is closed, and withdraws its pending leave requests. A
+        roll call that was stored with the lesson is kept.
       x-access: {teacher: group, admin: all}
       x-problems: [lessons_off, fact_changed, unknown_fact]
       parameters:
@@ -2988,7 +3283,7 @@ paths:
       operationId: getBells
       tags: [Days]
       summary: Get the bell times
-      description: Without them the status is 404, and lessons are off.
+      description: Returns 404 if no bell times are set. Lessons are then disabled.
       x-access: {teacher: allowed, admin: allowed}
       parameters:
         - {$ref: '#/components/parameters/MinIndex'}
@@ -3007,13 +3302,19 @@ paths:
                     type: array
                     items: {$ref: '#/components/schemas/BellPeriods'}
                     description: 'The periods of the seven weekdays, Monday first.'
-                  special: {$ref: '#/components/schemas/BellPeriods', description: 'For days with special hours. Those of the weekday apply without any, or if they begin nearer to the start of that day.'}
+                  special:
+                    $ref: '#/components/schemas/BellPeriods'
+                    description: >-
+                      Periods for days with special hours. The weekday's periods apply instead if this list is empty, or
+                      if they begin closer to that day's start.
         default: {$ref: '#/components/responses/Problem'}
     put:
       operationId: putBells
       tags: [Days]
-      summary: Replace the bell times, and switch lessons on
-      description: From then on, any teacher without non_teaching sees the names and that day's letters of any class.
+      summary: Replace the bell times, and enable lessons
+      description: >-
+        While lessons are enabled, every teacher without non_teaching can see the names in any class, and their
+        attendance codes on the lesson's day.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -3032,8 +3333,8 @@ paths:
     delete:
       operationId: deleteBells
       tags: [Days]
-      summary: Remove the bell times, and switch lessons off
-      description: The stored lessons stay.
+      summary: Remove the bell times, and disable lessons
+      description: The stored lessons are kept.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       responses:
@@ -3044,10 +3345,14 @@ paths:
       operationId: getGroups
       tags: [People]
       summary: List groups, by id
-      description: With the ids of their members and teachers. A page may be short and still have a next one.
+      description: >-
+        Each group includes the ids of its members and teachers. A short page may be followed by another page.
       x-access: {teacher: group, admin: all}
       parameters:
-        - {name: q, in: query, description: 'Only groups whose name contains this text, in any spelling.', schema: {type: string}}
+        - name: q
+          in: query
+          description: Only groups whose name contains this text, ignoring case, accents, apostrophes and spaces.
+          schema: {type: string}
         - name: kind
           in: query
           description: Only groups of this kind.
@@ -3059,7 +3364,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -3073,7 +3378,7 @@ paths:
                   stale: {$ref: '#/components/schemas/Stale'}
                   total:
                     type: integer
-                    description: Total number; absent if a filter or the caller's rights narrow the list.
+                    description: Total number of items; omitted if a filter or the caller's permissions narrow the list.
                     examples: [1500]
         default: {$ref: '#/components/responses/Problem'}
     post:
@@ -3114,9 +3419,9 @@ paths:
       tags: [People]
       summary: Promote a class
       description: >-
-        Moves the members of a class to another one from a day on, which may be in the past. Lists of earlier days stay
-        as they are. Members who enter the old class on that day stay, so classes can be promoted in any order.
-        So do members who move up on another day within 180 days, unless again is true.
+        Moves the members of a class to another class from a given day, which may be in the past. The member lists of
+        earlier days are unchanged. Members who enter the old class on that day are not moved, so classes can be
+        promoted in any order. Members who move up on another day within 180 days are skipped, unless again is true.
         Members who are deactivated on that day do not enter the new class.
       x-access: {admin: allowed}
       x-problems: [group_full, no_members, unknown_group]
@@ -3132,10 +3437,15 @@ paths:
               properties:
                 from: {type: integer, description: Id of the old class.}
                 to: {type: integer, description: Id of the new class.}
-                graduate: {type: boolean, description: 'True instead of to, for a class that leaves the school.'}
+                graduate:
+                  type: boolean
+                  description: True if the class leaves the school. Send it instead of the field to.
                 'on': {type: string, description: First day in the new class.}
-                except: {type: array, items: {type: integer}, description: Ids of up to 350 users who stay.}
-                again: {type: boolean, description: Also move those who already move up on another day.}
+                except:
+                  type: array
+                  items: {type: integer}
+                  description: Ids of up to 350 users who stay in the old class.
+                again: {type: boolean, description: Also move the members who already move up on another day.}
             example: {from: 4, to: 14, 'on': '2027-07-12', except: [7]}
       responses:
         '200':
@@ -3150,7 +3460,7 @@ paths:
       tags: [People]
       summary: Undo the last promotion of a class
       description: >-
-        The users are in their old class again, from the day of the promotion. Their later moves stay. Users who left
+        Returns the users to their old class, from the day of the promotion. Their later moves are kept. Users who left
         the school before that day do not return.
       x-access: {admin: allowed}
       x-problems: [group_full, no_promotion]
@@ -3168,8 +3478,8 @@ paths:
       tags: [People]
       summary: Set a membership by date
       description: >-
-        Sets how long users belong to the group from since on; earlier days stay as they are. With until equal to since
-        they leave on that day. Members who join a class leave all other classes for the period.
+        Sets the period in which users belong to the group. Days before since are unchanged. If until equals since, the
+        users leave the group on that day. Members who join a class leave all other classes for that period.
       x-access: {admin: allowed}
       x-problems: [group_full, not_a_teacher, unknown_group, unknown_user]
       parameters:
@@ -3185,9 +3495,12 @@ paths:
               required: [users, since]
               properties:
                 users: {type: array, items: {type: integer}, description: Ids of up to 350 users.}
-                as_teachers: {type: boolean, description: True if they are responsible for the group.}
+                as_teachers: {type: boolean, description: True if the users join as the group's teachers.}
                 since: {type: string, description: First day in the group.}
-                until: {type: string, description: First day on which they no longer belong to it; none by default.}
+                until:
+                  type: string
+                  description: >-
+                    First day on which the users no longer belong to the group. By default, the membership has no end.
             example: {users: [7], since: '2026-11-16'}
       responses:
         '204':
@@ -3202,7 +3515,10 @@ paths:
       x-access: {teacher: group, admin: all}
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
-        - {name: date, in: query, description: 'Day whose people are listed, such as 2026-11-23.', schema: {type: string}}
+        - name: date
+          in: query
+          description: List the members and teachers on this day, such as 2026-11-23.
+          schema: {type: string}
         - {$ref: '#/components/parameters/MinIndex'}
         - {$ref: '#/components/parameters/MaxStale'}
         - {$ref: '#/components/parameters/Consistency'}
@@ -3217,8 +3533,8 @@ paths:
       tags: [People]
       summary: Change a group
       description: >-
-        Absent fields stay as they are. members and teachers replace the whole list. The fields with add_ and remove_
-        change a part of it, and do not undo changes that others make at the same time.
+        Omitted fields are unchanged. The fields members and teachers replace the whole list. The fields that begin with
+        add_ or remove_ change only the given users, and preserve concurrent changes.
       x-access: {admin: allowed}
       x-problems: [group_full, not_a_teacher, partly_done, unknown_group, unknown_user]
       parameters:
@@ -3272,8 +3588,9 @@ paths:
       tags: [People]
       summary: Delete a group
       description: >-
-        Its members and their records stay. A group that has had members is archived: it is gone for all routes about groups and users, and its
-        days keep their letters. `/recap`, `/days` and `/closings` still take its id for those days.
+        The members' accounts and records are kept. A group that has ever had members is archived: the group and user
+        routes treat it as deleted, but its attendance codes are kept. /recap, /days and /closings still accept its id
+        for those days.
       x-access: {admin: allowed}
       x-problems: [group_not_empty, partly_done, unknown_group]
       parameters:
@@ -3314,14 +3631,13 @@ paths:
       tags: [People]
       summary: Create a device or API token
       description: >-
-        A device checks people in with this bearer token. The secret is returned once; a repeated response lacks it.
-        A wall display, a kiosk or a gate screen gets a pairing code instead, which is typed in at /wall, /kiosk or /gate. An
-        attendance machine is known by its serial number, and gets neither; a revoked one becomes valid again.
-
-        With the scope api, a script acts for the caller without an expiry. It is revoked when its owner is no longer an
-        active administrator, when all sessions of the owner end, as by a new password, and by a restore. It gets a 403 for
-        pages, for signing out, for an unencrypted backup, for setting the gateway, and when it creates an API token or an
-        administrator or changes one.
+        A device uses this bearer token to check people in. The secret is returned only once, and a replayed response
+        omits it. A wall display, a kiosk or a gate screen gets a pairing code instead, to be entered at /wall, /kiosk
+        or /gate. An attendance machine gets neither, because its serial number identifies it. Adding a revoked machine
+        makes it valid again. The scope api creates an API token, which acts as the caller and does not expire. An API
+        token is revoked by a restore, when its owner stops being an active administrator, and when all of the owner's
+        sessions end, for example after a password change. It gets 403 if it tries to open web pages, sign out, take an
+        unencrypted backup, set the gateway, create an API token, or create or change an administrator.
       x-access: {admin: allowed}
       x-problems: [token_taken, unknown_group]
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
@@ -3376,7 +3692,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: The machines. A revoked one is listed while it has a bundle.
+          description: The machines. A revoked machine is listed as long as some of its uploaded lines await a decision.
           content:
             application/json:
               schema:
@@ -3387,7 +3703,7 @@ paths:
                   unknown:
                     type: array
                     items: {$ref: '#/components/schemas/Contact'}
-                    description: Machines that a node has refused since its start, the latest first.
+                    description: Unregistered machines that a node has refused since it started, most recent first.
                   index: {$ref: '#/components/schemas/Index'}
                   as_of: {$ref: '#/components/schemas/AsOf'}
                   stale: {$ref: '#/components/schemas/Stale'}
@@ -3396,11 +3712,12 @@ paths:
     post:
       operationId: postMachinesIdBundle
       tags: [People]
-      summary: Accept or discard the old lines of a machine
+      summary: Accept or discard a machine's pending lines
       description: >-
-        Accepted lines become check-ins at their own times. Those without a holder, with an impossible time or of the
-        caller stay in the bundle. Discarded lines stay discarded when the machine sends them again. One
-        decision about a machine runs at a time.
+        A line is one check-in from an attendance machine's log, and the bundle collects the lines that need an
+        administrator's decision. Accepted lines become check-ins at their original times. Lines with an unassigned PIN,
+        lines with an impossible time, and the caller's own lines stay in the bundle. Discarded lines stay discarded if
+        the machine resends them. Only one such job runs for a machine at a time.
       x-access: {admin: allowed}
       x-problems: [not_now]
       parameters:
@@ -3426,10 +3743,13 @@ paths:
                 shift_minutes:
                   type: integer
                   description: >-
-                    Accept only the lines with an impossible time, with these minutes added: negative for a fast clock.
-                    0 accepts those that came ahead of their time as they are, once it has passed.
+                    Time correction in minutes, negative for a fast clock. If it is set, only the lines with an
+                    impossible time are accepted, with this offset added. 0 accepts future-dated lines unchanged, once
+                    their time has passed.
                   examples: [-60]
-                shift_all: {type: boolean, description: Also shift and accept the lines whose time is possible.}
+                shift_all:
+                  type: boolean
+                  description: With shift_minutes, also correct and accept the lines whose time is plausible.
             example: {decision: accept, since: '2026-07-13'}
       responses:
         '202':
@@ -3443,7 +3763,8 @@ paths:
       operationId: putMachinesIdAddress
       tags: [People]
       summary: Bind a machine to its address
-      description: Requests with its serial number from elsewhere are refused like those of an unknown machine.
+      description: >-
+        Requests with the machine's serial number from any other address are refused, as if the machine were unknown.
       x-access: {admin: allowed}
       x-problems: [too_many]
       parameters:
@@ -3457,7 +3778,10 @@ paths:
               type: object
               additionalProperties: false
               properties:
-                address: {type: string, description: An IP address or a network; empty for any., examples: [192.168.9.20]}
+                address:
+                  type: string
+                  description: IP address or network; empty to allow any address.
+                  examples: [192.168.9.20]
             example: {address: 192.168.9.20}
       responses:
         '204': {description: Saved.}
@@ -3466,19 +3790,24 @@ paths:
     post:
       operationId: postMachinesIdFiles
       tags: [People]
-      summary: Upload a file from the USB stick of a machine
+      summary: Upload an attendance machine's log file
       description: >-
-        1_attlog.dat or AGL_001.TXT, of up to 8 MiB. A line counts once, also if the machine has sent it. Lines that
-        cannot count yet join the bundle, unless there is a shift. The result of the job lists unreadable ones.
+        Accepts a USB export such as 1_attlog.dat or AGL_001.TXT, of up to 8 MiB. Each line counts once, even if the
+        machine has also uploaded it. Lines that cannot count yet wait for POST /machines/{id}/bundle; with
+        shift_minutes, they are not stored. The job's result lists the unreadable lines.
       x-access: {admin: allowed}
       parameters:
         - {name: id, in: path, required: true, description: Id of the token., schema: {type: integer, minimum: 1}}
-        - {name: dry_run, in: query, description: Only report what would count., schema: {type: boolean}}
+        - name: dry_run
+          in: query
+          description: Report what would be imported, without storing anything.
+          schema: {type: boolean}
         - {name: since, in: query, description: First day that counts; seven days ago by default., schema: {type: string}}
         - {name: shift_minutes, in: query, description: Minutes to add for a wrong clock., schema: {type: integer}}
         - name: order
           in: query
-          description: What comes first in a date such as 03-11-2026. It is needed if no day of the file is above 12.
+          description: >-
+            What comes first in a date such as 03-11-2026. Required if no date in the file has a day above 12.
           schema: {type: string, enum: [day, month]}
       requestBody:
         required: true
@@ -3498,29 +3827,30 @@ paths:
     post:
       operationId: postMachinesIdReadAgain
       tags: [People]
-      summary: Ask a machine for its whole memory
-      description: The machine gets the request from any node at its next contact. Each line still counts once.
+      summary: Ask a machine to resend its full log
+      description: The machine receives the request when it next contacts any node. Each line still counts only once.
       x-access: {admin: allowed}
       x-problems: [too_many]
       parameters:
         - {name: id, in: path, required: true, description: Id of the token., schema: {type: integer, minimum: 1}}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
-        '204': {description: Saved. GET /machines shows in memory whether the machine has taken the request.}
+        '204':
+          description: Saved. The field memory of GET /machines shows whether the machine has received the request.
         default: {$ref: '#/components/responses/Problem'}
   /api/v1/users:
     get:
       operationId: getUsers
       tags: [People]
       summary: List users, by id
-      description: A page of a filtered list may be short or empty and still have a next one.
+      description: In a filtered list, a short or empty page may be followed by another page.
       x-access: {teacher: group, admin: all}
       parameters:
         - name: q
           in: query
           description: >-
-            Only people whose name or email address contains this text, or who have it as an identifier. Case,
-            accents, apostrophes and spaces of a name make no difference.
+            Only people whose name or email address contains this text, or who have it as an identifier. In names, case,
+            accents, apostrophes and spaces are ignored.
           schema: {type: string}
         - name: identifier
           in: query
@@ -3542,7 +3872,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -3556,7 +3886,7 @@ paths:
                   stale: {$ref: '#/components/schemas/Stale'}
                   total:
                     type: integer
-                    description: Total number; absent if a filter or the caller's rights narrow the list.
+                    description: Total number of items; omitted if a filter or the caller's permissions narrow the list.
                     examples: [1500]
         default: {$ref: '#/components/responses/Problem'}
     post:
@@ -3588,12 +3918,15 @@ paths:
                 role:
                   type: string
                   enum: [student, teacher, admin]
-                  description: Role, which determines the rights.
+                  description: Role, which determines the permissions.
                 active:
                   type: boolean
                   description: False for a deactivated user, who cannot sign in or check in.
                   examples: [true]
-                password: {type: string, description: Uncommon password of at least 8 characters., examples: [rahasia banget]}
+                password:
+                  type: string
+                  description: Password of at least 8 characters. Common passwords are refused.
+                  examples: [rahasia banget]
             example: {name: Ani, email: ani@sekolah.test, role: student, password: rahasia banget}
       responses:
         '201':
@@ -3608,11 +3941,11 @@ paths:
       tags: [People]
       summary: Import users and wait for the report
       description: >-
-        A CSV file of up to 2 MiB and 5,000 people, with the columns name, email and role, and optionally password and
-        groups (separated by |; class means the same). Other columns are refused. Users are matched by their address.
-        A wrong line does not keep the others from being applied. Groups must exist. No user leaves a group or is
-        deactivated, and a password is set only for users who have none. No change begins after 20 s: if the report has
-        stopped, send the same file again. POST /imports takes larger files and more columns.
+        Accepts a CSV file of up to 2 MiB and 5,000 people. The columns are name, email and role, and optionally
+        password and groups (or class), with group names separated by |. Other columns are refused. Users are matched by
+        email address. Invalid lines are skipped, and the other lines are applied. Groups must already exist. The import
+        only adds memberships, deactivates no one, and sets passwords only for users who have none. It stops after 20 s:
+        if the report contains stopped, send the same file again. POST /imports accepts larger files and more columns.
       x-access: {admin: allowed}
       x-problems: [out_of_time]
       parameters:
@@ -3652,8 +3985,8 @@ paths:
       tags: [People]
       summary: Change a user
       description: >-
-        Absent fields and identifiers stay as they are; an empty email address or identifier is removed. Concurrent
-        changes of different fields both take effect.
+        Omitted fields and identifiers are unchanged. An empty string removes the email address or an identifier.
+        Concurrent changes of different fields both take effect.
       x-access: {admin: allowed}
       x-problems: [email_taken, erased_user, identifier_taken, last_admin, not_a_teacher]
       parameters:
@@ -3679,7 +4012,7 @@ paths:
                 role:
                   type: string
                   enum: [student, teacher, admin]
-                  description: Role, which determines the rights.
+                  description: Role, which determines the permissions.
                 active:
                   type: boolean
                   description: False for a deactivated user, who cannot sign in or check in.
@@ -3695,7 +4028,8 @@ paths:
       operationId: deleteUsersId
       tags: [People]
       summary: Deactivate a user
-      description: Records stay and sessions end. PATCH with active reactivates the user.
+      description: >-
+        Ends the user's sessions, and keeps the records. To reactivate the user, set active with PATCH /users/{id}.
       x-access: {admin: all}
       x-problems: [erased_user, last_admin, unknown_user]
       parameters:
@@ -3710,8 +4044,8 @@ paths:
       tags: [People]
       summary: Erase a deactivated user
       description: >-
-        Deletes names, sex, identifiers, password, coordinates and review notes for good, also from earlier events and
-        from the SQL exports. Records and memberships stay, and the id takes the place of the name.
+        Permanently deletes the user's names, sex, identifiers, password, coordinates and review notes, including from
+        earlier events and SQL exports. Records and memberships are kept, and the id replaces the name.
       x-access: {admin: all}
       x-problems: [active_user, erased_user, unknown_user]
       parameters:
@@ -3726,8 +4060,9 @@ paths:
       tags: [People]
       summary: Get the link of a pupil's guardians
       description: >-
-        The link is a secret. It stays the same until it is replaced. An active pupil without a link gets 404. The first
-        reading of a day is an event with the action links.shown, and needs a quorum.
+        Guardians open their child's pages through this secret link. It stays the same until it is replaced. Returns 404
+        for an active pupil without a link. The first read of each day emits an audit event with the action links.shown,
+        and needs a quorum.
       x-access: {teacher: group, admin: all}
       parameters:
         - {name: id, in: path, required: true, description: Id of the pupil., schema: {type: integer, minimum: 1}}
@@ -3744,7 +4079,7 @@ paths:
       operationId: postUsersIdGuardianLink
       tags: [People]
       summary: Create or replace the link of a pupil's guardians
-      description: An earlier link ends at once, also on the devices that have opened it.
+      description: The previous link stops working immediately, even on devices that have already opened it.
       x-access: {teacher: group, admin: all}
       parameters:
         - {name: id, in: path, required: true, description: Id of the pupil., schema: {type: integer, minimum: 1}}
@@ -3760,7 +4095,8 @@ paths:
       operationId: deleteUsersIdGuardianLinkLock
       tags: [People]
       summary: Unlock the link of a pupil's guardians
-      description: New devices get five tries again.
+      description: >-
+        Resets the count of failed attempts to enter a guardian's phone digits, so new devices get five attempts again.
       x-access: {teacher: group, admin: all}
       x-problems: [unknown_fact]
       parameters:
@@ -3775,8 +4111,8 @@ paths:
       tags: [People]
       summary: Replace the guardians' links of a group
       description: >-
-        One decision replaces the links of all active members who have one, also on the devices that have opened them.
-        For an administrator, that includes the planned members.
+        Atomically replaces the existing links of all active members, and signs out the devices that used them. If the
+        caller is an administrator, this includes future members.
       x-access: {teacher: group, admin: all}
       x-problems: [unknown_group]
       parameters:
@@ -3794,8 +4130,8 @@ paths:
       tags: [People]
       summary: Replace the printed cards of a group
       description: >-
-        One decision replaces the printed cards of all active members who have one, present or planned. Only the page
-        /admin/cards/{id}/print has the new codes.
+        Atomically replaces the existing printed cards of all active members, including future members. The new codes
+        are shown only on the page /admin/cards/{id}/print.
       x-access: {admin: allowed}
       x-problems: [unknown_group]
       parameters:
@@ -3817,7 +4153,11 @@ paths:
       x-problems: [email_taken, erased_user, identifier_taken]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
-        - {name: kind, in: path, required: true, description: Kind., schema: {$ref: '#/components/schemas/IdentifierKind'}}
+        - name: kind
+          in: path
+          required: true
+          description: Kind of identifier.
+          schema: {$ref: '#/components/schemas/IdentifierKind'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
         required: true
@@ -3844,7 +4184,11 @@ paths:
       x-problems: [erased_user, last_admin]
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
-        - {name: kind, in: path, required: true, description: Kind., schema: {$ref: '#/components/schemas/IdentifierKind'}}
+        - name: kind
+          in: path
+          required: true
+          description: Kind of identifier.
+          schema: {$ref: '#/components/schemas/IdentifierKind'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
       responses:
         '204': {description: The user has no identifier of this kind.}
@@ -3871,7 +4215,10 @@ paths:
               additionalProperties: false
               required: [password]
               properties:
-                password: {type: string, description: Uncommon password of at least 8 characters., examples: [rahasia banget]}
+                password:
+                  type: string
+                  description: Password of at least 8 characters. Common passwords are refused.
+                  examples: [rahasia banget]
                 current_password:
                   type: string
                   description: Current password; required for the caller's own account.
@@ -3903,8 +4250,9 @@ paths:
       tags: [People]
       summary: List the sessions of a user
       description: >-
-        The caller's session, then the newest 50. A session is added shortly after its sign-in, and is missing if that
-        node stops before it reaches a quorum, or if the user has signed in more than 20 times in a row.
+        Returns the caller's session, followed by the newest 50 sessions. A session is listed shortly after its sign-in.
+        It is missing from the list if its node stops before reaching a quorum, or if the user has signed in more than
+        20 times in quick succession.
       x-access: {student: own, teacher: own, admin: all}
       parameters:
         - {name: id, in: path, required: true, description: Id., schema: {type: integer, minimum: 1}}
@@ -3913,7 +4261,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: The only page.
+          description: The sessions, as a single page.
           content:
             application/json:
               schema:
@@ -3957,14 +4305,15 @@ paths:
       tags: [Jobs]
       summary: Start an import of users
       description: >-
-        A CSV or XLSX file of up to 8 MiB and 50,000 people, such as an export of Dapodik or EMIS. It needs the column
-        name. Users are matched by dapodik, nisn, nis, nip, login (or nuptk) and email, in this order, and then by name
-        within the class or the staff. A new pupil needs an identifier or a class. An
-        invalid optional cell is a warning, except for role, class and password. Optional columns: role,
-        class, groups (separated by |), sex, card, machine_pin, password, and Jenis PTK, which sets
-        non_teaching for new users. The column class replaces the user's class; the
-        column groups only adds, and missing groups are created. A password is set for users who have none. Errors of
-        the file as a whole are reported at once, errors of lines in the result. Importing a file again changes nothing.
+        Accepts a CSV or XLSX file of up to 8 MiB and 50,000 people, such as an export from the national school
+        databases Dapodik and EMIS. The column name is required. Users are matched by dapodik, nisn, nis, nip, login (or
+        nuptk) and email, in this order, and then by name within the class or the staff. A new pupil needs an identifier
+        or a class. The optional columns are role, class, groups (separated by |), sex, card, machine_pin, password, and
+        Jenis PTK, which sets non_teaching for new users. An invalid role, class or password refuses the line, and any
+        other invalid optional cell causes a warning. The column class replaces the user's class, while groups only adds
+        memberships. Missing groups are created. Passwords are set only for users who have none. The response reports
+        errors that affect the whole file, and the job's result reports errors in individual lines. Importing the same
+        file again changes nothing.
       x-access: {admin: allowed}
       parameters:
         - name: dry_run
@@ -3975,8 +4324,9 @@ paths:
         - name: deactivate_missing
           in: query
           description: >-
-            Deactivate the students and teachers whom the file lacks, if it has others of their role and all its
-            sheets and lines are accepted. Activate the students whom it has. An empty class then means none.
+            Declares the file complete. Pupils and teachers who are not in it are deactivated, provided that it lists
+            others with their role and that every sheet and line is accepted. Deactivated pupils in the file are
+            reactivated. An empty class cell then means no class.
           schema: {type: boolean}
         - name: generate_passwords
           in: query
@@ -3985,28 +4335,28 @@ paths:
         - name: replace_passwords
           in: query
           description: >-
-            Also set the passwords of users who have one: those of the file and, with generate_passwords, generated
-            ones except for administrators.
+            Also replace existing passwords with the passwords in the file or, with generate_passwords, with generated
+            passwords. An administrator's password is never replaced by a generated one.
           schema: {type: boolean}
         - name: columns
           in: query
           description: >-
-            A JSON object with the field of a column by its title, such as {"No. Absen":"nis","Email":"ignore"}. Titles
-            and fields are those of ImportColumn. Other columns keep the meaning of their titles.
+            JSON object that maps column titles to fields, such as {"No. Absen":"nis","Email":"ignore"}. The schema
+            ImportColumn describes the titles and fields. Other columns are recognised by their titles as usual.
           schema: {type: string}
         - name: role
           in: query
-          description: Role of new users whose line has none.
+          description: Default role for new users.
           schema: {type: string, enum: [student, teacher]}
         - name: ignore_headings
           in: query
-          description: Take no class, role or status from the names of sheets and the lines above a header.
+          description: Do not infer a class, role or status from sheet names or from the lines above a header.
           schema: {type: boolean}
         - name: phone_owner
           in: query
           description: >-
-            Whose number a column such as HP or Telepon has, whose title does not say so. Without this parameter, or
-            with pupil, that column is not imported.
+            Whose phone number a column with a generic title, such as HP or Telepon, contains. Without this parameter,
+            or with pupil, such a column is not imported.
           schema: {type: string, enum: [parent, father, mother, guardian, pupil]}
       requestBody:
         required: true
@@ -4026,8 +4376,8 @@ paths:
       tags: [Jobs]
       summary: List jobs
       description: >-
-        Reports, imports, bundles and webhook deliveries of all nodes, newest first. Failed jobs are also listed by
-        GET /queue, where they can be retried or dismissed.
+        Returns the background jobs of all nodes, such as reports, imports and webhook retries, newest first. Failed
+        jobs are also listed by GET /queue, where they can be retried or dismissed.
       x-access: {admin: allowed}
       responses:
         '200':
@@ -4061,7 +4411,9 @@ paths:
       parameters: [{name: job, in: path, required: true, description: Id of the job., schema: {type: string}}]
       responses:
         '200':
-          description: The outcome of each line of an import, what is left of a bundle, or the file of a report.
+          description: >-
+            The outcome of each imported line, the number of a machine's lines that still await a decision, or a report
+            file.
           headers:
             Content-Disposition: {$ref: '#/components/headers/Content-Disposition'}
             X-Hadir-Seq: {$ref: '#/components/headers/X-Hadir-Seq'}
@@ -4079,11 +4431,11 @@ paths:
     post:
       operationId: postReports
       tags: [Jobs]
-      summary: Start a report of attendances
+      summary: Start a report of attendance records
       description: >-
-        Writes the CSV of GET /attendances in the background, from one consistent snapshot, and keeps it for 24 hours.
-        With Redis every node can write and return it; without Redis, only the node that was asked, until it stops. Up
-        to 500,000 lines.
+        Generates the CSV of GET /attendances in the background, from one consistent snapshot, and keeps it for 24
+        hours. With Redis, any node can run the job. Without Redis, the node that received the request runs it, and
+        loses the result when it stops. The report is limited to 500,000 lines.
       x-access: {admin: allowed}
       requestBody:
         required: true
@@ -4117,8 +4469,10 @@ paths:
     post:
       operationId: postReportsRecap
       tags: [Jobs]
-      summary: Start a recap as a job
-      description: Writes the file of GET /recap in the background, without its limit. The format is xlsx unless csv is selected.
+      summary: Start a recap (attendance summary) as a job
+      description: >-
+        Generates the file of GET /recap in the background, without that operation's size limit. The format is xlsx
+        unless csv is selected.
       x-access: {admin: allowed}
       parameters: *recap
       responses:
@@ -4134,8 +4488,8 @@ paths:
       tags: [Jobs]
       summary: Get the state of the webhooks
       description: >-
-        The leader delivers the events, so this is its state. While an endpoint does not answer, its webhook waits and
-        skips nothing. An event that the endpoint refuses becomes a job.
+        Returns the leader's state, because the leader delivers the events. While an endpoint is unreachable, its
+        webhook waits and skips no event. An event that the endpoint refuses is retried as a background job.
       x-access: {admin: allowed}
       responses:
         '200':
@@ -4148,7 +4502,8 @@ paths:
       operationId: getPresence
       tags: [Stream]
       summary: List connected users, by id
-      description: Users with a stream connection to any node. Nodes exchange this every two seconds.
+      description: >-
+        Returns the users who have a stream connection to any node. Nodes exchange their lists every two seconds.
       x-access: {teacher: group, admin: all}
       parameters:
         - {$ref: '#/components/parameters/Limit'}
@@ -4158,7 +4513,7 @@ paths:
         - {$ref: '#/components/parameters/Consistency'}
       responses:
         '200':
-          description: A page.
+          description: A page of results.
           content:
             application/json:
               schema:
@@ -4180,29 +4535,30 @@ paths:
       tags: [Stream]
       summary: Subscribe to decisions
       description: |-
-        A WebSocket with JSON text frames. The first frame is
-        {"t":"hello","node":"n2","epoch":"c7f2a1e09b3d5c48-1","seq":10481,"resume":"ok"}. Events after that seq follow as
-        {"t":"event","seq":10482,…}, each as in GET /logs. Administrators receive all events. Others receive those of
-        the check-ins, notes and corrections of people whom they may see, and {"t":"mark","seq":10490} once all of them
-        up to that seq were sent.
+        Opens a WebSocket with JSON text frames. The first frame is
+        {"t":"hello","node":"n2","epoch":"c7f2a1e09b3d5c48-1","seq":10481,"resume":"ok"}. The events after that seq
+        follow as {"t":"event","seq":10482,…}, in the format of GET /logs. Administrators receive all events. Other
+        users receive the events about the check-ins, notes, corrections and observations of people whom they may see.
+        The frame {"t":"mark","seq":10490} means that all visible events up to that seq have been sent.
 
-        To resume after a break, connect to any node with the epoch and the last seq. If the node cannot continue from
-        there, the field resume has the value reset, and reason says why (epoch, pruned or future): fetch the data, then
-        continue from the new seq. {"t":"scope","seq":n} reports that the caller's rights have changed for events after
-        n: fetch the data again.
+        To resume after a disconnection, connect to any node with the epoch and the last seq. If the node cannot resume
+        from that position, the field resume is reset, and reason is epoch, pruned or future. In that case, reload your
+        data and continue from the new seq. The frame {"t":"scope","seq":n} means that the caller's permissions have
+        changed for events after n: reload your data.
 
-        Frames of other topics have the topic's name as t, and data. The topic pending reports each own check-in that
-        this node queues (queued), sets aside (set_aside) or decides (decided). The topic queue sends the numbers of
-        GET /queue and GET /export when they change. The topic facts sends {"index":n} when any fact but a guardian has
-        changed: read again with that min_index. Its field after is the index of the frame before, and groups, if it is
-        there, has the only groups that the facts since then are about.
+        Frames of other topics contain the topic's name in t, and the payload in data. The topic pending reports each of
+        the caller's check-ins that this node has queued, set_aside or decided. The topic queue sends the numbers of GET
+        /queue and GET /export when they change. The topic facts sends {"index":n} when a fact changes, other than a
+        guardian, a guardian's link or a notice: reload with n as min_index. Its field after is the index of the
+        previous frame. If groups is present, only those groups were affected since that frame.
 
-        A client may send {"t":"status"}. The answer is a frame with that t, whose data has has_leader and stale of
-        this node. A teacher or an administrator also gets queued.
+        A client may send {"t":"status"}. The node responds with a status frame, whose data contains has_leader and
+        stale. Teachers and administrators also get queued.
 
-        A client may send {"t":"ping"}, which is answered with a mark, and up to 20 messages of 8 KiB in 10 s. Close
-        codes: 4001 the node is shutting down, 4003 the permission has ended, 4008 the client reads too slowly, 4010 the
-        node does not have the position. Reconnect after each of them except 4003. Pages of other sites are refused.
+        A client may send {"t":"ping"}, to which the node responds with a mark. Clients are limited to 20 messages in 10
+        s, each of up to 8 KiB. The close codes are 4001 (the node is shutting down), 4003 (the caller's access has
+        ended), 4008 (the client reads too slowly) and 4010 (the node has not reached the position). Reconnect after any
+        of these except 4003. Connections from web pages of other origins are refused.
       security: [{bearer: []}, {cookie: []}, {ticket: []}]
       x-access: {student: allowed, teacher: allowed, admin: allowed}
       x-problems: [invalid_handshake, upgrade_required]
@@ -4216,16 +4572,16 @@ paths:
         - name: epoch
           in: query
           description: >-
-            Epoch of the position to resume from. The short form with four digits, such as c7f2-1, is accepted, too; hello
-            then repeats it.
+            Epoch of the position to resume from. The four-digit short form, such as c7f2-1, is also accepted, and the
+            hello frame then uses that form.
           schema: {type: string}
         - name: after
           in: query
-          description: Seq to resume after; starts with the newest event by default.
+          description: Sequence number to resume after. By default, the stream begins after the newest event.
           schema: {type: integer, minimum: 0}
         - name: ticket
           in: query
-          description: Ticket of POST /stream-ticket, instead of a bearer token or a cookie.
+          description: Ticket from POST /stream-ticket, instead of a bearer token or a cookie.
           schema: {type: string}
       responses:
         '101': {description: Frames follow.}
@@ -4236,8 +4592,8 @@ paths:
       tags: [Stream]
       summary: Create a ticket for the stream
       description: >-
-        For browser programs with a bearer token, which a WebSocket cannot carry. Valid for one connection within
-        30 seconds, to any node that reaches this one.
+        A ticket authenticates a client that cannot send its bearer token with a WebSocket, such as a browser. It is
+        valid for one connection within 30 seconds, to any node that can reach the issuing node.
       x-access: {student: allowed, teacher: allowed, admin: allowed}
       responses:
         '200':
@@ -4251,9 +4607,9 @@ paths:
       tags: [Cluster]
       summary: Create a backup
       description: >-
-        A consistent copy of all decisions, taken from this node while it runs. It is encrypted with the cluster
-        key. hadir backup verifies it and hadir restore restores it. Without a leader the backup
-        may lack the latest decisions of other nodes. A node whose data is damaged answers 503 storage_unavailable.
+        Returns a consistent copy of all decisions, taken from this node while it runs. It is encrypted with the cluster
+        key. hadir backup verifies it and hadir restore restores it. Without a leader the backup may lack the latest
+        decisions of other nodes. A node whose data is damaged returns 503 storage_unavailable.
       x-access: {admin: allowed}
       x-problems: [busy]
       parameters:
@@ -4300,8 +4656,8 @@ paths:
       tags: [Cluster]
       summary: Remove a node from the cluster
       description: >-
-        By name or server id. A leader transfers leadership first. The removed node stops and does not rejoin by
-        itself; its data stays on its disk. Refused if too few reachable voters would remain.
+        A leader transfers leadership before it is removed. The removed node stops and does not rejoin by itself; its
+        data stays on its disk. The request is refused if too few reachable voters would remain.
       x-access: {admin: allowed}
       x-problems: [quorum_at_risk]
       requestBody:
@@ -4353,8 +4709,9 @@ paths:
       tags: [Cluster]
       summary: Get the state of the SQL export
       description: >-
-        Each target as this node sees it. The leader writes to MySQL targets; each node writes its own SQLite file.
-        The state unknown marks a target that is not configured on this node and for which events are still kept.
+        Returns each target database as this node sees it. The leader writes to MySQL targets; each node writes its own
+        SQLite file. The state unknown marks a target that is not configured on this node and for which events are still
+        kept.
       x-access: {admin: allowed}
       responses:
         '200':
@@ -4368,12 +4725,11 @@ paths:
       tags: [Cluster]
       summary: Reset a stopped export target
       description: >-
-        For a target that is ahead, has another epoch, or lacks events that were pruned. By default the export
-        continues if the newest exported event belongs to this cluster or events were pruned; otherwise the target is
-        emptied if it belongs to this cluster, or to one whose backup this cluster was restored from, and the cluster
-        still has all events. empty clears the target and exports all kept events again. retire
-        forgets a target that is configured on no node. The exporting node acts within seconds. A SQLite target is
-        that of the node that receives the request.
+        Use this for a target that is ahead of the cluster, belongs to another epoch, or needs events that were pruned.
+        By default, the export keeps the rows and continues if the newest exported event belongs to this cluster, or if
+        the missing events were pruned. Otherwise it empties the target, but only if the cluster still has all events,
+        and the target belongs to this cluster or to the cluster whose backup it restored. The field how overrides this.
+        The exporting node acts within seconds. For SQLite, the request applies to the receiving node's own file.
       x-access: {admin: allowed}
       x-problems: [in_order, needs_empty, target_configured, target_unavailable]
       requestBody:
@@ -4387,14 +4743,15 @@ paths:
               properties:
                 target:
                   type: string
-                  description: 'Name of the target: its URL without user, password and options, or webhook: and a name.'
+                  description: 'Name of the target: a database URL without user, password and options, or webhook:NAME.'
                   examples: [mysql://db.example:3306/hadir]
                 how:
                   type: string
                   enum: [empty, retire]
                   description: >-
-                    By default the export continues, or the target is emptied if that loses nothing. empty: empty it in
-                    any case. retire: forget it.
+                    By default, the export continues, or empties the target if that loses no data. With empty, it always
+                    empties the target, and exports all retained events again. With retire, the cluster forgets a target
+                    that is not configured on any node.
             example: {target: mysql://db.example:3306/hadir}
       responses:
         '200':
@@ -4408,7 +4765,8 @@ paths:
       tags: [Cluster]
       summary: Retry refused events
       description: >-
-        Events that the database refused: those listed, or all. The exporting node retries them within seconds.
+        Retries the given events, or all events that the database has refused. The exporting node does so within
+        seconds.
       x-access: {admin: allowed}
       x-problems: [target_unavailable]
       requestBody:
@@ -4427,7 +4785,7 @@ paths:
                 seqs:
                   type: array
                   items: {type: integer}
-                  description: Seqs of the events; all by default.
+                  description: Sequence numbers of the events; all by default.
                   examples: [[10482]]
             example: {target: mysql://db.example:3306/hadir, seqs: [10482]}
       responses:
@@ -4442,8 +4800,8 @@ paths:
       tags: [Cluster]
       summary: Compare an export target with the events
       description: >-
-        Counts and checksums per UTC day, and the first hundred rows that differ. Reads everything, which takes
-        minutes for millions of rows.
+        Returns counts and checksums for each UTC day, and the first hundred rows that differ. It reads all data, which
+        takes minutes for millions of rows.
       x-access: {admin: allowed}
       x-problems: [busy, target_unavailable]
       requestBody:
@@ -4472,8 +4830,9 @@ paths:
       tags: [Cluster]
       summary: Get the queues
       description: >-
-        Queued check-ins of all nodes, the answering one first, and the copies in Redis. A node that cannot be reached
-        is listed with the error. failed lists the entries that cannot be decided as they are.
+        Reports the queued check-ins of all nodes, starting with the responding node, and their copies in Redis. An
+        unreachable node is listed with its error. The field failed lists the entries that an administrator must retry
+        or dismiss.
       x-access: {admin: allowed}
       responses:
         '200':
@@ -4485,9 +4844,10 @@ paths:
     post:
       operationId: postQueueDismiss
       tags: [Cluster]
-      summary: Dismiss entries that were set aside
+      summary: Dismiss failed queue entries
       description: >-
-        Select them by up to 1,000 ids, by reason, or all. The note goes to the audit log. A repeated request acts again.
+        Select the entries with ids (up to 1,000), reason or all. The note is recorded in the audit trail. Repeating the
+        request runs it again.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4500,9 +4860,9 @@ paths:
               required: [note]
               properties:
                 ids: {type: array, items: {type: string}, description: Ids from GET /queue., examples: [[n1/17]]}
-                reason: {type: string, description: Selects the entries that were set aside for this reason.}
-                all: {type: boolean, description: Selects all entries that were set aside.}
-                note: {type: string, description: 'Reason, for the audit log.'}
+                reason: {type: string, description: Selects the entries that failed for this reason.}
+                all: {type: boolean, description: Selects all failed entries.}
+                note: {type: string, description: 'Reason, for the audit trail.'}
             example: {ids: [n1/17], note: sent by a test}
       responses:
         '200':
@@ -4516,8 +4876,8 @@ paths:
       tags: [Cluster]
       summary: Import check-ins from the disk of a dead node
       description: >-
-        Up to 200 lines of hadir outbox export. The check-ins are recorded here and decided as of their original time. A
-        known check-in is not recorded again.
+        Accepts up to 200 lines from hadir outbox export. This node queues the check-ins, and they are decided with
+        their original times. Check-ins that are already known are skipped.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4545,10 +4905,10 @@ paths:
     post:
       operationId: postQueueRetry
       tags: [Cluster]
-      summary: Retry entries that were set aside
+      summary: Retry failed queue entries
       description: >-
-        Select them by up to 1,000 ids, by reason, or all. An entry keeps its place and its key. A repeated request acts
-        again.
+        Select the entries with ids (up to 1,000), reason or all. Each entry keeps its position in the queue and its
+        idempotency key. Repeating the request runs it again.
       x-access: {admin: allowed}
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
@@ -4560,9 +4920,9 @@ paths:
               additionalProperties: false
               properties:
                 ids: {type: array, items: {type: string}, description: Ids from GET /queue., examples: [[n1/17]]}
-                reason: {type: string, description: Selects the entries that were set aside for this reason.}
-                all: {type: boolean, description: Selects all entries that were set aside.}
-                note: {type: string, description: 'Reason, for the audit log.'}
+                reason: {type: string, description: Selects the entries that failed for this reason.}
+                all: {type: boolean, description: Selects all failed entries.}
+                note: {type: string, description: 'Reason, for the audit trail.'}
             example: {ids: [n1/17]}
       responses:
         '200':
@@ -4576,9 +4936,9 @@ paths:
       tags: [Cluster]
       summary: Restore a backup into an empty cluster
       description: >-
-        For a newly founded cluster with all nodes reachable. The backup may have any size, and is verified before
-        anything changes. If it is encrypted, the nodes must have its cluster key.
-        Afterwards the cluster has a new epoch, all sessions have ended, and the passwords are those of the backup.
+        The cluster must be new, and all its nodes must be reachable. The backup may have any size, and is verified
+        before anything changes. If it is encrypted, the nodes must have its cluster key. Afterwards the cluster has a
+        new epoch, all sessions have ended, and the backup's passwords apply.
       x-access: {admin: allowed}
       x-problems: [busy, incomplete_cluster, invalid_backup, no_space, not_empty]
       requestBody:
@@ -4587,7 +4947,8 @@ paths:
           application/octet-stream: {schema: {type: string}, example: HADIRBK2}
       responses:
         '200':
-          description: The restored backup. Nodes in waiting receive it later and have no vote until then.
+          description: >-
+            The restored backup. The nodes listed in the field waiting receive it later, and cannot vote until then.
           content:
             application/json: {schema: {$ref: '#/components/schemas/Restored'}}
         default: {$ref: '#/components/responses/Problem'}
@@ -4609,8 +4970,8 @@ paths:
       tags: [Health]
       summary: Get metrics for Prometheus
       description: >-
-        Clients in the networks of --metrics-allow, by default the machine of the node, need no token if they connect
-        directly. A request with the header of a proxy, such as X-Forwarded-For, always needs one.
+        Clients in the --metrics-allow networks (loopback by default) need no token if they connect directly. A request
+        with a proxy header, such as X-Forwarded-For, always needs a token.
       x-access: {admin: allowed}
       responses:
         '200':
@@ -4624,8 +4985,9 @@ paths:
       tags: [Health]
       summary: Check that the node accepts check-ins
       description: >-
-        A node without a quorum is ready, because it queues check-ins. A node that cannot talk to another one has a line
-        with the cause, and is not ready if the others can decide without it.
+        A node without a quorum is ready, because it queues check-ins. If the node cannot communicate with another node,
+        the response names the cause. The node is then not ready if the other nodes can decide without it. For load
+        balancers, see docs/operate/load-balancer.md.
       security: []
       parameters:
         - name: decide
@@ -4692,7 +5054,7 @@ paths:
     get:
       operationId: getOpenapiJson
       tags: [Contract]
-      summary: Get this description
+      summary: Get this OpenAPI document
       security: []
       responses:
         '200':
@@ -4702,11 +5064,14 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
-    bearer: {type: http, description: 'Token of POST /api/v1/session, API token, or token of a device.', scheme: bearer}
+    bearer:
+      type: http
+      description: Session token from POST /api/v1/session, API token, or device token.
+      scheme: bearer
     cookie: {type: apiKey, description: Cookie of the web pages., in: cookie, name: hadir_session}
     ticket:
       type: apiKey
-      description: Ticket of POST /api/v1/stream-ticket, for the stream only.
+      description: Ticket from POST /api/v1/stream-ticket, for the stream only.
       in: query
       name: ticket
   parameters:
@@ -4720,18 +5085,20 @@ components:
     From: {name: from, in: query, description: First day., schema: {type: string, format: date}}
     To: {name: to, in: query, description: Last day., schema: {type: string, format: date}}
     UserID: {name: user_id, in: query, description: Only this person., schema: {type: integer, minimum: 1}}
-    FactID: {name: id, in: path, required: true, description: Its id., schema: {type: integer, minimum: 1}}
+    FactID: {name: id, in: path, required: true, description: Id of the resource., schema: {type: integer, minimum: 1}}
     Spreadsheet:
       name: spreadsheet
       in: query
       description: >-
-        Writes CSV for a spreadsheet with Indonesian settings: a byte order mark, semicolons, decimal commas, and
-        ="0042" for a text that resembles a value.
+        Formats CSV for a spreadsheet in an Indonesian locale: a byte order mark, semicolons, decimal commas, and
+        ="0042" for text that looks like a value.
       schema: {type: boolean, default: false}
     MinIndex:
       name: min_index
       in: query
-      description: X-Hadir-Index of an earlier response that this one must reflect, to read your writes on another node.
+      description: >-
+        X-Hadir-Index of an earlier response. The read reflects at least that index, so you can read your own writes on
+        another node.
       schema: {type: integer, minimum: 0}
     MaxStale:
       name: max_stale_ms
@@ -4741,25 +5108,28 @@ components:
     Consistency:
       name: consistency
       in: query
-      description: strong confirms with the leader that no earlier decision is missing.
+      description: With strong, the node confirms with the leader that the response includes every earlier decision.
       schema: {type: string, enum: [local, strong], default: local}
     IdempotencyKey:
       name: Idempotency-Key
       in: header
       description: >-
-        UUID or ULID chosen by the client. Without it the server creates a key, and a lost response cannot be
-        retrieved.
+        UUID or ULID chosen by the client, which makes retries safe. Without it, the server generates a key, and a retry
+        counts as a new request.
       schema: {type: string}
   headers:
     Content-Disposition: {description: Name of the file., schema: {type: string}}
     Location: {description: URL of the created resource., schema: {type: string}}
     Set-Cookie: {description: Session cookie for browsers., schema: {type: string}}
-    X-Hadir-As-Of: {description: Like the field as_of., schema: {type: string}}
+    X-Hadir-As-Of:
+      description: Time up to which the response is known to be complete, as in the field as_of.
+      schema: {type: string}
     X-Hadir-Closed-Months:
-      description: 'Closed months whose reports the request has changed, such as "2027-01, 2027-02"; absent for none.'
+      description: >-
+        Closed months whose reports the request has changed, such as "2027-01, 2027-02"; omitted if there are none.
       schema: {type: string}
     X-Hadir-Seq: {description: Newest event that the report reflects., schema: {type: string}}
-    X-Hadir-Stale: {description: Like the field stale., schema: {type: string}}
+    X-Hadir-Stale: {description: 'Whether the data may be out of date, as in the field stale.', schema: {type: string}}
   responses:
     Problem:
       description: The request failed.
@@ -4793,19 +5163,21 @@ components:
     Stale:
       type: boolean
       description: >-
-        True if freshness was not confirmed for more than 2 s, or if the data lacks a write that this node has answered.
+        True if the leader has not confirmed this node's state for more than 2 s, or if the data lacks a write that this
+        node has acknowledged.
     Incomplete:
       type: array
       description: >-
-        Why check-ins may be missing from this response; empty if none is. no_leader and behind are about this node.
-        node_away: a member does not answer. queued: check-ins wait on a node or in Redis. set_aside: check-ins wait for an
-        administrator. disk_full: a member refuses check-ins. wrong_time: the time is unknown, or a pending time
-        correction affects a requested day. More reasons may be added.
+        Reasons why check-ins may be missing from this response; empty if it is complete. no_leader: this node knows no
+        leader. behind: this node's state is stale. node_away: a node does not respond. queued: check-ins wait on a node
+        or in Redis. set_aside: check-ins wait for an administrator. disk_full: a node refuses check-ins for lack of
+        space. wrong_time: the time is unknown, or a pending time correction affects a requested day. Later releases may
+        add reasons.
       items: {type: string, enum: [disk_full, wrong_time, no_leader, behind, node_away, queued, set_aside]}
       examples: [[]]
     NextCursor:
       type: [string, 'null']
-      description: Cursor of the next page; null on the last one.
+      description: Cursor of the next page; null on the last page.
       examples: ['10482']
     Account:
       type: object
@@ -4820,8 +5192,11 @@ components:
           type: string
           description: Password of a sample account, which is public.
           examples: [rahasia]
-        role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
-        duty: {type: string, enum: [front_desk, principal, counsellor, subject_teacher], description: Duty of a teacher; missing for none.}
+        role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the permissions.'}
+        duty:
+          type: string
+          enum: [front_desk, principal, counsellor, subject_teacher]
+          description: The teacher's duty; omitted if there is none.
     Accounts:
       type: object
       required: [items]
@@ -4835,12 +5210,12 @@ components:
       properties:
         id: {type: integer, description: Id., examples: [10482]}
         user_id: {type: integer, description: Id of the user., examples: [7]}
-        type: {type: string, enum: [in, out], description: Direction.}
+        type: {type: string, enum: [in, out], description: 'Direction: in for an arrival, out for a departure.'}
         timestamp: {$ref: '#/components/schemas/Time', description: 'Time of the check-in, as decided.'}
         first_seen_at:
           $ref: '#/components/schemas/Time'
           description: >-
-            Earliest known arrival, by which lateness is judged. Earlier than timestamp if an older check-in was
+            Earliest known arrival, from which lateness is computed. Earlier than timestamp if an older check-in was
             delivered later.
         latitude:
           type: [number, 'null']
@@ -4854,16 +5229,19 @@ components:
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         evidence:
           $ref: '#/components/schemas/Evidence'
-          description: What shows that the person was present. Decisions lack it below command level 11.
+          description: Evidence that the person was at school. Below command level 11, it is omitted from decisions.
         offline:
           type: boolean
           description: True for a check-in that was stored without a connection and sent later.
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
-          description: True if a device token sent the claimed time; false for the claim of a user.
+          description: True if a device token sent the claimed time; false if a user sent it.
         node_id: {type: string, description: Name of the node., examples: [n2]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     AttendanceState:
@@ -4874,12 +5252,12 @@ components:
       properties:
         id: {type: integer, description: Id., examples: [10482]}
         user_id: {type: integer, description: Id of the user., examples: [7]}
-        type: {type: string, enum: [in, out], description: Direction.}
+        type: {type: string, enum: [in, out], description: 'Direction: in for an arrival, out for a departure.'}
         timestamp: {$ref: '#/components/schemas/Time', description: 'Time of the check-in, as decided.'}
         first_seen_at:
           $ref: '#/components/schemas/Time'
           description: >-
-            Earliest known arrival, by which lateness is judged. Earlier than timestamp if an older check-in was
+            Earliest known arrival, from which lateness is computed. Earlier than timestamp if an older check-in was
             delivered later.
         latitude:
           type: [number, 'null']
@@ -4893,16 +5271,19 @@ components:
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
         evidence:
           $ref: '#/components/schemas/Evidence'
-          description: What shows that the person was present. Decisions lack it below command level 11.
+          description: Evidence that the person was at school. Below command level 11, it is omitted from decisions.
         offline:
           type: boolean
           description: True for a check-in that was stored without a connection and sent later.
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
-          description: True if a device token sent the claimed time; false for the claim of a user.
+          description: True if a device token sent the claimed time; false if a user sent it.
         node_id: {type: string, description: Name of the node., examples: [n2]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
         index: {$ref: '#/components/schemas/Index'}
@@ -4919,7 +5300,7 @@ components:
       type: object
       required: [healthy, failure_tolerance]
       properties:
-        healthy: {type: boolean, description: True if the leader's autopilot reports no fault., examples: [true]}
+        healthy: {type: boolean, description: True if the leader reports all nodes as healthy., examples: [true]}
         failure_tolerance:
           type: integer
           description: Number of healthy voters that may fail before the quorum is lost.
@@ -4935,7 +5316,10 @@ components:
           examples: [c7f2-1]
         index: {type: integer, description: Raft index of the backup in its original cluster., examples: [20931]}
         term: {type: integer, description: Raft term., examples: [7]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         schema: {type: integer, description: Version of the data layout., examples: [1]}
         at:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
@@ -4946,18 +5330,21 @@ components:
       properties:
         status: {type: string, enum: [accepted, duplicate, review, rejected], description: Outcome.}
         code: {type: string, description: Problem code of a rejection.}
-        reason: {type: string, description: 'Reason, as a stable word.'}
-        detail: {type: string, description: Explanation for people.}
+        reason: {type: string, description: 'Reason, as a stable code.'}
+        detail: {type: string, description: Human-readable explanation.}
         key: {type: string, description: Idempotency key., examples: ['01930000-0000-7000-8000-000000000001']}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         attendance:
           $ref: '#/components/schemas/Attendance'
           description: The new record or, for a duplicate, the record that it conflicts with.
         delta_ms:
           type: integer
-          description: Distance of a duplicate from that record in milliseconds.
+          description: Time between a duplicate and the record that it conflicts with, in milliseconds.
           examples: [1200]
-        sync: {$ref: '#/components/schemas/Sync', description: How the cluster decided.}
+        sync: {$ref: '#/components/schemas/Sync', description: 'Which nodes handled the request, and how long it took.'}
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
@@ -4966,7 +5353,7 @@ components:
       required: [first_seq, last_seq]
       properties:
         first_seq: {type: integer, description: First event whose coordinates have expired., examples: [10482]}
-        last_seq: {type: integer, description: Last such event., examples: [12907]}
+        last_seq: {type: integer, description: Last event whose coordinates have expired., examples: [12907]}
     ClockChange:
       type: object
       required: [from, to]
@@ -4997,7 +5384,7 @@ components:
           examples: [1]
         health:
           oneOf: [{$ref: '#/components/schemas/Autopilot'}, {type: 'null'}]
-          description: Health by the leader's autopilot; null when unknown.
+          description: Cluster health as the leader reports it; null when unknown.
         warnings:
           type: array
           items: {type: string}
@@ -5006,20 +5393,20 @@ components:
         refusals:
           type: array
           items: {$ref: '#/components/schemas/RefusingNode'}
-          description: Nodes that run, but that this node cannot talk to. Absent if there are none.
+          description: Running nodes with which this node cannot communicate. Omitted if there are none.
         nodes: {type: array, items: {$ref: '#/components/schemas/Node'}, description: Members as this node sees them.}
         elections:
           type: array
           items: {$ref: '#/components/schemas/Election'}
           description: >-
-            Recent elections, newest first. Each has the times of this node until those of its winner arrive, within a
-            second.
+            Recent elections, newest first. Each shows this node's own timings until the winner's timings arrive, within
+            a second.
         candidate_since:
           $ref: '#/components/schemas/Time'
-          description: Since when this node stands for election. Absent if it does not.
+          description: Time at which this node became a candidate in an election. Omitted if it is not a candidate.
         now:
           $ref: '#/components/schemas/Time'
-          description: When this node made the view, by its own clock. Each last_contact_ms counts back from it.
+          description: Time of this response, on this node's clock. Each last_contact_ms is relative to it.
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
@@ -5036,7 +5423,7 @@ components:
           examples: [version]
         detail:
           type: string
-          description: The cause and the remedy in words.
+          description: Human-readable cause and remedy.
           examples: ['the two versions of hadir have no common protocol: install the same version on all nodes']
     ClusterHealth:
       type: object
@@ -5078,18 +5465,21 @@ components:
       properties:
         status: {type: string, enum: [accepted, duplicate, review, rejected], description: Outcome.}
         code: {type: string, description: Problem code of a rejection.}
-        reason: {type: string, description: 'Reason, as a stable word.'}
-        detail: {type: string, description: Explanation for people.}
+        reason: {type: string, description: 'Reason, as a stable code.'}
+        detail: {type: string, description: Human-readable explanation.}
         key: {type: string, description: Idempotency key., examples: ['01930000-0000-7000-8000-000000000001']}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         attendance:
           $ref: '#/components/schemas/Attendance'
           description: The new record or, for a duplicate, the record that it conflicts with.
         delta_ms:
           type: integer
-          description: Distance of a duplicate from that record in milliseconds.
+          description: Time between a duplicate and the record that it conflicts with, in milliseconds.
           examples: [1200]
-        sync: {$ref: '#/components/schemas/Sync', description: How the cluster decided.}
+        sync: {$ref: '#/components/schemas/Sync', description: 'Which nodes handled the request, and how long it took.'}
     DemoAct:
       type: object
       required: [node_id, act]
@@ -5102,10 +5492,10 @@ components:
       properties:
         term: {type: integer, description: Raft term., examples: [7]}
         leader: {type: string, description: Name of the leader., examples: [n1]}
-        former: {type: string, description: Name of the leader before. Absent if it is unknown., examples: [n2]}
+        former: {type: string, description: Name of the previous leader. Omitted if it is unknown., examples: [n2]}
         called_at:
           $ref: '#/components/schemas/Time'
-          description: When the winner called the election. Absent until the times of the winner have arrived.
+          description: Time at which the winner started the election. Omitted until the winner's timings have arrived.
         at: {$ref: '#/components/schemas/Time', description: Time.}
         leaderless_ms:
           type: integer
@@ -5115,7 +5505,10 @@ components:
       type: object
       required: [seq, id, type, at, node_id, index, principal, data]
       properties:
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         id:
           type: [string, 'null']
           description: Idempotency key of the request; null without one.
@@ -5125,7 +5518,10 @@ components:
         node_id: {type: string, description: Name of the node., examples: [n2]}
         index: {type: integer, description: Raft index of the entry that decided it., examples: [20931]}
         principal: {type: string, description: User or device that sent the request., examples: [user:7]}
-        token_id: {type: integer, description: API token that acted for the principal; absent for none., examples: [2]}
+        token_id:
+          type: integer
+          description: API token that acted for the principal; omitted if there is none.
+          examples: [2]
         token_name: {type: string, description: Name of that token., examples: [backup]}
         user_id: {type: integer, description: User that the event is about., examples: [7]}
         attendance_id:
@@ -5156,7 +5552,10 @@ components:
       properties:
         day: {type: string, description: Day., examples: ['2026-11-23']}
         equal: {type: boolean, description: True if the checksums agree., examples: [true]}
-        events: {type: integer, description: 'Number of events of the day, without refused ones.', examples: [1204]}
+        events:
+          type: integer
+          description: Number of events on that day, excluding events that the database refused.
+          examples: [1204]
         rows: {type: integer, description: Number of event rows in the target., examples: [1204]}
         records: {type: integer, description: Number of records of the day., examples: [1100]}
         found: {type: integer, description: Number of records in the target., examples: [1100]}
@@ -5170,7 +5569,10 @@ components:
           type: string
           description: 'Name of the target: its URL without user, password and options.'
           examples: [mysql://db.example:3306/hadir]
-        decision: {type: string, description: 'Decision, for people.', examples: ['kept: goes on after event 10482']}
+        decision:
+          type: string
+          description: Human-readable description of the decision.
+          examples: ['kept: goes on after event 10482']
     ExportDifference:
       type: object
       required: [table, key, column, want, got]
@@ -5187,12 +5589,12 @@ components:
       type: object
       required: [at, reason, detail]
       properties:
-        at: {$ref: '#/components/schemas/Time', description: Time since when the target is down or stopped.}
+        at: {$ref: '#/components/schemas/Time', description: Time at which the target went down or stopped.}
         reason:
           type: string
           enum: [unreachable, schema, drift, privileges, read_only, disk_full, packet, damaged, gap, ahead, parked, copy]
-          description: Error, as a stable word.
-        detail: {type: string, description: Message of the database., examples: [connection refused]}
+          description: Cause, as a stable code.
+        detail: {type: string, description: Error message from the database., examples: [connection refused]}
     ExportList:
       type: object
       required: [items]
@@ -5202,11 +5604,14 @@ components:
       type: object
       required: [seq, event_type, reason, attempts, retry]
       properties:
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         event_type: {$ref: '#/components/schemas/EventType', description: Type of event.}
         reason:
           type: string
-          description: Message of the database.
+          description: Error message from the database.
           examples: ['Error 4025 (23000): CONSTRAINT failed']
         attempts: {type: integer, description: Number of attempts., examples: [1]}
         retry: {type: boolean, description: True if the event will be retried., examples: [false]}
@@ -5218,7 +5623,7 @@ components:
           type: string
           description: 'Name of the target: its URL without user, password and options.'
           examples: [mysql://db.example:3306/hadir]
-        watermark: {type: integer, description: Seq up to which all events are exported., examples: [10482]}
+        watermark: {type: integer, description: Sequence number up to which all events are exported., examples: [10482]}
         equal: {type: boolean, description: True if there are no differences., examples: [true]}
         parked: {type: integer, description: Number of events that the database refused., examples: [0]}
         missing: {type: integer, description: Number of events that were pruned and have no rows.}
@@ -5231,7 +5636,7 @@ components:
         tables:
           type: array
           items: {$ref: '#/components/schemas/ExportTable'}
-          description: Comparison of the tables without days.
+          description: Comparison of the tables that are not compared by day.
         differences:
           type: array
           items: {$ref: '#/components/schemas/ExportDifference'}
@@ -5262,15 +5667,18 @@ components:
           type: string
           description: 'Name of the target: its URL without user, password and options.'
           examples: [mysql://db.example:3306/hadir]
-        kind: {type: string, enum: [mysql, sqlite, webhook], description: 'Kind of database, or a removed webhook.'}
+        kind:
+          type: string
+          enum: [mysql, sqlite, webhook]
+          description: Kind of database, or webhook for a webhook that was removed from the configuration.
         state:
           type: string
           enum: [running, standby, down, stopped, unknown]
           description: >-
-            State of the export on the answering node. An unknown target is not configured there, and keeps old school
-            years from being deleted until it is retired.
-        connected: {type: boolean, description: True if the target answers this node., examples: [true]}
-        watermark: {type: integer, description: Seq up to which all events are exported., examples: [10482]}
+            State of the export on the responding node. unknown means that the target is not configured there. Such a
+            target blocks the deletion of old school years until it is retired.
+        connected: {type: boolean, description: True if the target responds to this node., examples: [true]}
+        watermark: {type: integer, description: Sequence number up to which all events are exported., examples: [10482]}
         lag_events: {type: integer, description: Number of events not exported yet., examples: [0]}
         lag_s: {type: number, description: 'Age of the oldest event not exported yet, in seconds.', examples: [0.4]}
         last_error:
@@ -5281,34 +5689,45 @@ components:
           type: array
           items: {$ref: '#/components/schemas/ExportParked'}
           description: The first fifty refused events.
-        mark: {type: integer, description: Replicated watermark. Later events are not pruned., examples: [10400]}
+        mark:
+          type: integer
+          description: Export position that the cluster has replicated. Later events are not pruned.
+          examples: [10400]
     Schedule:
       type: object
       required: [id, seq, name, versions]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         name: {type: string, description: 'Name.'}
-        versions: {type: array, items: {$ref: '#/components/schemas/Version'}, description: 'Oldest first.'}
+        versions:
+          type: array
+          items: {$ref: '#/components/schemas/Version'}
+          description: Versions of the schedule, oldest first.
     Assignment:
       type: object
       required: [id, seq, to, schedule_id, since]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        to: {type: string, enum: [site, group, person], description: 'Target. Required for the site.'}
-        group_id: {type: integer, description: 'Group, if it is the target.'}
-        user_id: {type: integer, description: 'Person, if that is the target.'}
-        schedule_id: {type: integer, description: 'Schedule.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        to:
+          type: string
+          enum: [site, group, person]
+          description: Kind of target. Required only for site, which means the whole school.
+        group_id: {type: integer, description: 'Id of the group, if the target is a group.'}
+        user_id: {type: integer, description: 'Id of the user, if the target is a person.'}
+        schedule_id: {type: integer, description: Id of the schedule.}
         since: {$ref: '#/components/schemas/Date', description: 'First day.'}
-        until: {$ref: '#/components/schemas/Date', description: 'Day after the last; absent for no end.'}
+        until:
+          $ref: '#/components/schemas/Date'
+          description: First day on which the assignment no longer applies; omitted if it has no end.
         replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
     ReplacesClass:
       type: boolean
       description: >-
-        True if the fact of a department also applies to its members who are in a class, as for a work placement. False
-        leaves the week of their class alone, as for a club, and is the default. It is absent without a group, and in
-        facts from version 0.2.0, which replace the week.
+        True if a department's hours also apply to its members who are in a class, as for a work placement. With false,
+        the default, those members keep their class's hours, as for a club. Omitted if the entry names no group. It is
+        also omitted from entries stored by version 0.2.0, which behave as if it were true.
       examples: [true]
     Gateway:
       type: object
@@ -5316,86 +5735,135 @@ components:
         [enabled, url, headers, body, private, pause_seconds, lateness, language, absent_text, late_text,
          retraction_text]
       properties:
-        enabled: {type: boolean, description: Messages are sent., examples: [true]}
+        enabled: {type: boolean, description: True if messages are sent., examples: [true]}
         url:
           type: string
-          description: 'Receives a POST. It may have {phone}, {text}, {token} and {id}.'
+          description: >-
+            URL that receives one POST for each message. It may contain placeholders such as {phone}, {text}, {token}
+            and {id}; docs/integrate/gateway.md lists them all.
           examples: ['https://gateway.example/send']
         headers:
           type: string
-          description: 'One in each line. They may have {token} and {id}.'
+          description: HTTP headers, one per line. They may contain {token} and {id}.
           examples: ['Authorization: {token}']
         body:
           type: string
-          description: JSON or a form, with the placeholders of url.
+          description: Template of the request body, as JSON or as a form. It may contain the same placeholders as url.
           examples: ['to={phone}&message={text}']
-        private: {type: boolean, description: Allows an address that is not public., examples: [false]}
-        pause_seconds: {type: integer, description: Least time between two messages. It varies by up to a half., examples: [5]}
-        lateness: {type: boolean, description: Late arrivals are reported., examples: [false]}
-        arrivals: {type: boolean, description: Guardians may choose a message at each arrival and departure., examples: [false]}
-        sent_home: {type: boolean, description: Guardians get a message when a pupil is sent home ill., examples: [false]}
-        language: {enum: [id, en], description: 'Of dates, states and default texts.', examples: [id]}
+        private: {type: boolean, description: True if the gateway may have a non-public address., examples: [false]}
+        pause_seconds:
+          type: integer
+          description: Minimum pause between two messages, in seconds. Each pause is randomly up to 50% longer.
+          examples: [5]
+        lateness: {type: boolean, description: True if guardians get a message about a late arrival., examples: [false]}
+        arrivals:
+          type: boolean
+          description: True if guardians may opt in to a message at each arrival and departure.
+          examples: [false]
+        sent_home:
+          type: boolean
+          description: True if guardians get a message when a pupil is sent home ill.
+          examples: [false]
+        language:
+          enum: [id, en]
+          description: Language of dates, attendance codes and default texts in messages.
+          examples: [id]
         absent_text:
           type: string
           description: >-
-            It may have {name}, {class}, {school}, {date}, {time}, {status}, {absences} and {page}. The last two are the days with an A in
-            the semester, and a sentence with the child's page if that opens from home.
+            Template of the absence message. It may contain {name}, {class}, {school}, {date}, {time}, {status},
+            {absences} and {page}. {absences} is the number of days absent in the semester. {page} is a sentence with a
+            link to the child's page, if remote access is enabled.
           examples: ['{name} belum hadir.']
-        late_text: {type: string, description: As absent_text., examples: ['{name} terlambat.']}
-        retraction_text: {type: string, description: As absent_text., examples: ['Ralat: {name} {status}.']}
+        late_text:
+          type: string
+          description: Message template, with the same placeholders as absent_text.
+          examples: ['{name} terlambat.']
+        retraction_text:
+          type: string
+          description: Message template, with the same placeholders as absent_text.
+          examples: ['Ralat: {name} {status}.']
     Settings:
       type: object
       required: [counts_from]
       properties:
         counts_from:
           type: string
-          description: The first day on which attendance counts. always for every day; undecided for none so far.
+          description: >-
+            First day on which attendance counts: a date, always (every day counts) or undecided (no day counts yet).
           examples: ['2026-07-20']
     Ends:
       type: array
       maxItems: 7
       items: {type: [string, 'null']}
       description: >-
-        When each of the seven weekdays ends, Monday first; null for the end of the sessions. A session that starts later is left out.
-        A response lacks it if all are null. A change without it keeps those that follow the start.
+        End of school on each of the seven weekdays, Monday first; null keeps the end given in sessions. A session that
+        would start after this end is dropped. Responses omit the field if all values are null. A PATCH without this
+        field keeps the stored ends that are still after the start.
       examples: [[null, null, null, null, '11:00', null, null]]
     SpecialDay:
       type: object
       required: [id, seq, name, first, last, groups, kind, sessions, keep_days_off]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         name: {type: string, description: 'Name.'}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
-        groups: {type: array, items: {type: integer}, description: 'Groups; empty for all.'}
-        kind: {type: string, enum: ['off', hours], description: 'No school, or other sessions.'}
+        last:
+          $ref: '#/components/schemas/Date'
+          description: Last day; defaults to first. The range is limited to 366 days.
+        groups:
+          type: array
+          items: {type: integer}
+          description: Ids of the affected groups; empty for the whole school.
+        kind:
+          type: string
+          enum: ['off', hours]
+          description: off for days without school, or hours for days with different sessions.
         sessions: {$ref: '#/components/schemas/Sessions'}
         ends: {$ref: '#/components/schemas/Ends'}
-        keep_days_off: {type: boolean, description: 'True if weekends and holidays among the days stay free.'}
+        keep_days_off: {type: boolean, description: True if weekends and holidays in the range remain days off.}
         replaces_class: {$ref: '#/components/schemas/ReplacesClass'}
-        except_user_id: {type: integer, description: 'The author, if it would have changed their own letter.'}
-        except_until: {$ref: '#/components/schemas/Date', description: 'First day on which it applies to that user.'}
+        except_user_id:
+          type: integer
+          description: >-
+            Author of the entry, who is exempt from it because it would have changed their own attendance code.
+        except_until:
+          $ref: '#/components/schemas/Date'
+          description: First day on which the entry also applies to except_user_id.
     Note:
       type: object
       required: [id, seq, user_id, first, last, session, code, state, text]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         user_id: {type: integer, description: 'Person; defaults to the caller. It cannot be changed.'}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
-        last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. At most 366 days.'}
-        session: {type: integer, description: '1 or 2; 0 for all, which is the default.'}
-        code: {type: string, enum: [sick, excused, on_duty, late], description: 'Letter; late only records a reason.'}
+        last:
+          $ref: '#/components/schemas/Date'
+          description: Last day; defaults to first. The range is limited to 366 days.
+        session: {type: integer, description: 'Session of the day, 1 or 2. The default, 0, covers all sessions.'}
+        code:
+          type: string
+          enum: [sick, excused, on_duty, late]
+          description: Attendance code that the note gives. With late, the note only records a reason.
         state: {$ref: '#/components/schemas/NoteState'}
         text: {type: string, description: 'Explanation, at most 300 bytes.'}
-        from: {type: string, examples: ['09:00'], description: 'Time of day at which the leave begins; absent for the start.'}
-        until: {type: string, examples: ['10:00'], description: 'Time of day at which the leave ends; absent for the end.'}
+        from:
+          type: string
+          examples: ['09:00']
+          description: Time of day at which the leave begins; omitted if it begins at the start of school.
+        until:
+          type: string
+          examples: ['10:00']
+          description: Time of day at which the leave ends; omitted if it lasts until the end of school.
         reason: {$ref: '#/components/schemas/NoteReason'}
         continuous: {$ref: '#/components/schemas/NoteContinuous'}
         yields: {$ref: '#/components/schemas/NoteYields'}
-        batch_id: {type: integer, description: 'Batch that has the note; absent for a note of its own.'}
-        by_guardian: {type: boolean, description: 'A guardian has requested it through the link; otherwise absent.'}
+        batch_id: {type: integer, description: Batch that contains the note; omitted for an individual note.}
+        by_guardian:
+          type: boolean
+          description: True if a guardian requested the leave through the guardians' link; otherwise omitted.
     NoteBatch:
       type: object
       required: [id, notes]
@@ -5404,35 +5872,39 @@ components:
         notes:
           type: array
           items: {$ref: '#/components/schemas/Note'}
-          description: 'One for each person, by id. They are equal but for id, seq and user_id.'
+          description: One note for each person, ordered by id. The notes differ only in id, seq and user_id.
     Correction:
       type: object
       required: [id, seq, user_id, date, session, in, out, reason, text]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         user_id: {type: integer, description: 'Person. It cannot be changed.'}
         date: {$ref: '#/components/schemas/Date', description: 'Day.'}
-        session: {type: integer, description: '1, which is the default, or 2.'}
-        in: {type: string, description: 'Arrival: keep, which is the default, a time of day up to 47:59, or none, which discards the check-in that is the arrival now.'}
-        out: {type: string, description: 'Departure, like in.'}
+        session: {type: integer, description: 'Session of the day, 1 or 2; defaults to 1.'}
+        in:
+          type: string
+          description: >-
+            Corrected arrival, as a time of day up to 47:59. The default, keep, leaves the arrival unchanged. The value
+            none discards the check-in that currently counts as the arrival.
+        out: {type: string, description: Corrected departure. Accepts the same values as the field in.}
         clear:
           type: array
           items: {type: string, enum: [in, out, code, discards]}
-          description: 'Parts of the earlier corrections of the session that this one takes back.'
+          description: Parts of the session's earlier corrections that this correction undoes.
         discards:
           type: array
-          description: 'The check-ins that it discards.'
+          description: Check-ins that the correction discards.
           items:
             type: object
             required: [type, at]
             properties:
-              type: {type: string, enum: [in, out], description: 'Direction.'}
-              at: {$ref: '#/components/schemas/Time', description: 'Its first_seen_at.'}
+              type: {type: string, enum: [in, out], description: 'Direction: in for an arrival, out for a departure.'}
+              at: {$ref: '#/components/schemas/Time', description: The first_seen_at of the discarded check-in.}
         code:
           type: string
           enum: [present, late, sick, excused, on_duty, absent, '']
-          description: 'Letter. Without one the times decide.'
+          description: Attendance code to set. Without it, the code is computed from the times.
         reason: {type: string, description: 'Reason, in a few words.'}
         text: {type: string, description: 'Explanation, at most 300 bytes.'}
     Duty:
@@ -5440,12 +5912,16 @@ components:
       required: [id, seq, user_id, kind, first, last, weekday]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         user_id: {type: integer, description: 'Teacher. It cannot be changed.'}
         kind: {type: string, enum: [front_desk, principal, counsellor, stand_in], description: 'Kind of duty.'}
-        group_id: {type: integer, description: 'Class of a stand-in; missing for other kinds.'}
-        note_id: {type: integer, description: 'Leave that a stand-in covers, or 0. It limits the days, and leaves first and last as they are.'}
-        named_by: {type: integer, description: 'User who has named a stand-in.'}
+        group_id: {type: integer, description: Class of a stand-in; omitted for other kinds.}
+        note_id:
+          type: integer
+          description: >-
+            Leave note that a stand-in covers, or 0. The duty applies only on the days of that leave, but first and last
+            keep the values that were entered.
+        named_by: {type: integer, description: User who assigned the stand-in.}
         first: {$ref: '#/components/schemas/Date', description: 'First day.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last day; defaults to first. A duty without an end has 9999-12-31.'}
         weekday: {type: integer, description: '1 for Monday … 7 for Sunday; 0 for every day, which is the default.'}
@@ -5455,8 +5931,8 @@ components:
       required: [id, seq, user_id, first, last, sick, excused, absent]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        user_id: {type: integer, description: 'Pupil.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        user_id: {type: integer, description: Id of the pupil.}
         first: {$ref: '#/components/schemas/Date', description: 'First day of the semester.'}
         last: {$ref: '#/components/schemas/Date', description: 'Last covered day.'}
         sick: {type: integer, examples: [2], description: 'Sick days.'}
@@ -5465,61 +5941,88 @@ components:
     Relation:
       type: string
       enum: [parent, father, mother, guardian]
-      description: 'What a guardian is to the pupil. The default is parent; guardian is a wali in place of the parents.'
+      description: >-
+        Relation to the pupil; defaults to parent. The value guardian means a person who acts in place of the parents
+        (wali).
     Guardian:
       type: object
       required: [id, seq, user_id, relation, name, phone]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        user_id: {type: integer, description: 'Pupil.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        user_id: {type: integer, description: Id of the pupil.}
         relation: {$ref: '#/components/schemas/Relation'}
-        name: {type: string, examples: [Sri Wahyuni], description: 'Name; empty for none.'}
-        phone: {type: string, examples: ['+6280000001234'], description: 'Number in the form of E.164; empty for none.'}
-        arrivals: {type: boolean, description: 'The guardian has chosen a message at each arrival and departure; otherwise absent.'}
+        name: {type: string, examples: [Sri Wahyuni], description: Name of the guardian; may be empty.}
+        phone:
+          type: string
+          examples: ['+6280000001234']
+          description: Phone number in E.164 format; empty if there is none.
+        arrivals:
+          type: boolean
+          description: True if the guardian has opted in to a message at each arrival and departure; otherwise omitted.
     GuardianChange:
       type: object
-      description: A guardian in an event, which has neither the name nor the number.
+      description: A guardian as it appears in events, without the name and the phone number.
       required: [id, seq, user_id, relation]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        user_id: {type: integer, description: 'Pupil.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        user_id: {type: integer, description: Id of the pupil.}
         relation: {$ref: '#/components/schemas/Relation'}
-        arrivals: {type: boolean, description: 'The guardian has chosen a message at each arrival and departure; otherwise absent.'}
+        arrivals:
+          type: boolean
+          description: True if the guardian has opted in to a message at each arrival and departure; otherwise omitted.
     Notice:
       type: object
-      description: A message to one phone of a pupil's guardians.
+      description: A message about a pupil to one guardian's phone number.
       required:
         [id, user_id, name, group_id, class, guardian, date, session, type, about, state, holds, released, failed_tries,
          lost_responses, due_at, expires_at, updated_at]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        user_id: {type: integer, examples: [3], description: 'Pupil.'}
+        user_id: {type: integer, examples: [3], description: Id of the pupil.}
         group_id: {type: integer, examples: [1], description: 'Class of the pupil on that day.'}
-        date: {$ref: '#/components/schemas/Date', description: 'Day of the letter.'}
-        session: {type: integer, examples: [1], description: 'Counted from 1.'}
+        date: {$ref: '#/components/schemas/Date', description: Day of the school session.}
+        session: {type: integer, examples: [1], description: 'Number of the session within the day, starting at 1.'}
         type: {enum: [absent, late, retraction], examples: [absent], description: 'Type of message.'}
-        about: {enum: [absent, late], examples: [absent], description: 'What it reports, or retracts.'}
-        code: {type: string, examples: [absent], description: 'Letter that it reports; absent for a day without one, and not_yet for an unknown absence.'}
-        released: {type: boolean, examples: [false], description: 'A person has lifted its hold.'}
-        failed_tries: {type: integer, examples: [0], description: 'Attempts without a success.'}
-        lost_responses: {type: integer, examples: [0], description: 'Attempts in which the gateway may have taken it.'}
-        fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
-        due_at: {$ref: '#/components/schemas/Time', description: 'Since when the letter calls for it.'}
-        expires_at: {$ref: '#/components/schemas/Time', description: 'It is not sent from then on.'}
-        updated_at: {$ref: '#/components/schemas/Time', description: 'Last change; for a sent one, when it was sent.'}
+        about: {enum: [absent, late], examples: [absent], description: What the message reports or retracts.}
+        code:
+          type: string
+          examples: [absent]
+          description: >-
+            Attendance code that the message reports. It is not_yet for an unconfirmed absence. The field is omitted for
+            a day without a code.
+        released:
+          type: boolean
+          examples: [false]
+          description: True if a member of staff has released the hold on the message.
+        failed_tries: {type: integer, examples: [0], description: Number of failed attempts.}
+        lost_responses:
+          type: integer
+          examples: [0]
+          description: Number of attempts with an ambiguous result, in which the gateway may have accepted the message.
+        fault: {type: string, examples: [quota], description: Error code of the last failed attempt.}
+        due_at: {$ref: '#/components/schemas/Time', description: Time at which the message became due.}
+        expires_at: {$ref: '#/components/schemas/Time', description: Time from which the message is no longer sent.}
+        updated_at:
+          $ref: '#/components/schemas/Time'
+          description: Time of the last change. For a sent message, this is when it was sent.
         name: {type: string, examples: [Ani], description: 'Name of the pupil.'}
         class: {type: string, examples: [X-1], description: 'Name of the class.'}
-        guardian: {type: string, examples: [Ibu Sri], description: 'Name of the guardian who has the number now.'}
+        guardian:
+          type: string
+          examples: [Ibu Sri]
+          description: Name of the guardian to whom the phone number currently belongs.
         state:
           enum: [held, failed, waiting, sending, sent, withdrawn, discarded, expired, told]
           examples: [held]
-          description: 'Sent means that the gateway has taken it; withdrawn, that its reason ended before.'
+          description: >-
+            State of the message. sent: the gateway has accepted it. withdrawn: it became unnecessary before it was
+            sent.
         holds: {$ref: '#/components/schemas/Holds'}
     Holds:
       type: array
-      description: Why it is held.
+      description: Reasons why the message is held back.
       items:
         type: object
         required: [reason]
@@ -5530,90 +6033,129 @@ components:
                requested, class_missing, few_cards, unlisted, restored, overdue]
             examples: [gate_silent]
             description: >-
-              `class_missing`: over half of the class is late or missing, which holds only a lateness. `few_cards`: the class
-              uses cards, its gate has not worked, and no teacher has missed the pupil from absent_from on. `unlisted`: a
-              roll call with missing alone has not named the pupil.
-          name: {type: string, examples: [Gerbang depan], description: 'Of the node, gate or pupil.'}
-          since: {$ref: '#/components/schemas/Time', description: 'Last contact or file of the gate; time of the restore.'}
-          count: {type: integer, examples: [9], description: 'Pupils who are missing or late, or await a decision.'}
-          of: {type: integer, examples: [36], description: 'Pupils of the class who are due.'}
-          not_taken: {type: boolean, description: 'No longer occurs since 0.5.0: an unknown absence has no notice.'}
+              Reason for the hold. off: messages are disabled. no_leader, node_away, queued, set_aside: check-ins may be
+              missing, as in the field incomplete. gate_silent, gate_draining: a gate device is out of contact, or is
+              still sending old check-ins. bundle, undecided: a machine's line or another check-in of the pupil awaits a
+              decision. requested: a leave request is pending. restored: a restore may have lost check-ins or sent
+              messages. overdue: the message is over an hour late or from before an upgrade, or the pupil joined late.
+              class_missing: over half of the class is late or missing, which holds only messages about lateness.
+              few_cards: the class uses cards, too few pupils checked in at the gate, and no teacher has marked the
+              pupil absent since absent_from. unlisted: a roll call with only the list missing did not name the pupil.
+          name:
+            type: string
+            examples: [Gerbang depan]
+            description: Name of the node, gate device or pupil that causes the hold.
+          since:
+            $ref: '#/components/schemas/Time'
+            description: Time of the gate device's last contact or uploaded file, or time of the restore.
+          count:
+            type: integer
+            examples: [9]
+            description: Number of pupils who are missing or late, or who await a decision.
+          of: {type: integer, examples: [36], description: Number of pupils in the class who are expected at school.}
+          not_taken:
+            type: boolean
+            description: Unused since 0.5.0, because an unconfirmed absence causes no notice.
     Telling:
       type: object
-      description: Whether the parents of a pupil were told about one session.
+      description: Whether a pupil's parents were notified about one school session.
       required: [user_id, name, group_id, class, date, session, status, open, type, notice_ids, holds]
       properties:
-        user_id: {type: integer, examples: [3], description: 'Pupil.'}
+        user_id: {type: integer, examples: [3], description: Id of the pupil.}
         name: {type: string, examples: [Ani], description: 'Name of the pupil.'}
         group_id: {type: integer, examples: [1], description: 'Class of the pupil on that day.'}
         class: {type: string, examples: [X-1], description: 'Name of the class.'}
-        date: {$ref: '#/components/schemas/Date', description: 'Day of the letter.'}
-        session: {type: integer, examples: [1], description: 'Counted from 1.'}
+        date: {$ref: '#/components/schemas/Date', description: Day of the school session.}
+        session: {type: integer, examples: [1], description: 'Number of the session within the day, starting at 1.'}
         status:
           enum: [sent, told, discarded, asked, waiting, not_taken, held, stuck, failed, expired, retracted, no_number, sign]
           examples: [held]
           description: >-
-            `asked`: a guardian has asked for leave. `stuck`: the gateway fails. `retracted`: the pupil is absent again
-            after a retraction. `not_taken`: the absence is unknown. `sign` no longer occurs since 0.5.0.
-        open: {type: boolean, examples: [true], description: 'It needs a person.'}
-        type: {enum: [absent, late, retraction], examples: [absent], description: 'Of the most urgent message.'}
-        notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: 'Messages that have not left.'}
+            Notification status. asked: a guardian has requested leave. stuck: the gateway is failing. retracted: the
+            pupil is absent again after a retraction. not_taken: the absence is unconfirmed. sign: unused since 0.5.0.
+        open: {type: boolean, examples: [true], description: True if a member of staff must follow up.}
+        type: {enum: [absent, late, retraction], examples: [absent], description: Type of the most urgent message.}
+        notice_ids: {type: array, items: {type: integer}, examples: [[1]], description: Ids of the unsent messages.}
         holds: {$ref: '#/components/schemas/Holds'}
-        fault: {type: string, examples: [number], description: 'Why the last attempt has failed.'}
-        sign: {enum: [gate, pending, stay, tick], examples: [gate], description: 'No longer occurs since 0.5.0.'}
-        sign_at: {$ref: '#/components/schemas/Time', description: 'No longer occurs since 0.5.0.'}
-        told_at: {$ref: '#/components/schemas/Time', description: 'When a message left, or a person told the parents.'}
+        fault: {type: string, examples: [number], description: Error code of the last failed attempt.}
+        sign: {enum: [gate, pending, stay, tick], examples: [gate], description: Unused since 0.5.0.}
+        sign_at: {$ref: '#/components/schemas/Time', description: Unused since 0.5.0.}
+        told_at:
+          $ref: '#/components/schemas/Time'
+          description: Time at which a message was sent, or a member of staff notified the parents.
     NoticeChange:
       type: object
-      description: A notice in an event, which has neither the number nor the text.
+      description: A notice as it appears in events, without the phone number and the text.
       required:
         [id, seq, user_id, group_id, date, session, type, about, state, released, failed_tries, lost_responses, due_at,
          expires_at, updated_at]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        user_id: {type: integer, examples: [3], description: 'Pupil.'}
+        user_id: {type: integer, examples: [3], description: Id of the pupil.}
         group_id: {type: integer, examples: [1], description: 'Class of the pupil on that day.'}
-        date: {$ref: '#/components/schemas/Date', description: 'Day of the letter.'}
-        session: {type: integer, examples: [1], description: 'Counted from 1.'}
+        date: {$ref: '#/components/schemas/Date', description: Day of the school session.}
+        session: {type: integer, examples: [1], description: 'Number of the session within the day, starting at 1.'}
         type: {enum: [absent, late, retraction], examples: [absent], description: 'Type of message.'}
-        about: {enum: [absent, late], examples: [absent], description: 'What it reports, or retracts.'}
-        code: {type: string, examples: [absent], description: 'Letter that it reports; absent for a day without one, and not_yet for an unknown absence.'}
-        released: {type: boolean, examples: [false], description: 'A person has lifted its hold.'}
-        failed_tries: {type: integer, examples: [0], description: 'Attempts without a success.'}
-        lost_responses: {type: integer, examples: [0], description: 'Attempts in which the gateway may have taken it.'}
-        fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
-        due_at: {$ref: '#/components/schemas/Time', description: 'Since when the letter calls for it.'}
-        expires_at: {$ref: '#/components/schemas/Time', description: 'It is not sent from then on.'}
-        updated_at: {$ref: '#/components/schemas/Time', description: 'Last change; for a sent one, when it was sent.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        about: {enum: [absent, late], examples: [absent], description: What the message reports or retracts.}
+        code:
+          type: string
+          examples: [absent]
+          description: >-
+            Attendance code that the message reports. It is not_yet for an unconfirmed absence. The field is omitted for
+            a day without a code.
+        released:
+          type: boolean
+          examples: [false]
+          description: True if a member of staff has released the hold on the message.
+        failed_tries: {type: integer, examples: [0], description: Number of failed attempts.}
+        lost_responses:
+          type: integer
+          examples: [0]
+          description: Number of attempts with an ambiguous result, in which the gateway may have accepted the message.
+        fault: {type: string, examples: [quota], description: Error code of the last failed attempt.}
+        due_at: {$ref: '#/components/schemas/Time', description: Time at which the message became due.}
+        expires_at: {$ref: '#/components/schemas/Time', description: Time from which the message is no longer sent.}
+        updated_at:
+          $ref: '#/components/schemas/Time'
+          description: Time of the last change. For a sent message, this is when it was sent.
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         state:
           enum: [failed, waiting, sending, sent, withdrawn, discarded, expired, told]
           examples: [sent]
-          description: 'A held notice is waiting.'
+          description: State of the notice. A held notice has the state waiting.
     BulletinChange:
       type: object
-      description: A message that reports no letter, in an event. GET /notices does not list it.
+      description: >-
+        A bulletin as it appears in events. A bulletin is a message to a guardian about something other than an
+        attendance code. GET /notices does not list bulletins.
       required: [id, seq, user_id, date, topic, state]
       properties:
-        id: {type: integer, examples: [1], description: 'Id. No notice has the same.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        user_id: {type: integer, examples: [3], description: 'Pupil.'}
+        id: {type: integer, examples: [1], description: 'Id, which is unique among bulletins and notices.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        user_id: {type: integer, examples: [3], description: Id of the pupil.}
         date: {$ref: '#/components/schemas/Date', description: 'Day of the session, or of the first attempt.'}
-        topic: {enum: [request, arrival, departure, sent_home, sent_home_retracted, key], examples: [arrival], description: 'What it reports.'}
-        note_id: {type: integer, examples: [7], description: 'The request that it confirms.'}
-        state: {enum: [sending, sent, waiting, failed, used], examples: [sent], description: 'State of its last attempt. A key is used once.'}
-        fault: {type: string, examples: [quota], description: 'Why the last attempt has failed.'}
+        topic:
+          enum: [request, arrival, departure, sent_home, sent_home_retracted, key]
+          examples: [arrival]
+          description: What the message reports.
+        note_id: {type: integer, examples: [7], description: Id of the leave request that the message confirms.}
+        state:
+          enum: [sending, sent, waiting, failed, used]
+          examples: [sent]
+          description: >-
+            State after the last attempt. A message with the topic key becomes used when its one-time link is used.
+        fault: {type: string, examples: [quota], description: Error code of the last failed attempt.}
     NoticesDecided:
       type: object
       required: [changed]
       properties:
-        changed: {type: integer, examples: [2], description: 'Notices that this request has changed.'}
+        changed: {type: integer, examples: [2], description: Number of notices that this request has changed.}
     Place:
       type: object
       required: [id, seq, name, shape]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
         name: {type: string, examples: [Kampus], description: 'Name.'}
         shape: {type: string, enum: [circle, polygon], description: 'Shape.'}
         latitude: {type: number, examples: [-6.2009], description: 'Centre of a circle, in degrees.'}
@@ -5634,16 +6176,22 @@ components:
           type: string
           enum: [inside, outside, uncertain, unknown]
           description: >-
-            The location, compared with the places at the receipt. Uncertain: its accuracy is larger than the distance
-            to the edge. Unknown: there was no location, or no place.
-        gate_code: {type: boolean, description: A node has received the check-in with a gate code that was at most 30 s old.}
-        from_outside: {type: boolean, description: 'The check-in has come through the tunnel from the internet; absent for false.'}
+            Result of comparing the location with the school's places when the check-in was received. uncertain: the
+            accuracy radius exceeds the distance to the boundary. unknown: the check-in had no location, or the school
+            had no place.
+        gate_code:
+          type: boolean
+          description: True if a node received the check-in with a gate code that was at most 30 s old.
+        from_outside:
+          type: boolean
+          description: True if the check-in came from the internet through the tunnel; otherwise omitted.
         device:
           type: string
           enum: [known, new, shared, none]
           description: >-
-            The phone that signed it. Known: the user's own, which is the first. New: the user's own check-in lacks the
-            signature of that phone. Shared: another user owns the phone, or has used it on that day. None: all others.
+            Phone that signed the check-in. known: the user's own phone, which is the first that they used. new: the
+            user checked in without that phone's signature. shared: another user owns the phone, or used it on that day.
+            none: any other case.
         by:
           type: [string, integer]
           description: 'Sender: self, device, or the id of another user.'
@@ -5653,49 +6201,82 @@ components:
       required: [id, seq, group_id, date, session, at, missing]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        group_id: {type: integer, description: 'Group.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        group_id: {type: integer, description: Id of the group.}
         date: {$ref: '#/components/schemas/Date', description: 'Day.'}
-        session: {type: integer, description: '1, which is the default, or 2.'}
+        session: {type: integer, description: 'Session of the day, 1 or 2; defaults to 1.'}
         missing: {type: array, items: {type: integer}, description: 'Members who are not in the room; at most 1000.'}
-        at: {type: string, format: date-time, description: 'Time at which it was taken.'}
-        afterwards: {type: boolean, description: 'Present and true if it was first entered after its session. It then gives no not_in_class.'}
+        at: {type: string, format: date-time, description: Time at which the roll call was taken.}
+        afterwards:
+          type: boolean
+          description: >-
+            True if the roll call was first entered after its session had ended; otherwise omitted. Such a roll call
+            does not set not_in_class.
     Observation:
       type: object
-      description: What a roll call or a lesson has stored about one person. It occurs only in events.
+      description: >-
+        Records that a teacher marked one person present or absent in a roll call or a lesson. Observations appear only
+        in events.
       required: [id, seq, user_id, date, session, code, at]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        user_id: {type: integer, examples: [3], description: 'Person.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        user_id: {type: integer, examples: [3], description: Id of the user.}
         date: {$ref: '#/components/schemas/Date', description: 'Day of the session.'}
-        session: {type: integer, examples: [1], description: 'Counted from 1.'}
-        code: {type: string, enum: [present, late, absent, not_taken], description: 'A tick is present or late, and a miss is absent. A teacher who has saved at an unknown place has not_taken.'}
-        at: {type: string, format: date-time, description: 'Time of saving, kept within the lesson and the session.'}
-        afterwards: {type: boolean, description: 'Present and true if it was entered after their end.'}
-        group_id: {type: integer, description: 'Group of the roll call or the lesson; absent for a teacher who is seen because she saves one.'}
-        lesson_id: {type: integer, description: 'Lesson; absent for a roll call.'}
-        saved_for: {type: integer, description: 'Group whose roll call or lesson that teacher has saved.'}
+        session: {type: integer, examples: [1], description: 'Number of the session within the day, starting at 1.'}
+        code:
+          type: string
+          enum: [present, late, absent, not_taken]
+          description: >-
+            How the person was marked: present, late or absent. not_taken is stored for a teacher who saved a roll call
+            or a lesson from an unknown location.
+        at:
+          type: string
+          format: date-time
+          description: Time at which the form was saved, limited to the hours of the lesson and the session.
+        afterwards:
+          type: boolean
+          description: True if the observation was entered after the lesson or session had ended; otherwise omitted.
+        group_id:
+          type: integer
+          description: >-
+            Group of the roll call or lesson. Omitted if the observation records the saving teacher's own attendance.
+        lesson_id: {type: integer, description: Lesson; omitted for a roll call.}
+        saved_for:
+          type: integer
+          description: >-
+            If the observation records a teacher's own attendance, the group whose roll call or lesson the teacher
+            saved.
     LessonChange:
       type: object
       required: [id, seq, group_id, teacher_id, date, from, until, subject, topic, state, present, late, missing, at]
       properties:
         id: &stored_id {type: integer, examples: [1], description: 'Id.'}
-        seq: &stored_seq {type: integer, examples: [10482], description: 'Event of the last change.'}
-        group_id: &stored_group_id {type: integer, description: 'Group.'}
-        teacher_id: &stored_teacher_id {type: integer, description: 'Who has held it.'}
-        for_id: &stored_for_id {type: integer, description: 'The teacher who was replaced; absent for none.'}
+        seq: &stored_seq
+          type: integer
+          examples: [10482]
+          description: Sequence number of the event that made the last change.
+        group_id: &stored_group_id {type: integer, description: Id of the group.}
+        teacher_id: &stored_teacher_id {type: integer, description: Teacher who held the lesson.}
+        for_id: &stored_for_id {type: integer, description: The teacher who was replaced; omitted if there is none.}
         date: &stored_date {$ref: '#/components/schemas/Date', description: 'Day.'}
-        from: &stored_from {type: string, examples: ['08:45'], description: 'Start.'}
-        until: &stored_until {type: string, examples: ['10:15'], description: 'End.'}
-        periods: &stored_periods {type: array, items: {type: integer}, examples: [[3, 4]], description: 'First and last period; absent for an activity.'}
+        from: &stored_from {type: string, examples: ['08:45'], description: Start time.}
+        until: &stored_until {type: string, examples: ['10:15'], description: End time.}
+        periods: &stored_periods
+          type: array
+          items: {type: integer}
+          examples: [[3, 4]]
+          description: First and last period; omitted for an activity.
         subject: &stored_subject {type: string, examples: [Matematika], description: 'Subject.'}
         topic: &stored_topic {type: string, description: 'Topic.'}
-        state: &stored_state {type: string, enum: [held, task, cancelled], description: 'With task, the class was left with work.'}
+        state: &stored_state
+          type: string
+          enum: [held, task, cancelled]
+          description: State of the lesson. With task, the class was left with an assignment.
         present: &stored_present {type: array, items: {type: integer}, description: 'Pupils who were there.'}
         late: &stored_late {type: array, items: {type: integer}, description: 'Pupils who came late.'}
         missing: &stored_missing {type: array, items: {type: integer}, description: 'Pupils who were not there.'}
-        at: &stored_at {type: string, format: date-time, description: 'Time at which it was first entered.'}
+        at: &stored_at {type: string, format: date-time, description: Time at which the lesson was first entered.}
     Lesson:
       type: object
       required: [id, seq, group_id, teacher_id, date, from, until, subject, topic, state, present, late, missing, at]
@@ -5709,8 +6290,8 @@ components:
         from: *stored_from
         until: *stored_until
         periods: *stored_periods
-        first: {type: integer, description: 'First period; absent for an activity.'}
-        last: {type: integer, description: 'Last period; absent for an activity.'}
+        first: {type: integer, description: First period; omitted for an activity.}
+        last: {type: integer, description: Last period; omitted for an activity.}
         subject: *stored_subject
         topic: *stored_topic
         state: *stored_state
@@ -5720,18 +6301,27 @@ components:
         at: *stored_at
         marks:
           type: array
-          description: 'The marks of its pupils, by id. They are computed at each read, so events lack them.'
+          description: >-
+            Each pupil's attendance in the lesson, ordered by user id. It is computed on each read, so events omit it.
           items:
             type: object
             required: [user_id, code]
             properties:
-              user_id: {type: integer, description: 'Pupil.'}
+              user_id: {type: integer, description: Id of the pupil.}
               code:
                 type: string
                 enum: [present, late, sick, excused, on_duty, skipped, absent]
-                description: 'With skipped, the pupil was seen at school before the lesson, and was missing in it without leave.'
-              unsure: {type: boolean, description: 'Present and true on skipped while a request for leave waits or only one tick shows the pupil at school; on absent while the letter is unknown; on both if a waiting claim would change it.'}
-        is_roll: {type: boolean, description: 'Present and true if this request has also stored a roll call.'}
+                description: >-
+                  Attendance in the lesson. skipped: the pupil was seen at school before the lesson, but missed it
+                  without leave.
+              unsure:
+                type: boolean
+                description: >-
+                  True if the code is uncertain; otherwise omitted. skipped is uncertain while a leave request is
+                  pending, or if a single observation is the only evidence that the pupil was at school. absent is
+                  uncertain while the day's absence is unconfirmed. Both are uncertain if a pending offline check-in
+                  would change them.
+        is_roll: {type: boolean, description: True if this request also stored a roll call; otherwise omitted.}
         incomplete: {$ref: '#/components/schemas/Incomplete'}
     BellPeriods:
       type: array
@@ -5740,68 +6330,96 @@ components:
         type: object
         required: [number, from, until]
         properties:
-          number: {type: integer, examples: [1], description: '0 to 20.'}
-          from: {type: string, examples: ['07:15'], description: 'Start.'}
-          until: {type: string, examples: ['08:00'], description: 'End.'}
+          number: {type: integer, examples: [1], description: 'Number of the period, 0 to 20.'}
+          from: {type: string, examples: ['07:15'], description: Start time.}
+          until: {type: string, examples: ['08:00'], description: End time.}
     Closing:
       type: object
       required: [group_id, month, revision, fingerprint, at, reason]
       properties:
         id: {type: integer, examples: [1], description: 'Id; only in events.'}
-        seq: {type: integer, examples: [10482], description: 'Its event; only in events.'}
-        group_id: {type: integer, description: 'Group.'}
+        seq:
+          type: integer
+          examples: [10482]
+          description: Sequence number of the event that stored the revision; only in events.
+        group_id: {type: integer, description: Id of the group.}
         month: {type: string, examples: ['2026-11'], description: 'Month.'}
-        revision: {type: integer, examples: [1], description: 'Counted from 1.'}
-        fingerprint: {type: string, examples: [3F2A-91C0-77DE-0B14], description: 'Hash of group, month, user ids, letters and any minutes.'}
-        at: {type: string, format: date-time, description: 'Time at which it was stored.'}
-        reason: {type: string, description: 'Empty for the first revision, and after a note or a correction.'}
+        revision: {type: integer, examples: [1], description: 'Number of the revision, starting at 1.'}
+        fingerprint:
+          type: string
+          examples: [3F2A-91C0-77DE-0B14]
+          description: Hash of the group, the month, the user ids, the attendance codes and any stored minutes.
+        at: {type: string, format: date-time, description: Time at which the revision was stored.}
+        reason:
+          type: string
+          description: >-
+            Reason for the revision. Empty for the first revision, and for a revision caused by a note or a correction.
     Sheet:
       type: object
       required: [group_id, name, from, to, revision, revisions, rows, totals, not_taken]
       properties:
-        group_id: {type: integer, description: 'Group.'}
+        group_id: {type: integer, description: Id of the group.}
         name: {type: string, description: 'Name of the group.'}
         from: {$ref: '#/components/schemas/Date', description: 'First day.'}
         to: {$ref: '#/components/schemas/Date', description: 'Last day.'}
-        revision: {type: integer, description: 'Revision that has exactly these figures; 0 for a draft.'}
+        revision: {type: integer, description: Stored revision that matches this sheet exactly; 0 for a draft.}
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
-        partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see. It then has no revisions.'}
+        partial:
+          type: boolean
+          description: >-
+            True if the sheet omits days that the calling teacher may not see; otherwise omitted. A partial sheet has no
+            revisions.
         revisions: {type: array, items: {$ref: '#/components/schemas/Closing'}, description: 'All revisions of the month.'}
-        rows: {type: array, items: {$ref: '#/components/schemas/SheetRow'}, description: 'People, by name.'}
+        rows:
+          type: array
+          items: {$ref: '#/components/schemas/SheetRow'}
+          description: One row for each person, ordered by name.
         totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of all rows.'}
         not_taken:
           type: array
           items: {$ref: '#/components/schemas/NotTakenSession'}
-          description: 'Sessions in which the absence of some row is unknown, ascending.'
+          description: Sessions in which at least one person has an unconfirmed absence, in ascending order.
     NotTakenSession:
       type: object
       required: [date, session]
       properties:
-        date: {$ref: '#/components/schemas/Date', description: 'Day on which it starts.'}
-        session: {type: integer, examples: [1], description: 'Counted from 1.'}
+        date: {$ref: '#/components/schemas/Date', description: Day on which the session starts.}
+        session: {type: integer, examples: [1], description: 'Number of the session within the day, starting at 1.'}
     SheetRow:
       type: object
       required: [user_id, nis, nisn, name, sex, totals]
       properties:
-        user_id: {type: integer, description: 'Person.'}
-        nis: {type: string, description: 'Number in the school. Empty for the front desk.'}
-        nisn: {type: string, description: 'National number. Empty for the front desk.'}
-        name: {type: string, description: 'Present name.'}
-        sex: {type: string, enum: ['', male, female], description: 'Empty if it is not known.'}
+        user_id: {type: integer, description: Id of the user.}
+        nis:
+          type: string
+          description: The school's pupil number (NIS). Empty if the caller has access only as the front desk.
+        nisn:
+          type: string
+          description: National pupil number (NISN). Empty if the caller has access only as the front desk.
+        name: {type: string, description: Current name.}
+        sex: {type: string, enum: ['', male, female], description: Sex; empty if unknown.}
         days:
           type: array
           items: {type: array, items: {enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]}}
-          description: 'In the view days: the letters of each day; none outside the group.'
-        totals: {$ref: '#/components/schemas/DayTotals', description: 'Sums of the person.'}
+          description: >-
+            Attendance codes for each day, only with view=days. A day on which the person was not in the group has no
+            codes.
+        totals: {$ref: '#/components/schemas/DayTotals', description: The person's totals.}
         not_taken:
           type: array
           items: {$ref: '#/components/schemas/NotTakenSession'}
-          description: 'Sessions in which the absence of the person is unknown; omitted for none.'
-        minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'In a month that was closed with minutes, unless the sheet is partial.'}
-        report_card: {$ref: '#/components/schemas/ReportCard', description: 'Only in the view report_card.'}
+          description: Sessions in which the person has an unconfirmed absence; omitted if there are none.
+        minutes:
+          $ref: '#/components/schemas/WorkMinutes'
+          description: >-
+            Working minutes. Included only if the month was closed with stored minutes and the sheet is not partial.
+        report_card:
+          $ref: '#/components/schemas/ReportCard'
+          description: Report card numbers, only with view=report_card.
     ReportCard:
       type: object
-      description: The numbers of the printed report card. Unlike totals, they include earlier totals.
+      description: >-
+        The numbers on the printed report card. Unlike the field totals, they include the entries of /earlier-totals.
       required: [sick, excused, absent, not_taken, earlier_totals, covered_from]
       properties:
         sick: {type: number, description: 'Sick days.'}
@@ -5810,7 +6428,9 @@ components:
         not_taken: {type: number, description: 'Days with an unconfirmed absence that no earlier totals cover.'}
         covered_from:
           $ref: '#/components/schemas/Date'
-          description: First day that the numbers cover without a gap. It equals from if they lack no school day, and follows to if no day counts.
+          description: >-
+            First day from which the numbers are complete. It equals the sheet's from if every school day is covered,
+            and is after the sheet's to if no day counts.
         earlier_totals:
           type: array
           items: {$ref: '#/components/schemas/IncludedTotals'}
@@ -5835,27 +6455,48 @@ components:
       type: object
       required: [user_id, name, nip, revision, totals]
       properties:
-        user_id: {type: integer, description: 'Person.'}
-        name: {type: string, description: 'Present name.'}
-        nip: {type: string, description: 'Number of the employee; empty for none.'}
-        revision: {type: integer, description: 'Last revision of the closed month, if it has exactly the figures of this person; else 0.'}
+        user_id: {type: integer, description: Id of the user.}
+        name: {type: string, description: Current name.}
+        nip: {type: string, description: Staff number (NIP); empty if there is none.}
+        revision:
+          type: integer
+          description: Latest revision of the closed month, if it matches this person's results exactly; otherwise 0.
         fingerprint: {type: string, description: 'Fingerprint of that revision.'}
-        changed: {type: boolean, description: 'Present if the month is closed, and the letters or the stored minutes have changed since.'}
-        minutes_computed: {type: boolean, description: 'Present if the month was closed without minutes. They may then differ from the signed sheet.'}
-        signed_minutes: {$ref: '#/components/schemas/WorkMinutes', description: 'Those of the last revision, if it has any and the sheet is about one group.'}
-        partial: {type: boolean, description: 'Present if the sheet lacks days that the calling teacher may not see.'}
-        days: {type: array, items: {$ref: '#/components/schemas/WorkDay'}, description: 'In the view days: each day.'}
-        totals: {$ref: '#/components/schemas/WorkTotals', description: 'Sums of the person.'}
+        changed:
+          type: boolean
+          description: >-
+            True if the attendance codes or the stored minutes have changed since the month was closed; otherwise
+            omitted.
+        minutes_computed:
+          type: boolean
+          description: >-
+            True if the month was closed without stored minutes; otherwise omitted. The computed minutes may then differ
+            from the signed sheet.
+        signed_minutes:
+          $ref: '#/components/schemas/WorkMinutes'
+          description: >-
+            Minutes stored in the latest revision. Included only if that revision stores minutes and the sheet covers
+            one group.
+        partial:
+          type: boolean
+          description: True if the sheet omits days that the calling teacher may not see; otherwise omitted.
+        days:
+          type: array
+          items: {$ref: '#/components/schemas/WorkDay'}
+          description: One item for each day, only with view=days.
+        totals: {$ref: '#/components/schemas/WorkTotals', description: The person's totals.}
     WorkDay:
       type: object
       required: [date, worked_minutes, sessions]
       properties:
         date: {$ref: '#/components/schemas/Date', description: 'Day on which the sessions start.'}
-        worked_minutes: {type: integer, description: 'Sum of the sessions.'}
+        worked_minutes: {type: integer, description: Minutes worked in all sessions of the day.}
         sessions:
           type: array
           items: {$ref: '#/components/schemas/WorkSession'}
-          description: 'One on a day off. None on a day outside the department, or one that the caller may not see.'
+          description: >-
+            Sessions of the day. A day off has one item. The list is empty if the person was not in the department on
+            that day, or if the caller may not see the day.
     WorkSession:
       type: object
       required:
@@ -5865,24 +6506,41 @@ components:
         code:
           type: string
           enum: ['', present, late, sick, excused, on_duty, absent, not_yet, no_school]
-          description: 'Letter, as in the recap; empty for a person in no group.'
+          description: Attendance code, as in GET /recap; empty for a person in no group.
         kind:
           type: string
           enum: ['', present, late, sick, excused, annual_leave, official_travel, on_duty, absent]
-          description: 'The total in which the session counts; empty for none.'
-        not_taken: {type: boolean, description: 'The absence is unknown, as with that flag of a day. Pages show "?". Omitted if false.'}
+          description: Field of totals in which the session is counted; empty if it is not counted.
+        not_taken:
+          type: boolean
+          description: >-
+            True if the absence is unconfirmed, as with the flag not_taken of GET /days; otherwise omitted. The web
+            pages show "?".
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
-        left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
-        late_minutes: {type: integer, description: 'As in GET /days.'}
-        left_early_minutes: {type: integer, description: 'As in GET /days, but also from a doubtful check-in that is taken as the departure.'}
-        worked_minutes: {type: integer, description: 'The stays less the break. A stay across two sessions is divided at the start of the second.'}
-        break_minutes: {type: integer, description: 'The part of the stays that is deducted as a break.'}
-        no_check_out: {type: boolean, description: 'The last arrival has no departure, and adds no time.'}
-        running: {type: boolean, description: 'The same, while the check-out can still come.'}
-        corrected: {type: boolean, description: 'The session has a correction.'}
+        left_at:
+          type: [string, 'null']
+          format: date-time
+          description: Last departure; null if the person returned afterwards.
+        late_minutes: {type: integer, description: 'Minutes late, as in GET /days.'}
+        left_early_minutes:
+          type: integer
+          description: Minutes left early. Unlike in GET /days, a doubtful check-in can count as the departure.
+        worked_minutes:
+          type: integer
+          description: >-
+            Total length of stays, minus break_minutes. A stay that spans two sessions is split at the start of the
+            second session.
+        break_minutes: {type: integer, description: Minutes deducted as a break.}
+        no_check_out:
+          type: boolean
+          description: True if the last arrival has no departure. That arrival adds no working time.
+        running:
+          type: boolean
+          description: True if the last arrival has no departure yet, but the person can still check out.
+        corrected: {type: boolean, description: True if the session has a correction.}
         stays:
           type: array
-          description: Times that count, in order.
+          description: Intervals from a check-in to a check-out that count as working time, in order.
           items:
             type: object
             required: [from, until]
@@ -5891,7 +6549,7 @@ components:
               until: {type: string, format: date-time, description: 'End, without seconds.'}
         doubtful:
           type: array
-          description: Check-ins that a person should look at. A correction of in or out settles them.
+          description: Check-ins that need a manual check. To resolve them, send POST /corrections with in or out.
           items:
             type: object
             required: [at, taken_as]
@@ -5900,10 +6558,12 @@ components:
               taken_as:
                 type: string
                 enum: ['', in, out]
-                description: 'What it counts as, against its stored type; empty if it lies outside all stays.'
+                description: >-
+                  Direction in which the check-in counts, contrary to its stored type; empty if it lies outside all
+                  stays.
         remote:
           type: array
-          description: The times above whose check-ins may have been made away from school. They count. Omitted if empty.
+          description: Times of check-ins that may have been made away from school. They still count. Omitted if empty.
           items:
             type: object
             required: [at, why]
@@ -5912,48 +6572,70 @@ components:
               why:
                 type: string
                 enum: [remote, outside]
-                description: 'remote: through the tunnel, without a gate code or a place inside. outside: the place is outside.'
+                description: >-
+                  remote: the check-in came through the tunnel, without a gate code or a location inside the school.
+                  outside: its location is outside the school.
     WorkTotals:
       type: object
       required:
         [work_days, present, late, sick, excused, annual_leave, official_travel, on_duty, absent, late_minutes, left_early_minutes,
          worked_minutes, days_off_minutes, no_check_outs, doubtful, break_minutes]
       properties:
-        work_days: {type: number, description: 'Sum of the days from present to absent. Each of two sessions is half a day.'}
+        work_days:
+          type: number
+          description: >-
+            Sum of present, late, sick, excused, annual_leave, official_travel, on_duty and absent. On a day with two
+            sessions, each counts as half a day.
         present: {type: number, description: 'Days on time.'}
         late: {type: number, description: 'Days late.'}
         sick: {type: number, description: 'Days sick.'}
-        excused: {type: number, description: 'Days excused, without annual leave.'}
+        excused: {type: number, description: 'Days excused, excluding annual leave.'}
         annual_leave: {type: number, description: 'Days of annual leave (cuti). The recap counts them as excused.'}
         official_travel: {type: number, description: 'Days of official travel (dinas luar). The recap counts them as on duty.'}
         on_duty: {type: number, description: 'Days on other duty.'}
         absent: {type: number, description: 'Days absent.'}
-        not_taken: {type: number, description: 'The part of absent and of work_days that is unknown. Pages and files leave it out of both. Omitted if 0.'}
+        not_taken:
+          type: number
+          description: >-
+            Days with an unconfirmed absence. They are included in absent and work_days here, but web pages and files
+            exclude them. Omitted if 0.
         late_minutes: {type: integer, description: 'Minutes late.'}
         left_early_minutes: {type: integer, description: 'Minutes left early.'}
         worked_minutes: {type: integer, description: 'Minutes worked.'}
-        days_off_minutes: {type: integer, description: 'The part of them on days off.'}
+        days_off_minutes: {type: integer, description: Part of worked_minutes that falls on days off.}
         break_minutes: {type: integer, description: 'Minutes that were deducted as breaks.'}
         no_check_outs: {type: integer, description: 'Sessions without a check-out.'}
-        doubtful: {type: integer, description: 'Sessions with a doubtful check-in, except those that are running.'}
-        remote: {type: integer, description: 'The entries of remote in all sessions. Omitted if 0.'}
+        doubtful:
+          type: integer
+          description: Number of sessions with a doubtful check-in, excluding running sessions.
+        remote:
+          type: integer
+          description: Number of check-ins that may have been made away from school. Omitted if 0.
     DayTotals:
       type: object
       required: [present, late, sick, excused, on_duty, absent, not_taken, school_days, percent, exact_percent]
       properties:
-        present: {type: number, description: 'Days on time. Each of two sessions is half a day.'}
+        present: {type: number, description: 'Days on time. On a day with two sessions, each counts as half a day.'}
         late: {type: number, description: 'Days late.'}
         sick: {type: number, description: 'Days sick.'}
         excused: {type: number, description: 'Days excused.'}
         on_duty: {type: number, description: 'Days on school duty.'}
-        absent: {type: number, description: 'Days absent, with those that are not taken.'}
-        not_taken: {type: number, description: 'The part of absent that is unknown; see the flag not_taken of a day. Pages show it as "?".'}
+        absent: {type: number, description: 'Days absent, including not_taken.'}
+        not_taken:
+          type: number
+          description: >-
+            Days with an unconfirmed absence; see the flag not_taken of GET /days. The web pages show them as "?".
         school_days: {type: number, description: 'Sum of present, late, sick, excused, on_duty and absent.'}
-        percent: {type: integer, examples: [3], description: 'Sick, excused and absent among the school days, both without not_taken; one half is rounded up.'}
-        exact_percent: {type: number, examples: [3.04], description: 'The same with two decimals.'}
+        percent:
+          type: integer
+          examples: [3]
+          description: >-
+            Sick, excused and absent days as a percentage of the school days, rounded half up. Days in not_taken are
+            excluded from both numbers.
+        exact_percent: {type: number, examples: [3.04], description: 'Like percent, with two decimals.'}
     RiskLimits:
       type: object
-      description: Figures at which a pupil is at risk. Reaching one is enough; 0 turns it off.
+      description: A pupil who reaches any of these limits is at risk. A limit of 0 is disabled.
       required: [absent_days, missed_percent, streak_days, late_days, trend_points]
       properties: *riskLimits
     RiskPupil:
@@ -5962,102 +6644,142 @@ components:
       properties:
         user_id: {type: integer, examples: [7], description: 'Id of the pupil.'}
         name: {type: string, examples: [Ani], description: 'Name of the pupil.'}
-        group_id: {type: integer, examples: [4], description: 'Class of the last day.'}
+        group_id: {type: integer, examples: [4], description: The pupil's last class in the period.}
         group_name: {type: string, examples: [X-1], description: 'Name of that class.'}
-        left: {type: boolean, examples: [false], description: 'The pupil is deactivated, or in no class at the end of the days.'}
+        left:
+          type: boolean
+          examples: [false]
+          description: True if the pupil is deactivated, or in no class at the end of the period.
         reasons:
           type: array
           items: {type: string, enum: [absent, streak, missed, late, trend]}
           description: Limits that the pupil has reached.
-        totals: {$ref: '#/components/schemas/DayTotals', description: 'Days with each letter.'}
-        streak: {type: integer, examples: [4], description: 'Longest row of school days absent.'}
-        running_streak: {type: integer, examples: [0], description: 'Row that has not ended, with today once it is absent.'}
+        totals: {$ref: '#/components/schemas/DayTotals', description: Number of days with each attendance code.}
+        streak: {type: integer, examples: [4], description: Longest run of consecutive school days absent.}
+        running_streak:
+          type: integer
+          examples: [0]
+          description: Current run of consecutive school days absent. It includes today once today's code is absent.
         trend:
           type: [object, 'null']
-          description: Shares of missed days; null with fewer than 20 school days.
+          description: Change in the percentage of missed days; null with fewer than 20 school days.
           required: [earlier_percent, recent_percent, points]
           properties:
-            earlier_percent: {type: integer, examples: [5], description: 'Before the last 10 school days.'}
-            recent_percent: {type: integer, examples: [40], description: 'In the last 10 school days.'}
-            points: {type: integer, examples: [35], description: 'Their difference; negative for an improvement.'}
-        weeks: {type: array, items: {$ref: '#/components/schemas/WeekTotals'}, description: 'Each week up to today.'}
+            earlier_percent:
+              type: integer
+              examples: [5]
+              description: Percentage missed before the last 10 school days.
+            recent_percent: {type: integer, examples: [40], description: Percentage missed in the last 10 school days.}
+            points:
+              type: integer
+              examples: [35]
+              description: recent_percent minus earlier_percent; negative for an improvement.
+        weeks:
+          type: array
+          items: {$ref: '#/components/schemas/WeekTotals'}
+          description: Totals for each week up to today.
     ClassWeeks:
       type: object
       required: [group_id, name, partial, totals, weeks]
       properties:
         group_id: {type: integer, examples: [4], description: 'Id of the class.'}
         name: {type: string, examples: [X-1], description: 'Name of the class.'}
-        partial: {type: boolean, examples: [false], description: 'School days are missing that the calling teacher may not see.'}
-        totals: {$ref: '#/components/schemas/DayTotals', description: 'Days with each letter.'}
-        weeks: {type: array, items: {$ref: '#/components/schemas/WeekTotals'}, description: 'Each week up to today.'}
+        partial:
+          type: boolean
+          examples: [false]
+          description: True if the totals omit school days that the calling teacher may not see.
+        totals: {$ref: '#/components/schemas/DayTotals', description: Number of days with each attendance code.}
+        weeks:
+          type: array
+          items: {$ref: '#/components/schemas/WeekTotals'}
+          description: Totals for each week up to today.
     WeekTotals:
       type: object
-      description: The selected days from a Monday to a Sunday.
+      description: Totals of the requested days in one week, from Monday to Sunday.
       required: [monday, totals]
       properties:
         monday: {$ref: '#/components/schemas/Date'}
-        totals: {$ref: '#/components/schemas/DayTotals', description: 'Days with each letter.'}
+        totals: {$ref: '#/components/schemas/DayTotals', description: Number of days with each attendance code.}
     Version:
       type: object
       required: [since, week]
       properties:
         since: {$ref: '#/components/schemas/Date', description: 'First day of the version.'}
         week: {$ref: '#/components/schemas/Week'}
-        breaks: {$ref: '#/components/schemas/Breaks', description: 'Absent if no day has a break.'}
+        breaks: {$ref: '#/components/schemas/Breaks', description: Omitted if no day has a break.}
     Breaks:
       type: array
-      description: 'Breaks of seven days, Monday first. A timesheet deducts them, and no letter depends on them.'
+      description: >-
+        Breaks on each of the seven weekdays, Monday first. Timesheets deduct them, but they do not affect attendance
+        codes.
       items:
         type: array
-        description: 'At most one, between the first start and the last end of the day.'
+        description: At most one break, between the start of the day's first session and the end of its last session.
         items:
           type: object
           required: [start, end]
           properties:
-            start: {type: string, examples: ['12:00'], description: 'Time of day; 25:00 is 01:00 in the following night.'}
+            start: {type: string, examples: ['12:00'], description: Time of day; 25:00 is 01:00 on the next day.}
             end: {type: string, examples: ['13:00'], description: 'Time of day.'}
-    Date: {type: string, format: date, examples: ['2026-11-23'], description: 'Local day.'}
+    Date: {type: string, format: date, examples: ['2026-11-23'], description: Date in the school's time zone.}
     Week:
       type: array
       items: {$ref: '#/components/schemas/Sessions'}
-      description: 'Sessions of seven days, Monday first.'
-    Sessions: {type: array, items: {$ref: '#/components/schemas/Hours'}, description: 'At most two, in order.'}
+      description: School sessions on each of the seven weekdays, Monday first.
+    Sessions:
+      type: array
+      items: {$ref: '#/components/schemas/Hours'}
+      description: Up to two school sessions of one day, in chronological order.
     NoteContinuous:
       type: boolean
       description: >-
-        True if from is on the first day and until on the last. By default both apply on each day. It is kept only for a
-        note with a time and several days, and absent in a response unless it is true. It needs command level 15.
+        True if the leave runs without interruption: the time from applies to the first day, and until to the last day.
+        By default, both times apply on each day. The field is stored only if the note has a time and covers several
+        days. Responses omit it unless it is true. Needs command level 15.
     NoteYields:
       type: boolean
       description: >-
-        True if the person's other approved notes keep their days and hours, also earlier ones. That is the default of a
-        new batch from command level 15 on; send false to replace them. It is absent in a response unless it is true.
+        True if the person's other approved notes take priority, even if they are older. From command level 15, this is
+        the default for a new batch; send false to override those notes. Responses omit the field unless it is true.
     NoteReason:
       type: string
       enum: ['', annual_leave, official_travel, sent_home, permit]
       description: >-
-        Refines the code: annual_leave is excused, official_travel is on_duty, sent_home is sick or excused, and permit
-        is excused or on_duty. The first is the default. sent_home and permit need from. A request sends "" for none,
-        and a response omits it.
+        Refines the code. annual_leave allows the code excused, official_travel allows on_duty, sent_home allows sick
+        (the default) or excused, and permit allows excused (the default) or on_duty. sent_home and permit require from.
+        Send "" to clear the reason. Responses omit an empty reason.
     NoteState:
       type: string
       enum: [requested, approved, refused, withdrawn]
-      description: 'Only an approved note counts. The default is requested for the caller, and approved for others.'
+      description: >-
+        Only an approved note affects attendance codes. The default is requested for the caller's own note, and approved
+        for another person's note.
     Hours:
       type: object
       required: [start, end]
       properties:
         start: {type: string, examples: ['07:00'], description: 'Time of day.'}
-        tolerance: {type: integer, default: 10, description: 'Minutes after start that are on time.'}
+        tolerance: {type: integer, default: 10, description: Minutes after start during which an arrival is on time.}
         absent_from:
           type: string
           description: 'Time at which not_yet becomes absent; defaults to an hour after start.'
-        end: {type: string, examples: ['14:15'], description: 'Time of day; 31:00 is 07:00 on the next day. After a start in the evening, a request may send 07:00 for it.'}
+        end:
+          type: string
+          examples: ['14:15']
+          description: >-
+            Time of day; 31:00 is 07:00 on the next day. If the session starts in the evening, a request may also write
+            this as 07:00.
         opens:
           type: integer
           default: -90
-          description: 'Check-ins belong to the session from start plus so many minutes.'
-        closes: {type: integer, default: 240, description: 'Departures belong to it up to so many minutes after end.'}
+          description: >-
+            Minutes from start at which the session opens for check-ins. For example, -90 is 90 minutes before start.
+        closes:
+          type: integer
+          default: 240
+          description: >-
+            Minutes after end at which the session closes. A person who has not checked out by then gets the flag
+            no_check_out.
         early_tolerance:
           type: integer
           default: 0
@@ -6066,20 +6788,20 @@ components:
       type: object
       required: [user_id, date, sessions, next_change_at]
       properties:
-        user_id: {type: integer, examples: [7], description: 'Person.'}
+        user_id: {type: integer, examples: [7], description: Id of the user.}
         date: {$ref: '#/components/schemas/Date'}
         sessions:
           type: array
           items: {$ref: '#/components/schemas/Mark'}
-          description: 'One for each session, and a single one on a day without school.'
+          description: One item for each session. A day without school has a single item.
         next_change_at:
           type: [string, 'null']
           format: date-time
-          description: 'When not_yet next becomes absent; null for never.'
+          description: Next time at which a code changes from not_yet to absent; null if no such change is due.
         pending_claims:
           type: array
           items: {type: integer}
-          description: 'Reviews that would change a letter, by seq.'
+          description: Sequence numbers of the open reviews that would change an attendance code.
     Mark:
       type: object
       required: [code, late_minutes, left_early_minutes, flags, arrived_at, left_at]
@@ -6087,17 +6809,32 @@ components:
         code:
           type: string
           enum: [present, late, sick, excused, on_duty, absent, not_yet, no_school]
-          description: 'Letter.'
-        late_minutes: {type: integer, description: 'Counted from the start, without leave; 0 unless the code is late, and after a tick.'}
-        left_early_minutes: {type: integer, description: 'Counted to the end, without leave; 0 within the tolerance.'}
+          description: Attendance code.
+        late_minutes:
+          type: integer
+          description: >-
+            Minutes from the session's start to the arrival, excluding leave. It is 0 unless the code is late, and also
+            0 if the code comes from a teacher's observation.
+        left_early_minutes:
+          type: integer
+          description: Minutes from the departure to the session's end, excluding leave; 0 within the tolerance.
         flags:
           type: array
           items: {enum: [left_early, no_check_out, came_although_excused, offline, corrected, claim_pending, not_in_class, on_leave, sent_home, not_taken]}
-          description: 'Remarks beside the letter. With not_taken, an absence is unknown: no teacher has missed the person, and the gate has not worked or has a trace of the person.'
+          description: >-
+            Remarks on the attendance code, explained in docs/integrate/facts.md. not_taken means that an absence is
+            unconfirmed: no teacher has marked the person absent, and the check-ins do not prove the absence, for
+            example because the gate was down.
         arrived_at: {type: [string, 'null'], format: date-time, description: 'First arrival.'}
-        left_at: {type: [string, 'null'], format: date-time, description: 'Last departure; null after a return.'}
-        not_in_class_at: {type: string, format: date-time, description: 'Time of the roll call, with the flag not_in_class.'}
-        leave_minutes: {type: integer, description: 'Minutes of the session that notes with hours cover; absent for 0.'}
+        left_at:
+          type: [string, 'null']
+          format: date-time
+          description: Last departure; null if the person returned afterwards.
+        not_in_class_at:
+          type: string
+          format: date-time
+          description: Time of the roll call that set the flag not_in_class.
+        leave_minutes: {type: integer, description: Minutes of the session that partial leave covers; omitted if 0.}
     FactChange:
       type: object
       required: [kind, fact]
@@ -6135,27 +6872,39 @@ components:
       type: object
       required: [user_id, url, has_phone, wrong_tries, locked, index, as_of, stale]
       properties:
-        user_id: {type: integer, examples: [7], description: 'Pupil.'}
+        user_id: {type: integer, examples: [7], description: Id of the pupil.}
         url:
           type: string
-          description: The link, with the address from home, or else the school's domain, or else the host of the request.
+          description: >-
+            The secret link. It uses the public URL for remote access if there is one, otherwise the school's domain,
+            and otherwise the host of the request.
           examples: ['https://absen.sekolah.example/family?k=01234-56789-abcde-fghjk-mnpqr-s7']
-        has_phone: {type: boolean, description: 'False if no guardian has a number; no device can then open the link.'}
-        wrong_tries: {type: integer, description: 'Wrong tries in a row. The fifth at school locks the link. Tries from outside lock it only there.'}
+        has_phone:
+          type: boolean
+          description: False if no guardian has a phone number. The link cannot be opened in that case.
+        wrong_tries:
+          type: integer
+          description: >-
+            Consecutive failed attempts to enter a guardian's phone digits. The fifth failure at school locks the link.
+            Failures from the internet lock it only for the internet.
         locked: {type: boolean, description: 'True if new devices cannot open the link.'}
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
     GuardianLinkChange:
       type: object
-      description: What has happened to the link of a pupil's guardians. It never has the secret.
+      description: A change to a guardians' link, as it appears in events. It never contains the secret.
       required: [id, seq, user_id, change, wrong_tries]
       properties:
         id: {type: integer, examples: [1], description: 'Id.'}
-        seq: {type: integer, examples: [10482], description: 'Event of the last change.'}
-        user_id: {type: integer, description: 'Pupil.'}
-        change: {type: string, enum: [issued, replaced, unlocked, opened, wrong_digits], description: 'What has happened.'}
-        wrong_tries: {type: integer, description: 'Wrong tries in a row. The fifth at school locks the link. Tries from outside lock it only there.'}
+        seq: {type: integer, examples: [10482], description: Sequence number of the event that made the last change.}
+        user_id: {type: integer, description: Id of the pupil.}
+        change: {type: string, enum: [issued, replaced, unlocked, opened, wrong_digits], description: Kind of change.}
+        wrong_tries:
+          type: integer
+          description: >-
+            Consecutive failed attempts to enter a guardian's phone digits. The fifth failure at school locks the link.
+            Failures from the internet lock it only for the internet.
     FieldError:
       type: object
       required: [field, code, reason]
@@ -6164,8 +6913,11 @@ components:
           type: string
           description: Name of the field or parameter; empty for the whole body or query.
           examples: [type]
-        code: {type: string, description: 'What is wrong, for programs.', examples: [choice]}
-        reason: {type: string, description: 'What is wrong, for people.', examples: ['is not one of: in, out']}
+        code: {type: string, description: Machine-readable error code., examples: [choice]}
+        reason:
+          type: string
+          description: Human-readable description of the error.
+          examples: ['is not one of: in, out']
     Group:
       type: object
       required: [id, name, kind, members, teachers, member_count, created_at, updated_at]
@@ -6239,7 +6991,10 @@ components:
       properties:
         node_id: {type: string, description: Name of the node., examples: [n2]}
         index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         chain: {type: string, description: Hash over all events up to seq.}
         state: {type: string, description: Hash over the whole state.}
         error: {type: [string, 'null'], description: Why the node could not be compared; null if it was.}
@@ -6254,15 +7009,16 @@ components:
       type: string
       enum: [nis, nisn, nip, login, email, card, machine_pin, dapodik]
       description: >-
-        The first five share one namespace, and users sign in with any of them. Each of the others has its own
-        namespace and never signs in.
+        Users can sign in with nis (the school's pupil number), nisn (national pupil number), nip (staff number), login
+        or email, which share one namespace. Each other kind has its own namespace, and cannot be used to sign in.
     IdentifierValue:
       type: string
       description: >-
-        Up to 64 ASCII characters; case-insensitive. Spaces in numbers are dropped. A card of 32 bits is returned
-        as ten decimal digits, and one of 5, 7 or 10 bytes in hexadecimal after 0x. It is read as hexadecimal if it has
-        a letter or begins with 0x. In events, and for a caller who does not manage them, a card is masked as
-        ******7489 and a PIN as ******. The user's own masked value changes nothing in a request, and any other is refused.
+        Up to 64 ASCII characters; case-insensitive. Spaces in numbers are dropped. A 32-bit card number is returned as
+        ten decimal digits, and a number of 5, 7 or 10 bytes as hexadecimal with the prefix 0x. In a request, a card
+        number is hexadecimal if it contains a to f or begins with 0x. In events, and for callers without permission to
+        read them, a card is masked as ******7489 and a PIN as ******. Sending the same masked value back changes
+        nothing, and any other masked value is refused.
       examples: ['12345']
     Identifiers:
       type: array
@@ -6284,7 +7040,9 @@ components:
         unchanged: {type: integer, description: Number of users who already matched the file.}
         errors: {type: integer, description: Number of refused lines.}
         unknown: {type: integer, description: Number of lines that may have been applied.}
-        skipped: {type: integer, description: 'Number of lines that were not applied, or not with their groups.'}
+        skipped:
+          type: integer
+          description: Number of lines that were not applied, or were applied without their groups.
         stopped: {$ref: '#/components/schemas/ImportStop'}
         items:
           type: array
@@ -6293,14 +7051,17 @@ components:
             type: object
             required: [row, status]
             properties:
-              row: {type: integer, description: 'Line of the file, from 1, including the header.', examples: [2]}
+              row:
+                type: integer
+                description: Line number in the file, starting at 1 and counting the header.
+                examples: [2]
               status: {type: string, enum: [created, updated, unchanged, error, unknown, skipped], description: Outcome.}
               id: {type: integer, description: Id of the user., examples: [7]}
               field: {type: string, description: Invalid column., examples: [email]}
-              reason: {type: string, description: 'What is wrong, for people.', examples: [is missing]}
+              reason: {type: string, description: Human-readable description of the error., examples: [is missing]}
     ImportStop:
       type: object
-      description: Why POST /users/import ended early; absent if it came to its end, and in the result of a job.
+      description: Why POST /users/import stopped early. Omitted if the import finished, and in the result of a job.
       required: [code, detail]
       properties:
         code: {type: string, description: Code of the problem., examples: [out_of_time]}
@@ -6317,8 +7078,8 @@ components:
         updated: {type: integer, description: Number of users changed.}
         unchanged: {type: integer, description: Number of users who already matched the file.}
         errors: {type: integer, description: Number of refused lines.}
-        unknown: {type: integer, description: 'Always 0, because a job that stops runs again.'}
-        skipped: {type: integer, description: 'Always 0, because a job that stops runs again.'}
+        unknown: {type: integer, description: 'Always 0, because an interrupted job is run again.'}
+        skipped: {type: integer, description: 'Always 0, because an interrupted job is run again.'}
         stopped: {$ref: '#/components/schemas/ImportStop'}
         moved: {type: integer, description: Number of users who leave a class.}
         deactivated: {type: integer, description: Number of users deactivated.}
@@ -6333,31 +7094,34 @@ components:
           items: {$ref: '#/components/schemas/ImportRow'}
           description: Lines in the order of the file, then the deactivated users.
         active: {type: integer, description: Number of active users before the import.}
-        tables: {type: array, items: {$ref: '#/components/schemas/ImportTable'}, description: The lists in the file.}
+        tables: {type: array, items: {$ref: '#/components/schemas/ImportTable'}, description: Tables found in the file.}
         columns: {type: array, items: {$ref: '#/components/schemas/ImportColumn'}, description: How columns were read.}
         skipped_rows:
           type: array
           items: {$ref: '#/components/schemas/ImportNote'}
-          description: Lines that are about no person or about one who has left, such as totals and signatures.
+          description: Lines that describe no person, such as totals and signatures, or a person who has left.
         warnings:
           type: array
           items: {$ref: '#/components/schemas/ImportNote'}
-          description: Doubts and invalid cells that refuse no line.
-        guardians: {type: integer, description: Number of guardians created or changed; absent for none.}
-        phone_columns: {type: array, items: {type: string}, description: Titles of the columns that phone_owner is about.}
+          description: Suspicious values and invalid cells that did not cause a line to be refused.
+        guardians: {type: integer, description: Number of guardians created or changed; omitted if there are none.}
+        phone_columns:
+          type: array
+          items: {type: string}
+          description: Titles of the columns to which phone_owner applies.
         past_days:
           type: array
           items: {$ref: '#/components/schemas/PastDays'}
-          description: People whose school days before today change; absent for none.
+          description: People whose school days before today change; omitted if there are none.
         closed_months:
           type: array
           items: {$ref: '#/components/schemas/ClosedMonth'}
-          description: Closed months whose reports change; absent for none.
+          description: Closed months whose reports change; omitted if there are none.
     PastDays:
       type: object
       required: [name, first, last, added, removed, moved]
       properties:
-        id: {type: integer, description: Id of the user; absent for a new user.}
+        id: {type: integer, description: Id of the user; omitted for a new user.}
         name: {type: string, description: Name of the user.}
         login: {type: string, description: Sign-in name of an existing user.}
         first: {type: string, description: First day that changes., examples: ['2027-01-18']}
@@ -6388,16 +7152,18 @@ components:
         sheet: {type: string, description: 'Sheet of the table, if the file has several.'}
         row: {type: integer, description: Line of the header., examples: [1]}
         rows: {type: integer, description: Number of lines with people., examples: [1]}
-        role: {type: string, enum: [student, teacher], description: Role of new users whose line has none.}
-        class: {type: string, description: Class that the title or the name of the sheet gives to its students.}
-        leavers: {type: boolean, description: True if the title or the name of the sheet says that its people have left.}
+        role: {type: string, enum: [student, teacher], description: Default role for the new users in this table.}
+        class: {type: string, description: 'Class of the table''s pupils, inferred from its heading or the sheet name.'}
+        leavers:
+          type: boolean
+          description: True if the heading or the sheet name shows that the table lists people who have left.
     ImportColumn:
       type: object
       required: [title, field]
       properties:
         title:
           type: string
-          description: 'Title of the column. One that is repeated ends with its position, as in "Nama #7".'
+          description: 'Title of the column. A repeated title ends with the column''s position, as in "Nama #7".'
           examples: [NIPD]
         field:
           type: string
@@ -6412,12 +7178,12 @@ components:
       required: [code, reason]
       properties:
         sheet: {type: string, description: 'Sheet of the line, if the file has several.'}
-        row: {type: integer, description: Line of the file; absent for the file as a whole., examples: [2]}
+        row: {type: integer, description: Line of the file; omitted for the file as a whole., examples: [2]}
         text: {type: string, description: 'Name of the person, or the beginning of the line.', examples: [Ani]}
-        field: {type: string, description: Column that it concerns., examples: [email]}
-        code: {type: string, description: 'The cause, for programs.', examples: [email]}
+        field: {type: string, description: Affected column., examples: [email]}
+        code: {type: string, description: Machine-readable cause., examples: [email]}
         args: {type: array, items: {type: string}, description: Values that the reason quotes.}
-        reason: {type: string, description: 'The cause, for people.', examples: [needs the form name@domain]}
+        reason: {type: string, description: Human-readable cause., examples: [needs the form name@domain]}
         left_out: {type: string, description: 'Text of the cell, if it was not imported.'}
     ImportRow:
       type: object
@@ -6425,7 +7191,8 @@ components:
       properties:
         row:
           type: integer
-          description: Line of the file, from 1, including the header. Absent only for a deactivated user.
+          description: >-
+            Line number in the file, starting at 1 and counting the header. Omitted only for a deactivated user.
           examples: [2]
         status:
           type: string
@@ -6442,10 +7209,10 @@ components:
         class: {type: string, description: Names of the user's classes., examples: [X-1]}
         old_class: {type: string, description: Names of the classes before a move.}
         changed: {type: array, items: {type: string}, description: Fields of an existing user that change.}
-        password: {type: string, description: Generated password; absent in a dry run.}
-        code: {type: string, description: 'What is wrong, for programs.', examples: [missing]}
+        password: {type: string, description: Generated password; omitted in a dry run.}
+        code: {type: string, description: Machine-readable error code., examples: [missing]}
         args: {type: array, items: {type: string}, description: Values that the reason quotes.}
-        reason: {type: string, description: 'What is wrong, for people.', examples: [is missing]}
+        reason: {type: string, description: Human-readable description of the error., examples: [is missing]}
     Job:
       type: object
       required: [id, kind, state, owner_id, tries, created_at, ended_at, kept_until, progress, status_url]
@@ -6502,7 +7269,7 @@ components:
         items: {type: array, items: {$ref: '#/components/schemas/JournalRow'}, description: Items of this page.}
         next_cursor:
           type: [string, 'null']
-          description: Cursor of the next page; null on the last one.
+          description: Cursor of the next page; null on the last page.
           examples: ['10482']
     JournalRow:
       type: object
@@ -6511,14 +7278,16 @@ components:
         'no': {type: integer, description: Number of the row in the node's journal., examples: [318]}
         first:
           $ref: '#/components/schemas/Time'
-          description: Time by the node's clock; in a summary, the first time.
-        last: {$ref: '#/components/schemas/Time', description: 'In a summary, the last time.'}
+          description: Time of the request on the node's clock. In a summary row, the time of the first request.
+        last: {$ref: '#/components/schemas/Time', description: 'In a summary row, the time of the last request.'}
         count: {type: integer, description: Number of requests that the row stands for., examples: [1]}
         why: {type: string, description: 'Problem code, sign_in_failed or replayed.', examples: [sign_in_failed]}
         status: {type: integer, description: HTTP status of the response., examples: [401]}
         from:
           type: string
-          description: Address of the client; in a summary, its network, or empty for several.
+          description: >-
+            Address of the client. A summary row contains the clients' network, or is empty if there are several
+            networks.
           examples: ['203.0.113.7']
         principal: {type: string, description: User or device that sent the request., examples: [user:7]}
         tried:
@@ -6532,9 +7301,9 @@ components:
       type: object
       required: [total, forward, commit]
       properties:
-        total: {type: number, description: Total., examples: [4.1]}
-        forward: {type: number, description: Forwarding to the leader and back., examples: [0.6]}
-        commit: {type: number, description: From proposal to decision., examples: [2.9]}
+        total: {type: number, description: Total time., examples: [4.1]}
+        forward: {type: number, description: Time spent forwarding to the leader and back., examples: [0.6]}
+        commit: {type: number, description: Time from the proposal to the decision., examples: [2.9]}
     Leadership:
       type: object
       required: [leader_id, term]
@@ -6550,15 +7319,18 @@ components:
       properties:
         group_id: {type: integer, description: Id of the group., examples: [4]}
         users: {type: array, items: {type: integer}, description: Ids of the users., examples: [[7]]}
-        as_teachers: {type: boolean, description: True if they are responsible for the group.}
+        as_teachers: {type: boolean, description: True if the users join as the group's teachers.}
         since: {type: string, description: First day in the group., examples: ['2027-07-12']}
-        until: {type: string, description: First day on which they no longer belong to it., examples: ['2028-07-10']}
+        until:
+          type: string
+          description: First day on which the users no longer belong to the group.
+          examples: ['2028-07-10']
     Promotion:
       type: object
       required: [from, 'on', users]
       properties:
         from: {type: integer, description: Id of the old class., examples: [4]}
-        to: {type: integer, description: Id of the new class; absent for graduates., examples: [14]}
+        to: {type: integer, description: Id of the new class; omitted for graduates., examples: [14]}
         'on': {type: string, description: First day in the new class., examples: ['2027-07-12']}
         users: {type: array, items: {type: integer}, description: Ids of the promoted users., examples: [[7]]}
         stayed:
@@ -6566,17 +7338,18 @@ components:
           items: {type: integer}
           description: Ids of the users who were left out because they move up on another day. Only in the response.
           examples: [[8]]
-    Sex: {type: string, enum: [male, female], description: 'Sex, for class lists; absent if it is not known.'}
+    Sex: {type: string, enum: [male, female], description: 'Sex, for class lists; omitted if it is not known.'}
     Nickname:
       type: string
       maxLength: 200
-      description: Name by which pages greet the user. An empty one removes it, and responses then leave it out.
+      description: >-
+        Name with which the web pages greet the user. An empty string removes it, and responses then omit the field.
       examples: [Bu Dewi]
     NonTeaching:
       type: boolean
       description: >-
-        True for a user with the role teacher who enters no lessons, such as a clerk. Responses leave it out if it is
-        false, which is the default, and always so for other roles.
+        True for a user with the role teacher who enters no lessons, such as a clerk. It is false by default, and always
+        false for other roles. Responses omit it if it is false.
     Membership:
       type: object
       required: [id, name, kind, as, since]
@@ -6586,7 +7359,10 @@ components:
         kind: {type: string, enum: [class, department], description: Kind of group.}
         as: {type: string, enum: [member, teacher], description: How the user belongs to the group.}
         since: {type: string, description: First day in the group., examples: ['2026-07-13']}
-        until: {type: string, description: First day on which the user no longer belongs to it., examples: ['2027-07-12']}
+        until:
+          type: string
+          description: First day on which the user no longer belongs to the group.
+          examples: ['2027-07-12']
     MinuteCount:
       type: object
       required: [minute, in, out]
@@ -6612,27 +7388,33 @@ components:
           enum: [leader, follower, candidate, joining, stopping, down]
           description: State of the node.
         voter: {type: boolean, description: True if the node has a vote., examples: [true]}
-        reachable: {type: boolean, description: True if the node answered recently., examples: [true]}
+        reachable: {type: boolean, description: True if the node has responded recently., examples: [true]}
         last_contact_ms:
           type: [integer, 'null']
-          description: Milliseconds since the last answer; null if there was none.
+          description: Milliseconds since the node's last response; null if it has never responded.
           examples: [12]
         commit: {type: integer, description: Raft index known to be committed., examples: [20931]}
         applied: {type: integer, description: Applied raft index., examples: [20931]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
-        lag: {type: integer, description: Number of events behind the newest known one., examples: [0]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
+        lag:
+          type: integer
+          description: Number of events by which the node lags behind the newest known event.
+          examples: [0]
         connections: {type: integer, description: Number of stream clients.}
         outbox: {type: integer, description: Number of queued check-ins.}
         received:
           type: integer
-          description: Number of check-ins that the node has received since its start. Absent if it is unknown.
+          description: Number of check-ins that the node has received since its start. Omitted if it is unknown.
         version: {type: string, description: Version of hadir., examples: ['1.0.0']}
         level: {type: integer, description: Highest command level that the node understands., examples: [1]}
         started_at:
           oneOf: [{$ref: '#/components/schemas/Time'}, {type: 'null'}]
           description: Start time; null when unknown.
         replica: {type: boolean, description: True for a permanent read replica., examples: [false]}
-        healthy: {type: boolean, description: True if the leader's autopilot reports no fault., examples: [true]}
+        healthy: {type: boolean, description: True if the leader reports this node as healthy., examples: [true]}
         disk_low:
           type: boolean
           description: True if the disk is nearly full, so that the node refuses writes.
@@ -6640,8 +7422,8 @@ components:
         stall:
           type: string
           description: >-
-            Present while the node answers but its work stands still: disk (a write hangs), undecided (it leads and decides
-            nothing) or behind (it does not catch up).
+            Why a responding node makes no progress: disk (a write hangs), undecided (it is the leader, but decides
+            nothing) or behind (it does not catch up). Omitted if the node is not stalled.
           examples: [disk]
         damaged:
           type: boolean
@@ -6654,7 +7436,7 @@ components:
         log_write_ms:
           type: number
           description: >-
-            Typical duration of the node's recent synced log writes, in milliseconds. Absent if it is unknown, such as
+            Typical duration of the node's recent synced log writes, in milliseconds. Omitted if it is unknown, such as
             for a node that is unreachable, is idle, or runs 0.6.0 or earlier.
           examples: [1.85]
         slow_disk:
@@ -6664,7 +7446,7 @@ components:
         round_trip_ms:
           type: number
           description: >-
-            Typical recent round trip from the responding node, in milliseconds. Absent if it is unknown, and for the
+            Typical recent round trip from the responding node, in milliseconds. Omitted if it is unknown, and for the
             responding node itself.
           examples: [0.42]
         slow_link:
@@ -6687,13 +7469,16 @@ components:
           type: string
           enum: [leader, follower, candidate, joining, stopping, down]
           description: State of the node.
-        reachable: {type: boolean, description: True if the node answered recently., examples: [true]}
-        lag: {type: integer, description: Number of events behind the newest known one., examples: [0]}
+        reachable: {type: boolean, description: True if the node has responded recently., examples: [true]}
+        lag:
+          type: integer
+          description: Number of events by which the node lags behind the newest known event.
+          examples: [0]
     Offset:
       type: object
       required: [from, offset_s]
       properties:
-        from: {$ref: '#/components/schemas/Time', description: Start of the offset.}
+        from: {$ref: '#/components/schemas/Time', description: Time from which the offset applies.}
         offset_s: {type: integer, description: Seconds east of UTC., examples: [25200]}
     Params:
       type: object
@@ -6704,23 +7489,35 @@ components:
           description: Minimum time between two accepted check-ins of a person in one direction.
           examples: [300000]
         skew_ms: {type: integer, description: Maximum difference between the clocks of nodes., examples: [2000]}
-        deferral_ms: {type: integer, description: Maximum age at which a check-in is decided., examples: [604800000]}
+        deferral_ms:
+          type: integer
+          description: Maximum age at which a check-in is decided without a review.
+          examples: [604800000]
         key_retention_ms: {type: integer, description: How long idempotency keys are kept., examples: [691200000]}
-        keep_years: {type: integer, description: Finished school years that are kept; 3 if absent., examples: [5]}
+        keep_years:
+          type: integer
+          description: Number of finished school years that are kept; 3 if omitted.
+          examples: [5]
         coordinate_days:
           type: integer
           description: >-
-            Days for which coordinates are kept. If it is absent they are 30, and data from version 0.1.0 keeps all
-            coordinates and school years.
+            Days for which coordinates are kept. If the field is omitted, the period is 30 days, except that a school
+            upgraded from 0.1.0 keeps all coordinates and school years.
           examples: [60]
         counts_from:
           type: string
-          description: The first day on which attendance counts, or undecided. It is absent if every day counts.
+          description: First day on which attendance counts, or undecided. Omitted if every day counts.
           examples: ['2026-07-20']
         no_requests: {type: boolean, description: True if pupils cannot request leave themselves., examples: [true]}
-        export_margin: {type: integer, description: Number of exported events that are kept., examples: [10000]}
-        school_name: {type: string, description: Name of the school on pages and prints., examples: [SMAN 1 Contoh]}
-        time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}
+        export_margin:
+          type: integer
+          description: Number of events that are kept before the position of the slowest export target.
+          examples: [10000]
+        school_name:
+          type: string
+          description: Name of the school on web pages and printouts.
+          examples: [SMAN 1 Contoh]
+        time_zone: {type: string, description: Time zone of the school., examples: [Asia/Jakarta]}
         offsets:
           type: array
           items: {$ref: '#/components/schemas/Offset'}
@@ -6742,19 +7539,22 @@ components:
       required: [type, title, status, code]
       properties:
         type: {type: string, description: URI of the kind of problem., examples: [urn:hadir:problem:not_found]}
-        title: {type: string, description: 'Kind of problem, for people.', examples: [Not found]}
+        title: {type: string, description: Human-readable summary of the problem., examples: [Not found]}
         status: {type: integer, description: HTTP status of the response., examples: [404]}
-        detail: {type: string, description: Explanation for people.}
+        detail: {type: string, description: Human-readable explanation.}
         instance:
           type: string
           description: Request id, as in the log.
           examples: [urn:hadir:request:0123456789abcdef01234567]
-        code: {type: string, description: 'Code of the problem, for programs.', examples: [not_found]}
+        code: {type: string, description: Machine-readable problem code., examples: [not_found]}
         errors: {type: array, items: {$ref: '#/components/schemas/FieldError'}, description: Invalid fields.}
         key: {type: string, description: Idempotency key under which to retry the request.}
-        lesson_id: {type: integer, description: 'The lesson that exists already, with the code lesson_exists.'}
+        lesson_id: {type: integer, description: 'With the code lesson_exists, the id of the existing lesson.'}
         became: {type: string, description: Type of the event that resolved the review., examples: [review.accepted]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
     Queue:
       type: object
       required: [nodes, redis, failed]
@@ -6762,20 +7562,25 @@ components:
         nodes:
           type: array
           items: {$ref: '#/components/schemas/QueueNode'}
-          description: All nodes, the answering one first.
+          description: All nodes, starting with the responding node.
         redis:
           oneOf: [{$ref: '#/components/schemas/QueueRedis'}, {type: 'null'}]
           description: Copies and jobs in Redis, of all nodes; null without Redis or while it is unreachable.
         failed:
           type: array
           items: {$ref: '#/components/schemas/QueueFailed'}
-          description: Entries that cannot be decided as they are, and failed jobs. At most 100 of each per node, and in Redis.
+          description: >-
+            Failed check-ins and jobs, which an administrator must retry or dismiss. The list contains at most 100 of
+            each kind per node, and as many from Redis.
     QueueAct:
       type: object
       required: [done, not_asked]
       properties:
         done: {type: integer, description: Number of entries acted on., examples: [1]}
-        not_asked: {type: array, items: {type: string}, description: 'Nodes that could not be reached, and redis if it could not.'}
+        not_asked:
+          type: array
+          items: {type: string}
+          description: Nodes that could not be reached. Includes redis if Redis could not be reached.
     QueueFailed:
       type: object
       required: [id, where, failed_at, reason]
@@ -6785,15 +7590,15 @@ components:
         principal: {type: string, description: User or device that sent the request., examples: [user:7]}
         key: {type: string, description: Idempotency key., examples: ['01930000-0000-7000-8000-000000000001']}
         user_id: {type: integer, description: Id of the user., examples: [7]}
-        type: {type: string, enum: [in, out], description: Direction.}
+        type: {type: string, enum: [in, out], description: 'Direction: in for an arrival, out for a departure.'}
         received_at: {$ref: '#/components/schemas/Time', description: Time of receipt by the node's clock.}
-        failed_at: {$ref: '#/components/schemas/Time', description: Time at which it was set aside.}
+        failed_at: {$ref: '#/components/schemas/Time', description: Time at which the entry failed.}
         reason: {type: string, description: 'Why the entry cannot be decided; for a job, its kind and error.'}
     QueueImport:
       type: object
       required: [taken, known, errors]
       properties:
-        taken: {type: integer, description: Number of check-ins recorded by this request., examples: [1]}
+        taken: {type: integer, description: Number of check-ins that this request has queued., examples: [1]}
         known: {type: integer, description: Number of check-ins that were already known.}
         errors: {type: array, items: {$ref: '#/components/schemas/QueueRowErrors'}, description: Refused entries.}
     QueueNode:
@@ -6803,14 +7608,17 @@ components:
         id: {type: string, description: Name of the node., examples: [n1]}
         error: {type: string, description: Why the node could not be queried., examples: [node cannot be reached]}
         waiting: {type: integer, description: Number of queued check-ins., examples: [3]}
-        set_aside: {type: integer, description: Number of check-ins that were set aside., examples: [1]}
+        set_aside:
+          type: integer
+          description: Number of failed check-ins that wait for an administrator.
+          examples: [1]
         bytes: {type: integer, description: Size of the queue in bytes., examples: [512]}
         oldest_age_ms: {type: integer, description: Age of the oldest queued check-in in milliseconds.}
         decided:
           type: integer
           description: Number of queued check-ins decided since the node started.
           examples: [120]
-        per_second: {type: number, description: Recent rate of such decisions per second., examples: [12.5]}
+        per_second: {type: number, description: Recent number of queued check-ins decided per second., examples: [12.5]}
         empty_in_s:
           type: [integer, 'null']
           description: Estimated seconds until the queue is empty; null when unknown.
@@ -6818,7 +7626,7 @@ components:
         waits:
           oneOf: [{$ref: '#/components/schemas/QueueWaits'}, {type: 'null'}]
           description: Waiting times of up to 1,024 check-ins decided in the last hour; null if there are none.
-        unusable: {type: string, description: Why the node cannot record check-ins.}
+        unusable: {type: string, description: Why the node cannot queue check-ins.}
         mirror:
           oneOf: [{$ref: '#/components/schemas/QueueRoute'}, {type: 'null'}]
           description: Connection to Redis; null without Redis.
@@ -6826,7 +7634,10 @@ components:
       type: object
       required: [scheduled, pending, active, retry, archived]
       properties:
-        scheduled: {type: integer, description: Copies that are not due yet., examples: [3]}
+        scheduled:
+          type: integer
+          description: Number of copies of queued check-ins that are not due for processing yet.
+          examples: [3]
         pending: {type: integer, description: Copies and jobs that are ready to be processed.}
         active: {type: integer, description: Copies and jobs that are being processed.}
         retry: {type: integer, description: Copies and jobs that will be retried.}
@@ -6848,14 +7659,14 @@ components:
       type: object
       required: [count, median_ms, p99_ms]
       properties:
-        count: {type: integer, description: Number of these check-ins., examples: [120]}
+        count: {type: integer, description: Number of check-ins measured., examples: [120]}
         median_ms: {type: integer, description: Median waiting time in milliseconds., examples: [850]}
         p99_ms: {type: integer, description: '99th percentile of the waiting time in milliseconds.', examples: [4200]}
     Queued:
       type: object
       required: [status, key, status_url, received_at, copies]
       properties:
-        status: {type: string, enum: [queued], description: Recorded and not decided yet.}
+        status: {type: string, enum: [queued], description: 'The check-in is stored, but not decided yet.'}
         key: {type: string, description: Idempotency key., examples: ['01930000-0000-7000-8000-000000000001']}
         status_url:
           type: string
@@ -6863,16 +7674,19 @@ components:
           examples: [/api/v1/checkins/01930000-0000-7000-8000-000000000001]
         received_at:
           $ref: '#/components/schemas/Time'
-          description: Time of receipt, which counts for the decision.
-        copies: {type: array, items: {$ref: '#/components/schemas/Copy'}, description: Places that hold a copy.}
+          description: Time of receipt. The check-in counts at this time.
+        copies:
+          type: array
+          items: {$ref: '#/components/schemas/Copy'}
+          description: Where copies of the check-in are stored.
         likely_duplicate:
           type: boolean
-          description: True if this node knows an accepted check-in within the window.
+          description: True if this node knows an accepted check-in within the duplicate window.
           examples: [true]
         reason:
           type: string
           enum: [set_aside]
-          description: Present if the check-in was set aside for an administrator.
+          description: Included if the check-in has failed, and waits for an administrator.
     Refusal:
       type: object
       required: [command, reason]
@@ -6896,14 +7710,17 @@ components:
       properties:
         review_of: {type: integer, description: Event that was reviewed., examples: [10484]}
         became: {type: string, description: Type of the event that resolved the review., examples: [review.accepted]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         key: {type: string, description: Idempotency key., examples: ['01930000-0000-7000-8000-000000000001']}
         attendance:
           $ref: '#/components/schemas/Attendance'
           description: The new record or, for a duplicate, the record that it conflicts with.
         delta_ms:
           type: integer
-          description: Distance of a duplicate from that record in milliseconds.
+          description: Time between a duplicate and the record that it conflicts with, in milliseconds.
           examples: [1200]
     Restored:
       type: object
@@ -6913,7 +7730,10 @@ components:
           type: string
           description: Id of the history, which changes with a restore or a recovery.
           examples: [c7f2-1]
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         waiting:
           type: array
           items: {type: string}
@@ -6942,7 +7762,9 @@ components:
         user: {$ref: '#/components/schemas/User', description: User who is signed in.}
         must_change_password:
           type: boolean
-          description: Present while the user has a password that another user has set, or one of the user's or the school's own names and numbers. Ask for a new one, as the pages do.
+          description: >-
+            True if the password was set by another user, or can be guessed from the user's or the school's names and
+            numbers; otherwise omitted. The client should ask for a new password.
           examples: [true]
     ListedSession:
       type: object
@@ -6952,8 +7774,11 @@ components:
         device: {type: string, description: Browser and operating system; empty if unknown., examples: ['Chrome, Android']}
         created_at: {$ref: '#/components/schemas/Time', description: Time of the sign-in.}
         expires_at: {$ref: '#/components/schemas/Time', description: Time at which the session ends.}
-        current: {type: boolean, description: The request belongs to this session., examples: [true]}
-        from_outside: {type: boolean, description: Present if the sign-in has come through a tunnel., examples: [true]}
+        current: {type: boolean, description: True if this request uses the session., examples: [true]}
+        from_outside:
+          type: boolean
+          description: True if the sign-in came through a tunnel; otherwise omitted.
+          examples: [true]
     SessionEnd:
       type: object
       required: [user_id, session_id]
@@ -6970,11 +7795,14 @@ components:
       type: object
       required: [date, time_zone, in, out, people, types, nodes, minutes, groups, index, as_of, stale, incomplete]
       properties:
-        date: {type: string, description: Day of the site., examples: ['2026-11-23']}
-        time_zone: {type: string, description: Time zone of the site., examples: [Asia/Jakarta]}
+        date: {type: string, description: Date in the school's time zone., examples: ['2026-11-23']}
+        time_zone: {type: string, description: Time zone of the school., examples: [Asia/Jakarta]}
         in: {type: integer, description: Accepted check-ins., examples: [1482]}
         out: {type: integer, description: Accepted check-outs., examples: [0]}
-        people: {$ref: '#/components/schemas/Heads', description: 'Number of people, each counted once. A person in a night counts with the records of that night.'}
+        people:
+          $ref: '#/components/schemas/Heads'
+          description: >-
+            Number of people, each counted once. A person in an overnight session is counted by that session's records.
         types:
           type: object
           description: Decisions about check-ins, by type of event.
@@ -6988,7 +7816,7 @@ components:
         groups:
           type: array
           items: {$ref: '#/components/schemas/GroupCount'}
-          description: Groups with the numbers of today.
+          description: Today's counts for each group.
         index: {$ref: '#/components/schemas/Index'}
         as_of: {$ref: '#/components/schemas/AsOf'}
         stale: {$ref: '#/components/schemas/Stale'}
@@ -7001,7 +7829,10 @@ components:
         leader: {type: string, description: Name of the leader., examples: [n1]}
         term: {type: integer, description: Raft term., examples: [7]}
         index: {type: integer, description: Raft index that the response reflects., examples: [20931]}
-        seq: {type: integer, description: Number of the event. Events are numbered without gaps., examples: [10482]}
+        seq:
+          type: integer
+          description: Sequence number of the event. Events are numbered without gaps.
+          examples: [10482]
         forwarded: {type: boolean, description: True if the request was forwarded to the leader., examples: [true]}
         latency_ms: {$ref: '#/components/schemas/Latency', description: Duration of each part in milliseconds.}
     Tap:
@@ -7009,11 +7840,11 @@ components:
       required: [user_id, type, timestamp, day, minute, latitude, longitude, accuracy_m, received_at, proposed_at]
       properties:
         user_id: {type: integer, description: Id of the user; 0 for an unknown card or PIN., examples: [7]}
-        by_machine: {type: boolean, description: True for a line of an attendance machine., examples: [true]}
+        by_machine: {type: boolean, description: True if an attendance machine uploaded the check-in., examples: [true]}
         by_card: {type: boolean, description: True if a device has read a card., examples: [true]}
-        type: {type: string, enum: [in, out], description: Direction.}
+        type: {type: string, enum: [in, out], description: 'Direction: in for an arrival, out for a departure.'}
         timestamp: {$ref: '#/components/schemas/Time', description: 'Time of the check-in, as decided.'}
-        day: {type: string, description: Day of the site., examples: ['2026-11-23']}
+        day: {type: string, description: Date in the school's time zone., examples: ['2026-11-23']}
         minute: {type: integer, description: Minute of the day., examples: [418]}
         latitude:
           type: [number, 'null']
@@ -7025,18 +7856,30 @@ components:
           examples: [106.8451]
         accuracy_m: {type: [number, 'null'], description: Accuracy in metres; null when unknown or expired (by default after 30 days)., examples: [18]}
         location_error: {type: string, enum: [denied, unavailable, timeout], description: Why there is no location.}
-        place: {type: string, enum: [inside, outside, uncertain], description: 'As in the evidence of a record; absent for unknown.'}
-        gate_code: {type: boolean, description: 'As in the evidence of a record; absent for false.'}
-        from_outside: {type: boolean, description: 'As in the evidence of a record; absent for false.'}
-        device: {type: string, enum: [known, new, shared], description: 'As in the evidence of a record; absent for none.'}
+        place:
+          type: string
+          enum: [inside, outside, uncertain]
+          description: As in a record's evidence; omitted if unknown.
+        gate_code: {type: boolean, description: As in a record's evidence; omitted if false.}
+        from_outside: {type: boolean, description: As in a record's evidence; omitted if false.}
+        device:
+          type: string
+          enum: [known, new, shared]
+          description: As in a record's evidence; omitted if the value is none.
         online_at:
           $ref: '#/components/schemas/Time'
-          description: 'Of a claim: when its session reached a node between the claimed time and the receipt. Absent if not known.'
-        sent_by: {type: string, description: 'In the decision of a review: sender of the check-in.', examples: ['user:7']}
+          description: >-
+            For an offline claim, a time between the claimed time and the delivery at which the sender was online.
+            Omitted if no such time is known.
+        sent_by:
+          type: string
+          description: Original sender of the check-in, in an event that decides a review.
+          examples: ['user:7']
         received_at:
           $ref: '#/components/schemas/Time'
-          description: Time of receipt by the node's clock. The end of the year 9999 stands for a time that version 0.4.0 has lost.
-        proposed_at: {$ref: '#/components/schemas/Time', description: Time at which the leader proposed it.}
+          description: >-
+            Time of receipt on the node's clock. The end of the year 9999 means that version 0.4.0 lost the time.
+        proposed_at: {$ref: '#/components/schemas/Time', description: Time at which the leader proposed the check-in.}
         client_time: {$ref: '#/components/schemas/Time', description: Time by the client's clock; evidence only.}
         offline:
           type: boolean
@@ -7044,7 +7887,7 @@ components:
         claimed_at: {$ref: '#/components/schemas/Time', description: Time that an offline check-in claims.}
         claim_trusted:
           type: boolean
-          description: True if a device token sent the claimed time; false for the claim of a user.
+          description: True if a device token sent the claimed time; false if a user sent it.
         recorded:
           type: boolean
           description: True for a check-in that was queued until there was a leader.
@@ -7055,18 +7898,18 @@ components:
           examples: [true]
         time_given:
           type: boolean
-          description: True if the person who has accepted its review has given the timestamp.
+          description: True if the administrator who accepted the review entered the timestamp.
           examples: [true]
-        reason: {type: string, description: 'Reason, as a stable word.'}
+        reason: {type: string, description: 'Reason, as a stable code.'}
         winner: {type: integer, description: Record that a duplicate conflicts with., examples: [10482]}
         delta_ms:
           type: integer
-          description: Distance of a duplicate from that record in milliseconds.
+          description: Time between a duplicate and the record that it conflicts with, in milliseconds.
           examples: [1200]
         first_seen_at:
           $ref: '#/components/schemas/Time'
           description: >-
-            Earliest known arrival, by which lateness is judged. Earlier than timestamp if an older check-in was
+            Earliest known arrival, from which lateness is computed. Earlier than timestamp if an older check-in was
             delivered later.
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
         review_of: {type: integer, description: Event that was reviewed., examples: [10484]}
@@ -7105,7 +7948,9 @@ components:
           type: string
           description: Code for one display, kiosk or gate screen, returned only when it is created.
           examples: ['042917']
-        pair_by: {$ref: '#/components/schemas/Time', description: End of the pairing code; absent once it is used.}
+        pair_by:
+          $ref: '#/components/schemas/Time'
+          description: Time at which the pairing code expires; omitted once the code is used.
         serial: {$ref: '#/components/schemas/Serial'}
         direction: {$ref: '#/components/schemas/MachineDirection'}
         owner_id: {type: integer, description: Administrator for whom an API token acts., examples: [1]}
@@ -7127,8 +7972,9 @@ components:
       type: string
       enum: [checkin, display, kiosk, machine, gate, api]
       description: >-
-        Whether the device checks people in, shows counts on a wall, is the page /kiosk, is an attendance machine,
-        shows gate codes or is a script with the rights of an administrator; checkin by default.
+        What the token is for. checkin (the default): a device that checks people in. display: a wall display with
+        counts. kiosk: the page /kiosk. machine: an attendance machine. gate: a screen that shows gate codes. api: a
+        script with an administrator's permissions.
       examples: [checkin]
     Serial:
       type: string
@@ -7137,22 +7983,37 @@ components:
     MachineDirection:
       type: string
       enum: [schedule, button]
-      description: What decides whether a line of a machine is an arrival or a departure; schedule by default.
+      description: >-
+        What determines whether a machine's check-in is an arrival or a departure: the person's schedule (the default),
+        or the button that they pressed.
       examples: [schedule]
     Machine:
       type: object
       required: [token, stamp, waiting, memory]
       properties:
         token: {$ref: '#/components/schemas/Token', description: Device token of the machine.}
-        stamp: {type: string, description: How far the machine has sent its memory; empty at first., examples: ['9999']}
-        waiting: {type: integer, description: Number of lines in its bundle., examples: [30000]}
-        contact: {$ref: '#/components/schemas/Contact', description: Its last request; absent if no node remembers one.}
+        stamp:
+          type: string
+          description: Position up to which the machine has uploaded its log; initially empty.
+          examples: ['9999']
+        waiting:
+          type: integer
+          description: Number of uploaded lines that await an administrator's decision.
+          examples: [30000]
+        contact:
+          $ref: '#/components/schemas/Contact'
+          description: The machine's last request; omitted if no node remembers a request.
         memory:
           type: string
           enum: [wanted, refused, asked]
-          description: Whether it has yet to take the request for its whole memory, cannot carry it out, or has taken it.
-        access_control: {type: boolean, description: True in the mode for access control; else absent.}
-        address: {type: string, description: The address or network to which it is bound., examples: [192.168.9.20]}
+          description: >-
+            State of the request for the machine's full log. wanted: the machine has not received it yet. refused: the
+            machine cannot carry it out. asked: the machine has received it.
+        access_control: {type: boolean, description: True if the machine is in access-control mode; otherwise omitted.}
+        address:
+          type: string
+          description: IP address or network to which the machine is bound.
+          examples: [192.168.9.20]
     Contact:
       type: object
       required: [serial, address, at]
@@ -7163,8 +8024,8 @@ components:
         clock_ahead_minutes:
           type: integer
           description: >-
-            How far its newest line was ahead of its receipt; absent within two minutes. It is negative for a slow clock,
-            and for a line that has waited in the machine.
+            Minutes by which the machine's newest line was ahead of its time of receipt; omitted if the difference is
+            within two minutes. It is negative for a slow clock, or for a line that the machine sent late.
           examples: [60]
     MachineFile:
       type: object
@@ -7173,14 +8034,24 @@ components:
         dry_run: {type: boolean, description: True if nothing was stored.}
         accepted: {type: integer, description: Lines that became check-ins., examples: [812]}
         known: {type: integer, description: Lines that were decided before., examples: [30000]}
-        waiting: {type: integer, description: Lines that wait in the bundle., examples: [12]}
-        unshifted: {type: integer, description: Lines that are not stored because they would wait without the shift., examples: [0]}
-        ambiguous: {type: integer, description: Lines that are not stored because their padded PIN fits several users., examples: [0]}
-        older: {type: integer, description: Waiting or unshifted lines that an earlier since would accept., examples: [10]}
+        waiting: {type: integer, description: Lines that await an administrator's decision., examples: [12]}
+        unshifted:
+          type: integer
+          description: >-
+            Lines that cannot count yet and were not stored, because shift_minutes cannot be stored with a waiting line.
+          examples: [0]
+        ambiguous:
+          type: integer
+          description: Lines that were not stored because their zero-padded PIN matches several users.
+          examples: [0]
+        older:
+          type: integer
+          description: Lines in waiting or unshifted that would be accepted with an earlier date in since.
+          examples: [10]
         unreadable: {type: integer, description: Lines without a PIN or a time., examples: [1]}
         first: {type: string, description: Local time of the first accepted line., examples: ['2026-11-23 06:31:02']}
         last: {type: string, description: Local time of the last accepted line., examples: ['2026-11-23 14:20:02']}
-        unknown_pins: {type: array, items: {type: string}, description: The first 50 PINs without a holder.}
+        unknown_pins: {type: array, items: {type: string}, description: The first 50 unassigned PINs.}
         faults:
           type: array
           description: The first 100 unreadable lines.
@@ -7189,14 +8060,17 @@ components:
             required: [line, text, code, reason]
             properties:
               line: {type: integer, description: Number of the line., examples: [7]}
-              text: {type: string, description: Its beginning., examples: ['17 2026-11-2']}
+              text: {type: string, description: Beginning of the line., examples: ['17 2026-11-2']}
               code: {type: string, description: Code of the reason., examples: [no_line_time]}
               reason: {type: string, description: The reason in English., examples: [has no readable date and time]}
     BundleResult:
       type: object
       required: [waiting]
       properties:
-        waiting: {type: integer, description: Number of lines that are still in the bundle., examples: [12]}
+        waiting:
+          type: integer
+          description: Number of the machine's lines that still await a decision.
+          examples: [12]
     User:
       type: object
       required: [id, name, email, role, active, created_at, updated_at]
@@ -7211,12 +8085,12 @@ components:
         sex: {$ref: '#/components/schemas/Sex'}
         non_teaching: {$ref: '#/components/schemas/NonTeaching'}
         nickname: {$ref: '#/components/schemas/Nickname'}
-        role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
+        role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the permissions.'}
         active:
           type: boolean
           description: False for a deactivated user, who cannot sign in or check in.
           examples: [true]
-        erased: {type: boolean, description: True if the personal data was erased; else absent.}
+        erased: {type: boolean, description: True if the personal data was erased; otherwise omitted.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
     UserDetail:
@@ -7233,12 +8107,12 @@ components:
         sex: {$ref: '#/components/schemas/Sex'}
         non_teaching: {$ref: '#/components/schemas/NonTeaching'}
         nickname: {$ref: '#/components/schemas/Nickname'}
-        role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the rights.'}
+        role: {type: string, enum: [student, teacher, admin], description: 'Role, which determines the permissions.'}
         active:
           type: boolean
           description: False for a deactivated user, who cannot sign in or check in.
           examples: [true]
-        erased: {type: boolean, description: True if the personal data was erased; else absent.}
+        erased: {type: boolean, description: True if the personal data was erased; otherwise omitted.}
         created_at: {$ref: '#/components/schemas/Time', description: Time of creation.}
         updated_at: {$ref: '#/components/schemas/Time', description: Time of the last change.}
         groups:
@@ -7248,7 +8122,7 @@ components:
         memberships:
           type: array
           items: {$ref: '#/components/schemas/Membership'}
-          description: Past, present and planned memberships, the latest first.
+          description: Past, current and future memberships, the latest first.
         has_password:
           type: boolean
           description: True if the user has a password; shown to administrators.
@@ -7271,9 +8145,12 @@ components:
         state:
           type: string
           enum: [standby, delivering, waiting]
-          description: delivering, waiting for the endpoint, or standby while another node delivers.
-        seq: {type: integer, description: All events up to this one were delivered or became jobs., examples: [10482]}
-        lag_events: {type: integer, description: Number of later events., examples: [0]}
+          description: 'State of the delivery. waiting: the endpoint is unavailable. standby: another node delivers.'
+        seq:
+          type: integer
+          description: Sequence number up to which all events were delivered or moved to retry jobs.
+          examples: [10482]
+        lag_events: {type: integer, description: Number of events after seq., examples: [0]}
         reason: {type: string, description: Error of the last failed delivery.}
         failed_at: {$ref: '#/components/schemas/Time', description: Time of that failure.}
     Webhooks:
