@@ -32,7 +32,7 @@ func (k NoticeKey) IsBulletin() bool { return k.Topic != 0 }
 
 func (n Notice) checkBulletin() error {
 	if n.About != 0 || n.Code != 0 || n.Retracts || n.Number == 0 {
-		return errors.New("a bulletin has a number, and reports no letter")
+		return errors.New("a bulletin has a number, and reports no attendance code")
 	}
 	return cmp.Or(
 		checkRange("topic", n.Topic, RequestTopic, StayedTopic), checkRange("session", n.Session, 0, MaxSessions),

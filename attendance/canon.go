@@ -96,7 +96,7 @@ func (r *Reader) fail(what string) {
 func (r *Reader) Version(newest uint64) uint64 {
 	v := r.Uint()
 	if r.err == nil && (v == 0 || v > newest) {
-		r.fail(fmt.Sprintf("layout version %d: this program reads 1 … %d", v, newest))
+		r.fail(fmt.Sprintf("layout version %d: this binary reads 1 … %d", v, newest))
 	}
 	return v
 }

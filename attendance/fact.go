@@ -293,10 +293,10 @@ func (b PutFact) check() error {
 		return invalid.New("week", invalid.Missing)
 	}
 	if call, ok := b.Content.(RollCall); ok && (call.hasAppended() || call.hasLayout3()) {
-		return errors.New("only a roll enters a roll call afterwards or by name")
+		return errors.New("only the roll call command can enter a roll call afterwards or by name")
 	}
 	if b.Kind() == ObservationFact {
-		return errors.New("only a roll or a lesson enters an observation")
+		return errors.New("only a roll call or a lesson enters an observation")
 	}
 	if b.Kind().describe().immutable && b.ID != 0 {
 		return errors.New("a roll call, a closing or a link is followed by a new one, without an id")

@@ -82,7 +82,7 @@ var linkDescriptor = descriptor{
 func NewLinkSecret(random io.Reader) (string, error) {
 	var b [linkSecretLen]byte
 	if _, err := io.ReadFull(random, b[:]); err != nil {
-		return "", fmt.Errorf("cannot draw the secret of a link: %w", err)
+		return "", fmt.Errorf("cannot generate the secret of a link: %w", err)
 	}
 	return linkSecretOf(b), nil
 }

@@ -174,7 +174,7 @@ func (b Upload) check() error {
 
 func (b DecideLines) check() error {
 	if b.Shift != 0 && (!b.Accept || b.Shift < -MaxMillis || b.Shift > MaxMillis) {
-		return errors.New("shift is out of range, or of discarded lines")
+		return errors.New("time correction is out of range, or applies to discarded lines")
 	}
 	return errors.Join(need("machine id", b.MachineID), checkLines(b.Lines, b.Accept))
 }

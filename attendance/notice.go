@@ -158,7 +158,7 @@ func (n Notice) checkContent() error {
 	case n.IsBulletin() || n.Number != 0:
 		return n.checkBulletin()
 	case n.About != Absent && n.About != Late, n.Retracts == (n.Code == n.About):
-		return errors.New("a notice reports an absence or a lateness, and its retraction another letter")
+		return errors.New("a notice reports an absence or a lateness, and its retraction another code")
 	}
 	return checkRange("session", n.Session, 1, MaxSessions)
 }

@@ -21,7 +21,7 @@ func NewEntry(level uint32, cluster ClusterID, proposedAt Millis, random io.Read
 		return e, nil
 	}
 	if _, err := io.ReadFull(random, e.Salt[:]); err != nil {
-		return e, fmt.Errorf("cannot draw a salt: %w", err)
+		return e, fmt.Errorf("cannot generate a salt: %w", err)
 	}
 	return e, nil
 }

@@ -18,7 +18,7 @@ const (
 func NewPrintedCard(random io.Reader) (Identifier, error) {
 	var b [32]byte // so many that the remainder has no bias
 	if _, err := io.ReadFull(random, b[:]); err != nil {
-		return Identifier{}, fmt.Errorf("cannot draw the code of a card: %w", err)
+		return Identifier{}, fmt.Errorf("cannot generate the code of a card: %w", err)
 	}
 	return printedCardOf(b), nil
 }

@@ -95,7 +95,7 @@ func (b PutRoll) check() error {
 	case b.Reason == "":
 		return invalid.New("reason", invalid.Missing)
 	case slices.ContainsFunc(b.Letters, RollLetter.isInvalid):
-		return errors.New("a letter of the roll is not valid")
+		return errors.New("an attendance code in the roll call is not valid")
 	case !b.Call.IsObserved && !b.Observations.IsZero():
 		return errors.New("the roll call is not marked as observed")
 	}

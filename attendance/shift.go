@@ -99,7 +99,7 @@ func (b PutShift) check() error {
 	case !isTime(b.From) || !isTime(b.Until) || b.From >= b.Until:
 		return errors.New("span is out of range")
 	case !isTime(b.From+b.By) || !isTime(b.Until+b.By):
-		return errors.New("shift is out of range")
+		return errors.New("time correction is out of range")
 	case b.State < ShiftOffered || b.State > ShiftDeclined:
 		return errors.New("state is not known")
 	}

@@ -70,7 +70,7 @@ func DecodeEntry(b []byte) (Entry, error) {
 		return Entry{}, err
 	}
 	if level > uint64(Level) {
-		return Entry{}, fmt.Errorf("%w %d: this program supports levels up to %d", ErrUnknownLevel, level, Level)
+		return Entry{}, fmt.Errorf("%w %d: this binary supports levels up to %d", ErrUnknownLevel, level, Level)
 	}
 	if limit := maxEntryBytes(commands); len(b) > limit {
 		return Entry{}, fmt.Errorf("%w: %d bytes, more than %d", ErrMalformed, len(b), limit)

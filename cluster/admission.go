@@ -197,7 +197,8 @@ func (n *Node) admitServer(ctx context.Context, c configuration, id string, a ap
 		return nil // it asks again: the response was lost, or its power
 	}
 	if level := n.level(); a.level < level {
-		return &refusal{fmt.Sprintf("the cluster uses command level %d and this program knows %d: install a newer one", level, a.level)}
+		return &refusal{fmt.Sprintf("the cluster uses command level %d, but this binary supports only %d: "+
+			"install a newer one", level, a.level)}
 	}
 	if !n.reaches(ctx, transport.Target{ID: id, Addr: a.addr}) {
 		return fmt.Errorf("leader %s cannot reach it at %s: check --peer-advertise and the network", n.cfg.Name, a.addr)
@@ -309,7 +310,7 @@ func (p *applicant) apply(ctx context.Context, n *Node, seen []gossip.Member) (a
 		return admission{}, false
 	}
 	if len(clusters) > 1 {
-		p.explain(n, "several clusters are in sight: set --join to addresses of one of them")
+		p.explain(n, "discovered several clusters: set --join to addresses of one of them")
 		return admission{}, false
 	}
 	p.next++

@@ -42,7 +42,8 @@ func (p *pending) claim(state uint32) bool { return p.claimed.CompareAndSwap(unc
 func newPending(c attendance.Command, received time.Time) (*pending, error) {
 	if body, ok := c.Body.(attendance.SetLevel); ok && body.Level > attendance.Level {
 		// Once committed, this command would halt every node that runs this binary.
-		return nil, fmt.Errorf("%w: command level %d, this program knows %d", ErrInvalid, body.Level, attendance.Level)
+		return nil, fmt.Errorf("%w: command level %d, but this binary supports only %d",
+			ErrInvalid, body.Level, attendance.Level)
 	}
 
 	// The age of a check-in is set when it is sent, so reserve room for the largest value.

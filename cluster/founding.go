@@ -156,7 +156,7 @@ func (f *founder) run(ctx context.Context) {
 		err = f.enter(*p.admission)
 	}
 	if err != nil && !f.stopping.Load() {
-		f.cfg.Halt(fmt.Errorf("found the cluster: %w", err))
+		f.cfg.Halt(fmt.Errorf("bootstrap the cluster: %w", err))
 	}
 }
 
@@ -262,7 +262,7 @@ func (f *founder) explain(p plan, seen int) {
 	case p.agreed:
 		f.log.Info("all founders agree", "cluster", clusterIDOf(p.hash))
 	case p.alone:
-		f.log.Warn("waiting for the nodes to join, of which no voter answers: to found a cluster of one node, start "+
+		f.log.Warn("waiting for the nodes to join, of which no voter answers: to create a single-node cluster, start "+
 			"with bootstrap-expect 1 and without join", "join", f.cfg.Join)
 	case f.cfg.NonVoter, f.cfg.BootstrapExpect == 0:
 		f.log.Info("waiting for a cluster to join", "seen", seen)

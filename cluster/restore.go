@@ -180,8 +180,8 @@ func (r *restorer) prepare(ctx context.Context, backup io.Reader, by string) (pr
 		return prepared{}, err
 	}
 	if h.Level > attendance.Level {
-		return prepared{}, fmt.Errorf("%w: the backup uses command level %d, this program knows %d: install the newer hadir on every node",
-			store.ErrFutureSchema, h.Level, attendance.Level)
+		return prepared{}, fmt.Errorf("%w: the backup uses command level %d, but this binary supports only %d: "+
+			"install the newer hadir on every node", store.ErrFutureSchema, h.Level, attendance.Level)
 	}
 	if h.Size > 1<<60 {
 		return prepared{}, fmt.Errorf("%w: it claims to have %d bytes", store.ErrBackup, h.Size)

@@ -39,7 +39,7 @@ hadir() {
     if [ -x "$program" ]; then
         (cd "$dir" && "$program" "$@")
     else
-        docker image inspect "${HADIR_IMAGE:-hadir:dev}" >/dev/null 2>&1 || { echo "secrets: no program and no image: run make build or make docker first" >&2; exit 1; }
+        docker image inspect "${HADIR_IMAGE:-hadir:dev}" >/dev/null 2>&1 || { echo "secrets: no binary and no image: run make build or make docker first" >&2; exit 1; }
         docker run --rm --network none --user "$(container_user)" -v "$dir:/secrets" -w /secrets "${HADIR_IMAGE:-hadir:dev}" "$@"
     fi
 }

@@ -78,7 +78,8 @@ func hasNotTaken(ctx context.Context, d dialect, db *sql.DB) (bool, error) {
 }
 
 func schemaError(have int) error {
-	return stopErrorf(report.Schema, "target has schema version %d, this program supports %d", have, newestSchema)
+	return stopErrorf(report.Schema, "target has schema version %d, but this binary supports only %d",
+		have, newestSchema)
 }
 
 // runMigrations applies the missing migrations. MySQL commits after each statement, so an interrupted

@@ -67,7 +67,7 @@ func (a *applier) quiet(reason attendance.Reason, err error) (attendance.Outcome
 // later at an operation that it cannot read.
 func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if b.Level > attendance.Level {
-		return attendance.NoReason, fmt.Errorf("%w %d: this program supports levels up to %d",
+		return attendance.NoReason, fmt.Errorf("%w %d: this binary supports levels up to %d",
 			attendance.ErrUnknownLevel, b.Level, attendance.Level)
 	}
 	if b.Level < a.Meta().Level {

@@ -15,7 +15,7 @@ import (
 )
 
 var errRightsEnded = fmt.Errorf(
-	"%w: stopped early: the rights under which the job was started have ended", jobs.ErrPermanent)
+	"%w: stopped early: the owner has lost the permissions for this job", jobs.ErrPermanent)
 
 // RunJob implements jobs.Runner for reports, recaps, imports and bundles, with the rights that the owner has now. It
 // reports the progress to the stream.

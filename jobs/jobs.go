@@ -175,7 +175,7 @@ func (j *Jobs) Start(ctx context.Context, t Task) (Job, error) {
 	if j.shared != nil {
 		var raw [16]byte
 		if _, err := io.ReadFull(j.cfg.Rand, raw[:]); err != nil {
-			return Job{}, fmt.Errorf("draw a job id: %w", err)
+			return Job{}, fmt.Errorf("generate a job id: %w", err)
 		}
 		job.ID = redisPlace + "-" + hex.EncodeToString(raw[:])
 		err := j.shared.start(ctx, job, packed)

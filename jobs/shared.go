@@ -253,7 +253,7 @@ func (s *shared) run(ctx context.Context, r Runner) {
 	}
 	sealer, err := sealed.New(s.cfg.Keys, id, "jobs", s.cfg.Rand)
 	if err != nil {
-		s.cfg.Log.Error("cannot seal jobs for redis, they stay in memory", "error", err)
+		s.cfg.Log.Error("cannot encrypt jobs for redis, they stay in memory", "error", err)
 		return
 	}
 	k := &keyspace{queue: redis.QueueOf(id) + "-jobs", sealer: sealer}

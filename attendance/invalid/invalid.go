@@ -456,8 +456,8 @@ var texts = map[Code]string{
 	HasLeft:        "is about a person who has left",
 	StaysActive:    "says that the person has left, who stays active: deactivate them, or import a complete list",
 	UnknownPost:    "is %q, which is unknown: the new account enters no lessons until you allow that",
-	NoPost:         "is empty: the new account has a teacher's rights until you change that",
-	KeepsTeaching:  "is %q, but the account keeps a teacher's rights until you change that",
-	TeachesForNow:  "is %q, but the new account has a teacher's rights: upgrade all servers, then change that",
+	NoPost:         "is empty: the new account has a teacher's permissions until you change that",
+	KeepsTeaching:  "is %q, but the account keeps a teacher's permissions until you change that",
+	TeachesForNow:  "is %q, but the new account has a teacher's permissions: upgrade all servers, then change that",
 	TooManyMissing: "lacks %v people now, and lacked %v in the preview: they stay active, so check the file again",
 }

@@ -52,7 +52,7 @@ type Config struct {
 
 var (
 	// ErrInterrupted means that ctx ended before the verdict.
-	ErrInterrupted = errors.New("interrupted: all faults were undone, and there is no verdict")
+	ErrInterrupted = errors.New("interrupted: all faults were undone, and there is no result")
 	// ErrNotHealed means that some faults may remain. The error names them.
 	ErrNotHealed = errors.New("cannot undo all faults")
 )

@@ -319,7 +319,7 @@ func (s *survivor) drawEpoch(old uint64) (uint64, error) {
 	}
 	var b [4]byte
 	if _, err := io.ReadFull(s.cfg.Rand, b[1:]); err != nil {
-		return 0, fmt.Errorf("draw an epoch: %w", err)
+		return 0, fmt.Errorf("generate an epoch: %w", err)
 	}
 	return max(old, member) + 1 + uint64(binary.BigEndian.Uint32(b[:]))%epochSpread, nil
 }

@@ -34,9 +34,9 @@ type Undone struct {
 var (
 	// ErrNoWayBack means that a rollback is impossible, because the older binary could not rebuild the state from this
 	// node's snapshot and log.
-	ErrNoWayBack = errors.New("this node cannot go back")
+	ErrNoWayBack = errors.New("this node cannot be rolled back")
 	// ErrQueued means that the outbox contains check-ins that the older binary cannot read. Drain it, and retry.
-	ErrQueued = errors.New("this node cannot go back yet")
+	ErrQueued = errors.New("this node cannot be rolled back yet")
 )
 
 // Rollback prepares the data directory of a stopped node for an older binary. It moves the log to where that binary
@@ -121,12 +121,12 @@ func (in *Inspection) checkWayBack(ctx context.Context, to Formats) error {
 
 // noWayBack returns ErrNoWayBack for a cause that concerns only this node.
 func noWayBack(format string, args ...any) error {
-	return fmt.Errorf("%w: %s: let its queue drain and give it an empty directory once the others have gone back, "+
+	return fmt.Errorf("%w: %s: let its queue drain and give it an empty directory once the others are rolled back, "+
 		"or restore a backup from before the upgrade", ErrNoWayBack, fmt.Sprintf(format, args...))
 }
 
 func levelError(level uint32, to Formats) error {
-	return fmt.Errorf("%w: the cluster has begun to use command level %d, and the older program knows %d: "+
+	return fmt.Errorf("%w: the cluster has begun to use command level %d, but the older binary supports only %d: "+
 		"restore a backup from before the upgrade", ErrNoWayBack, level, to.Level)
 }
 
@@ -145,7 +145,8 @@ func checkSnapshot(ctx context.Context, dir string, to Formats) error {
 	case header.Level > to.Level:
 		return levelError(header.Level, to)
 	case header.Schema > to.Schema:
-		return noWayBack("its last snapshot has schema %d, and the older program knows %d", header.Schema, to.Schema)
+		return noWayBack("its last snapshot has schema %d, but the older binary supports only %d",
+			header.Schema, to.Schema)
 	}
 	return nil
 }
@@ -201,7 +202,7 @@ func checkOutbox(path string, to Formats) error {
 	if err != nil || unreadable == 0 {
 		return err
 	}
-	return fmt.Errorf("%w: the older program cannot read %d of its queued check-ins: start it with this program "+
+	return fmt.Errorf("%w: the older binary cannot read %d of its queued check-ins: start it with this binary "+
 		"until they are decided, and retry or dismiss the failed ones", ErrQueued, unreadable)
 }
 

@@ -41,8 +41,8 @@ func (c *devCertCmd) Run(proc *process) error {
 		return err
 	}
 	signer := choose(created.NewAuthority,
-		"a new authority, which each phone must be told to trust once",
-		"the existing authority, which phones may already trust")
+		"a new certificate authority (CA), which each phone must be told to trust once",
+		"the existing certificate authority (CA), which phones may already trust")
 	_, err = fmt.Fprintf(proc.stdout, instructions,
 		created.Until.Format(time.DateOnly), strings.Join(hosts.Strings(), ", "), signer,
 		filepath.Join(c.Dir, authority.ServerCert), filepath.Join(c.Dir, authority.ServerKey),
@@ -54,7 +54,7 @@ func (c *devCertCmd) Run(proc *process) error {
 	return err
 }
 
-const rootKeyWarning = `warning: an older hadir created this authority, and on Android its key can impersonate any site:
+const rootKeyWarning = `warning: an older hadir created this CA, and on Android its key can impersonate any site:
 create a new one in another directory, install that on the phones, and remove this one from them
 `
 

@@ -23,7 +23,7 @@ const (
 // detail, which may have facts that only the node knows.
 var problemTexts = map[problem.Code]string{
 	problem.CodeUnauthenticated: "the token is wrong, or its session has ended: sign in with --email and --password-file",
-	problem.CodeForbidden:       "this account lacks the right: give --email and --password-file of an administrator",
+	problem.CodeForbidden:       "this account lacks permission: give --email and --password-file of an administrator",
 	problem.CodeWrongPassword:   "the current password is wrong: type it again, or use hadir user passwd --local on a node",
 	problem.CodeRateLimited:     "too many requests or wrong passwords: wait a few minutes and try again",
 	problem.CodeTooLarge:        "the file is too large: split it, or remove other sheets and columns",
@@ -71,7 +71,7 @@ func explain(err error, command string) error {
 	}
 	switch {
 	case errors.As(err, new(x509.UnknownAuthorityError)):
-		return fmt.Errorf("%w: give the certificate of the authority with --ca", err)
+		return fmt.Errorf("%w: give the CA certificate with --ca", err)
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return fmt.Errorf("%w: check --url and --ca, or renew the certificate", err)
 	case errors.Is(err, api.ErrUnreachable) && command != "chaos": // chaos also connects to the container engine

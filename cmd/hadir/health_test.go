@@ -85,11 +85,12 @@ func TestHealthTrustsOnlyTheCertificateOfTheNode(t *testing.T) {
 func TestDevCertKeepsTheAuthority(t *testing.T) {
 	dir := t.TempDir()
 	code, out, errs := try(t, "dev-cert", "--dir="+dir, "absen.lan", "192.168.1.10")
-	if code != 0 || !strings.Contains(out, "a new authority") || !strings.Contains(out, filepath.Join(dir, "ca.crt")) {
+	if code != 0 || !strings.Contains(out, "a new certificate authority") ||
+		!strings.Contains(out, filepath.Join(dir, "ca.crt")) {
 		t.Errorf("code %d: %s%s", code, out, errs)
 	}
 	code, out, errs = try(t, "dev-cert", "--dir="+dir, "--days=30", "absen.lan")
-	if code != 0 || !strings.Contains(out, "the existing authority") {
+	if code != 0 || !strings.Contains(out, "the existing certificate authority") {
 		t.Errorf("code %d: %s%s", code, out, errs)
 	}
 	for _, args := range [][]string{{}, {"--days=826", "absen.lan"}, {"https://absen.lan"}, {"--days=0", "absen.lan"}} {

@@ -168,7 +168,7 @@ func (v inspection) write(out io.Writer) error {
 	row("contains", "%d users, %d groups, %d check-ins, %d keys", v.Users, v.Groups, v.Records, v.Rows["keys"])
 	row("settings", "time zone %s, command level %d", v.TimeZone, v.Level)
 	if m := v.WayBack; m != nil {
-		row("way back", "keeps snapshot and log for schema %d while the command level is %d: see hadir rollback",
+		row("rollback", "keeps snapshot and log for schema %d while the command level is %d: see hadir rollback",
 			m.Schema, m.Level)
 	}
 	row("log", "entries %d … %d, the last one of term %d; %d not applied", v.Log.First, v.Log.Last, v.Log.LastTerm, v.Log.Unapplied)

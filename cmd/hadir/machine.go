@@ -101,7 +101,7 @@ func describeFile(r machines.FileReport, page string) string {
 		fmt.Fprintf(&out, "unknown PINs: %s\n", strings.Join(r.NoHolder, ", "))
 	}
 	if r.Unshifted > 0 {
-		fmt.Fprintf(&out, "%d lines are not stored, because they would wait without the shift: "+
+		fmt.Fprintf(&out, "%d lines are not stored, because a waiting line cannot keep its time correction: "+
 			"upload the file again when they can count\n", r.Unshifted)
 	}
 	if r.Ambiguous > 0 {

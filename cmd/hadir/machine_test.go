@@ -24,7 +24,8 @@ func TestMachineImportSendsTheFileAndNamesWhatIsNotStored(t *testing.T) {
 
 	code, out, errs := try(t, "machine", "import", "B", file, "--shift-minutes=-60", "--order=day", "--url="+o.URL)
 	for _, want := range []string{
-		"line 7 has no PIN", "1 accepted", "2 lines are not stored, because they would wait without the shift",
+		"line 7 has no PIN", "1 accepted",
+		"2 lines are not stored, because a waiting line cannot keep its time correction",
 		"3 lines are not stored, because their PIN fits several people", "1 lines are unreadable",
 	} {
 		if code != 1 || !strings.Contains(out+errs, want) {

@@ -71,7 +71,7 @@ func (c *restoreCmd) Run(proc *process) error {
 }
 
 const afterRestore = `All sessions have ended: sign in again with the passwords of the backup.
-Repeat what was done after the backup: replacing guardians' links, printed cards and the school's authority,
+Repeat what was done after the backup: replacing guardians' links, printed cards and the school's CA,
 erasing and deactivating people, and revoking devices. The page /admin/restored has the whole list.
 `
 

@@ -40,7 +40,8 @@ func (c *rollbackCmd) Run(proc *process) error {
 	if done.DeletedState {
 		fmt.Fprintf(proc.stdout, "deleted %s: the next start rebuilds it from the snapshot and the log\n", datadir.State)
 	}
-	_, err = fmt.Fprintf(proc.stdout, "%s is ready for hadir %s: install that program and start the node\n", c.Dir, c.To)
+	_, err = fmt.Fprintf(proc.stdout, "%s is ready for hadir %s: install that version and start the node\n",
+		c.Dir, c.To)
 	return err
 }
 

@@ -57,7 +57,7 @@ fi
 systemctl daemon-reload || true
 if [ -e /etc/hadir/host.json ]; then
 	echo "Setiap sekolah tetap memakai program lamanya sampai: sudo hadir host upgrade"
-	echo "Each school keeps its former program until: sudo hadir host upgrade"
+	echo "Each school keeps its previous binary until: sudo hadir host upgrade"
 	systemctl --quiet is-enabled hadir.service || exit 0
 fi
 if ! deb-systemd-invoke restart hadir.service || ! systemctl --quiet is-active hadir.service; then

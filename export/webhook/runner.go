@@ -266,7 +266,7 @@ func (r *runner) mark(ctx context.Context) {
 		err = r.propose(ctx, "", attendance.ExportMark{Target: r.target, Seq: r.pos})
 	}
 	if err != nil {
-		r.cfg.Log.Debug("cannot update the mark of a webhook", "hook", r.sender.hook.Name, "error", err)
+		r.cfg.Log.Debug("cannot store the delivery position of a webhook", "hook", r.sender.hook.Name, "error", err)
 		return
 	}
 	r.marked = r.pos

@@ -228,7 +228,7 @@ func (l *Live) sendTotals(now time.Time) {
 	}
 	totals, ok, err := l.countDay()
 	if err != nil {
-		l.Log.Debug("cannot count the day", "error", err)
+		l.Log.Debug("cannot compute today's totals", "error", err)
 		return
 	}
 	if !ok {

@@ -71,7 +71,7 @@ func (s *Site) addConditions(r *request, groups []ui.MenuGroup) {
 
 			st, err := read(r, lang)
 			if err != nil {
-				s.Log.Warn("cannot read a row of a menu", "request", r.ID, "page", item.Href, "error", err)
+				s.Log.Warn("cannot read the status of a menu item", "request", r.ID, "page", item.Href, "error", err)
 				st = ui.Idle(lang.Text("stand.unknown"))
 			}
 			g.Items[i].Condition = st

@@ -47,7 +47,7 @@ func readPractice(r *request, d *ui.Practice) error {
 			return err
 		}
 		if !may {
-			return problem.Forbidden(problem.RuleOwnGroups, "The roll is practised by those who will take it.")
+			return problem.Forbidden(problem.RuleOwnGroups, "Only users who take roll calls can practise one.")
 		}
 
 		d.Class, d.OffersAll = uiComing(tx, class), true

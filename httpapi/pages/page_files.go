@@ -27,7 +27,7 @@ func (s *Site) offline(r *auth.Request) error {
 func (s *Site) worker(r *auth.Request) error {
 	script := s.ui.ServiceWorker()
 	if script == nil {
-		return problem.NotFound("The scripts of the pages were not built.")
+		return problem.NotFound("The JavaScript was not built.")
 	}
 	return r.Send(http.StatusOK, "text/javascript; charset=utf-8", script)
 }

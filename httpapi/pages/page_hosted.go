@@ -38,7 +38,7 @@ type OperatorFinding struct {
 func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
 	v, err := s.Health.Verdict(ctx)
 	if err != nil {
-		err = fmt.Errorf("cannot read a part of the verdict on health: %w", err)
+		err = fmt.Errorf("cannot compute part of the health status: %w", err)
 	}
 
 	var all []OperatorFinding

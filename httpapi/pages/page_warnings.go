@@ -92,7 +92,7 @@ func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r.Conte
 func (s *Site) findings(r *auth.Request) health.Verdict {
 	v, err := s.Health.Verdict(r.Context())
 	if err != nil {
-		s.Log.Error("cannot read a part of the verdict on health", "request", r.ID, "error", err)
+		s.Log.Error("cannot compute part of the health status", "request", r.ID, "error", err)
 	}
 	return v.ForSchool(s.Hosting)
 }

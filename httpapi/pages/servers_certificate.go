@@ -66,7 +66,7 @@ func ownHost(r *auth.Request, served domain.Served) string {
 func (s *Site) authorityFile(r *auth.Request) error {
 	authority := s.Address.Served().Authority
 	if authority == nil {
-		return problem.NotFound("This node has no authority of its own.")
+		return problem.NotFound("This node has no certificate authority.")
 	}
 	r.Header().Set("Content-Disposition", `attachment; filename="hadir.crt"`)
 	return r.Send(http.StatusOK, "application/x-x509-ca-cert", authority)

@@ -40,7 +40,7 @@ func (s *Site) readSinglePC(r *request, d *ui.SinglePC) error {
 	zone, err := s.readPCState(r, d)
 	d.CheckIns = checkOfCheckIns(v)
 	if err != nil {
-		s.Log.Warn("cannot read the state for the page of the server", "request", r.ID, "error", err)
+		s.Log.Warn("cannot read the state for the Server page", "request", r.ID, "error", err)
 		d.CheckIns = ui.Check{State: "unknown", Tone: "plain"}
 		v = v.WithUnreadable()
 	}

@@ -163,7 +163,8 @@ func (c *client) refreshRights(out *output) *closeStatus {
 	case fresh.Epoch != c.epoch:
 		return &closeStatus{Lost, historyChanged}
 	case fresh.AsOf < due:
-		return c.readFailure(fmt.Errorf("rights are as of event %d, but event %d may have changed them", fresh.AsOf, due))
+		return c.readFailure(fmt.Errorf("permissions are as of event %d, but event %d may have changed them",
+			fresh.AsOf, due))
 	case fresh.All != have.All, (fresh.People == nil) != (have.People == nil):
 		return &closeStatus{Forbidden, "the role has changed"}
 	}

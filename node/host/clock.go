@@ -42,7 +42,7 @@ func (h *Host) AnswerClocks(ctx context.Context, given []string, answer ClockAns
 		}
 	}
 	if len(failed) > 0 {
-		return fmt.Errorf("failed for %s: mend that, and repeat the command", strings.Join(failed, ", "))
+		return fmt.Errorf("failed for %s: fix that, and repeat the command", strings.Join(failed, ", "))
 	}
 	return nil
 }
@@ -59,7 +59,7 @@ func (h *Host) answerClock(ctx context.Context, school string, answer ClockAnswe
 		return err
 	}
 	if answer.Offer != "" && !slices.ContainsFunc(c.Offers, func(o local.Offer) bool { return o.ID == answer.Offer }) {
-		return fmt.Errorf("there is no offer %s", answer.Offer)
+		return fmt.Errorf("there is no proposed time correction %s", answer.Offer)
 	}
 
 	if c.IsUnknown {

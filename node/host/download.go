@@ -46,7 +46,7 @@ func (h *Host) download(ctx context.Context, a *archive, school, dir string) (do
 	var newest string
 	err := a.readSealed(ctx, schoolFile(school, newestFile), &newest)
 	if isUnusable(err) {
-		h.note("%s: going by the times in the names, because %s", school, err)
+		h.note("%s: using the times in the file names, because %s", school, err)
 	} else if err != nil {
 		return download{}, err
 	}

@@ -41,14 +41,14 @@ func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) er
 	members := strings.Fields(strings.ReplaceAll(envValue(env, "HADIR_JOIN"), ",", " "))
 	members = slices.Compact(slices.Sorted(slices.Values(members)))
 	if len(members) < clusterSize {
-		return fmt.Errorf("it may have members on other hosts, and a restore would found a second cluster: "+
+		return fmt.Errorf("it may have members on other hosts, and a restore would create a second cluster: "+
 			"list all three hosts as HADIR_JOIN in %s", h.envPath(source.School))
 	}
 
 	for _, addr := range members {
 		conn, err := (&net.Dialer{Timeout: memberTime}).DialContext(ctx, "tcp", addr)
 		if err == nil {
-			return errors.Join(fmt.Errorf("a member still runs at %s, and a restore would found a second cluster: "+
+			return errors.Join(fmt.Errorf("a member still runs at %s, and a restore would create a second cluster: "+
 				"see %s", addr, threeHostsPage), conn.Close())
 		}
 		if _, isMalformed := errors.AsType[*net.AddrError](err); isMalformed {
@@ -59,7 +59,7 @@ func (h *Host) checkNoMembers(ctx context.Context, source Source, env string) er
 		return ctx.Err()
 	}
 	if !source.MembersGone {
-		return fmt.Errorf("%w, and a restore could found a second cluster: make sure that it stays off at %s, "+
+		return fmt.Errorf("%w, and a restore could create a second cluster: make sure that it stays off at %s, "+
 			"and then add --members-gone: see %s",
 			errSilentMembers, strings.Join(members, ", "), threeHostsPage)
 	}

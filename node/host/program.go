@@ -17,14 +17,14 @@ const programLink = "hadir"
 func (h *Host) keepProgram() (string, error) {
 	content, err := os.ReadFile(h.Program)
 	if err != nil {
-		return "", fmt.Errorf("cannot read this program: %w", err)
+		return "", fmt.Errorf("cannot read this binary: %w", err)
 	}
 	sum := sha256.Sum256(content)
 	path := h.path(programsDir, fmt.Sprintf("hadir-%x", sum[:8]))
 
 	if _, err := os.Stat(path); err != nil {
 		if err := writePublic(path, content); err != nil {
-			return "", fmt.Errorf("cannot keep a copy of this program: %w", err)
+			return "", fmt.Errorf("cannot keep a copy of this binary: %w", err)
 		}
 	}
 	return path, os.Chmod(path, 0o755) // the schools' users run it

@@ -53,7 +53,7 @@ func (h *Host) remove(ctx context.Context, r *remote, school string, copied []st
 		return err
 	} else if err != nil {
 		reopened := systemctl(context.WithoutCancel(ctx), "restart", unit(school))
-		return errors.Join(fmt.Errorf("cannot copy a last backup: %w: mend that, or add --force", err), reopened)
+		return errors.Join(fmt.Errorf("cannot copy a last backup: %w: fix that, or add --force", err), reopened)
 	}
 	return h.retire(ctx, r, school, last, true)
 }

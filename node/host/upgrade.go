@@ -60,7 +60,7 @@ func (h *Host) Upgrade(ctx context.Context, given []string) error {
 	trial := min(1, len(due))
 	for _, batch := range [][]upgrade{due[:trial], due[trial:]} {
 		if err := untilFailure(batch, step); err != nil {
-			return fmt.Errorf("%w; %d of %d schools are upgraded, and the others keep their program",
+			return fmt.Errorf("%w; %d of %d schools are upgraded, and the others keep their binary",
 				err, done.Load(), len(due))
 		}
 	}
@@ -100,7 +100,7 @@ func (h *Host) notRunning(ctx context.Context, schools []string, program string)
 			return nil, err
 		}
 		if active == "inactive" {
-			h.note("%s is stopped, and keeps its program", school)
+			h.note("%s is stopped, and keeps its binary", school)
 			continue
 		}
 
@@ -147,7 +147,7 @@ func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 				return fmt.Errorf("%s does not answer: %w", u.school, err)
 			}
 			if err := newHarm(before.Findings, after.Findings); err != nil {
-				return fmt.Errorf("%s has a new fault: %w", u.school, err)
+				return fmt.Errorf("%s reports a new error: %w", u.school, err)
 			}
 			return nil
 		})
@@ -156,10 +156,10 @@ func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
 		return failure
 	}
 	if err := h.restartWith(ctx, u.school, u.from); err != nil {
-		return fmt.Errorf("%w; it is down with its former program, too: run %s --backup %s",
+		return fmt.Errorf("%w; it is down with its previous binary, too: run %s --backup %s",
 			failure, restoreCommand(u.school), backupIn(h.dataDir(u.school), name))
 	}
-	return fmt.Errorf("%w; it runs its former program again", failure)
+	return fmt.Errorf("%w; it runs its previous binary again", failure)
 }
 
 // newHarm returns the first finding that is worse than a warning, and that a school lacked before.

@@ -103,7 +103,7 @@ func (h handler) answerOffer(ctx context.Context, id, really string) error {
 		}
 		i := slices.IndexFunc(offers, func(o admin.ShiftOffer) bool { return o.ID() == id })
 		if i < 0 {
-			return fmt.Errorf("there is no offer %s", id)
+			return fmt.Errorf("there is no proposed time correction %s", id)
 		}
 
 		var first attendance.Millis

@@ -255,7 +255,7 @@ func (n *running) completeFounding(ctx context.Context) error {
 		select {
 		case <-time.After(foundingPoll):
 		case <-waiting.Done():
-			return fmt.Errorf("cannot found the school: %w: mend what the log names, and start again", err)
+			return fmt.Errorf("cannot create the school: %w: fix the error in the log, and start again", err)
 		}
 	}
 	if err := n.restoreFounding(ctx); err != nil {

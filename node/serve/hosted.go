@@ -40,7 +40,7 @@ func (o *Options) applyHosting() error {
 		return &UsageError{"--hosted needs --operator: give the name and the number that the school calls"}
 	}
 	if o.foundsCluster() || o.NonVoter || o.TLSCert != "" {
-		return &UsageError{"--hosted runs behind a proxy, and founds its school in the setup: remove the flags for " +
+		return &UsageError{"--hosted runs behind a proxy, and creates its school in the setup: remove the flags for " +
 			"a new cluster, a replica, the first administrator and the certificate"}
 	}
 	if o.namesCluster() && (len(o.Join) == 0 || !o.isGiven("peer-addr") || !o.isGiven("gossip-addr")) {
@@ -154,7 +154,7 @@ func (n *running) upkeep() local.Upkeep {
 		Findings: func(ctx context.Context) []local.Finding {
 			found, err := n.api.OperatorFindings(ctx)
 			if err != nil { // The findings then include that a part is unreadable.
-				n.log.Warn("cannot read a part of the verdict", "error", err)
+				n.log.Warn("cannot compute part of the health status", "error", err)
 			}
 			all := make([]local.Finding, len(found))
 			for i, f := range found {

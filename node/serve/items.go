@@ -22,7 +22,7 @@ func (n *running) reseal(ctx context.Context) {
 			if err := n.items.Reseal(ctx); err == nil {
 				done = status.Epoch
 			} else if ctx.Err() == nil {
-				n.log.Warn("cannot seal the secrets with the first cluster key yet: keep the old key", "error", err)
+				n.log.Warn("cannot encrypt the secrets with the first cluster key yet: keep the old key", "error", err)
 			}
 		}
 		if clock.Sleep(ctx, n.clock, resealRetry, changed) != nil {

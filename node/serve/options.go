@@ -60,7 +60,7 @@ type Options struct {
 	RedisURL          string        `name:"redis-url" help:"${redis_help}" placeholder:"URL" xor:"redis"`
 	RedisURLFile      string        `name:"redis-url-file" help:"File with the Redis URL." placeholder:"FILE" xor:"redis"`
 	WebhookFile       string        `help:"File with webhooks, one per line: name, URL, secret, event kinds or all, and private to allow private addresses. The same on every node." placeholder:"FILE"`
-	TimeZone          string        `help:"Time zone of the site, for a new cluster." default:"Asia/Jakarta"`
+	TimeZone          string        `help:"Time zone of the school, for a new cluster." default:"Asia/Jakarta"`
 	TrustClock        bool          `help:"Accept a clock up to 720 days after the last stored time, instead of 100."`
 	RaftMultiplier    int           `help:"Factor for the timeouts of raft and of the disk, for slow machines, 1 … 20." default:"1"`
 	AdminEmail        string        `help:"Email address of the first administrator, for a new cluster." placeholder:"EMAIL"`

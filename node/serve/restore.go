@@ -22,7 +22,7 @@ func (n *running) restoreFounding(ctx context.Context) error {
 		return nil
 	}
 	if err := n.restoreFile(ctx, choices.BackupPath(n.DataDir)); err != nil {
-		return fmt.Errorf("cannot restore the backup of the setup: %w: mend that and start again, "+
+		return fmt.Errorf("cannot restore the backup of the setup: %w: fix that and start again, "+
 			"or move %s away to begin anew", err, n.DataDir)
 	}
 	if n.founding().Confirm {

@@ -202,7 +202,7 @@ func TestFailedRestoreServesNoEmptySchool(t *testing.T) {
 	defer close(signals)
 	for range 2 {
 		err := Run(t.Context(), o, Process{Stderr: &log{}, Signals: signals, Exit: func(int) { panic("exit") }})
-		if !errors.Is(err, store.ErrBackup) || !strings.Contains(err.Error(), "mend that and start again") {
+		if !errors.Is(err, store.ErrBackup) || !strings.Contains(err.Error(), "fix that and start again") {
 			t.Fatalf("Run: %v", err)
 		}
 	}

@@ -25,7 +25,7 @@ func (c *Caller) Sender() attendance.Sender {
 
 // ErrNoRights is the cause of the problems of a caller who lacks a valid session or token, or the role. No further
 // change of that caller can succeed.
-var ErrNoRights = errors.New("caller has no rights")
+var ErrNoRights = errors.New("caller has no permissions")
 
 // checkSession returns the problem of a caller whose changes the state machine refuses in a state.
 func (c *Caller) checkSession(tx *store.ReadTx) error {

@@ -30,7 +30,7 @@ func (c *Caller) nextStepKey() (string, error) {
 	if number == 1 { // The first step, or the count has wrapped around.
 		first, err := uuid.NewV7FromReader(c.cluster.Rand)
 		if err != nil {
-			return "", fmt.Errorf("cannot draw a key: %w", err)
+			return "", fmt.Errorf("cannot generate a key: %w", err)
 		}
 		c.step = first
 		c.step[6] = stepVersion<<4 | first[6]&0x0f

@@ -15,7 +15,7 @@ import (
 var (
 	errClosed        = problem.New(problem.CodeMonthClosed, "Ask an administrator.")
 	errClosedLongAgo = problem.Forbidden(problem.RuleClosedMonth,
-		"The wider rights end when a month is closed. Ask an administrator.")
+		"Extended permissions end when a month is closed. Ask an administrator.")
 	errClosedDeletion = problem.New(problem.CodeMonthClosed, "A deletion has no reason. Enter a correction instead.")
 )
 

@@ -175,7 +175,7 @@ func takenBy(s *access.Scope, machine Machine, lines []attendance.MachineLine) (
 func (m *Machines) advance(ctx context.Context, c *access.Caller, request attendance.Memory) bool {
 	_, err := c.Step(ctx, attendance.Upload{Memory: request})
 	if err != nil {
-		m.Log.Debug("cannot store the request for the memory of a machine", "machine", c.Device.ID, "error", err)
+		m.Log.Debug("cannot store the request for a machine's full log", "machine", c.Device.ID, "error", err)
 	}
 	return err == nil
 }

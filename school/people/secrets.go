@@ -101,7 +101,7 @@ func ReplaceAll(
 ) ([]uint64, error) {
 	b := attendance.ReplaceSecrets{GroupID: group, Kind: kind}
 	if _, err := io.ReadFull(random, b.Seed[:]); err != nil {
-		return nil, fmt.Errorf("cannot draw new secrets: %w", err)
+		return nil, fmt.Errorf("cannot generate new secrets: %w", err)
 	}
 
 	var holders Coming

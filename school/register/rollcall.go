@@ -143,7 +143,7 @@ var obstacleProblems = map[Obstacle]error{
 	NoSchool:       errNoSession,
 	BeforeFirstDay: errNoSession,
 	TooOld: problem.Forbidden(problem.RuleRecentDays,
-		"That day is too long ago for a teacher's roll. Ask an administrator."),
+		"That day is too long ago for a teacher's roll call. Ask an administrator."),
 	MonthClosed: facts.ErrClosedRoll,
 	Upgrading:   problem.New(problem.CodeUpgrading, "An earlier day needs the same version on all servers."),
 }

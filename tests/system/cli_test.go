@@ -90,11 +90,11 @@ func TestErrorsNameTheFlagOrCommandThatHelps(t *testing.T) {
 	target, err := export.ParseTarget("sqlite://"+n.dir+"/export.db", "n1")
 	must(t, err)
 	for _, tc := range []struct{ line, want string }{
-		{"cluster status --ca=", "give the certificate of the authority with --ca"},
+		{"cluster status --ca=", "give the CA certificate with --ca"},
 		{"cluster status --url " + n.url + "/wrong", "/wrong: check --url"},
 		{"cluster status --password-file $DIR/short", "is wrong: check --email and --password-file"},
 		{"cluster status --email= --password-file=", "hadir: no account was given"},
-		{"cluster verify --email 12", "hadir: this account lacks the right: give --email"},
+		{"cluster verify --email 12", "hadir: this account lacks permission: give --email"},
 		{"cluster remove n9", "hadir: the cluster has no such node: hadir cluster status"},
 		{"user add nis:12 Budi --no-password", "has this login: choose another one"},
 		{"user passwd 12 --new-password-file $DIR/short", "hadir: the new password is shorter than 8 characters"},
@@ -124,7 +124,7 @@ func awaitOutput(t *testing.T, out *harness.Output, text string) {
 func TestHangupReloadsTheCertificateUnlessItIsInvalid(t *testing.T) {
 	t.Parallel()
 	n := startTLSNode(t)
-	n.want(t, 0, "dev-cert --dir $DIR/next localhost", "a new authority")
+	n.want(t, 0, "dev-cert --dir $DIR/next localhost", "a new certificate authority")
 	for _, step := range []struct{ file, log, authority string }{
 		{"server.crt", "private key does not match", "$DIR/ca.crt"},
 		{"server.key", "reloaded the certificate", "$DIR/next/ca.crt"},

@@ -324,7 +324,7 @@ func (s server) upgradeDespiteAFailure() {
 		systemctl daemon-reload; systemctl restart hadir@sd02`, trap, former))
 
 	_, err := s.try("hadir host upgrade")
-	wantText(s.t, fmt.Sprint(err), "it runs its former program again", "0 of 21 schools")
+	wantText(s.t, fmt.Sprint(err), "it runs its previous binary again", "0 of 21 schools")
 	wantText(s.t, s.run(programs), " 21 "+former)
 
 	s.run("rm -r " + trap + "; systemctl daemon-reload")

@@ -177,7 +177,7 @@ func TestNodesGoBackAfterAMigration(t *testing.T) {
 	upgraded[0].Kill()
 
 	for _, n := range upgraded {
-		if out, err := command(t, "inspect", n.Dir); err != nil || !strings.Contains(out, "way back") {
+		if out, err := command(t, "inspect", n.Dir); err != nil || !strings.Contains(out, "keeps snapshot") {
 			t.Errorf("inspection of %s: %v\n%s", n.ID, err, out)
 		}
 		if out, err := command(t, "rollback", n.Dir, "--to", "0.1.0"); err != nil {

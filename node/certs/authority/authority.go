@@ -32,7 +32,7 @@ const (
 )
 
 // ErrNotAllowed means that the authority may not sign a certificate for a host.
-var ErrNotAllowed = errors.New("the authority may not sign this host")
+var ErrNotAllowed = errors.New("the certificate authority (CA) may not sign this host")
 
 // Request is what Write needs. All fields are required.
 type Request struct {
@@ -121,8 +121,8 @@ func readAuthority(r Request) (signer, error) {
 		path := filepath.Join(r.Dir, name)
 		half, err := os.ReadFile(path)
 		if errors.Is(err, fs.ErrNotExist) {
-			return signer{}, fmt.Errorf("%s is missing, but the other file of the authority exists: "+
-				"restore this one, or move that away to create a new authority", path)
+			return signer{}, fmt.Errorf("%s is missing, but the other file of the certificate authority (CA) exists: "+
+				"restore this one, or move that away to create a new CA", path)
 		} else if err != nil {
 			return signer{}, err
 		}
@@ -131,10 +131,10 @@ func readAuthority(r Request) (signer, error) {
 
 	ca, err := parseSigner(both)
 	if err != nil {
-		return signer{}, fmt.Errorf("cannot read the authority in %s: %w", r.Dir, err)
+		return signer{}, fmt.Errorf("cannot read the certificate authority in %s: %w", r.Dir, err)
 	}
 	if r.Now.After(ca.root.NotAfter) {
-		return signer{}, fmt.Errorf("the authority in %s expired on %s: move its files away, create a new one, "+
+		return signer{}, fmt.Errorf("the CA in %s expired on %s: move its files away, create a new one, "+
 			"and install it on the phones", r.Dir, ca.root.NotAfter.Format(time.DateOnly))
 	}
 	return ca, nil
@@ -147,7 +147,7 @@ func (s signer) check(server *x509.Certificate, now time.Time) error {
 	options.Intermediates.AddCert(s.pair.Leaf)
 	if _, err := server.Verify(options); err != nil {
 		return fmt.Errorf("%w: %w: it was created for %s and private addresses: choose another directory for a new "+
-			"authority, and install that on the phones",
+			"CA, and install that on the phones",
 			ErrNotAllowed, err, strings.Join(s.root.PermittedDNSDomains, ", "))
 	}
 	return nil

@@ -78,7 +78,7 @@ func parseSigner(both []byte) (signer, error) {
 		return signer{}, err
 	}
 	if err := pair.Leaf.CheckSignatureFrom(root); err != nil {
-		return signer{}, fmt.Errorf("the certificate is not the authority of this key: %w", err)
+		return signer{}, fmt.Errorf("the certificate is not the CA certificate for this key: %w", err)
 	}
 	return signer{pair: pair, root: root}, nil
 }

@@ -63,9 +63,9 @@ func (m *Manager) createAuthority(ctx context.Context) error {
 	defer m.Changed()
 	_, err = m.Items.Write(ctx, put.IfVersion(0))
 	if err == nil {
-		m.Log.Info("created the school's authority")
+		m.Log.Info("created the school's certificate authority")
 	} else if !errors.Is(err, items.ErrChanged) && !errors.Is(err, cluster.ErrNotMember) {
-		return fmt.Errorf("cannot create the school's authority: %w", err)
+		return fmt.Errorf("cannot create the school's certificate authority: %w", err)
 	}
 	return nil
 }
@@ -113,7 +113,7 @@ func (m *Manager) ReplaceAuthority(ctx context.Context, w items.Writer, version 
 			return err
 		}
 	}
-	m.Log.Info("replaced the school's authority: phones get the new one from the page /certificate")
+	m.Log.Info("replaced the school's certificate authority: phones get the new one from the page /certificate")
 
 	// The replacement has happened, and the next refresh repeats what fails here.
 	err = m.Items.View(ctx, func(*store.ReadTx) error { return nil }) // waits until this node has applied it

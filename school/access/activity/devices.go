@@ -72,7 +72,7 @@ func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
 		heard: Heard{}, resumed: Heard{}, backlog: Heard{}, fresh: Heard{}, saved: Heard{},
 	}
 	if err := loadMap(path, d.heard); err != nil {
-		log.Warn("cannot read when devices were last heard", "file", path, "error", err)
+		log.Warn("cannot read the last contact times of devices", "file", path, "error", err)
 	}
 	maps.Copy(d.resumed, d.heard) // the file does not say whether they had caught up
 	maps.Copy(d.saved, d.heard)
@@ -145,7 +145,7 @@ func (d *Devices) save() {
 			err = fsync.WriteFile(d.path, content)
 		}
 		if err != nil {
-			d.log.Warn("cannot write when devices were last heard", "error", err)
+			d.log.Warn("cannot write the last contact times of devices", "error", err)
 		}
 	}
 }

@@ -271,7 +271,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	for _, d := range days {
 		p, err := v.plan(d.pupil, d.day)
 		if err != nil {
-			return nil, fmt.Errorf("cannot judge user %d: %w", d.pupil, err)
+			return nil, fmt.Errorf("cannot compute the attendance codes of user %d: %w", d.pupil, err)
 		}
 		if w.bulletins[d], err = v.dueBulletins(p); err != nil {
 			return nil, err

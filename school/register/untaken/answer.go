@@ -16,7 +16,8 @@ var schoolDays = items.Plain[attendance.DaySet]("school-days")
 
 // ErrNotAsked refuses an answer about the wrong days. [Index.EnterDayOff] requires days of one of [School.Questions].
 // [ConfirmSchool] requires only that they lie in the period that the administrator's list covers.
-var ErrNotAsked = problem.New(problem.CodeNotNow, "A class was taken on one of these days, or they have an answer.")
+var ErrNotAsked = problem.New(problem.CodeNotNow,
+	"Attendance was taken on one of these days, or they are already resolved.")
 
 // ConfirmSchool stores that there was school on some days of a question. Their classes are then asked for one by one.
 // The caller must be an administrator.

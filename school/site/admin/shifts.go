@@ -134,7 +134,7 @@ func ignoreMissing(err error) error {
 }
 
 // ErrAnswered means that another request has answered an offer.
-var ErrAnswered = problem.New(problem.CodeResolved, "Another request has answered this offer.")
+var ErrAnswered = problem.New(problem.CodeResolved, "Another request has decided this time correction.")
 
 // FindOffer returns the offer with an ID, or ErrAnswered.
 func FindOffer(tx *store.ReadTx, id string) (ShiftOffer, error) {

@@ -12,7 +12,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-var errReplaced = problem.New(problem.Code(attendance.FactChanged.String()), "The authority has just been replaced.")
+var errReplaced = problem.New(problem.Code(attendance.FactChanged.String()),
+	"The certificate authority has just been replaced.")
 
 // ReplaceAuthority replaces the authority that has a version, so a repeated request replaces it only once. The caller
 // has just confirmed their password.

@@ -92,7 +92,7 @@ func (s Settings) with(c Choice) Settings {
 	return next
 }
 
-var errOtherWay = problem.New(problem.CodeNotNow, "The way from home is closed, or was changed during the check.")
+var errOtherWay = problem.New(problem.CodeNotNow, "Remote access is disabled, or was changed during the check.")
 
 // SetAddress verifies that a URL leads to this school, and saves it as the public URL. If the verification fails, it
 // returns the cause as a Fault and keeps the previous URL.
