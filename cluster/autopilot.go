@@ -45,7 +45,7 @@ func (l *leaderLoop) runAutopilot(ctx context.Context) (stop func()) {
 	}
 }
 
-// health returns the judgement of this node's autopilot, and the unhealthy servers.
+// health returns the cluster's health as this node's autopilot reports it, and the unhealthy servers.
 func (l *leaderLoop) health() (h Health, unhealthy map[string]bool) {
 	pilot := l.pilot.Load()
 	if pilot == nil {

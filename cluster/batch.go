@@ -134,7 +134,7 @@ func (b *batcher) submit(p *pending) error {
 	}
 }
 
-// decide queues a command and waits for its decision. The errors are those of submit and of await.
+// decide queues a command and waits for its decision. It returns any error from submit or await.
 func (b *batcher) decide(ctx context.Context, p *pending) (Result, error) {
 	if err := b.submit(p); err != nil {
 		return Result{}, err

@@ -60,9 +60,9 @@ func (e *elections) add(next Election) {
 
 func (e Election) is(other Election) bool { return e.Term == other.Term && e.Leader == other.Leader }
 
-// correct replaces this node's times of an election by those of its winner. A node that was frozen for 6 s would
-// otherwise report 6 s for an election of 0.5 s. A winner that has just started knows neither the former leader nor
-// how long there was none, so these stay.
+// correct replaces this node's timings of an election with the winner's timings. A node that was frozen for 6 s would
+// otherwise report 6 s for an election of 0.5 s. A winner that has just started knows neither the previous leader nor
+// the time without a leader, so those two values are kept.
 func (e *elections) correct(won Election) {
 	e.mu.Lock()
 	defer e.mu.Unlock()

@@ -23,7 +23,7 @@ type Dated struct {
 const (
 	// beforeGenesis is the time of the entries that raise the command level of a new cluster.
 	beforeGenesis attendance.Millis = 1
-	// maxEntrySpan bounds the times within an entry: all of its commands are decided at that of the last one.
+	// maxEntrySpan limits the time span of an entry, because all its commands are decided at the last command's time.
 	maxEntrySpan = time.Hour
 )
 
@@ -44,7 +44,7 @@ func (l *leaderLoop) isFounded() bool {
 // found applies the commands that make a new cluster usable. What cannot be decided now is
 // tried again in the next round, maybe by another leader.
 func (l *leaderLoop) found() {
-	before, err := l.meta() // first: its epoch must not be that of a restore after the check
+	before, err := l.meta() // read first, so that a restore after the check cannot supply the epoch
 	if err != nil || l.isFounded() {
 		return
 	}
@@ -72,8 +72,8 @@ func (l *leaderLoop) found() {
 	}
 }
 
-// markFounding returns the commands of a new cluster at a level, after an event that keeps its data from being held
-// like that of an older program.
+// markFounding returns a new cluster's commands for a level. Below RetentionLevel, it prepends an event that marks the
+// cluster as new, so that retention is not suspended as it is for data from an older version.
 func markFounding(commands []Dated, level uint32) []Dated {
 	if level >= attendance.RetentionLevel || len(commands) == 0 {
 		return commands

@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// leaderLoop is what only the leader does. One goroutine runs it: the loop of one term has
-// ended before that of the next begins.
+// leaderLoop runs the leader's background work. It runs in one goroutine, and one term's loop ends before the next
+// term's loop begins.
 type leaderLoop struct {
 	*Node
 	pilot atomic.Pointer[autopilot.Autopilot] // while this node leads
@@ -201,8 +201,8 @@ func (l *leaderLoop) proposeSystem(ctx context.Context, body attendance.Body) er
 	return err
 }
 
-// beginDay proposes BeginDay if the memberships in effect are those of another local day: after midnight, and after
-// a time without a leader.
+// beginDay proposes BeginDay if the memberships in effect belong to another local day. That happens after midnight, and
+// after a period without a leader.
 func (l *leaderLoop) beginDay(ctx context.Context) {
 	due := false
 	err := l.state.View(func(tx *store.ReadTx) error {
@@ -218,9 +218,8 @@ func (l *leaderLoop) beginDay(ctx context.Context) {
 	}
 }
 
-// raiseLevel proposes the highest command level that every server supports, if it is above the
-// one in use. While a server is away, the cluster stays at the old one: the server may come
-// back with its old program, and would have to stop.
+// raiseLevel proposes the highest command level that every server supports, if it exceeds the current level. The level
+// stays unchanged while a server is unreachable, because that server may return with an old binary.
 func (l *leaderLoop) raiseLevel(ctx context.Context) {
 	var levels []uint32
 	now := l.clock.Now()
@@ -251,8 +250,8 @@ func (l *leaderLoop) raiseLevel(ctx context.Context) {
 	l.log.Info("raised the command level", "to", level)
 }
 
-// nextLevel returns the command level to use instead of the present one; 0 when that stays.
-// own is what this program supports, others what the other servers do.
+// nextLevel returns the command level to raise the cluster to, or 0 to keep the current level. own is the level that
+// this binary supports, and others are the levels that the other servers support.
 func nextLevel(present, own uint32, others []uint32) uint32 {
 	level := own
 	for _, l := range others {

@@ -51,8 +51,8 @@ func NeedsUpgrade(tx *store.ReadTx, t attendance.Millis) bool {
 	return tx.Meta().Level < attendance.ClockLevel && day < tx.DayAt(tx.Meta().Clock)
 }
 
-// correctClock stores what the steps of the site's time mean: it sets the replicated clock back, and offers or starts a
-// shift of the times that were wrong.
+// correctClock records steps of the cluster time. It sets the replicated clock back, and proposes or starts a time
+// correction for the wrong timestamps.
 func (l *leaderLoop) correctClock(ctx context.Context) {
 	for l.site.Status().Paused && l.site.Status().Doubt == "" {
 		step, stepped := l.site.NextStep()

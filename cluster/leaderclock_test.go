@@ -173,7 +173,7 @@ func TestTimeSourceGivesTheCheckInsSinceTheStartTheirTime(t *testing.T) {
 	}
 }
 
-// awaitOneOffer waits for an offer to shift by an amount, and fails if the record of user 2 has moved.
+// awaitOneOffer waits for a proposed time correction of the given size, and fails if user 2's record has moved.
 func (g *group) awaitOneOffer(by time.Duration, arrival attendance.Millis) {
 	g.t.Helper()
 	g.await("a shift is offered or done", func() bool { return len(g.shifts()) > 0 || g.arrival(2) != arrival })
@@ -186,7 +186,7 @@ func (g *group) awaitOneOffer(by time.Duration, arrival attendance.Millis) {
 	}
 }
 
-func TestClockThatIsSetBackOnlyOffersAShift(t *testing.T) {
+func TestClockThatIsSetBackOnlyProposesACorrection(t *testing.T) {
 	t.Parallel()
 	for _, trusted := range []bool{false, true} {
 		g, f := newAlone(t)
@@ -199,7 +199,7 @@ func TestClockThatIsSetBackOnlyOffersAShift(t *testing.T) {
 	}
 }
 
-func TestFastClockThatIsSetRightIsFollowedWithAnOffer(t *testing.T) {
+func TestFixingAFastClockProposesACorrection(t *testing.T) {
 	t.Parallel()
 	const fast = 12 * time.Minute
 	for name, setRight := range map[string]func(*group, *faults.Faults){
@@ -220,7 +220,7 @@ func TestFastClockThatIsSetRightIsFollowedWithAnOffer(t *testing.T) {
 	}
 }
 
-func TestStepBackAfterWeeksIsOfferedForTheLastWeek(t *testing.T) {
+func TestStepBackAfterWeeksProposesCorrectingTheLastWeek(t *testing.T) {
 	t.Parallel()
 	const month = 30 * 24 * 3600
 	slept := new(atomic.Int64)
@@ -284,7 +284,7 @@ func TestLeaderOfTheLastReleaseFindsEveryTimeChecked(t *testing.T) {
 	}
 }
 
-func TestClockThatIsSetAheadOnlyOffersAShift(t *testing.T) {
+func TestClockThatIsSetAheadOnlyProposesACorrection(t *testing.T) {
 	t.Parallel()
 	g, f := newAlone(t)
 	g.restartWith(f, 0)

@@ -331,8 +331,8 @@ func TestOldCopyOfADataDirectoryIsRefused(t *testing.T) {
 	}
 }
 
-// TestOlderProgramDoesNotStart opens a state whose command level this program does not support.
-func TestOlderProgramDoesNotStart(t *testing.T) {
+// TestOlderBinaryDoesNotStart opens a state whose command level this binary does not support.
+func TestOlderBinaryDoesNotStart(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 1, noSeeds)
 	g.startAll()

@@ -127,7 +127,7 @@ func (n *Node) noteRefusal(err error) {
 	}
 }
 
-// changeAtLeader asks the leader to change something. The errors are those of askLeader and of the leader.
+// changeAtLeader asks the leader to change something. It returns any error from askLeader or the leader.
 func (n *Node) changeAtLeader(ctx context.Context, method string, body []byte) error {
 	raw, err := n.askLeader(ctx, method, body)
 	if err != nil {

@@ -8,11 +8,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file finds the shifts that a step of the time suggests. Each run has its own, so a person answers for each.
+// This file computes the time corrections to propose after a step of the cluster time. Each clock run gets its own
+// proposal, so that an administrator can accept or reject it separately.
 
 const halfDay = attendance.DayMillis / 2
 
-// maxShifted bounds the times for which a shift is offered. A clock that stays on gets wrong by degrees.
+// maxShifted limits how far back a proposed correction reaches, because a running clock accumulates its error slowly.
 const maxShifted = 7 * attendance.DayMillis
 
 func isDrift(d attendance.Millis) bool { return d.Abs() <= attendance.MaxDrift }
@@ -26,7 +27,7 @@ func (n *Node) Shifts() []attendance.Shift {
 	return nil
 }
 
-// appendStep appends the commands that store a step, with its shifts. The leader must be paused.
+// appendStep appends the commands that store a clock step and its time corrections. The leader must be paused.
 func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Step) ([]attendance.Body, error) {
 	all, err := tx.ClockRuns()
 	if err != nil {
@@ -72,8 +73,9 @@ func appendStep(commands []attendance.Body, tx *store.ReadTx, step siteclock.Ste
 	return commands, nil
 }
 
-// shiftBeforeStart returns the offer for the run before a start that is behind the stored time. The difference
-// lacks the time for which the servers were off, so a step that it roughly takes back is the better suggestion.
+// shiftBeforeStart returns the proposed correction for the previous run, when a node starts with a time before the
+// stored time. The difference between the two times omits the downtime. So if it roughly reverses the previous run's
+// step, the size of that step is proposed instead.
 func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 	s := attendance.Shift{First: last.First, By: next.Began - next.After, State: attendance.ShiftOffered}
 	s.From, s.Until = last.Began, next.After+1
@@ -86,8 +88,8 @@ func shiftBeforeStart(last, next attendance.ClockRun) attendance.Shift {
 	return s
 }
 
-// shiftsFor returns what the shift of the current run means for the open offers and for the earlier runs, and
-// then that shift. It leaves out those that would move nothing.
+// shiftsFor returns all time corrections that follow from correcting the current run: amended open proposals, then
+// proposals for earlier runs, and then the given correction. It omits new corrections that would move nothing.
 func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shift) ([]attendance.Shift, error) {
 	shift.Last = tx.Meta().Seq
 	if shift.First != 0 { // The state may have lacked entries at the start.
@@ -116,11 +118,11 @@ func shiftsFor(tx *store.ReadTx, all attendance.ClockRuns, shift attendance.Shif
 	return shifts, nil
 }
 
-// splitQueued returns a separate offer for the cards at the beginning of a shift that were queued before a restart,
-// followed by the rest of the shift. Their device had its time before the restart, so their error may differ.
+// splitQueued splits a time correction in two: a proposal for its first card scans, which were queued before a restart,
+// and the remainder. The device dated those scans before the restart, so their error may differ.
 //
-// A card of Tuesday 15:20 is queued. On Wednesday the server starts with Tuesday 15:20, and decides it. That card is
-// right, and the cards of Wednesday morning show the same time.
+// For example, a scan is queued on Tuesday at 15:20. On Wednesday, the server starts with its clock at Tuesday 15:20,
+// and decides the scan. That scan's time is correct, but Wednesday morning's scans wrongly show the same time.
 func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, error) {
 	queued := s
 	queued.Last, queued.State = 0, attendance.ShiftOffered
@@ -147,8 +149,8 @@ func splitQueued(tx *store.ReadTx, s attendance.Shift) ([]attendance.Shift, erro
 	return []attendance.Shift{s}, nil
 }
 
-// withKeptCards adds an offer for each restart between two runs. A kiosk has kept the time of the first while the
-// servers were off, and sends its cards in the second. Only one of the two may be wrong.
+// withKeptCards adds a proposed correction for each restart between two runs. While the servers are off, a kiosk dates
+// its scans with the first run's time, and it sends them in the second run. Either run alone may be wrong.
 func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
 	for i, s := range chain {
 		if i > 0 {
@@ -161,7 +163,7 @@ func withKeptCards(chain []attendance.Shift) (all []attendance.Shift) {
 	return all
 }
 
-// narrow returns the part of a shift that is worth a question. ok is false if that would move nothing.
+// narrow returns the part of a time correction that is worth proposing. ok is false if that part would move nothing.
 func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_ attendance.Shift, ok bool, err error) {
 	if s.From < s.Until { // A device with whole seconds dates a card of the first second before the beginning.
 		s.From -= s.From % 1000
@@ -184,13 +186,14 @@ func narrow(tx *store.ReadTx, s attendance.Shift, origin attendance.ClockRun) (_
 	return s, ok, err
 }
 
-// wasPaused reports whether a step ahead is that of a virtual machine that has rested overnight. Its cards from 06:40
-// to 15:20 would become those of the night. Only the last ones can have come after the pause.
+// wasPaused reports whether a forward step suggests a virtual machine that was paused overnight. Correcting the whole
+// run would move its scans from 06:40 to 15:20 into the night. Only the last scans can have followed the pause.
 func wasPaused(origin attendance.ClockRun, s attendance.Shift, first attendance.Millis, z attendance.Zone) bool {
 	return s.By > halfDay && origin.Step() >= 0 && !origin.MayHaveStoodStill(z) && movesIntoNight(first, s, z)
 }
 
-// movesIntoNight reports whether only the shifted times, from one time to the end of a shift, include 04:00.
+// movesIntoNight reports whether the interval between from and s.Until includes 04:00 after the correction, but not
+// before it.
 func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zone) bool {
 	const night = 4 * attendance.HourMillis
 	hasNight := func(by attendance.Millis) bool {
@@ -201,12 +204,13 @@ func movesIntoNight(from attendance.Millis, s attendance.Shift, z attendance.Zon
 	return hasNight(s.By) && !hasNight(0)
 }
 
-// shiftsBefore returns the offers for the runs from which the current one may have its error, the oldest first.
-// They reach back over restarts, to the last step or check. origin is the run with whose step the error has begun,
-// or else the current one.
+// shiftsBefore returns proposed corrections for the earlier runs that may share the current run's error, oldest first.
+// It searches back across restarts, to the last step or confirmed time. origin is the run whose step introduced the
+// error, or else the current run.
 //
-// On Tuesday the PC starts with Monday 15:20, and again with 15:23. The clock is then set ahead by 15 hours. The
-// run from 15:20 gets the same offer. That of Monday morning gets none, because its clock had run overnight.
+// For example, on Tuesday a PC starts with its clock at Monday 15:20, and restarts at 15:23. The clock is then set
+// ahead by 15 hours. The run from 15:20 gets the same proposal. Monday morning's run gets no proposal, because its
+// clock had kept running overnight.
 func shiftsBefore(
 	all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone,
 ) (offers []attendance.Shift, origin attendance.ClockRun) {
@@ -228,7 +232,7 @@ func shiftsBefore(
 	return offersOverRestarts(all[first:], shift, z), all.Current()
 }
 
-// offersOverRestarts returns the offers for runs that only starts separate from the current one.
+// offersOverRestarts returns proposed corrections for the runs that only restarts separate from the current run.
 func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z attendance.Zone) []attendance.Shift {
 	// A clock that stands still gets neither ahead, nor behind by whole days.
 	isOfRunningClock := shift.By < 0 || shift.By > halfDay && isDrift((shift.By+halfDay)%attendance.DayMillis-halfDay)
@@ -259,10 +263,11 @@ func offersOverRestarts(all attendance.ClockRuns, shift attendance.Shift, z atte
 	return offers
 }
 
-// amendOffers returns the open offers that lead into a run, corrected by its shift.
+// amendOffers returns the open proposals that would move data into a run, adjusted by that run's own correction.
 //
-// A clock is set from Monday 15:30 to Tuesday 15:30, and then to 06:50: Monday's check-ins are now off by 15:20 instead
-// of a day. An offer ends if the steps cancel out, or if the start that has found the stored times ahead was behind.
+// For example, a clock is set from Monday 15:30 to Tuesday 15:30, and then to 06:50. Monday's check-ins are now wrong
+// by 15 h 20 min instead of a day. A proposal is declined if the steps cancel out, or if it came from a start whose own
+// clock turns out to have been slow.
 func amendOffers(tx *store.ReadTx, into attendance.ClockRun, shift attendance.Shift) ([]attendance.Shift, error) {
 	all, err := tx.Shifts()
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/faults"
 )
 
-func TestOfferReachesBackOverRestartsToTheLastCheck(t *testing.T) {
+func TestCorrectionReachesBackOverRestartsToTheLastCheck(t *testing.T) {
 	t.Parallel()
 	type amounts []attendance.Millis
 	const minute, hour = attendance.MinuteMillis, attendance.HourMillis
@@ -104,7 +104,7 @@ func (n tomorrow) setTo(hours, minutes attendance.Minute) {
 	n.arrival(1)
 }
 
-// wantOffers checks how many check-ins each offer has, and by how many hours it would move them.
+// wantOffers checks how many check-ins each proposed correction would move, and by how many hours.
 func (n tomorrow) wantOffers(want ...string) {
 	n.t.Helper()
 	var got []string
@@ -150,7 +150,7 @@ func TestStepThatTakesBackAMistakeCoversTheTimeInBetween(t *testing.T) {
 	n.wantOffers("2 by 1", "1 by 1")
 }
 
-func TestStartBehindTheStoredTimeOffersTheWholeLastClockRun(t *testing.T) {
+func TestStartBehindTheStoredTimeProposesCorrectingTheLastClockRun(t *testing.T) {
 	t.Parallel()
 	n := newTomorrow(t)
 	n.startAt(6, 40)
@@ -163,7 +163,7 @@ func TestStartBehindTheStoredTimeOffersTheWholeLastClockRun(t *testing.T) {
 	n.wantOffers("2 by -2")
 }
 
-func TestPauseOvernightOffersNoEarlierCheckIn(t *testing.T) {
+func TestCorrectionAfterAnOvernightPauseOmitsEarlierCheckIns(t *testing.T) {
 	t.Parallel()
 	n := newTomorrow(t)
 	n.startAt(6, 40)
@@ -175,7 +175,7 @@ func TestPauseOvernightOffersNoEarlierCheckIn(t *testing.T) {
 	n.wantOffers()
 }
 
-func TestCardsFromARestartGetAnOfferOfTheirOwn(t *testing.T) {
+func TestCardsFromARestartGetTheirOwnCorrection(t *testing.T) {
 	t.Parallel()
 	const minute = attendance.MinuteMillis
 	offer := func(first uint64, from, until, by attendance.Millis) attendance.Shift {

@@ -61,8 +61,8 @@ func (r Refusal) String() string { return "cannot talk to " + r.Node + ": " + r.
 // handshake.
 const refusedFor = 3 * time.Second
 
-// refusals has the recent refusals of this node's own connection attempts. Inbound connections do not count: any
-// stranger can open one.
+// refusals records recent refusals of this node's outbound connections. Inbound connections are ignored, because any
+// untrusted client can open one.
 type refusals struct {
 	log   *slog.Logger
 	limit *logs.Limit

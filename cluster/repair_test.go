@@ -241,7 +241,7 @@ func TestComparisonFindsWhatTheCheckCannot(t *testing.T) {
 	g.awaitEqual(0, 3)
 }
 
-// The peers refuse the question for a copy, as those of 0.2.0 do.
+// The peers refuse the request for a copy, as nodes running 0.2.0 do.
 func TestDamagedLeaderWithoutASourceGivesWay(t *testing.T) {
 	t.Parallel()
 	g, seq := busyGroup(t, 3, quickScrub)

@@ -86,7 +86,7 @@ func (n *Node) Restore(ctx context.Context, backup io.Reader, by string) (Restor
 	case n.isLeader():
 		return n.restores.restore(ctx, backup, by)
 	}
-	backup, err := n.checkLevels(backup) // the leader's program may lack this check
+	backup, err := n.checkLevels(backup) // the leader's binary may lack this check
 	if err != nil {
 		return Restored{}, err
 	}
@@ -314,8 +314,8 @@ func (r *restorer) encode(ctx context.Context, state *store.State, p *prepared) 
 	return errors.Join(err, f.Close())
 }
 
-// install makes the prepared state that of the cluster. It returns the members that it has made
-// non-voters, also with an error.
+// install replaces the cluster's state with the prepared state. It returns the members that it has made non-voters,
+// even if it fails.
 func (r *restorer) install(ctx context.Context, p prepared) (others []raft.Server, err error) {
 	r.refuseCommands(true)
 	defer r.refuseCommands(false)

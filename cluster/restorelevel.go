@@ -10,8 +10,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// checkLevels returns ErrIncomplete if the program of a member is too old for a backup, and otherwise the whole
-// backup. Such a member could not read the state, or would delete old data that ChoiceLevel holds.
+// checkLevels returns ErrIncomplete if a member's binary is too old for a backup. Otherwise it returns a reader for the
+// whole backup. Such a member could not read the state, or would delete old data that ChoiceLevel protects.
 func (n *Node) checkLevels(backup io.Reader) (io.Reader, error) {
 	var start bytes.Buffer
 	h, err := store.ReadHeader(io.TeeReader(backup, &start))

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-func TestRestoreWaitsForProgramsThatKeepOldData(t *testing.T) {
+func TestRestoreWaitsForBinariesThatKeepOldData(t *testing.T) {
 	t.Parallel()
 	g := newGroup(t, 3)
 	g.startAll()

@@ -17,7 +17,7 @@ import (
 // prunePause separates two steps of a deletion, so that check-ins get most of the time.
 const prunePause = 20 * time.Millisecond
 
-// prune proposes the steps of shifts and of the daily Prune whenever they have work, until ctx ends.
+// prune proposes the due steps of time corrections and of the daily Prune, until ctx ends.
 func (l *leaderLoop) prune(ctx context.Context) {
 	reportHold := sync.OnceFunc(func() {
 		l.log.Warn("old coordinates and school years are kept until an administrator chooses for how long",
@@ -44,7 +44,8 @@ func (l *leaderLoop) prune(ctx context.Context) {
 	}
 }
 
-// dueStep returns the next step of a shift or a deletion, or nil. Until the time is settled, only erasures go on.
+// dueStep returns the next step of a time correction or a deletion, or nil. Until the time is settled, only erasures
+// continue.
 func dueStep(tx *store.ReadTx, site siteclock.View) (attendance.Body, error) {
 	shifts, err := tx.Shifts()
 	if err != nil {

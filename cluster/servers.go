@@ -51,9 +51,9 @@ func (c configuration) predecessor(id string) (raft.Server, bool) {
 	return raft.Server{}, false
 }
 
-// distinctAddress returns the address under which a server can be added, in place of its predecessor if it has one.
-// raft refuses two servers with the same text as their address, but a router gives that of a server that is off, or has
-// moved, to another machine. Zeros before the port make the text differ, and every version dials it as the same port.
+// distinctAddress returns the address under which a server can be added, replacing its predecessor if it has one. Raft
+// refuses two servers with the same address string, but a router may reassign the IP address of a server that is off or
+// has moved. Leading zeros in the port make the string unique, and every version still dials the same port.
 func (c configuration) distinctAddress(id, addr string) (raft.ServerAddress, error) {
 	host, port, err := net.SplitHostPort(addr)
 	if err != nil {

@@ -51,7 +51,7 @@ func (n *Node) keepTime() {
 	before := n.site.Status()
 	e, err := n.storedEvidence(before.Agreed)
 	if err != nil && e.History == 0 {
-		return // The state is being replaced, and the time runs on. The scrub reports a damaged shift.
+		return // The state is being replaced, and the time keeps running. The scrub reports a damaged time correction.
 	}
 
 	now, servers := n.clock.Now(), n.servers()
@@ -74,7 +74,7 @@ func (n *Node) keepTime() {
 }
 
 // storedEvidence reads what the state knows about the time. It omits the last gap if the voters have agreed. If only
-// the shifts or the gap cannot be read, it returns the rest with the error.
+// the time corrections or the gap cannot be read, it returns the rest with the error.
 func (n *Node) storedEvidence(agreed bool) (e siteclock.Evidence, err error) {
 	err = n.state.View(func(tx *store.ReadTx) error {
 		e.Stored, e.History = tx.Meta().Clock, tx.Meta().Epoch
@@ -167,7 +167,7 @@ type siteProbe struct {
 	own siteclock.Reading
 }
 
-// fields returns those of 0.4.0.
+// fields returns the fields that 0.4.0 reads.
 func (p *siteProbe) fields() []any {
 	return []any{
 		&p.Time, (*string)(&p.Doubt), (*uint8)(&p.Trust), &p.Agreed, &p.Settles,
@@ -175,8 +175,8 @@ func (p *siteProbe) fields() []any {
 	}
 }
 
-// reportedWall returns the clock by which a leader of 0.3.0 judges this node. With the clocks of machines that show
-// 2010, it would undo the time that a person has given, and so rewrite all memberships.
+// reportedWall returns the time that this node reports to a leader running 0.3.0. If the nodes reported system clocks
+// that show 2010, that leader would undo a time that an administrator has entered, and rewrite all memberships.
 func (n *Node) reportedWall() attendance.Millis {
 	site := n.site.Status()
 	if n.level() < attendance.ClockLevel {
@@ -185,8 +185,9 @@ func (n *Node) reportedWall() attendance.Millis {
 	return site.Machine
 }
 
-// encodeSiteProbe returns the two sections about the time. The first is all that 0.4.0 reads. There the time is always
-// checked, because such a leader shifts an unchecked run on the word of a machine.
+// encodeSiteProbe returns the probe's two sections about the time. Version 0.4.0 reads only the first section. That
+// section always marks the time as checked, because a 0.4.0 leader would correct an unchecked run based on a system
+// clock alone.
 func (n *Node) encodeSiteProbe() (section, details []byte) {
 	site := n.site.Status()
 	p := siteProbe{site.View, n.site.Reading()}

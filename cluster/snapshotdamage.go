@@ -64,7 +64,7 @@ func (n *Node) listsLastSnapshot() bool {
 func (n *Node) verifySnapshot() {
 	list, err := n.snapshots.List()
 	if err != nil || len(list) == 0 {
-		return // mendSnapshot misses it
+		return // mendSnapshot detects the missing snapshot
 	}
 	if _, in, err := n.snapshots.Open(list[0].ID); err == nil {
 		_ = in.Close() // it was only read
@@ -130,8 +130,8 @@ func (n *Node) checkStart(logExisted bool) (restore bool, err error) {
 	return fsm.CheckStart(n.state, logExisted, n.logs, n.snapshots)
 }
 
-// rewriteSnapshot replaces a damaged snapshot before raft starts. It returns errSnapshotLost unless the state
-// is that of the snapshot or the log continues it: otherwise a new snapshot would hide that entries are missing.
+// rewriteSnapshot replaces a damaged snapshot before raft starts. It returns errSnapshotLost unless the state matches
+// the snapshot or the log continues it: otherwise a new snapshot would hide that entries are missing.
 func (n *Node) rewriteSnapshot(damaged snapshotName) error {
 	m, err := n.meta()
 	if err != nil {

@@ -103,7 +103,7 @@ func TestStartReplacesADamagedSnapshot(t *testing.T) {
 	}
 }
 
-// The snapshot ends with a barrier, so its index is above that of the state.
+// The snapshot ends with a barrier, so its index is above the state's index.
 func TestStartReplacesADamagedSnapshotOfAnIdleNode(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(n *Node, dir string) error{

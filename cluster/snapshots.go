@@ -82,7 +82,7 @@ const (
 	// snapshotGrace is how long a node that stops lets a snapshot go on.
 	snapshotGrace = time.Second
 
-	never = math.MaxUint64 // as raft's own threshold, which ignores the disk and the way back
+	never = math.MaxUint64 // disables Raft's threshold, which ignores disk space and rollbacks
 )
 
 // growth follows the log after the newest snapshot.
@@ -146,7 +146,8 @@ func (n *Node) takeSnapshots(ctx context.Context) {
 	}
 }
 
-// shortensStart reports whether the next start needs a snapshot, and the way back and the disk allow one.
+// shortensStart reports whether the next start needs a snapshot, and whether taking it leaves enough disk space and
+// keeps a rollback possible.
 func (n *Node) shortensStart(grown growth, limit *logs.Limit) bool {
 	lull := grown.idle >= lullAfter
 	if n.migration != nil || !n.cfg.Snapshots.isLong(n.entriesSinceSnapshot(), grown.bytes, n.stateSize(), lull) {

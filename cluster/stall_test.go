@@ -13,13 +13,13 @@ import (
 	"github.com/hadir-school/hadir/fsm"
 )
 
-func TestWatchdogJudgesSamples(t *testing.T) {
+func TestWatchdogDetectsStallsFromSamples(t *testing.T) {
 	t.Parallel()
 	const patience = 8 * watchEvery
 	stateHangs := func(s *progressSample) { s.stateWrites = 1 }
 	gaveWay := func(s Stall) stallFinding { return stallFinding{stall: s, resign: true, abstain: true} }
 	hanging := stallFinding{stall: StallDisk, abstain: true}
-	// Each case changes the sample of a leader with work and healthy peers, before each of many judgements.
+	// Each case starts with a busy leader and healthy peers, and changes that sample before every evaluation.
 	for name, c := range map[string]struct {
 		change func(s *progressSample)
 		want   stallFinding

@@ -46,11 +46,11 @@ func (n *Node) noteRest(stored attendance.Millis) {
 	n.rested = n.cfg.Clock.Now().Sub(stored.Time()) >= restAfter
 }
 
-// coverOldLog takes a snapshot before raft reads the long log of an older program. So the next start is short, however
-// soon this node is stopped. The node can start without it.
+// coverOldLog takes a snapshot before Raft reads a long log that an older binary has left. The next start is then fast,
+// however soon this node is stopped. The node can start even if the snapshot fails.
 //
-// A long log of this program is left to takeSnapshots. A power cut in a rush may leave one, and then a snapshot takes
-// far longer than reading the log.
+// A long log written by this version is left to takeSnapshots. A power cut under load may leave such a log, and a
+// snapshot would then take far longer than reading it.
 func (n *Node) coverOldLog() {
 	if n.migration != nil || n.level() >= attendance.BoundedLogLevel {
 		return

@@ -93,7 +93,7 @@ func (g *group) changeState(i int, change func(*store.Tx) error) {
 	}
 }
 
-// stopAsOlder stops all nodes as if a program had run that let the log grow. With entries, that log is long.
+// stopAsOlder stops all nodes as if they had run an older binary that let the log grow. entries makes that log long.
 func (g *group) stopAsOlder(entries uint64) {
 	g.t.Helper()
 	for i := range g.nodes {
@@ -138,7 +138,7 @@ func (g *group) openFiles(i int) *Node {
 	return n
 }
 
-func TestFirstStartCoversTheLongLogOfAnOlderProgram(t *testing.T) {
+func TestFirstStartSnapshotsTheLongLogOfAnOlderBinary(t *testing.T) {
 	t.Parallel()
 	for _, size := range []int{1, 3} {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
@@ -266,7 +266,7 @@ func TestLongLogWaitsForRoomOnTheDisk(t *testing.T) {
 	g.await("a snapshot", func() bool { return n.snapshotIndex() > 0 })
 }
 
-func TestLongLogKeepsTheWayBack(t *testing.T) {
+func TestLongLogKeepsARollbackPossible(t *testing.T) {
 	t.Parallel()
 	g, _ := migratedNode(t)
 	g.start(0)

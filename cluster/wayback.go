@@ -8,10 +8,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A migration of state.db locks older programs out. But the state follows from the last snapshot and the log after
-// it, and an older program can read both while the command level stays. So a node keeps the way back by postponing
-// its next snapshot, which would have the new schema and would compact the log. offline.Rollback then only deletes
-// state.db. Nothing is copied: no stale vote can return, and a purge needs to know no further place.
+// Older binaries cannot open a migrated state.db. However, the state can be rebuilt from the last snapshot and the log
+// after it, and an older binary can read both until the command level rises. A node therefore keeps a rollback possible
+// by postponing its next snapshot, which would use the new schema and compact the log. offline.Rollback then only
+// deletes state.db. No files are copied, so a stale vote cannot return, and a purge has no extra copies to erase.
 
 // noteMigration records that state.db is about to be migrated. It implements store.Options.Migrating.
 func (n *Node) noteMigration(schema uint64, level uint32) {
@@ -23,7 +23,7 @@ func (n *Node) noteMigration(schema uint64, level uint32) {
 	}
 }
 
-// loadMigration reads whether this node keeps a way back. The node can run without one.
+// loadMigration reads whether this node is keeping its files for a rollback. The node can run if that read fails.
 func (n *Node) loadMigration() {
 	var err error
 	if n.migration, err = datadir.ReadMigration(n.cfg.DataDir); err != nil {
@@ -31,8 +31,8 @@ func (n *Node) loadMigration() {
 	}
 }
 
-// snapshotDue reports whether the policy wants a snapshot after the log has grown by so many bytes, and no way back
-// postpones it. Only takeSnapshots calls it.
+// snapshotDue reports whether a snapshot is due after the log has grown by the given number of bytes, and is not
+// postponed to allow a rollback. Only takeSnapshots calls it.
 func (n *Node) snapshotDue(grown int64) bool {
 	due := n.cfg.Snapshots.due(grown, n.stateSize())
 	if n.migration == nil {

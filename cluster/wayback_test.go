@@ -59,7 +59,7 @@ func TestMigratedNodePostponesSnapshots(t *testing.T) {
 	}
 }
 
-func TestWayBackEnds(t *testing.T) {
+func TestRollbackPeriodEnds(t *testing.T) {
 	t.Parallel()
 	for name, cause := range map[string]func(g *group, free *atomic.Uint64){
 		"when the level has risen": func(g *group, _ *atomic.Uint64) {

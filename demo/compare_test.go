@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/demo/proc"
 )
 
-// fakeCluster is three nodes and their front, with a running morning. It needs virtual time.
+// fakeCluster is three nodes and their load balancer, with a running morning. It needs virtual time.
 type fakeCluster struct {
 	*Morning
 

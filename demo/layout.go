@@ -21,8 +21,7 @@ type layout struct {
 	Nodes []nodeLayout `json:"nodes"`
 }
 
-// nodeLayout has the ports of one node. The HTTP port is not stored: it depends on that of the load
-// balancer.
+// nodeLayout contains the ports of one node. The HTTP port is not stored: it is derived from the load balancer's port.
 type nodeLayout struct {
 	ID     string `json:"id"`
 	Peer   int    `json:"peer_port"`
@@ -140,9 +139,8 @@ func tryPort(port int, udp bool) error {
 
 const portTries = 1000
 
-// freePort returns the first port, starting at from, that is free for TCP and UDP. Ports near that
-// of the load balancer are outside the range for outgoing connections, so a dead node finds its
-// port free when it starts again.
+// freePort returns the first port, starting at from, that is free for TCP and UDP. Ports near the load balancer's port
+// are outside the range for outgoing connections, so a dead node finds its port free when it starts again.
 func freePort(from int) (int, error) {
 	for port := from; port < from+portTries; port++ {
 		if tryPort(port, true) == nil {

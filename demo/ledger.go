@@ -58,7 +58,8 @@ func (l *ledger) use(p passage) bool {
 }
 
 // reserve reserves n different users for a page, or returns nil if fewer are free. It prefers arrivals to departures.
-// records are the recent records of the cluster, which include those of visitors and of an earlier run of the demo.
+// records are the recent records of the cluster, which include check-ins by visitors and from an earlier run of the
+// demo.
 func (l *ledger) reserve(n int, users []api.User, records []api.Attendance) []pupil {
 	recorded := make(map[passage]bool)
 	for _, r := range records {

@@ -31,7 +31,7 @@ type MorningConfig struct {
 	Nodes []InfoNode // to compare; only ID and URL are used
 	Log   *slog.Logger
 	Done  func(Report) // gets the result
-	// Accounts are those of the sign-in page. The demo never checks them in.
+	// Accounts lists the accounts on the sign-in page. The demo never checks them in.
 	Accounts []admin.Account
 	// Compose returns that field of a Report. Optional.
 	Compose func() *ComposeReport
@@ -62,7 +62,7 @@ type Morning struct {
 	wg      sync.WaitGroup
 }
 
-// checkIns are those of one morning.
+// checkIns tracks the check-ins of one morning.
 type checkIns struct {
 	load    *load.Load
 	admin   api.Client

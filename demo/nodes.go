@@ -72,7 +72,7 @@ func (s *supervisor) handleEvent(e proc.Event) {
 	if stopping {
 		return
 	}
-	// The front comes first: the morning sends a check-in through it.
+	// Update the load balancer first, because the morning sends a check-in through it.
 	if e.Change == proc.Killed || e.Change == proc.Exited {
 		s.front.MarkDown(e.Name, errors.New("process has ended"))
 	}

@@ -128,7 +128,7 @@ func TestOnlyARememberedAdministratorResumesTheNodes(t *testing.T) {
 	}
 }
 
-func TestWayBackStaysOnTheSite(t *testing.T) {
+func TestBackLinkStaysOnTheSite(t *testing.T) {
 	for address, want := range map[string]string{
 		"": "/", "%": "/", "https://other.example/a?b=c": "/a?b=c", "//other.example": "/",
 		"/.//other.example": "/other.example", `/\other.example`: "/%5Cother.example", "javascript:x": "/",

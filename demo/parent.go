@@ -31,9 +31,8 @@ func FindParent(getenv func(string) string) *Parent {
 	return &Parent{url: u, token: token, http: &http.Client{Timeout: parentTimeout}}
 }
 
-// Act implements httpapi.Demo: it asks the parent process to act on a node. The action follows
-// shortly after Act has returned. Errors: admin.ErrUnknownNode, admin.ErrNotNow, or those of the
-// connection.
+// Act implements httpapi.Demo: it asks the parent process to act on a node. The action follows shortly after Act has
+// returned. Errors: admin.ErrUnknownNode, admin.ErrNotNow, or a connection error.
 func (p *Parent) Act(ctx context.Context, node, action string) error {
 	req, err := http.NewRequestWithContext(ctx, http.MethodPost, p.url+"/"+url.PathEscape(node)+"/"+url.PathEscape(action), http.NoBody)
 	if err != nil {

@@ -37,8 +37,8 @@ func (s *supervisor) serve(l net.Listener) error {
 	return nil
 }
 
-// routes returns the handler of the demo's address. It is no ServeMux, which would redirect paths that are the nodes'
-// to judge.
+// routes returns the handler for the demo's address. It avoids ServeMux, which would redirect some paths instead of
+// passing them to the nodes.
 func routes(nodes http.Handler, m *Morning, c *cuts, outage *outagePage) http.Handler {
 	morning := outage.admins.only(m)
 	pupils := outage.admins.only(http.HandlerFunc(m.servePupils))

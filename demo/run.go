@@ -164,7 +164,7 @@ func (s *supervisor) prepare() error {
 	}
 	s.layout = &layout{dir: dir} // close needs the directory
 	if s.cfg.Info != "" {
-		// A script that waits for the file must not find that of an earlier demo.
+		// A script that waits for the file must not find an earlier demo's file.
 		if err := os.Remove(s.cfg.Info); err != nil && !errors.Is(err, os.ErrNotExist) {
 			return fmt.Errorf("--info: %w", err)
 		}

@@ -154,7 +154,7 @@ func (s *supervisor) awaitExport(ctx context.Context, target string) (state api.
 		return state, err
 	}
 	err = api.Await(ctx, func() error {
-		exports, err := admin.Exports(ctx) // The front asks the nodes in turn.
+		exports, err := admin.Exports(ctx) // The load balancer sends each request to the next node.
 		if err != nil {
 			return err
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/hosting"
 )
 
-// site sends the demo's own pages. The demo and its nodes are one program, so they have the same assets.
+// site sends the demo's own pages. The demo and its nodes are the same binary, so they have the same assets.
 type site struct {
 	web   web.Config
 	pages pages.Plain
@@ -23,7 +23,7 @@ func newSite(log *slog.Logger) (*site, error) {
 	return &site{web: config, pages: plain}, err
 }
 
-// request starts a response. It has no X-Hadir-Node: by that, clients tell a node's response from the front's.
+// request starts a response. It omits X-Hadir-Node, by which clients distinguish a node from the load balancer.
 func (s *site) request(w http.ResponseWriter, r *http.Request) *web.Request {
 	req := s.web.NewRequest(w, r, func(int) error { return nil })
 	w.Header().Del("X-Hadir-Node")

@@ -14,13 +14,13 @@ import (
 // Bounds of one step of attendance_days.
 const (
 	maxDayEvents = 5_000 // events that are examined
-	maxDayUsers  = 10    // users whose own days are judged again
+	maxDayUsers  = 10    // users whose days are recomputed individually
 	maxDayRows   = 8_000 // users times days of the sweep
 )
 
-// rules counts the releases that have changed letters of stored days. It is kept in the top byte of hadir_days.dropped,
-// because a new column would stop the export of 0.2.0. Each release judges all days again if that column differs from
-// its own value, so the rows follow the rules of the leader during an upgrade and after a return.
+// rules counts the releases that have changed the attendance codes of past days. It is stored in the top byte of
+// hadir_days.dropped, because a new column would stop the export of 0.2.0. Each release recomputes all days if that
+// column differs from its own value, so the rows follow the leader's rules during an upgrade and after a rollback.
 const rules = 3
 
 // basisOf returns what all rows depend on, apart from events.
@@ -43,7 +43,7 @@ type dayKey struct {
 	session int
 }
 
-// letter is the rest of a row.
+// letter is an attendance code with its details: the non-key columns of attendance_days.
 type letter struct {
 	code     string
 	late     attendance.Minute
@@ -60,7 +60,7 @@ type dayRange struct {
 // daysStep is the content of one transaction.
 type daysStep struct {
 	next   daysCursor
-	asOf   uint64 // newest event of the state that was judged
+	asOf   uint64 // newest event that the rows reflect
 	ranges []dayRange
 	// unfinished has rows after the clock was set back, or if a session ends later now.
 	unfinished attendance.DayRange
@@ -95,7 +95,7 @@ func (r *runner) exportDays(ctx context.Context, term uint64) (err error) {
 	return err
 }
 
-// readDaysCursor returns the cursor. That of a new table has no history.
+// readDaysCursor returns the cursor. For a new table, the cursor has no history.
 func readDaysCursor(ctx context.Context, q querier) (*daysCursor, error) {
 	var c daysCursor
 	const oldest = `SELECT COALESCE(MIN(date), '9999-12-31') FROM attendance_days`
@@ -177,7 +177,7 @@ func (c *daysCursor) examine(tx *store.ReadTx, cal calendar) (ranges []dayRange,
 	return ranges, nil
 }
 
-// calendar bounds the days that have letters.
+// calendar bounds the days that have attendance codes.
 type calendar struct {
 	zone   attendance.Zone
 	first  attendance.Day    // Forever if there is no session
@@ -254,7 +254,7 @@ func (cal calendar) firstChange(e attendance.Event) (own, all attendance.Day) {
 	return none, effect.Days.Since
 }
 
-// judgeDays returns the rows of a user, or of all users for 0.
+// judgeDays computes the rows of attendance_days for a user, or for all users if user is 0.
 func judgeDays(tx *store.ReadTx, user uint64, days attendance.DayRange) (map[dayKey]letter, error) {
 	rows, m := make(map[dayKey]letter), tx.Meta()
 	if days.IsEmpty() {
@@ -303,7 +303,8 @@ func (w *writer) writeDays(ctx context.Context, tx *sql.Tx, step daysStep) error
 	return w.upsertRows(ctx, tx, daysCursorTable, [][]any{row})
 }
 
-// writeRange writes only the rows that differ, so as_of_seq shows when a letter last changed. It consumes part.rows.
+// writeRange writes only the rows that differ, so as_of_seq shows when an attendance code last changed. It consumes
+// part.rows.
 func (w *writer) writeRange(ctx context.Context, tx *sql.Tx, part dayRange, asOf uint64) error {
 	where, args := ` WHERE date BETWEEN ? AND ?`, []any{sqlDate(part.days.Since), sqlDate(part.days.Until - 1)}
 	if part.user != 0 {

@@ -123,7 +123,7 @@ func TestCheckOutAfterMidnightRewritesAFinishedDay(t *testing.T) {
 	}
 }
 
-func TestRowsOfOtherRulesAreJudgedAgain(t *testing.T) {
+func TestRowsFromOtherRulesAreRecomputed(t *testing.T) {
 	r := newClass(t)
 	r.do(attendance.CheckIn{UserID: 1, Kind: attendance.In})
 	r.school.Advance(24 * time.Hour)
@@ -138,7 +138,7 @@ func TestRowsOfOtherRulesAreJudgedAgain(t *testing.T) {
 	}
 }
 
-// anyChange returns a command that may change letters of the past.
+// anyChange returns a command that may change past attendance codes.
 func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	now := r.school.Now()
 	today, _ := attendance.DefaultParams().Zone.Day(now)
@@ -190,7 +190,7 @@ func anyChange(t *rapid.T, r *testRunner) attendance.Body {
 	}).Draw(t, "command")
 }
 
-// observe returns a roll of class X that has ticked or missed one pupil. seq is that of the newest event.
+// observe returns a roll call of class X that marks one pupil present or absent. seq identifies the newest event.
 func observe(user uint64, day attendance.Day, saw attendance.Code, seq uint64) attendance.Body {
 	at := attendance.DefaultParams().Zone.At(day, 8*60)
 	look := attendance.Look{Session: attendance.DatedSession{Day: day, Number: 1}, At: at}
@@ -199,7 +199,7 @@ func observe(user uint64, day attendance.Day, saw attendance.Code, seq uint64) a
 	return roll
 }
 
-func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
+func TestAttendanceCodesInSQLMatchTheState(t *testing.T) {
 	for seed := range 25 {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
@@ -221,7 +221,7 @@ func TestLettersInSQLEqualThoseOfTheState(t *testing.T) {
 	}
 }
 
-// judged returns the letters of all finished days, as the API reads them.
+// judged returns the attendance codes of all finished days, as the API reads them.
 func (r *testRunner) judged() (rows []string) {
 	r.read(func(tx *store.ReadTx) error {
 		cal, err := readCalendar(tx)
@@ -247,7 +247,7 @@ func (r *testRunner) judged() (rows []string) {
 	return rows
 }
 
-func TestDeletedSchoolYearLeavesNoLetters(t *testing.T) {
+func TestDeletedSchoolYearLeavesNoAttendanceCodes(t *testing.T) {
 	r := newClass(t)
 	params := attendance.DefaultParams()
 	params.KeepYears, params.ExportMargin = 1, 0

@@ -37,7 +37,7 @@ func stopErrorf(reason report.Reason, format string, args ...any) *stopError {
 	return &stopError{reason: reason, detail: fmt.Sprintf(format, args...)}
 }
 
-// Errors that are not the target's fault.
+// These errors are not caused by the target.
 var (
 	// errMoved means that another exporter has moved the watermark, or that the target was changed:
 	// the watermark must be read again.

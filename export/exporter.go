@@ -37,7 +37,7 @@ type Config struct {
 	Targets []Target
 	// Hooks are the webhooks of this node. The mark of any other webhook is listed, and can be retired.
 	Hooks []webhook.Hook
-	// IsCopy reports whether a state is that of a restored copy, which writes to no target.
+	// IsCopy reports whether the state belongs to a restored copy, which writes to no target.
 	IsCopy func(*store.ReadTx) (bool, error)
 }
 

@@ -32,7 +32,7 @@ func TestCardsAndPINsAreMaskedAlsoInEarlierRows(t *testing.T) {
 		})
 	}
 	r.stepUntil(report.Running, "")
-	wantWhole(1) // The cluster can still go back to version 0.3.0.
+	wantWhole(1) // The cluster can still be rolled back to version 0.3.0.
 	r.wantEqual()
 
 	_, err = school.Do(attendance.SetLevel{Level: attendance.Level}, attendance.PutUser{UserID: id, Name: "Ani S."})

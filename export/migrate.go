@@ -52,15 +52,15 @@ func migrate(ctx context.Context, d dialect, t Target, db *sql.DB) error {
 	return addNotTaken(ctx, d, longDB)
 }
 
-// addNotTaken adds the column attendance_days.not_taken unless it exists. This step has no version, because 0.3.0 stops
-// at a version that it does not know. That release names the columns that it reads and writes, so it exports into a
-// table with one more. Its rows get the default, until a newer leader judges all days again: see rules.
+// addNotTaken adds the column attendance_days.not_taken if it is missing. This step has no schema version, because
+// 0.3.0 stops at an unknown version. That release names the columns that it uses, so it tolerates the extra column. The
+// rows that it writes get the default value until a newer leader recomputes all days; see rules.
 func addNotTaken(ctx context.Context, d dialect, db *sql.DB) error {
 	if has, err := hasNotTaken(ctx, d, db); has || err != nil {
 		return err
 	}
 
-	// Without the cursor all days are judged again, also if a person has dropped the column.
+	// Deleting the cursor recomputes all days. That is also needed if a user has dropped the column.
 	if _, err := db.ExecContext(ctx, `DELETE FROM hadir_days`); err != nil {
 		return err
 	}

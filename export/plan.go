@@ -42,7 +42,7 @@ func (m member) row() []any { return []any{int64(m.group), int64(m.user), m.role
 // firstSeen is a lowered first_seen_at of a record.
 type firstSeen struct {
 	at, updated attendance.Millis
-	minutes     int64 // from the minute of the record to that of at
+	minutes     int64 // from the record's minute to the minute of at
 }
 
 // Roles in a group.

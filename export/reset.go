@@ -58,7 +58,7 @@ func decide(ctx context.Context, tx *sql.Tx, w watermark, known bool, h head, ho
 			next = watermark{history: h.history, seq: w.seq, lastHash: w.lastHash}
 			summary = fmt.Sprintf("kept: goes on after event %d", w.seq)
 		case h.first > 1, !h.descendsFrom(w.cluster) && w.decision != decisionEmpty:
-			// No event would bring the rows back: they are pruned, or may be those of another school.
+			// The rows could not be exported again: their events are pruned, or they may belong to another school.
 			return "", report.ErrNeedsEmpty
 		}
 	}

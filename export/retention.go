@@ -10,7 +10,7 @@ const (
 	clearFields  = `JSON_REPLACE(payload, '$.latitude', NULL, '$.longitude', NULL, '$.accuracy_m', NULL`
 )
 
-// eraseUserSQL changes the rows about a user before an event into those of the erased events.
+// eraseUserSQL removes a user's personal data from the rows before an event, so that they match the erased events.
 var eraseUserSQL = []string{
 	clearColumns + `WHERE user_id = ? AND id < ?`,
 	`UPDATE attendance_logs SET payload = JSON_REMOVE(` + clearFields +

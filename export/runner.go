@@ -270,7 +270,7 @@ func (r *runner) close() {
 	r.db, r.opened, r.pos = nil, nil, nil
 }
 
-// withDB runs f with a new database handle: that of the runner belongs to its goroutine.
+// withDB runs f with a new database handle, because only the runner's goroutine may use the runner's handle.
 func (r *runner) withDB(longRunning bool, f func(*sql.DB) error) error {
 	db, err := r.dialect.open(r.target, longRunning)
 	if err != nil {
@@ -332,7 +332,8 @@ func (r *runner) logFailure() {
 	}
 }
 
-// watchWatermark reads the watermark. That of another history is a stopError: it is no measure of the lag.
+// watchWatermark reads the watermark. It returns a stopError if the watermark belongs to another history, because the
+// lag cannot be computed from it.
 func (r *runner) watchWatermark(ctx context.Context) (watermark, error) {
 	w, found, err := readWatermark(ctx, r.db)
 	if err != nil || !found {

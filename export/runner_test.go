@@ -335,7 +335,7 @@ func TestARefusedEventIsParkedAndRetried(t *testing.T) {
 	if got := r.wantEqual().Parked; got != parked-2 {
 		t.Fatalf("%d are parked, %d were", got, parked)
 	}
-	// Retry all events while new ones arrive. Those of groups are still refused.
+	// Retry all events while new ones arrive. Group events are still refused.
 	must(t, school.AddEvents(300))
 	_, err = e.Retry(t.Context(), r.target.Name, nil)
 	must(t, err)

@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// Target is a database to export to. It holds a password, so it prints as its name.
+// Target is a database to export to. It prints only its name, because it contains a password.
 type Target struct {
 	// Name is the URL without user, password and options. It is unique, the same on every node,
 	// free of secrets, and has at most attendance.MaxTarget printable characters.

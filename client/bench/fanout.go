@@ -41,8 +41,8 @@ type FanoutResult struct {
 	// AckAlone is the response time of a check-in without clients, Ack with them.
 	AckAlone Percentiles `json:"ack_alone_ms"`
 	Ack      Percentiles `json:"ack_ms"`
-	// ServerAlone and Server are the same, measured by the node: the times above include the
-	// time that this program spends on its clients.
+	// ServerAlone and Server are the same latencies as the node measures them. The latencies above also include the
+	// time that the benchmark spends on its clients.
 	ServerAlone Quantiles `json:"server_answer_alone_ms"`
 	Server      Quantiles `json:"server_answer_ms"`
 	// Delivered counts the events that reading clients received, once for each client.

@@ -32,8 +32,7 @@ func TestPercentiles(t *testing.T) {
 	}
 }
 
-// fakeNode is the transport of a client: each request for metrics finds half a second more
-// processor time.
+// fakeNode is an HTTP transport. Each request for metrics reports another half second of CPU time.
 type fakeNode struct{ requests atomic.Int64 }
 
 func (f *fakeNode) RoundTrip(*http.Request) (*http.Response, error) {

@@ -39,7 +39,7 @@ func scrape(ctx context.Context, as api.Client) (metrics, error) {
 	return m, nil
 }
 
-// usage adds up the processor time, in seconds, and the memory of nodes since they started.
+// usage returns the nodes' total CPU time since they started, in seconds, and their total memory.
 func usage(ctx context.Context, nodes []api.Client) (all Usage, err error) {
 	for _, n := range nodes {
 		m, err := scrape(ctx, n)

@@ -38,9 +38,9 @@ const (
 	stalled                 // never
 )
 
-// batchEvery is the pause between the reads of a batched client. Reading a single frame costs this
-// program about as much as sending it costs the node, and both share one machine: a thousand
-// clients that read at once would measure each other.
+// batchEvery is the pause between the reads of a batched client. Reading a single frame costs the benchmark about as
+// much as sending it costs the node, and both share one machine: a thousand clients that read at once would measure
+// each other.
 const batchEvery = 100 * time.Millisecond
 
 type batchedConn struct{ net.Conn }

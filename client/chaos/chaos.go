@@ -38,7 +38,7 @@ import (
 // Config configures Run.
 type Config struct {
 	Target *target.Target
-	// Admin is a client of the target's front with the session of an administrator.
+	// Admin connects to the target's load balancer with an administrator's session.
 	Admin api.Client
 	// SignIn signs the administrator in again. If it is set, the run ends with a restore, which
 	// needs a target that may lose all its data and ends every session.
@@ -51,7 +51,7 @@ type Config struct {
 }
 
 var (
-	// ErrInterrupted means that ctx ended before the verdict.
+	// ErrInterrupted means that ctx ended before the run had a result.
 	ErrInterrupted = errors.New("interrupted: all faults were undone, and there is no result")
 	// ErrNotHealed means that some faults may remain. The error names them.
 	ErrNotHealed = errors.New("cannot undo all faults")
@@ -91,8 +91,8 @@ type run struct {
 	strongReads load.Reads  // likewise
 }
 
-// Run runs the load and the faults, and returns the report. It returns an error if there is no
-// verdict. All faults are undone when it returns, unless the error is ErrNotHealed.
+// Run runs the load and the faults, and returns the report. It returns an error if the run ends without a result. All
+// faults are undone when it returns, unless the error is ErrNotHealed.
 func Run(ctx context.Context, cfg Config) (r *report.Report, err error) {
 	c := &run{Config: cfg, nodes: map[string]api.Client{}}
 	c.setAdmin(cfg.Admin)
@@ -268,7 +268,7 @@ func (c *run) heal() error {
 	return nil
 }
 
-// abort stops the load without a verdict.
+// abort stops the load without evaluating it.
 func (c *run) abort() {
 	c.load.Abort()
 	c.reader.Stop()

@@ -63,7 +63,7 @@ func Rollback(ctx context.Context, cfg Config, to Formats) (done Undone, err err
 	if err := in.checkWayBack(ctx, to); err != nil {
 		return done, err
 	}
-	// The log comes first: until state.db is gone, its schema keeps the older program from starting without the log.
+	// Move the log first. Until state.db is deleted, its schema keeps the older binary from starting without the log.
 	if size, exists := in.Sizes[datadir.Segments]; exists && !to.Segments {
 		if err := moveLogToBolt(cfg, uint64(size)); err != nil {
 			return done, err
@@ -86,7 +86,7 @@ func (in *Inspection) path(names ...string) string {
 	return filepath.Join(in.Dir, filepath.Join(names...))
 }
 
-// checkWayBack checks that the older program can read the outbox, and can rebuild at least the present state.
+// checkWayBack checks that the older binary can read the outbox, and can rebuild at least the current state.
 func (in *Inspection) checkWayBack(ctx context.Context, to Formats) error {
 	switch node, err := store.InspectNode(in.path(datadir.Node)); {
 	case err != nil:
@@ -171,7 +171,7 @@ func checkEntries(ctx context.Context, path string, first, last uint64, to Forma
 	return ctx.Err()
 }
 
-// levelOfEntry returns the command level that a program needs to apply an entry and to go on.
+// levelOfEntry returns the command level that a binary needs to apply an entry and continue.
 func levelOfEntry(logs raft.LogStore, index uint64) (uint32, error) {
 	var stored raft.Log
 	if err := logs.GetLog(index, &stored); err != nil || stored.Type != raft.LogCommand {

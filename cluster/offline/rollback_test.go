@@ -20,7 +20,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// older is a program that differs from this one in its files, so that this one can stand in for it.
+// older describes a release that differs only in its file formats, so that the current binary can stand in for it.
 var older = Formats{Schema: store.Schema - 1, Level: attendance.Level}
 
 func rollback(t *testing.T, cfg cluster.Config, to Formats) (Undone, error) {
@@ -144,7 +144,7 @@ func TestRollbackCountsAnEntryThatRaisesTheLevel(t *testing.T) {
 	}
 }
 
-func TestRollbackWaitsForCheckInsThatTheOlderProgramCannotRead(t *testing.T) {
+func TestRollbackWaitsForCheckInsThatTheOlderBinaryCannotRead(t *testing.T) {
 	t.Parallel()
 	path := filepath.Join(t.TempDir(), datadir.Node)
 	node, err := store.OpenNode(path, rand.Reader)

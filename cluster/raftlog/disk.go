@@ -114,9 +114,8 @@ const (
 	watchLimits = 15
 )
 
-// watch halts the node when a call outlives the limit. Time in which this process was frozen or got
-// no processor does not count: the limit is divided into steps, and a step that ends late counts as
-// one.
+// watch halts the node when a call outlives the limit. Time in which this process was frozen or got no CPU time does
+// not count: the limit is divided into steps, and a step that ends late counts as one.
 func (d *disk) watch(op string) (stop func()) {
 	var ended atomic.Bool
 	var next func(step int) func() bool

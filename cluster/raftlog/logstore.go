@@ -134,8 +134,8 @@ const (
 	keyVote     = "hadir/vote"
 )
 
-// newLogStore wraps a backend and reads the last vote. Errors: invalid options; or ErrCorrupt,
-// ErrForeignVote and those of the backend, which are also passed to Halt.
+// newLogStore wraps a backend and reads the last vote. It returns an error for invalid options. It also returns
+// ErrCorrupt, ErrForeignVote and backend errors, which it passes to Halt as well.
 func newLogStore(backend LogBackend, opts LogStoreOptions) (*LogStore, error) {
 	if err := opts.check(); err != nil {
 		return nil, err

@@ -57,7 +57,7 @@ func (f frame) append(b []byte) []byte {
 	return b
 }
 
-// readFrame reads one frame. The errors are errMalformed and those of the reader.
+// readFrame reads one frame. It returns errMalformed for an invalid frame, or the reader's error.
 func readFrame(r *bufio.Reader) (frame, error) {
 	head, err := r.Peek(4)
 	if err != nil {

@@ -170,7 +170,7 @@ func TestDoubtEndsWithACorrectionASourceOrAPerson(t *testing.T) {
 	}
 }
 
-func TestSettingTheMachineWaitsForTheNextJudgement(t *testing.T) {
+func TestSystemClockChangeWaitsForTheNextEvaluation(t *testing.T) {
 	n := start(t, morning)
 	n.pc.shows = in2037
 	n.want(morning, "")
@@ -343,7 +343,7 @@ func TestClockThatIsBehindDoesNotEndTheDoubtByCatchingUp(t *testing.T) {
 	n.want(morning+day+4*hour, Behind)
 }
 
-func TestRestoreIsJudgedLikeAStart(t *testing.T) {
+func TestRestoreDeterminesTheTimeLikeAStart(t *testing.T) {
 	for _, c := range []struct {
 		shows, want attendance.Millis
 		doubt       Doubt

@@ -130,7 +130,7 @@ func (c *Clock) Judge(e Evidence) {
 		if s.history != e.History {
 			wasKnown := s.Agreed && s.Doubt == ""
 			s.history = e.History
-			s.Agreed = s.Agreed && e.History <= 1 // A restore is judged like a start.
+			s.Agreed = s.Agreed && e.History <= 1 // After a restore, the time is determined as at startup.
 			s.CurrentRun = CurrentRun{Began: now, Floor: max(now, e.Stored), First: e.Seq + 1}
 
 			// The leader is the only voter during a restore, so a plausible agreed time replaces its own clock.
@@ -330,7 +330,7 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 		}
 	case by.Abs() <= Tolerance:
 		s.Began += min(by, 0)
-	default: // The floor carries over, because a clock is often set in two steps: its date, and then its time.
+	default: // The lower bound carries over, because a clock is often set in two steps: first its date, then its time.
 		step = Step{s.suggestedShift(now, by, trust), attendance.ClockRun{Began: to, After: now, Checked: isChecked}}
 		floor, mayLag := min(to, e.Stored, s.earliestTime(now)), by < 0 || s.MayLag && !isChecked
 		s.CurrentRun = CurrentRun{Began: to, Floor: floor, First: e.Seq + 1, MayLag: mayLag}
@@ -350,8 +350,8 @@ func (s *state) recordMove(now, to, uptime attendance.Millis, trust Trust, e Evi
 	}
 }
 
-// suggestedShift returns the correction of the current run's stored times that a step suggests. Usually it is an offer,
-// which a person must accept. It runs at once if a time source corrects a young run that was never confirmed.
+// suggestedShift returns the correction of the current run's stored times that a step suggests. Usually it is a
+// proposal, which a person must accept. It runs at once if a time source corrects a young run that was never confirmed.
 //
 // The correction ends at the latest time of the run, which is later than now after a drift backward. For example, a
 // clock is set from 08:05 to 08:00, and then to 07:00. The check-in of 08:04 must move, too.

@@ -37,8 +37,8 @@ var (
 // the characters A-Z a-z 0-9 and -._~:@+=
 var ErrBadServerID = errors.New("transport: bad server id")
 
-// CheckServerID validates a server id. The error matches ErrBadServerID. The alphabet is that of
-// unescaped URL paths without the slash, so an id has exactly one spelling in a certificate.
+// CheckServerID validates a server id. The error matches ErrBadServerID. An id may contain the characters that a URL
+// path allows unescaped, except the slash, so an id has exactly one spelling in a certificate.
 func CheckServerID(id string) error {
 	if id == "" || len(id) > maxServerID {
 		return fmt.Errorf("%w: %d characters, want 1 to %d", ErrBadServerID, len(id), maxServerID)

@@ -43,7 +43,7 @@ func (ks Keys) Reveal() string {
 }
 
 // withGuests extends the configuration of a server: a client that offers only ProtocolJoin needs no certificate, and
-// also receives that of the CA.
+// also receives the CA certificate.
 func (c *credentials) withGuests(members *tls.Config) *tls.Config {
 	guests := c.base(x509.ExtKeyUsageClientAuth)
 	guests.NextProtos = []string{string(ProtocolJoin)}

@@ -456,8 +456,8 @@ func TestRaftCloseEndsSnapshotReader(t *testing.T) {
 	}
 }
 
-// TestOneVoteForTwoServersOfOneAddress has two candidates that began at the same address, as when a router has given
-// that of a running server to another one.
+// TestOneVoteForTwoServersOfOneAddress has two candidates that began at the same address, as when a router has given a
+// running server's address to another server.
 func TestOneVoteForTwoServersOfOneAddress(t *testing.T) {
 	keys := mustKeys(t, testKeys(t, 1)...)
 	addrs := reserve(t, 3)

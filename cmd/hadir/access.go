@@ -27,7 +27,7 @@ type access struct {
 	accepted string // the password that has signed in
 }
 
-// anonymous returns an API client that trusts the authority of --ca.
+// anonymous returns an API client that trusts the CA certificate in --ca.
 func (a *access) anonymous(url string) (api.Client, error) {
 	c, err := api.New(url)
 	if err != nil {

@@ -90,8 +90,8 @@ func (c *demoCmd) Run(proc *process) error {
 	})
 }
 
-// exports returns the URLs for the demo's own --export-url-file: that of MySQL, and those in the file that it replaces.
-// Errors never contain a URL, because it may contain a password.
+// exports returns the URLs for the demo's own --export-url-file: the MySQL URL, and the URLs in the file that it
+// replaces. Errors never contain a URL, because it may contain a password.
 func (c demoServices) exports(nodes serve.Options) (urls []string, err error) {
 	if c == (demoServices{}) {
 		return nil, nil
@@ -131,8 +131,8 @@ func reservedFlags() []string {
 	}
 }
 
-// serveOptions validates the flags after -- before any node starts. It returns them with those of the environment,
-// unless the demo has no use for them.
+// serveOptions validates the flags after -- before any node starts. It returns them together with the options from the
+// environment, unless the demo has no use for them.
 func (c *demoCmd) serveOptions(proc *process) (none serve.Options, err error) {
 	if len(c.Serve) == 0 && c.demoServices == (demoServices{}) {
 		return none, nil

@@ -17,7 +17,7 @@ type devCertCmd struct {
 	Days  int      `help:"Validity of the server certificate in days, 1 … 825." default:"397"`
 }
 
-// maxDays is the longest validity that iPhones accept from a private authority.
+// maxDays is the longest validity that iPhones accept from a private CA.
 const maxDays = 825
 
 // Validate implements kong's hook.

@@ -75,8 +75,8 @@ func (c *benchFanoutCmd) Run(proc *process) error {
 	return writeFanout(proc.stdout, r)
 }
 
-// findLeader returns a client for the leader and one for each other node. A single URL is used as
-// it is: it may be that of a load balancer.
+// findLeader returns a client for the leader and one for each other node. A single URL is used as it is: it may belong
+// to a load balancer.
 func findLeader(ctx context.Context, me api.Client, urls []string) (leader api.Client, others []api.Client, err error) {
 	if len(urls) == 1 {
 		return me, nil, nil

@@ -48,7 +48,7 @@ func (c *healthCmd) Run(proc *process) error {
 	if err != nil {
 		return fmt.Errorf("the node does not answer: %w", err)
 	}
-	// An older node, or one that waits for its setup, has no verdict. The exit code never depends on it.
+	// An older node, or a node that awaits setup, has no health status. The exit code never depends on that status.
 	found, text, err := fetchText(ctx, client, base+"/health")
 	if err == nil && found == http.StatusOK {
 		body = choose(c.Ready, body+strings.TrimPrefix(text, "ok\n"), text)

@@ -82,7 +82,7 @@ func TestHealthTrustsOnlyTheCertificateOfTheNode(t *testing.T) {
 	}
 }
 
-func TestDevCertKeepsTheAuthority(t *testing.T) {
+func TestDevCertKeepsTheCA(t *testing.T) {
 	dir := t.TempDir()
 	code, out, errs := try(t, "dev-cert", "--dir="+dir, "absen.lan", "192.168.1.10")
 	if code != 0 || !strings.Contains(out, "a new certificate authority") ||

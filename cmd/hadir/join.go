@@ -82,7 +82,7 @@ func (c *joinCmd) join(ctx context.Context, dir string, token join.Token) (choic
 	return chosen, choices.Create(dir, chosen, key)
 }
 
-// readToken returns the token of the arguments, or else that of standard input.
+// readToken returns the token from the arguments, or else reads it from standard input.
 func (c *joinCmd) readToken(ctx context.Context, proc *process) (join.Token, error) {
 	if len(c.Token) > 0 {
 		return join.Parse(strings.Join(c.Token, " "))

@@ -22,8 +22,8 @@ import (
 // on a cluster are not among them.
 var operating = []string{"backup", "cluster", "export", "health", "outbox", "restore", "user"}
 
-// useLocalNode replaces the defaults of a command with the address and the authority of the node that was set up on
-// this machine, if there is one.
+// useLocalNode replaces the defaults of a command with the address and the CA certificate of the node that was set up
+// on this machine, if there is one.
 func useLocalNode(parsed *kong.Context) error {
 	if name, _, _ := strings.Cut(parsed.Command(), " "); !slices.Contains(operating, name) {
 		return nil

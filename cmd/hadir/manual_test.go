@@ -24,7 +24,7 @@ const (
 		"go test ./cmd/hadir -run TestReferencePages -update -->\n"
 )
 
-// model returns the root of the commands and flags of the program.
+// model returns the root of hadir's tree of commands and flags.
 func model(t *testing.T) *kong.Node {
 	t.Helper()
 	parser, err := newParser(&cli{}, &process{stdout: io.Discard, stderr: io.Discard}, func(int) {})
@@ -86,8 +86,8 @@ func flagsPage(root *kong.Node) string {
 	return table(nil, shown) + "\n`--help` omits the flags that exist for tests and the demo:\n" + table(nil, hidden)
 }
 
-// commandPages returns the references of the other commands by their files: those that operate a cluster, those of a
-// host, and the tools that try a cluster. The flags of access stand there once.
+// commandPages returns the reference pages for the other commands, by file name: cluster operations, hosting, and test
+// tools. The shared sign-in flags are listed once.
 func commandPages(root *kong.Node) map[string]string {
 	_, signIn := splitAccess(child(root, "backup"))
 	pages := map[string]string{

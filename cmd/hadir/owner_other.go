@@ -2,7 +2,7 @@
 
 package main
 
-// actAsOwner does nothing: new files inherit the rights of their directory.
+// actAsOwner does nothing: new files inherit the permissions of their directory.
 func actAsOwner(string) error { return nil }
 
 // giveToOwner does nothing, for the same reason.

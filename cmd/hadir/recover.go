@@ -136,7 +136,7 @@ func knock(ctx context.Context, addr string) string {
 		"run hadir cluster status first"
 }
 
-// username returns the user who runs this program, for the audit trail.
+// username returns the user who runs this command, for the audit trail.
 func username() string {
 	u, err := user.Current()
 	if err != nil || u.Username == "" {

@@ -45,7 +45,7 @@ func (c *rollbackCmd) Run(proc *process) error {
 	return err
 }
 
-// formatsOf returns what the program of a release can read.
+// formatsOf returns the data formats that a release can read.
 func formatsOf(version string) (offline.Formats, error) {
 	var known []string
 	for _, r := range release.All {

@@ -39,7 +39,8 @@ func (c *setAsideCmd) Run(proc *process) error {
 	return err
 }
 
-// check refuses a directory without a node, that of a running node, and without Force that of a member.
+// check refuses a directory that contains no node or whose node is running. Without Force, it also refuses the
+// directory of a cluster member.
 func (c *setAsideCmd) check(dir string) error {
 	empty, err := choices.NeedsSetup(dir)
 	if errors.Is(err, fs.ErrPermission) {

@@ -46,7 +46,7 @@ const (
 
 var errNoNode = errors.New("no node responds")
 
-// Front is an http.Handler. Close stops its probes.
+// Front is the demo's load balancer. It implements http.Handler, and Close stops its probes.
 type Front struct {
 	cfg   Config
 	nodes []*node

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Node is one server behind the front.
+// Node is one server behind the load balancer.
 type Node struct {
 	ID  string
 	URL *url.URL

@@ -33,7 +33,7 @@ const (
 	Dead    State = "dead"
 )
 
-// Info describes a child. PID remains that of the last process after its end.
+// Info describes a child process. After the process exits, PID keeps its last value.
 type Info struct {
 	Name  string
 	PID   int

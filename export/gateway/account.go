@@ -18,8 +18,8 @@ const (
 	accountInterval = time.Minute
 )
 
-// AccountGuard stops messages while an account of the Cloud API is blocked. Such an account, as after a failed payment,
-// may accept every message and deliver none. The zero value is ready for use by one goroutine.
+// AccountGuard stops messages while a WhatsApp Cloud API account is blocked, for example after a failed payment. A
+// blocked account may accept messages without delivering them. The zero value is ready for use by one goroutine.
 type AccountGuard struct {
 	checked Endpoint
 	at      time.Time
@@ -39,7 +39,8 @@ func (g *AccountGuard) Send(ctx context.Context, e Endpoint, m Message, now time
 	return e.Send(ctx, m)
 }
 
-// CheckAccount returns the fault Restricted if a message would go to a blocked account of the Cloud API, or else nil.
+// CheckAccount returns an error with the cause Restricted if the message would be sent through a blocked Cloud API
+// account. Otherwise it returns nil.
 func (e Endpoint) CheckAccount(ctx context.Context, m Message) *Error {
 	if !e.IsCloudAPI() || !e.isBlocked(ctx, m) {
 		return nil

@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/export/outbound"
 )
 
-// Endpoint describes the POST request that sends a message. Its templates may have the placeholders {token} and {id};
-// URL and Body also those of the message, such as {phone} and {text}.
+// Endpoint describes the POST request that sends a message. All its templates may contain the placeholders {token} and
+// {id}. URL and Body may also contain message placeholders, such as {phone} and {text}.
 type Endpoint struct {
 	URL string `json:"url"`
 	// Headers has one "Name: value" in each line. Without a Content-Type, the form of Body decides it.
@@ -32,7 +32,7 @@ type Endpoint struct {
 	// NeedsSign is true if the request was entered on the page, where a person can confirm a trial. It is false for one
 	// from the API or from 0.4.0.
 	NeedsSign bool `json:"needs_sign,omitempty"`
-	// Shape is that of a trial which a person has confirmed. It is void once the request changes.
+	// Shape is the digest of the response to a confirmed trial message. It becomes invalid if the request changes.
 	Shape string `json:"shape,omitempty"`
 
 	// isStrict refuses malformed JSON inside a value. Only Check sets it, so a template of 0.3.0 keeps sending.

@@ -16,10 +16,10 @@ var (
 	ErrUnknown     = errors.New("gateway may have taken the message")
 )
 
-// Fault is the cause of a failed attempt. Each has its own remedy.
+// Fault is an error code that identifies why an attempt failed. Each code has its own remedy.
 type Fault string
 
-// The faults.
+// The causes of a failed attempt.
 const (
 	Misconfigured Fault = "settings"
 	Unreachable   Fault = "unreachable"
@@ -43,7 +43,7 @@ const (
 // IsAccepted reports whether the gateway has answered with 2xx and no refusal. It works, and a retry may add a copy.
 func (f Fault) IsAccepted() bool { return f == Unconfirmed || f == PlainText }
 
-// Error is a failed attempt.
+// Error describes a failed attempt to send a message.
 type Error struct {
 	Class      error // ErrUnavailable, ErrRefused or ErrUnknown
 	Fault      Fault

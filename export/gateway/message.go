@@ -15,7 +15,7 @@ type Message struct {
 
 	Kind     Kind
 	Language string  // a tag, such as "id"
-	Params   []Param // those of the kind's template
+	Params   []Param // the variables of the template for Kind
 }
 
 // Kind is the purpose of a message. Schools name their templates after it, so a value never changes.

@@ -27,7 +27,8 @@ var (
 	connectionRefused = words(`connection refused|ECONNREFUSED`)
 )
 
-// proxyFault returns the fault and the class of an answer that is not the gateway's decision; "" for any other.
+// proxyFault returns the cause and the error class of a response that came from a proxy instead of the gateway. For any
+// other response, the cause is "".
 func (a answer) proxyFault() (_ Fault, class error) {
 	said := a.header.Get("Ngrok-Error-Code") + "\n" + a.header.Get("Location") + "\n" + a.text
 	switch {

@@ -56,8 +56,8 @@ var knownReasons = []reason{
 	{words(`^(error: )?connection closed$|instance (is )?not (started|connected)`), Disconnected},
 }
 
-// hints suggest the cause of a refusal. They prove nothing about an error of the server, whose text may name any part
-// of its program.
+// hints suggest the cause of a refusal. They do not apply to a server error, whose text may mention any part of the
+// gateway's code.
 var hints = []reason{
 	{words(`token|api.?key|secret|authori`), WrongToken},
 	{words(`quota|kuota|credit|saldo|balance|expired`), NoQuota},
@@ -85,13 +85,13 @@ func (a answer) unlinkedFault() Fault {
 	return ""
 }
 
-// reason maps the words of a gateway to a fault.
+// reason maps a gateway's error text to a cause.
 type reason struct {
 	words *regexp.Regexp
 	fault Fault
 }
 
-// faultIn returns the fault of the first reason that matches a text; "" for none.
+// faultIn returns the cause of the first reason that matches text, or "" if no reason matches.
 func faultIn(text string, reasons []reason) Fault {
 	for _, r := range reasons {
 		if r.words.MatchString(text) {
@@ -101,7 +101,7 @@ func faultIn(text string, reasons []reason) Fault {
 	return ""
 }
 
-// judge returns the error that an answer stands for, or nil for a success.
+// judge returns the error that a response indicates, or nil for a success.
 func (e Endpoint) judge(a answer) *Error {
 	fault, class := a.proxyFault()
 	switch {
@@ -125,7 +125,7 @@ func (a answer) failure(fault Fault, class error) *Error {
 	return failure
 }
 
-// classify returns the fault and the class of a gateway's refusal or error.
+// classify returns the cause and the error class of a gateway's refusal or error.
 func (e Endpoint) classify(a answer) (_ Fault, class error) {
 	fault := cmp.Or(e.cloudFault(a), a.unlinkedFault(), faultIn(a.cause(), knownReasons), faultOfStatus(a.status))
 	if fault == "" && a.has(noSuchNumber) {
@@ -142,7 +142,7 @@ func (e Endpoint) classify(a answer) (_ Fault, class error) {
 	return fault, ErrUnavailable
 }
 
-// faultOfStatus returns the fault that a status names by itself; "" for none.
+// faultOfStatus returns the cause that an HTTP status alone implies, or "".
 func faultOfStatus(status int) Fault {
 	switch {
 	case status == http.StatusTooManyRequests:

@@ -21,8 +21,8 @@ func (e Endpoint) Send(ctx context.Context, m Message) error {
 	return err
 }
 
-// Try sends a trial message. It also returns the shape of the answer, if a person should confirm that the message has
-// arrived: after the fault Unconfirmed, and after a success of a gateway without a preset.
+// Try sends a trial message. It also returns the shape of the response if a person should confirm that the message has
+// arrived. That applies after the error Unconfirmed, and after a success from a gateway without a preset.
 func (e Endpoint) Try(ctx context.Context, m Message) (shape string, err error) {
 	a, failure := e.post(ctx, m)
 	if failure == nil {
@@ -73,7 +73,7 @@ func (e Endpoint) reach() outbound.Reach {
 // transportError returns the error of an attempt without a whole response.
 func (e Endpoint) transportError(err error, connected bool) *Error {
 	failure := &Error{Class: ErrUnavailable, Fault: Unreachable}
-	if !e.IsHosted { // It may name the machine's own address, or that of its name server.
+	if !e.IsHosted { // The error may reveal the address of this machine or of its DNS server.
 		failure.Detail = err.Error()
 	}
 

@@ -31,8 +31,8 @@ func (m Message) cloudParameters() string {
 	return string(list)
 }
 
-// cloudErrors maps the error codes of the Cloud API to faults. Meta asks clients to go by these, and not by the status
-// or the words. Any other code is judged by its status alone.
+// cloudErrors maps the Cloud API's error codes to causes. Meta asks clients to rely on these codes, not on the HTTP
+// status or the text. A response with any other code is classified by its status alone.
 var cloudErrors = []reason{
 	{words(`^error\.code=(0|3|10|190|2\d\d|131005)$`), WrongToken},
 	{words(`^error\.error_subcode=33$`), WrongURL}, // The id of the phone number is wrong.
@@ -48,7 +48,7 @@ var cloudErrors = []reason{
 
 var cloudError = words(`^error\.code=\d+$`)
 
-// cloudFault returns the fault in an error of the Cloud API; "" for any other answer.
+// cloudFault returns the cause of a Cloud API error, or "" for any other response.
 func (e Endpoint) cloudFault(a answer) Fault {
 	if !e.IsCloudAPI() || !a.has(cloudError) {
 		return ""

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Kind is the kind of a target.
+// Kind is the type of an export target, such as MySQL or SQLite.
 type Kind string
 
 // The kinds.
@@ -19,7 +19,7 @@ const (
 	Webhook Kind = "webhook"
 )
 
-// State is what a node does about a target.
+// State is the state of a node's export to a target, such as running or stopped.
 type State string
 
 // The states.
@@ -51,7 +51,7 @@ type Status struct {
 	Batches  uint64 // transactions that it took
 }
 
-// Failure is why a target is not exported to.
+// Failure describes why the export to a target is down or stopped.
 type Failure struct {
 	At     time.Time // since when
 	Reason Reason
@@ -87,7 +87,7 @@ const (
 	Copy        Reason = "copy"        // this cluster is a restored copy
 )
 
-// Reset is what an administrator decides about a target.
+// Reset selects how an administrator resets a target.
 type Reset string
 
 // The decisions.
@@ -136,7 +136,7 @@ type Verification struct {
 // Equal reports whether the target has what it should have.
 func (v Verification) Equal() bool { return v.Different == 0 }
 
-// Day compares one UTC day, by the time of decision.
+// Day is the verification result for the events that were decided on one UTC day.
 type Day struct {
 	Date           string
 	Events, Rows   int    // of attendance_logs
@@ -147,14 +147,14 @@ type Day struct {
 // Equal reports whether the day has the rows that it should have.
 func (d Day) Equal() bool { return d.Want == d.Got }
 
-// Table compares a table as a whole.
+// Table is the verification result for a table that is compared as a whole.
 type Table struct {
 	Table      string
 	Want, Rows int
 	Equal      bool
 }
 
-// Difference is a row, or one of its columns, that is not as it should be.
+// Difference describes a row or a column that differs from its expected value.
 type Difference struct {
 	Table  string
 	Key    string // of the row

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/export/outbound"
 )
 
-// Hook is a receiver of events.
+// Hook is the configuration of one webhook.
 type Hook struct {
 	Name   string
 	URL    *url.URL

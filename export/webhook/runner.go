@@ -193,7 +193,7 @@ func (r *runner) refuseCopy(tx *store.ReadTx) error {
 	return nil
 }
 
-// same reports whether the history is still that of pos: a restore replaces both the history and the mark.
+// same reports whether pos still belongs to the current history. A restore replaces both the history and the mark.
 func (r *runner) same(tx *store.ReadTx) bool {
 	r.leads = r.leads && tx.Meta().History() == r.epoch
 	return r.leads

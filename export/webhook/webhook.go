@@ -20,7 +20,7 @@ import (
 // history, or is not wanted by the hook.
 var ErrUnknown = errors.New("no such webhook or event")
 
-// Cluster is what hooks need of the node; *cluster.Node implements it.
+// Cluster is the part of a *cluster.Node that webhooks use.
 type Cluster interface {
 	Name() string
 	Status() cluster.Status
@@ -40,7 +40,7 @@ type Config struct {
 	// Defer creates a job for an event that an endpoint refuses. The job calls Redeliver. The epoch identifies the history of
 	// the event.
 	Defer func(ctx context.Context, hook, epoch string, seq uint64) error
-	// IsCopy reports whether a state is that of a restored copy. Its events wait. Optional.
+	// IsCopy reports whether the state belongs to a restored copy, whose events are not delivered yet. Optional.
 	IsCopy func(*store.ReadTx) (bool, error)
 	// Pace divides pauses, for tests. Optional: 1.
 	Pace int
@@ -62,7 +62,7 @@ const (
 	questionStatus = "webhook.status"
 )
 
-// State is the state of a hook.
+// State is the delivery state of a webhook.
 type State string
 
 // The states.
@@ -85,7 +85,7 @@ type Status struct {
 	FailedAt time.Time
 }
 
-// Hooks are all hooks of this node.
+// Hooks delivers events to all webhooks that are configured on this node.
 type Hooks struct {
 	cfg     Config
 	runners []*runner
@@ -120,8 +120,8 @@ func (h *Hooks) Run(ctx context.Context) {
 	wg.Wait()
 }
 
-// Redeliver sends one event, once, from any node. Errors: ErrUnknown, cluster.ErrBehind when this node does not have the
-// event yet, or that of the delivery.
+// Redeliver makes one attempt to send an event, and works on any node. It returns ErrUnknown, cluster.ErrBehind if this
+// node has not applied the event yet, or the delivery error.
 func (h *Hooks) Redeliver(ctx context.Context, hook, epoch string, seq uint64) error {
 	for _, r := range h.runners {
 		if r.sender.hook.Name != hook {

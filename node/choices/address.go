@@ -24,8 +24,8 @@ const (
 	portSpan = 500
 )
 
-// Propose returns the choices for a new node in a data directory. It keeps what is given, and fills in a name and
-// addresses that are free now. The address of the pages is that of the waiting setup, if there is one.
+// Propose returns the choices for a new node in a data directory. It keeps the given values, and fills in a name and
+// addresses that are currently free. If a setup is waiting, the node reuses its HTTP address.
 func Propose(dir string, given Choices) (Choices, error) {
 	c := given
 	if c.Node == "" {

@@ -42,7 +42,7 @@ var (
 	ErrSetUp = errors.New("this data directory is already set up")
 )
 
-// Choices are the settings of one machine. Each stands for the flag of hadir serve with the same meaning.
+// Choices contains the settings of one machine. Each field corresponds to a flag of hadir serve.
 type Choices struct {
 	Node       string `json:"node"`
 	HTTPAddr   string `json:"http_addr"`
@@ -56,7 +56,7 @@ type Choices struct {
 	Founding *Founding `json:"founding,omitempty"`
 }
 
-// Founding describes a new school.
+// Founding contains the initial settings of a new school.
 type Founding struct {
 	School     string `json:"school"`
 	TimeZone   string `json:"time_zone"`

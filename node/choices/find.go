@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 )
 
-// The data directory of hadir serve without flags, and that of the package.
+// The default data directories of hadir serve and of the Debian package.
 const (
 	DefaultDir = "./data"
 	PackageDir = "/var/lib/hadir"

@@ -14,7 +14,7 @@ import (
 // ErrNoPass means that no setup is waiting in a data directory.
 var ErrNoPass = errors.New("no setup is waiting")
 
-// Pass is the secret that lets its holder set this machine up. People get it as part of a link.
+// Pass is the secret in the setup link. Its holder may set up this machine.
 type Pass struct {
 	Addr   string `json:"addr"` // at which the setup listens
 	Secret string `json:"secret"`

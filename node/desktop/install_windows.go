@@ -22,7 +22,7 @@ const (
 	restartAfter = 5 * time.Second
 )
 
-// InstalledPath returns the path of the service's copy of the program. The service cannot read a user's downloads.
+// InstalledPath returns the path of the service's copy of the binary. The service cannot read a user's downloads.
 func InstalledPath() (string, error) {
 	dir, err := windows.KnownFolderPath(windows.FOLDERID_ProgramFiles, 0)
 	if err != nil {
@@ -31,8 +31,8 @@ func InstalledPath() (string, error) {
 	return filepath.Join(dir, "hadir", "hadir.exe"), nil
 }
 
-// Install copies a program to InstalledPath, and starts it as a service with some arguments, now and with Windows. It
-// replaces an earlier installation, and with keep leaves its arguments as they are.
+// Install copies a binary to InstalledPath, and starts it as a service with args, both now and at each boot. It
+// replaces an earlier installation. If keep is set, that installation's arguments are preserved.
 func Install(program, dir string, args []string, keep bool) error {
 	installed, err := InstalledPath()
 	if err != nil {
@@ -79,7 +79,7 @@ func Install(program, dir string, args []string, keep bool) error {
 	return nil
 }
 
-// Uninstall stops and removes the service. The data and the program stay.
+// Uninstall stops and removes the service. The data and the binary are kept.
 func Uninstall() error {
 	m, err := connect()
 	if err != nil {
@@ -133,14 +133,14 @@ func stop(s *mgr.Service) error {
 	})
 }
 
-// prepare opens the data directory to the service, and copies the program.
+// prepare grants the service access to the data directory, and copies the binary.
 func prepare(dir, program, installed string) error {
 	lock, err := Lock(dir)
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
-	// A directory that a person has copied here has the rights of its parent, which lets all users read.
+	// A directory that was copied here inherits its parent's permissions, which let all users read it.
 	if err := private.Admit(dir); err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func retry(f func() error) error {
 	}
 }
 
-// OpenFirewall lets other computers reach the installed program on every network. Windows calls a school's network
+// OpenFirewall lets other computers reach the installed binary on every network. Windows calls a school's network
 // public unless a person has changed that.
 func OpenFirewall() error {
 	program, err := InstalledPath()

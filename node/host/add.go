@@ -78,7 +78,7 @@ func (h *Host) admit(ctx context.Context, s Settings, names []string) error {
 
 	return h.withRemote(ctx, func(r *remote, copies map[string][]string) error {
 		for _, name := range names {
-			// The copies of a new school would displace those of a lost one.
+			// A new school's backups would displace the backups of a lost school with the same name.
 			if len(copies[name]) > 0 {
 				return fmt.Errorf("%s has backups of a school %s: run hadir host restore, or hadir host remove %s",
 					s.CopyTo, name, name)
@@ -88,7 +88,7 @@ func (h *Host) admit(ctx context.Context, s Settings, names []string) error {
 	})
 }
 
-// enable starts a school now and at each boot. A school that has no program yet gets the given one.
+// enable starts a school now and at each boot. It links the given binary if the school has no binary yet.
 func (h *Host) enable(ctx context.Context, school, program string) (state, error) {
 	linked, err := h.linked(school)
 	if err != nil {

@@ -78,8 +78,8 @@ func (h *Host) ownClaim() (claim, error) {
 	return c, nil
 }
 
-// raiseClaim stores a claim for a term on this machine. It precedes publishClaim, so an interrupted host never takes
-// its own claim for that of another host.
+// raiseClaim stores a claim for a term on this machine. It precedes publishClaim, so an interrupted host never mistakes
+// its own claim for another host's.
 func (h *Host) raiseClaim(r *remote, term int) error {
 	next := claim{term: term, id: rand.Text()}
 	if err := makeDir(h.path(envDir), 0o700); err != nil {

@@ -12,16 +12,19 @@ import (
 	"github.com/hadir-school/hadir/node/local"
 )
 
-// ClockAnswer is what the operator knows about the time. The zero value only asks.
+// ClockAnswer is the operator's decision about the time and about proposed time corrections. The zero value changes
+// nothing.
 type ClockAnswer struct {
 	Confirm bool // the machine's clock is right now
-	Accept  bool // each offer that has a suggestion is right
-	Decline bool // the times of the offers are right as they are
-	// Offer limits the answer to one offer, and Really replaces its suggestion. It has local.MinuteLayout.
+	Accept  bool // accept each correction that has a suggested time
+	Decline bool // reject the corrections, and keep the stored times
+	// Offer limits the decision to one proposed correction. Really replaces its suggested time, and uses
+	// local.MinuteLayout.
 	Offer, Really string
 }
 
-// AnswerClocks sends an answer to some schools, or to all, and prints their time and their open offers.
+// AnswerClocks applies a decision to the given schools, or to all schools. It prints each school's time and pending
+// time corrections.
 func (h *Host) AnswerClocks(ctx context.Context, given []string, answer ClockAnswer) error {
 	if answer.Really != "" && answer.Offer == "" || answer.Offer != "" && len(given) != 1 {
 		return errors.New("--really needs --offer, and --offer needs the name of one school")
@@ -70,8 +73,8 @@ func (h *Host) answerClock(ctx context.Context, school string, answer ClockAnswe
 	return h.answerOffers(ctx, dir, c.Offers, answer)
 }
 
-// answerOffers answers those of some offers that are still open, and prints the offers that are open afterwards. An
-// answer may end other offers, and may raise a new one, which the operator has to see first.
+// answerOffers decides the corrections in seen that are still pending, and prints the corrections that remain. A
+// decision may resolve other corrections, or cause a new proposal, which the operator must see before deciding it.
 func (h *Host) answerOffers(ctx context.Context, dir string, seen []local.Offer, answer ClockAnswer) error {
 	open := seen
 	for _, o := range seen {
@@ -106,7 +109,8 @@ func (h *Host) printOffer(o local.Offer, state string) {
 		o.ID, o.CheckIns, o.Others, o.Earliest, state)
 }
 
-// to returns the true time of an offer's first entry, or "" to decline it. ok is false if the answer leaves it open.
+// to returns the true time of a correction's first entry, or "" to reject the correction. ok is false if the correction
+// stays pending.
 func (a ClockAnswer) to(o local.Offer) (really string, ok bool) {
 	if a.Offer != "" && a.Offer != o.ID {
 		return "", false

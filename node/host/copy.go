@@ -24,8 +24,8 @@ const (
 	// copiedFile, in a school's folder, has the time up to which the remote has all of its events. The zero
 	// time means that only a former remote has copies.
 	copiedFile = "copied"
-	// failureFile contains the error of the last copy, and is absent after a success. A school's folder has the error
-	// of that school, and stateDir that of the whole run.
+	// failureFile contains the error of the last copy, and is absent after a success. The file in a school's folder
+	// concerns that school, and the file in stateDir concerns the whole run.
 	failureFile = "copy-failure"
 	// maxKeyFile bounds the key file of a school, in bytes.
 	maxKeyFile = 64 << 10

@@ -36,11 +36,11 @@ const (
 // ErrNoHost means that hadir host init has not run on this machine.
 var ErrNoHost = errors.New("this machine is not a host yet: run hadir host init, or hadir host restore after a loss")
 
-// Host is a machine with schools. Its methods need the rights of root.
+// Host is a machine that runs hosted schools. Its methods must run as root.
 type Host struct {
 	Root    string // the top of the file system: "/" except in tests
-	Program string // path of the running program
-	Version string // of that program
+	Program string // path of the running binary
+	Version string // version of that binary
 	Clock   clock.Clock
 	// Out receives the results, and Progress a line for each step.
 	Out, Progress io.Writer

@@ -64,8 +64,8 @@ func (f findings) level() health.Level {
 	return f[0].Level
 }
 
-// List prints the verdicts of the machine and of each school, the worst first. It returns ErrHarm if one is worse than
-// a warning.
+// List prints the health status of the machine and of each school, the worst first. It returns ErrHarm if any status is
+// worse than a warning.
 func (h *Host) List(ctx context.Context) error {
 	s, err := h.settings()
 	if err != nil {
@@ -249,7 +249,7 @@ func (h *Host) printList(machine findings, rows []row) error {
 		return err
 	}
 
-	// A fault of the machine gives all schools the same finding, which stands once.
+	// A problem with the machine affects all schools, so it is printed only once.
 	h.print("\nThe machine: %s", levelNames[machine.level()])
 	for _, f := range machine {
 		h.print("  %s", f.Text)

@@ -13,7 +13,7 @@ import (
 // programLink is the name of the link in a school's folder that the template runs.
 const programLink = "hadir"
 
-// keepProgram copies the running program to a path that the next package leaves alone, and returns that path.
+// keepProgram copies the running binary to a path that a package upgrade does not overwrite, and returns that path.
 func (h *Host) keepProgram() (string, error) {
 	content, err := os.ReadFile(h.Program)
 	if err != nil {
@@ -30,7 +30,7 @@ func (h *Host) keepProgram() (string, error) {
 	return path, os.Chmod(path, 0o755) // the schools' users run it
 }
 
-// link chooses the program of a school's next start. It adds the school to the list if it is new.
+// link selects the binary for a school's next start. It registers the school if it is new.
 func (h *Host) link(school, program string) error {
 	dir := h.path(schoolsDir, school)
 	if err := makeDir(dir, 0o755); err != nil {
@@ -49,13 +49,13 @@ func (h *Host) link(school, program string) error {
 	return errors.Join(fsync.Dir(dir), fsync.Dir(filepath.Dir(dir)))
 }
 
-// linked returns the program of a school's next start, or "".
+// linked returns the binary for a school's next start, or "".
 func (h *Host) linked(school string) (string, error) {
 	program, err := os.Readlink(h.path(schoolsDir, school, programLink))
 	return program, ignoreMissing(err)
 }
 
-// prunePrograms deletes the programs that no school has, except one.
+// prunePrograms deletes the binaries that no school uses, apart from except.
 func (h *Host) prunePrograms(except string) error {
 	schools, err := h.schools()
 	if err != nil {
@@ -85,5 +85,5 @@ func (h *Host) prunePrograms(except string) error {
 	return nil
 }
 
-// isKept reports whether a path is that of a program which keepProgram has copied.
+// isKept reports whether path names a binary that keepProgram has copied.
 func (h *Host) isKept(path string) bool { return filepath.Dir(path) == h.path(programsDir) }

@@ -37,7 +37,7 @@ func missingProgram(name string) error {
 	return fmt.Errorf("%s is not installed: run sudo apt install %s", name, name)
 }
 
-// run runs a program, and returns its output. The error has the last line that the program wrote about it.
+// run runs a command, and returns its output. An error includes the last lines of the command's error output.
 func run(ctx context.Context, in io.Reader, program string, args ...string) (string, error) {
 	var out bytes.Buffer
 	if err := runInto(ctx, in, &out, program, args...); err != nil {
@@ -138,8 +138,8 @@ func (h *Host) probe(ctx context.Context, school string) (state, error) {
 	return state{link: links[0]}, nil
 }
 
-// isStarting reports whether the school's only obstacle is that it has yet to elect itself. Waiting does not mend
-// another one, such as a full disk, which then is the first finding.
+// isStarting reports whether the school is only waiting to elect itself as the leader. Waiting does not fix other
+// problems, such as a full disk, which would be the first finding.
 func (s state) isStarting() bool {
 	return len(s.Findings) > 0 && (s.Findings[0].Key == "starting" || s.Findings[0].Key == "no_leader")
 }

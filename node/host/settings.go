@@ -20,7 +20,7 @@ var (
 	remotePattern = regexp.MustCompile(`^\w[\w .+@-]*:`)
 )
 
-// Settings are what the operator has chosen for all schools.
+// Settings contains the operator's configuration for all schools.
 type Settings struct {
 	Domain   string `json:"domain"`   // each school is NAME.Domain
 	Operator string `json:"operator"` // whom a school calls
@@ -34,7 +34,7 @@ type Settings struct {
 
 func (s Settings) url(school string) string { return "https://" + school + "." + s.Domain }
 
-// withDefaults returns the settings in their stored form. The default certificate is that of certbot.
+// withDefaults returns the settings in their stored form. They default to certbot's certificate.
 func (s Settings) withDefaults() Settings {
 	s.Domain = strings.TrimPrefix(strings.TrimSuffix(strings.ToLower(s.Domain), "."), "*.")
 	s.Operator = strings.TrimSpace(s.Operator)

@@ -15,11 +15,11 @@ import (
 	"github.com/hadir-school/hadir/node/textfile"
 )
 
-// Source names the copies that a restore reads.
+// Source specifies the off-site backups that a restore reads.
 type Source struct {
-	From    string // a remote of rclone; on a host it defaults to that of the settings
+	From    string // an rclone remote; on a host, it defaults to the configured remote
 	KeyFile string // with the operator's key; on a host it defaults to its own
-	// Cert and CertKey replace those of the former settings on a new machine. They are optional.
+	// Cert and CertKey override the old host's certificate paths on a new machine. They are optional.
 	Cert, CertKey string
 	// School limits the command to one school. Backup then selects a copy by its name, or a local file by its path.
 	School, Backup string

@@ -16,12 +16,12 @@ import (
 	"github.com/hadir-school/hadir/school/site/health"
 )
 
-// settleTime is how long a school may show a new fault after its start.
+// settleTime is how long a school may report a new error after it starts.
 const settleTime = 30 * time.Second
 
-// Upgrade restarts some schools, or all, with the running program: one first, and then four at a time. Each makes a
-// backup before. After a failure it begins no further school, and the failed one gets its former program back. A school
-// that the operator has stopped stays as it is.
+// Upgrade restarts the given schools, or all schools, with the running binary: one school first, and then four at a
+// time. Each school is backed up first. After a failure, Upgrade starts no further upgrades, and rolls the failed
+// school back to its previous binary. It skips schools that the operator has stopped.
 func (h *Host) Upgrade(ctx context.Context, given []string) error {
 	schools, err := h.selectSchools(given)
 	if err != nil {
@@ -84,14 +84,14 @@ func untilFailure[T any](items []T, f func(T) error) error {
 	return group.Wait()
 }
 
-// upgrade is the change of one school's program.
+// upgrade describes the replacement of one school's binary.
 type upgrade struct {
 	school   string
 	from, to string
 }
 
-// notRunning returns the upgrades of the schools that do not answer with a program yet. It asks the processes, because
-// an interrupted upgrade may have changed only the link.
+// notRunning returns an upgrade for each school that is not yet responding with the given binary. It checks the
+// processes, because an interrupted upgrade may have changed only the link.
 func (h *Host) notRunning(ctx context.Context, schools []string, program string) ([]upgrade, error) {
 	var due []upgrade
 	for _, school := range schools {
@@ -115,7 +115,7 @@ func (h *Host) notRunning(ctx context.Context, schools []string, program string)
 	return due, nil
 }
 
-// runningProgram returns the program of a school's process, or that of its link while it has no process.
+// runningProgram returns the binary of a school's process, or the linked binary if the school is not running.
 func (h *Host) runningProgram(ctx context.Context, school string) (string, error) {
 	pid, err := property(ctx, unit(school), "MainPID")
 	if err != nil {
@@ -128,7 +128,7 @@ func (h *Host) runningProgram(ctx context.Context, school string) (string, error
 }
 
 func (h *Host) upgradeSchool(ctx context.Context, u upgrade) error {
-	// A school that does not answer may need the new program. That makes a backup of the stopped state at its start.
+	// An unresponsive school may need the new binary, which backs up the state when it starts.
 	name := "FILE"
 	before, err := h.probe(ctx, u.school)
 	if err == nil && before.link == "" {

@@ -19,7 +19,7 @@ import (
 // MinuteLayout is the form of the times of a Clock. They are in the school's time zone.
 const MinuteLayout = "2006-01-02T15:04"
 
-// Clock describes the time of a node, and its questions.
+// Clock describes a node's time and its pending time corrections.
 type Clock struct {
 	Zone      string  `json:"zone"`
 	Now       string  `json:"now"`     // of the site
@@ -28,11 +28,11 @@ type Clock struct {
 	Offers    []Offer `json:"offers"`
 }
 
-// Offer is a shift that waits for an answer.
+// Offer is a proposed time correction that awaits a decision.
 type Offer struct {
 	ID       string `json:"id"`
 	CheckIns int    `json:"check_ins"`
-	Others   int    `json:"others"`   // rolls, lessons and changes
+	Others   int    `json:"others"`   // roll calls, lessons and other changes
 	Earliest string `json:"earliest"` // of their times
 	Really   string `json:"really"`   // the suggestion for Earliest; "" if there is none
 }
@@ -42,13 +42,14 @@ func ReadClock(ctx context.Context, dir string) (Clock, error) {
 	return ask[Clock](ctx, dir, "clock", nil)
 }
 
-// ConfirmTime makes the time of the machine that of the site, as the page of the clock does for a person's time.
+// ConfirmTime sets the cluster time to the machine's time, as if an administrator had entered it on the Clock page.
 func ConfirmTime(ctx context.Context, dir string) error {
 	_, err := ask[any](ctx, dir, "confirm-time", nil)
 	return err
 }
 
-// AnswerOffer carries out an offer, so that its earliest time becomes really. An empty really declines the offer.
+// AnswerOffer applies a proposed time correction, so that its earliest entry moves to the time really. If really is
+// empty, it rejects the correction.
 func AnswerOffer(ctx context.Context, dir, id, really string) error {
 	_, err := ask[any](ctx, dir, "answer-offer", url.Values{"offer": {id}, "really": {really}})
 	return err

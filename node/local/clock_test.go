@@ -27,7 +27,7 @@ func (k *timekeeper) Status() (s cluster.Status) {
 }
 
 // The clock was two hours ahead when Ani arrived at 07:05.
-func TestOperatorAnswersAnOfferInTheSchoolsTime(t *testing.T) {
+func TestOperatorDecidesACorrectionInTheSchoolsTime(t *testing.T) {
 	s, dir := schooltest.New(t), t.TempDir()
 	keeper := &timekeeper{school: s}
 	stop, err := local.Serve(dir, s, local.Upkeep{Time: keeper})
@@ -62,7 +62,7 @@ func TestOperatorAnswersAnOfferInTheSchoolsTime(t *testing.T) {
 	}
 	s.Must(local.AnswerOffer(t.Context(), dir, o.ID, o.Really))
 	_, err = s.Read(t.Context(), cluster.Read{}, func(tx *store.ReadTx) error {
-		last, err := tx.Event(tx.Meta().Seq - 1) // The last one notes the end of the shift.
+		last, err := tx.Event(tx.Meta().Seq - 1) // The last event records the end of the time correction.
 		if err != nil {
 			return err
 		}

@@ -163,8 +163,8 @@ func (h handler) propose(ctx context.Context, key string, body attendance.Body) 
 }
 
 // SetPassword sets the password of a user through the node that runs on a data directory. It needs a quorum. Only the
-// hash is sent: after a crash of the node, another program may have its port. It refuses a password that would count
-// as wrong from the internet, so it always lets the administrator of a public server in again.
+// hash is sent: after a crash of the node, another process may have bound its port. It refuses a password that would
+// count as wrong from the internet, so it always lets the administrator of a public server in again.
 func SetPassword(ctx context.Context, dir, login, text string) error {
 	if err := password.Check(text); err != nil {
 		return err

@@ -22,16 +22,16 @@ const (
 	backupTimeout = 30 * time.Minute
 )
 
-// Upkeep has the parts of a node that the operator of its machine uses.
+// Upkeep contains the node's maintenance functions that are available to the machine's operator.
 type Upkeep struct {
 	Version  string
 	IsHosted bool // a guessable password then counts as wrong under any setting
 	Time     admin.Timekeeper
-	Findings func(context.Context) []Finding             // returns the verdict, the worst first
+	Findings func(context.Context) []Finding             // returns the health status, the worst finding first
 	Backup   func(context.Context) (backup.Found, error) // is backup.Keeper.Current
 }
 
-// Finding is a part of the verdict, with its text in English.
+// Finding is one problem in the health status, with its English description.
 type Finding struct {
 	Key   string       `json:"key"`
 	Level health.Level `json:"level"`
@@ -44,7 +44,7 @@ type Status struct {
 	Findings []Finding `json:"findings"` // the worst first
 }
 
-// Backup describes a backup that has the present state of a node.
+// Backup describes a backup that contains a node's current state.
 type Backup struct {
 	Path   string `json:"path"`
 	IsCopy bool   `json:"is_copy"` // the state is a restored copy that no administrator has confirmed

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/facts"
 )
 
-// perMille has the usual shares of the letters. All other pupils are present.
+// perMille contains the usual frequency of each attendance code. All other pupils are present.
 var perMille = [...]int{attendance.Late: 30, attendance.Sick: 14, attendance.Excused: 6, attendance.OnDuty: 2, attendance.Absent: 8}
 
 var noteTexts = map[attendance.Code]string{
@@ -105,7 +105,7 @@ func (p personDay) drawLetter() attendance.Code {
 // atRiskPlace is the position of the pupil at risk in every fifth class.
 const atRiskPlace = 7
 
-// drawRisk returns the letter of the n-th pupil at risk, who is often absent, often late, or ill only of late.
+// drawRisk returns the attendance code of the n-th pupil at risk, who is often absent, often late, or recently ill.
 func (p personDay) drawRisk(n int, today attendance.Day) attendance.Code {
 	switch share := p.random.IntN(100); {
 	case n%3 == 0 && share < 30:

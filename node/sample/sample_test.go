@@ -79,7 +79,7 @@ func twoClasses(history int) *School {
 	return s
 }
 
-// letters applies commands, each at its own time, and returns the letters of the 50 pupils by day.
+// letters applies commands, each at its own time, and returns the attendance codes of the 50 pupils by day.
 func letters(
 	t *testing.T, commands []cluster.Dated, days attendance.DayRange, now attendance.Millis,
 ) map[attendance.Day][]attendance.Code {
@@ -94,7 +94,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-func TestHistoryHasAllLettersAndWorkForTheTeacher(t *testing.T) {
+func TestHistoryHasAllAttendanceCodesAndWorkForTheTeacher(t *testing.T) {
 	now := params.Zone.At(sunday, 10*60)
 	byDay := letters(
 		t, twoClasses(30).Commands(params, now), attendance.DayRange{Since: sunday - 30, Until: sunday + 1}, now,
@@ -117,7 +117,7 @@ func TestHistoryHasAllLettersAndWorkForTheTeacher(t *testing.T) {
 	if !slices.Contains(usual, attendance.NotYet) || slices.Contains(usual, attendance.Present) {
 		t.Errorf("the usual class has begun: %v", usual)
 	}
-	// The last pupil without a check-in was missed in the first lesson, and ticked in the second.
+	// The last pupil without a check-in was marked absent in the first lesson, and present in the second.
 	missing := append(slices.Repeat([]attendance.Code{attendance.Absent}, missingToday-1), attendance.Late)
 	if !slices.Equal(early[:missingToday], missing) || !slices.Contains(early, attendance.Present) {
 		t.Errorf("the early class: %v", early)

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// School has the people for a new cluster.
+// School contains the sample people with whom a new cluster is initialized.
 type School struct {
 	Name   string   `json:"school"`
 	Users  []Person `json:"users"`

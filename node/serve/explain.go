@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/internal/logs"
 )
 
-// UsageError means wrong usage: exit code 2.
+// UsageError reports an invalid command line. The process exits with code 2.
 type UsageError struct{ Text string }
 
 // Error implements error.

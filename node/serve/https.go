@@ -20,8 +20,9 @@ import (
 // speaksHTTPS reports whether the node has a certificate: from a file, or its own after a setup.
 func (o *Options) speaksHTTPS() bool { return o.TLSCert != "" || o.isPC() }
 
-// front returns the proxies in front of the node. A proxy makes the school's TLS if one is trusted, and the advertised
-// URL has HTTPS at another port than the node's. In a cluster that flags define, each node advertises only itself.
+// front describes the proxies in front of the node. A proxy is assumed to terminate TLS if it is trusted, and the
+// advertised URL uses HTTPS on a port other than the node's. In a cluster that is configured with flags, each node
+// advertises only itself.
 func (p *settings) front() setup.Front {
 	f := setup.Front{Trusted: p.proxies}
 	if p.Hosted != "" {
@@ -42,7 +43,7 @@ func (p *settings) front() setup.Front {
 	return f
 }
 
-// open listens on the address of a flag. Another program may have the port at any address but the school's.
+// open listens on the address from a flag. Another process may have bound the port on any address but the school's.
 func (n *running) open(addr string) (net.Listener, error) {
 	if n.Hosted != "" {
 		return setup.OpenPort(addr)

@@ -92,7 +92,7 @@ func leafAt(addr, name string, roots *x509.CertPool) (*x509.Certificate, error) 
 	return conn.ConnectionState().PeerCertificates[0], conn.Close()
 }
 
-func TestNodesThatWereSetUpShareOneAuthority(t *testing.T) {
+func TestNodesThatWereSetUpShareOneCA(t *testing.T) {
 	nodes, admin := startChosen(t, 2)
 	file := admin.open("http://"+nodes[1].addr+"/certificate/hadir.crt", "BEGIN CERTIFICATE")
 	roots := x509.NewCertPool()

@@ -7,8 +7,8 @@ import (
 	"github.com/hadir-school/hadir/redis"
 )
 
-// logLibrariesTo redirects the process-wide loggers to log, so that every line has the format of --log-format.
-// go-redis has such a logger, and net/http uses that of package log. Other libraries get a logger in their
+// logLibrariesTo redirects the process-wide loggers to log, so that every line has the format of --log-format. go-redis
+// has such a logger, and net/http uses package log's default logger. Other libraries get a logger in their
 // configuration.
 func logLibrariesTo(log *slog.Logger) {
 	redis.SetLogger(log)

@@ -40,7 +40,7 @@ func TestAdvertisedURLIsTheSchoolsOnlyBehindAProxy(t *testing.T) {
 	}
 }
 
-// nginxConfig has the address of nginx and that of the node to fill in. nginx replaces the header Host.
+// nginxConfig is a template for the addresses of nginx and the node. nginx replaces the Host header.
 const nginxConfig = `daemon off; master_process off; pid nginx.pid; events {}
 http {
 	access_log off;

@@ -46,10 +46,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Process is what a node needs from its process.
+// Process contains what a node needs from the operating system process that runs it.
 type Process struct {
 	Version string
-	// SourceDate is the date of the program; zero if it is unknown.
+	// SourceDate is the date of the binary's source; zero if it is unknown.
 	SourceDate time.Time
 	Stderr     io.Writer
 	// Terminal gets the link to the setup; nil if the output is the log of a service.

@@ -29,8 +29,9 @@ func (n *running) servePages() {
 	go n.serve("HTTP server", n.server, l)
 }
 
-// ownCertificate implements tls.Config.GetCertificate for a node that was set up. The state has the authority and the
-// certificate of a domain. So during the start, a client that would refuse the stored certificate waits for them.
+// ownCertificate implements tls.Config.GetCertificate for a node that was configured through the setup. The CA and the
+// domain's certificate are in the replicated state. During startup, a client that would reject the certificate on disk
+// therefore waits until they are loaded.
 func (n *running) ownCertificate(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
 	select {
 	case <-n.starting.Ended():

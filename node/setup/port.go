@@ -12,7 +12,7 @@ import (
 
 const socketPrefix = "unix:"
 
-// Port is a listener whose Accept can be ended without closing it.
+// Port is a listener whose Accept can be interrupted without closing the listener.
 type Port interface {
 	net.Listener
 	SetDeadline(time.Time) error

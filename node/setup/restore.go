@@ -32,7 +32,7 @@ const (
 	restoreCopies = 3
 )
 
-// Restored describes the backup that a node has restored, for the last page.
+// Restored describes the backup that a node has restored, for the final setup page.
 type Restored struct {
 	At     time.Time // of its last change, in the school's zone
 	NewKey bool      // the node's backups have another key
@@ -89,7 +89,7 @@ func (s *Server) restorePage(r *web.Request) (page ui.SetupRestore) {
 	return page
 }
 
-// refusalOf returns the key and the value of the text for a fault of the form; "" for any other error.
+// refusalOf returns the text key and its argument for an error in the form's input. The key is "" for any other error.
 func refusalOf(err error) (string, any) {
 	if e, ok := errors.AsType[*transport.TypingError](err); ok && e.Group > 0 {
 		return "group", e.Group

@@ -23,7 +23,7 @@ const (
 	drainTime = 2 * time.Second
 )
 
-// Config is what a setup needs.
+// Config configures a setup [Server].
 type Config struct {
 	Dir string // data directory
 	// Given has the name and the addresses that flags have set. The setup chooses the others.
@@ -34,7 +34,7 @@ type Config struct {
 	Front   Front
 }
 
-// Server is a setup that waits for its answers.
+// Server serves the setup pages until the setup is complete.
 type Server struct {
 	Config
 	*site
@@ -86,7 +86,7 @@ func Listen(c Config) (*Server, error) {
 	return s, nil
 }
 
-// bind opens the port that was given, or that of the earlier link, or a free one.
+// bind opens the configured port, or else the port of the previous setup link, or else a free port.
 func (s *Server) bind() (err error) {
 	addr := s.Given.HTTPAddr
 	if addr == "" {
@@ -111,8 +111,8 @@ func (s *Server) bind() (err error) {
 // Pass returns the pass to the setup.
 func (s *Server) Pass() choices.Pass { return s.pass }
 
-// Serve serves the setup until it has stored its choices, or hadir join has. After an error, which is that of ctx if
-// ctx ends first, the port is closed.
+// Serve serves the setup pages until they or hadir join have stored the choices. If ctx ends first, it returns ctx's
+// error. After any error, the port is closed.
 func (s *Server) Serve(ctx context.Context) (Result, error) {
 	server := httpapi.NewServer(s, s.Log)
 	stopped := make(chan error, 1)

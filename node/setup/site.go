@@ -19,7 +19,7 @@ const (
 	maxForm     = 16 << 10 // bytes
 )
 
-// Front describes the proxies in front of a node. The zero value means none.
+// Front describes the load balancers or other proxies in front of a node. The zero value means that there are none.
 type Front struct {
 	Trusted web.Proxies
 	Origin  string // the school's address, if a proxy makes its TLS

@@ -11,8 +11,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Starting is the handler of a node from its first moment. Until End, a browser and /readyz get the answer that the
-// node is starting. Every other request waits for the node, so only the node acknowledges a check-in.
+// Starting is a node's HTTP handler during startup. Until End is called, it responds to browsers and /readyz that the
+// node is starting. All other requests wait, so that only the running node acknowledges a check-in.
 type Starting struct {
 	site  func() (*site, error) // most starts show no page
 	log   *slog.Logger

@@ -24,8 +24,8 @@ const (
 	firstSignInLife = 30 * time.Minute
 )
 
-// FirstSignIn lets the browser that has created the first administrator sign in once without typing the password
-// again. It exists only in the memory of the process. A nil one signs no browser in.
+// FirstSignIn lets the browser that has created the first administrator sign in once without typing the password again.
+// It exists only in the memory of the process. A nil FirstSignIn signs no browser in.
 type FirstSignIn struct {
 	ticket string
 	form   atomic.Pointer[string] // of the sign-in page; nil once it is used or has expired
@@ -81,8 +81,8 @@ func (f *FirstSignIn) redeem(r *http.Request) *http.Request {
 	return in
 }
 
-// Welcome serves the paths of the setup on a running node: the last page, which shows no secret, and the first
-// sign-in. The last page is also served over plain HTTP, because it prepares the reader for HTTPS.
+// Welcome serves the setup paths on a running node: the final page, which shows no secrets, and the first sign-in. The
+// final page is also served over plain HTTP, because it prepares the user for HTTPS.
 type Welcome struct {
 	Node   http.Handler // serves all other paths
 	Secure bool         // the node speaks HTTPS

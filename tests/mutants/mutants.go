@@ -505,7 +505,7 @@ var mutants = append([]mutant{
 	{
 		name: "letters-keep-old-days", breaks: "attendance_days keeps the letters of the days from which a fact was moved",
 		edits: []edit{{"attendance/effect.go", "e.Type == FactUpdated", "e.Type == FactDeleted"}},
-		pkgs:  []string{"./export"}, run: "TestLettersInSQLEqualThoseOfTheState",
+		pkgs:  []string{"./export"}, run: "TestAttendanceCodesInSQLMatchTheState",
 	},
 
 	// Places.
@@ -768,7 +768,7 @@ var mutants = append([]mutant{
 	{
 		name: "older-program-starts", breaks: "a program uses a state that it cannot read",
 		edits: []edit{{"cluster/node.go", "if m.Level > attendance.Level {", "if m.Level > attendance.Level+1 {"}},
-		pkgs:  clusterTests, run: "TestOlderProgramDoesNotStart",
+		pkgs:  clusterTests, run: "TestOlderBinaryDoesNotStart",
 	},
 	{
 		name: "past-applied-twice", breaks: "a second leader repeats the part of a setup whose keys have expired",

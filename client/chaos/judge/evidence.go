@@ -47,12 +47,12 @@ type Scope struct {
 	After  uint64        // exclude events up to this one
 	From   time.Time     // exclude records of earlier days
 	Window time.Duration // the cluster's duplicate window; 0 means the default
-	// Token is that of the device that sent the operations, as only the sender of a key can look it
-	// up. It is empty if the administrator sent them.
+	// Token authenticates the device that sent the operations, because only the sender of a key can look it up. It is
+	// empty if the administrator sent them.
 	Token string
 }
 
-// Nodes collects the state of healthy nodes and judges it.
+// Nodes collects the state of healthy nodes, and evaluates it with [Judge].
 func Nodes(ctx context.Context, nodes map[string]api.Client, ops []*load.Op) (*Verdict, error) {
 	e, err := Collect(ctx, nodes, ops, Scope{})
 	if err != nil {
@@ -118,7 +118,7 @@ func lookUp(ctx context.Context, at api.Client, key, index string) (State, error
 	return s, nil
 }
 
-// event has the fields of an event that the judge needs.
+// event contains the fields of an event that [Judge] needs.
 type event struct {
 	Seq  uint64  `json:"seq"`
 	ID   *string `json:"id"` // idempotency key

@@ -83,7 +83,7 @@ func (e *Evidence) everywhere(f func(n *Node)) {
 	}
 }
 
-func TestJudgeFindsEachFault(t *testing.T) {
+func TestJudgeFindsEachViolation(t *testing.T) {
 	changeRecord := func(n *Node, i int, change func(a *api.Attendance)) {
 		var a api.Attendance
 		if err := json.Unmarshal(n.Records[i], &a); err != nil {

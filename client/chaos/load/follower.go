@@ -95,8 +95,8 @@ func (f *Follower) connect(ctx context.Context, c api.Client) {
 	}
 }
 
-// isTemporary reports whether a response is expected during faults: from a node that cannot respond
-// for now, or from a front that reaches no node.
+// isTemporary reports whether a response is expected during faults: from a node that cannot respond for now, or from a
+// load balancer that reaches no node.
 func isTemporary(r *api.Response) bool {
 	switch r.Status {
 	case http.StatusServiceUnavailable, http.StatusTooManyRequests:

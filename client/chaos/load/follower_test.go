@@ -17,7 +17,7 @@ func event(seq uint64) api.Frame {
 	return api.Frame{T: "event", Seq: seq, UserID: 7, Text: fmt.Sprintf(`{"t":"event","seq":%d}`, seq)}
 }
 
-func TestFollowerReportsStreamFaults(t *testing.T) {
+func TestFollowerReportsStreamErrors(t *testing.T) {
 	log := []api.Frame{event(1), event(2), event(3), event(4)}
 	all := func(api.Frame) bool { return true }
 	for _, tc := range []struct {

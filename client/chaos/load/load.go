@@ -17,8 +17,8 @@ import (
 // Config configures Start. Rate and URLs are required.
 type Config struct {
 	Rate int // operations per second, independent of earlier ones
-	// URLs are tried in turn; each operation starts with the next one. A single URL, such as that
-	// of a front, is retried.
+	// URLs are tried in turn; each operation starts with the next one. A single URL, such as a load balancer's, is
+	// retried.
 	URLs []string
 	// TryTimeout bounds one request. 0 means 4 s, which is more than the 2.5 s that a node may
 	// take.

@@ -29,7 +29,7 @@ func TestGapIncludesBothEndsOfTheLoad(t *testing.T) {
 	}
 }
 
-// front responds 202 to the first request with a key, and returns a decision to the second.
+// front is a fake load balancer. It returns 202 for the first request with a key, and a decision for the second.
 type front struct {
 	mu   sync.Mutex
 	keys map[string][]string // methods of the requests, by key

@@ -28,7 +28,7 @@ const (
 
 // way is a request that takes something from a person.
 type way struct {
-	name, method, path string // the path follows that of the user
+	name, method, path string // path is relative to the user's URL
 	body               any
 }
 
@@ -42,7 +42,7 @@ var (
 	}
 )
 
-// person is an administrator who loses the rights, or a student who is erased.
+// person is an administrator whose permissions are revoked, or a student who is erased.
 type person struct {
 	api.User
 	way   way

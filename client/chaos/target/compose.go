@@ -16,8 +16,8 @@ type ComposeConfig struct {
 	Project string
 	Socket  string // of the container engine
 	Front   string // URL that clients use
-	// NodeURL is the address of a node: {node} stands for its name, {address} for the fixed
-	// address of its container, {url} for the front.
+	// NodeURL is the address of a node: {node} stands for its name, {address} for the fixed address of its container,
+	// {url} for the load balancer.
 	NodeURL string
 	Nodes   []string
 }
@@ -62,7 +62,7 @@ func NewCompose(ctx context.Context, cfg ComposeConfig) (*Target, error) {
 	return t, nil
 }
 
-// Members returns the names of the nodes, as the cluster at front reports them.
+// Members returns the names of the nodes, which it requests through the load balancer.
 func Members(ctx context.Context, front api.Client) (names []string, err error) {
 	v, err := front.Cluster(ctx)
 	if err != nil {

@@ -68,7 +68,8 @@ func (e *engine) containers(ctx context.Context, project string) ([]listed, erro
 	return slices.DeleteFunc(all, func(c listed) bool { return c.Labels[projectLabel] != project }), err
 }
 
-// services returns the container of each named service that has one. It ignores those of docker compose run.
+// services returns the container of each named service that has one. It ignores containers started by docker compose
+// run.
 func (e *engine) services(ctx context.Context, project string, names []string) (map[string]inspected, error) {
 	all, err := e.containers(ctx, project)
 	if err != nil {

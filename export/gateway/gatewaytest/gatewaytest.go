@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/export/gateway"
 )
 
-// Answer is how the server treats a message.
+// Answer selects how the server responds to a message.
 type Answer int
 
 // The answers.
@@ -25,7 +25,7 @@ const (
 	Mumble         // takes the message, and answers with a code of its own
 )
 
-// Server is a gateway that keeps the messages that it takes.
+// Server is a fake gateway that records the messages that it accepts.
 type Server struct {
 	// Endpoint sends to this server.
 	Endpoint gateway.Endpoint

@@ -28,7 +28,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// Client talks to the authority and the DNS provider of the settings.
+// Client communicates with the configured certificate authority (CA) and DNS provider.
 type Client struct {
 	Settings domain.Settings
 	Items    *items.System
@@ -39,7 +39,7 @@ type Client struct {
 	api string // replaces the host of the provider's API in tests
 }
 
-// Error is a failed order. Its text has no secret.
+// Error describes a failed certificate order. Its text contains no secrets.
 type Error struct {
 	Fault  domain.Fault
 	Detail string

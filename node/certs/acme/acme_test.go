@@ -62,7 +62,7 @@ func TestOnlyLoopbackIsPermitted(t *testing.T) {
 	}
 }
 
-func TestAuthorityThatCannotBeUsedIsExplained(t *testing.T) {
+func TestUnusableCAIsExplained(t *testing.T) {
 	untrusted := httptest.NewUnstartedServer(http.NotFoundHandler())
 	untrusted.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, slog.LevelDebug)
 	untrusted.StartTLS()
@@ -196,7 +196,7 @@ func TestSignedUpdateSetsAndRemovesTheRecord(t *testing.T) {
 
 func TestOrdersAtPebble(t *testing.T) {
 	system, names := newItems(t), acmetest.NewDNS(t)
-	// The node that orders never gets the authority's request.
+	// The node that orders never gets the CA's request.
 	orders := httptest.NewServer(http.NotFoundHandler())
 	defer orders.Close()
 	answers := httptest.NewServer(http.HandlerFunc((&Client{Items: system}).Answer))

@@ -61,7 +61,7 @@ func (s *solver) set(ctx context.Context, c rfc8555.Challenge, add bool) error {
 	return nil
 }
 
-// Wait lets the record propagate, except for an authority on this machine.
+// Wait waits for the record to propagate, unless the CA runs on this machine.
 func (s *solver) Wait(ctx context.Context, _ rfc8555.Challenge) error {
 	if u, err := url.Parse(s.Settings.Directory); err == nil && isLoopback(u.Hostname()) {
 		return nil

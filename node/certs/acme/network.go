@@ -9,7 +9,7 @@ import (
 )
 
 // A Guard returns an error for a host that must not be contacted. It sees every host before a name is resolved or a
-// byte is sent. The program uses [AnyHost], and tests use one that allows only loopback.
+// byte is sent. Production code uses [AnyHost], and tests use a Guard that allows only loopback.
 type Guard func(host string) error
 
 // AnyHost is the Guard that allows every host.

@@ -42,7 +42,7 @@ type files = map[string][]byte
 
 func (s storage) item() items.Of[files] { return items.Secret[files]("https/account", s.Keys) }
 
-// read returns the files. Those of another cluster key count as missing: the authority creates a new account.
+// read returns the files. Files encrypted with another cluster key count as missing, so a new ACME account is created.
 func (s storage) read(ctx context.Context) (files, uint64, error) {
 	all, version, err := s.item().Read(ctx, s)
 	if errors.Is(err, items.ErrSealed) || err == nil && all == nil {

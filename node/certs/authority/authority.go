@@ -25,16 +25,16 @@ const (
 )
 
 const (
-	// authorityValid is long, because a new authority must be installed on every phone.
+	// authorityValid is long, because a new CA must be installed on every phone.
 	authorityValid = 10 * 365 * 24 * time.Hour
 	// clockSkew is how far behind the clock of a phone may be.
 	clockSkew = 24 * time.Hour
 )
 
-// ErrNotAllowed means that the authority may not sign a certificate for a host.
+// ErrNotAllowed means that the CA may not sign a certificate for a host.
 var ErrNotAllowed = errors.New("the certificate authority (CA) may not sign this host")
 
-// Request is what Write needs. All fields are required.
+// Request contains the parameters of [Write]. All fields are required.
 type Request struct {
 	Dir   string
 	Hosts Hosts
@@ -42,17 +42,16 @@ type Request struct {
 	Now   time.Time
 }
 
-// Result describes the files.
+// Result describes the files that [Write] has created or reused.
 type Result struct {
 	NewAuthority bool
-	HasRootKey   bool      // the authority is one of hadir 0.3.0 or earlier, whose limits Android ignores
+	HasRootKey   bool      // the CA is from hadir 0.3.0 or earlier, so Android ignores its name constraints
 	Until        time.Time // end of the server's certificate
-	Fingerprint  string    // of the authority, SHA-256 as phones show it
+	Fingerprint  string    // SHA-256 of the CA certificate, formatted as phones show it
 }
 
-// Write creates a certificate for the hosts and for this machine, signed by the authority in the
-// directory. It creates the authority if there is none, and replaces an existing server
-// certificate. Errors: ErrNotAllowed, and those of the file system.
+// Write creates a certificate for the hosts and for this machine, signed by the CA in the directory. It creates the CA
+// if there is none, and replaces an existing server certificate. It returns ErrNotAllowed or a file system error.
 func Write(r Request) (Result, error) {
 	if err := private.MkdirAll(r.Dir); err != nil {
 		return Result{}, err
@@ -82,7 +81,7 @@ func Write(r Request) (Result, error) {
 	return result, writeServer(r.Dir, server)
 }
 
-// createIfMissing creates an authority unless the directory has one of its files, and reports whether it did.
+// createIfMissing creates a CA unless the directory contains one of the CA's files, and reports whether it did.
 func createIfMissing(r Request) (bool, error) {
 	certFile, keyFile := filepath.Join(r.Dir, AuthorityCert), filepath.Join(r.Dir, AuthorityKey)
 	for _, half := range []string{certFile, keyFile} {
@@ -114,7 +113,7 @@ func createIfMissing(r Request) (bool, error) {
 	return true, fsync.WriteFile(certFile, encode(root))
 }
 
-// readAuthority returns the authority in the directory, unless it has expired.
+// readAuthority returns the CA in the directory, unless it has expired.
 func readAuthority(r Request) (signer, error) {
 	var both []byte
 	for _, name := range []string{AuthorityKey, AuthorityCert} {
@@ -140,7 +139,7 @@ func readAuthority(r Request) (signer, error) {
 	return ca, nil
 }
 
-// check verifies a certificate as a phone does that trusts the authority.
+// check verifies a certificate in the same way as a phone that trusts the CA.
 func (s signer) check(server *x509.Certificate, now time.Time) error {
 	options := x509.VerifyOptions{Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), CurrentTime: now}
 	options.Roots.AddCert(s.root)

@@ -42,7 +42,7 @@ func read(t *testing.T, dir, name string) string {
 	return string(b)
 }
 
-// roots returns the certificates that a phone trusts which has the authority installed.
+// roots returns the root certificates of a phone that has installed the CA.
 func roots(t *testing.T, dir string) *x509.CertPool {
 	t.Helper()
 	pool := x509.NewCertPool()
@@ -52,7 +52,7 @@ func roots(t *testing.T, dir string) *x509.CertPool {
 	return pool
 }
 
-func TestClientsWithTheAuthorityConnectToAllNames(t *testing.T) {
+func TestClientsThatTrustTheCAConnectToAllNames(t *testing.T) {
 	dir := t.TempDir()
 	r := request(t, dir, "absen.lan", "192.168.1.10")
 	r.Now = time.Now()
@@ -102,7 +102,7 @@ func TestFilesAreReadableByTheirOwnerOnly(t *testing.T) {
 	}
 }
 
-func TestAnExistingAuthorityIsUsedAgain(t *testing.T) {
+func TestExistingCAIsReused(t *testing.T) {
 	dir := t.TempDir()
 	first := write(t, request(t, dir, "absen.lan"))
 	ca, server := read(t, dir, AuthorityCert), read(t, dir, ServerCert)
@@ -118,7 +118,7 @@ func TestAnExistingAuthorityIsUsedAgain(t *testing.T) {
 	}
 }
 
-func TestTheAuthorityCannotSignOtherNames(t *testing.T) {
+func TestCACannotSignOtherNames(t *testing.T) {
 	dir := t.TempDir()
 	write(t, request(t, dir, "absen.lan", "203.0.113.7"))
 	before := read(t, dir, ServerCert)
@@ -132,7 +132,7 @@ func TestTheAuthorityCannotSignOtherNames(t *testing.T) {
 	}
 }
 
-func TestADamagedAuthorityIsNotReplaced(t *testing.T) {
+func TestDamagedCAIsNotReplaced(t *testing.T) {
 	for name, spoil := range map[string]func(dir string) error{
 		"key missing":         func(dir string) error { return os.Remove(filepath.Join(dir, AuthorityKey)) },
 		"certificate missing": func(dir string) error { return os.Remove(filepath.Join(dir, AuthorityCert)) },
@@ -156,7 +156,7 @@ func TestADamagedAuthorityIsNotReplaced(t *testing.T) {
 	}
 }
 
-func TestAnExpiredAuthorityDoesNotSign(t *testing.T) {
+func TestExpiredCADoesNotSign(t *testing.T) {
 	dir := t.TempDir()
 	r := request(t, dir, "absen.lan")
 	write(t, r)

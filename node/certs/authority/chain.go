@@ -61,13 +61,13 @@ func sign(template *x509.Certificate, signer *tls.Certificate) (*tls.Certificate
 	return &tls.Certificate{Certificate: chain, Leaf: leaf, PrivateKey: key}, nil
 }
 
-// signer is an authority that signs servers.
+// signer is a CA that signs server certificates.
 type signer struct {
 	pair tls.Certificate // its chain ends with root
 	root *x509.Certificate
 }
 
-// parseSigner reads a key and its chain from PEM. An authority of hadir 0.3.0 or earlier has only a root.
+// parseSigner reads a key and its chain from PEM. A CA from hadir 0.3.0 or earlier has only a root.
 func parseSigner(both []byte) (signer, error) {
 	pair, err := tls.X509KeyPair(both, both)
 	if err != nil {
@@ -83,7 +83,7 @@ func parseSigner(both []byte) (signer, error) {
 	return signer{pair: pair, root: root}, nil
 }
 
-// HasRootKey reports whether the authority signs with the key of its root. Android lets that key sign any site.
+// HasRootKey reports whether the CA signs with its root key. Android trusts that key for any site.
 func (s signer) HasRootKey() bool { return s.pair.Leaf.Equal(s.root) }
 
 // Fingerprint returns the SHA-256 of the root, as phones show it.

@@ -98,8 +98,8 @@ func (h Hosts) ips() []net.IP {
 	return out
 }
 
-// networks returns the networks that an authority for these hosts may sign: all private ones,
-// because routers assign new addresses, and each public address by itself.
+// networks returns the networks for which a CA for these hosts may sign: each public address individually, and all
+// private networks, because routers assign new addresses.
 func (h Hosts) networks() []*net.IPNet {
 	var out []*net.IPNet
 	add := func(p netip.Prefix) {

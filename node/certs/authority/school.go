@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/internal/fsync"
 )
 
-// localZones are the zones that a School may sign. None of them exists on the internet. A bare host name is missing
-// on purpose: the authority of a PC called "id" could sign every name below .id.
+// localZones are the zones that a School may sign. None of them exists on the internet. A bare host name is omitted on
+// purpose: the CA of a PC called "id" could sign every name below .id.
 var localZones = []string{"localhost", "local", "lan", "internal", "home.arpa"}
 
 // The period of a School does not depend on the clock, which is often wrong on a PC that was just set up.
@@ -27,14 +27,14 @@ var (
 // nodeValid is the life of a node's certificate. Apple's systems refuse more than 825 days.
 const nodeValid = 365 * 24 * time.Hour
 
-// School is the authority that the nodes of a school share. It signs only servers with local names and private
-// addresses.
+// School is the certificate authority (CA) that a school's nodes share. It signs certificates only for local names and
+// private addresses.
 type School struct{ signer }
 
-// NewSchool creates an authority, and returns its key and its chain in PEM. The result is a secret.
+// NewSchool creates a CA, and returns its key and its chain in PEM. The result is a secret.
 func NewSchool() ([]byte, error) {
 	pair, err := newChain(x509.Certificate{
-		// Phones list authorities by name, and may have those of two schools.
+		// Phones list CAs by name, and may have installed the CAs of two schools.
 		Subject:   pkix.Name{CommonName: "hadir " + rand.Text()[:6], Organization: []string{"hadir"}},
 		NotBefore: schoolFrom, NotAfter: schoolUntil,
 		PermittedDNSDomains: localZones, PermittedIPRanges: Hosts{}.networks(),
@@ -45,7 +45,7 @@ func NewSchool() ([]byte, error) {
 	return encodeKey(pair, pair.Certificate...)
 }
 
-// ParseSchool reads the result of NewSchool, also that of hadir 0.3.0.
+// ParseSchool parses the result of NewSchool. It also accepts a CA that hadir 0.3.0 created.
 func ParseSchool(both []byte) (*School, error) {
 	s, err := parseSigner(both)
 	return &School{s}, err
@@ -57,7 +57,7 @@ func (s *School) PEM() []byte { return encode(s.root.Raw) }
 // Name returns the name under which phones list the root.
 func (s *School) Name() string { return s.root.Subject.CommonName }
 
-// LocalHosts returns those of the names and addresses that a School may sign, and the loopback ones.
+// LocalHosts returns the candidates for which a School may sign, plus the loopback names and addresses.
 func LocalHosts(candidates []string) Hosts {
 	var local Hosts
 	for _, candidate := range candidates {
@@ -82,7 +82,7 @@ func (s *School) Issue(hosts Hosts, now time.Time) (*tls.Certificate, error) {
 	return s.issue("hadir server", hosts, now, now.Add(nodeValid))
 }
 
-// Covers reports whether this authority has signed a certificate, and for all of the hosts.
+// Covers reports whether this CA has signed cert, and cert is valid for all hosts.
 func (s *School) Covers(cert *x509.Certificate, hosts Hosts) bool {
 	lacks := func(host string) bool { return cert.VerifyHostname(host) != nil }
 	return !slices.ContainsFunc(hosts.Strings(), lacks) && cert.CheckSignatureFrom(s.pair.Leaf) == nil

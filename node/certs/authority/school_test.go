@@ -65,7 +65,7 @@ func TestOnlyTheKeyOfALimitedIntermediateIsKept(t *testing.T) {
 	}
 }
 
-func TestAuthorityWithTheKeyOfItsRootKeepsWorking(t *testing.T) {
+func TestCAWithItsRootKeyKeepsWorking(t *testing.T) {
 	root := must(sign(&x509.Certificate{
 		Subject: pkix.Name{CommonName: "hadir 0.3.0"}, NotAfter: schoolUntil,
 		IsCA: true, BasicConstraintsValid: true, MaxPathLenZero: true, PermittedDNSDomains: localZones,

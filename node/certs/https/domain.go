@@ -81,7 +81,7 @@ func (m *Manager) client(s domain.Settings) *acme.Client {
 }
 
 func (m *Manager) orderByACME(ctx context.Context, s domain.Settings) ([]byte, error) {
-	// The authority may ask any node, and a node opens port 80 only at its next look at new settings.
+	// The CA may contact any node, and a node opens port 80 only when it next reads the settings.
 	if s.Method == domain.HTTP {
 		if err := clock.Sleep(ctx, m.Items.Clock, 3*interval, nil); err != nil {
 			return nil, err
@@ -182,7 +182,8 @@ func parsePair(both []byte) (*tls.Certificate, error) {
 	return &pair, err
 }
 
-// refreshDomain serves the shared certificate. That of an earlier domain stays until the new one has come.
+// refreshDomain serves the shared certificate. A previous domain's certificate stays in use until the new certificate
+// is issued.
 func (m *Manager) refreshDomain(ctx context.Context, s *state) error {
 	d, err := m.readDomain(ctx, m.Items.ViewLocal)
 	if err != nil {

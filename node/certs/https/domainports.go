@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
-// refreshPorts opens the ports that the settings need, and logs each change of their faults.
+// refreshPorts opens the ports that the settings need, and logs each change of their errors.
 func (m *Manager) refreshPorts(settings domain.Settings, s *state) {
 	isNeeded := settings.Domain != "" && !settings.KeepsPort
 	faults := m.setPorts(isNeeded, m.schoolAddresses(s))

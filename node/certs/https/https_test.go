@@ -128,7 +128,7 @@ func (s *school) leaf(m *Manager, serverName string) *x509.Certificate {
 	return cert.Leaf
 }
 
-// wantTrusted checks a node's certificate as a phone does that has an authority.
+// wantTrusted verifies a node's certificate in the same way as a phone that has installed the given CA.
 func (s *school) wantTrusted(m *Manager, authority []byte, host string) {
 	s.t.Helper()
 	s.check(s.verify(m, authority, host))
@@ -151,7 +151,7 @@ func (s *school) verify(m *Manager, authority []byte, host string) error {
 	return err
 }
 
-func TestPhoneInstallsTheAuthorityOnce(t *testing.T) {
+func TestPhoneInstallsTheCAOnce(t *testing.T) {
 	s, dir := newSchool(t), t.TempDir()
 	a, b := s.node("10.0.0.1", dir), s.node("10.0.0.2", t.TempDir())
 	s.step(a, b)
@@ -174,7 +174,7 @@ func TestPhoneInstallsTheAuthorityOnce(t *testing.T) {
 	}
 }
 
-func TestAuthorityOfAnotherKeyIsKept(t *testing.T) {
+func TestCAEncryptedWithAnotherKeyIsKept(t *testing.T) {
 	s := newSchool(t)
 	a := s.node("10.0.0.1", t.TempDir())
 	s.step(a)

@@ -19,13 +19,13 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// Ports are those that a domain uses.
+// Ports contains the ports on which a node serves the school's domain.
 type Ports struct{ HTTP, HTTPS int }
 
-// Standard are the ports that browsers and authorities assume.
+// Standard contains the default ports that browsers and CAs use.
 var Standard = Ports{HTTP: 80, HTTPS: 443}
 
-// Config is what a Manager needs. All fields but Proxy are required.
+// Config configures a Manager. All fields except Proxy are required.
 type Config struct {
 	Items *items.System
 	Log   *slog.Logger
@@ -37,7 +37,7 @@ type Config struct {
 	Hosts func() ([]string, error)
 	// Members returns the hosts of the running nodes, and whether this one leads.
 	Members func() (hosts []string, leads bool)
-	// Guard limits the hosts of authorities and DNS providers.
+	// Guard restricts which CAs and DNS providers may be contacted.
 	Guard acme.Guard
 	// Lookup is [acme.Guard.Lookup].
 	Lookup func(ctx context.Context, name string) ([]string, error)
@@ -54,12 +54,12 @@ const (
 
 const refreshFailure = "cannot update the certificate of this node"
 
-// Manager keeps the certificates of a node. Its methods may be called concurrently.
+// Manager obtains, renews and serves a node's certificates. Its methods may be called concurrently.
 type Manager struct {
 	Config
 	current atomic.Pointer[state]
 	astray  atomic.Pointer[finding]
-	ready   chan struct{} // closed when the node has a certificate of the school's authority
+	ready   chan struct{} // closed when the node has a certificate from the school's CA
 	isReady func()
 	wake    [2]chan struct{} // of the loops of Run
 

@@ -113,7 +113,7 @@ func (m *Manager) checkName(ctx context.Context) error {
 		return err
 	}
 	f.found = found
-	if d.settings.Method == domain.HTTP { // The authority checks where the name leads.
+	if d.settings.Method == domain.HTTP { // The CA connects to the address to which the name resolves.
 		return nil
 	}
 

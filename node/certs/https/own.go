@@ -17,10 +17,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// authorityPrefix begins the names of the authorities' items. A number follows.
+// authorityPrefix is the name prefix of the items that store CAs. A number follows it.
 const authorityPrefix = "https/authority/"
 
-// storedAuthority is an item of an authority. Its version and its value are zero if it does not exist.
+// storedAuthority is the item that stores a CA. Its version and value are zero if the item does not exist.
 type storedAuthority struct {
 	items.Of[[]byte]
 	version uint64
@@ -31,8 +31,8 @@ func (m *Manager) authorityItem(number int) items.Of[[]byte] {
 	return items.Secret[[]byte](authorityPrefix+strconv.Itoa(number), m.Items.Keys)
 }
 
-// findAuthority returns the item of the authority that this node's keys open, or else the first free one. So a backup
-// that is restored without its cluster key gets a new authority, and the old one returns when that key is added.
+// findAuthority returns the CA item that this node's keys can decrypt, or else the first unused item. A backup that is
+// restored without its cluster key therefore gets a new CA, and the old CA returns when that key is added.
 func (m *Manager) findAuthority(tx *store.ReadTx) (found storedAuthority, err error) {
 	for n := 1; ; n++ {
 		found.Of = m.authorityItem(n)
@@ -43,7 +43,7 @@ func (m *Manager) findAuthority(tx *store.ReadTx) (found storedAuthority, err er
 	}
 }
 
-// createAuthority creates the school's authority if the cluster has none.
+// createAuthority creates the school's CA if the cluster has none.
 func (m *Manager) createAuthority(ctx context.Context) error {
 	var found storedAuthority
 	var level uint32
@@ -78,8 +78,8 @@ func putNewAuthority(item items.Of[[]byte]) (attendance.PutItem, error) {
 	return item.Put(both)
 }
 
-// ReplaceAuthority implements domain.Service.Replace. The new authority takes the first item, and all others are
-// deleted, so an added cluster key brings no older one back. This node serves it at once.
+// ReplaceAuthority implements domain.Service.Replace. It stores the new CA in the first item and deletes the other
+// items, so adding a cluster key cannot bring an older CA back. This node uses the new CA immediately.
 func (m *Manager) ReplaceAuthority(ctx context.Context, w items.Writer, version uint64) error {
 	put, err := putNewAuthority(m.authorityItem(1))
 	if err != nil {
@@ -123,8 +123,8 @@ func (m *Manager) ReplaceAuthority(ctx context.Context, w items.Writer, version 
 	return nil
 }
 
-// firstCertificate returns the certificate in the data directory. Without one, an authority that is dropped at once
-// signs it, so that the pages of a node without a cluster can be opened past the browser's warning.
+// firstCertificate returns the certificate in the data directory. If that is missing, it signs a certificate with a
+// throwaway CA, so that users can bypass the browser's warning and open a node that has no cluster yet.
 func (m *Manager) firstCertificate() (*tls.Certificate, error) {
 	cert, key := filepath.Join(m.Dir, authority.ServerCert), filepath.Join(m.Dir, authority.ServerKey)
 	stored, err := tls.LoadX509KeyPair(cert, key)
@@ -144,7 +144,7 @@ func (m *Manager) firstCertificate() (*tls.Certificate, error) {
 	return school.Issue(authority.LocalHosts(nil), m.Items.Clock.Now())
 }
 
-// refreshOwn replaces the node's certificate unless it fits the authority, the machine and the time.
+// refreshOwn replaces the node's certificate if the CA or the machine's addresses have changed, or if renewal is due.
 func (m *Manager) refreshOwn(ctx context.Context, s *state) error {
 	all, err := m.Hosts()
 	if err != nil {
@@ -177,7 +177,7 @@ func (m *Manager) refreshOwn(ctx context.Context, s *state) error {
 	return err
 }
 
-// readAuthority returns the school's authority and its version, or nil if this node's state has none yet.
+// readAuthority returns the school's CA and its version, or nil if this node's state has none yet.
 func (m *Manager) readAuthority(ctx context.Context) (*authority.School, uint64, error) {
 	var found storedAuthority
 	err := m.Items.ViewLocal(ctx, func(tx *store.ReadTx) (err error) {

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-func TestAllNodesFollowAReplacedAuthority(t *testing.T) {
+func TestAllNodesSwitchToANewCA(t *testing.T) {
 	s := newSchool(t)
 	a, b := s.node("10.0.0.1", t.TempDir()), s.node("10.0.0.2", t.TempDir())
 	s.step(a, b)
@@ -33,7 +33,7 @@ func TestAllNodesFollowAReplacedAuthority(t *testing.T) {
 	s.wantTrusted(a, installed, "10.0.0.1")
 }
 
-func TestAddedKeyBringsNoReplacedAuthorityBack(t *testing.T) {
+func TestAddedKeyDoesNotRestoreAReplacedCA(t *testing.T) {
 	s := newSchool(t)
 	a := s.node("10.0.0.1", t.TempDir())
 	s.step(a)
@@ -54,7 +54,7 @@ func TestAddedKeyBringsNoReplacedAuthorityBack(t *testing.T) {
 	}))
 }
 
-func TestNoAuthorityIsCreatedForNodesOfAnOlderRelease(t *testing.T) {
+func TestNoCAIsCreatedForNodesOfAnOlderRelease(t *testing.T) {
 	s := newSchool(t)
 	s.check(s.state.Update(func(tx *store.Tx) error {
 		tx.SetMeta(func(m *store.Meta) { m.Level = attendance.AuthorityLevel - 1 })

@@ -16,8 +16,8 @@ import (
 	"github.com/hadir-school/hadir/internal/errno"
 )
 
-// Open listens on a TCP address. If that means all interfaces, and another program has the port on some of them, Open
-// listens on the others, provided that the school's hosts are among those.
+// Open listens on a TCP address. If the address means all interfaces, and another process has bound the port on some of
+// them, Open listens on the remaining interfaces, provided that they include the school's hosts.
 func Open(address string, school []string, log *slog.Logger) (net.Listener, error) {
 	addr, err := net.ResolveTCPAddr("tcp", address)
 	if err != nil {
@@ -39,14 +39,15 @@ func openPort(addr *net.TCPAddr, local func() ([]netip.Addr, error), log *slog.L
 	if err == nil {
 		return whole, nil
 	}
-	// Other systems refuse all interfaces only if a program has all of them, and would let us take its clients.
+	// Other systems refuse a wildcard bind only if another process has made one. Binding single addresses there would
+	// take that process's clients.
 	isAll := addr.IP == nil || addr.IP.IsUnspecified()
 	if !isAll || !errors.Is(err, errno.AddrInUse) || runtime.GOOS != "linux" {
 		return nil, err
 	}
 
 	p := &sharedPort{backlog: newBacklog(), addr: addr, local: local, bound: make(map[netip.Addr]net.Listener)}
-	// A program that has all of IPv4 has the port, and may want IPv6 next.
+	// A process that has bound all IPv4 addresses owns the port, and may bind IPv6 next.
 	if errBind := p.bind(); errBind != nil || !p.hasIPv4() {
 		return nil, errors.Join(err, errBind, p.Close())
 	}
@@ -73,8 +74,8 @@ func refusalAt(l net.Listener, hosts []string) error {
 	return nil
 }
 
-// sharedPort listens on each free address of the machine. Linux refuses a port on all interfaces while another program
-// has it on one, as tailscaled has port 443.
+// sharedPort listens on each free address of the machine. Linux refuses a wildcard bind while another process has bound
+// the port on one address, as tailscaled does with port 443.
 type sharedPort struct {
 	*backlog
 	addr  *net.TCPAddr
@@ -175,7 +176,7 @@ func (p *sharedPort) Close() error {
 	return err
 }
 
-// machineAddresses returns the addresses of all interfaces, without those of IPv6 that need a zone.
+// machineAddresses returns the addresses of all interfaces, except IPv6 addresses that need a zone.
 func machineAddresses() (all []netip.Addr, err error) {
 	found, err := net.InterfaceAddrs()
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/domain"
 )
 
-// Redirect serves requests over HTTPS with Next, and sends others there.
+// Redirect passes HTTPS requests to Next, and redirects plain HTTP requests to HTTPS.
 type Redirect struct {
 	Next    http.Handler
 	Port    int         // of the pages, which speaks both protocols
@@ -23,8 +23,8 @@ type Redirect struct {
 	Manager *Manager    // nil with --tls-cert
 }
 
-// plainPaths are also served without TLS: what a phone needs to get the authority, and the probes. None takes or
-// returns a secret. One that ends with a slash is a prefix.
+// plainPaths are also served without TLS: the pages that a phone needs to install the CA certificate, and the probes.
+// They neither accept nor return secrets. A path that ends with a slash is a prefix.
 var plainPaths = []string{
 	"/certificate", "/certificate/", "/assets/", "/manifest.webmanifest", "/health", "/healthz", "/readyz",
 	selfcheck.Path,
@@ -75,7 +75,7 @@ func withPort(host string, port int) string {
 	return host + ":" + strconv.Itoa(port)
 }
 
-// answer responds to the authority's request for an HTTP-01 challenge.
+// answer responds to the CA's request for an HTTP-01 challenge.
 func (m *Manager) answer(w http.ResponseWriter, r *http.Request) {
 	settings, _, err := domain.SettingsItem(m.Items.Keys).Read(r.Context(), m.Items)
 	switch {

@@ -20,7 +20,7 @@ const (
 
 const keyName, keySecret = "hadir.", "c2VjcmV0IG9mIGEgdGVzdA=="
 
-// DNS is a name server that takes signed updates. It asks no other server.
+// DNS is a name server that accepts signed updates. It never queries other servers.
 type DNS struct {
 	Addr string
 

@@ -20,15 +20,15 @@ import (
 	"github.com/hadir-school/hadir/tests/ports"
 )
 
-// Pebble is a running authority.
+// Pebble is a running test CA.
 type Pebble struct {
 	Directory string
 	Root      string         // PEM that proves Directory
 	Issuers   *x509.CertPool // prove its certificates
 }
 
-// NewPebble starts an authority that resolves names with d, and checks HTTP-01 at a port. It makes the test a
-// long one.
+// NewPebble starts a CA that resolves names with d, and validates HTTP-01 on httpPort. It marks the test as a long
+// test.
 func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebble {
 	t.Helper()
 	longtest.Only(t)
@@ -77,7 +77,7 @@ func NewPebble(t testing.TB, d *DNS, httpPort int, validity time.Duration) Pebbl
 	return p
 }
 
-// build returns the path of the program, whose version the Makefile pins.
+// build returns the path of the Pebble binary, whose version the Makefile pins.
 func build() (string, error) {
 	module, err := exec.Command("go", "env", "GOMOD").Output()
 	if err != nil {
