@@ -128,7 +128,7 @@ func TestFollowersSeeLeaderWithFullDiskAsNoLeader(t *testing.T) {
 func TestFollowerWithFullDiskForwardsQueuedCheckIns(t *testing.T) {
 	t.Parallel()
 	free, disks := diskSpace(3)
-	g := newGroup(t, 3, disks)
+	g := newGroup(t, 3, steadyLeader, disks)
 	g.startAll()
 	follower := (g.leader() + 1) % 3
 	n := g.nodes[follower]

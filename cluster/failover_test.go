@@ -3,6 +3,8 @@ package cluster
 import (
 	"slices"
 	"testing"
+
+	"github.com/hadir-school/hadir/cluster/transport"
 )
 
 // The followers of a leader whose process has ended do not wait for its heartbeats.
@@ -46,20 +48,26 @@ func TestEndedLeaderIsReplacedAtOnce(t *testing.T) {
 // A connection that ends says nothing about a leader whose machine accepts new ones.
 func TestRunningLeaderIsNotReplaced(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
-	leader := g.leader()
-	term := g.nodes[leader].raft.CurrentTerm()
-	for i, n := range g.nodes {
-		if i != leader {
-			to, _ := n.leaderTarget()
-			if n.refuses(t.Context(), to) {
-				t.Errorf("n%d takes the leader for ended", i+1)
-			}
+	first := g.leader()
+	leader := g.nodes[first]
+	term := leader.raft.CurrentTerm()
+
+	for _, i := range []int{(first + 1) % 3, (first + 2) % 3} {
+		n := g.nodes[i]
+		g.await("the follower knows the leader", func() bool { return n.Status().Leader == leader.Name() })
+		for range 2 { // The follower takes the second report only after it has acted on the first.
+			n.noteLost(transport.Peer{ID: leader.self})
+			g.await("the follower takes the report", func() bool { return len(n.lost) == 0 })
 		}
-	}
-	if now := g.nodes[leader].raft.CurrentTerm(); now != term {
-		t.Errorf("term %d became %d", term, now)
+
+		// Raft handles its requests in order, so an election would begin before this entry arrives.
+		r := g.checkIn(i, 1, n.Name())
+		g.await("the follower applies a later entry", func() bool { return n.Applied() >= r.Index })
+		if now := n.raft.CurrentTerm(); now != term {
+			t.Fatalf("term %d became %d after %s lost a connection", term, now, n.Name())
+		}
 	}
 }
 

@@ -337,7 +337,7 @@ func TestOneRefusedEntryDoesNotHalt(t *testing.T) {
 func TestOnlyTheDamagedLeaderHalts(t *testing.T) {
 	t.Parallel()
 	halted := make(chan string, 10)
-	g := newGroup(t, 3, func(_ int, c *Config) {
+	g := newGroup(t, 3, steadyLeader, func(_ int, c *Config) {
 		c.Halt = func(err error) { halted <- c.Name + ": " + err.Error() }
 	})
 	g.startAll()
@@ -434,7 +434,7 @@ func TestOlderGenerationsAreRefused(t *testing.T) {
 // leader does not respond but continues to lead.
 func TestCallToLeaderEndsWhenLeaderChanges(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	// A new leader refuses commands until it has stored its time, and callLeader does not retry.
 	g.checkIn(0, 1, "before")
@@ -473,7 +473,7 @@ func TestCallToLeaderEndsWhenLeaderChanges(t *testing.T) {
 
 func TestAnyNodeCanTransferLeadership(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	for range 3 {
 		leader := g.leader()
@@ -560,7 +560,7 @@ func TestReadsAreStaleAfterSleep(t *testing.T) {
 // an entry first.
 func TestStrongReadShowsWhatAFollowerHasShown(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	l, f := g.nodes[leader], g.nodes[(leader+1)%3]

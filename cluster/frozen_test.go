@@ -192,7 +192,7 @@ func TestStrongReadsContinueAfterLeaderFreezes(t *testing.T) {
 func TestStrongReadWithoutAnswerHasNoOutcome(t *testing.T) {
 	t.Parallel()
 	proxies := make([]*proxy, 2)
-	g := newGroup(t, 2, func(i int, c *Config) {
+	g := newGroup(t, 2, steadyLeader, func(i int, c *Config) {
 		proxies[i] = newProxy(t, c.PeerAddr)
 		t.Cleanup(proxies[i].close) // after the nodes have ended
 		c.PeerAdvertise = proxies[i].ln.Addr().String()

@@ -493,7 +493,7 @@ func (g *group) countShifted(s attendance.Shift) (count int) {
 
 func TestLeaderDecidesNothingAtATimeThatNoQuorumHasAgreedOn(t *testing.T) {
 	t.Parallel()
-	g, _ := newFaultyGroup(t)
+	g, _ := newFaultyGroup(t, steadyLeader)
 	g.awaitAllVoters()
 	g.wantRightTime(g.leader(), 1, "before")
 	leader := g.leader()

@@ -222,7 +222,7 @@ func TestClusterGrowsAndShrinks(t *testing.T) {
 
 func TestRemoveRefusesToLoseTheQuorum(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, fastPromotion)
+	g := newGroup(t, 3, steadyLeader, fastPromotion)
 	g.startAll()
 	leader := g.leader()
 	follower, other := (leader+1)%3, (leader+2)%3

@@ -111,6 +111,11 @@ func newGroup(t *testing.T, n int, change ...func(i int, c *Config)) *group {
 	return g
 }
 
+// steadyLeader configures a group whose test relies on the roles of its nodes. It raises the heartbeat timeout and the
+// lease to their maximum of ten seconds, so that a busy machine causes no election. The first election, a transfer and
+// the replacement of a stopped leader do not wait for that timeout.
+func steadyLeader(_ int, c *Config) { c.RaftMultiplier = 20 }
+
 func (g *group) start(i int) {
 	g.t.Helper()
 	n, err := Start(context.Background(), g.configs[i])
@@ -214,7 +219,7 @@ func checkIn(user uint64, key string) Request {
 
 func TestAllNodesReturnTheSameDecision(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	follower := (leader + 1) % 3

@@ -189,7 +189,7 @@ func TestInvalidPeerStateMessageIsRejected(t *testing.T) {
 
 func TestChangedReportsChangesOfTheCluster(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	g.await("the leader may act", func() bool { _, ok := g.nodes[leader].IsLeader(); return ok })

@@ -13,7 +13,7 @@ func TestServerLearnsOnlyOfACommittedRemoval(t *testing.T) {
 	t.Parallel()
 	var held atomic.Int32 // number of the node whose log hangs
 	resumed := make(chan struct{})
-	g := newGroup(t, 3, func(i int, c *Config) {
+	g := newGroup(t, 3, steadyLeader, func(i int, c *Config) {
 		c.BeforeWrite = func(file string) error {
 			if file == datadir.Log && int(held.Load()) == i+1 {
 				<-resumed

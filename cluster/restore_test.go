@@ -197,7 +197,7 @@ func (brokenReader) Read([]byte) (int, error) { return 0, errors.New("connection
 func TestRestoreNeedsAnEmptyCompleteCluster(t *testing.T) {
 	t.Parallel()
 	backup, _ := newBackup(t)
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	g.stop((leader + 1) % 3)

@@ -4,7 +4,7 @@ import "testing"
 
 func TestLookAtTheContactKeepsARunningLeader(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3, func(_ int, c *Config) { c.RaftMultiplier = 4 })
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	g.checkIn(leader, 1, "before")

@@ -219,7 +219,7 @@ func TestPauseOfASharedDiskKeepsTheLeader(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			const patience = 6 * time.Second // the followers' reports need time on a busy machine
-			g := newGroup(t, nodes, func(_ int, c *Config) { c.patience = patience })
+			g := newGroup(t, nodes, steadyLeader, func(_ int, c *Config) { c.patience = patience })
 			g.startAll()
 			leader := g.leader()
 			n := g.nodes[leader]
@@ -290,7 +290,7 @@ func TestUnfitLeaderSkipsAVoterThatIsBehind(t *testing.T) {
 // raft would choose the first of the voters with the longest log, also one that has just fallen silent.
 func TestTransferGoesPastASilentVoter(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	silent := 0

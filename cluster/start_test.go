@@ -207,7 +207,7 @@ func TestOlderLogOfFewLargeEntriesIsCovered(t *testing.T) {
 
 func TestOlderLogIsCoveredAfterTheMembersHaveChanged(t *testing.T) {
 	t.Parallel()
-	g := newGroup(t, 3)
+	g := newGroup(t, 3, steadyLeader)
 	g.startAll()
 	leader := g.leader()
 	n, gone := g.nodes[leader], g.nodes[(leader+1)%3]

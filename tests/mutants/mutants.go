@@ -657,6 +657,11 @@ var mutants = append([]mutant{
 		pkgs:  []string{"./tests/simulation"}, run: "TestFollowerWithASlowDiskKeepsUp",
 	},
 	{
+		name: "running-leader-replaced", breaks: "a follower starts an election whenever a connection ends",
+		edits: []edit{{"cluster/failover.go", " && n.refuses(ctx, leader)", ""}},
+		pkgs:  clusterTests, run: "TestRunningLeaderIsNotReplaced",
+	},
+	{
 		name: "stalled-leader-stays", breaks: "a leader whose state.db hangs stops the cluster",
 		edits: []edit{{"cluster/stall.go", "n.transport.Resign(s.term)", ""}},
 		pkgs:  clusterTests, run: "TestLeaderWithAHangingStateGivesWay", simulated: true,
