@@ -46,11 +46,7 @@ func TestSchoolThatStartsInMidSemesterPrintsATrueReportCard(t *testing.T) {
 	needs.Programs(t, "pdftotext", "pdftotext")
 	s := newLateSchool(t)
 
-	// The fourth Monday of January lies ahead, so that the browser keeps its cookies.
-	monday := time.Date(time.Now().Year()+2, time.January, 22, 0, 0, 0, 0, time.FixedZone("WIB", 7*3600))
-	for monday.Weekday() != time.Monday {
-		monday = monday.AddDate(0, 0, 1)
-	}
+	monday := time.Date(timeshift.FutureYear(time.Now()), time.January, 22, 0, 0, 0, 0, time.FixedZone("WIB", 7*3600))
 	names, numbers := "NO,NAMA,KELAS\n", "Nama,NISN,Rombel Saat Ini\n"
 	for i, row := range classRegister {
 		names += fmt.Sprintf("%d,%s,%s\n", i+1, row.name, row.class)

@@ -23,7 +23,7 @@ func TestJournalIsAccessibleAndPrintsWithItsSignatures(t *testing.T) {
 	p := newTab(t, newDevice(t, b, chromium.Desktop), s.node(0))
 	p.signIn(s.account(t, "admin"))
 
-	date := func(days int) string { return time.Now().AddDate(0, 0, days).Format(time.DateOnly) }
+	date := func(days int) string { return time.Now().In(zone).AddDate(0, 0, days).Format(time.DateOnly) }
 	journal := fmt.Sprintf("/teaching/journal?lang=id&from=%s&to=%s", date(-6), date(1))
 	p.open(journal)
 	p.checkAccessibility(script, "the index of journals")

@@ -15,7 +15,8 @@ func TestThreeNodesReturnTheSameDays(t *testing.T) {
 	t.Parallel()
 	c := cluster(t)
 	user, _ := c.Fresh()
-	first, last := time.Now().AddDate(0, 0, 1).Format(time.DateOnly), time.Now().AddDate(0, 0, 14).Format(time.DateOnly)
+	now := time.Now().UTC()
+	first, last := now.AddDate(0, 0, 1).Format(time.DateOnly), now.AddDate(0, 0, 14).Format(time.DateOnly)
 	do(t, c.Admin, "POST", "/api/v1/groups", api.NewKey(), map[string]any{"name": "Days", "kind": "class", "members": []uint64{user}})
 	note := do(t, c.Admin, "POST", "/api/v1/notes", api.NewKey(), map[string]any{"user_id": user, "first": first, "last": last, "code": "sick"})
 	path := fmt.Sprintf("/api/v1/days?user_id=%d&from=%s&to=%s&as_of=%[2]sT00:00:00Z&min_index=%[4]s",

@@ -64,11 +64,11 @@ func TestCheckInsContinueAfterLeaderIsKilled(t *testing.T) {
 func TestFrozenLeaderIsReplaced(t *testing.T) {
 	t.Parallel()
 	c := cluster(t)
-	leader, others, err := c.Leader(within(t, 10*time.Second), "")
-	must(t, err)
 	running := c.Load(load.Config{Rate: 30})
 	t.Cleanup(func() { running.Stop() })
 	must(t, running.Progress(within(t, 20*time.Second), 15))
+	leader, others, err := c.Leader(within(t, 10*time.Second), "")
+	must(t, err)
 	frozen := time.Now()
 	must(t, leader.Freeze(within(t, 5*time.Second)))
 	t.Cleanup(func() { leader.Thaw() }) //nolint:errcheck // it may be dead

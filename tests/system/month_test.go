@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
+	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
 // The school has two classes. Bayu has none, and Sri is the principal.
@@ -43,7 +44,7 @@ func TestSchoolWithoutAGateLivesAMonthByTheGuide(t *testing.T) {
 	}
 
 	// The month lies ahead, so that the browser keeps its cookies.
-	first := time.Date(time.Now().Year()+2, time.February, 1, 0, 0, 0, 0, time.FixedZone("WIB", 7*3600))
+	first := time.Date(timeshift.FutureYear(time.Now()), time.February, 1, 0, 0, 0, 0, time.FixedZone("WIB", 7*3600))
 	for day := first; day.Month() == time.February; day = day.AddDate(0, 0, 1) {
 		if day.Weekday() != time.Saturday && day.Weekday() != time.Sunday {
 			m.days = append(m.days, day)

@@ -278,10 +278,9 @@ func (m *morning) failingGateway() {
 // The second one stays down.
 func (m *morning) killedLeaders() {
 	t := m.t
-	kill := func(ready func()) {
+	killLeader := func() {
 		leader, _, err := m.Leader(within(t, longTimeout), "")
 		must(t, err)
-		ready()
 		leader.Kill()
 	}
 	// Each attempt waits for the test.
@@ -306,17 +305,15 @@ func (m *morning) killedLeaders() {
 		})
 	}
 
-	kill(func() {
-		allow(9)
-		m.awaitNotices(url.Values{"state": {"sent"}}, 9)
-	})
+	allow(9)
+	m.awaitNotices(url.Values{"state": {"sent"}}, 9)
+	killLeader()
 	lost := len(arrived) - 9 // 1 if the kill was slower than the pause
 	allow(lost)
 	must(t, m.Up(within(t, longTimeout)))
-	kill(func() {
-		allow(9)
-		awaitArrived(lost + 19)
-	})
+	allow(9)
+	awaitArrived(lost + 19)
+	killLeader()
 	lost++
 	allow(absentUntil)
 	m.awaitNotices(url.Values{"state": {"sent"}}, absentUntil)

@@ -44,17 +44,11 @@ func TestSchoolLivesAYearByTheGuide(t *testing.T) {
 	t.Parallel()
 	y := newSchoolYear(t)
 
-	// The year lies ahead, so that the browser keeps its cookies. The first day is the last school day of January.
-	zone, year := time.FixedZone("WIB", 7*3600), time.Now().Year()+2
+	// The first day is Wednesday, 31 January. The next school year begins on Monday, 16 July.
+	zone, year := time.FixedZone("WIB", 7*3600), timeshift.FutureYear(time.Now())
 	february := time.Date(year, time.February, 1, 0, 0, 0, 0, zone)
 	first := february.AddDate(0, 0, -1)
-	for first.Weekday() == time.Saturday || first.Weekday() == time.Sunday {
-		first = first.AddDate(0, 0, -1)
-	}
-	july := time.Date(year, time.July, 10, 0, 0, 0, 0, zone)
-	for july.Weekday() != time.Monday {
-		july = july.AddDate(0, 0, 1)
-	}
+	july := time.Date(year, time.July, 16, 0, 0, 0, 0, zone)
 
 	y.startAt(first.AddDate(0, 0, -7).Add(10 * time.Hour))
 	y.setUp(first)
