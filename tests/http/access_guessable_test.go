@@ -153,7 +153,7 @@ func TestOpenSchoolIsWarnedAndAnOpeningOneIsGuarded(t *testing.T) {
 		s.setHome(tc.before)
 		isWarned := strings.Contains(s.page(adminID, "/admin"), guardAddress)
 		s.form(adminID, "/admin/home", tc.choice, http.StatusSeeOther)
-		isOn := strings.Contains(s.switchesOn(), "guard_passwords")
+		isOn := s.switches()["guard_passwords"]
 		if isWarned != tc.isWarned || isOn != tc.turnsOn {
 			t.Errorf("%+v: warned %t, on %t", tc, isWarned, isOn)
 		}

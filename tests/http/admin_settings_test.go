@@ -1,6 +1,7 @@
 package http_test
 
 import (
+	"maps"
 	"net/http"
 	"net/url"
 	"strings"
@@ -10,21 +11,21 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// switchesOn returns the names of the switches that are on.
-func (s school) switchesOn() string {
+// switches returns whether each switch is on, by name.
+func (s school) switches() map[string]bool {
 	s.t.Helper()
-	var on []string
+	isOn := make(map[string]bool)
 	if err := s.node.machine.State().View(func(tx *store.ReadTx) error {
 		for _, setting := range settings.All {
-			if setting.IsSwitch() && setting.Switch.IsOn(tx) {
-				on = append(on, setting.Name)
+			if setting.IsSwitch() {
+				isOn[setting.Name] = setting.Switch.IsOn(tx)
 			}
 		}
 		return nil
 	}); err != nil {
 		s.t.Fatal(err)
 	}
-	return strings.Join(on, " ")
+	return isOn
 }
 
 func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T) {
@@ -38,9 +39,11 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 	// The form turns the gate off and the rights on. Meanwhile, another page ends the check-out.
 	typed := s.settingsForm() + "&was.gate=yes&was.check_out=yes&check_out=on&was.wider_rights=no&wider_rights=on"
 	s.form(adminID, "/admin/params/check-out", "check_out=no", http.StatusSeeOther)
+	want := s.switches()
+	maps.Copy(want, map[string]bool{"gate": true, "check_out": false, "wider_rights": false})
 	asked := string(s.form(adminID, "/admin/params", typed, http.StatusOK).body)
-	if got := strings.Count(asked, `<th scope="row">`); got != 3 || s.switchesOn() != "gate staff_attendance" {
-		t.Fatalf("%d changes are listed, and %q is on; want 3, and no effect yet", got, s.switchesOn())
+	if got := strings.Count(asked, `<th scope="row">`); got != 3 || !maps.Equal(s.switches(), want) {
+		t.Fatalf("%d changes are listed, and the switches are %v; want 3, and still %v", got, s.switches(), want)
 	}
 
 	_, confirmation, _ := strings.Cut(asked, "card changes")
@@ -50,8 +53,9 @@ func TestOneFormChangesParametersAndOnlyTheSwitchesThatWereTouched(t *testing.T)
 		confirmed.Set(m[1], m[2])
 	}
 	s.form(adminID, "/admin/params", confirmed.Encode(), http.StatusSeeOther)
-	if got, want := s.switchesOn(), "staff_attendance wider_rights"; got != want {
-		t.Errorf("%q is on, want %q", got, want)
+	want["gate"], want["wider_rights"] = false, true
+	if got := s.switches(); !maps.Equal(got, want) {
+		t.Errorf("the switches are %v, want %v", got, want)
 	}
 	wantParts(t, s.page(adminID, "/admin/params"), `required value="6"`)
 }
@@ -65,7 +69,7 @@ func TestExistingSchoolIsOfferedTheWiderRightsOnce(t *testing.T) {
 		s.wantDone(answered, "/admin", "changed")
 
 		wantAbsent(t, s.page(adminID, "/admin"), "wider-rights")
-		if got := strings.Contains(s.switchesOn(), "wider_rights"); got != want {
+		if got := s.switches()["wider_rights"]; got != want {
 			t.Errorf("after %s, the rights are on: %v", answer, got)
 		}
 	}
