@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // These expressions read the page of the servers.
@@ -169,7 +170,8 @@ func TestPageAtANodeTellsARealFailover(t *testing.T) {
 		}
 		p.open("/cluster")
 	}
-	if text := p.text("#servers"); strings.Contains(text, "Kill") || strings.Contains(text, "lost") {
+	kill, lost := texttest.English(t, "act.kill"), texttest.Phrase(t, "stage.lost", "lost")
+	if text := p.text("#servers"); strings.Contains(text, kill) || strings.Contains(text, lost) {
 		t.Errorf("a teacher sees parts of the demo: %s", text)
 	}
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // assignDuty assigns the teacher a duty on Monday.
@@ -412,7 +413,8 @@ func TestFrontDeskSeesNothingOfOtherDays(t *testing.T) {
 	s.must(adminID, "POST /notes", `{"user_id":5,"first":"2026-11-17","code":"sick","text":"tifus"}`)
 	s.must(citraID, "POST /notes", `{"first":"2026-11-24","code":"sick","text":"tifus"}`)
 	for _, path := range []string{"/desk?q=citra", "/groups/2", "/people/5/days/" + monday, "/api/v1/notes"} {
-		wantAbsent(t, s.page(teacherID, path), "tifus", "days in a row", `class="month`)
+		wantAbsent(t, s.page(teacherID, path), "tifus", texttest.Phrase(t, "class.absent", "days in a row"),
+			`class="month`)
 	}
 }
 
@@ -431,7 +433,8 @@ func TestPupilSeesTheOwnMonth(t *testing.T) {
 		"November 2026 Mon Tue Wed Thu Fri Sat Sun 1 2 T +15 by 15 min 3 S A 4 I", "23 T +11 by 11 min 24 25",
 		"2 late ½ sick 16 excused ½ absent 26 minutes late this month.",
 		"Excused · awaiting a decision 2 Dec 2026 · nikahan Withdraw")
-	s.wantWords(aniID, "/history?date=2026-10-31", "October 2026", "!present", "!absent")
+	s.wantWords(aniID, "/history?date=2026-10-31", "October 2026", "!"+texttest.Phrase(t, "tallied.present", "present"),
+		"!"+texttest.Phrase(t, "tallied.absent", "absent"))
 }
 
 func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
@@ -440,7 +443,7 @@ func TestSchoolCanTurnOffRequestsOfPupils(t *testing.T) {
 	s.form(aniID, "/history", "code=sick&first="+monday, http.StatusSeeOther)
 	seen := regexp.MustCompile(`name="seen" value="(\w+)"`).FindStringSubmatch(s.page(adminID, "/admin/params"))[1]
 	s.form(adminID, "/admin/params", paramsForm+"&no_requests=on&step=apply&seen="+seen, http.StatusSeeOther)
-	wantAbsent(t, s.page(aniID, "/history"), "request leave")
+	wantAbsent(t, s.page(aniID, "/history"), texttest.Phrase(t, "history.request", "request leave"))
 	s.want(s.send(aniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`), http.StatusForbidden, "forbidden")
 	s.press(aniID, "/history", "withdrawn")
 	s.must(teacherID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const linksPage = "/groups/1/links"
@@ -140,7 +141,8 @@ func TestReplacingIsOfferedWhenATeacherLosesAClass(t *testing.T) {
 
 			page := s.page(adminID, s.form(adminID, path, body, http.StatusSeeOther).Header.Get("Location"))
 			wantParts(t, page, linksPage+"/replace-all", "Replace the links?")
-			wantAbsent(t, page, "/groups/2/links/replace-all", "print/replace-all", "links and cards")
+			wantAbsent(t, page, "/groups/2/links/replace-all", "print/replace-all",
+				texttest.Phrase(t, "replaceall.offer", "links and cards"))
 		})
 	}
 }

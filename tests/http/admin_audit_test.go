@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestAuditPageKeepsItsOldParameters(t *testing.T) {
@@ -26,7 +28,8 @@ func TestAuditPageKeepsItsOldParameters(t *testing.T) {
 	if strings.Index(page, changed) > strings.Index(page, duplicate) {
 		t.Error("the newest act is not the first")
 	}
-	wantAbsent(t, show("who=ani&event_type=attendance.duplicate&node_id=n1", duplicate), " absen<", changed)
+	wantAbsent(t, show("who=ani&event_type=attendance.duplicate&node_id=n1", duplicate),
+		texttest.Phrase(t, "deed.attendance.accepted.own", " absen")+"<", changed)
 	show("node_id=n7", "Tidak ada kegiatan yang cocok.")
 	show("at=999999", changed)
 	w.wantPage(w.get(adminID, "/admin/audit?event_type=party"), http.StatusBadRequest, `id="wrong-event_type"`)

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/internal/clock/clocktest"
 	"github.com/hadir-school/hadir/jobs/backup"
 	"github.com/hadir-school/hadir/school/facts"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func withoutDemo(c *httpapi.Config) { c.Demo, c.Accounts = nil, nil }
@@ -120,7 +121,8 @@ func TestChecklistIsOnTheFirstPageUntilItIsDone(t *testing.T) {
 	want("counting", "open")
 	w.wantDone(w.postForm(adminID, "/admin/first-day", "counts_from=2027-03-23"), "/admin", "changed")
 	w.wantPage(w.get(adminID, "/admin/checklist"), http.StatusOK, "Sekolah siap", "Mulai 23 Mar 2027")
-	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK), "langkah selesai")
+	wantAbsent(t, w.wantPage(w.get(adminID, "/admin"), http.StatusOK),
+		texttest.Phrase(t, "checklist.tally", "langkah selesai"))
 }
 
 func TestChecklistFinishedBeforeAnUpgradeStaysOffTheFirstPage(t *testing.T) {
@@ -234,6 +236,6 @@ func TestHomeShowsOnlyFailuresOfBackupsAboveTheSteps(t *testing.T) {
 
 	above, below, _ := strings.Cut(w.englishPage("/admin"), `id="checklist"`)
 	wantParts(t, above, "backup_failed")
-	wantAbsent(t, above, "same_disk", "no_sheet", "All is well")
+	wantAbsent(t, above, "same_disk", "no_sheet", texttest.English(t, "health.good"))
 	wantParts(t, below, "same_disk", "no_sheet")
 }

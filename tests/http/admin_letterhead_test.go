@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/school/site/letterhead"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // logoForm returns the body of the form that uploads a logo.
@@ -54,7 +55,8 @@ func TestLogoAppearsOnPagesUntilItIsRemoved(t *testing.T) {
 		w.wantPage(w.uploadLogo(file), http.StatusBadRequest, text, link)
 	}
 	large := w.uploadLogo(strings.Repeat("x", letterhead.MaxUpload))
-	wantAbsent(t, w.wantPage(large, http.StatusRequestEntityTooLarge, "Gambar ini terlalu besar"), "50.000 orang")
+	wantAbsent(t, w.wantPage(large, http.StatusRequestEntityTooLarge, "Gambar ini terlalu besar"),
+		texttest.Phrase(t, "problem.too_large", "50.000 orang"))
 
 	removed := w.postForm(adminID, "/admin/letterhead/logo/delete", "delete=logo")
 	wantAbsent(t, w.wantDone(removed, "/admin/letterhead", "changed"), "/assets/logo")

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/live"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -92,11 +93,11 @@ func TestDigitsOfARandomKeyAreNotContentOfAPage(t *testing.T) {
 	}
 }
 
-// wantAbsent checks that parts are not on a page.
+// wantAbsent checks that parts are not on a page. A part from ui/texts is looked up with package texttest.
 func wantAbsent(t *testing.T, page string, parts ...string) {
 	t.Helper()
 	for _, part := range parts {
-		if pageContains(page, part) {
+		if pageContains(page, part) || pageContains(page, escapeProse(part)) {
 			t.Errorf("%q is on the page:\n%s", part, page)
 		}
 	}
@@ -199,7 +200,7 @@ func TestAdminPaging(t *testing.T) {
 		if n := strings.Count(page, marks.mark); n != 50 {
 			t.Errorf("%s: %d rows", path, n)
 		}
-		wantAbsent(t, page, "Halaman pertama")
+		wantAbsent(t, page, texttest.Phrase(t, "pager.first", "Halaman pertama"))
 		link := olderLink.FindStringSubmatch(page)
 		if link == nil {
 			t.Errorf("%s: no link to the next page", path)
@@ -235,7 +236,8 @@ func TestPeoplePages(t *testing.T) {
 	form := "key=" + key2 + "&name=+Dewi+&email=dewi@sekolah.test&role=student&password=rahasia+sekali"
 	page := w.wantDone(w.postForm(adminID, "/admin/people", form), "/admin/people/7", "created")
 	wantParts(t, page, "Dewi", "Sudah ditambahkan.", "siswa")
-	wantAbsent(t, page, "belum punya kata sandi")
+	// The page asks this only about a person who has a password.
+	wantParts(t, page, texttest.Phrase(t, "person.password.lost", "Lupa?"))
 	w.wantDone(w.postForm(adminID, "/admin/people", form), "/admin/people/7", "created_before")
 	if u := w.storedUser(7); u.Name != "Dewi" || u.Role != attendance.Student || !u.Active {
 		t.Errorf("%+v", u)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestErasedUserIsInNoResponse(t *testing.T) {
@@ -133,7 +134,7 @@ func TestSettingsAskHowLongToKeepOldData(t *testing.T) {
 		w.wantPage(w.postForm(adminID, settings, form+limits+"&step=apply"), http.StatusBadRequest, "dari 1 "+want)
 	}
 	if page := w.wantPage(w.postForm(adminID, settings, form+"&keep_years=9&coordinate_days=3650"), http.StatusOK,
-		"tanpa batas"); strings.Contains(page, "salinan database.</p>") {
+		"tanpa batas"); strings.Contains(page, texttest.Phrase(t, "loss.records", "juga di salinan database")) {
 		t.Errorf("limits beyond the oldest event have a warning: %s", page)
 	}
 	form += "&keep_years=3&coordinate_days=30"

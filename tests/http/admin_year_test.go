@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 var openYearStep = regexp.MustCompile(`id="year-(\w+)" data-state="open"`)
@@ -39,7 +40,10 @@ func TestChecklistReturnsFromJuneToAugust(t *testing.T) {
 
 func TestPromotionBeforeJuneNamesTheNextStep(t *testing.T) {
 	t.Parallel()
-	for day, want := range map[string]string{"2027-04-30": "!School year", "2027-05-01": "School year 2027/2028"} {
+	for day, want := range map[string]string{
+		"2027-04-30": "!" + texttest.Phrase(t, "checklist.year", "School year"),
+		"2027-05-01": "School year 2027/2028",
+	} {
 		s := newSchool(t, withoutDemo)
 		s.travelTo(day)
 		promoted := s.form(adminID, "/admin/promotion", "on=2027-07-12&to.1=2&to.2=0", http.StatusSeeOther)
@@ -58,7 +62,7 @@ func TestSchoolThatBeginsInJulyIsSetUpAndNotPromoted(t *testing.T) {
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2027-07-12"}`)
 	for _, day := range []string{"2027-06-21", "2027-07-19"} {
 		s.travelTo(day)
-		s.wantWords(adminID, "/admin", "Setting up", "!School year")
+		s.wantWords(adminID, "/admin", "Setting up", "!"+texttest.Phrase(t, "checklist.year", "School year"))
 	}
 }
 
@@ -94,7 +98,7 @@ func TestNewYearLeadsFromThePromotionToTheGraduates(t *testing.T) {
 	s.wantOpenYearSteps("holidays duties graduates")
 	s.must(adminID, "POST /special-days", `{"name":"Kemerdekaan","kind":"off","first":"2027-08-17"}`)
 	s.form(adminID, "/admin/duties/fill", "teacher.principal.0.1=2&first.principal.0.1=2027-07-01", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin", "!assign someone new")
+	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "adminhome.lapse", "assign someone new"))
 
 	for _, day := range []string{"2027-07-11", "2027-07-12"} {
 		s.travelTo(day)
@@ -125,7 +129,7 @@ func TestDutyOfATeacherWhoHasLeftIsAWarning(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/duties", "user_id=2&kind=counsellor&first="+monday, http.StatusSeeOther)
-	s.wantWords(adminID, "/admin", "!assign someone new")
+	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "adminhome.lapse", "assign someone new"))
 	s.node.setUp(t, attendance.DeactivateUser{UserID: teacherID})
 	s.wantWords(adminID, "/admin", "Counsellor: assign someone new Guru is no longer an active teacher")
 }
@@ -148,5 +152,5 @@ func TestUnrelatedSaveNamesNoNextStep(t *testing.T) {
 	s := newSchool(t, withoutDemo)
 	s.travelTo("2027-06-21")
 	saved := s.form(adminID, "/admin/people/3", "name=Anita&was.name=Ani", http.StatusSeeOther)
-	s.wantWords(adminID, saved.Header.Get("Location"), "Anita", "!Next: ")
+	s.wantWords(adminID, saved.Header.Get("Location"), "Anita", "!"+texttest.Phrase(t, "checklist.next", "Next: "))
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/school/input"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // claim sends a user's own claim of an arrival on Tuesday, with further fields, and returns its seq.
@@ -150,7 +151,7 @@ func TestOutageOmitsAPupilWhomTheGateHasSeenOrWhoClaimsHoursLater(t *testing.T) 
 	s.claim(citraID, "06:55", "")
 	page := wordsOf(s.page(adminID, "/reviews"))
 	wantParts(t, page, "Recorded", "07:30:00")
-	wantAbsent(t, page, "Accept all")
+	wantAbsent(t, page, texttest.Phrase(t, "outage.accept", "Accept all"))
 }
 
 func TestOutageIsDecidedInOneAction(t *testing.T) {
@@ -164,7 +165,7 @@ func TestOutageIsDecidedInOneAction(t *testing.T) {
 			fromBed, own, alone := s.claim(citraID, "06:56", ","+inBed), s.claim(adminID, "06:57", ""), s.claim(teacherID, "07:16", "")
 			page := s.page(adminID, "/reviews")
 			wantParts(t, wordsOf(page), "Possible outage: 2 check-ins", "Ani, Budi", "Accept all 2")
-			wantAbsent(t, s.page(teacherID, "/reviews"), "Accept all")
+			wantAbsent(t, s.page(teacherID, "/reviews"), texttest.Phrase(t, "outage.accept", "Accept all"))
 
 			seqs := regexp.MustCompile(`name="seqs" value="([^"]+)"`).FindStringSubmatch(page)[1]
 			form := url.Values{"seqs": {seqs}, "decision": {decision}, "note": {"no power"}}.Encode()

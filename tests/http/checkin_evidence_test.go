@@ -6,6 +6,8 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -146,5 +148,5 @@ func TestPageCreatesACircleFromOnePointAndAPolygonFromSeveral(t *testing.T) {
 	wantParts(t, wordsOf(s.page(adminID, "/admin/places")),
 		"Circle with a radius of 80 m -6.2009, 106.8451", "3 corners, 221 × 111 m -6.2, 106.8 -6.201, 106.8 -6.2, 106.802")
 	s.form(adminID, "/admin/places/delete", "delete=1", http.StatusSeeOther)
-	wantAbsent(t, s.page(adminID, "/admin/places"), "Circle with")
+	wantAbsent(t, s.page(adminID, "/admin/places"), texttest.Phrase(t, "places.circle", "Circle with"))
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/queue"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // fakeQueue queues all check-ins, decides all, or fails.
@@ -231,7 +232,7 @@ func TestQueuedPage(t *testing.T) {
 	if r.StatusCode != http.StatusAccepted {
 		t.Errorf("status %d", r.StatusCode)
 	}
-	if strings.Contains(page, "Confirmed") {
+	if strings.Contains(page, texttest.Phrase(t, "proof.confirmed", "Confirmed")) {
 		t.Error("the page calls the check-in confirmed, but it is not decided")
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const leaves = `{"type":"out"}`
@@ -97,7 +98,7 @@ func TestRemotePupilIsMarkedUntilSheIsSeen(t *testing.T) {
 		"May still be at school (1)", "Citra X-1 Checked out at 09:10, over the internet")
 	wantParts(t, s.page(teacherID, "/desk?q=Ani"), `action="/people/3/check-in"`)
 	page := mother.open("/family/3", http.StatusOK, "Checked in at 09:00, over the internet", "Not seen at school yet")
-	wantNone(t, page, "Arrived at")
+	wantNone(t, page, texttest.Phrase(t, "family.in", "Arrived at"))
 
 	// A program that names other pupils does not miss her.
 	s.must(teacherID, "POST /roll-calls", fmt.Sprintf(`{"group_id":1,"date":%q,"marks":[]}`, monday))
@@ -109,7 +110,8 @@ func TestRemotePupilIsMarkedUntilSheIsSeen(t *testing.T) {
 	s.openRoll(teacherID, rollOfClass).wantAnswers("ticked ticked away")
 	wantNone(t, s.page(teacherID, "/"), `id="person-1-3"`)
 	wantNone(t, wordsOf(s.page(teacherID, "/desk/inside")), "09:00, over the internet")
-	wantNone(t, mother.open("/family/3", http.StatusOK, "over the internet"), "Not seen")
+	wantNone(t, mother.open("/family/3", http.StatusOK, "over the internet"),
+		texttest.Phrase(t, "family.not_seen", "Not seen"))
 }
 
 func TestRemoteCheckInOverrulesNoTeacher(t *testing.T) {
@@ -234,7 +236,7 @@ func TestPagesShowWhenAPupilWasSentHome(t *testing.T) {
 
 	fix := fmt.Sprintf(`{"user_id":3,"date":%q,"code":"present","reason":"stayed"}`, monday)
 	s.must(teacherID, "POST /corrections", fix)
-	wantNone(t, mother.open("/family/3", http.StatusOK), "Sent home")
+	wantNone(t, mother.open("/family/3", http.StatusOK), texttest.Phrase(t, "family.sent_home", "Sent home"))
 	wantNone(t, s.page(teacherID, day), untold)
 	wantNone(t, s.page(teacherID, "/desk?q=Ani"), "dipulangkan%20karena")
 }

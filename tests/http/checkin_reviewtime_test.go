@@ -8,6 +8,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // afterRestart sends a check-in that has waited under a doubtful clock, and returns the path of its review.
@@ -89,7 +90,7 @@ func TestLostTimeIsUnknownOnEveryPageAndIsAskedFor(t *testing.T) {
 	wantNoYear()
 	page := s.page(adminID, "/reviews")
 	wantParts(t, page, "Time unknown", "When was this check-in?", "Accept all 2")
-	wantAbsent(t, page, "it counts at")
+	wantAbsent(t, page, texttest.Phrase(t, "reviews.counts_at", "it counts at"))
 	wantParts(t, string(s.form(adminID, review, "decision=accept", http.StatusBadRequest).body), `id="wrong-timestamp"`)
 	s.form(adminID, review, "decision=accept&timestamp=2026-11-23T06:55", http.StatusSeeOther)
 	wantParts(t, s.letters("user_id=3&date="+monday), "present")

@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"net/url"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestCheckInPageShowsTheLetter(t *testing.T) {
@@ -35,7 +37,7 @@ func TestReturnFromABreakIsNotLate(t *testing.T) {
 	s.setClock(monday, "10:00")
 	r := s.do(aniID, "POST", "/check-in", "type=in&key="+key1, "Content-Type", formMedia, "Accept-Language", "en")
 	wantParts(t, string(r.body), `data-look="accepted"`)
-	wantAbsent(t, string(r.body), "On time")
+	wantAbsent(t, string(r.body), texttest.English(t, "board.on_time"))
 }
 
 func TestLeavingComesFirstHalfAnHourBeforeTheEnd(t *testing.T) {

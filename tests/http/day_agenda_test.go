@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestAddressOpensTheFirstTab(t *testing.T) {
@@ -39,15 +40,17 @@ func TestHeaderOffersTheCheckInUntilTheTeacherHasCome(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(tuesday, "06:40")
-	s.wantWords(teacherID, "/", "Good morning, Guru", "I'm here", "!You arrived")
+	s.wantWords(teacherID, "/", "Good morning, Guru", "I'm here", "!"+texttest.Phrase(t, "agenda.came", "You arrived"))
 
 	s.must(teacherID, "POST /checkins", `{"type":"in"}`)
-	s.wantWords(teacherID, "/agenda/own", "You arrived at 06:40", "!I'm here", "!I'm leaving")
+	s.wantWords(teacherID, "/agenda/own", "You arrived at 06:40", "!"+texttest.English(t, "tap.in"),
+		"!"+texttest.English(t, "tap.out"))
 
 	s.setClock(tuesday, "15:00")
 	s.wantWords(teacherID, "/", "Good afternoon, Guru", "You arrived at 06:40 I'm leaving")
 	s.must(teacherID, "POST /checkins", `{"type":"out"}`)
-	s.wantWords(teacherID, "/", "You left at 15:00", "!I'm leaving", "!I'm here")
+	s.wantWords(teacherID, "/", "You left at 15:00", "!"+texttest.English(t, "tap.out"),
+		"!"+texttest.English(t, "tap.in"))
 }
 
 func TestTeachersFirstPageHasOnlyTheMissingPupils(t *testing.T) {
@@ -83,7 +86,7 @@ func TestTeacherWithoutAClassHasACalmFirstPage(t *testing.T) {
 	s := newSchool(t)
 	s.node.setUp(t, attendance.PutGroup{GroupID: 1, RemoveTeachers: []uint64{teacherID}})
 	s.setClock(tuesday, "08:30")
-	s.wantWords(teacherID, "/", "Nothing is waiting for you.", "!Ani", "!The school today")
+	s.wantWords(teacherID, "/", "Nothing is waiting for you.", "!Ani", "!"+texttest.English(t, "agenda.school"))
 }
 
 func TestFrontDeskBeginsWithALatePupilAlsoAnHourLater(t *testing.T) {
@@ -120,8 +123,8 @@ func TestPupilsWhoOnlyCheckInAreNotMarked(t *testing.T) {
 
 	s.form(adminID, "/admin/params/check-out", "check_out=perhaps", http.StatusBadRequest)
 	s.form(adminID, "/admin/params/check-out", "check_out=no", http.StatusSeeOther)
-	s.wantWords(teacherID, day, "!no check-out")
-	s.wantWords(aniID, "/", "!I'm leaving")
+	s.wantWords(teacherID, day, "!"+texttest.English(t, "flag.no_check_out"))
+	s.wantWords(aniID, "/", "!"+texttest.English(t, "tap.out"))
 	s.wantWords(teacherID, "/check-in", "I'm leaving")
 	wantParts(t, s.page(adminID, "/admin/data"), `href="/admin/people"`)
 

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // wantConflicts checks whose conflicts a page shows to the teacher.
@@ -116,7 +118,8 @@ func TestDecidingOneConflictLeavesTheOthers(t *testing.T) {
 
 	// A phone may have kept the confirmation of version 0.6.0.
 	old := rollOfClass + "?kept=3-3&date=" + monday
-	s.wantWords(teacherID, old, "Ani Admin recorded sick", "Keep sick", "!You recorded")
+	s.wantWords(teacherID, old, "Ani Admin recorded sick", "Keep sick",
+		"!"+texttest.English(t, "conflict.source.recorded", texttest.English(t, "conflict.you")))
 	for _, answers := range []string{"1", "8_1_3-3", "1_x_3-3", "1_1_x"} {
 		s.wantPage(s.get(teacherID, old+"&answers="+answers), http.StatusBadRequest)
 	}

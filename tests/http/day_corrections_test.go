@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const anisMonday = "/people/3/days/" + monday
@@ -218,5 +219,5 @@ func TestEvacuationListNamesThoseWhoMayHaveLeft(t *testing.T) {
 	wantParts(t, wordsOf(s.page(adminID, "/desk/inside")),
 		"Nobody is recorded as at school", "May still be at school (1)", "Ani")
 	correct(`"out":"09:00"`)(s)
-	wantAbsent(t, s.page(adminID, "/desk/inside"), "Ani", "May still be")
+	wantAbsent(t, s.page(adminID, "/desk/inside"), "Ani", texttest.Phrase(t, "inside.unsure", "May still be"))
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -52,7 +54,8 @@ func TestFrontDeskShowsTheNewestLateAndFoldsTheRest(t *testing.T) {
 	}
 	s.form(adminID, "/people/4/days/"+monday+"/slip", "reason=Rain", http.StatusSeeOther) // It moves no row.
 	s.wantOutline("/desk", `late-(?:\d+|folded)`, fmt.Sprintf("late-5 late-%d late-3 late-folded late-4", dimas))
-	s.wantWords(adminID, "/desk", "Late 4 newest first", "1 more Budi", "! 0 ", "!Needs action", "!absent")
+	s.wantWords(adminID, "/desk", "Late 4 newest first", "1 more Budi", "! 0 ", "!"+texttest.English(t, "desk.actions"),
+		"!"+texttest.Phrase(t, "tallied.absent", "absent"))
 }
 
 func TestFrontDeskHasOneActionForAPupil(t *testing.T) {
@@ -106,7 +109,7 @@ func TestSearchHasTheMissingFirstWithOneButtonEach(t *testing.T) {
 	wantParts(t, wordsOf(results), "Dimas 4 X-1 · Not here yet – Mark arrived "+
 		"Dimas 1 X-1 · Present 06:50 · gate H Sent home ill "+
 		"Dimas 2 X-1 · Late by 19 min, 07:19 · gate T Slip Dimas 3 X-1 · Sick S")
-	wantAbsent(t, results, "Undo")
+	wantAbsent(t, results, texttest.English(t, "note.undo"))
 }
 
 func TestPupilsAtSchoolHideNoMissingOneFromTheSearch(t *testing.T) {
@@ -172,7 +175,8 @@ func TestArrivalAsksNoReasonInTimeAndFitsOnlyItsDay(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.setClock(monday, "06:50")
-	s.wantWords(adminID, citrasSlip+"/sheet", "Arriving at 06:50", "Record arrival", "Not coming? S I", "!Traffic")
+	s.wantWords(adminID, citrasSlip+"/sheet", "Arriving at 06:50", "Record arrival", "Not coming? S I",
+		"!"+texttest.English(t, "latereason.traffic"))
 
 	s.setClock(tuesday, "07:20")
 	s.form(adminID, citrasArrival, "then=back", http.StatusConflict)
@@ -195,7 +199,7 @@ func TestSlipCountsTheMonthOnlyForThoseWhoSeeIt(t *testing.T) {
 	s.assignDuty("front_desk")
 	s.checkInAt("07:20", citraID, "in")
 	s.wantWords(adminID, citrasSlip+"/sheet", "20 min late · first time this month")
-	s.wantWords(teacherID, citrasSlip+"/sheet", "20 min late", "!this month")
+	s.wantWords(teacherID, citrasSlip+"/sheet", "20 min late", "!"+texttest.Phrase(t, "slip.nth", "this month"))
 
 	s.setClock(tuesday, "07:30")
 	s.must(deviceID, "POST /checkins", `{"user_id":5,"type":"in"}`)
@@ -224,7 +228,8 @@ func TestArrivalOfAPupilWhoStaysAbsentStoresNoReason(t *testing.T) {
 	s := newSchool(t)
 	s.setClock(monday, "07:20")
 	s.must(adminID, "POST /corrections", `{"user_id":5,"date":"2026-11-23","code":"absent","reason":"x"}`)
-	s.wantWords(adminID, citrasSlip+"/sheet", "corrected to absent", "Record arrival", "!Traffic")
+	s.wantWords(adminID, citrasSlip+"/sheet", "corrected to absent", "Record arrival",
+		"!"+texttest.English(t, "latereason.traffic"))
 
 	// Both forms were opened before the correction.
 	for _, form := range []struct{ path, want string }{

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const mathsForm = "/lessons/new?group_id=1&date=" + monday + "&first=3&last=4&subject=Matematika"
@@ -83,7 +84,8 @@ func TestRetryOfALessonIsStoredAlthoughAPupilHasLeftSince(t *testing.T) {
 func TestConfirmationNamesOnlyPupilsWhoHaveLeftThatClass(t *testing.T) {
 	t.Parallel()
 	s := newSchoolByRoll(t)
-	wantAbsent(t, wordsOf(s.page(teacherID, rollOfClass+"?left=1-99")), "not saved here")
+	wantAbsent(t, wordsOf(s.page(teacherID, rollOfClass+"?left=1-99")),
+		texttest.Phrase(t, "call.skipped", "not saved here"))
 }
 
 func TestLessonCountsAtTheTimeOfItsForm(t *testing.T) {

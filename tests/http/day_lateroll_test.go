@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // newSchoolByRoll returns a school that takes rolls and has no gate.
@@ -256,7 +257,8 @@ func TestRollApprovesOnlyTheReportsThatItHasShown(t *testing.T) {
 		s := newRollSchool(t)
 		s.reportSick(citraID, 0)
 		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, citraID))
-		s.wantWords(teacherID, rollOfClass, "reported sick", "!The parents report")
+		s.wantWords(teacherID, rollOfClass, "reported sick",
+			"!"+texttest.Phrase(t, "call.reported", "The parents report"))
 		s.openRoll(teacherID, rollOfClass).all().save()
 		wantState(s, "requested")
 		s.wantClass(monday, "present, present, late 20")

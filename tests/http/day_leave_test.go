@@ -4,11 +4,14 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const aniToday = "/people/3/days/" + monday
 
 // wantWords checks that the text of a page has some parts. A part that begins with "!" must be missing.
+// If such a part is from ui/texts, it is looked up with package texttest.
 func (s school) wantWords(who int, path string, parts ...string) {
 	s.t.Helper()
 	words := wordsOf(s.page(who, path))
@@ -28,8 +31,10 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 	s.press(teacherID, "/groups/1", "approved")
 
 	s.setClock(monday, "09:00")
-	s.wantWords(teacherID, "/groups/1", "1 not here yet", "· Excused 07:00–10:00", "!Absent from 08:00")
-	s.wantWords(adminID, "/desk", "1 with partial or refused leave", "!came anyway")
+	s.wantWords(teacherID, "/groups/1", "1 not here yet", "· Excused 07:00–10:00",
+		"!"+texttest.English(t, "class.deadline", "08:00"))
+	s.wantWords(adminID, "/desk", "1 with partial or refused leave",
+		"!"+texttest.English(t, "flag.came_although_excused"))
 	wantParts(t, string(s.must(aniID, "GET /days", "").body), `"next_change_at":"2026-11-23T04:00:00.000Z"`)
 
 	s.pairKiosk()
@@ -37,7 +42,8 @@ func TestPupilRequestsHoursOfLeaveAndIsNotLate(t *testing.T) {
 	if got := s.readCard("10:05", "in", "0012345678"); strings.Contains(got, "late") {
 		t.Errorf("the kiosk shows %s", got)
 	}
-	s.wantWords(teacherID, aniToday, "Present 10:05", "part-day leave", "!came despite leave")
+	s.wantWords(teacherID, aniToday, "Present 10:05", "part-day leave",
+		"!"+texttest.English(t, "flag.came_although_excused"))
 	s.form(teacherID, aniToday+"/notes/end", "form=end-1&id=1&seq=999&until=06:00", http.StatusBadRequest)
 	s.form(teacherID, aniToday+"/notes/end", "form=end-1&id=1&seq=999&until=09:30", http.StatusSeeOther)
 	s.wantWords(teacherID, aniToday, "Late by 35 min", "07:00–09:30")
@@ -61,7 +67,8 @@ func TestDeskSendsAPupilHomeOnce(t *testing.T) {
 	}
 	s.wantWords(teacherID, "/desk", "Sick · arrived 06:55 · gate · Sent home 09:30")
 	s.wantWords(teacherID, "/desk/inside", "!Citra")
-	s.wantWords(teacherID, "/people/5/days/"+monday, "Sick · arrived 06:55", "sent home", "!came despite leave")
+	s.wantWords(teacherID, "/people/5/days/"+monday, "Sick · arrived 06:55", "sent home",
+		"!"+texttest.English(t, "flag.came_although_excused"))
 	s.wantAgreement()
 
 	s.press(teacherID, "/desk", "withdrawn")
@@ -83,13 +90,15 @@ func TestPermitHasASlipAndKeepsTheListsRight(t *testing.T) {
 	s.wantWords(adminID, "/desk/inside", "!Ani")
 	wantAbsent(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
 	s.form(teacherID, "/groups/1/roll-call", "session=1&date="+monday, http.StatusSeeOther)
-	s.wantWords(teacherID, "/groups/1", "Ani Present 06:55", "Exit pass 09:00–10:00", "Mark returned", "!not in class")
+	s.wantWords(teacherID, "/groups/1", "Ani Present 06:55", "Exit pass 09:00–10:00", "Mark returned",
+		"!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 
 	s.setClock(monday, "10:20")
 	s.wantWords(adminID, "/desk/inside", "May still be at school (1)", "Ani")
 	s.press(adminID, "/desk", "in")
-	s.wantWords(adminID, "/desk/inside", "1 person is at school", "Ani", "!May still be")
-	s.wantWords(adminID, "/desk", "!Mark returned")
+	s.wantWords(adminID, "/desk/inside", "1 person is at school", "Ani",
+		"!"+texttest.Phrase(t, "inside.unsure", "May still be"))
+	s.wantWords(adminID, "/desk", "!"+texttest.English(t, "leave.returned"))
 	wantParts(t, s.page(teacherID, "/groups/1/roll-call"), ticked)
 
 	s.press(teacherID, aniToday, "withdrawn")
@@ -137,7 +146,7 @@ func TestTripIsOneRowThatChangesAsAWhole(t *testing.T) {
 	}
 	s.wantRows(adminID, "/desk", "batch-1: D On school duty · 3 people 23 Nov 2026 · Museum")
 	s.wantWords(teacherID, "/groups/1", "On school duty · 2 people", "2 on group leave")
-	s.wantWords(teacherID, "/note-batches/1", "Ani", "!Citra", "!for everyone")
+	s.wantWords(teacherID, "/note-batches/1", "Ani", "!Citra", "!"+texttest.Phrase(t, "batch.change", "for everyone"))
 
 	s.press(teacherID, "/note-batches/1", "withdrawn") // takes Ani out
 	s.form(adminID, "/note-batches/1", "seq=1&code=excused&first="+monday, http.StatusConflict)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const nightHours = `[{"start":"22:00","end":"06:00"}]`
@@ -67,7 +68,7 @@ func TestPagesShowTheRunningNightBesideTheNewDay(t *testing.T) {
 	wantParts(t, s.page(aniID, "/"), `data-first="out"`)
 
 	s.setClock(tuesday, "10:01")
-	wantAbsent(t, s.page(teacherID, "/groups/1"), "21:55", "Session of")
+	wantAbsent(t, s.page(teacherID, "/groups/1"), "21:55", texttest.Phrase(t, "night.session", "Session of"))
 }
 
 func TestCountersKeepThePeopleOfTheNight(t *testing.T) {
@@ -219,7 +220,7 @@ func TestHoursEndOnTheNextMorning(t *testing.T) {
 	wantStored("/schedules/1")
 	page := s.page(adminID, "/admin/schedule")
 	wantParts(t, page, `value="00:30"`, `value="06:00"`)
-	wantAbsent(t, page, "more details")
+	wantAbsent(t, page, texttest.Phrase(t, "schedule.simplifies", "more details"))
 	s.form(adminID, "/desk/hours", typed+"end=06:00&name=Banjir&session=1&date="+monday, http.StatusSeeOther)
 	wantStored("/special-days/2")
 

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // The week of newWeekWithout, from Monday, 23 November 2026.
@@ -306,7 +307,8 @@ func TestDesksShowAClassThatIsNotTaken(t *testing.T) {
 		s.must(deviceID, "POST /checkins", fmt.Sprintf(`{"user_id":%d,"type":"in"}`, firstPupil+pupil))
 	}
 	class = wordsOf(s.page(teacherID, "/groups/3"))
-	wantAbsent(t, class, "ot taken", "ot marked")
+	wantAbsent(t, class, texttest.Phrase(t, "code.not_taken", "ot taken"),
+		texttest.Phrase(t, "tallied.not_taken", "ot marked"))
 	if strings.Count(class, "No roll") != 1 || !strings.Contains(class, "No roll for Thursday") {
 		t.Errorf("three quarters have come: %s", class)
 	}
@@ -387,7 +389,10 @@ func TestMonthThatWasClosedWithoutUnknownLettersKeepsItsSheet(t *testing.T) {
 		"/at-risk?all=true&" + weekClass, "/weeks?" + weekClass, "/people/7/summons?" + weekDates,
 	} {
 		wantAbsent(t, wordsOf(s.page(adminID, path)),
-			"not taken", "No roll", "without a roll", "not marked", "Not recorded")
+			texttest.Phrase(t, "board.roll_wanted", "not taken"), texttest.Phrase(t, "untaken.day", "No roll"),
+			texttest.Phrase(t, "desk.uncalled", "without a roll"),
+			texttest.Phrase(t, "tallied.not_taken", "not marked"),
+			texttest.Phrase(t, "summons.not_taken", "Not recorded"))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
@@ -22,7 +23,7 @@ func TestTeacherSeesHerClassAndPractisesBeforeItsFirstDay(t *testing.T) {
 		s.must(adminID, "POST /groups/3/join", `{"users":[2],"as_teachers":true,"since":"`+since+`"}`)
 		first := s.page(teacherID, "/")
 		wantParts(t, first, practice, "the first day is")
-		wantAbsent(t, first, "No members")
+		wantAbsent(t, first, texttest.Phrase(t, "group.empty", "No members"))
 		wantParts(t, s.page(teacherID, practice), "Ani", "Budi")
 	}
 	wantParts(t, s.page(teacherID, "/groups/3"), practice, "Ani", "Budi")

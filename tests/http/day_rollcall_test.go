@@ -12,6 +12,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -362,7 +363,7 @@ func TestRefusedRollSaysWhyAndKeepsItsInput(t *testing.T) {
 		{"2026-12-02", http.StatusForbidden, "Ask the administrator to enter this day"},
 		{"2026-11-30", http.StatusForbidden, "This month is closed"},
 	} {
-		s.wantWords(teacherID, rollOfClass+"?date="+c.day, c.words, "!All present")
+		s.wantWords(teacherID, rollOfClass+"?date="+c.day, c.words, "!"+texttest.English(t, "call.all"))
 		form.values.Set("date", c.day)
 		body := form.values.Encode()
 		r := s.do(teacherID, "POST", rollOfClass, body, "Content-Type", formMedia, "Accept-Language", "en")
@@ -506,6 +507,7 @@ func TestBlankListsHaveTheNamesAndNoLetters(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.checkInAt("06:55", aniID, "in")
-	s.wantWords(teacherID, "/groups/1/class-list", "list · X-1", "1 Ani 2 Budi Total present", "!all classes")
+	s.wantWords(teacherID, "/groups/1/class-list", "list · X-1", "1 Ani 2 Budi Total present",
+		"!"+texttest.Phrase(t, "blank.all", "all classes"))
 	s.wantWords(adminID, "/class-lists", "1 Ani 2 Budi", "Attendance list · X-2", "1 Citra")
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
@@ -18,16 +19,17 @@ func TestWithoutAGateNoPupilIsAwaitedBeforeTheRoll(t *testing.T) {
 	s.wantWords(teacherID, "/", "Ani Not here yet")
 
 	s.form(adminID, "/admin/params/gate", "gate=no", http.StatusSeeOther)
-	s.wantWords(teacherID, "/", "Roll not taken yet", "!Not here yet")
-	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Roll not taken yet"), "Not here yet")
-	s.wantWords(teacherID, "/groups/1", "Ani Not taken", "!ot here yet")
+	s.wantWords(teacherID, "/", "Roll not taken yet", "!"+texttest.English(t, "code.not_yet"))
+	wantAbsent(t, s.newParent().try(anisLink.Code(), "7890", http.StatusOK, "? Roll not taken yet"),
+		texttest.English(t, "code.not_yet"))
+	s.wantWords(teacherID, "/groups/1", "Ani Not taken", "!"+texttest.Phrase(t, "code.not_yet", "ot here yet"))
 	s.wantWords(teacherID, "/people/3/days/"+monday, "? Not taken")
 	s.wantWords(adminID, "/dashboard", "1 roll not taken yet", "!%")
 	wantAbsent(t, s.page(teacherID, "/groups/1"), "wa.me")
 	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
 
 	s.openRoll(teacherID, rollOfClass).all().set(aniID, "absent").save()
-	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!1 not marked")
+	s.wantWords(teacherID, "/", "2 of 3 present", "Not at school Ani", "!"+texttest.English(t, "tallied.not_taken", 1))
 	s.wantWords(adminID, "/dashboard", "2 of 3 pupils are present")
 }
 
@@ -49,7 +51,7 @@ func TestPagesNameTicksAndMisses(t *testing.T) {
 
 	s.wantWords(adminID, "/desk/inside", "X-1 (2) Ani Budi marked present at 09:00, Matematika", "Not known (1)")
 	s.wantWords(teacherID, "/people/4/days/"+monday,
-		"Marked by teachers marked present at 09:00, Matematika X-1", "!· corrected")
+		"Marked by teachers marked present at 09:00, Matematika X-1", "!· "+texttest.English(t, "flag.corrected"))
 	wantAbsent(t, s.page(adminID, "/admin/audit"), "observation&#34;")
 	wantParts(t, string(s.must(adminID, "GET /logs?user_id=4", "").body), `"observation"`)
 }
@@ -61,7 +63,8 @@ func TestRollNamesAMissOnlyUntilThePupilChecksIn(t *testing.T) {
 	s.wantWords(teacherID, rollOfClass, "Budi marked absent at 09:00, Matematika")
 
 	s.checkInAt("09:10", budiID, "in")
-	s.wantWords(teacherID, rollOfClass, "skipped period 3–4, Matematika", "!marked absent at 09:00")
+	s.wantWords(teacherID, rollOfClass, "skipped period 3–4, Matematika",
+		"!"+texttest.English(t, "seen.missed", "09:00"))
 }
 
 func TestHomeroomTeacherIsAskedAboutAPupilWhoWasMissedTwice(t *testing.T) {
@@ -96,7 +99,7 @@ func TestTimesheetCountsAnUnknownDayAsTheRecapDoes(t *testing.T) {
 
 	s.wantSarisRow(monday, "?||||||Not taken")
 	s.wantWords(adminID, "/timesheets?user_id=7&"+day, "Work days 0", "Absent 0 · Not taken 1",
-		"left out of the figures: 23 November 2026", "!edition")
+		"left out of the figures: 23 November 2026", "!"+texttest.Phrase(t, "recap.edition", "edition"))
 	wantParts(t, s.page(teacherID, "/timesheets?"+day), roll)
 	wantAbsent(t, s.page(sariID, "/timesheets?"+day), roll)
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const sickReport = "/history/sick"
@@ -58,5 +59,5 @@ func TestWaitingReportStaysWithThePrincipal(t *testing.T) {
 	s.wantWords(principalID, "/dashboard", "1 request waits for a teacher Ani · X-1 reported sick 23 Nov 2026")
 
 	s.must(teacherID, "PATCH /notes/1", `{"state":"approved"}`)
-	s.wantWords(principalID, "/dashboard", "!for a teacher")
+	s.wantWords(principalID, "/dashboard", "!"+texttest.Phrase(t, "board.with_teachers", "for a teacher"))
 }

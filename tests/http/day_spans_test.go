@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // wantCodes checks the letters of a user from Monday, 16 November on.
@@ -180,7 +181,7 @@ func TestClubGivesNoAbsenceToAPupilWithoutAClass(t *testing.T) {
 	s.wantLetters(citraID, monday, "late 120 not_in_class")
 
 	s.must(adminID, "POST /groups/1/join", `{"users":[7],"since":"2026-11-30"}`)
-	s.wantWords(adminID, "/admin", "!without a class")
+	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "classless.title", "without a class"))
 }
 
 func TestSpanOverANightRespectsItsStartAndClosedMonths(t *testing.T) {

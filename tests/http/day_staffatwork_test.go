@@ -7,6 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // newHomeroom returns newStaff on Monday at 07:20, with Sari as a teacher of class 1. Her colleagues have checked in,
@@ -121,7 +122,8 @@ func TestTimesheetCallsNoRollOnTime(t *testing.T) {
 	t.Parallel()
 	s := newHomeroom(t)
 	s.openRoll(sariID, rollOfClass).all().save()
-	s.wantWords(sariID, "/timesheets?user_id=7&from="+monday+"&to="+monday, "1 present", "!on time", "!On time")
+	s.wantWords(sariID, "/timesheets?user_id=7&from="+monday+"&to="+monday, "1 present",
+		"!"+texttest.Phrase(t, "tallied.on_time", "on time"), "!"+texttest.English(t, "board.on_time"))
 }
 
 func TestLessonSpeaksForTheTeacherWhoSavesIt(t *testing.T) {
@@ -143,11 +145,11 @@ func TestOwnDayNamesTheRoll(t *testing.T) {
 	s.setClock(monday, "07:25")
 	s.openRoll(sariID, rollOfClass).save()
 	s.wantWords(sariID, "/agenda/own", "Marked present at 07:25, when you took the roll for X-1 I'm leaving",
-		"!I'm here")
+		"!"+texttest.English(t, "tap.in"))
 
 	s.setClock(monday, "14:20")
 	s.tapOwnDay(sariID, "/agenda/own", "out")
-	s.wantWords(sariID, "/agenda/own", "You left at 14:20", "!I'm leaving")
+	s.wantWords(sariID, "/agenda/own", "You left at 14:20", "!"+texttest.English(t, "tap.out"))
 	s.setClock(tuesday, "06:00")
 	s.wantSarisRow(monday, "H|07:25|14:20|6:55|||took a roll at school")
 }
@@ -166,7 +168,7 @@ func TestPrincipalChecksInWithOneTap(t *testing.T) {
 	s.tapOwnDay(principalID, "/dashboard", "in")
 
 	s.wantLetters(principalID, monday, "present")
-	s.wantWords(principalID, "/dashboard", "!I'm here")
+	s.wantWords(principalID, "/dashboard", "!"+texttest.English(t, "tap.in"))
 }
 
 func TestCheckInWithEvidenceOpensItsPage(t *testing.T) {
@@ -226,7 +228,7 @@ func TestSchoolWithoutStaffAttendanceCountsNoTeacher(t *testing.T) {
 	}
 	wantAbsent(t, string(s.must(adminID, "GET /days?group_id=3&date="+tuesday, "").body), `"code"`)
 	s.wantWords(adminID, "/timesheets?user_id=7&from="+tuesday+"&to="+tuesday, "staff attendance is switched off",
-		"!Not in any department")
+		"!"+texttest.Phrase(t, "timesheets.no_group", "Not in any department"))
 
 	s.form(sariID, "/history", "code=sick&first="+tuesday, http.StatusSeeOther)
 	s.wantWords(principalID, "/dashboard", "Sari")

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const untakenPage = "/admin/not-taken"
@@ -55,37 +56,40 @@ func TestTeacherIsAskedForTheDaysThatSheCanEnter(t *testing.T) {
 	s := newDarkSchool(t, "2026-11-16")
 	for _, path := range []string{"/", "/groups/1", "/groups/1/board"} {
 		s.wantWords(teacherID, path, "No roll for Monday X-1 · 23 Nov 2026 Take the roll", "17 Nov",
-			"!16 Nov", "!22 Nov", "!No roll yet today", "!X-2", "!Was there school")
+			"!16 Nov", "!22 Nov", "!"+texttest.English(t, "untaken.today"), "!X-2",
+			"!"+texttest.Phrase(t, "untaken.ask", "Was there school"))
 		if !strings.Contains(s.page(teacherID, path), `href="/groups/1/roll-call?date=2026-11-23&amp;session=1"`) {
 			t.Errorf("%s has no link to Monday's roll", path)
 		}
 	}
-	s.wantWords(aniID, "/", "!No roll for")
-	s.wantWords(adminID, "/desk", "!not taken yet", "!No roll yet")
+	s.wantWords(aniID, "/", "!"+texttest.Phrase(t, "untaken.day", "No roll for"))
+	s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "board.roll_wanted", "not taken yet"),
+		"!"+texttest.Phrase(t, "untaken.today", "No roll yet"))
 
 	s.setClock(tuesday, "08:01")
 	s.wantWords(teacherID, "/", "No roll yet today")
 	s.wantWords(adminID, "/desk/board", "No roll yet for 2 classes")
 	s.callRoll(1, monday)
 	s.callRoll(1, tuesday)
-	s.wantWords(teacherID, "/", "!No roll for Monday", "!No roll yet today", "No roll for Saturday")
-	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-2", "!No roll yet for X-1")
+	s.wantWords(teacherID, "/", "!"+texttest.English(t, "untaken.day", "Monday"),
+		"!"+texttest.English(t, "untaken.today"), "No roll for Saturday")
+	s.wantWords(adminID, "/dashboard/board", "No roll yet for X-2", "!"+texttest.English(t, "board.untaken", "X-1"))
 }
 
 func TestHolidayThatWasNotEnteredIsOneQuestion(t *testing.T) {
 	t.Parallel()
 	s := newDarkSchool(t, "2026-11-02")
 	s.wantWords(adminID, "/admin", "Was there school on these days? Monday, 2 November 2026 – Monday, 23 November 2026",
-		"!Missing rolls")
+		"!"+texttest.English(t, "hub.untaken"))
 
 	// The last day was one without power.
 	s.wantDone(s.answer("no", "2026-11-02", "2026-11-21"), untakenPage, "day_off_entered")
 	s.wantAni(lastFriday, "no_school")
 	s.wantWords(adminID, "/admin", "Was there school on Monday?")
-	s.wantWords(teacherID, "/", "!No roll for Friday")
+	s.wantWords(teacherID, "/", "!"+texttest.English(t, "untaken.day", "Friday"))
 
 	s.wantDone(s.answer("yes", monday, monday), untakenPage, "school_confirmed")
-	s.wantWords(adminID, "/admin", "!Was there school", "Missing rolls")
+	s.wantWords(adminID, "/admin", "!"+texttest.Phrase(t, "untaken.ask", "Was there school"), "Missing rolls")
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-1 X-2")
 	s.callRoll(1, monday)
 	s.wantWords(adminID, untakenPage, "Monday, 23 November 2026 X-2")
@@ -130,7 +134,9 @@ func TestUnknownDayCountsAgainstNoChildOnTheParentsPage(t *testing.T) {
 	mother := s.newParent()
 	page := mother.try(anisLink.Code(), "7890", http.StatusOK, "has not taken your child’s attendance yet",
 		"Absent –", "20 days have a “?”")
-	wantNone(t, wordsOf(page), "Excused and absent", "reached", "Please talk", "No arrival", "Excused –")
+	wantNone(t, wordsOf(page), texttest.English(t, "family.missed"), texttest.English(t, "family.reached"),
+		texttest.Phrase(t, "family.talk", "Please talk"), texttest.Phrase(t, "family.absent", "No arrival"),
+		texttest.English(t, "code.excused")+" –")
 
 	// A roll that misses nobody has found Ani in the room, so her check-in is in doubt.
 	s.callRoll(1, tuesday)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // newRollMorning returns newStaff without a gate at 07:12. Ani and Budi are in X-1, and Citra in X-2.
@@ -59,7 +60,8 @@ func TestWithoutAGateThePercentageWaitsForTheLastClass(t *testing.T) {
 
 	s.takeSecondClass(principalID)
 	s.wantWords(principalID, "/dashboard/board",
-		"67% present", "All rolls have been taken. 2 of 3 pupils are present.", "!Roll not taken yet")
+		"67% present", "All rolls have been taken. 2 of 3 pupils are present.",
+		"!"+texttest.English(t, "board.roll_wanted"))
 	wantParts(t, wall(), "2 of 3 have arrived", "67 % of the pupils")
 }
 
@@ -70,10 +72,12 @@ func TestWithoutAGateLeaveAndPhonesAreNoRoll(t *testing.T) {
 	s.must(aniID, "POST /checkins", `{"type":"in"}`)
 	s.takeSecondClass(adminID)
 
-	s.wantWords(principalID, "/dashboard", "X-1 Not taken X-2 Taken In that class, 1 of 1 pupils", "!%", "!is away")
-	s.wantWords(principalID, "/groups/1/members", "Roll not taken yet", "!have arrived")
+	s.wantWords(principalID, "/dashboard", "X-1 Not taken X-2 Taken In that class, 1 of 1 pupils", "!%",
+		"!"+texttest.Phrase(t, "rolls.away.one", "is away"))
+	s.wantWords(principalID, "/groups/1/members", "Roll not taken yet",
+		"!"+texttest.Phrase(t, "group.tally", "have arrived"))
 	s.wantWords(principalID, "/groups?show=away", "!Budi")
-	s.wantWords(adminID, "/desk", "No roll yet for 1 class", "!without a roll")
+	s.wantWords(adminID, "/desk", "No roll yet for 1 class", "!"+texttest.Phrase(t, "desk.uncalled", "without a roll"))
 }
 
 func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
@@ -82,7 +86,8 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	s.assignHours(`"group_id":2`, "13:00", "17:30")
 	s.openRoll(teacherID, rollOfClass).all().save()
 	s.wantWords(principalID, "/dashboard", "100% present X-1 Taken 2 of 2 pupils are present.",
-		"1 class starts later, from 13:00.", "!All rolls", "!Roll not taken yet")
+		"1 class starts later, from 13:00.", "!"+texttest.Phrase(t, "rolls.all", "All rolls"),
+		"!"+texttest.English(t, "board.roll_wanted"))
 	s.wantWords(adminID, "/groups/2", "Starts at 13:00", "Citra Due later", "1 due later")
 	s.wantWords(adminID, "/desk/inside", "!Citra")
 
@@ -94,15 +99,19 @@ func TestWithoutAGateAClassIsAskedOnlyWhileItHasSchool(t *testing.T) {
 	}})
 	s.setClock(tuesday, "07:12")
 	s.wantWords(principalID, "/dashboard/board", "There is no school today.",
-		"!taken", "!No roll", "!No staff attendance", "!not marked")
+		"!"+texttest.Phrase(t, "code.not_taken", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
+		"!"+texttest.Phrase(t, "board.staff.unknown", "No staff attendance"),
+		"!"+texttest.Phrase(t, "tallied.not_taken", "not marked"))
 
 	params := attendance.DefaultParams()
 	params.CountsFrom = attendance.Undecided
 	s.node.setUp(t, attendance.SetParams{Params: params})
 	s.setClock("2026-11-30", "07:12")
 	s.wantWords(principalID, "/dashboard/board", "does not count yet",
-		"!taken", "!No roll", "!No staff attendance", "!not marked", "!arrived")
-	s.wantWords(teacherID, "/groups/1", "does not count yet", "!arrived")
+		"!"+texttest.Phrase(t, "code.not_taken", "taken"), "!"+texttest.Phrase(t, "untaken.day", "No roll"),
+		"!"+texttest.Phrase(t, "board.staff.unknown", "No staff attendance"),
+		"!"+texttest.Phrase(t, "tallied.not_taken", "not marked"), "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
+	s.wantWords(teacherID, "/groups/1", "does not count yet", "!"+texttest.Phrase(t, "tallied.arrived", "arrived"))
 }
 
 func TestFirstLessonOfTheWholeClassCountsAsItsRoll(t *testing.T) {
@@ -129,9 +138,14 @@ func TestNewPupilLeavesTheClassTaken(t *testing.T) {
 		}
 
 		s.setClock(monday, "10:15")
-		s.wantWords(adminID, "/dashboard", "X-1 3/7 4 not marked", "!not taken yet", "!No roll yet")
-		s.wantWords(adminID, "/desk", "!not taken yet", "!No roll yet")
-		s.wantWords(teacherID, "/groups/1", "A pupil is not marked", "!not taken yet", "!No roll yet")
+		s.wantWords(adminID, "/dashboard", "X-1 3/7 4 not marked",
+			"!"+texttest.Phrase(t, "board.roll_wanted", "not taken yet"),
+			"!"+texttest.Phrase(t, "untaken.today", "No roll yet"))
+		s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "board.roll_wanted", "not taken yet"),
+			"!"+texttest.Phrase(t, "untaken.today", "No roll yet"))
+		s.wantWords(teacherID, "/groups/1", "A pupil is not marked",
+			"!"+texttest.Phrase(t, "board.roll_wanted", "not taken yet"),
+			"!"+texttest.Phrase(t, "untaken.today", "No roll yet"))
 	}
 }
 
@@ -142,7 +156,7 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 	s.request(teacherID, "code=excused&from=10:00&until=12:00&first="+monday)
 	page := s.page(principalID, "/dashboard")
 	wantParts(t, page, `href="https://wa.me/?text=Today%27s%20roll%20for%20X-1`, `aria-label="Take: X-1"`)
-	wantNone(t, page, choose, "leave today")
+	wantNone(t, page, choose, texttest.Phrase(t, "rolls.on_leave", "leave today"))
 
 	s.request(teacherID, "code=sick&first="+monday)
 	page = s.page(principalID, "/dashboard")
@@ -153,7 +167,8 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 	}
 
 	s.node.setUp(t, settings.WiderRights.Put(false))
-	s.wantWords(principalID, "/dashboard", "reported sick today", "!Choose a stand-in", "!Take it yourself")
+	s.wantWords(principalID, "/dashboard", "reported sick today", "!"+texttest.English(t, "rolls.choose"),
+		"!"+texttest.English(t, "rolls.take_self"))
 
 	s.node.setUpAll(t, settings.WiderRights.Put(true), settings.Gate.Put(true))
 	s.setClock(monday, "08:30")
@@ -165,7 +180,7 @@ func TestOverviewOffersAStandInForATeacherOnLeave(t *testing.T) {
 		Dates: attendance.Dates{First: mustDay(t, monday), Last: mustDay(t, monday)},
 	}})
 	s.wantWords(principalID, "/dashboard",
-		"reported sick today Stand-in: Sari Take Change the stand-in", "!Take it yourself")
+		"reported sick today Stand-in: Sari Take Change the stand-in", "!"+texttest.English(t, "rolls.take_self"))
 }
 
 func TestCounsellorIsNotToldWhyATeacherIsAway(t *testing.T) {
@@ -173,7 +188,8 @@ func TestCounsellorIsNotToldWhyATeacherIsAway(t *testing.T) {
 	s := newRollMorning(t)
 	s.must(adminID, "POST /duties", `{"user_id":8,"kind":"counsellor","first":"2026-11-01","last":"2026-12-31"}`)
 	s.request(teacherID, "code=sick&first="+monday)
-	s.wantWords(tonoID, "/dashboard", "Roll not taken yet 2", "!sick", "!stand-in")
+	s.wantWords(tonoID, "/dashboard", "Roll not taken yet 2", "!"+texttest.Phrase(t, "tallied.sick", "sick"),
+		"!"+texttest.Phrase(t, "rolls.choose", "stand-in"))
 	wantNone(t, s.page(tonoID, "/dashboard"), "/roll-call")
 }
 
@@ -188,7 +204,7 @@ func TestOverviewFoldsManyClassesAndShowsTheStaffOnlyIfWanted(t *testing.T) {
 	s.wantWords(principalID, "/dashboard", "Roll not taken yet 6", "Show 3 more", "1 of 3 staff present 2 not marked")
 
 	s.node.setUp(t, settings.StaffAttendance.Put(false))
-	s.wantWords(principalID, "/dashboard", "!staff present")
+	s.wantWords(principalID, "/dashboard", "!"+texttest.Phrase(t, "board.staff", "staff present"))
 }
 
 func TestOverviewOffersAStandInWithoutLeaveAndNamesASickOne(t *testing.T) {
@@ -211,6 +227,6 @@ func TestTeachersOverviewSpeaksOnlyOfHerClasses(t *testing.T) {
 	t.Parallel()
 	s := newRollMorning(t)
 	s.openRoll(teacherID, rollOfClass).all().save()
-	s.wantWords(teacherID, "/dashboard", "only your classes", "!All rolls")
-	s.wantWords(principalID, "/dashboard", "!only your classes")
+	s.wantWords(teacherID, "/dashboard", "only your classes", "!"+texttest.Phrase(t, "rolls.all", "All rolls"))
+	s.wantWords(principalID, "/dashboard", "!"+texttest.Phrase(t, "rolls.all_own", "only your classes"))
 }

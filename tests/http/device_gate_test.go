@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const aniCard = "0563537489"
@@ -78,7 +79,7 @@ func TestUnknownCardAt0655LinkedAt0720IsPresentAt0655(t *testing.T) {
 	s.press(teacherID, link+"?q=citra", fmt.Sprint(citraID))
 	day := s.must(adminID, "GET /days?user_id=5", "")
 	wantParts(t, string(day.body), `"code":"present"`, `"arrived_at":"2026-11-22T23:55:00.000Z"`)
-	wantAbsent(t, s.page(teacherID, "/desk"), "unknown card")
+	wantAbsent(t, s.page(teacherID, "/desk"), texttest.Phrase(t, "desk.cards", "unknown card"))
 	s.form(teacherID, link, fmt.Sprint("user_id=", aniID), http.StatusConflict)
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // poll returns the command that the machine has got and carried out, or "".
@@ -175,7 +176,7 @@ func TestTerminalForAccessControlChecksInWhomItAdmits(t *testing.T) {
 	w.touch(tuesday, "06:56", "13")
 	w.wantChange(w.upload, counts{events: 1, reviews: 1})
 
-	wantAbsent(t, w.page(adminID, "/admin/tokens"), "Offline")
+	wantAbsent(t, w.page(adminID, "/admin/tokens"), texttest.English(t, "machine.silent"))
 	w.setClock(tuesday, "07:02")
 	wantParts(t, wordsOf(w.page(adminID, "/admin/tokens")), "Lobi Offline", "Check its power and its network")
 }
@@ -216,7 +217,7 @@ func TestLinesOfAFastClockAreShiftedAndCountOnce(t *testing.T) {
 	w.wantWords("Its last check-in arrived 30 minutes after its time")
 	w.touch(tuesday, "09:00", "14")
 	w.upload()
-	wantAbsent(t, w.page(adminID, bundlePath), "its clock is slow")
+	wantAbsent(t, w.page(adminID, bundlePath), texttest.Phrase(t, "machine.slow", "its clock is slow"))
 }
 
 func TestLineSentAheadDoesNotSwallowTheRealOne(t *testing.T) {

@@ -17,6 +17,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -228,7 +229,7 @@ func TestAcceptedBundleCountsAtItsOwnTimes(t *testing.T) {
 	w.wantChange(func() {
 		job = w.must(adminID, "POST /machines/2/bundle", `{"decision":"accept","since":"2026-11-03"}`)
 		w.want(w.send(adminID, "POST /machines/2/bundle", `{"decision":"discard"}`), http.StatusConflict, "not_now")
-		wantAbsent(t, w.page(adminID, bundlePath), "Discard all")
+		wantAbsent(t, w.page(adminID, bundlePath), texttest.English(t, "bundle.discard"))
 		w.work()
 		w.work() // a job may run twice
 	}, counts{events: 4, records: 2, waiting: 5})
@@ -281,7 +282,7 @@ func TestUnknownMachineIsListedAndGetsNoOK(t *testing.T) {
 
 	w.add().upload()
 	w.wantAni(monday, "present")
-	wantAbsent(t, w.page(adminID, "/admin/tokens"), "New machines")
+	wantAbsent(t, w.page(adminID, "/admin/tokens"), texttest.English(t, "machine.unknown"))
 	wantParts(t, string(w.form(adminID, "/admin/machines", "name=Lagi&serial="+serial, http.StatusBadRequest).body), `id="wrong-serial"`)
 	wantAbsent(t, string(w.must(adminID, "GET /logs", "").body), serial)
 

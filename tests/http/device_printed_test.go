@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const printPage = "/admin/cards/1/print"
@@ -162,7 +163,7 @@ func TestActivityLogNamesPrintedCards(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/cards/1/print", "", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/audit", "made 2 printed cards", "!changed 2 people")
+	s.wantWords(adminID, "/admin/audit", "made 2 printed cards", "!"+texttest.English(t, "log.changed", 2))
 	s.form(adminID, "/admin/cards/2/print", "", http.StatusSeeOther)
 	s.wantWords(adminID, "/admin/audit", "Citra Printed card")
 }

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestGuardianChoosesArrivalsOnThePage(t *testing.T) {
@@ -48,7 +49,7 @@ func TestTeacherSeesThatAConfirmationHasFailed(t *testing.T) {
 	s, mother := newFamily(t)
 	mother.post(anisPage, "code=sick&first="+monday, http.StatusOK)
 	page := fmt.Sprintf("/people/%d/days/%s", aniID, monday)
-	wantNone(t, s.page(adminID, page), "call the parents")
+	wantNone(t, s.page(adminID, page), texttest.Phrase(t, "family.unconfirmed", "call the parents"))
 
 	key := attendance.NoticeKey{UserID: aniID, Day: 20_000, Phone: anisPhone, Topic: attendance.RequestTopic, Number: 1}
 	failed := attendance.Notice{NoticeKey: key, State: attendance.NoticeFailed, Fault: "number"}

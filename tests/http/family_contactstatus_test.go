@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // newUntoldSchool returns a school on Monday at 08:05. Ani's message is held, the gateway has refused Budi's number,
@@ -73,7 +74,7 @@ func TestHomeroomTeacherDecidesForEachPupilOfHerClass(t *testing.T) {
 	s.wantNotices(adminID, "", "1 Ani waiting", "2 Budi told", "3 Citra held")
 	class := wordsOf(s.page(teacherID, "/groups/1"))
 	wantParts(t, class, "Told at 08:05 · in person")
-	wantAbsent(t, class, "not been told")
+	wantAbsent(t, class, texttest.Phrase(t, "untold.parents", "not been told"))
 	wantParts(t, strings.Join(s.audit(), "\n"), "notices.released", "notices.told")
 }
 
@@ -114,7 +115,7 @@ func TestPrincipalSeesWhetherParentsWereToldAndDecidesNothing(t *testing.T) {
 	s.assignDuty("principal")
 	class := wordsOf(s.page(teacherID, "/groups/2"))
 	wantParts(t, class, "Parents not told · message held")
-	wantAbsent(t, class, "not been told")
+	wantAbsent(t, class, texttest.Phrase(t, "untold.parents", "not been told"))
 	wantAbsent(t, s.page(teacherID, "/desk/messages"), "Citra")
 	s.want(s.send(teacherID, "POST /notices/discard", `{"ids":[3]}`), http.StatusForbidden, "forbidden")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/parents/notices"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // gatewayForm sets a gateway on loopback that is not marked as private, so no request can reach it.
@@ -188,7 +189,9 @@ func TestTrialAndNewPlaceholdersWaitForTheUpgrade(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	wantAbsent(t, s.page(adminID, "/admin")+s.page(adminID, "/admin/gateway"), "Confirm a test", "Send a test, and")
+	wantAbsent(t, s.page(adminID, "/admin")+s.page(adminID, "/admin/gateway"),
+		texttest.Phrase(t, "adminhome.trial", "Confirm a test"),
+		texttest.Phrase(t, "gateway.needs_trial", "Send a test, and"))
 	s.form(adminID, "/admin/gateway/trial", "phone=081234567890", http.StatusSeeOther) // It asks nothing.
 	s.form(adminID, "/admin/gateway/arrived", "shape=a&arrived=yes", http.StatusServiceUnavailable)
 
@@ -225,9 +228,11 @@ func TestMessageToTheCloudAPIIsShownAsAccepted(t *testing.T) {
 
 	s.must(adminID, "PUT /gateway", fmt.Sprintf(`{"url":%q,"body":%q}`, gatewaytest.New(t).Endpoint.URL,
 		`{"messaging_product":"whatsapp","to":"{phone}","template":{parameters}}`))
-	s.wantWords(teacherID, "/groups/1", "Accepted by WhatsApp at", "!Told at")
-	s.wantWords(teacherID, "/desk/messages", "Accepted by WhatsApp at", "1 accepted by WhatsApp", "!1 sent")
-	s.wantWords(adminID, "/desk", "1 accepted by WhatsApp", "!has been told", "!1 sent")
+	s.wantWords(teacherID, "/groups/1", "Accepted by WhatsApp at", "!"+texttest.Phrase(t, "untold.at", "Told at"))
+	s.wantWords(teacherID, "/desk/messages", "Accepted by WhatsApp at", "1 accepted by WhatsApp",
+		"!"+texttest.English(t, "notices.sent", 1))
+	s.wantWords(adminID, "/desk", "1 accepted by WhatsApp", "!"+texttest.Phrase(t, "desk.told.one", "has been told"),
+		"!"+texttest.English(t, "notices.sent", 1))
 	s.wantWords(adminID, "/admin/gateway", "The Cloud API is experimental")
 }
 

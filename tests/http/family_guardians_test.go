@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // The mother of Ani, as it is typed, and the parts of it that must stay private.
@@ -156,7 +157,7 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	s.form(teacherID, page, "id=0&relation=father&name=&phone=(021)+5551234", http.StatusSeeOther)
 	shown := s.page(teacherID, page)
 	wantParts(t, wordsOf(shown), "Wagiyem Mother · 0800-1111-2233 WhatsApp Call", "Father 0215551234 Call")
-	wantAbsent(t, shown, "Add a parent")
+	wantAbsent(t, shown, texttest.English(t, "guardians.add"))
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1/guardians")),
 		"1 of 2 pupils", "Ani Mother: Wagiyem · 0800-1111-2233 Father · 0215551234 Budi no number")
 
@@ -164,7 +165,7 @@ func TestTeacherEntersGuardiansOnTheirPage(t *testing.T) {
 	s.form(teacherID, "/people/4/guardians", "id=1&relation=mother&name=Wagiyem", http.StatusBadRequest)
 	s.form(teacherID, page, "id=1&relation=guardian&name=Wagiyem&phone=", http.StatusSeeOther)
 	s.form(teacherID, page+"/delete", "delete=2", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/people/3", "Wagiyem Guardian · no number", "!Contact")
+	s.wantWords(adminID, "/admin/people/3", "Wagiyem Guardian · no number", "!"+texttest.English(t, "person.contact"))
 	s.want(s.do(adminID, "GET", "/people/2/guardians", ""), http.StatusNotFound, "")
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/home"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const fathersPhone = "6285700001111"
@@ -228,7 +229,8 @@ func TestGuardianReportsFromTheListOfChildren(t *testing.T) {
 
 	s.must(adminID, "PATCH /notes/2", `{"state":"refused"}`)
 	page := father.post(anisPage+"/withdraw", "delete=1&return=/family", http.StatusOK, "Refused. Please contact")
-	wantNone(t, page, "Reported sick", "Leave requested", "Still sick")
+	wantNone(t, page, texttest.English(t, "family.reported.sick"), texttest.English(t, "family.reported.leave"),
+		texttest.Phrase(t, "family.also.sick", "Still sick"))
 	s.newParent().post(report, "code=sick&when="+monday, http.StatusNotFound)
 }
 
@@ -237,7 +239,7 @@ func TestCardClaimsNoMoreThanIsKnown(t *testing.T) {
 	s, mother := newFamily(t)
 	s.letGateWork()
 	mother.post(anisPage, "code=excused&from=11:00&until=12:00&first="+monday, http.StatusOK, "No arrival is recorded.")
-	wantNone(t, mother.open("/family", http.StatusOK, "Ani X-1 Absent"), "Leave requested")
+	wantNone(t, mother.open("/family", http.StatusOK, "Ani X-1 Absent"), texttest.English(t, "family.reported.leave"))
 
 	school{s.outside(forMembers)}.must(aniID, "POST /checkins", arrive)
 	page := mother.open(anisPage+"/report", http.StatusOK, "Ani X-1 Not known yet", "Not seen at school yet", "Mon ?")

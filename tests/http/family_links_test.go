@@ -21,6 +21,7 @@ import (
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -161,7 +162,7 @@ func TestWrongDigitsLockOnlyNewDevices(t *testing.T) {
 	}
 	wantParts(t, wordsOf(s.page(teacherID, "/groups/1/links")), "Locked links", "Ani Unlock")
 	s.form(teacherID, "/groups/1/links/unlock", "user_id=3", http.StatusSeeOther)
-	wantNone(t, s.page(teacherID, "/groups/1/links"), "Locked links")
+	wantNone(t, s.page(teacherID, "/groups/1/links"), texttest.English(t, "links.locked"))
 	stranger.try(code, "7890", http.StatusOK, "Ani X-1")
 }
 
@@ -353,7 +354,8 @@ func TestGuardianSeesWhatTheGateAndTheTeacherSay(t *testing.T) {
 	mother.open(anisPage, http.StatusOK, "Arrived at 09:10", "Not in class at the 09:20 roll call")
 
 	s.must(adminID, "POST /corrections", `{"user_id":3,"date":"2026-11-23","code":"absent","reason":"a friend"}`)
-	wantAbsent(t, mother.open(anisPage, http.StatusOK, "A Absent", "has recorded an absence"), "No arrival")
+	wantAbsent(t, mother.open(anisPage, http.StatusOK, "A Absent", "has recorded an absence"),
+		texttest.Phrase(t, "family.absent", "No arrival"))
 }
 
 func TestTeacherOfAClubHasNoAccessToLinks(t *testing.T) {
@@ -443,7 +445,7 @@ func TestGuardianRequestsLeave(t *testing.T) {
 	s.press(teacherID, "/groups/1", "approved")
 	page := mother.post(anisPage+"/withdraw", "delete=2", http.StatusConflict,
 		"A teacher has already answered this request.", "S Sick", "Sick · approved")
-	wantNone(t, page, "internal", "Withdraw")
+	wantNone(t, page, "internal", texttest.English(t, "note.withdraw"))
 
 	s.must(aniID, "POST /notes", `{"first":"2026-11-24","code":"sick"}`)
 	mother.post(anisPage+"/withdraw", "delete=3", http.StatusNotFound)
@@ -493,7 +495,7 @@ func TestSlipsAreMadeOnceAndHaveNoNumber(t *testing.T) {
 	budis := s.must(teacherID, "GET /users/4/guardian-link", "")
 	page := s.page(teacherID, links)
 	wantParts(t, page, s.url+"/family?k="+anisLink.Code(), fmt.Sprint(budis.at("url")))
-	wantNone(t, page, "no link yet", anisPhone[2:], "Wagiyem")
+	wantNone(t, page, texttest.Phrase(t, "links.missing", "no link yet"), anisPhone[2:], "Wagiyem")
 
 	r := s.form(teacherID, links+"/replace?user_id=3", "", http.StatusSeeOther)
 	page = s.page(teacherID, r.Header.Get("Location"))

@@ -13,6 +13,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/zkteco/machinetest"
 	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // addNotice stores a notice about an absence, as the leader does. Node 2 leads and does not answer, so one that waits
@@ -96,7 +97,7 @@ func TestFrontDeskSeesAGatewayThatFails(t *testing.T) {
 	const want = "1 message is waiting for the gateway. The gateway's quota or plan has run out."
 	wantParts(t, wordsOf(s.page(adminID, "/desk/board")), want)
 	s.addNotice(monday, budiID, attendance.NoticeSent, "")
-	wantAbsent(t, s.page(adminID, "/desk/board"), "quota")
+	wantAbsent(t, s.page(adminID, "/desk/board"), texttest.Phrase(t, "gatewayfault.quota", "quota"))
 }
 
 // hasSign reports whether this node tells the leader of a sign of a device.

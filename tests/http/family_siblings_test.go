@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestChangedNumberIsOfferedForSiblings(t *testing.T) {
@@ -19,7 +21,8 @@ func TestChangedNumberIsOfferedForSiblings(t *testing.T) {
 			s.wantWords(adminID, fmt.Sprintf("/people/%d/guardians", aniID+i), "Wagiyem Mother · 0800-1111-22"+ending)
 		}
 	}
-	s.wantWords(teacherID, page, "also change it for Budi", "!also change it for Citra", "Citra (", "Ask an admin")
+	s.wantWords(teacherID, page, "also change it for Budi", "!"+texttest.English(t, "guardians.sibling.too", "Citra"),
+		"Citra (", "Ask an admin")
 	wantParts(t, s.page(teacherID, page), `name="pick.2" value="on" checked`)
 
 	// A refused form changes no sibling.

@@ -13,11 +13,15 @@ var randomID = regexp.MustCompile(`\b([0-9a-f]{24}|[0-9a-f]{8}(-[0-9a-f]{4}){3}-
 // can contain any digits by chance.
 func withoutIDs(text string) string { return randomID.ReplaceAllString(text, "(id)") }
 
+// escapeProse escapes the punctuation of a text as a template does. Otherwise "I'm here" would be absent from any HTML.
+// It leaves tags alone, so a test can require that "<script>" appears only in its escaped form.
+var escapeProse = strings.NewReplacer("'", "&#39;", "+", "&#43;", "&", "&amp;").Replace
+
 // wantNone checks that text contains none of the parts.
 func wantNone(t testing.TB, text string, parts ...string) {
 	t.Helper()
 	for _, part := range parts {
-		if strings.Contains(text, part) {
+		if strings.Contains(text, part) || strings.Contains(text, escapeProse(part)) {
 			t.Errorf("%q is in:\n%s", part, text)
 		}
 	}

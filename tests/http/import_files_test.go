@@ -13,6 +13,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
@@ -230,7 +231,7 @@ func TestPreviewChangesTheMeaningOfColumns(t *testing.T) {
 	w := newImportWorld(t)
 	page := w.preview("Sekolah Contoh\nAnak,Kode,Sandi\nDewi,7,rahasia-sekali\n")
 	body := w.wantPage(w.get(adminID, page), http.StatusOK, "perlu kolom nama", "Dewi", `name="column-1"`)
-	wantAbsent(t, body, "Terapkan", "rahasia-sekali")
+	wantAbsent(t, body, texttest.Phrase(t, "import.apply", "Terapkan"), "rahasia-sekali")
 	w.wantPage(w.postForm(adminID, page, ""), http.StatusBadRequest)
 
 	page = w.next(page, "column-0=name&column-1=nisn&column-2=password&role=&check=on")

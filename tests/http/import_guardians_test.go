@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // dapodikList has the header of Dapodik's export, a valid number and one that a spreadsheet has rounded.
@@ -79,7 +80,7 @@ func TestPreviewAsksWhoseNumberItIs(t *testing.T) {
 	page := w.preview(dapodikList)
 	body := w.wantPage(w.get(adminID, page), http.StatusOK,
 		"Nomor siapa di kolom HP?", "Siswa sendiri: jangan dipakai", "Lanjutkan", "belum diimpor sampai Anda memilih")
-	wantAbsent(t, body, "Terapkan", " checked")
+	wantAbsent(t, body, texttest.Phrase(t, "import.apply", "Terapkan"), " checked")
 
 	page = w.next(page, "phone_owner=father&check=on")
 	page = w.next(page, "phone_owner=parent") // Apply, after another answer

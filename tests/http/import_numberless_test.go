@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/school/imports/roster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const namesAndClasses = "NO,NAMA,KELAS,LEVEL\n1,Dewi Sartika,7A,siswa\n2,M. Rizky,7A,siswa\n3,Dewi Sartika,7B,siswa\n" +
@@ -32,7 +33,7 @@ func TestLaterListCompletesPeopleWithoutNumbers(t *testing.T) {
 	w := newImportWorld(t)
 	body := w.wantPage(w.get(adminID, w.preview(namesAndClasses)), http.StatusOK,
 		"<dt>Siswa baru</dt>\n<dd>3</dd>", "<dt>Guru baru</dt>\n<dd>1</dd>", "memuat 4 orang baru tanpa nomor")
-	wantAbsent(t, body, "Admin baru")
+	wantAbsent(t, body, texttest.Phrase(t, "import.created.admin", "Admin baru"))
 
 	first := w.importFile(namesAndClasses, "generate_passwords=true")
 	w.wantOutcomes(first, "created, created, created, created")

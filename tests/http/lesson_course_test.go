@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestTwoTeachersInOneLessonCountOnce(t *testing.T) {
@@ -21,7 +23,8 @@ func TestTwoTeachersInOneLessonCountOnce(t *testing.T) {
 		"2|2026-11-23|3–4|08:45–10:15|X-1|Guru 7|Matematika||1|0|0|0|0|0|0|0|0|Ani (B)|shared period counted once")
 	s.wantWords(adminID, journalPath,
 		"Guru 7 Periods held: 2 · Entries: 1", "Guru 8 Periods held: 2", "X-1 Periods held: 3 · Entries: 2")
-	s.wantWords(subjectTeacherID, journalPath, "Periods held: 2", "1 skipped", "!counted once")
+	s.wantWords(subjectTeacherID, journalPath, "Periods held: 2", "1 skipped",
+		"!"+texttest.Phrase(t, "teachingsheet.shared", "counted once"))
 }
 
 func TestGroupsSideBySideAreOneColumnOfTheSheet(t *testing.T) {
@@ -44,9 +47,10 @@ func TestTeacherSeesWhatWasTaughtForHer(t *testing.T) {
 
 	s.wantLessons(otherTeacherID, "teacher_id=8", "")
 	s.wantWords(otherTeacherID, "/teaching", "Matematika · X-1 1 of 2 here · by Guru 7")
-	s.wantWords(otherTeacherID, journalPath, "Taught by substitutes", "by Guru 7 Pecahan Ani (B)", "!Periods held")
+	s.wantWords(otherTeacherID, journalPath, "Taught by substitutes", "by Guru 7 Pecahan Ani (B)",
+		"!"+texttest.Phrase(t, "teachingsheet.sum", "Periods held"))
 	s.wantWords(otherTeacherID, journalPath+"?view=pupils&group_id=1&subject=Matematika&teacher_id=8",
-		"1 Ani B 1 2 Budi H 1", "!Extract")
+		"1 Ani B 1 2 Budi H 1", "!"+texttest.Phrase(t, "teachingsheet.partial", "Extract"))
 
 	const sheet = "?view=pupils&group_id=1&subject=Matematika&teacher_id=8"
 	wantParts(t, s.page(otherTeacherID, journalPath+sheet), "substitutes=true")

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const newMaths = "/lessons/new?date=2026-11-23&first=3&group_id=1&last=4&subject=Matematika"
@@ -225,7 +227,7 @@ func TestFirstLessonOfAClassWithoutEvidenceAsksAndTakesTheDay(t *testing.T) {
 	s.wantMarks(1, "3 present, 4 sick, 9 absent, 10 present, 11 present, 12 late")
 	s.wantClass(monday, "present, sick, absent, present, present, late")
 	s.wantWords(otherTeacherID, newMaths, "marked absent at 09:00, Matematika",
-		"marked present at 09:00, Matematika", "!All present")
+		"marked present at 09:00, Matematika", "!"+texttest.English(t, "call.all"))
 }
 
 func TestRowsOfALessonFromPaperFollowItsPeriods(t *testing.T) {

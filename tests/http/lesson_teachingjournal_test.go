@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -55,7 +56,8 @@ func TestJournalCountsAPeriodOnceAndMarksLaterEntries(t *testing.T) {
 		"4|2026-11-24|3–4|08:45–10:15|X-1|Guru 7|matematika||2|0|1|0|0|0|0|0|0||")
 
 	s.wantWords(subjectTeacherID, journalPath, "Teaching journal · Guru 7 · November 2026",
-		"Periods held: 4 · Entries: 4", "Ani (B), Budi (A)", "Matematika · X-2", "!Extract")
+		"Periods held: 4 · Entries: 4", "Ani (B), Budi (A)", "Matematika · X-2",
+		"!"+texttest.Phrase(t, "teachingsheet.partial", "Extract"))
 	s.wantWords(adminID, journalPath,
 		"Guru 7 Periods held: 4 · Entries: 4", "X-2 Periods held: 1 · Entries: 1", "!Guru 8")
 	s.wantWords(subjectTeacherID, journalPath+"?from=2026-10-01&to=2026-10-31", "No lesson was entered")
@@ -92,8 +94,9 @@ func TestJournalCountsAnUnsureMarkApart(t *testing.T) {
 func TestJournalFollowsTheRights(t *testing.T) {
 	t.Parallel()
 	s := newJournalSchool(t)
-	s.wantWords(teacherID, journalPath+"?group_id=1", "Periods held: 4 · Entries: 3", "!Extract")
-	s.wantWords(teacherID, journalPath+"?teacher_id=7", "Extract", "!X-2", "!Principal")
+	s.wantWords(teacherID, journalPath+"?group_id=1", "Periods held: 4 · Entries: 3",
+		"!"+texttest.Phrase(t, "teachingsheet.partial", "Extract"))
+	s.wantWords(teacherID, journalPath+"?teacher_id=7", "Extract", "!X-2", "!"+texttest.English(t, "sheet.principal"))
 	s.wantWords(subjectTeacherID, journalPath+"?group_id=1", "Extract")
 	s.wantWords(otherTeacherID, journalPath+"?teacher_id=7", "Extract", "in place of Guru 8", "!Matematika")
 	s.must(adminID, "PATCH /lessons/3", `{"for_id":0}`)
@@ -120,24 +123,26 @@ func TestJournalIsLinkedOnlyWhileLessonsAreOn(t *testing.T) {
 	if got := tabsOn(s.page(subjectTeacherID, journalPath)); got != "Today, Journal*, Me" {
 		t.Errorf("the tabs are %s", got)
 	}
-	s.wantWords(subjectTeacherID, "/me", "!Doubtful")
+	s.wantWords(subjectTeacherID, "/me", "!"+texttest.English(t, "hub.doubts"))
 	s.wantWords(teacherID, "/me", "Teaching journal")
 	s.wantWords(adminID, "/admin", "Teaching journal")
 
 	s.mustTeach(`"missing":[3],"present":[4]`)
 	s.wantWords(adminID, "/desk", "Needs action 1")
 	s.must(adminID, "DELETE /bells", "")
-	s.wantWords(subjectTeacherID, "/me", "!Journal")
-	s.wantWords(teacherID, "/me", "!Teaching journal")
-	s.wantWords(adminID, "/admin", "!Teaching journal")
-	s.wantWords(adminID, "/desk", "!not in class", "!without a check-in")
-	s.wantWords(adminID, "/people/3/days/"+monday, "!Lessons", "!Skipped", "marked absent at 09:00") // The miss stays.
+	s.wantWords(subjectTeacherID, "/me", "!"+texttest.English(t, "nav.lessons"))
+	s.wantWords(teacherID, "/me", "!"+texttest.English(t, "hub.lessons"))
+	s.wantWords(adminID, "/admin", "!"+texttest.English(t, "hub.lessons"))
+	s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "flag.not_in_class", "not in class"),
+		"!"+texttest.English(t, "desk.actions"))
+	s.wantWords(adminID, "/people/3/days/"+monday, "!"+texttest.English(t, "day.lessons"),
+		"!"+texttest.English(t, "code.skipped"), "marked absent at 09:00") // The miss stays.
 }
 
 func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	t.Parallel()
 	s := newLessonSchool(t)
-	s.wantWords(adminID, "/desk", "!not in class")
+	s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 	s.mustTeach(`"missing":[3],"present":[4]`)
 	s.wantWords(adminID, "/desk", "Needs action 1 Ani X-1 · not in class 08:45 · came 06:55 · gate")
 	s.wantWords(teacherID, "/groups/1", "not in class 08:45")
@@ -154,7 +159,7 @@ func TestFrontDeskSeesWhoSkips(t *testing.T) {
 	s.must(adminID, "DELETE /lessons/2", "")
 
 	s.must(adminID, "POST /notes", `{"user_id":3,"first":"2026-11-23","code":"excused","from":"09:00","until":"11:00"}`)
-	s.wantWords(adminID, "/desk", "!not in class")
+	s.wantWords(adminID, "/desk", "!"+texttest.Phrase(t, "flag.not_in_class", "not in class"))
 }
 
 func TestFrontDeskSeesAClassWithoutALessonTenMinutesIntoAPeriod(t *testing.T) {
@@ -201,7 +206,8 @@ func TestCounsellorSeesASkippedLessonAtOnceAndGuardiansOnTheNextDay(t *testing.T
 		s.setClock(step[0], step[1])
 		page := wordsOf(mother.open(anisPage, http.StatusOK))
 		_, got, isShown := strings.Cut(page, "Skipped lessons this semester ")
-		if isShown != (step[2] != "") || !strings.HasPrefix(got, step[2]) || strings.Contains(page, "Not in class") {
+		if isShown != (step[2] != "") || !strings.HasPrefix(got, step[2]) ||
+			strings.Contains(page, texttest.Phrase(t, "family.not_in_class", "Not in class")) {
 			t.Errorf("on %s at %s: %s", step[0], step[1], page)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/site/home"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // The routes that the internet can reach. Before you add one, check that it hands out no credential, shows nothing of
@@ -205,7 +206,7 @@ func TestClosedPageNamesTheSchoolsWiFi(t *testing.T) {
 	for _, path := range []string{"/", "/admin"} {
 		_, english := getPage(w, w.browser(), path+"?lang=en")
 		wantParts(t, english, "This page works only on the school&#39;s Wi-Fi.", `href="/family"`)
-		wantNone(t, english, "Go to the home page", `href="/guide`)
+		wantNone(t, english, texttest.English(t, "errorpage.back"), `href="/guide`)
 		_, indonesian := getPage(w, w.browser(), path+"?lang=id")
 		wantParts(t, indonesian, "hanya bisa dibuka lewat Wi-Fi sekolah")
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // getPage returns the page at a path, after redirects.
@@ -169,7 +170,8 @@ func TestDemoIsAbsentByDefault(t *testing.T) {
 	w.want(w.get(0, "/api/v1/demo/accounts"), http.StatusNotFound, "not_found")
 	w.want(w.do(adminID, "POST", "/api/v1/demo/n1/kill", ""), http.StatusNotFound, "not_found")
 	w.want(w.do(adminID, "POST", "/api/v1/demo/failing-job", ""), http.StatusNotFound, "not_found")
-	if _, page := getPage(w, w.browser(), "/"); strings.Contains(page, testPassword) || strings.Contains(page, "Demo") {
+	if _, page := getPage(w, w.browser(), "/"); strings.Contains(page, testPassword) ||
+		strings.Contains(page, texttest.Phrase(t, "cluster.demo", "Demo")) {
 		t.Error("the first page shows the demo")
 	}
 	demo := newWorld(t)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // Users see their own records by day, in pages.
@@ -33,7 +34,7 @@ func TestHistoryPage(t *testing.T) {
 	older, _, _ = strings.Cut(older, `"`)
 	_, page = getPage(w, b, "/history?lang=en&cursor="+older)
 	n := strings.Count(page, `<span class="chip good">`)
-	if n != 10 || !strings.Contains(page, "Newest") || strings.Contains(page, "Older") {
+	if n != 10 || !strings.Contains(page, "Newest") || strings.Contains(page, texttest.English(t, "list.older")) {
 		t.Errorf("%d rows on the second page", n)
 	}
 	if r, _ := getPage(w, b, "/history?cursor=x"); r.StatusCode != http.StatusBadRequest {
@@ -153,8 +154,9 @@ func TestLongListOfPeopleContinuesOnTheNextPage(t *testing.T) {
 	wantAbsent(t, page, "XI-3")
 	page = w.wantPage(w.get(adminID, "/groups"+html.UnescapeString(second)), http.StatusOK,
 		"Siswa 3.0", "Siswa 3.249", `data-poll="/groups/list`+second, `href="/groups?show=missing"`)
-	wantAbsent(t, page, "XI-2", "Berikutnya")
-	wantAbsent(t, w.wantPage(w.get(teacherID, "/groups"), http.StatusOK, "Ani"), "sebagian kelas")
+	wantAbsent(t, page, "XI-2", texttest.Phrase(t, "pager.next", "Berikutnya"))
+	wantAbsent(t, w.wantPage(w.get(teacherID, "/groups"), http.StatusOK, "Ani"),
+		texttest.Phrase(t, "groups.partial", "sebagian kelas"))
 }
 
 // A phone caches this page, so it must be the same for all users.

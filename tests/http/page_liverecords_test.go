@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -87,7 +88,8 @@ func TestTeacherSeesOwnClassWithoutDuplicates(t *testing.T) {
 		"06:50:00 Ani X-1 n1 At school phone, ± 12 m Arrived")
 	totals := wordsOf(s.page(teacherID, "/records/totals"))
 	wantParts(t, totals, "n1 2 n2 0 n3 0 2 recorded today", "1 at school")
-	wantAbsent(t, totals, "duplicate", "at the gate")
+	wantAbsent(t, totals, texttest.Phrase(t, "records.rejected", "duplicate"),
+		texttest.Phrase(t, "records.at_gate", "at the gate"))
 }
 
 func TestPrincipalSeesNoCoordinatesOfOtherClasses(t *testing.T) {
@@ -129,7 +131,8 @@ func TestTotalsCountOnlyTheCalendarDayDuringANight(t *testing.T) {
 	wantParts(t, s.page(adminID, "/records"), ">Duplicate<")
 	totals := wordsOf(s.page(adminID, "/records/totals"))
 	wantParts(t, totals, "1 recorded today")
-	wantAbsent(t, totals, "duplicate", "outside", " km")
+	wantAbsent(t, totals, texttest.Phrase(t, "records.rejected", "duplicate"),
+		texttest.Phrase(t, "records.outside", "outside"), " km")
 }
 
 func TestSchoolWithoutAnAreaGetsALinkToTheSetting(t *testing.T) {
@@ -153,7 +156,7 @@ func TestSchoolWithOneServerSeesNoNodeNames(t *testing.T) {
 		if ui.HasScripts() { // The attribute belongs to the sync indicator, which needs JavaScript.
 			wantParts(t, page, "data-single-server")
 		}
-		wantAbsent(t, wordsOf(page), "n1", "Received by")
+		wantAbsent(t, wordsOf(page), "n1", texttest.English(t, "records.received"))
 	}
 	wantParts(t, wordsOf(s.page(adminID, "/records")), "Duplicate first at 06:50:00", "3 recorded today")
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestSchoolWithoutAGateIsNotOfferedWhatNeedsOne(t *testing.T) {
@@ -53,7 +54,7 @@ func TestDayBeforeTheFirstDayIsNoHoliday(t *testing.T) {
 	t.Parallel()
 	s := newRollMorning(t)
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2026-11-30"}`)
-	s.wantWords(teacherID, "/", "the first day is", "!no school today")
+	s.wantWords(teacherID, "/", "the first day is", "!"+texttest.Phrase(t, "board.off", "no school today"))
 }
 
 func TestSinglePCKeepsQueueAndOnlineForTechnicians(t *testing.T) {
@@ -68,5 +69,5 @@ func TestSinglePCWithoutAGateNamesNoLastCheckIn(t *testing.T) {
 	s := newSinglePC(t)
 	wantParts(t, s.open(adminID, "/cluster/pc"), "None yet.")
 	s.node.setUp(t, settings.Gate.Put(false))
-	wantAbsent(t, s.open(adminID, "/cluster/pc"), "None yet.")
+	wantAbsent(t, s.open(adminID, "/cluster/pc"), texttest.English(t, "pc.last.none"))
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func TestReportCardHasItsOwnWordsOnlyOnThePage(t *testing.T) {
@@ -17,7 +18,8 @@ func TestReportCardHasItsOwnWordsOnlyOnThePage(t *testing.T) {
 
 	file := string(s.must(adminID, "GET "+query+"&format=csv", "").body)
 	wantParts(t, file, "Alpa")
-	wantAbsent(t, file, "Tanpa keterangan", "Semester")
+	wantAbsent(t, file, texttest.Phrase(t, "paper.absent", "Tanpa keterangan"),
+		texttest.Phrase(t, "recap.semester.first", "Semester"))
 }
 
 func TestTimesOfLeaveAreFoldedUnlessEntered(t *testing.T) {
@@ -36,7 +38,8 @@ func TestAbsenceEnteredAfterwardsExplainsTheMissingMessage(t *testing.T) {
 	s.setClock(tuesday, "06:00")
 	s.callRolls(1, monday, monday, aniID)
 	s.addNotice(monday, aniID, attendance.NoticeExpired, "")
-	s.wantWords(adminID, "/desk/messages", "entered afterwards, so no message was sent", "!not sent in time")
+	s.wantWords(adminID, "/desk/messages", "entered afterwards, so no message was sent",
+		"!"+texttest.Phrase(t, "toldwhy.expired", "not sent in time"))
 }
 
 func TestStillSickNamesTheWeekdayAfterAWeekend(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // pressPrint sends the form of the button with an id, and returns the page that follows.
@@ -53,7 +54,8 @@ func TestCardsAndLinksAreForThePupilsOfTheComingYear(t *testing.T) {
 	all := wordsOf(s.page(adminID, "/admin/cards/print?class=true"))
 	wantParts(t, all, "Zahra Class X-1 School year", "Ani Class X-2", "Budi Class X-2")
 	wantNone(t, all, "Citra")
-	wantNone(t, wordsOf(s.page(adminID, "/admin/cards/print")), "Class X-", "School year")
+	wantNone(t, wordsOf(s.page(adminID, "/admin/cards/print")), "Class X-",
+		texttest.Phrase(t, "printed.year", "School year"))
 
 	links := wordsOf(s.pressPrint(table, "print-links"))
 	wantParts(t, links, "Zahra X-1", "Ani X-2", "Budi X-2")
@@ -78,7 +80,7 @@ func TestTeacherIssuesNoLinkForAPupilWhoJoinsLater(t *testing.T) {
 	wantParts(t, wordsOf(s.page(adminID, path)), "1 pupil has no link yet.")
 
 	s.form(adminID, path, "", http.StatusSeeOther)
-	wantNone(t, wordsOf(s.page(adminID, path)), "no link yet")
+	wantNone(t, wordsOf(s.page(adminID, path)), texttest.Phrase(t, "links.missing", "no link yet"))
 }
 
 func TestPupilWhoJoinsOrMovesLaterIsListedOnceInTheNewClass(t *testing.T) {
@@ -92,7 +94,7 @@ func TestPupilWhoJoinsOrMovesLaterIsListedOnceInTheNewClass(t *testing.T) {
 	wantParts(t, page, "Ani", "Zahra")
 	wantNone(t, page, "Budi")
 	wantParts(t, wordsOf(s.page(adminID, "/admin/cards")), "X-1 2 of 2 have a card X-2 2 of 2 have a card")
-	wantNone(t, s.page(adminID, "/admin/cards/1"), "No card yet", `id="card"`)
+	wantNone(t, s.page(adminID, "/admin/cards/1"), texttest.English(t, "people.no_card"), `id="card"`)
 	wantParts(t, s.page(adminID, "/admin/cards/1?user_id=3"), `id="card"`)
 	s.want(s.get(adminID, printPage+"?only=5-3"), http.StatusBadRequest, "")
 }

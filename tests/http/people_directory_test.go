@@ -14,6 +14,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 var (
@@ -62,7 +63,8 @@ func TestListOfPeopleShowsClassLetterAndParents(t *testing.T) {
 	wantParts(t, rows["3"], "Ani 260146 X-1 Present 06:41 Mother, Father (landline) Active")
 	wantParts(t, rows["4"], "X-1, X-2 from 30", "No number yet No card yet")
 	wantParts(t, rows["2"], "teacher", "Homeroom X-1")
-	wantAbsent(t, rows["2"]+rows["6"], "No class", "No number", "No card")
+	wantAbsent(t, rows["2"]+rows["6"], texttest.English(t, "people.no_class"),
+		texttest.Phrase(t, "people.no_phone", "No number"), texttest.Phrase(t, "people.no_card", "No card"))
 	if in := s.listed("class=2"); len(in) != 2 || in["4"] == "" || in["5"] == "" {
 		t.Errorf("X-2 has %v, want Citra and Budi, who will join", in)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const wednesday = "2026-11-25"
@@ -197,7 +198,8 @@ func TestPageWarnsThatADeletionDuringAnUpgradeLosesTheHistory(t *testing.T) {
 	atLevel(attendance.ListsLevel - 1)(s)
 	page := s.page(adminID, "/admin/groups/1")
 	wantParts(t, page, "deleted with its attendance history")
-	wantAbsent(t, page, "it is archived", "has no history")
+	wantAbsent(t, page, texttest.Phrase(t, "group.archive.hint", "it is archived"),
+		texttest.Phrase(t, "group.delete.hint", "has no history"))
 }
 
 func TestEvacuationListKeepsADeactivatedPupilOfADeletedClass(t *testing.T) {

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"regexp"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // makeSlip resets a user's password, and returns what the slip shows.
@@ -104,11 +106,11 @@ func TestSemesterOfAPersonIncludesEarlierTotalsAndOnlyVisibleDays(t *testing.T) 
 	const day = "/people/3/days/" + monday
 	s.must(teacherID, "POST /earlier-totals", `{"user_id":3,"last":"2026-10-31","sick":7}`)
 	s.form(teacherID, day+"/notes", "code=sick&first="+monday+"&last="+tuesday, http.StatusSeeOther)
-	s.wantWords(teacherID, day, "This semester 8 sick", "!Only the days")
+	s.wantWords(teacherID, day, "This semester 8 sick", "!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
 
 	s.form(adminID, "/admin/people/3/class", "class=2&on="+tuesday, http.StatusSeeOther)
 	s.setClock(tuesday, "15:00")
-	s.wantWords(adminID, day, "This semester 9 sick", "!Only the days")
+	s.wantWords(adminID, day, "This semester 9 sick", "!"+texttest.Phrase(t, "day.semester.extract", "Only the days"))
 	s.wantWords(teacherID, day, "This semester 8 sick", "Only the days that you may see")
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -61,7 +62,8 @@ func TestMoveOfASelectionNamesWhoWasMoved(t *testing.T) {
 
 	// After a move back, the old form neither moves them nor claims to.
 	s.posted(movePath, "class=1&pick.3=on&pick.4=on", http.StatusOK)
-	wantAbsent(t, s.posted(movePath, form, http.StatusUnprocessableEntity), "Moved 2")
+	wantAbsent(t, s.posted(movePath, form, http.StatusUnprocessableEntity),
+		texttest.Phrase(t, "people.moved", "Moved")+" 2")
 	s.wantPupilsOn(2, s.dateIn(0), citraID)
 
 	s.posted(movePath, "class=2&pick.3=on&first_day="+s.dateIn(7), http.StatusOK)

@@ -15,13 +15,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/tests/http/presstest"
 	"github.com/hadir-school/hadir/tests/longtest"
+	"github.com/hadir-school/hadir/ui/texts"
 )
 
 var (
 	// gateWords claim that a person has not come. They are also sought in attributes, which a screen reader speaks.
 	gateWords = regexp.MustCompile(`(?i)not here|(no one has|no staff have) arrived|` +
 		`\b0 (of|dari) \d+ (have|here|pupils|staff|sudah|hadir|siswa|guru)|<h1><strong>0<|` +
-		`belum datang|belum ada (guru )?yang datang|guru tidak hadir`)
+		`belum datang|belum ada (guru )?yang datang`)
 	shares = regexp.MustCompile(`class="share">\d+%|\d+ % (of the pupils|siswa)`)
 	// reports are the pages that sum up a period. They leave out what is not taken.
 	reports = regexp.MustCompile(`^/(recap|weeks|month-end)`)
@@ -125,6 +126,20 @@ func TestNoPageAssumesAGateBeforeTheRoll(t *testing.T) {
 					t.Errorf("%s reads %s in another language than %s", role, address, lang)
 				}
 				wantNothingAssumed(t, role+" reads "+address, page, reports.MatchString(address))
+			}
+		}
+	}
+}
+
+func TestGateWordsMatchTheTextsOfAGate(t *testing.T) {
+	t.Parallel()
+	for _, key := range []string{
+		"code.not_yet", "tallied.not_yet", "agenda.more", "desk.teachers",
+		"board.quiet", "board.staff", "board.staff.none", "group.tally",
+	} {
+		for _, lang := range []string{"en", "id"} {
+			if text := texts.Of(lang).Text(key, 0, 32); !gateWords.MatchString(text) {
+				t.Errorf("gateWords does not match %s in %s: %q", key, lang, text)
 			}
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const countedSince = "Counted only from 17 Nov 2026."
@@ -18,14 +20,14 @@ func TestEveryReportNamesItsFirstCountedDay(t *testing.T) {
 		"/recap?group_id=1&view=totals&from=2026-11-01", "/recap?group_id=1&view=report_card&from=2026-11-01",
 	}
 	for _, path := range pages {
-		s.wantWords(adminID, path, "!Counted only")
+		s.wantWords(adminID, path, "!"+texttest.Phrase(t, "coverage.since", "Counted only"))
 	}
 	// A person's page also shows the semester, which began before the class.
 	month := func() string {
 		_, calendar, _ := strings.Cut(s.page(adminID, "/people/3/days/"+monday), `id="month"`)
 		return calendar
 	}
-	wantNone(t, month(), "Counted only")
+	wantNone(t, month(), texttest.Phrase(t, "coverage.since", "Counted only"))
 
 	s.must(adminID, "PATCH /settings", `{"counts_from":"2026-11-17"}`)
 	for _, path := range pages {
@@ -55,7 +57,8 @@ func TestNoteBeforeTheFirstCountedDaySaysThatItDoesNotCount(t *testing.T) {
 	}
 
 	s.wantWords(adminID, save("2026-11-17"), "Attendance is up to date", "!"+marked)
-	s.wantWords(adminID, save("2026-11-16"), "appear in no report", marked, "!Attendance is up to date")
+	s.wantWords(adminID, save("2026-11-16"), "appear in no report", marked,
+		"!"+texttest.Phrase(t, "did.fact_saved", "Attendance is up to date"))
 	s.wantWords(aniID, "/history", marked)
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -20,8 +22,8 @@ func TestTeacherCopiesEarlierTotalsToTheReportCard(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.wantWords(teacherID, cardOfClass, "Counted only from 1 Nov 2026", "Copy from the paper register")
-	s.wantWords(teacherID, "/recap?view=totals&group_id=1", "!Copy from the paper register")
-	s.wantWords(teacherID, earlierForm, "until 31 Oct 2026", "Ani", "Budi", "!Delete these totals")
+	s.wantWords(teacherID, "/recap?view=totals&group_id=1", "!"+texttest.English(t, "earlier.copy"))
+	s.wantWords(teacherID, earlierForm, "until 31 Oct 2026", "Ani", "Budi", "!"+texttest.English(t, "earlier.delete"))
 
 	refused := s.form(teacherID, earlierForm+"?lang=en", bothPupils+"sick.3=7&absent.4=200", http.StatusBadRequest)
 	wantParts(t, string(refused.body), `name="sick.3" value="7"`, `name="absent.4" value="200"`, `id="wrong-4"`)
@@ -29,12 +31,13 @@ func TestTeacherCopiesEarlierTotalsToTheReportCard(t *testing.T) {
 
 	saved := s.form(teacherID, earlierForm, bothPupils+"sick.3=7&absent.4=2", http.StatusSeeOther)
 	s.wantWords(teacherID, saved.Header.Get("Location"),
-		"Includes totals from the paper register until 31 Oct 2026.", "7 sick", "2 absent", "!Counted only from")
+		"Includes totals from the paper register until 31 Oct 2026.", "7 sick", "2 absent",
+		"!"+texttest.Phrase(t, "coverage.since", "Counted only from"))
 	wantParts(t, s.page(teacherID, earlierForm), `name="sick.3" value="7"`, `name="shown.sick.3" value="7"`)
 	s.wantWords(adminID, "/admin/audit", "Guru copied the earlier totals of 2 pupils", "7 sick, 0 excused, 0 absent")
 
 	s.form(teacherID, earlierForm+"/delete", "", http.StatusSeeOther)
-	s.wantWords(teacherID, cardOfClass, "Counted only from 1 Nov 2026", "!7 sick")
+	s.wantWords(teacherID, cardOfClass, "Counted only from 1 Nov 2026", "!"+texttest.English(t, "tallied.sick", 7))
 	s.wantWords(adminID, "/admin/audit", "Guru deleted the earlier totals of 2 pupils")
 }
 
@@ -47,7 +50,8 @@ func TestReportCardAsksForTheTotalsOfAPupilWhoTransfersIn(t *testing.T) {
 	s.must(adminID, "POST /users", `{"name":"Dewi","role":"student","email":"dewi@sekolah.test"}`)
 	s.must(adminID, "POST /groups/1/join", `{"users":[7],"since":"2026-11-18"}`)
 	s.wantWords(teacherID, cardOfClass, "Dewi (18 Nov 2026)", "Copy from the paper register")
-	s.wantWords(teacherID, earlierForm, "Dewi until 17 Nov 2026", "Dewi was always present", "!Ani was always present")
+	s.wantWords(teacherID, earlierForm, "Dewi until 17 Nov 2026", "Dewi was always present",
+		"!"+texttest.English(t, "earlier.open.confirm", "Ani"))
 	wantParts(t, s.page(teacherID, earlierForm), `type="checkbox" name="confirmed.7"`)
 
 	// The letter of the former school has not arrived, and the teacher corrects a classmate.
@@ -69,7 +73,8 @@ func TestFormOffersToExtendTotalsThatEndTooEarly(t *testing.T) {
 	refused := s.form(teacherID, earlierForm, ticked+"&sick.4=x", http.StatusBadRequest)
 	wantParts(t, string(refused.body), `name="confirmed.3" value="on" checked`)
 	s.form(teacherID, earlierForm, ticked, http.StatusSeeOther)
-	s.wantWords(teacherID, cardOfClass, "until 31 Oct 2026.", "2 sick", "!Counted only from")
+	s.wantWords(teacherID, cardOfClass, "until 31 Oct 2026.", "2 sick",
+		"!"+texttest.Phrase(t, "coverage.since", "Counted only from"))
 }
 
 func TestEarlierTotalsAreNewFieldsAndColumns(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // newSchoolOfAllLetters returns a school at 09:00 whose X-1 has 7 pupils. Ani is present and has requested leave, Budi
@@ -74,7 +75,8 @@ func TestFiguresAddUpAndMeanTheSameOnAllPages(t *testing.T) {
 	_, page := getPage(s.world, wall, "/wall/counts")
 	wantParts(t, wordsOf(page), "2 dari 7 sudah datang", "43 % siswa hadir",
 		"2 alpa · 3 berhalangan 1 siswa dispensasi dihitung hadir. 1 libur")
-	wantAbsent(t, page, "belum datang", "sick", "absent")
+	wantAbsent(t, page, texttest.Phrase(t, "tallied.not_yet", "belum datang"),
+		texttest.Phrase(t, "tallied.sick", "sakit"), "sick", "absent")
 
 	for _, user := range []int{10, 11} {
 		s.must(adminID, "POST /notes", fmt.Sprintf(`{"user_id":%d,"first":"2026-11-23","code":"sick"}`, user))

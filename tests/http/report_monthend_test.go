@@ -14,6 +14,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -68,8 +69,9 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		}
 	}
 	s.press(teacherID, monthEnd, "approved")
-	s.wantWords(teacherID, monthEnd, "Complete", "Close and print all", "!Still to do")
-	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "!Revision 1")
+	s.wantWords(teacherID, monthEnd, "Complete", "Close and print all", "!"+texttest.English(t, "monthend.open"))
+	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts",
+		"!"+texttest.Phrase(t, "paper.revision", "Revision")+" 1")
 
 	s.setIncomplete(incomplete.NodeAway)
 	wantParts(t, string(s.form(teacherID, monthEnd, "", http.StatusConflict).body), `name="anyway"`)
@@ -78,7 +80,8 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 		papers := s.page(teacherID, s.form(teacherID, monthEnd, "", http.StatusSeeOther).Header.Get("Location"))
 		wantParts(t, papers, "data-autoprint")
 		wantParts(t, wordsOf(papers), "Total 3 1 0 48 26 0 65")
-		wantAbsent(t, papers, "raft", "Revision 2")
+		wantAbsent(t, papers, texttest.Phrase(t, "sheet.draft", "raft"),
+			texttest.Phrase(t, "paper.revision", "Revision")+" 2")
 		for group, times := range map[int]int{1: 2, 2: 2, 3: 1} { // The summary names those of the classes.
 			code := s.sheet(fmt.Sprint("month=2026-11&group_id=", group)).Fingerprint
 			if n := strings.Count(papers, "Revision 1 · verification code "+code); n != times {
@@ -86,8 +89,8 @@ func TestPrincipalSettlesClosesAndPrintsTheMonth(t *testing.T) {
 			}
 		}
 	}
-	s.wantWords(teacherID, "/dashboard", "!is over")
-	s.wantWords(teacherID, monthEnd, "The month is closed", "Print all", "!Close and print all")
+	s.wantWords(teacherID, "/dashboard", "!"+texttest.Phrase(t, "monthend.card", "is over"))
+	s.wantWords(teacherID, monthEnd, "The month is closed", "Print all", "!"+texttest.English(t, "monthend.close"))
 
 	book, err := excelize.OpenReader(bytes.NewReader(s.get(teacherID, monthEnd+"/excel").body))
 	if err != nil {
@@ -110,17 +113,17 @@ func TestMonthEndShowsAMonthThatIsPartlyClosedAndChanged(t *testing.T) {
 
 	s.form(teacherID, monthEnd, "open=2&shown=9999", http.StatusSeeOther)
 	s.wantWords(teacherID, monthEnd+"/sheets", "Some sheets are drafts", "Draft: changed since revision 1")
-	s.wantWords(teacherID, monthEnd, "until an admin saves a new revision", "!Close and print all")
+	s.wantWords(teacherID, monthEnd, "until an admin saves a new revision", "!"+texttest.English(t, "monthend.close"))
 
 	wantParts(t, string(s.form(adminID, monthEnd, "", http.StatusBadRequest).body), `id="wrong-reason"`)
 	s.form(adminID, monthEnd, "reason=holiday", http.StatusSeeOther)
-	s.wantWords(teacherID, monthEnd+"/sheets", "Revision 2", "!drafts")
+	s.wantWords(teacherID, monthEnd+"/sheets", "Revision 2", "!"+texttest.Phrase(t, "monthend.drafts", "drafts"))
 }
 
 func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	t.Parallel()
 	s := newMonthEnd(t)
-	s.wantWords(adminID, "/month-end/2026-12", "after its last school day", "!Close and print all")
+	s.wantWords(adminID, "/month-end/2026-12", "after its last school day", "!"+texttest.English(t, "monthend.close"))
 	s.wantWords(adminID, "/month-end/2026-10", "no school days to close")
 	s.want(s.get(adminID, "/month-end/november"), http.StatusNotFound, "")
 
@@ -130,8 +133,8 @@ func TestMonthEndFollowsTheSwitchesAndTheCalendar(t *testing.T) {
 	s.wantWords(adminID, monthEnd, "Still to do", "Yusuf", "Timesheets")
 
 	s.node.setUp(t, settings.WiderRights.Put(false))
-	s.wantWords(teacherID, "/dashboard", "!is over")
-	s.wantWords(teacherID, "/recap?month=2026-11", "Whole school", "!Month end")
+	s.wantWords(teacherID, "/dashboard", "!"+texttest.Phrase(t, "monthend.card", "is over"))
+	s.wantWords(teacherID, "/recap?month=2026-11", "Whole school", "!"+texttest.English(t, "monthend.link"))
 	s.want(s.get(teacherID, monthEnd), http.StatusForbidden, "")
 	s.form(teacherID, monthEnd, "open=9", http.StatusForbidden)
 }
@@ -140,11 +143,12 @@ func TestHomeroomTeacherIsRemindedOfTheLastMonthUntilItIsClosed(t *testing.T) {
 	t.Parallel()
 	const hint = "X/3: check November 2026 before it is closed Days with A: 9"
 	s := newNovember(t)
-	s.wantWords(teacherID, "/", "!before it is closed") // She could repair only seven days.
+	s.wantWords(teacherID, "/",
+		"!"+texttest.Phrase(t, "monthend.hint", "before it is closed")) // She could repair only seven days.
 	s.node.setUp(t, settings.WiderRights.Put(true))
-	s.wantWords(teacherID, "/", hint, "!is over")
+	s.wantWords(teacherID, "/", hint, "!"+texttest.Phrase(t, "monthend.card", "is over"))
 	s.must(adminID, "POST /closings", `{"month":"2026-11"}`)
-	s.wantWords(teacherID, "/", "!before it is closed")
+	s.wantWords(teacherID, "/", "!"+texttest.Phrase(t, "monthend.hint", "before it is closed"))
 }
 
 func TestMonthEndLeavesOutStaffWhoDidNotCountInThatMonth(t *testing.T) {
@@ -175,7 +179,7 @@ func TestFormOfRelease040ClosesAllGroups(t *testing.T) {
 		t.Errorf("with a roll that is not taken, the form leads to %s", to)
 	}
 	s.form(adminID, "/recap?month=2026-11", "anyway=on", http.StatusSeeOther)
-	s.wantWords(adminID, monthEnd+"/sheets", "Revision 1", "!Draft")
+	s.wantWords(adminID, monthEnd+"/sheets", "Revision 1", "!"+texttest.English(t, "sheet.draft"))
 }
 
 func TestMonthEndOfARunningMonthLinksToTheLastMonth(t *testing.T) {

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // zero matches a count of 0 in the words of a page.
@@ -67,10 +69,11 @@ func TestShareLeavesOutPupilsWhoseSessionHasNotOpened(t *testing.T) {
 	s.must(adminID, "POST /notes", `{"user_id":3,"code":"sick","state":"approved","first":"`+tuesday+`"}`)
 	s.setClock(tuesday, "11:29")
 	for _, path := range []string{"/dashboard/board", "/admin"} {
-		s.wantWords(adminID, path, "100% 1 of 1 pupils came", "1 on time", "1 due later", "!1 not here yet")
+		s.wantWords(adminID, path, "100% 1 of 1 pupils came", "1 on time", "1 due later",
+			"!"+texttest.English(t, "tallied.not_yet", 1))
 	}
 	s.wantWords(adminID, "/dashboard/board", "X-1 2 pupils Starts at 13:00")
-	s.wantWords(adminID, "/desk/board", "1 on time", "1 due later", "!1 not here yet")
+	s.wantWords(adminID, "/desk/board", "1 on time", "1 due later", "!"+texttest.English(t, "tallied.not_yet", 1))
 	s.wantWords(adminID, "/groups/list?show=later", "Budi", "!Ani")
 
 	wall := s.signedIn(aniID)
@@ -79,7 +82,8 @@ func TestShareLeavesOutPupilsWhoseSessionHasNotOpened(t *testing.T) {
 	wantParts(t, wordsOf(page), "1 dari 1 sudah datang", "X-1 13.00", "1 masuk nanti")
 
 	s.setClock(tuesday, "11:30")
-	s.wantWords(adminID, "/dashboard/board", "33% 1 of 3 pupils came", "1 not here yet", "!due later")
+	s.wantWords(adminID, "/dashboard/board", "33% 1 of 3 pupils came", "1 not here yet",
+		"!"+texttest.Phrase(t, "tallied.later", "due later"))
 }
 
 func TestChartsShowAttendanceFromZeroToAll(t *testing.T) {
@@ -127,6 +131,6 @@ func TestStaffPageBeginsWithToday(t *testing.T) {
 	t.Parallel()
 	s := newSchoolOfAllLetters(t)
 	s.wantWords(adminID, "/timesheets", "Today · 1 of 1 staff present Guru Late")
-	s.wantWords(adminID, "/timesheets?month=2026-10", "!staff present")
-	s.wantWords(teacherID, "/timesheets", "!staff present", "1 late", "T Mon 23")
+	s.wantWords(adminID, "/timesheets?month=2026-10", "!"+texttest.Phrase(t, "board.staff", "staff present"))
+	s.wantWords(teacherID, "/timesheets", "!"+texttest.Phrase(t, "board.staff", "staff present"), "1 late", "T Mon 23")
 }

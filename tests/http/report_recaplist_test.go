@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // rowsOfRecap returns the words of each row in the list of sheets.
@@ -115,7 +116,7 @@ func TestPrincipalSeesAllRecordsOnThePage(t *testing.T) {
 	for _, query := range []string{"", "?q=cit", "?user_id=5"} {
 		page := s.page(teacherID, "/records"+query)
 		wantParts(t, page, "Citra")
-		wantAbsent(t, page, "Download Excel") // the file would have fewer records than the page
+		wantAbsent(t, page, texttest.English(t, "records.xlsx")) // the file would have fewer records than the page
 	}
 }
 

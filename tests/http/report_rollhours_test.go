@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // rollAt saves Sari's roll call of class 1 on Monday.
@@ -63,8 +64,8 @@ func TestClosedMonthKeepsItsRuleForRollCalls(t *testing.T) {
 		check := func(revision string) {
 			t.Helper()
 			s.wantSarisRow(monday, want)
-			s.wantWords(adminID, "/timesheets?"+sarisMonth, revision, "!Draft")
-			s.wantWords(adminID, "/timesheets?"+staffNovember, revision, "!Draft")
+			s.wantWords(adminID, "/timesheets?"+sarisMonth, revision, "!"+texttest.English(t, "sheet.draft"))
+			s.wantWords(adminID, "/timesheets?"+staffNovember, revision, "!"+texttest.English(t, "sheet.draft"))
 		}
 		check("Revision 1")
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // closeAt closes November for group 3 as a cluster at a level does.
@@ -119,7 +120,8 @@ func TestHomeNamesNewRulesAndOldDraftsUntilConfirmed(t *testing.T) {
 	s.wantWords(adminID, "/recap?group_id=3&month=2026-11&revision=1", "Rules from before edition 16")
 
 	s.must(adminID, "POST /closings", `{"month":"2026-11","group_id":3,"reason":"diperiksa"}`)
-	s.wantWords(adminID, "/admin", "Open months follow new rules", "!drafts again")
+	s.wantWords(adminID, "/admin", "Open months follow new rules",
+		"!"+texttest.Phrase(t, "adminhome.drafts", "drafts again"))
 	s.form(adminID, "/admin/new-rules", "", http.StatusSeeOther)
 	wantAbsent(t, s.page(adminID, "/admin"), notice)
 
@@ -147,7 +149,7 @@ func TestLargeGroupIsClosedOnceAllNodesAreUpgraded(t *testing.T) {
 	for _, path := range []string{"/month-end/2026-11", "/recap?month=2026-11&group_id=3"} {
 		page := s.page(adminID, path)
 		wantParts(t, page, remedy)
-		wantAbsent(t, page, "The month is closed.")
+		wantAbsent(t, page, texttest.English(t, "did.closed"))
 	}
 
 	s.setLevel(attendance.Level)

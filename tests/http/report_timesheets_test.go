@@ -13,6 +13,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/incomplete"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // The staff of newStaff. All but Wati are in department 3, which the teacher leads.
@@ -199,7 +200,8 @@ func TestTimesheetOfAMonth(t *testing.T) {
 		}
 		letters := wordsOf(s.page(adminID, "/recap?letters=true&"+staffNovember))
 		wantParts(t, letters, "No NIP Name", "Head of department", "Close the month")
-		if strings.Contains(letters, "NIS") || strings.Contains(letters, "Homeroom") {
+		if strings.Contains(letters, texttest.English(t, "sheet.column.nis")) ||
+			strings.Contains(letters, texttest.Phrase(t, "sheet.teacher", "Homeroom")) {
 			t.Errorf("the staff has the form of pupils: %s", letters)
 		}
 		wantParts(t, string(s.must(adminID, "GET /recap?format=csv&"+staffNovember, "").body), "No,NIS,NISN,Nama")

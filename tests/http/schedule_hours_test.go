@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const lastFriday = "2026-11-20"
@@ -64,7 +65,7 @@ func TestSpecialHoursNameWhoKeepsTheirOwn(t *testing.T) {
 	s.assignDuty("front_desk")
 	desk := wordsOf(s.page(teacherID, "/desk"))
 	wantParts(t, desk, "Ramadan", names, "X-1 13:00–17:30", "Guru 22:00–06:00")
-	wantAbsent(t, desk, "Delete", "15:00")
+	wantAbsent(t, desk, texttest.English(t, "entry.delete"), "15:00")
 }
 
 func TestClubLeavesTheClassWeekAloneUnlessItReplacesIt(t *testing.T) {
@@ -215,7 +216,8 @@ func TestNobodyIsAbsentUntilAttendanceCounts(t *testing.T) {
 		for _, path := range []string{"/dashboard", "/desk", "/groups/1"} {
 			page := s.page(adminID, path)
 			wantParts(t, page, line)
-			wantNone(t, wordsOf(page), "no school", "No school")
+			wantNone(t, wordsOf(page), texttest.Phrase(t, "board.off", "no school"),
+				texttest.English(t, "code.no_school"))
 		}
 		s.wantWords(adminID, "/admin/people", "Not counted yet")
 		s.wantWords(adminID, "/groups/1/members", "Budi Not counted yet")

@@ -11,6 +11,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/cluster"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // weekForm has school on Monday, Tuesday and Friday.
@@ -28,7 +29,8 @@ func TestFourAnswersGiveAnUpgradedSiteItsLetters(t *testing.T) {
 		s.wantDone(s.postForm(adminID, "/admin/schedule", weekForm+"&key="+key1), "/admin/time", "fact_saved")
 		page := s.wantPage(s.get(adminID, "/admin/schedule"), http.StatusOK)
 		wantParts(t, page, "Senin–Selasa 06.30–14.15 · terlambat mulai 06.46 · alpa mulai 07.30", `name="end.4" value="11:00"`)
-		wantAbsent(t, page, "lebih rinci", "Hapus")
+		wantAbsent(t, page, texttest.Phrase(t, "schedule.simplifies", "lebih rinci"),
+			texttest.Phrase(t, "entry.delete", "Hapus"))
 	}
 	if got := s.letters("user_id=3&to=" + friday); got != "late 28, not_yet, no_school, no_school, not_yet" {
 		t.Errorf("Monday to Friday: %s", got)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // timeCard returns the markup of a card of the page of the school's time, in English.
@@ -49,12 +51,12 @@ func TestSchoolTimeInventsNothingForASchoolWithoutHours(t *testing.T) {
 	wantParts(t, s.timeCard("hours", ""), "There are no school hours yet")
 	wantParts(t, s.timeCard("bells", ""), "None yet")
 	wantParts(t, s.timeCard("others", ""), "Everyone follows")
-	wantAbsent(t, s.timeCard("days", ""), "No school")
+	wantAbsent(t, s.timeCard("days", ""), texttest.English(t, "code.no_school"))
 
 	s.form(adminID, "/admin/schedule", strings.Replace(weekForm, monday, friday, 1), http.StatusSeeOther)
 	hours := wordsOf(s.timeCard("hours", ""))
 	wantParts(t, hours, "No school hours apply today. From 27 Nov 2026 Monday–Tuesday 06:30–14:15")
-	wantAbsent(t, hours, "Start", "In effect")
+	wantAbsent(t, hours, texttest.English(t, "hourfield.start"), texttest.Phrase(t, "time.since", "In effect"))
 }
 
 func TestSchoolTimeAnnouncesEachLaterChangeOfTheSite(t *testing.T) {
@@ -67,7 +69,7 @@ func TestSchoolTimeAnnouncesEachLaterChangeOfTheSite(t *testing.T) {
 	hours := wordsOf(s.timeCard("hours", ""))
 	wantParts(t, hours,
 		"In effect since 1 Nov 2026. From 7 Dec 2026 Monday 07:00–12:00", "From 14 Dec 2026 Monday–Thursday")
-	wantAbsent(t, hours, "9 Nov", "17:30", "Today")
+	wantAbsent(t, hours, "9 Nov", "17:30", texttest.Phrase(t, "time.today", "Today"))
 
 	s.form(adminID, "/admin/calendar", "name=Banjir&kind=off&first="+monday, http.StatusSeeOther)
 	wantParts(t, s.timeCard("hours", ""), `class="alert">There is no school today`)
@@ -98,7 +100,7 @@ func TestSchoolTimeDrawsTheBellsOfEachDay(t *testing.T) {
 	card := s.timeCard("bells", "")
 	wantParts(t, card, `aria-label="Period 1: 07:00–07:45. Period 2: 08:00–08:45. "`, `<svg x="50.0%" width="37.5%">`)
 	wantParts(t, wordsOf(card), "Monday 07:00–08:45", "Saturday no lessons Special hours 07:00–08:45")
-	wantAbsent(t, card, "Sunday", "style=")
+	wantAbsent(t, card, texttest.English(t, "weekday.6"), "style=")
 }
 
 func TestSchoolTimeMarksTheDaysAsTheyAreJudged(t *testing.T) {

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const ramadanForm = "name=Ramadan&first=2026-11-16&last=2026-12-16&kind=hours&start=07:30&tolerance=10&" +
@@ -47,7 +49,7 @@ func TestQuestionAboutLongerDaysNamesWhoseHoursGrow(t *testing.T) {
 	question, confirmed := s.askedLonger(adminID, "/admin/calendar", ramadanForm)
 	wantParts(t, question, "Monday–Sunday: X-2 07:30–13:45 instead of 07:00–10:00",
 		"Monday–Sunday: Guru 07:30–13:45 instead of 08:00–15:00")
-	wantAbsent(t, question, "instead of 12:45", "Monday: all who follow")
+	wantAbsent(t, question, "instead of 12:45", "Thursday: "+texttest.English(t, "calendar.longer.all"))
 
 	question, _ = s.askedLonger(adminID, "/admin/calendar", ramadanForm+"&pick.1=on"+confirmed)
 	wantParts(t, question, "X-1 07:30–13:45 instead of 12:45–17:30")

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/site/domain"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const authorityPage = "/admin/address/authority"
@@ -82,7 +83,7 @@ func TestFirstPageListsWhatToRepeatAfterEachRestore(t *testing.T) {
 	wantParts(t, wordsOf(s.page(adminID, "/admin")),
 		"parents' links", "certificate", "erasing", "deactivating", "devices", "printed cards")
 	s.form(adminID, "/admin/checklist/gate", "gate=no", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin", "parents' links", "!printed cards")
+	s.wantWords(adminID, "/admin", "parents' links", "!"+texttest.Phrase(t, "restored.cards", "printed cards"))
 	wantParts(t, s.page(adminID, "/admin/restored"), `href="/admin/address"`, `action="/admin/restored/done"`)
 
 	s.form(adminID, "/admin/restored/done", "", http.StatusSeeOther)

@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/school/site/items"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -165,8 +166,8 @@ func TestBackupsPageCallsNoDamagedFileGood(t *testing.T) {
 		},
 	})
 	page := w.englishPage(backupsPage, "needs attention", "is empty or damaged", "dated in the future")
-	wantAbsent(t, page, "made and checked")
-	wantAbsent(t, page, "needs the sheet")
+	wantAbsent(t, page, texttest.English(t, "backups.good"))
+	wantAbsent(t, page, texttest.Phrase(t, "backups.oldkey", "needs the sheet"))
 }
 
 func TestBackupsPageJudgesWhatItLists(t *testing.T) {
@@ -275,7 +276,8 @@ func TestRecoverySheetNeedsThePasswordAndIsAudited(t *testing.T) {
 	if got := w.audited(); r.Header.Get("Cache-Control") != "no-store" || !slices.Equal(got, want) {
 		t.Errorf("headers %v, audited %q", r.Header, got)
 	}
-	wantAbsent(t, w.englishPage("/admin/checklist", `id="step-sheet" data-state="done"`), "The key was changed")
+	wantAbsent(t, w.englishPage("/admin/checklist", `id="step-sheet" data-state="done"`),
+		texttest.Phrase(t, "warning.sheet", "The key was changed"))
 
 	w.config.Backups.Keys[0].ID = store.Fingerprint{2}
 	w.englishPage("/admin/checklist", `id="step-sheet" data-state="open"`, "The key was changed")
@@ -298,7 +300,7 @@ func TestHomeIsWellOnlyIfTheSchoolCouldBeRestored(t *testing.T) {
 	wantWarning := func(key string, r backup.Result) {
 		t.Helper()
 		k.set(nil, backup.Report{Node: "n1", Result: r})
-		wantAbsent(t, w.englishPage("/admin", `data-warning="`+key+`"`), "All is well")
+		wantAbsent(t, w.englishPage("/admin", `data-warning="`+key+`"`), texttest.English(t, "health.good"))
 	}
 
 	wantWarning("no_sheet", backup.Result{Good: clocktest.Start})

@@ -15,6 +15,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 func (n *fakeNode) SetTime(_ context.Context, t attendance.Millis) { n.givenTime.Store(int64(t)) }
@@ -137,7 +138,8 @@ func TestStartingNodeSaysSo(t *testing.T) {
 	for _, path := range []string{"/health", "/admin", "/dashboard", "/cluster"} {
 		page := s.open(path)
 		wantParts(t, page, "This server is starting.")
-		wantAbsent(t, page, "check the network", "check the addresses")
+		wantAbsent(t, page, texttest.Phrase(t, "warning.no_leader", "no contact with a recording server"),
+			texttest.Phrase(t, "servers.blocked", "check the addresses"))
 	}
 	wantParts(t, string(s.do(teacherID, "GET", "/cluster?lang=en", "").body), "This server is starting.")
 	for path, want := range map[string]int{"/readyz": http.StatusOK, "/readyz?decide": http.StatusServiceUnavailable} {
@@ -335,7 +337,7 @@ func TestErrorForAnUnknownTimeNamesTheClock(t *testing.T) {
 		t.Errorf("status %d", r.StatusCode)
 	}
 	wantParts(t, page, "clock may be wrong", "Ask an admin to set the time")
-	wantAbsent(t, page, "Too few servers")
+	wantAbsent(t, page, texttest.Phrase(t, "problem.no_leader", "Too few servers"))
 }
 
 func TestClockPageCountsChangedCodesAndFavoursNoAnswer(t *testing.T) {

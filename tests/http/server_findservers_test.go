@@ -9,6 +9,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/cluster/rpc"
 	"github.com/hadir-school/hadir/cluster/transport"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // Find knows one network, with a host for each result.
@@ -63,6 +64,6 @@ func TestServerIsFoundByATypedAddressWithoutAQuorum(t *testing.T) {
 	s.setServers("vvv", 0)
 	page := s.open(path + "?found=nobody")
 	wantParts(t, page, "All servers are connected.", "https://10.0.0.3:8080")
-	wantAbsent(t, page, "nobody is found", `name="address"`)
+	wantAbsent(t, page, texttest.English(t, "findservers.found", "nobody"), `name="address"`)
 	wantAbsent(t, s.open("/cluster"), path)
 }

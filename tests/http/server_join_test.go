@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/site/servers"
 	"github.com/hadir-school/hadir/store"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // fakeGuests is the part of a fakeNode that new servers talk to.
@@ -206,7 +207,7 @@ func TestServerTokenNeedsThePassword(t *testing.T) {
 	for _, typed := range []string{"", "not the password"} {
 		_, page := postPage(s.world, s.admin, "/admin/servers/add", url.Values{"current_password": {typed}})
 		wantParts(t, page, "The current password is wrong.")
-		wantAbsent(t, page, "HADIR1", "Unused tokens")
+		wantAbsent(t, page, "HADIR1", texttest.Phrase(t, "addserver.open", "Unused tokens"))
 	}
 }
 
@@ -285,7 +286,7 @@ func TestServersPageSaysWhatAFailureWouldMean(t *testing.T) {
 	}
 
 	s.setServers("vvv", 2*time.Second)
-	wantAbsent(t, s.open("/admin/servers/list?lang=en"), "Its clock")
+	wantAbsent(t, s.open("/admin/servers/list?lang=en"), texttest.Phrase(t, "servers.behind", "Its clock"))
 	wantAbsent(t, s.open("/admin?lang=en"), `data-warning="server_`)
 	s.setServers("vVv", 2*time.Minute)
 	wantParts(t, s.open("/admin?lang=en"), "Server n2 is down or stuck.", "The clock of server n3 is off")
@@ -300,10 +301,10 @@ func TestServersPageNamesAServerThatCannotBeReached(t *testing.T) {
 	})
 	page := s.open("/cluster?lang=en")
 	wantParts(t, page, "Server n3 is running, but n1 cannot connect to it.", "Connections to n3 fail")
-	wantAbsent(t, page, "Start n3")
+	wantAbsent(t, page, texttest.Phrase(t, "meaning.fragile", "Start")+" n3")
 	page = s.open("/cluster?lang=id")
 	wantParts(t, page, "Server n3 menyala, tetapi n1", "Server n3 tidak bisa dihubungi")
-	wantAbsent(t, page, "Nyalakan n3")
+	wantAbsent(t, page, texttest.Phrase(t, "meaning.fragile", "Nyalakan")+" n3")
 }
 
 func TestServerIsRemovedOnThePage(t *testing.T) {
@@ -325,7 +326,7 @@ func TestServerIsRemovedOnThePage(t *testing.T) {
 	s.setServers("vvVc", 0)
 	page := s.open("/admin/servers/n3-id/remove")
 	wantParts(t, page, "Remove server n3?")
-	wantAbsent(t, page, "Two servers will remain")
+	wantAbsent(t, page, texttest.Phrase(t, "removeserver.two", "Two servers will remain"))
 }
 
 func TestPagesOmitTheAddressesOfNodesBehindALoadBalancer(t *testing.T) {

@@ -109,7 +109,7 @@ func TestSinglePCShowsThatAllIsWell(t *testing.T) {
 	wantCalm(t, page, "clock", "good: The time is right 06:58, confirmed by a time server")
 	wantParts(t, page, `<p class="name">Server</p>`, `data-poll="/cluster/pc"`, "Add a spare PC",
 		`href="/admin/queue"`, `href="/online"`, `data-poll="/admin/servers/list"`, "The PC is not responding")
-	wantAbsent(t, page, "cluster.js", "/assets/cluster", "data-warning", "/cluster/transfer")
+	wantAbsent(t, page, "/assets/cluster", "data-warning", "/cluster/transfer")
 	wantParts(t, pc.open(adminID, "/admin/settings"), "<strong>Server</strong>")
 
 	pc.want(pc.do(aniID, "POST", "/api/v1/checkins", `{"type":"in"}`), http.StatusCreated, "")

@@ -9,6 +9,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // newJulySchool returns a school in June. On 12 July, Ani and Budi move up to X-2 with their teacher, and Citra
@@ -82,13 +83,15 @@ func TestRepeaterIsNoProblemOfThePromotion(t *testing.T) {
 	t.Parallel()
 	s := newSchool(t)
 	s.form(adminID, "/admin/promotion", "on=2027-01-11&to.1=2&who=Ani", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/promotion", "repeat the year: Ani (X-1)", "!not moving up")
-	s.wantWords(adminID, "/admin/people/3", "!Change that")
+	s.wantWords(adminID, "/admin/promotion", "repeat the year: Ani (X-1)",
+		"!"+texttest.Phrase(t, "promotion.strays", "not moving up"))
+	s.wantWords(adminID, "/admin/people/3", "!"+texttest.English(t, "promotion.stray.check"))
 
 	s.must(adminID, "POST /groups/1/join", `{"users":[5],"since":"2026-12-01"}`)
 	s.wantWords(adminID, "/admin/promotion", "Citra Stays in X-1")
 	s.form(adminID, "/admin/promotion/strays", "pick.5=on&repeat=on", http.StatusSeeOther)
-	s.wantWords(adminID, "/admin/promotion", "Ani (X-1), Citra (X-1)", "!not moving up")
+	s.wantWords(adminID, "/admin/promotion", "Ani (X-1), Citra (X-1)",
+		"!"+texttest.Phrase(t, "promotion.strays", "not moving up"))
 }
 
 func TestLeaverGetsALastDayAndCanReturn(t *testing.T) {
@@ -112,7 +115,8 @@ func TestLeaverGetsALastDayAndCanReturn(t *testing.T) {
 	s.form(adminID, path, "active=true&pick.1=on&since=2026-11-26", http.StatusSeeOther)
 	s.wantPupilsOn(1, "2026-11-26", aniID, budiID)
 	planned := s.form(adminID, path, leaves+"2026-11-30", http.StatusSeeOther)
-	s.wantWords(adminID, planned.Header.Get("Location"), "The account is still active", "!Reactivate")
+	s.wantWords(adminID, planned.Header.Get("Location"), "The account is still active",
+		"!"+texttest.English(t, "person.reactivate"))
 	s.wantPupilsOn(1, "2026-12-01", budiID)
 }
 

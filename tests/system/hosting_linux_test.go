@@ -20,6 +20,7 @@ import (
 	"github.com/hadir-school/hadir/client/api"
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -394,7 +395,7 @@ func (s server) restoreHost(key string, schools []*hostedSchool) {
 	// The timer's own service copies them again.
 	list := s.run("systemctl start hadir-copy.service; hadir host list")
 	t.Log(list)
-	if strings.Contains(list, "smp1") || strings.Contains(list, "is a copy") {
+	if strings.Contains(list, "smp1") || strings.Contains(list, texttest.Phrase(t, "warning.copy", "is a copy")) {
 		t.Errorf("the list after the restore:\n%s", list)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/hadir-school/hadir/tests/browser/chromium"
 	"github.com/hadir-school/hadir/tests/longtest"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 	"github.com/hadir-school/hadir/tests/timeshift"
 )
 
@@ -360,7 +361,8 @@ func (m *schoolMonth) closeMonth() {
 			m.t.Errorf("%s has %s on the sheet, and was %s", pupil, got, want)
 		}
 	}
-	if sheets := p.text("main"); strings.Contains(sheets, "Draft") || !strings.Contains(sheets, yusuf) {
+	if sheets := p.text("main"); strings.Contains(sheets, texttest.English(m.t, "sheet.draft")) ||
+		!strings.Contains(sheets, yusuf) {
 		m.t.Errorf("the sheets are drafts, or lack the staff: %s", sheets)
 	}
 }
@@ -416,7 +418,12 @@ func (p *phone) wantText(selector, words string) {
 // wantNoGate fails if the page takes a class that is not taken for one that has not come.
 func (p *phone) wantNoGate() {
 	p.t.Helper()
-	if text := p.text("main"); regexp.MustCompile(`(?i)not here yet|nobody has come|\d absent`).MatchString(text) {
+	gateWords := regexp.MustCompile("(?i)" + strings.Join([]string{
+		texttest.Phrase(p.t, "tallied.not_yet", "not here yet"),
+		texttest.Phrase(p.t, "board.quiet", "No one has arrived"),
+		texttest.English(p.t, "tallied.absent", `\d`),
+	}, "|"))
+	if text := p.text("main"); gateWords.MatchString(text) {
 		p.t.Errorf("before the roll, a page has: %s", text)
 	}
 }

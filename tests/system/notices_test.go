@@ -19,6 +19,7 @@ import (
 	"github.com/hadir-school/hadir/export/gateway/gatewaytest"
 	"github.com/hadir-school/hadir/tests/longtest"
 	"github.com/hadir-school/hadir/tests/system/harness"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 // Pupils of a morning, counted from 0: the absent ones come first, then those at the kiosk, then those in a queue.
@@ -221,7 +222,8 @@ func TestMessagesOfAMorningWithAnOutage(t *testing.T) {
 	if last := m.gateway.Taken()[before]; last.Phone != pupilPhone(3) || !strings.Contains(last.Text, "as present") {
 		t.Errorf("the retraction is %+v", last)
 	}
-	if log := m.Log(); strings.Contains(log, "628100000") || strings.Contains(log, "Dear parent") {
+	if log := m.Log(); strings.Contains(log, "628100000") ||
+		strings.Contains(log, texttest.Phrase(t, "message.kind.lateness", "Dear parent")) {
 		t.Error("a log has a number or a text")
 	}
 }
