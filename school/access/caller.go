@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/google/uuid"
@@ -77,7 +78,7 @@ type Cluster struct {
 	Hosting hosting.Hosting
 }
 
-// Caller is the person or device for whom a request or a job acts. Propose, Change and
+// Caller is the person or device for whom a request or a job acts. Read, Propose, Change and
 // Step may be called concurrently.
 type Caller struct {
 	identity
@@ -86,12 +87,15 @@ type Caller struct {
 	// other with a [classlist.UnconfirmedError]. If it is nil, as for the API, every change is saved at once.
 	Confirmation *classlist.Confirmation
 
+	// Progress receives the number of finished steps of a [Batch]. Optional.
+	Progress func(done, of int)
+
 	cluster *Cluster
 	token   string // of the session
 	access  Access // of the route
 	route   string
-	request string // id
-	scoped  bool   // the handler has consulted the scope
+	request string      // id
+	scoped  atomic.Bool // the handler has consulted the scope
 
 	namesakes *namesakes.Index // nil unless the caller is from [Callers.ByToken]
 
@@ -120,7 +124,7 @@ func (c *Caller) Trace() Trace {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	t := c.trace
-	t.Scoped = c.scoped
+	t.Scoped = c.scoped.Load()
 	return t
 }
 
@@ -166,7 +170,7 @@ func (c *Caller) IsSelf(user uint64) bool {
 	if c.Device != nil || c.User.ID != user {
 		return false
 	}
-	c.scoped = true
+	c.scoped.Store(true)
 	return true
 }
 
@@ -282,7 +286,7 @@ func (c *Caller) NeedToday(ctx context.Context, user uint64) error {
 
 func (c *Caller) need(ctx context.Context, user uint64, check func(*Scope) error) error {
 	if c.reaches(user) {
-		c.scoped = true
+		c.scoped.Store(true)
 		return nil
 	}
 	return c.Find(ctx, func(s *Scope) error {

@@ -14,7 +14,14 @@ import (
 // is ErrNotAdmin if they are no longer an administrator, or if the API token that started it is revoked.
 // The job's changes depend on the epochs under which it was started, or on the present ones if it names none.
 func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
-	c := &Caller{cluster: n, access: Admins}
+	return n.OwnerAmong(ctx, Admins, user, apiToken, by)
+}
+
+// OwnerAmong is like [Cluster.Owner], for a job of any caller that who admits. Each read checks a required duty.
+func (n *Cluster) OwnerAmong(
+	ctx context.Context, who Access, user, apiToken uint64, by attendance.Sender,
+) (*Caller, error) {
+	c := &Caller{cluster: n, access: who}
 	c.APIToken, c.secret = apiToken, by.Secret
 	c.claims = Claims{ID: by.Session, Epoch: by.Epoch, Global: by.Global}
 	_, err := c.read(ctx, cluster.Read{}, func(tx *store.ReadTx) (err error) {
@@ -38,7 +45,7 @@ func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendanc
 		return nil, fmt.Errorf("%w: the API token is revoked", ErrNotAdmin)
 	case err != nil:
 		return nil, err
-	case !c.User.Active || c.Kind() != Admin:
+	case !c.User.Active || who.Check(c) != nil:
 		return nil, ErrNotAdmin
 	}
 	return c, nil

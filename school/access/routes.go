@@ -156,7 +156,7 @@ var errNoScope = errors.New("handler did not consult its scope")
 // Cleared returns an error if the handler of a route about people, or of one that needs a duty, has not consulted its
 // scope.
 func (c *Caller) Cleared() error {
-	if c == nil || c.scoped || (c.access.Subject <= Self && !c.needsDuty()) {
+	if c == nil || c.scoped.Load() || (c.access.Subject <= Self && !c.needsDuty()) {
 		return nil
 	}
 	return fmt.Errorf("%s: %w", c.route, errNoScope)

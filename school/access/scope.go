@@ -154,7 +154,7 @@ func (s *Scope) SeesOnlyPupilsOf(group uint64) bool {
 
 // MarkChecked records that the use case has checked the caller's rights, as [Caller.Cleared] demands. The methods that
 // check a right call it themselves.
-func (s *Scope) MarkChecked() { s.caller.scoped = true }
+func (s *Scope) MarkChecked() { s.caller.scoped.Store(true) }
 
 // OwnGroups returns the ids of the groups that the caller's rights come from, ascending.
 func (s *Scope) OwnGroups() []uint64 { return s.groups }

@@ -7,8 +7,6 @@ import (
 	"math"
 	"slices"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/cluster"
@@ -216,9 +214,6 @@ func Resolve(ctx context.Context, c *access.Caller, key string, body attendance.
 // MaxDecisions is the number of reviews that ResolveAll takes. Their seqs fit into a request body.
 const MaxDecisions = 5_000
 
-// maxInFlight is the number of decisions that ResolveAll proposes at a time.
-const maxInFlight = 32
-
 // ResolveAll applies one decision to some reviews, ascending by seq. It returns those that it has missed: they have the
 // opposite decision, or the state machine has refused this one. Each review has its own event. After an error, a repeated
 // call decides the rest.
@@ -246,18 +241,14 @@ func ResolveAll(ctx context.Context, c *access.Caller, key string, seqs []uint64
 }
 
 func resolveEach(ctx context.Context, c *access.Caller, seqs []uint64, body attendance.Resolve) error {
-	group, ctx := errgroup.WithContext(ctx)
-	group.SetLimit(maxInFlight)
-	for _, seq := range seqs {
-		group.Go(func() error {
-			result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
-			if err != nil && result.Outcome.Status == attendance.RejectedStatus {
-				return nil // ResolveAll finds it in the state
-			}
-			return err
-		})
-	}
-	return group.Wait()
+	_, err := access.Batch(ctx, c, access.PeopleAtOnce, seqs, func(seq uint64) error {
+		result, err := c.Step(ctx, attendance.Resolve{Seq: seq, Accept: body.Accept, Note: body.Note})
+		if err != nil && result.Outcome.Status == attendance.RejectedStatus {
+			return nil // ResolveAll finds it in the state
+		}
+		return err
+	})
+	return err
 }
 
 // reviewStates returns which of some reviews are open, and which have the opposite of a decision. It returns a problem if
