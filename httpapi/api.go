@@ -249,7 +249,7 @@ func New(c Config) (*API, error) {
 		Cluster: node, Log: c.Log, Auth: a.auth, People: users, CheckIns: checkIns, Operator: acts,
 		Live: a.live, Journal: c.Journal, Accounts: c.Accounts, Importer: importer, Machines: uploads,
 		Servers: servers.NewTokens(node, c.Node), Finder: c.Node,
-		Backups: c.Backups,
+		Backups: c.Backups, Jobs: c.Jobs,
 		Devices: a.devices, Certificates: activity.OpenCertificates(c.Node, c.Log, c.CertificatesFile),
 		Health: &health.Checker{
 			Cluster: node, Queue: c.Queue, Backups: c.Backups, Address: c.Address, Devices: a.devices,

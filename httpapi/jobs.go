@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/register"
@@ -17,7 +18,7 @@ import (
 var errRightsEnded = fmt.Errorf(
 	"%w: stopped early: the owner has lost the permissions for this job", jobs.ErrPermanent)
 
-// RunJob implements jobs.Runner for reports, recaps, imports and bundles, with the rights that the owner has now. It
+// RunJob implements jobs.Runner for all jobs except webhook deliveries, with the rights that the owner has now. It
 // reports the progress to the stream.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	result, err := a.runJob(ctx, id, t)
@@ -30,7 +31,11 @@ func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, 
 func (a *API) runJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	running := a.live.StartJob(id, t.Owner)
 	defer running.End()
-	owner, err := a.auth.Owner(ctx, t.Owner, t.APIToken, t.Sender)
+	who := access.Admins
+	if t.Kind == bulk.JobKind {
+		who = access.Principal
+	}
+	owner, err := a.auth.OwnerAmong(ctx, who, t.Owner, t.APIToken, t.Sender)
 	if errors.Is(err, access.ErrNotAdmin) {
 		return jobs.Result{}, fmt.Errorf("%w: %w", jobs.ErrPermanent, err)
 	}
@@ -56,6 +61,9 @@ func (a *API) dispatch(
 		return recap.RunReport(ctx, owner, t, pages.Language, progress)
 	case roster.JobKind:
 		return a.importer.Run(ctx, owner, t, progress)
+	case bulk.JobKind:
+		owner.Progress = progress
+		return bulk.Run(ctx, owner, a.Rand, t)
 	case machines.FileJobKind:
 		return a.machines.RunFile(ctx, owner, t, progress)
 	case machines.JobKind:

@@ -26,7 +26,7 @@ type RecentImport struct {
 type ImportJob struct {
 	Inputs
 	Href     string
-	Done, Of int     // rows; Of is 0 while it is not known
+	Progress Progress
 	Failure  string  // in English
 	Report   *Report // nil until the import is done
 }

@@ -8,6 +8,7 @@ type Slips struct {
 	Home        string // at which they sign in from home; "" if there is none
 	Certificate string // URL of the page that installs the school's certificate; "" if Address needs none
 	Sheets      []CutSheet[Slip]
+	Parts       PrintParts
 }
 
 // Slip is one person's user name and password, for printing.

@@ -156,5 +156,6 @@ type ClassLists struct {
 	Inputs
 	ID          uint64 // of the group; 0 for all classes
 	Lists       []sheet.Table
+	Parts       PrintParts
 	MayPrintAll bool
 }

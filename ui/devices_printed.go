@@ -10,10 +10,13 @@ import (
 type Printout struct {
 	ID      uint64 // of the group; 0 for all groups
 	Name    string
-	Path    string // of the page, without a query
-	Only    uint64 // the user who is shown alone; 0 for a list
-	IsPart  bool   // the list is narrowed to some users
-	Missing Lacking
+	Path    string  // of the page, without a query
+	Only    uint64  // the user who is shown alone; 0 for a list
+	IsPart  bool    // the list is narrowed to some users
+	Missing Lacking // in all parts
+	Parts   PrintParts
+
+	Classless int // pupils whom a page of all groups omits, because they are in no group
 }
 
 // Lacking is a button that makes the cards or the links that some people lack.

@@ -21,6 +21,7 @@ var sections = map[string]string{
 	"SickReport":  "staff#report-sick",
 
 	"UntakenDays": "trouble#a-day-without-power",
+	"BulkJob":     "trouble#a-large-change-takes-time",
 
 	"Certificate": "phones#the-first-time",
 	"Authority":   "phones#a-new-certificate",

@@ -57,14 +57,14 @@ type MonthEnd struct {
 	HasMoreOpen  bool   // than the form has shown, so nothing was closed
 	Seq          uint64 // the last event that the page includes
 	Asks         bool   // the form was sent without the confirmation that it needs, and nothing was closed
-	TooLarge     bool   // for one page or file
+	TooLarge     bool   // for one file
 }
 
 // Groups returns the number of groups that are closed, or can be.
 func (m MonthEnd) Groups() int { return m.Closed + m.Waiting }
 
-// Prints reports whether the month has sheets that can be printed at once.
-func (m MonthEnd) Prints() bool { return !m.TooLarge && m.School.Classes+m.Departments > 0 }
+// Prints reports whether the month has sheets to print.
+func (m MonthEnd) Prints() bool { return m.School.Classes+m.Departments > 0 }
 
 // OpenThing is a group or a person with some days to settle. It has no link unless the user can do that.
 type OpenThing struct {
@@ -72,13 +72,14 @@ type OpenThing struct {
 	Dates string
 }
 
-// MonthPapers has all sheets of a month, for printing.
+// MonthPapers has one part of the sheets of a month, for printing.
 type MonthPapers struct {
 	Inputs
 	Month, Now, AsOf time.Time
 	Path             string // of the month's end
 	Warning          string // that check-ins may be missing from the letters, or ""
 	Sheets           []Paper
+	Parts            PrintParts
 	HasDrafts        bool
 	Prints           bool // the page opens the browser's dialog
 }

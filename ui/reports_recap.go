@@ -22,11 +22,12 @@ type Recap struct {
 	Previous, Next, Index, All string
 
 	NoClass  bool // the user sees no group on these days
-	TooLarge bool // for files, and for all sheets on one page
+	TooLarge bool // for one file
 
 	List      []SheetSummary
 	School    SchoolRecap // of the list; zero unless that has the figures of all classes
 	Sheets    []Paper
+	Parts     PrintParts
 	Digest    *Digest // of the only sheet; nil if there are more
 	Present   string  // URL of the present letters, while a revision is selected
 	Revisions []Revision

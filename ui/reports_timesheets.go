@@ -19,6 +19,8 @@ type Timesheets struct {
 	Today     StaffToday // zero unless the page is a summary that includes today
 	Untaken   []Untaken  // the rolls that the user can take to decide a ?
 	Sheets    []Timesheet
+	Parts     PrintParts
+	TooLarge  bool // for one file
 
 	// The form for other dates keeps these.
 	UserID, GroupID uint64

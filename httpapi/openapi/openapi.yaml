@@ -7218,7 +7218,7 @@ components:
       required: [id, kind, state, owner_id, tries, created_at, ended_at, kept_until, progress, status_url]
       properties:
         id: {type: string, description: 'Id of the job, the same on every node.', examples: [n1-1795388400000001]}
-        kind: {type: string, enum: [report, recap, import, bundle, machine_file, webhook], description: Kind of job.}
+        kind: {type: string, enum: [report, recap, import, bundle, machine_file, webhook, bulk], description: Kind of job.}
         state:
           type: string
           enum: [waiting, running, retrying, done, failed]

@@ -32,7 +32,7 @@ func (s *Site) importRoutes() []auth.Route {
 		upload(importPath, maxUpload, p.upload(s.startImport)),
 		get(importsPath+"{job}", access.Admins, job.show),
 		post(importsPath+"{job}", access.Admins, job.form(s.confirmImport)),
-		get(importsPath+"{job}/slips", access.Admins, newPage(s, "admin", s.readSlips).show),
+		get(importsPath+"{job}/slips", access.Admins, newPage(s, "admin", s.readSlips, withParts()...).show),
 	}
 }
 
@@ -140,8 +140,7 @@ func (s *Site) readImportJob(r *request, d *ui.ImportJob) error {
 	case jobs.Failed:
 		d.Failure = job.Reason
 	default:
-		d.Done, d.Of = s.Live.JobProgress(job.ID)
-		r.Header().Set("Refresh", "1")
+		d.Progress = r.progressOf(job.ID)
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/ui"
 )
@@ -19,7 +20,7 @@ import (
 func (s *Site) promotionRoutes() []auth.Route {
 	p := newPage(s, "admin", readPromotion)
 	return []auth.Route{
-		get(promotionPath, access.Admins, p.show),
+		get(promotionPath, access.Admins, p.showAfter(yearChanged)),
 		post(promotionPath, access.Admins, p.form(promote)),
 		post(promotionPath+"/undo", access.Admins, p.form(undoPromotion)),
 		post(promotionPath+"/strays", access.Admins, p.form(settleStrays)),
@@ -88,22 +89,13 @@ func readPromotion(r *request, d *ui.Promotion) error {
 // promote promotes all classes for which the form has a target. If an exception matches no pupil or several, nothing is
 // changed and the form asks.
 func promote(r *request, in *form, d *ui.Promotion) (next, error) {
-	d.On, d.Who = in.text("on"), in.text("who")
-	d.Again = in.values.Has("again")
+	targets := keepPromotionForm(in, d)
 	in.Drop("again")
-	d.Targets = make(map[uint64]string)
-	staying, findErr := in.findPeople(r)
-	on := people.RequiredDay(in.Body, "on")
-	all := people.Promotions{Targets: make(map[uint64]uint64), On: on, Again: d.Again}
-	for name := range in.values {
-		from, errFrom := strconv.ParseUint(strings.TrimPrefix(name, "to."), 10, 63)
-		to, errTo := strconv.ParseUint(in.text(name), 10, 63)
-		if errFrom == nil && errTo == nil {
-			in.Drop(name)
-			d.Targets[from] = in.text(name)
-			all.Targets[from] = to
-		}
+	for from := range targets {
+		in.Drop(fmt.Sprint("to.", from))
 	}
+	staying, findErr := in.findPeople(r)
+	all := people.Promotions{Targets: targets, On: people.RequiredDay(in.Body, "on"), Again: d.Again}
 	if findErr == nil {
 		d.Who, d.Matches = strings.Join(staying.text, "\n"), staying.unclear
 		all.Except = staying.ids
@@ -118,20 +110,46 @@ func promote(r *request, in *form, d *ui.Promotion) (next, error) {
 		return question, err
 	}
 
-	// Valid with an error: the page that reports it also shows that some pupils stay.
-	stayed, err := people.PromoteClasses(r.Context(), r.Caller, in.key, all)
-	d.SomeStayed = len(stayed) > 0
-	if err != nil {
-		return nil, err
+	in.values.Set("who", d.Who) // A refused form keeps the answers about who is meant.
+	return submit(r, in, d, promotionPath, bulk.Task{Kind: bulk.Promote, Key: in.key, Promotions: all}, yearChanged)
+}
+
+// keepPromotionForm puts the values of the form on the page, and returns the target of each class.
+func keepPromotionForm(in *form, d *ui.Promotion) map[uint64]uint64 {
+	d.On, d.Who = in.text("on"), in.text("who")
+	d.Again = in.values.Has("again")
+	d.Targets = make(map[uint64]string)
+	targets := make(map[uint64]uint64)
+	for name := range in.values {
+		from, errFrom := strconv.ParseUint(strings.TrimPrefix(name, "to."), 10, 63)
+		to, errTo := strconv.ParseUint(in.text(name), 10, 63)
+		if errFrom == nil && errTo == nil {
+			d.Targets[from], targets[from] = in.text(name), to
+		}
 	}
-	if d.SomeStayed {
-		return done(promotionPath, "promoted_others"), nil
+	return targets
+}
+
+// yearChanged concludes the bulk tasks of the promotion page.
+func yearChanged(_ *request, in *form, d *ui.Promotion, o bulk.Outcome) (next, error) {
+	switch o.Kind {
+	case bulk.UndoPromotions:
+		return done(promotionPath, "promotion_undone"), o.Err
+	case bulk.DeactivateGraduates:
+		return done(promotionPath, "graduates_deactivated"), o.Err
+	case bulk.Promote:
+		keepPromotionForm(in, d)
 	}
-	return done(promotionPath, "promoted"), nil
+
+	d.SomeStayed = o.SomeStayed
+	if o.SomeStayed {
+		return done(promotionPath, "promoted_others"), o.Err
+	}
+	return done(promotionPath, "promoted"), o.Err
 }
 
 // undoPromotion undoes the checked promotions.
-func undoPromotion(r *request, in *form, _ *ui.Promotion) (next, error) {
+func undoPromotion(r *request, in *form, d *ui.Promotion) (next, error) {
 	var undos people.Commands
 	for _, class := range in.pickedIDs() {
 		undos = append(undos, attendance.UndoPromotion{From: class})
@@ -139,8 +157,8 @@ func undoPromotion(r *request, in *form, _ *ui.Promotion) (next, error) {
 	if question, err := askAboutPast(r, in, promotionPath, undos); err != nil || question != nil {
 		return question, err
 	}
-	err := people.UndoPromotions(r.Context(), r.Caller, in.keyFor("undo"), in.pickedIDs())
-	return done(promotionPath, "promotion_undone"), err
+	task := bulk.Task{Kind: bulk.UndoPromotions, Key: in.keyFor("undo"), Classes: in.pickedIDs()}
+	return submit(r, in, d, promotionPath, task, yearChanged)
 }
 
 // settleStrays makes the checked pupils follow their class, or records that they repeat the year.
@@ -179,6 +197,6 @@ func uiStrays(tx *access.Scope, strays []people.Stray) (all []ui.Stray) {
 	return all
 }
 
-func deactivateGraduates(r *request, _ *form, _ *ui.Promotion) (next, error) {
-	return done(promotionPath, "graduates_deactivated"), people.DeactivateGraduates(r.Context(), r.Caller)
+func deactivateGraduates(r *request, in *form, d *ui.Promotion) (next, error) {
+	return submit(r, in, d, promotionPath, bulk.Task{Kind: bulk.DeactivateGraduates}, yearChanged)
 }

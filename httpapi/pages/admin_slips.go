@@ -17,6 +17,7 @@ import (
 
 // readSlips reads the generated passwords of an import, to be printed and cut apart.
 func (s *Site) readSlips(r *request, d *ui.Slips) error {
+	choice := r.readPartChoice()
 	job, instead := s.findImport(r)
 	if instead != nil {
 		return instead(r)
@@ -39,7 +40,15 @@ func (s *Site) readSlips(r *request, d *ui.Slips) error {
 	d.Back = importsPath + job.ID
 	classes := slices.Collect(maps.Values(byClass))
 	grade.Sort(classes, func(class []ui.Slip) string { return class[0].Class })
-	return s.fillSlips(r, d, classes...)
+
+	var pieces [][]ui.Slip
+	for _, class := range classes {
+		pieces = slices.AppendSeq(pieces, slices.Chunk(class, maxPerPart))
+	}
+	others := langOf(r.Request).Text("slips.others")
+	describe := func(slips []ui.Slip) section { return section{cmp.Or(slips[0].Class, others), len(slips)} }
+	pieces, d.Parts = choosePart(choice, pieces, describe, d.Back+"/slips")
+	return s.fillSlips(r, d, pieces...)
 }
 
 // fillSlips adds the QR codes to the slips of some classes, and spreads the slips over sheets. If phones need the

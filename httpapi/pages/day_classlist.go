@@ -14,7 +14,7 @@ func (s *Site) classListRoutes() []auth.Route {
 	p := newPage(s, "class", s.readClassList)
 	return []auth.Route{
 		get("/groups/{id}/class-list", access.Staff.About(access.OneGroup), p.show).FromHome(),
-		get("/class-lists", access.Admins, newPage(s, "admin", s.readClassLists).show),
+		get("/class-lists", access.Admins, newPage(s, "admin", s.readClassLists, withParts()...).show),
 	}
 }
 
@@ -39,8 +39,9 @@ func (s *Site) readClassList(r *request, d *ui.ClassLists) (err error) {
 	})
 }
 
-// readClassLists reads the blank lists of all classes that have members.
+// readClassLists reads one part of the blank lists of all classes that have members.
 func (s *Site) readClassLists(r *request, d *ui.ClassLists) error {
+	choice := r.readPartChoice()
 	return r.readState(func(tx *access.Scope) error {
 		rolls, err := s.Rolls.All(tx)
 		if err != nil {
@@ -56,6 +57,8 @@ func (s *Site) readClassLists(r *request, d *ui.ClassLists) error {
 				d.Lists = append(d.Lists, recap.BlankList(roll.Group.Name, names, langOf(r.Request)))
 			}
 		}
+		describe := func(list sheet.Table) section { return section{list.Name, list.Len} }
+		d.Lists, d.Parts = choosePart(choice, d.Lists, describe, r.Route.Path)
 		return nil
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
@@ -18,13 +19,13 @@ import (
 const cardsPerSheet = 10
 
 func (s *Site) printedRoutes() []auth.Route {
-	p := newPage(s, "admin", readPrintedCards, "user_id", "class")
+	p := newPage(s, "admin", readPrintedCards, withParts("user_id", "class")...)
 	barcodes := newPage(s, "admin", readBarcodes)
 	return []auth.Route{
-		get(allCardsPath, access.Admins, p.show),
-		post(allCardsPath, access.Admins, p.form(s.issueCards)),
-		get(printPath, access.Admins, p.show),
-		post(printPath, access.Admins, p.form(s.issueCards)),
+		get(allCardsPath, access.Admins, p.showAfter(cardsIssued)),
+		post(allCardsPath, access.Admins, p.form(issueCards)),
+		get(printPath, access.Admins, p.showAfter(cardsIssued)),
+		post(printPath, access.Admins, p.form(issueCards)),
 		post(printPath+"/replace", access.Admins, p.form(s.replacePrintedCard)),
 		get(barcodesPath, access.Admins, barcodes.show),
 		post(barcodesPath, access.Admins, barcodes.form(setBarcodes)),
@@ -42,14 +43,22 @@ func readPrintedCards(r *request, d *ui.PrintedCards) error {
 	return fillCards(r, sel, d)
 }
 
-// fillCards reads the selected cards. Each group begins a sheet.
+// fillCards reads one part of the selected cards. Each group begins a sheet.
 func fillCards(r *request, sel people.Selection, d *ui.PrintedCards) error {
+	choice := r.readPartChoice()
+	same := []string{"user_id", r.query.Text("user_id"), onlyParam, r.longParam(onlyParam)}
 	var groups []people.Coming
-	err := r.readState(func(tx *access.Scope) (err error) {
-		groups, err = sel.Read(tx)
+	err := r.readState(func(tx *access.Scope) error {
+		all, err := sel.Read(tx)
 		if err != nil {
 			return err
 		}
+		if d.Printout, err = printoutOf(tx, sel, all, printPath, allCardsPath); err != nil {
+			return err
+		}
+
+		d.Missing = lacking(d.Path, people.WithoutPrintedCard(all...))
+		groups, d.Parts = chooseGroups(choice, all, d.Path, append(same, "class", r.query.Text("class"))...)
 		for _, g := range groups {
 			labelNumberless(tx, g.People)
 		}
@@ -59,19 +68,17 @@ func fillCards(r *request, sel people.Selection, d *ui.PrintedCards) error {
 		return err
 	}
 
-	d.Printout = printoutOf(sel, groups, printPath, allCardsPath)
-	same := []string{"user_id", r.query.Text("user_id"), onlyParam, r.longParam(onlyParam)}
-	d.Plain, d.Classed = address(d.Path, same...), address(d.Path, append(same, "class", "true")...)
-	var missing []uint64
-	for _, g := range groups {
-		if err := recordCards(r, g.ID, g.People...); err != nil {
-			return err
-		}
+	record := func(g people.Coming) error { return recordCards(r, g.ID, g.People...) }
+	if _, err := access.Batch(r.Context(), r.Caller, access.PeopleAtOnce, groups, record); err != nil {
+		return err
+	}
 
+	same = append(same, partParam, r.query.Text(partParam), divisionParam, r.query.Text(divisionParam))
+	d.Plain, d.Classed = address(d.Path, same...), address(d.Path, append(same, "class", "true")...)
+	for _, g := range groups {
 		var cards []ui.PrintedCard
 		for _, u := range g.People {
 			if u.PrintedCard == "" {
-				missing = append(missing, u.ID)
 				continue
 			}
 			card, err := drawCard(u)
@@ -85,17 +92,7 @@ func fillCards(r *request, sel people.Selection, d *ui.PrintedCards) error {
 		}
 		d.Sheets = append(d.Sheets, sheetsOf(g.Group, cards, cardsPerSheet)...)
 	}
-	d.Missing = lacking(d.Path, missing)
 	return nil
-}
-
-// printoutOf describes the page of a selection, which has one route for a group and one for all groups.
-func printoutOf(sel people.Selection, groups []people.Coming, ofGroup, ofAll string) ui.Printout {
-	p := ui.Printout{ID: sel.Group, Only: sel.User, Path: ofAll, IsPart: sel.Keeps != nil || sel.Picked != nil}
-	if sel.Group != 0 {
-		p.Name, p.Path = groups[0].Name, pathOf(ofGroup, sel.Group)
-	}
-	return p
 }
 
 // sheetsOf spreads the cards or the slips of a group over sheets.
@@ -146,13 +143,25 @@ func printedNumber(u attendance.User) (kind, number string) {
 }
 
 // issueCards makes the selected cards that are missing, and shows the selection.
-func (s *Site) issueCards(r *request, _ *form, _ *ui.PrintedCards) (next, error) {
+func issueCards(r *request, in *form, d *ui.PrintedCards) (next, error) {
 	sel, err := readSelection(r)
 	if err != nil {
 		return errorPage(err), nil
 	}
-	err = people.IssueCards(r.Context(), r.Caller, s.Auth.Rand, sel)
-	return done(r.Route.Path, "cards_issued", onlyParam, r.longParam(onlyParam)), err
+
+	var groups []people.Coming
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
+		groups, err = sel.Read(tx)
+		return err
+	}); err != nil {
+		return nil, err
+	}
+	task := bulk.Task{Kind: bulk.IssueCards, Users: people.WithoutPrintedCard(groups...)}
+	return submit(r, in, d, r.expand(r.Route.Path), task, cardsIssued)
+}
+
+func cardsIssued(r *request, _ *form, _ *ui.PrintedCards, o bulk.Outcome) (next, error) {
+	return done(r.Route.Path, "cards_issued", onlyParam, r.longParam(onlyParam)), o.Err
 }
 
 // replacePrintedCard replaces the card of the user in the query, and shows the new one.

@@ -1,7 +1,11 @@
 package pages
 
 import (
+	"slices"
+
+	"github.com/hadir-school/hadir/school/access"
 	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/store"
 	"github.com/hadir-school/hadir/ui"
 )
 
@@ -35,4 +39,45 @@ func onlyPath(path string, users []uint64) string {
 // lacking returns the button that makes what some users lack on a page.
 func lacking(path string, users []uint64) ui.Lacking {
 	return ui.Lacking{Count: len(users), Action: onlyPath(path, users)}
+}
+
+// printoutOf describes the page of a selection, which has one route for a group and one for all groups.
+func printoutOf(
+	tx *access.Scope, sel people.Selection, groups []people.Coming, ofGroup, ofAll string,
+) (p ui.Printout, err error) {
+	p = ui.Printout{ID: sel.Group, Only: sel.User, Path: ofAll, IsPart: sel.Keeps != nil || sel.Picked != nil}
+	if sel.Group != 0 {
+		p.Name, p.Path = groups[0].Name, pathOf(ofGroup, sel.Group)
+		return p, nil
+	}
+	if sel.Picked != nil {
+		return p, nil
+	}
+
+	classless, err := people.WithoutClass(tx.ReadTx, tx.Today())
+	if err != nil {
+		return p, err
+	}
+	for _, u := range classless {
+		if len(tx.GroupsOf(u.ID, store.Member)) == 0 {
+			p.Classless++
+		}
+	}
+	return p, nil
+}
+
+// chooseGroups returns the groups in the chosen part of a page of cards or slips. A group that exceeds one part
+// continues in the next.
+func chooseGroups(
+	choice partChoice, groups []people.Coming, path string, params ...string,
+) ([]people.Coming, ui.PrintParts) {
+	var pieces []people.Coming
+	for _, g := range groups {
+		for users := range slices.Chunk(g.People, maxPerPart) {
+			g.People = users
+			pieces = append(pieces, g)
+		}
+	}
+	describe := func(g people.Coming) section { return section{g.Name, len(g.People)} }
+	return choosePart(choice, pieces, describe, path, params...)
 }

@@ -66,6 +66,11 @@
 // Use page.upload for a form with files, page.download for a link to a file, and page.part for a fragment that
 // JavaScript polls. A form that is submitted as a query reports its errors through request.refuseQuery.
 //
+// # School-wide work
+//
+// An action that changes many people passes a task to submit, and its page uses page.showAfter. A printout of many
+// people selects one part with choosePart, and shows the template printparts.
+//
 // # Query parameters
 //
 // A page ignores unknown parameters. A value is limited to 200 bytes, unless the page reads it with request.longParam.

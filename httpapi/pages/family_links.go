@@ -3,11 +3,11 @@ package pages
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/parents/link"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/site/domain"
@@ -19,13 +19,13 @@ import (
 const slipsPerSheet = 8
 
 func (s *Site) linkRoutes() []auth.Route {
-	p, class := newPage(s, "class", s.readLinks, "user_id"), access.Staff.About(access.OneGroup)
-	all := newPage(s, "admin", s.readLinks)
+	p, class := newPage(s, "class", s.readLinks, withParts("user_id")...), access.Staff.About(access.OneGroup)
+	all := newPage(s, "admin", s.readLinks, withParts()...)
 	return []auth.Route{
-		get(allLinksPath, access.Admins, all.show),
-		post(allLinksPath, access.Admins, all.form(s.issueLinks)),
-		get(linksPath, class, p.show),
-		post(linksPath, class, p.form(s.issueLinks)),
+		get(allLinksPath, access.Admins, all.showAfter(linksIssued)),
+		post(allLinksPath, access.Admins, all.form(issueLinks)),
+		get(linksPath, class, p.showAfter(linksIssued)),
+		post(linksPath, class, p.form(issueLinks)),
 		post(linksPath+"/unlock", class, p.form(unlockLink)),
 		post(linksPath+"/replace", class, p.form(s.replaceLink)),
 	}
@@ -55,62 +55,83 @@ func (s *Site) readLinks(r *request, d *ui.GuardianLinks) error {
 	return s.fillLinks(r, sel, d)
 }
 
-// fillLinks reads the selected slips. Each group begins a sheet.
+// fillLinks reads one part of the selected slips. Each group begins a sheet.
 func (s *Site) fillLinks(r *request, sel people.Selection, d *ui.GuardianLinks) error {
-	var groups []people.Coming
-	var slips map[uint64][]link.Slip
+	choice, only := r.readPartChoice(), r.longParam(onlyParam)
+	var groups []groupSlips
 	var way home.Settings
-	err := r.readState(func(tx *access.Scope) (err error) {
+	err := r.readState(func(tx *access.Scope) error {
+		all, unlinked, err := selectedPupils(tx, sel)
+		if err != nil {
+			return err
+		}
 		if way, err = home.Read(tx.ReadTx, tx.Hosting()); err != nil {
 			return err
 		}
-		groups, slips, err = selectedSlips(tx, sel)
+		if d.Printout, err = printoutOf(tx, sel, all, linksPath, allLinksPath); err != nil {
+			return err
+		}
+
+		shown, parts := chooseGroups(choice, all, d.Path, onlyParam, only)
+		d.Missing, d.Parts = lacking(d.Path, unlinked), parts
+		groups, err = readGroupSlips(tx, shown)
 		return err
 	})
 	if err != nil {
 		return err
 	}
 
-	d.Printout = printoutOf(sel, groups, linksPath, allLinksPath)
+	record := func(g groupSlips) error { return link.RecordShown(r.Context(), r.Caller, g.ID, g.slips...) }
+	if _, err := access.Batch(r.Context(), r.Caller, access.PeopleAtOnce, groups, record); err != nil {
+		return err
+	}
+
 	d.Origin, d.IsLocal = originOf(r.Request, s.Address.Served(), way), way.Origin() == ""
-	var missing []uint64
 	for _, g := range groups {
-		if err := link.RecordShown(r.Context(), r.Caller, g.ID, slips[g.ID]...); err != nil {
+		if err := drawSlips(g.Group, g.slips, d); err != nil {
 			return err
-		}
-		if err := drawSlips(g.Group, slips[g.ID], d); err != nil {
-			return err
-		}
-		for _, slip := range slices.DeleteFunc(slips[g.ID], func(s link.Slip) bool { return s.Link.IsIssued() }) {
-			missing = append(missing, slip.Pupil.ID)
 		}
 	}
-	d.Missing = lacking(d.Path, missing)
 	return nil
 }
 
-// selectedSlips returns the groups of a selection, and the slips of their pupils by group.
-func selectedSlips(tx *access.Scope, sel people.Selection) ([]people.Coming, map[uint64][]link.Slip, error) {
+// selectedPupils returns the groups of a selection with only their pupils, and the ids of the pupils without a link.
+func selectedPupils(tx *access.Scope, sel people.Selection) (groups []people.Coming, unlinked []uint64, err error) {
 	if err := tx.NeedLinks(sel.Group); err != nil {
 		return nil, nil, err
 	}
-	groups, err := sel.Read(tx)
+	groups, err = sel.Read(tx)
 	if err != nil {
 		return nil, nil, err
 	}
 
-	slips := make(map[uint64][]link.Slip)
-	for _, g := range groups {
-		for _, u := range g.Pupils() {
+	for i := range groups {
+		groups[i].People = groups[i].Pupils()
+	}
+	unlinked, err = people.WithoutLink(tx.ReadTx, groups...)
+	return groups, unlinked, err
+}
+
+// groupSlips is a group with the slips of its pupils.
+type groupSlips struct {
+	attendance.Group
+	slips []link.Slip
+}
+
+func readGroupSlips(tx *access.Scope, groups []people.Coming) ([]groupSlips, error) {
+	all := make([]groupSlips, len(groups))
+	for i, g := range groups {
+		all[i].Group = g.Group
+		for _, u := range g.People {
 			slip, err := link.ReadSlip(tx, u.ID)
 			if err != nil {
-				return nil, nil, err
+				return nil, err
 			}
 			slip.Pupil = labelled(tx, slip.Pupil)
-			slips[g.ID] = append(slips[g.ID], slip)
+			all[i].slips = append(all[i].slips, slip)
 		}
 	}
-	return groups, slips, nil
+	return all, nil
 }
 
 func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) error {
@@ -137,13 +158,24 @@ func drawSlips(g attendance.Group, slips []link.Slip, d *ui.GuardianLinks) error
 }
 
 // issueLinks makes the selected links that are missing, and shows the selection.
-func (s *Site) issueLinks(r *request, _ *form, _ *ui.GuardianLinks) (next, error) {
+func issueLinks(r *request, in *form, d *ui.GuardianLinks) (next, error) {
 	sel, err := readSelection(r)
 	if err != nil {
 		return errorPage(err), nil
 	}
-	err = people.IssueLinks(r.Context(), r.Caller, s.Rand, sel)
-	return done(r.Route.Path, "links_issued", onlyParam, r.longParam(onlyParam)), err
+
+	task := bulk.Task{Kind: bulk.IssueLinks}
+	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
+		_, task.Users, err = selectedPupils(tx, sel)
+		return err
+	}); err != nil {
+		return nil, err
+	}
+	return submit(r, in, d, r.expand(r.Route.Path), task, linksIssued)
+}
+
+func linksIssued(r *request, _ *form, _ *ui.GuardianLinks, o bulk.Outcome) (next, error) {
+	return done(r.Route.Path, "links_issued", onlyParam, r.longParam(onlyParam)), o.Err
 }
 
 func unlockLink(r *request, in *form, _ *ui.GuardianLinks) (next, error) {

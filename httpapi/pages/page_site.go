@@ -48,6 +48,7 @@ type Config struct {
 	Log      *slog.Logger
 	Auth     *auth.Authenticator
 	People   *people.People
+	Jobs     admin.Jobs
 	Importer *roster.Importer
 	Machines *machines.Machines
 	Notices  *notices.Sender
@@ -203,7 +204,7 @@ func isBulky(r *auth.Request, data any) bool {
 // closedParams are the parameters from which no bulky page takes a text: each is an id, a date, or one of some words.
 var closedParams = []string{
 	"all", "did", "duty", "from", "group_id", "lang", "letters", "min_index", "month", "only", "print", "revision",
-	"show", "sort", "start", "to", "user_id", "view",
+	"show", "sort", "start", "to", "user_id", "view", partParam, divisionParam,
 }
 
 // mayEcho reports whether a page may contain a text of its request: that of a form, of a refused query, or of a

@@ -2,14 +2,16 @@ package pages
 
 import (
 	"bytes"
-	"errors"
+	"fmt"
 	"net/http"
+	"slices"
 	"strconv"
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/facts"
 	"github.com/hadir-school/hadir/school/problem"
 	"github.com/hadir-school/hadir/school/reports/monthend"
@@ -18,13 +20,13 @@ import (
 )
 
 func (s *Site) monthEndRoutes() []auth.Route {
-	p, papers := newPage(s, "recap", s.readMonthEnd), newPage(s, "recap", readMonthPapers, "print")
+	p, papers := newPage(s, "recap", s.readMonthEnd), newPage(s, "recap", readMonthPapers, withParts("print")...)
 	const route = monthEndPath + "/{month}"
 	return []auth.Route{
-		get(route, access.Principal, p.show).FromHome(),
+		get(route, access.Principal, p.showAfter(allClosed)).FromHome(),
 		post(route, access.Principal, p.form(closeAll)).FromHome(),
 		get(route+"/sheets", access.Principal, papers.show).FromHome(),
-		get(route+"/excel", access.Principal, p.download(openMonthWorkbook)).FromHome(),
+		get(route+"/excel", access.Principal, papers.download(openMonthWorkbook)).FromHome(),
 	}
 }
 
@@ -58,7 +60,11 @@ func (s *Site) readMonthEnd(r *request, d *ui.MonthEnd) error {
 		if last := lastMonth(tx); month.Since > last.Since {
 			d.LastMonth = ui.Link{Name: lang.Month(last.Since.Time()), Href: monthEndOf(last)}
 		}
-		d.TooLarge = m.IsTooLarge()
+		contents, err := monthend.ReadContents(tx, month)
+		if err != nil {
+			return err
+		}
+		d.TooLarge = contents.IsTooLarge()
 		describeClosing(m, r.Kind() == access.Admin, d)
 
 		open, err := m.ReadOpen(tx)
@@ -178,45 +184,61 @@ func closeAll(r *request, in *form, d *ui.MonthEnd) (next, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.Incomplete().On(month) != 0 && in.text("anyway") == "" {
-		return stay(http.StatusConflict), nil
-	}
 
-	err = monthend.Close(r.Context(), r.Caller, month, monthend.Shown{Open: int(accepted), Seq: seq}, in.text("reason"))
-	if errors.Is(err, monthend.ErrMoreOpen) {
-		d.HasMoreOpen = true
-		return stay(http.StatusConflict), nil
-	}
-	return done(monthEndOf(month)+"/sheets", "closed", "print", "true"), err
+	task := bulk.Task{Kind: bulk.CloseMonth, Closing: bulk.Closing{
+		Month: month, Shown: monthend.Shown{Open: int(accepted), Seq: seq},
+		Reason: in.text("reason"), Anyway: in.text("anyway") != "",
+	}}
+	return submit(r, in, d, monthEndOf(month), task, allClosed)
 }
 
-// readPapers returns the papers of the month in the path, or none if they are too many.
-func readPapers(r *request, tx *access.Scope) (month attendance.DayRange, p monthend.Papers, err error) {
-	if month, err = pathMonth(r); err != nil {
-		return month, p, err
+func allClosed(r *request, _ *form, d *ui.MonthEnd, o bulk.Outcome) (next, error) {
+	month, err := pathMonth(r)
+	if err != nil {
+		return nil, err
 	}
-	m, err := monthend.Read(r.Context(), tx, month)
-	if err != nil || m.IsTooLarge() {
-		return month, p, err
+	if o.IsIncomplete && r.Incomplete().On(month) == 0 { // The doubt has passed, so the page shows no question.
+		d.Form.Problem = string(problem.CodeNotNow)
 	}
-	p, err = m.ReadPapers(r.Context(), tx)
-	return month, p, err
+	if o.IsIncomplete || o.HasMoreOpen {
+		d.HasMoreOpen = o.HasMoreOpen
+		return stay(http.StatusConflict), nil
+	}
+	return done(monthEndOf(month)+"/sheets", "closed", "print", "true"), o.Err
 }
 
-// readMonthPapers reads all sheets of a month. The parameter print opens the browser's dialog.
+// readPapers returns one part of the papers of a month.
+func readPapers(
+	r *request, tx *access.Scope, month attendance.DayRange, choice partChoice,
+) (monthend.Papers, ui.PrintParts, error) {
+	contents, err := monthend.ReadContents(tx, month)
+	if err != nil {
+		return monthend.Papers{}, ui.PrintParts{}, err
+	}
+	path := monthEndOf(month) + "/sheets"
+	groups, parts := choosePart(choice, contents.Groups, sheetSection, path, "print", r.query.Text("print"))
+	p, err := contents.ReadPapers(r.Context(), tx, groups)
+	return p, parts, err
+}
+
+// readMonthPapers reads one part of the sheets of a month. The parameter print opens the browser's dialog.
 func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	lang := langOf(r.Request)
 	d.Prints = r.query.Flag("print")
-	missing := r.Incomplete()
+	missing, choice := r.Incomplete(), r.readPartChoice()
 	if err := r.query.Done(); err != nil {
 		return err
 	}
-	var month attendance.DayRange
+	month, err := pathMonth(r)
+	if err != nil {
+		return err
+	}
+
 	var p monthend.Papers
 	var labels sheetNames
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
 		d.Now = siteZone(tx.Params().Zone).local(attendance.MillisOf(r.Began))
-		month, p, err = readPapers(r, tx)
+		p, d.Parts, err = readPapers(r, tx, month, choice)
 		if err != nil {
 			return err
 		}
@@ -231,8 +253,9 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 	d.Warning = recap.Warning(missing.On(month), lang)
 	d.Stale, d.AsOf = fresh.Stale, fresh.AsOf.In(d.Now.Location())
 	d.Month, d.Path = month.Since.Time(), monthEndOf(month)
-	if len(p.Classes) > 0 {
-		d.Sheets = append(d.Sheets, ui.Paper{Table: p.Table(lang.OnPaper()), Class: "of-school"})
+	if len(p.Summary.Classes) > 0 {
+		d.Sheets = append(d.Sheets, ui.Paper{Table: p.Summary.Table(lang.OnPaper()), Class: "of-school"})
+		d.HasDrafts = slices.ContainsFunc(p.Summary.Classes, func(s recap.Sheet) bool { return s.Revision == 0 })
 	}
 	for _, class := range p.Classes {
 		d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(class), lang))
@@ -242,23 +265,41 @@ func readMonthPapers(r *request, d *ui.MonthPapers) error {
 		d.Sheets = append(d.Sheets, ui.Paper{Table: report.Summary(lang.OnPaper()), Class: "timesheet"})
 		d.HasDrafts = d.HasDrafts || report.Fingerprint == ""
 	}
-	if len(d.Sheets) == 0 { // The month's own page has the reason.
+	if p.IsEmpty() && !d.Parts.IsDivided() { // The month's own page has the reason.
 		return r.Redirect(address(d.Path, "min_index", web.Cursor(fresh.Index)))
 	}
 	return nil
 }
 
+// openMonthWorkbook returns the papers of a month as a file: all of them, unless the query names a part.
 func openMonthWorkbook(r *request) (attachment, error) {
-	var month attendance.DayRange
+	month, err := pathMonth(r)
+	if err != nil {
+		return attachment{}, err
+	}
+
+	missing, choice := r.Incomplete(), r.readPartChoice()
+	name := "month-" + r.Var("month")
 	var p monthend.Papers
-	missing := r.Incomplete()
-	if _, err := r.Read(r.latest(), func(tx *access.Scope) (err error) {
-		month, p, err = readPapers(r, tx)
+	if err := r.readState(func(tx *access.Scope) error {
+		contents, err := monthend.ReadContents(tx, month)
+		if err != nil {
+			return err
+		}
+		groups := contents.Groups
+		if r.query.Has(partParam) {
+			var parts ui.PrintParts
+			groups, parts = choosePart(choice, groups, sheetSection, "")
+			name += fmt.Sprint("-part-", parts.Number, "-of-", len(parts.All))
+		} else if contents.IsTooLarge() {
+			return nil
+		}
+		p, err = contents.ReadPapers(r.Context(), tx, groups)
 		return err
 	}); err != nil {
 		return attachment{}, err
 	}
-	if len(p.Classes)+len(p.Timesheets) == 0 {
+	if p.IsEmpty() {
 		return attachment{}, problem.NotFound("The month has no sheets, or too many for one file.")
 	}
 
@@ -266,5 +307,5 @@ func openMonthWorkbook(r *request) (attachment, error) {
 	if err != nil {
 		return attachment{}, err
 	}
-	return attachment{"month-" + r.Var("month") + ".xlsx", web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
+	return attachment{name + ".xlsx", web.MediaXLSX, int64(len(file)), bytes.NewReader(file)}, nil
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-var recapParams = recap.Params("all", "start", "letters", "sort")
+var recapParams = recap.Params(withParts("all", "start", "letters", "sort")...)
 
 func (s *Site) recapRoutes() []auth.Route {
 	p := newPage(s, "recap", readRecap, recapParams...)
@@ -38,7 +38,7 @@ func Language(tag string) sheet.Language {
 // unless the parameter letters is set. sort orders the rows for a phone.
 func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
-	all := q.Flag("all")
+	all, choice := q.Flag("all"), r.readPartChoice()
 	start, letters := q.ID("start"), q.Flag("letters")
 	var instead, roll string
 	var sel recap.Selection
@@ -65,6 +65,8 @@ func readRecap(r *request, d *ui.Recap) error {
 		case err != nil:
 		case sel.GroupID == 0 && !all:
 			list, err = recap.ReadList(r.Context(), tx, sel, start)
+		case sel.GroupID == 0:
+			list, d.Parts, err = readRecapPart(r, tx, sel, choice)
 		default:
 			list.Sheets, err = recap.Read(r.Context(), tx, sel)
 		}
@@ -108,7 +110,7 @@ func readRecap(r *request, d *ui.Recap) error {
 	d.Downloads = reportDownloads(recapPath, lang, fresh, paramsOf(sel))
 	d.All = recapOf(sel, "all", "true")
 	d.TooLarge, d.Coverage = list.IsTooLarge, uiCoverage(recap.CoverageOf(list.Sheets...))
-	single := len(list.Sheets) == 1 && !list.IsTooLarge
+	single := len(list.Sheets) == 1 && !list.IsTooLarge && !d.Parts.IsDivided()
 	for _, group := range list.Sheets {
 		if all || single {
 			d.Sheets = append(d.Sheets, recapPaper(labels.onPaper(group), lang))
@@ -139,6 +141,27 @@ func readRecap(r *request, d *ui.Recap) error {
 	}
 	return nil
 }
+
+// readRecapPart reads one part of the sheets of all groups.
+func readRecapPart(
+	r *request, tx *access.Scope, sel recap.Selection, choice partChoice,
+) (list recap.List, parts ui.PrintParts, err error) {
+	groups, err := recap.ReadContents(tx, sel)
+	if err != nil {
+		return list, parts, err
+	}
+	list.IsTooLarge = groups.People()*sel.Days.Len() > recap.MaxLetters
+	if sel.View == recap.ReportCard {
+		groups = slices.DeleteFunc(groups, func(e recap.Entry) bool { return e.IsOfStaff })
+	}
+
+	groups, parts = choosePart(choice, groups, sheetSection, recapPath, append(paramsOf(sel), "all", "true")...)
+	list.Sheets, err = groups.Read(r.Context(), tx, sel)
+	return list, parts, err
+}
+
+// sheetSection describes the sheet of a group. A sheet is signed as a whole, so it is never split.
+func sheetSection(e recap.Entry) section { return section{e.Name, e.People} }
 
 // indexOf returns the URL of the list of all groups, or "" on that page.
 func indexOf(sel recap.Selection, all bool) string {

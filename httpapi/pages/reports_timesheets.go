@@ -19,7 +19,7 @@ import (
 )
 
 func (s *Site) timesheetRoutes() []auth.Route {
-	p := newPage(s, "staff", s.readTimesheets, timesheet.Params()...)
+	p := newPage(s, "staff", s.readTimesheets, timesheet.Params(withParts()...)...)
 	return []auth.Route{get(timesheetsPath, access.Staff.About(access.Person), p.show).FromHome()}
 }
 
@@ -40,7 +40,7 @@ func timesheetsOf(sel timesheet.Selection, more ...string) string {
 // readTimesheets reads a summary, or the sheets of the selected people. Callers who see no department get their own.
 func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	q, lang := r.query, langOf(r.Request)
-	missing := r.Incomplete()
+	missing, choice := r.Incomplete(), r.readPartChoice()
 	var report timesheet.Report
 	fresh, err := r.Read(r.latest(), func(tx *access.Scope) error {
 		sel := timesheet.ReadSelection(q, tx.Today())
@@ -63,7 +63,8 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 		} else if sel.GroupID == 0 {
 			sel.UserID, sel.View = cmp.Or(sel.UserID, tx.Viewer.ID), timesheet.DaysView
 		}
-		if report, err = timesheet.Read(r.Context(), tx, sel); err != nil {
+		report, err = readTimesheetPart(r, tx, sel, choice, d)
+		if err != nil {
 			return err
 		}
 		if d.Untaken, err = readUntakenStaff(tx, report, departments); err != nil {
@@ -94,6 +95,24 @@ func (s *Site) readTimesheets(r *request, d *ui.Timesheets) error {
 	linkTimesheets(report.Selection, d)
 	fillTimesheets(report, lang, d)
 	return nil
+}
+
+// daysPerSlip is the number of rows in a person's timesheet that count as much as one slip. A part
+// therefore contains the months of 133 people.
+const daysPerSlip = 11
+
+// readTimesheetPart reads the whole summary, or one part of the sheets of the selected people.
+func readTimesheetPart(
+	r *request, tx *access.Scope, sel timesheet.Selection, choice partChoice, d *ui.Timesheets,
+) (timesheet.Report, error) {
+	describe := func(u attendance.User) section { return section{u.Name, 1 + sel.Days.Len()/daysPerSlip} }
+	return timesheet.ReadPart(r.Context(), tx, sel, func(users []attendance.User) []attendance.User {
+		if sel.View == timesheet.DaysView {
+			d.TooLarge = len(users)*sel.Days.Len() > recap.MaxLetters
+			users, d.Parts = choosePart(choice, users, describe, timesheetsPath, timesheetParams(sel)...)
+		}
+		return users
+	})
 }
 
 // readStaffToday reads the staff of the selected one of some departments, or of all of them if that is 0.

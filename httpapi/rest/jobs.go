@@ -11,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/web"
 	"github.com/hadir-school/hadir/jobs"
 	"github.com/hadir-school/hadir/queue/backlog"
+	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/imports/roster"
 	"github.com/hadir-school/hadir/school/machines"
 	"github.com/hadir-school/hadir/school/problem"
@@ -57,7 +58,7 @@ func (a *API) jsonJob(j jobs.Job) jobJSON {
 	}
 	switch j.State {
 	case jobs.Done:
-		if j.Kind != webhook.JobKind {
+		if j.Kind != webhook.JobKind && j.Kind != bulk.JobKind {
 			out.ResultURL = out.StatusURL + "/result"
 		}
 	case jobs.Failed:
@@ -155,6 +156,8 @@ func (a *API) getJobResult(r *auth.Request) error {
 	switch job.Kind {
 	case webhook.JobKind:
 		return problem.NotFound("A delivery has no result.")
+	case bulk.JobKind:
+		return problem.NotFound("The page that has started the job shows its result.")
 	case machines.FileJobKind:
 		result, err := a.Machines.FileResult(r.Context(), id)
 		if err != nil {

@@ -32,6 +32,7 @@ func ReadGraduates(s *access.Scope) (g Graduates, err error) {
 			}
 		}
 	}
+	g.Gone = attendance.Union(g.Gone, nil)
 	return g, nil
 }
 
@@ -46,7 +47,7 @@ func (g *Graduates) add(s *access.Scope, id uint64, on attendance.Day) error {
 	}
 
 	if on <= s.Today() {
-		g.Gone = attendance.Union(g.Gone, []uint64{id})
+		g.Gone = append(g.Gone, id)
 		return nil
 	}
 	g.Coming++
@@ -65,10 +66,8 @@ func DeactivateGraduates(ctx context.Context, c *access.Caller) error {
 		return err
 	}
 
-	for _, id := range g.Gone {
-		if _, err := c.Step(ctx, attendance.DeactivateUser{UserID: id}); err != nil {
-			return err
-		}
-	}
-	return nil
+	return changeEach(ctx, c, g.Gone, func(user uint64) error {
+		_, err := c.Step(ctx, attendance.DeactivateUser{UserID: user})
+		return err
+	})
 }

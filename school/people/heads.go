@@ -57,7 +57,15 @@ func HandOver(ctx context.Context, c *access.Caller, key string, all []Handover)
 	if err != nil {
 		return problem.NotDone(key, err)
 	}
-	return joinAll(ctx, c, key, joins)
+
+	byGroup := groupBy(joins, func(b attendance.Join) uint64 { return b.GroupID })
+	done, err := access.Batch(ctx, c, access.PeopleAtOnce, byGroup, func(joins []attendance.Join) error {
+		return joinAll(ctx, c, key, joins)
+	})
+	if err != nil && done > 0 {
+		return partly(key, err)
+	}
+	return err
 }
 
 func (h Handover) plan(s *access.Scope) (joins []attendance.Join, err error) {

@@ -19,26 +19,28 @@ func HasLink(tx *store.ReadTx, pupil uint64) (bool, error) {
 	return link.IsIssued(), err
 }
 
-// IssueLinks creates a link for the guardians of each selected pupil who has none. After an error, some may have
-// theirs; a repeated call serves the others.
-func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, sel Selection) error {
-	var pupils []uint64
+// IssueLinks creates a guardians' link for those of some users who are active pupils and have none. The caller must be
+// allowed to change their guardians. After an error, a repeated call creates the rest.
+func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, users []uint64) error {
+	var lacking []uint64
 	_, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
-		if err := s.NeedLinks(sel.Group); err != nil {
-			return err
-		}
-		groups, err := sel.Read(s)
+		pupils, err := PickPupils(s.ReadTx, users)
 		if err != nil {
 			return err
 		}
-		pupils, err = WithoutLink(s.ReadTx, groups...)
+		for _, u := range pupils.Users {
+			if err := s.NeedToChangeGuardians(u.ID); err != nil {
+				return err
+			}
+		}
+		lacking, err = WithoutLink(s.ReadTx, Coming{People: pupils.Users})
 		return err
 	})
 	if err != nil {
 		return err
 	}
 
-	for _, pupil := range pupils {
+	return changeEach(ctx, c, lacking, func(pupil uint64) error {
 		secret, err := attendance.NewLinkSecret(random)
 		if err != nil {
 			return err
@@ -48,8 +50,8 @@ func IssueLinks(ctx context.Context, c *access.Caller, random io.Reader, sel Sel
 		if err != nil && result.Outcome.Reason != attendance.FactChanged { // Another request may have come first.
 			return err
 		}
-	}
-	return nil
+		return nil
+	})
 }
 
 // WithoutLink returns the ids of the pupils in some groups who have no link.

@@ -10,28 +10,31 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// IssueCards issues a printed card to each selected person who has none. After an error, some may have theirs; a
-// repeated call serves the others.
-func IssueCards(ctx context.Context, c *access.Caller, random io.Reader, sel Selection) error {
-	var groups []Coming
+// IssueCards issues a printed card to those of some users who are active and have none. The caller must be an
+// administrator. After an error, a repeated call issues the rest.
+func IssueCards(ctx context.Context, c *access.Caller, random io.Reader, users []uint64) error {
+	var active Picked
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) (err error) {
-		groups, err = sel.Read(s)
+		active, err = PickActive(s.ReadTx, users)
 		return err
 	}); err != nil {
 		return err
 	}
 
+	lacking := WithoutPrintedCard(Coming{People: active.Users})
+	return changeEach(ctx, c, lacking, func(user uint64) error { return issueCard(ctx, c, random, user) })
+}
+
+// WithoutPrintedCard returns the ids of the people in some groups who have no printed card.
+func WithoutPrintedCard(groups ...Coming) (ids []uint64) {
 	for _, g := range groups {
 		for _, u := range g.People {
-			if u.PrintedCard != "" {
-				continue
-			}
-			if err := issueCard(ctx, c, random, u.ID); err != nil {
-				return err
+			if u.PrintedCard == "" {
+				ids = append(ids, u.ID)
 			}
 		}
 	}
-	return nil
+	return ids
 }
 
 // CountCards returns how many active users have a printed card, and how many an enrolled one.

@@ -2,7 +2,6 @@ package people
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
@@ -160,7 +159,7 @@ func PromoteClasses(ctx context.Context, c *access.Caller, key string, p Promoti
 	for _, b := range commands {
 		byClass[b.From] = b
 	}
-	if err := changeClasses(ctx, c, key, byClass); err != nil {
+	if err := changeClasses(ctx, c, key, byClass, p.Targets); err != nil {
 		return stayed, err
 	}
 	if err := MarkRepeaters(ctx, c, p.Except); err != nil {
@@ -194,7 +193,13 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 	if err := checkPeople(tx, "except", p.Except, false); err != nil {
 		return nil, nil, err
 	}
-	for from, to := range p.Targets {
+	earlier, err := tx.Promotions()
+	if err != nil {
+		return nil, nil, err
+	}
+
+	for _, from := range slices.Sorted(maps.Keys(p.Targets)) {
+		to := p.Targets[from]
 		b := attendance.Promote{From: from, To: to, On: p.On, Except: p.Except}
 		if to != 0 { // A graduation ends the memberships of deactivated pupils, too.
 			gone, err := deactivatedMembers(tx, from, p.On)
@@ -204,7 +209,7 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 			b.Except = attendance.Union(b.Except, gone)
 		}
 		if !p.Again {
-			pupils, err := movedUp(tx, b)
+			pupils, err := movedUp(tx, b, earlier)
 			if err != nil {
 				return nil, nil, err
 			}
@@ -231,11 +236,7 @@ func deactivatedMembers(tx *store.ReadTx, class uint64, day attendance.Day) ([]u
 }
 
 // movedUp returns the pupils whom a promotion would move up a second time.
-func movedUp(tx *store.ReadTx, b attendance.Promote) (pupils []uint64, err error) {
-	earlier, err := tx.Promotions()
-	if err != nil {
-		return nil, err
-	}
+func movedUp(tx *store.ReadTx, b attendance.Promote, earlier []attendance.Promotion) (pupils []uint64, err error) {
 	people, err := tx.PeopleDuring(b.From, b.On.Only())
 	if err != nil {
 		return nil, err
@@ -305,28 +306,19 @@ func UndoPromotions(ctx context.Context, c *access.Caller, key string, classes [
 	for _, from := range classes {
 		byClass[from] = attendance.UndoPromotion{From: from}
 	}
-	return changeClasses(ctx, c, key, byClass)
-}
 
-// changeClasses decides one promotion or undo for each class, under keys derived from the request's. A class for
-// which there is nothing to do is an error only if that holds for all.
-func changeClasses(ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body) error {
-	var nothing error = problem.InvalidField("", invalid.NoChange)
-	changed := false
-	for _, class := range slices.Sorted(maps.Keys(byClass)) {
-		switch _, err := c.Change(ctx, fmt.Sprint(key, ".", class), byClass[class]); {
-		case err == nil:
-			changed = true
-		case problem.IsCode(err, problem.CodeNoMembers), problem.IsCode(err, problem.CodeNoPromotion):
-			nothing = err
-		case changed:
-			return partly(key, err)
-		default:
+	targets := make(map[uint64]uint64)
+	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
+		all, err := s.Promotions()
+		if err != nil {
 			return err
 		}
+		for _, p := range all {
+			targets[p.From] = p.To
+		}
+		return nil
+	}); err != nil {
+		return problem.NotDone(key, err)
 	}
-	if !changed {
-		return nothing
-	}
-	return nil
+	return changeClasses(ctx, c, key, byClass, targets)
 }

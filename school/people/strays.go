@@ -131,18 +131,26 @@ func SettleStrays(ctx context.Context, c *access.Caller, key string, users Settl
 
 // settle returns the commands for some strays. A promotion is repeated for them, so that its undo includes them.
 func settle(tx *store.ReadTx, strays []Stray) (commands []attendance.Body, _ error) {
-	for _, stray := range strays {
-		p := stray.Promotion
-		if stray.HasLeft {
-			commands = append(commands, leaving(p.To, stray.ID, store.Member, p.On))
+	for _, class := range groupBy(strays, func(s Stray) uint64 { return s.Promotion.From }) {
+		p := class[0].Promotion
+		var following []uint64
+		for _, stray := range class {
+			if stray.HasLeft {
+				commands = append(commands, leaving(p.To, stray.ID, store.Member, p.On))
+				continue
+			}
+			following = append(following, stray.ID)
+		}
+		if len(following) == 0 {
 			continue
 		}
+		slices.Sort(following)
 
 		people, err := tx.PeopleDuring(p.From, p.On.Only())
 		if err != nil {
 			return nil, err
 		}
-		others := attendance.Minus(people[store.Member], []uint64{stray.ID})
+		others := attendance.Minus(people[store.Member], following)
 		commands = append(commands, attendance.Promote{From: p.From, To: p.To, On: p.On, Except: others})
 	}
 	return commands, nil

@@ -2,7 +2,6 @@ package http_test
 
 import (
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -50,15 +49,16 @@ func TestRecapListsAndClosesASchoolOfAnySize(t *testing.T) {
 		if len(rows) != classes+2 || !strings.Contains(rows[0], "2 pupils") || rows[classes+1] != last+" Show figures" {
 			t.Fatalf("%s: %q", query, rows)
 		}
-		wantAbsent(t, page, "format=csv", "all=true")
+		wantAbsent(t, page, "format=csv", "format=xlsx")
+		wantParts(t, page, "all=true")
 	}
 	rows := rowsOfRecap(s.page(adminID, fmt.Sprint("/recap?view=totals&start=", classes+2)))
 	if got := rows[classes+1]; got != last+" 0% attended · 100 pupils" {
 		t.Errorf("figures of the last class: %s", got)
 	}
 
-	wantAbsent(t, s.page(adminID, "/month-end/2026-11"), "/sheets", "/excel")
-	s.form(adminID, "/month-end/2026-11", "", http.StatusSeeOther)
+	wantAbsent(t, s.page(adminID, "/month-end/2026-11"), "/excel")
+	runBulk(t, s, adminID, "/month-end/2026-11", "")
 	if got := s.sheet(fmt.Sprint("month=2026-11&group_id=", classes+2)).Revision; got != 1 {
 		t.Errorf("the last class has revision %d", got)
 	}

@@ -75,7 +75,7 @@ func ofOutcomes(s *source) map[string]values {
 		"notices_discarded notices_released notices_told notices_unchanged " +
 		"family_signed_out note_uncounted"
 	const reviews = "review.accepted review.duplicate review.rejected claim.accepted claim.rejected"
-	const problems = "changed_meanwhile import_away import_gone nothing_picked own_password " +
+	const problems = "changed_meanwhile import_away import_gone interrupted nothing_picked own_password " +
 		"lost_in_restore time_unknown twelve_hour unclear"
 	requests := s.from("school/facts", "Decider").after("requested_")
 	// The page of an enrolment has a confirmation of its own.
@@ -269,7 +269,7 @@ func ofServers(s *source) map[string]values {
 	findings := s.from("school/site/health", "add()", "about()").and(doubts.after("time_"), s.from(pages, "pcFindings"))
 	clocks := s.among(pages, "right given unchecked changing doubtful")
 	systems := s.among(templates, "android iphone windows")
-	jobs := s.from("school/machines", "FileJobKind")
+	jobs := s.from("school/machines", "FileJobKind").and(s.from("school/bulk", "JobKind"))
 	for _, folder := range []string{
 		"export/webhook", "school/imports/roster", "school/machines", "school/register", "school/reports/recap",
 	} {
@@ -323,6 +323,7 @@ func ofServers(s *source) map[string]values {
 		"copy.*.text":  copies,
 		"copyreason.*": s.from("export/report", "Reason"),
 		"hook.*":       s.from("export/webhook", "State"),
+		"bulk.*":       s.from("school/bulk", "Kind"),
 		"job.*":        jobs,
 		"jobstate.*":   s.from("jobs", "State").and(s.among("redis", "scheduled")),
 		"lasts.*":      s.from("ui", "spanOf"),

@@ -2,7 +2,7 @@
 // its reports for signature.
 //
 // [ReadProgress] cheaply checks whether a month needs closing. [Read] returns the [Month] with its outstanding tasks
-// ([Open]). [Close] closes the month for all groups, and [ReadPapers] returns the documents to print.
+// ([Open]). [Close] closes the month for all groups, and [Contents.ReadPapers] returns the documents to print.
 //
 // # Invariants
 //

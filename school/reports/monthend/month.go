@@ -7,9 +7,7 @@ import (
 
 	"github.com/hadir-school/hadir/attendance"
 	"github.com/hadir-school/hadir/school/access"
-	"github.com/hadir-school/hadir/school/incomplete"
 	"github.com/hadir-school/hadir/school/reports/recap"
-	"github.com/hadir-school/hadir/school/reports/sheet"
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
@@ -21,14 +19,16 @@ type Month struct {
 }
 
 // Read returns a month. The caller must be one who may close it.
-func Read(ctx context.Context, s *access.Scope, days attendance.DayRange) (m Month, err error) {
-	m.Days = days
-	m.Sheets, err = recap.ReadEach(s, recap.Selection{Days: days, View: recap.Days}, ctx.Err)
+func Read(ctx context.Context, s *access.Scope, days attendance.DayRange) (Month, error) {
+	sheets, err := recap.ReadEach(s, recap.Selection{Days: days, View: recap.Days}, ctx.Err)
 	if err != nil {
-		return m, err
+		return Month{}, err
 	}
-	m.Sheets = slices.DeleteFunc(m.Sheets, recap.Sheet.IsBlank)
+	return monthOf(s, days, sheets)
+}
 
+func monthOf(s *access.Scope, days attendance.DayRange, sheets []recap.Sheet) (Month, error) {
+	m := Month{Days: days, Sheets: slices.DeleteFunc(sheets, recap.Sheet.IsBlank)}
 	departments, err := timesheet.Departments(s, days)
 	if err != nil {
 		return m, err
@@ -39,15 +39,6 @@ func Read(ctx context.Context, s *access.Scope, days attendance.DayRange) (m Mon
 		}
 	}
 	return m, nil
-}
-
-// IsTooLarge reports whether the sheets are too many for one page or one file.
-func (m Month) IsTooLarge() bool {
-	rows := 0
-	for _, s := range m.Sheets {
-		rows += len(s.Rows)
-	}
-	return rows*m.Days.Len() > recap.MaxLetters
 }
 
 // ErrMoreOpen is the refusal of Close.
@@ -80,45 +71,4 @@ func Close(ctx context.Context, c *access.Caller, days attendance.DayRange, show
 
 	_, err := recap.Close(ctx, c, recap.Selection{Days: days, View: recap.Days}, reason)
 	return err
-}
-
-// Papers are what a school signs for a month.
-type Papers struct {
-	recap.School
-	Timesheets []timesheet.Report // one for each department, with a row for each person
-}
-
-// ReadPapers returns the papers of the month. s is the scope that has read it.
-func (m Month) ReadPapers(ctx context.Context, s *access.Scope) (p Papers, err error) {
-	p.School = recap.SchoolOf(m.Sheets)
-	for _, department := range m.Staff {
-		sel := timesheet.Selection{GroupID: department.GroupID, Days: m.Days, View: timesheet.TotalsView}
-		report, err := timesheet.Read(ctx, s, sel)
-		if err != nil {
-			return p, err
-		}
-		p.Timesheets = append(p.Timesheets, report)
-	}
-	return p, nil
-}
-
-// Workbook returns the papers as an Excel file, with a worksheet for each.
-func (p Papers) Workbook(missing incomplete.Reasons, l sheet.Language) ([]byte, error) {
-	var tables []sheet.Table
-	if len(p.Classes) > 0 {
-		tables = append(tables, p.Table(l))
-	}
-	for _, class := range p.Classes {
-		tables = append(tables, class.Table(l))
-	}
-	for _, report := range p.Timesheets {
-		t := report.Summary(l)
-		t.Layout, t.ID = sheet.Paper, report.GroupID
-		tables = append(tables, t)
-	}
-
-	for i := range tables {
-		tables[i].Warning = recap.Warning(missing, l)
-	}
-	return sheet.Encode(sheet.XLSX, tables...)
 }

@@ -104,23 +104,33 @@ func closeMonth(
 			return nil, ErrNotTaken
 		}
 	}
-	stored := false
-	for _, s := range sheets {
-		x, closed := s.Closing()
-		if s.NeedsClosing() && (mayRevise || !s.HasChanged()) {
-			x, err = closeSheet(ctx, c, s, reason)
-			switch {
-			case err != nil && stored:
-				return nil, problem.New(problem.CodePartlyDone, "Some groups are closed. Send it again to close the rest.").Because(err)
-			case err != nil:
-				return nil, err
-			}
-			closed, stored = true, true
-		}
-		if closed {
-			last = append(last, x)
+	return closeSheets(ctx, c, sheets, reason)
+}
+
+// closeSheets stores the revisions that some sheets need, in batches, and returns the last revisions of all.
+func closeSheets(ctx context.Context, c *access.Caller, sheets []Sheet, reason string) ([]attendance.Closing, error) {
+	last := make([]attendance.Closing, len(sheets))
+	var due []int
+	for i, s := range sheets {
+		last[i], _ = s.Closing()
+		if s.NeedsClosing() && (c.Kind() == access.Admin || !s.HasChanged()) {
+			due = append(due, i)
 		}
 	}
+
+	stored, err := access.Batch(ctx, c, access.GroupsAtOnce, due, func(i int) (err error) {
+		last[i], err = closeSheet(ctx, c, sheets[i], reason)
+		return err
+	})
+	if err != nil && stored > 0 {
+		const detail = "Some groups are closed. Send it again to close the rest."
+		return nil, problem.New(problem.CodePartlyDone, detail).Because(err)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	last = slices.DeleteFunc(last, func(x attendance.Closing) bool { return x.Revision == 0 })
 	if len(last) == 0 {
 		return nil, errEmpty
 	}

@@ -156,6 +156,9 @@ func (r reader) read(s *access.Scope) (sheets []Sheet, err error) {
 
 // item returns the sheet or the outline of a group, and whether it belongs in the result.
 func (r reader) item(g attendance.Group) (s Sheet, listed bool, err error) {
+	if r.includes != nil && !r.includes(g.ID) {
+		return Sheet{}, false, nil
+	}
 	if r.skips != nil && r.skips(g) {
 		return r.outline(g)
 	}
@@ -171,6 +174,7 @@ type reader struct {
 	*access.Scope
 	Selection
 	before    func() error
+	includes  func(group uint64) bool     // narrows the groups; optional
 	skips     func(attendance.Group) bool // selects outlines; optional
 	toClose   bool                        // a person closes the month, so a department gets its minutes
 	turnouts  *store.Turnouts

@@ -86,10 +86,18 @@ var (
 
 // Read returns the selected sheets, or a problem unless the caller may see them.
 func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
+	return ReadPart(ctx, s, sel, func(all []attendance.User) []attendance.User { return all })
+}
+
+// ReadPart is like [Read], but the sheets and totals cover only the people whom choose returns. choose receives all
+// people who may have a sheet, by name.
+func ReadPart(
+	ctx context.Context, s *access.Scope, sel Selection, choose func(all []attendance.User) []attendance.User,
+) (Report, error) {
 	r := reader{Scope: s.ToOverseeStaff(), Selection: sel, revisions: recap.NewRevisions(s.ReadTx)}
 	r.turnouts = s.Turnouts(sel.Days, s.Now())
 	report := Report{Selection: sel, School: s.Params().School, Zone: s.Params().Zone}
-	people, err := r.people()
+	people, err := r.peopleByName()
 	if err != nil {
 		return report, err
 	}
@@ -97,8 +105,8 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 		return report, err
 	}
 
-	for _, id := range people {
-		sheet, err := r.sheet(id)
+	for _, u := range choose(people) {
+		sheet, err := r.sheet(u.ID)
 		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return report, err
 		}
@@ -112,7 +120,6 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) (Report, error) {
 			return Report{}, errTooLarge
 		}
 	}
-	names.Sort(report.Sheets, func(s Sheet) string { return s.Name })
 	if report.Principal, err = recap.SigningPrincipals(s.ReadTx, sel.Days.Until-1); err != nil || sel.GroupID == 0 {
 		return report, err
 	}
@@ -127,6 +134,23 @@ type reader struct {
 	register  *store.Register
 	turnouts  *store.Turnouts
 	revisions *recap.Revisions
+}
+
+// peopleByName returns those who may have a sheet.
+func (r reader) peopleByName() ([]attendance.User, error) {
+	ids, err := r.people()
+	if err != nil {
+		return nil, err
+	}
+	users := make([]attendance.User, len(ids))
+	for i, id := range ids {
+		users[i], err = r.User(id)
+		if err != nil {
+			return nil, err
+		}
+	}
+	names.Sort(users, func(u attendance.User) string { return u.Name })
+	return users, nil
 }
 
 // people returns the ids of those who may have a sheet.

@@ -1,0 +1,85 @@
+package pages
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/hadir-school/hadir/httpapi/auth"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/bulk"
+	"github.com/hadir-school/hadir/ui"
+)
+
+// jobParam names the job that a form of the page has started. While the job runs, the page shows its progress.
+const jobParam = "job"
+
+// errInterrupted means that a job has failed, is lost or is unreachable. It may have made some or all of its changes.
+var errInterrupted = errors.New("job was interrupted")
+
+// conclusion is the part of an action that follows a bulk task. After a job, it runs in a later request, with the
+// values of the original form. It must change nothing, and must return the error of the outcome.
+type conclusion[T any] func(r *request, in *form, d *T, o bulk.Outcome) (next, error)
+
+// submit runs a bulk task and its conclusion. If the task becomes a job, it leads to the page at path, whose handler
+// must be page.showAfter with the same conclusion.
+func submit[T any](r *request, in *form, d *T, path string, t bulk.Task, conclude conclusion[T]) (next, error) {
+	from := bulk.Origin{Page: path, Key: in.key, Values: in.values}
+	job, outcome := bulk.Submit(r.Context(), r.site.Jobs, r.Caller, r.site.Rand, t, from)
+	if job == "" {
+		return conclude(r, in, d, outcome)
+	}
+	return goTo(address(path, jobParam, job, onlyParam, r.longParam(onlyParam))), nil
+}
+
+// showAfter returns the handler of a page whose forms submit bulk tasks. With jobParam, it shows the progress of the
+// job, and then responds as if the task had run within the form's request.
+func (p page[T]) showAfter(conclude conclusion[T]) handler {
+	return func(r *auth.Request) error {
+		id := r.HTTP.URL.Query().Get(jobParam)
+		if id == "" {
+			return p.show(r)
+		}
+
+		// Valid with an error: a job that cannot be found has an empty form.
+		state, from, err := bulk.Find(r.Context(), p.site.Jobs, r.Caller, r.HTTP.URL.Path, id)
+		if err == nil && state != jobs.Done && state != jobs.Failed {
+			return p.showProgress(r, id, from.Kind)
+		}
+		outcome := bulk.Outcome{Kind: from.Kind, Err: errInterrupted}
+		if state == jobs.Done {
+			outcome, err = bulk.ReadOutcome(r.Context(), p.site.Jobs, r.Caller, id)
+		}
+		if errors.Is(err, jobs.ErrUnknown) || errors.Is(err, jobs.ErrAway) {
+			outcome = bulk.Outcome{Kind: from.Kind, Err: errInterrupted}
+		} else if err != nil {
+			return err
+		}
+		return p.take(r, &form{values: from.Values, key: from.Key}, conclude.after(outcome))
+	}
+}
+
+// after returns the action that concludes a job. An interrupted form keeps its key, so that a retry is safe.
+func (conclude conclusion[T]) after(o bulk.Outcome) action[T] {
+	return func(r *request, in *form, d *T) (next, error) {
+		then, err := conclude(r, in, d, o)
+		if !errors.Is(err, errInterrupted) {
+			return then, err
+		}
+		r.inputs.Form.Problem, r.inputs.Form.Key = "interrupted", in.key
+		return stay(http.StatusConflict), nil
+	}
+}
+
+func (p page[T]) showProgress(r *auth.Request, job string, kind bulk.Kind) error {
+	return newPage(p.site, p.nav, func(r *request, d *ui.BulkJob) error {
+		d.Kind, d.Progress = string(kind), r.progressOf(job)
+		return nil
+	}).show(r)
+}
+
+// progressOf returns the progress of a job that has not ended, and makes the browser reload the page each second.
+func (r *request) progressOf(job string) (p ui.Progress) {
+	r.Header().Set("Refresh", "1")
+	p.Done, p.Of = r.site.Live.JobProgress(job)
+	return p
+}

@@ -1,0 +1,93 @@
+package pages
+
+import (
+	"cmp"
+	"fmt"
+	"hash/fnv"
+	"math"
+	"slices"
+	"strconv"
+
+	"github.com/hadir-school/hadir/ui"
+)
+
+// maxPerPart is the number of people in one part of a printout. It is a multiple of cardsPerSheet and slipsPerSheet.
+const maxPerPart = 400
+
+const (
+	partParam = "part" // counts from 1
+
+	// divisionParam is a checksum of the sections for which a link to a part was written. If a class grows after part 1
+	// was printed, another class can move between the parts. The next part then shows a warning.
+	divisionParam = "division"
+)
+
+// withParts returns some parameters of a page, and those that select a part.
+func withParts(params ...string) []string { return append(params, partParam, divisionParam) }
+
+// section is what a printout keeps in one part: usually a class.
+type section struct {
+	name string
+	size int // people
+}
+
+// partChoice is the part that a request asks for.
+type partChoice struct {
+	number   int
+	division uint64 // 0 if the request names none
+}
+
+// readPartChoice reads the part from the query. The default is the first part.
+func (r *request) readPartChoice() partChoice {
+	return partChoice{
+		number:   int(r.query.Number(partParam, 1, math.MaxInt32, 1)),
+		division: r.query.Number(divisionParam, 0, math.MaxUint32, 0),
+	}
+}
+
+// choosePart divides the items of a printout into parts, and returns the items of the chosen part with the links to all
+// parts. Each item is in exactly one part. path and the pairs in params are the address of the printout.
+func choosePart[S ~[]T, T any](
+	choice partChoice, items S, describe func(T) section, path string, params ...string,
+) (S, ui.PrintParts) {
+	sections, sum := make([]section, len(items)), fnv.New32a()
+	for i, item := range items {
+		sections[i] = describe(item)
+		sum.Write(fmt.Appendln(nil, sections[i]))
+	}
+	bounds, division := divide(sections), uint64(sum.Sum32())
+
+	count := len(bounds) - 1
+	parts := ui.PrintParts{Number: min(choice.number, count)}
+	parts.HasChanged = choice.number > count || (choice.division != 0 && choice.division != division)
+	for i := range count {
+		own := []string{partParam, strconv.Itoa(i + 1), divisionParam, strconv.FormatUint(division, 10)}
+		part := ui.PrintPart{Number: i + 1, Href: address(path, slices.Concat(params, own)...)}
+		part.First, part.Last = outerNames(sections[bounds[i]:bounds[i+1]])
+		parts.All = append(parts.All, part)
+	}
+	return items[bounds[parts.Number-1]:bounds[parts.Number]], parts
+}
+
+// divide returns the index at which each part begins, followed by the number of sections. There is at least one part.
+// A part exceeds maxPerPart only if a single section does.
+func divide(sections []section) []int {
+	bounds, size := []int{0}, 0
+	for i, s := range sections {
+		if size > 0 && s.size > 0 && size+s.size > maxPerPart {
+			bounds, size = append(bounds, i), 0
+		}
+		size += s.size
+	}
+	return append(bounds, len(sections))
+}
+
+// outerNames returns the names of the first and the last section that contain people.
+func outerNames(sections []section) (first, last string) {
+	for _, s := range sections {
+		if s.size > 0 {
+			first, last = cmp.Or(first, s.name), s.name
+		}
+	}
+	return first, last
+}

@@ -1,0 +1,18 @@
+// Package bulk runs the changes that concern a whole school: cards, guardians' links, promotions, graduates and the
+// closing of a month.
+//
+// [Submit] runs a small [Task] within the request. A large task becomes a job, and the caller later fetches the same
+// [Outcome] with [ReadOutcome]. In both cases, the commands are proposed through [access.Batch].
+//
+// # Invariants
+//
+//   - A task reads what is left to do each time it runs, or uses the idempotency key of its form. It can therefore be
+//     repeated after an interruption, and can run twice at the same time.
+//   - A job has the permissions that its owner has when it runs.
+//   - A refusal, such as a missing reason, is the outcome of a job. Only a failure of the cluster is retried.
+//
+// # Trade-offs
+//
+//   - A task is not atomic. While it runs, and after an interruption, some classes are changed and others are not.
+//   - During a rolling upgrade, every task runs within its request, because an older node could receive the job.
+package bulk

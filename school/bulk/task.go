@@ -1,0 +1,120 @@
+package bulk
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/jobs"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/people"
+	"github.com/hadir-school/hadir/school/reports/monthend"
+	"github.com/hadir-school/hadir/school/reports/recap"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Kind is what a task does.
+type Kind string
+
+// The kinds of task. Jobs store these values.
+const (
+	IssueCards          Kind = "cards"
+	IssueLinks          Kind = "links"
+	Promote             Kind = "promotion"
+	UndoPromotions      Kind = "undo"
+	DeactivateGraduates Kind = "graduates"
+	CloseMonth          Kind = "closing"
+)
+
+// Task is a change for many people. Its kind selects the fields that apply. Jobs store it as JSON.
+type Task struct {
+	Kind       Kind
+	Key        string            // idempotency key of Promote and UndoPromotions
+	Users      []uint64          // of IssueCards and IssueLinks
+	Promotions people.Promotions // of Promote
+	Classes    []uint64          // of UndoPromotions
+	Closing    Closing           // of CloseMonth
+}
+
+// Closing contains the arguments of [monthend.Close].
+type Closing struct {
+	Month  attendance.DayRange
+	Shown  monthend.Shown
+	Reason string
+	Anyway bool // the caller accepts that check-ins may be missing
+}
+
+// Outcome is how a task has ended.
+type Outcome struct {
+	Kind Kind
+	Err  error `json:"-"`
+
+	SomeStayed bool // a promotion has left out pupils who move up on another day; also valid with Err
+
+	// In these two cases, nothing was closed, and Err is nil.
+	IsIncomplete bool // check-ins may be missing
+	HasMoreOpen  bool // see monthend.ErrMoreOpen
+}
+
+// run makes the change. random is the source of cards and links.
+func (t Task) run(ctx context.Context, c *access.Caller, random io.Reader) (o Outcome) {
+	switch t.Kind {
+	case IssueCards:
+		o.Err = people.IssueCards(ctx, c, random, t.Users)
+	case IssueLinks:
+		o.Err = people.IssueLinks(ctx, c, random, t.Users)
+	case Promote:
+		// Valid with an error: the page that reports it also shows that some pupils stay.
+		stayed, err := people.PromoteClasses(ctx, c, t.Key, t.Promotions)
+		o = Outcome{Err: err, SomeStayed: len(stayed) > 0}
+	case UndoPromotions:
+		o.Err = people.UndoPromotions(ctx, c, t.Key, t.Classes)
+	case DeactivateGraduates:
+		o.Err = people.DeactivateGraduates(ctx, c)
+	case CloseMonth:
+		o = t.Closing.run(ctx, c)
+	default:
+		o.Err = fmt.Errorf("%w: unknown kind of task %q", jobs.ErrPermanent, t.Kind)
+	}
+	o.Kind = t.Kind
+	return o
+}
+
+func (x Closing) run(ctx context.Context, c *access.Caller) Outcome {
+	if !x.Anyway && c.Incomplete().On(x.Month) != 0 {
+		return Outcome{IsIncomplete: true}
+	}
+	err := monthend.Close(ctx, c, x.Month, x.Shown, x.Reason)
+	if errors.Is(err, monthend.ErrMoreOpen) {
+		return Outcome{HasMoreOpen: true}
+	}
+	return Outcome{Err: err}
+}
+
+// size estimates how many people the task concerns.
+func (t Task) size(s *access.Scope) (int, error) {
+	switch t.Kind {
+	case Promote:
+		return countMembers(s.ReadTx, slices.Collect(maps.Keys(t.Promotions.Targets))), nil
+	case UndoPromotions:
+		return countMembers(s.ReadTx, t.Classes), nil
+	case DeactivateGraduates:
+		graduates, err := people.ReadGraduates(s)
+		return len(graduates.Gone), err
+	case CloseMonth:
+		groups, err := recap.ReadContents(s, recap.Selection{Days: t.Closing.Month, View: recap.Days})
+		return groups.People(), err
+	}
+	return len(t.Users), nil
+}
+
+func countMembers(tx *store.ReadTx, groups []uint64) (n int) {
+	for _, id := range groups {
+		n += len(tx.PeopleOf(id, store.Member))
+	}
+	return n
+}

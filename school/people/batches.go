@@ -1,0 +1,92 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"sync"
+
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/attendance/invalid"
+	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/problem"
+)
+
+// changeClasses decides one promotion or undo for each class, under keys derived from the request's. targets contains
+// the next class of each class. A class for which there is nothing to do is an error only if that holds for all.
+func changeClasses(
+	ctx context.Context, c *access.Caller, key string, byClass map[uint64]attendance.Body, targets map[uint64]uint64,
+) error {
+	var mu sync.Mutex
+	var nothing error = problem.InvalidField("", invalid.NoChange)
+	changed := false
+	change := func(class uint64) error {
+		_, err := c.Change(ctx, fmt.Sprint(key, ".", class), byClass[class])
+		mu.Lock()
+		defer mu.Unlock()
+		if problem.IsCode(err, problem.CodeNoMembers) || problem.IsCode(err, problem.CodeNoPromotion) {
+			nothing = err
+			return nil
+		}
+		changed = changed || err == nil
+		return err
+	}
+
+	chains := chainsOf(slices.Sorted(maps.Keys(byClass)), targets)
+	_, err := access.Batch(ctx, c, access.GroupsAtOnce, chains, func(chain []uint64) error {
+		for _, class := range chain {
+			if err := change(class); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if !changed {
+		return cmp.Or(err, nothing)
+	}
+	if err != nil {
+		return partly(key, err)
+	}
+	return nil
+}
+
+// chainsOf groups the classes that targets connects, such as X-1, XI-1 and XII-1. The order of promotions matters only
+// within a chain, where a pupil may be in two classes. Each chain keeps the order of classes.
+func chainsOf(classes []uint64, targets map[uint64]uint64) [][]uint64 {
+	return groupBy(classes, func(class uint64) uint64 {
+		var path []uint64
+		for targets[class] != 0 {
+			if i := slices.Index(path, class); i >= 0 { // The classes swap their pupils.
+				return slices.Min(path[i:])
+			}
+			path = append(path, class)
+			class = targets[class]
+		}
+		return class
+	})
+}
+
+// groupBy returns one list for each key, in the order of first appearance.
+func groupBy[T any](items []T, keyOf func(T) uint64) (lists [][]T) {
+	positions := make(map[uint64]int)
+	for _, item := range items {
+		key := keyOf(item)
+		if _, isKnown := positions[key]; !isKnown {
+			positions[key] = len(lists)
+			lists = append(lists, nil)
+		}
+		lists[positions[key]] = append(lists[positions[key]], item)
+	}
+	return lists
+}
+
+// changeEach runs a step for each user, in batches. If it fails after some steps, the problem says so.
+func changeEach(ctx context.Context, c *access.Caller, users []uint64, step func(user uint64) error) error {
+	done, err := access.Batch(ctx, c, access.PeopleAtOnce, users, step)
+	if err != nil && done > 0 {
+		return partly("", err)
+	}
+	return err
+}

@@ -1,0 +1,41 @@
+package ui
+
+// Progress is how far a job has come. Of is 0 while that is unknown.
+type Progress struct{ Done, Of int }
+
+// Percent returns the share that is done, rounded down.
+func (p Progress) Percent() int { return 100 * p.Done / max(p.Of, 1) }
+
+// BulkJob is the progress page of a school-wide change.
+type BulkJob struct {
+	Kind string // selects the heading
+	Progress
+}
+
+// PrintParts is the division of a long printout. A printout with a single part shows nothing of it.
+type PrintParts struct {
+	All        []PrintPart
+	Number     int  // of the part that is shown, from 1
+	HasChanged bool // the division differs from that of the link which led here
+}
+
+// PrintPart links to one part of a printout.
+type PrintPart struct {
+	Number      int
+	Href        string
+	First, Last string // names of its first and last class or person
+}
+
+// IsDivided reports whether the page shows only a part of the printout.
+func (p PrintParts) IsDivided() bool { return len(p.All) > 1 }
+
+// Shown returns the part that the page shows. It requires IsDivided.
+func (p PrintParts) Shown() PrintPart { return p.All[p.Number-1] }
+
+// Next returns the URL of the next part, or "" for the last part.
+func (p PrintParts) Next() string {
+	if p.Number >= len(p.All) {
+		return ""
+	}
+	return p.All[p.Number].Href
+}
