@@ -12,6 +12,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi"
 	"github.com/hadir-school/hadir/school/bulk"
 	"github.com/hadir-school/hadir/school/settings"
+	"github.com/hadir-school/hadir/tests/texts/texttest"
 )
 
 const (
@@ -98,7 +99,7 @@ func TestPartsOfAPrintoutNameEverybodyOnce(t *testing.T) {
 			t.Errorf("%s names %d pupils in %d parts", first, len(seen), parts)
 		}
 	}
-	s.wantWords(adminID, monthEnd+"/sheets", "Total 1103", "!drafts")
+	s.wantWords(adminID, monthEnd+"/sheets", "Total 1103", "!"+texttest.Phrase(t, "monthend.drafts", "drafts"))
 	wantParts(t, s.get(adminID, monthEnd+"/excel?part=2").Header.Get("Content-Disposition"), "-part-2-of-3.xlsx")
 
 	second := nextPartOf(s.page(adminID, "/admin/links"))
@@ -124,7 +125,7 @@ func TestPrincipalClosesALargeSchoolInAJob(t *testing.T) {
 	s.must(adminID, "POST /duties", `{"user_id":2,"kind":"principal","first":"2026-11-01","last":"2027-06-30"}`)
 	s.node.setUp(t, settings.WiderRights.Put(true))
 	s.want(s.get(teacherID, runBulk(t, s, teacherID, monthEnd, "open=1")), http.StatusConflict, "")
-	s.wantWords(teacherID, monthEnd, "Close and print all", "!Closed so far")
+	s.wantWords(teacherID, monthEnd, "Close and print all", "!"+texttest.Phrase(t, "monthend.partly", "Closed so far"))
 
 	job := runBulk(t, s, teacherID, monthEnd, "open=9999")
 	wantParts(t, s.get(teacherID, job).Header.Get("Location"), monthEnd+"/sheets?did=closed")
