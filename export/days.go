@@ -21,7 +21,7 @@ const (
 // rules counts the releases that have changed the attendance codes of past days. It is stored in the top byte of
 // hadir_days.dropped, because a new column would stop the export of 0.2.0. Each release recomputes all days if that
 // column differs from its own value, so the rows follow the leader's rules during an upgrade and after a rollback.
-const rules = 3
+const rules = 4
 
 // basisOf returns what all rows depend on, apart from events.
 func basisOf(tx *store.ReadTx) uint64 { return rules<<56 | tx.Retention().Dropped }
