@@ -192,7 +192,7 @@ func readLostIntervals(tx *access.Scope, roll register.Roll, untaken []ui.Untake
 	followsRollCall := func(lost attendance.Span) bool { return takenAt < lost.Until }
 	var open []attendance.Span
 	for _, m := range roll.Members {
-		if m.IsUnknown() || (m.Missing() && !m.HasCorrectedLetter && slices.ContainsFunc(all, followsRollCall)) {
+		if m.IsUnknown() || (m.Code == attendance.NotYet && slices.ContainsFunc(all, followsRollCall)) {
 			open = append(open, m.Session.Arrivals(zone))
 		}
 	}

@@ -49,6 +49,9 @@ func TestAbsenceFromBeforeARestoreIsUnknownUntilTheRollCallIsSavedAgain(t *testi
 			s.setClock(c.day, "10:05")
 			s.openRoll(teacherID, "/groups/1/roll-call?date="+monday).save()
 			s.wantClass(monday, "present, absent, present")
+			if c.day == monday { // The later days of the other cases still lack their roll calls.
+				wantAbsent(t, s.page(teacherID, "/groups/1"), "data-restored")
+			}
 		})
 	}
 }
