@@ -14,6 +14,26 @@ type Restored struct {
 	HasAuthority bool
 	IsHosted     bool
 	Until        time.Time // of the backup's last change; zero unless the setup has restored it
+	Kiosks       []RestoredKiosk
+}
+
+// RestoredKiosk shows how far a kiosk has resent its cards.
+type RestoredKiosk struct {
+	Name            string
+	Progress        string // selects the text resending.PROGRESS: not_seen, resending or complete
+	Unsent, Refused int
+	At              time.Time // of its last report; zero for none
+}
+
+// Tone returns the tone of the kiosk's row.
+func (k RestoredKiosk) Tone() string {
+	if k.At.IsZero() || k.Refused > 0 {
+		return "warn"
+	}
+	if k.Unsent > 0 {
+		return "info"
+	}
+	return "good"
 }
 
 // LostInterval is the time from a backup to its restore.

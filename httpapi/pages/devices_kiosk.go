@@ -3,6 +3,7 @@ package pages
 import (
 	"errors"
 	"net/http"
+	"strconv"
 	"strings"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
 	"github.com/hadir-school/hadir/school/checkin"
 	"github.com/hadir-school/hadir/school/people"
 	"github.com/hadir-school/hadir/school/register"
@@ -37,16 +39,31 @@ type kioskStateJSON struct {
 	School       string            `json:"school"`
 	Epoch        string            `json:"epoch"`
 	FormerEpochs map[string]uint64 `json:"former_epochs,omitempty"`
+	RestoredAt   attendance.Millis `json:"restored_at,omitempty"` // the age of kept cards counts from here
 }
 
 // kioskDays is for how many days a kiosk knows the directions.
 const kioskDays = 14
 
-// kioskState also notes the cards that the kiosk has yet to send, because messages to guardians wait for them.
-func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
-	if unsent := r.HTTP.URL.Query().Get("unsent"); unsent != "" && unsent != "0" {
+// noteBacklog records a kiosk's report of the cards that it has yet to send. Messages to guardians wait for them, and
+// the page after a restore shows them. A kiosk of version 0.6.0 reports only the parameter unsent.
+func (s *Site) noteBacklog(r *auth.Request, tx *access.Scope) {
+	query := r.HTTP.URL.Query()
+	if unsent := query.Get("unsent"); unsent != "" && unsent != "0" {
 		s.Devices.NoteBacklog(r.Device.ID, tx.Now())
 	}
+
+	unsent, errUnsent := strconv.ParseUint(query.Get("unsent"), 10, 31)
+	refused, errRefused := strconv.ParseUint(query.Get("refused"), 10, 31)
+	history := tx.Meta().History()
+	if errUnsent == nil && errRefused == nil && query.Get("epoch") == history {
+		report := activity.Backlog{History: history, Unsent: int(unsent), Refused: int(refused), At: tx.Now()}
+		s.Devices.Backlogs.Note(r.Device.ID, report)
+	}
+}
+
+func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) (any, error) {
+	s.noteBacklog(r, tx)
 	days := attendance.DayRange{Since: tx.Today() - 1, Until: tx.Today() + kioskDays}
 	f, err := tx.SiteFacts(days)
 	if err != nil {
@@ -64,6 +81,10 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 	if err != nil {
 		return nil, err
 	}
+	lost, err := tx.LostIntervals()
+	if err != nil {
+		return nil, err
+	}
 	losses, err := tx.Losses()
 	if err != nil {
 		return nil, err
@@ -77,6 +98,7 @@ func (s *Site) kioskState(r *auth.Request, tx *access.Scope, common pairedJSON) 
 		pairedJSON: common, Format: keepReader(r), Departures: f.Departures(days, classes...),
 		BySchedule: tx.Meta().Level >= attendance.DirectionLevel, Barcodes: barcodes,
 		School: resend.SchoolOf(tx.ReadTx), Epoch: tx.Meta().History(), FormerEpochs: former,
+		RestoredAt: lost.RestoredAt(attendance.Span{Until: tx.Now()}),
 	}, nil
 }
 

@@ -3,6 +3,8 @@ package pages
 import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 	"github.com/hadir-school/hadir/school/access"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/school/resend"
 	"github.com/hadir-school/hadir/school/settings"
 	"github.com/hadir-school/hadir/school/site/backups"
 	"github.com/hadir-school/hadir/ui"
@@ -20,6 +22,7 @@ func (s *Site) restoredRoutes() []auth.Route {
 // readRestored lists what a restore leaves to do, and asks a copy whether it is the school.
 func (s *Site) readRestored(r *request, d *ui.Restored) error {
 	d.HasAuthority, d.IsHosted = s.Address.Served().OffersAuthority(), s.Hosting.IsOn()
+	backlogs := s.Devices.Backlogs.Last(r.Context())
 	return r.readState(func(tx *access.Scope) error {
 		restore, err := backups.ReadRestore(tx.ReadTx)
 		if err != nil {
@@ -30,9 +33,26 @@ func (s *Site) readRestored(r *request, d *ui.Restored) error {
 			d.Until = siteZone(tx.Params().Zone).local(restore.Until)
 		}
 
+		if d.Kiosks, err = readRestoredKiosks(tx, backlogs); err != nil {
+			return err
+		}
 		d.IsOpen, err = backups.HasOpenTasks(tx.ReadTx)
 		return err
 	})
+}
+
+func readRestoredKiosks(tx *access.Scope, backlogs map[uint64]activity.Backlog) (rows []ui.RestoredKiosk, _ error) {
+	kiosks, err := resend.Kiosks(tx.ReadTx, backlogs)
+	if err != nil {
+		return nil, err
+	}
+	for _, k := range kiosks {
+		rows = append(rows, ui.RestoredKiosk{
+			Name: k.Name, Progress: string(k.Progress), Unsent: k.Backlog.Unsent, Refused: k.Backlog.Refused,
+			At: siteZone(tx.Params().Zone).local(k.Backlog.At),
+		})
+	}
+	return rows, nil
 }
 
 func confirmCopy(r *request, in *form, _ *ui.Restored) (next, error) {

@@ -215,6 +215,17 @@ func TestKioskResendsAfterThePairingFormAndAfterASecondRestore(t *testing.T) {
 	s.restore(t, backup)
 	s.awaitArrivals(t, want)
 
+	admin := newTab(t, newDevice(t, b, chromium.Phone), s.url)
+	admin.signIn(person{Email: harness.AdminEmail, Password: harness.AdminPassword})
+	must(t, api.Await(within(t, time.Minute), func() error {
+		value[bool](kiosk, "dispatchEvent(new Event('online'))") // The kiosk reports at once.
+		admin.open("/admin/restored")
+		if !value[bool](admin, "document.querySelector('#kiosks').textContent.includes('Complete')") {
+			return errors.New("the kiosk is not complete")
+		}
+		return nil
+	}))
+
 	showPairingForm()
 	s.restore(t, beforePairing)
 	kiosk.enterPairingCode(&s.demo, "kiosk")

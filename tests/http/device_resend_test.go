@@ -97,3 +97,28 @@ func TestClassPageExplainsTheUnknownAbsencesOfALostInterval(t *testing.T) {
 		wantParts(t, string(s.must(adminID, "GET /days?group_id=1&date="+monday, "").body), "not_taken")
 	}
 }
+
+func TestPageAfterARestoreShowsTheProgressOfEachKiosk(t *testing.T) {
+	t.Parallel()
+	s := newSchool(t)
+	s.pairKiosk()
+	former := s.storedMeta().History()
+	s.get(kioskID, "/kiosk/state?unsent=0&refused=0&epoch="+former)
+	s.setClock(monday, "09:00")
+	s.markRestored()
+	epoch := s.storedMeta().History()
+
+	for _, step := range [][2]string{
+		{"", "Not seen"},
+		{"unsent=0&refused=0&epoch=" + former, "Not seen"},
+		{"unsent=-1&refused=0&epoch=" + epoch, "Not seen"},
+		{"unsent=40&refused=0&epoch=" + epoch, "Scans left: 40."},
+		{"unsent=0&refused=0&epoch=", "Scans left: 40."}, // The kiosk was reloaded, and has yet to count.
+		{"unsent=0&refused=2&epoch=" + epoch, "Resending"},
+		{"unsent=0&refused=0&epoch=" + epoch, "Complete"},
+	} {
+		state := s.get(kioskID, "/kiosk/state?"+step[0])
+		wantParts(t, string(state.body), fmt.Sprint(`"restored_at":`, s.clock.Now().UnixMilli()))
+		wantParts(t, wordsOf(s.page(adminID, "/admin/restored")), step[1], "old address", "does not undo")
+	}
+}

@@ -344,6 +344,7 @@ func ofServers(s *source) map[string]values {
 
 		"backupfault.*":    s.from("jobs/backup", "Fault").and(s.among(pages, "newest")),
 		"redo.*":           s.from("ui", "RestoredTask.0"),
+		"resending.*":      s.from("school/resend", "Progress"),
 		"restorestop.*":    s.from("node/setup", "refusalOf"),
 		"setupstop.*":      s.from("node/setup", "SetupObstacle.Kind"),
 		"setupway.*":       s.from("node/setup", "ways"),

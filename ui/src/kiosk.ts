@@ -124,7 +124,8 @@ async function waitingCards(): Promise<CheckIn[]> {
 
 async function countUnsent(): Promise<void> {
   const unsent = (await waitingCards()).filter((c) => c.body.client_time !== current?.client_time);
-  write("unsent", unsent.length > 0 ? texts.get("kiosk.unsent", unsent.length) : "");
+  const count = unsent.length + (confirmed.progress?.pending ?? 0);
+  write("unsent", count > 0 ? texts.get("kiosk.unsent", count) : "");
 }
 
 function changed({ key, body, state, answer }: CheckIn): void {
@@ -195,12 +196,18 @@ async function scanned(text: string): Promise<void> {
   timer = setTimeout(showUnsent, patience - (performance.now() - began));
 }
 
+/** report returns the query that tells the server how many cards it lacks, including those that a restore has lost. */
+function report(waiting: number): string {
+  const { epoch = "", pending = 0, refused = 0 } = confirmed.progress ?? {};
+  return `?unsent=${waiting + pending}&refused=${refused}&epoch=${encodeURIComponent(epoch)}`;
+}
+
 /** resume sends the waiting cards and reads the state. It reports their number, so that messages to parents wait. */
 async function resume(): Promise<void> {
   void outbox.drain();
   const unsent = await waitingCards();
   if (!unsent.every(({ key }) => store.isSafe(key))) kiosk.upkeep.noteUse(); // A reload would lose those cards.
-  const state = await kiosk.refresh(unsent.length > 0 ? `?unsent=${unsent.length}` : "");
+  const state = await kiosk.refresh(report(unsent.length));
   noteSchool(state?.school);
   if (state) confirmed.reconcile(state).catch(console.error);
   if (state || kiosk.isTimeUnknown) warn(kiosk.clock(), state?.time_is_checked ? undefined : state?.now);

@@ -48,6 +48,8 @@ func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 // Devices remembers when each device has last reached this node. A file keeps the times across a restart, to within a
 // minute. Its methods may be called concurrently.
 type Devices struct {
+	Backlogs *Backlogs
+
 	peers Peers
 	log   *slog.Logger
 	path  string
@@ -68,7 +70,7 @@ type Devices struct {
 // in memory. An unreadable file is logged and replaced. End it with Close.
 func OpenDevices(peers Peers, log *slog.Logger, path string) *Devices {
 	d := &Devices{
-		peers: peers, log: log, path: path,
+		Backlogs: newBacklogs(peers, log), peers: peers, log: log, path: path,
 		heard: Heard{}, resumed: Heard{}, backlog: Heard{}, fresh: Heard{}, saved: Heard{},
 	}
 	if err := loadMap(path, d.heard); err != nil {

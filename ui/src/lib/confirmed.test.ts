@@ -107,3 +107,23 @@ test("cards of version 0.6.0 survive a backup that is older than their epoch", a
   await load().reconcile({ school: "own", epoch: "new", former_epochs: { older: 5 } });
   expect(takeSent()).toBe("abc");
 });
+
+test("the time before a restore does not expire a card that has survived", async () => {
+  const history = { ...restored, restored_at: 8 * day };
+  now = 11 * day;
+  await load().reconcile(history);
+  expect(rows.has("a")).toBe(true);
+  now += 1;
+  await load().reconcile(history);
+  expect(rows.has("a")).toBe(false);
+});
+
+test("the progress counts the pending and the refused cards", async () => {
+  const cards = load();
+  expect(cards.progress).toBeUndefined();
+  replies = [reply(400, {}), undefined];
+  await cards.reconcile(restored);
+  expect(cards.progress).toEqual({ epoch: "new", pending: 1, refused: 1 });
+  await cards.reconcile(restored);
+  expect(cards.progress).toEqual({ epoch: "new", pending: 0, refused: 0 });
+});

@@ -33,6 +33,14 @@ export interface History {
   school?: string;
   epoch?: string; // A node of 0.5.0 sends none.
   former_epochs?: Record<string, number>; // the last event that has survived, by epoch
+  restored_at?: number; // the time of the last restore
+}
+
+/** Progress counts the kept cards that an epoch lacks. */
+export interface Progress {
+  epoch: string;
+  pending: number;
+  refused: number;
 }
 
 export interface CardStore {
@@ -69,6 +77,7 @@ function isLost(receipt: Receipt, history: History): boolean {
 }
 
 export class ConfirmedCards {
+  progress: Progress | undefined; // undefined until the cards are counted
   private isScanning = false;
   private lastScan: { epoch: string; at: number } | undefined; // the last complete one
 
@@ -92,43 +101,58 @@ export class ConfirmedCards {
     this.isScanning = true;
     try {
       this.lastScan = undefined;
-      if (await this.scan(history)) this.lastScan = { epoch, at: this.deps.now() };
+      const lost = await this.scan(history);
+      if (await this.resendAll(lost, epoch)) this.lastScan = { epoch, at: this.deps.now() };
     } finally {
       this.isScanning = false;
     }
   }
 
-  /** scan reports whether it has reached the last card. */
-  private async scan(history: History): Promise<boolean> {
+  /** scan returns the lost cards, and passes the others to expireOrLabel. */
+  private async scan(history: History): Promise<Card[]> {
+    const lost: Card[] = [];
     let last = "";
     for (;;) {
       const page = await this.deps.store.after(last);
-      if (page.length === 0) return true;
+      if (page.length === 0) return lost;
       for (const card of page) {
-        if (!isLost(card.receipt, history)) await this.expireOrLabel(card, history);
-        else if (!(await this.resend(card))) return false;
+        if (isLost(card.receipt, history)) lost.push(card);
+        else await this.expireOrLabel(card, history);
         last = card.key;
       }
     }
   }
 
+  /** resendAll reports whether it has reached the last card. */
+  private async resendAll(lost: Card[], epoch: string): Promise<boolean> {
+    this.progress = { epoch, pending: lost.length, refused: 0 };
+    for (const card of lost) {
+      const result = await this.resend(card);
+      if (result === "undecided") return false;
+      if (result === "refused") this.progress.refused += 1;
+      this.progress.pending -= 1;
+    }
+    return true;
+  }
+
   /** expireOrLabel deletes an old card of a history's school, and labels a remaining card of version 0.6.0. */
   private async expireOrLabel(card: Card, history: History): Promise<void> {
     const receipt = labelled(serverOf(history), card.receipt, card.receipt.epoch);
-    if (isOwn(receipt, history) && this.deps.now() - card.confirmedAt > keepTime) await this.deps.store.remove(card.key);
+    const age = this.deps.now() - Math.max(card.confirmedAt, history.restored_at ?? 0); // An older backup may follow.
+    if (isOwn(receipt, history) && age > keepTime) await this.deps.store.remove(card.key);
     else if (receipt !== card.receipt) await this.deps.store.put({ ...card, receipt });
   }
 
-  /** resend sends a card as it was decided, and reports whether the scan can continue. */
-  private async resend(card: Card): Promise<boolean> {
+  /** resend sends a card as it was decided. */
+  private async resend(card: Card): Promise<"decided" | "refused" | "undecided"> {
     const { at, type, holder_id } = card.receipt;
     const decided = { client_time: new Date(at).toISOString(), ...(type && { type }), ...(holder_id && { holder_id }) };
     const reply = await this.deps.send(card.key, { ...card.body, ...decided, resent: true });
-    if (reply?.status === 400) return true; // The backup may lack a setting, such as barcodes. The next scan tries again.
-    if (reply?.status !== 201 || !reply.answer) return false;
+    if (reply?.status === 400) return "refused"; // The backup may lack a setting, such as barcodes. The next scan tries again.
+    if (reply?.status !== 201 || !reply.answer) return "undecided";
 
     const receipt = receiptOf(reply.answer);
     await (receipt ? this.deps.store.put({ ...card, receipt, confirmedAt: this.deps.now() }) : this.deps.store.remove(card.key));
-    return true;
+    return "decided";
   }
 }

@@ -1,0 +1,49 @@
+package resend
+
+import (
+	"github.com/hadir-school/hadir/attendance"
+	"github.com/hadir-school/hadir/school/access/activity"
+	"github.com/hadir-school/hadir/store"
+)
+
+// Progress is how far a kiosk has resent the cards that a restore has lost.
+type Progress string
+
+// Progress values.
+const (
+	NotSeen   Progress = "not_seen" // the kiosk has not reported on the restored state
+	Resending Progress = "resending"
+	Complete  Progress = "complete"
+)
+
+// Kiosk is a kiosk after a restore.
+type Kiosk struct {
+	Name     string
+	Progress Progress
+	Backlog  activity.Backlog // zero if NotSeen
+}
+
+// Kiosks returns the kiosks that are not revoked, by id. It includes those that the backup has as unpaired, because
+// they may have been paired in the lost interval. reports is the result of [activity.Backlogs.Last].
+func Kiosks(tx *store.ReadTx, reports map[uint64]activity.Backlog) (all []Kiosk, _ error) {
+	tokens, err := tx.Tokens(0, int(tx.Meta().NextToken))
+	if err != nil {
+		return nil, err
+	}
+	for _, token := range tokens {
+		if token.Scope == attendance.KioskScope && !token.Revoked {
+			all = append(all, kioskOf(token.Name, reports[token.ID], tx.Meta().History()))
+		}
+	}
+	return all, nil
+}
+
+func kioskOf(name string, report activity.Backlog, history string) Kiosk {
+	if report.History != history {
+		return Kiosk{Name: name, Progress: NotSeen}
+	}
+	if report.Unsent > 0 || report.Refused > 0 {
+		return Kiosk{Name: name, Progress: Resending, Backlog: report}
+	}
+	return Kiosk{Name: name, Progress: Complete, Backlog: report}
+}
