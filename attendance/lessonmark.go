@@ -117,7 +117,7 @@ func (j *judge) countTicks(i int, x missedLesson) (n int) {
 		n++
 	}
 	for _, other := range x.others {
-		if listed := other.Listed(x.user); other.Day == x.Day && (listed == Present || listed == Late) {
+		if listed := other.Listed(x.user); other.Day == x.Day && listed.IsAttending() {
 			n++
 		}
 	}

@@ -107,10 +107,16 @@ func (f *JudgeInput) IsOverdue(l Look) bool {
 
 // until returns the facts without the check-ins and the observations after a time.
 func (f *JudgeInput) until(t Millis) JudgeInput {
+	then := f.CheckInsUntil(t)
+	then.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o Observed) bool { return o.At > t })
+	return then
+}
+
+// CheckInsUntil returns the facts without the records and the claims after a time.
+func (f *JudgeInput) CheckInsUntil(t Millis) JudgeInput {
 	then := *f
 	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x Sighting) bool { return x.At > t })
 	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c Claim) bool { return c.At > t })
-	then.Observations = slices.DeleteFunc(slices.Clone(f.Observations), func(o Observed) bool { return o.At > t })
 	return then
 }
 

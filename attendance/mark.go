@@ -146,7 +146,7 @@ func (j *judge) mark(i int, steps []step) Mark {
 	if cameAnyway && leave.hasWhole && leave.wholeRank <= s.firstSeq && early == 0 {
 		m.Flags |= CameAlthoughExcused
 	}
-	if m.Code != Present && m.Code != Late {
+	if !m.Code.IsAttending() {
 		return m
 	}
 

@@ -60,7 +60,7 @@ func (o *Origin) originFields(c codec) {
 }
 
 // IsTick reports whether the person was marked present or late.
-func (o Observation) IsTick() bool { return o.Saw == Present || o.Saw == Late }
+func (o Observation) IsTick() bool { return o.Saw.IsAttending() }
 
 // IsOfRoll reports whether the observation comes from a group's roll call.
 func (o Observation) IsOfRoll() bool { return o.GroupID != 0 && o.LessonID == 0 }

@@ -81,7 +81,7 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 func (j *judge) presenceByLetter(p Presence, i int, last step, came sessionSet) Presence {
 	s := &j.near[i]
 	switch code := s.fix.Code; {
-	case code == Present || code == Late:
+	case code.IsAttending():
 		left := last.Kind == Out && (came.has(i) || last.minute >= s.starts())
 		return Presence{AtSchool: !left, Since: p.Since}
 	case code == Absent && (last.of.has(i) || last.Kind != In):

@@ -62,7 +62,7 @@ type RemoteTimes struct {
 
 // IsUnconfirmed reports whether the person is present or late by remote check-ins alone.
 func (m Mark) IsUnconfirmed() bool {
-	return m.Remote.IsUnconfirmed && (m.Code == Present || m.Code == Late)
+	return m.Remote.IsUnconfirmed && m.Code.IsAttending()
 }
 
 // isConfirmed reports whether more than remote check-ins speak about session i, whose arrival has a remoteness.

@@ -133,7 +133,7 @@ const lostAfter Millis = 30 * 60_000
 // For example, it returns 07:19 for a pupil who checks in at 06:50, and is marked absent at 07:19 and 08:49. That pupil
 // may have lent out the card, or left the school.
 func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
-	if len(f.Observations.In(s.Day, s.Number)) < 2 || (m.Code != Present && m.Code != Late) {
+	if len(f.Observations.In(s.Day, s.Number)) < 2 || !m.Code.IsAttending() {
 		return 0
 	}
 
@@ -174,7 +174,7 @@ func (f *JudgeInput) SeenAtWork(day Day, session uint8, m Mark) Observation {
 		return Observation{}
 	}
 	for _, o := range f.Observations.In(day, session) {
-		explains := o.IsTick() && (m.Code == Present || m.Code == Late)
+		explains := o.IsTick() && m.Code.IsAttending()
 		isOpen := o.Saw == Unknown && (m.Code == NotYet || m.Flags&NotTaken != 0)
 		if o.IsOwn() && (explains || isOpen) {
 			return o.Observation

@@ -21,6 +21,9 @@ const (
 	Skipped Code = 10
 )
 
+// IsAttending reports whether the code is Present or Late.
+func (c Code) IsAttending() bool { return c == Present || c == Late }
+
 // Judged returns the code as [Judge] computes it, with Absent in place of Unknown. The API and the SQL export use this
 // form.
 func (c Code) Judged() Code {

@@ -49,7 +49,7 @@ func (m *WorkMinutes) Add(more WorkMinutes) {
 // Count returns the minutes that the session adds to a timesheet. m is the session's result from [Judge], or the zero
 // value if the person is in no group on that day.
 func (w Work) Count(m Mark) WorkMinutes {
-	if m.Code == Present || m.Code == Late {
+	if m.Code.IsAttending() {
 		m.LeftEarly = w.Mark.LeftEarly
 	}
 	return WorkMinutes{w.Minutes(), m.Late, m.LeftEarly}

@@ -12,7 +12,7 @@ const RollHoursEdition uint32 = 17
 // earlier check-in or a corrected arrival takes precedence. A roll call that is saved after the session has ended does
 // not count as an arrival, because it does not show when the teacher came.
 func (f *JudgeInput) ArrivalByRoll(day Day, session uint8, m Mark) Observed {
-	hasCome := m.Code == Present || m.Code == Late || m.Flags&WasSentHome != 0 || m.LeftAt != 0
+	hasCome := m.Code.IsAttending() || m.Flags&WasSentHome != 0 || m.LeftAt != 0
 	if !hasCome || f.Corrections(day, session).in.Set {
 		return Observed{}
 	}

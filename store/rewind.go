@@ -2,7 +2,6 @@ package store
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
 )
@@ -37,9 +36,7 @@ func (r *ReadTx) Rewind(
 		return at > to, err
 	}
 
-	then = f
-	then.Records = slices.DeleteFunc(slices.Clone(f.Records), func(x attendance.Sighting) bool { return x.At > to })
-	then.Claims = slices.DeleteFunc(slices.Clone(f.Claims), func(c attendance.Claim) bool { return c.At > to })
+	then = f.CheckInsUntil(to)
 	if then.Entered, later.Entered, err = partition(f.Entered, isLater); err != nil {
 		return then, later, err
 	}

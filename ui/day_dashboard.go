@@ -174,4 +174,4 @@ type Member struct {
 }
 
 // IsAttending reports whether the code itself states an arrival. After any other code, a time needs a label.
-func (m Member) IsAttending() bool { return m.Code == Present || m.Code == Late }
+func (m Member) IsAttending() bool { return m.Code.IsAttending() }

@@ -31,6 +31,9 @@ var letters = map[Code]string{
 // Letter returns the letter of the school's paper forms, in every language. NoSchool has none.
 func (c Code) Letter() string { return letters[c] }
 
+// IsAttending reports whether the code is Present or Late.
+func (c Code) IsAttending() bool { return c == Present || c == Late }
+
 // IsLeave reports whether a code is S, I or D.
 func (c Code) IsLeave() bool { return c == Sick || c == Excused || c == OnDuty }
 

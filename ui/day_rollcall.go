@@ -143,7 +143,7 @@ func (s Seat) Reasons() (all []Why) {
 		if code == Absent {
 			code = cmp.Or(s.AbsentAs, Absent)
 		}
-		if code.Letter() == "" || (answer == string(Absent) && (code == Present || code == Late)) {
+		if code.Letter() == "" || (answer == string(Absent) && code.IsAttending()) {
 			code = ""
 		}
 		all = append(all, Why{answer, code})

@@ -90,7 +90,7 @@ func shareOf(classes []register.Roll) (s ui.Share) {
 			unknown++
 		} else if code := codeOf(m.Mark); code != ui.NoSchool && !m.IsLater {
 			s.Due++
-			s.Came += oneIf(code == ui.Present || code == ui.Late)
+			s.Came += oneIf(code.IsAttending())
 			s.OnDuty += oneIf(code == ui.OnDuty)
 		}
 	}

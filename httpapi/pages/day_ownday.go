@@ -77,7 +77,7 @@ func offerCheckIn(today ui.Today, d *ui.OwnDay) {
 	isDue := m == nil
 	if m != nil && len(today.Hours) > 0 {
 		d.In, d.Out = m.In, m.Out
-		isMarkedByOthers := (m.Code == ui.Present || m.Code == ui.Late) && d.Roll == nil && d.Out.IsZero()
+		isMarkedByOthers := m.Code.IsAttending() && d.Roll == nil && d.Out.IsZero()
 		isDue = isMarkedByOthers || slices.Contains([]ui.Code{ui.NotYet, ui.Absent, ui.Unknown}, m.Code)
 	} else {
 		d.In, d.Out = firstInAndLastOut(today.Rows)

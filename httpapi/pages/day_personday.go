@@ -133,7 +133,7 @@ func isAtSchool(marks []attendance.Mark) bool {
 		return false
 	}
 	m := marks[len(marks)-1]
-	hasCome := (m.Code == attendance.Present || m.Code == attendance.Late) && !m.IsUnconfirmed()
+	hasCome := m.Code.IsAttending() && !m.IsUnconfirmed()
 	return hasCome && m.LeftAt == 0 && m.Leave == 0
 }
 

@@ -109,9 +109,9 @@ func (p *Person) setDays(group uint64, part store.Part, stay attendance.DayRange
 
 func (p *Person) isClass(group uint64) bool { return !slices.Contains(p.departments, group) }
 
-// Apply adds commands of the types Join, Promote and UndoPromotion. It skips a command that names an unknown user or
-// group, because the state machine refuses such a command.
-func (d *Draft) Apply(commands ...attendance.Body) error {
+// Apply adds commands of the types Join, Promote and UndoPromotion to a draft. It skips a command that names an unknown
+// user or group, because the state machine refuses such a command.
+func Apply[B attendance.Body](d *Draft, commands ...B) error {
 	for _, b := range commands {
 		if err := d.apply(b); err != nil && !errors.Is(err, store.ErrNotFound) {
 			return err

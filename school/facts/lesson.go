@@ -212,7 +212,7 @@ func completeReports(s *access.Scope, l attendance.Lesson, form LessonForm) ([]a
 }
 
 func hasCome(m attendance.Mark) bool {
-	return m.Code == attendance.Present || m.Code == attendance.Late
+	return m.Code.IsAttending()
 }
 
 // checkBegun refuses a lesson in the future. One from 08:45 takes pupils from 08:30 on. Without pupils, as when it is

@@ -26,7 +26,9 @@ func (r Removal) joins() (all []attendance.Join) {
 	return all
 }
 
-func (r Removal) draft(_ *access.Scope, d *classlist.Draft) error { return draftAll(d, r.joins()) }
+func (r Removal) draft(_ *access.Scope, d *classlist.Draft) error {
+	return classlist.Apply(d, r.joins()...)
+}
 
 // Remove stores a removal. After an error, a call with the same key continues.
 func Remove(ctx context.Context, c *access.Caller, key string, r Removal) error {
@@ -63,7 +65,7 @@ func (x Departure) draft(s *access.Scope, d *classlist.Draft) error {
 	if err != nil {
 		return err
 	}
-	return draftAll(d, joins)
+	return classlist.Apply(d, joins...)
 }
 
 // Depart stores a departure, and deactivates the user unless the last day is after today. After an error, a call with
@@ -155,7 +157,7 @@ func (r Return) joins(level uint32) (all []attendance.Join) {
 }
 
 func (r Return) draft(s *access.Scope, d *classlist.Draft) error {
-	return draftAll(d, r.joins(s.Meta().Level))
+	return classlist.Apply(d, r.joins(s.Meta().Level)...)
 }
 
 // Readmit stores a return, and activates the user. After an error, a call with the same key continues.

@@ -68,7 +68,7 @@ func (m Move) draft(s *access.Scope, d *classlist.Draft) error {
 	if err != nil {
 		return err
 	}
-	return d.Apply(moved.join())
+	return classlist.Apply(d, moved.join())
 }
 
 func (m *Moved) join() attendance.Join {

@@ -30,17 +30,9 @@ func Preview(ctx context.Context, c *access.Caller, change ListChange) (impact c
 	return impact, err
 }
 
-// Commands is a [ListChange] that consists of commands; see [classlist.Draft.Apply].
+// Commands is a [ListChange] that consists of commands; see [classlist.Apply].
 type Commands []attendance.Body
 
-func (all Commands) draft(_ *access.Scope, d *classlist.Draft) error { return d.Apply(all...) }
-
-// draftAll adds commands of one type to a draft.
-func draftAll[B attendance.Body](d *classlist.Draft, commands []B) error {
-	for _, b := range commands {
-		if err := d.Apply(b); err != nil {
-			return err
-		}
-	}
-	return nil
+func (all Commands) draft(_ *access.Scope, d *classlist.Draft) error {
+	return classlist.Apply(d, all...)
 }

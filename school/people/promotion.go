@@ -62,6 +62,7 @@ func ReadYearChange(s *access.Scope) (YearChange, error) {
 }
 
 // stillPromoted returns the users of a promotion who enter the next class, or who stay until their class graduates.
+// Unlike [store.ReadTx.ReturningUsers], it omits a pupil who was moved to a third class for the day of the promotion.
 func stillPromoted(tx *store.ReadTx, p attendance.Promotion) ([]uint64, error) {
 	class, day := p.To, p.On
 	if p.To == 0 {
@@ -184,7 +185,7 @@ func (p Promotions) draft(s *access.Scope, d *classlist.Draft) error {
 	if err != nil {
 		return err
 	}
-	return draftAll(d, commands)
+	return classlist.Apply(d, commands...)
 }
 
 // plan returns the command for each class, and the pupils who stay because they move up on another day. The result is

@@ -103,7 +103,7 @@ func (users Settlement) draft(s *access.Scope, d *classlist.Draft) error {
 	if err != nil {
 		return err
 	}
-	return d.Apply(commands...)
+	return classlist.Apply(d, commands...)
 }
 
 // SettleStrays stores a settlement. After an error, the same call continues.

@@ -65,7 +65,7 @@ func (in *InLessons) Add(l attendance.Lesson, mark attendance.LessonMark, zone a
 	if mark.HasSkipped() {
 		in.SkippedAt = max(in.SkippedAt, zone.At(l.Day, l.From))
 	}
-	if mark.Code == attendance.Present || mark.Code == attendance.Late {
+	if mark.Code.IsAttending() {
 		in.TickedAt = max(in.TickedAt, min(l.At, zone.At(l.Day, l.Until)))
 	}
 }

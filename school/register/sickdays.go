@@ -66,6 +66,6 @@ func (p Person) hasWholeDayLeave(day attendance.Day) bool {
 // mayMiss reports whether a work day is not over, and the person has not come.
 func (p Person) mayMiss(day attendance.Day) bool {
 	hours := p.Facts.Timetable(day)
-	hasCome := func(m attendance.Mark) bool { return m.Code == attendance.Present || m.Code == attendance.Late }
+	hasCome := func(m attendance.Mark) bool { return m.Code.IsAttending() }
 	return p.now < p.Facts.Zone.At(day, hours[len(hours)-1].End) && !slices.ContainsFunc(p.Verdict(day).Marks, hasCome)
 }

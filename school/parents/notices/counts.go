@@ -74,7 +74,7 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
 	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
 	isAway := m.Code == attendance.Absent || (m.Code == attendance.NotYet && m.Leave == 0)
-	s.isDue = isAway || m.Code == attendance.Present || m.Code == attendance.Late || m.ArrivedAt != 0
+	s.isDue = isAway || m.Code.IsAttending() || m.ArrivedAt != 0
 	s.isMissing = isAway && !a.IsStated
 	s.isLate = m.Code == attendance.Late && m.Late > 0 && m.Flags&attendance.Corrected == 0 && !a.IsStated
 

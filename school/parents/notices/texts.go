@@ -120,7 +120,7 @@ func (s Settings) values(kind gateway.Kind, c Case) map[string]string {
 	clock := p.clock(minute)
 
 	status := p.status(c.Mark.Letter())
-	if c.Mark.ArrivedAt != 0 && (c.Mark.Code == attendance.Present || c.Mark.Code == attendance.Late) {
+	if c.Mark.ArrivedAt != 0 && c.Mark.Code.IsAttending() {
 		status = p.Text("message.arrived", status, clock)
 	}
 	date := p.date(c.Day)

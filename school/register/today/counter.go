@@ -204,7 +204,7 @@ func isCalled(f attendance.JudgeInput, day attendance.Day) bool {
 		s := f.Corrections(day, session+1)
 		hasArrival := s.Code == 0 && s.In().Set && s.In().At != attendance.NoTime
 		isTicked := s.Code == 0 && f.IsTicked(day, session+1)
-		if s.Code == attendance.Present || s.Code == attendance.Late || hasArrival || isTicked {
+		if s.Code.IsAttending() || hasArrival || isTicked {
 			return true
 		}
 	}

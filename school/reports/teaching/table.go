@@ -146,7 +146,7 @@ func (l layout) times(e Entry) string {
 func (j Journal) Missing(e Entry, l sheet.Language) string {
 	var all []string
 	for _, m := range e.Marks {
-		if m.Code != attendance.Present && m.Code != attendance.Late {
+		if !m.Code.IsAttending() {
 			all = append(all, fmt.Sprintf("%s (%s)", j.Users[m.UserID].Name, markCell(m, l).Text))
 		}
 	}
@@ -284,7 +284,7 @@ func (l layout) marksOf(m meeting, pupils []uint64) sheet.Column {
 	cells, there := make(map[uint64]sheet.Cell), 0
 	for user, mark := range m.marks {
 		cells[user] = markCell(mark, l.Language)
-		if mark.Code == attendance.Present || mark.Code == attendance.Late {
+		if mark.Code.IsAttending() {
 			there++
 		}
 	}
