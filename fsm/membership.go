@@ -162,14 +162,9 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 		return a.refuse(attendance.UnknownGroup, b.To)
 	}
 	p := attendance.Promotion{From: b.From, To: b.To, On: b.On}
-	if p.Users, err = a.promotable(from, b.On, earlier); err != nil {
+	if p.Users, err = a.PromotedUsers(b); err != nil {
 		return attendance.Outcome{}, err
 	}
-	moved, err := a.movedUp(b, earlier)
-	if err != nil {
-		return attendance.Outcome{}, err
-	}
-	p.Users = attendance.Minus(p.Users, attendance.Union(b.Except, moved))
 	if len(p.Users) == 0 {
 		return a.refuse(attendance.NoMembers, b.From)
 	}
@@ -187,45 +182,6 @@ func (a *applier) promote(b attendance.Promote) (attendance.Outcome, error) {
 		}
 	}
 	return out, a.PutPromotion(p)
-}
-
-// movedUp returns the users whom Once keeps back. A promotion between the same classes only moves their day.
-func (a *applier) movedUp(b attendance.Promote, earlier []attendance.Promotion) (users []uint64, err error) {
-	near := b.On.Only().Widen(attendance.NearDays)
-	for _, e := range earlier {
-		if !b.Once || e.On == b.On || !near.Has(e.On) || (e.From == b.From && e.To == b.To) {
-			continue
-		}
-
-		people, err := a.PeopleDuring(e.From, e.On.Only())
-		if err != nil {
-			return nil, err
-		}
-		gone := attendance.Minus(e.Users, people[store.Member]) // Some may have been moved back by hand.
-		users = attendance.Union(users, gone)
-	}
-	return users, nil
-}
-
-// promotable returns the members of a group on a day, without those who enter it on that day. On the first day of
-// a group all members are new: then only those are left out whom a promotion has brought.
-func (a *applier) promotable(g attendance.Group, on attendance.Day, earlier []attendance.Promotion) (users []uint64, err error) {
-	created, _ := a.Params().Zone.Day(g.CreatedAt)
-	all, err := a.MembershipsIn(g.ID)
-	if err != nil {
-		return nil, err
-	}
-	for _, m := range all {
-		if p, ok := m.Days.Find(on.Only()); ok && m.Part == store.Member && (p.Since < on || on == created) {
-			users = append(users, m.User)
-		}
-	}
-	for _, e := range earlier {
-		if e.To == g.ID && e.On == on {
-			users = attendance.Minus(users, e.Users)
-		}
-	}
-	return users, nil
 }
 
 func (a *applier) undoPromotion(b attendance.UndoPromotion) (attendance.Outcome, error) {

@@ -3,7 +3,6 @@ package store
 import (
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 
 	"github.com/hadir-school/hadir/attendance"
@@ -179,52 +178,4 @@ func (t *Tx) deletePeriods(group uint64) error {
 		}
 	}
 	return t.DeletePromotion(group)
-}
-
-// Promotions returns the last promotion of each group, unless it was undone, by group.
-func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
-	if !r.dated() {
-		return nil, nil
-	}
-	return list(r.tx, bucketPromotions, 0, math.MaxInt, attendance.DecodePromotion)
-}
-
-// ReturningUsers returns the users whom undoing a promotion moves back at the given command level. From
-// [attendance.LeaverLevel] on, it omits those who left the old class before the promotion and do not enter the new one.
-func (r *ReadTx) ReturningUsers(p attendance.Promotion, level uint32) (users []uint64, _ error) {
-	if level < attendance.LeaverLevel {
-		return p.Users, nil
-	}
-	class, err := r.AnyGroup(p.From)
-	if err != nil {
-		return nil, err
-	}
-	if created, _ := r.params.Zone.Day(class.CreatedAt); created == p.On {
-		return p.Users, nil // A class that is promoted on its first day needs no members on the day before.
-	}
-
-	for _, user := range p.Users {
-		from, err := r.Membership(p.From, Member, user)
-		if err != nil {
-			return nil, err
-		}
-		to, err := r.Membership(p.To, Member, user)
-		if err != nil {
-			return nil, err
-		}
-		if from.Days.Overlaps((p.On - 1).Only()) || to.Days.Overlaps(p.On.Only()) {
-			users = append(users, user)
-		}
-	}
-	return users, nil
-}
-
-// PutPromotion replaces the last promotion of a group. SetDay must have been called.
-func (t *Tx) PutPromotion(p attendance.Promotion) error {
-	return t.tx.Bucket(bucketPromotions).Put(keySeq(p.From), p.Encode())
-}
-
-// DeletePromotion deletes the last promotion of a group. SetDay must have been called.
-func (t *Tx) DeletePromotion(from uint64) error {
-	return t.tx.Bucket(bucketPromotions).Delete(keySeq(from))
 }

@@ -156,29 +156,16 @@ func (d *Draft) join(b attendance.Join) error {
 	return nil
 }
 
-// promote moves the stored members of a class. Pupils who enter it on that day stay, unless the class is new, too.
+// promote moves the stored members of a class, so pupils whom the draft has moved into it stay.
 func (d *Draft) promote(b attendance.Promote) error {
-	g, err := d.tx.Group(b.From)
-	if err != nil {
-		return err
-	}
 	if _, err := d.tx.Group(b.To); err != nil && b.To != 0 {
 		return err
 	}
-	all, err := d.tx.MembershipsIn(b.From)
+	users, err := d.tx.PromotedUsers(b)
 	if err != nil {
 		return err
 	}
-
-	created, _ := d.tx.Params().Zone.Day(g.CreatedAt)
-	var users []uint64
-	for _, m := range all {
-		stay, ok := m.Days.Find(b.On.Only())
-		if ok && m.Part == store.Member && (stay.Since < b.On || b.On == created) {
-			users = append(users, m.User)
-		}
-	}
-	return d.transfer(attendance.Minus(users, b.Except), b.From, b.To, b.On)
+	return d.transfer(users, b.From, b.To, b.On)
 }
 
 func (d *Draft) undoPromotion(class uint64) error {

@@ -1,0 +1,117 @@
+package store
+
+import (
+	"math"
+
+	"github.com/hadir-school/hadir/attendance"
+)
+
+// Promotions returns the last promotion of each group, unless it was undone, by group.
+func (r *ReadTx) Promotions() ([]attendance.Promotion, error) {
+	if !r.dated() {
+		return nil, nil
+	}
+	return list(r.tx, bucketPromotions, 0, math.MaxInt, attendance.DecodePromotion)
+}
+
+// PromotedUsers returns the users whom a command moves out of its class, or [ErrNotFound] if the class does not exist.
+func (r *ReadTx) PromotedUsers(b attendance.Promote) ([]uint64, error) {
+	earlier, err := r.Promotions()
+	if err != nil {
+		return nil, err
+	}
+	users, err := r.promotable(b, earlier)
+	if err != nil {
+		return nil, err
+	}
+	moved, err := r.movedUp(b, earlier)
+	if err != nil {
+		return nil, err
+	}
+	return attendance.Minus(users, attendance.Union(b.Except, moved)), nil
+}
+
+// promotable returns the members of the class on the day of the promotion, without those who enter it on that day.
+// On the first day of a class, all members are new, so it omits only those whom another promotion has brought.
+func (r *ReadTx) promotable(b attendance.Promote, earlier []attendance.Promotion) (users []uint64, _ error) {
+	class, err := r.Group(b.From)
+	if err != nil {
+		return nil, err
+	}
+	all, err := r.MembershipsIn(class.ID)
+	if err != nil {
+		return nil, err
+	}
+
+	created, _ := r.Params().Zone.Day(class.CreatedAt)
+	for _, m := range all {
+		if p, ok := m.Days.Find(b.On.Only()); ok && m.Part == Member && (p.Since < b.On || b.On == created) {
+			users = append(users, m.User)
+		}
+	}
+	for _, e := range earlier {
+		if e.To == class.ID && e.On == b.On {
+			users = attendance.Minus(users, e.Users)
+		}
+	}
+	return users, nil
+}
+
+// movedUp returns the users whom b.Once excludes, because they were promoted on a nearby day. An earlier promotion
+// between the same classes excludes no user: repeating it only changes its day.
+func (r *ReadTx) movedUp(b attendance.Promote, earlier []attendance.Promotion) (users []uint64, _ error) {
+	near := b.On.Only().Widen(attendance.NearDays)
+	for _, e := range earlier {
+		if !b.Once || e.On == b.On || !near.Has(e.On) || (e.From == b.From && e.To == b.To) {
+			continue
+		}
+
+		people, err := r.PeopleDuring(e.From, e.On.Only())
+		if err != nil {
+			return nil, err
+		}
+		gone := attendance.Minus(e.Users, people[Member]) // Some may have been moved back by hand.
+		users = attendance.Union(users, gone)
+	}
+	return users, nil
+}
+
+// ReturningUsers returns the users whom undoing a promotion moves back at the given command level. From
+// [attendance.LeaverLevel] on, it omits those who left the old class before the promotion and do not enter the new one.
+func (r *ReadTx) ReturningUsers(p attendance.Promotion, level uint32) (users []uint64, _ error) {
+	if level < attendance.LeaverLevel {
+		return p.Users, nil
+	}
+	class, err := r.AnyGroup(p.From)
+	if err != nil {
+		return nil, err
+	}
+	if created, _ := r.params.Zone.Day(class.CreatedAt); created == p.On {
+		return p.Users, nil // A class that is promoted on its first day needs no members on the day before.
+	}
+
+	for _, user := range p.Users {
+		from, err := r.Membership(p.From, Member, user)
+		if err != nil {
+			return nil, err
+		}
+		to, err := r.Membership(p.To, Member, user)
+		if err != nil {
+			return nil, err
+		}
+		if from.Days.Overlaps((p.On - 1).Only()) || to.Days.Overlaps(p.On.Only()) {
+			users = append(users, user)
+		}
+	}
+	return users, nil
+}
+
+// PutPromotion replaces the last promotion of a group. SetDay must have been called.
+func (t *Tx) PutPromotion(p attendance.Promotion) error {
+	return t.tx.Bucket(bucketPromotions).Put(keySeq(p.From), p.Encode())
+}
+
+// DeletePromotion deletes the last promotion of a group. SetDay must have been called.
+func (t *Tx) DeletePromotion(from uint64) error {
+	return t.tx.Bucket(bucketPromotions).Delete(keySeq(from))
+}
