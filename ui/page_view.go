@@ -17,7 +17,6 @@ type view struct {
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1
 	Synced     bool   // the sync indicator is shown while all is well, too
-	IsNotLive  bool   // the content should update itself, but the JavaScript is not built
 	NoInput    bool   // the page's forms consist only of buttons and filters
 }
 

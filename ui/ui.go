@@ -259,13 +259,15 @@ func (p *Pages) Render(name string, f Frame, data any) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	if p.isScripted() || !polledPart.Match(page) {
+	if p.isScripted() || polledPart.Match(page) {
 		return page, nil
 	}
 	// The notice precedes the content, and only the content shows whether the page should be live.
-	v.IsNotLive = true
-	return execute(t, name, v)
+	return notLiveNotice.ReplaceAll(page, nil), nil
 }
+
+// notLiveNotice matches the notice that the frame contains if the JavaScript is not built.
+var notLiveNotice = regexp.MustCompile(`<p class="alert unprinted" id="not-live">[^<]*</p>`)
 
 // polledPart matches a page whose content JavaScript refreshes. The header, which every page refreshes, precedes main.
 var polledPart = regexp.MustCompile(`(?s)<main .*\sdata-poll="[^"]`)
