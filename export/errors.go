@@ -11,7 +11,7 @@ import (
 // it must be the same on all nodes and depend on the reason alone.
 var advice = map[report.Reason]string{
 	report.Unreachable: "the database cannot be reached; it is tried again until it can",
-	report.Schema:      "the schema is newer than this program; upgrade every node",
+	report.Schema:      "the schema is newer than this binary; upgrade every node",
 	report.Drift:       "a table or a column is missing or was changed; put it back as it was",
 	report.Privileges:  "the account needs all privileges on an existing database",
 	report.ReadOnly:    "the database is read-only; make it writable",

@@ -423,10 +423,11 @@ func (r *runner) prepareEvent(ctx context.Context, state report.State, reason re
 	} else if h, err := readHead(ctx, r.cluster, cluster.Read{}, r.target.Name, 0); err == nil {
 		mark = h.mark
 	}
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %d", state, reason, r.target.Name, node, mark))
+	note := string(reason) + ": " + advice[reason] // The key covers it, because releases may word it differently.
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s %s %d", state, note, r.target.Name, node, mark))
 	r.unsent = &targetEvent{
 		key:  fmt.Sprintf("export-%x", sum[:16]),
-		body: attendance.Audit{Action: "export." + string(state), Subject: r.target.Name, Note: string(reason) + ": " + advice[reason]},
+		body: attendance.Audit{Action: "export." + string(state), Subject: r.target.Name, Note: note},
 	}
 }
 
