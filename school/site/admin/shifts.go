@@ -194,16 +194,36 @@ func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, erro
 	return s, nil
 }
 
-// maxSearched is the number of the last events that SuggestShift searches. That is two months of a large school.
-const maxSearched = 200_000
+// searchedEvents is the number of recent events that SuggestShift searches: two months of a school of 1,500 pupils.
+const searchedEvents = 200_000
+
+// searchStart returns the first of the last n events. If that event lies within the span, the search would move only
+// a part of the span, so it goes back further.
+func searchStart(tx *store.ReadTx, span attendance.Span, n uint64) (uint64, error) {
+	meta := tx.Meta()
+	for seq := meta.Seq; seq > meta.FirstSeq+n; {
+		seq -= n
+		e, err := tx.Event(seq)
+		if err != nil {
+			return 0, err
+		}
+		if !span.Has(e.At) {
+			return seq, nil
+		}
+	}
+	return meta.FirstSeq, nil
+}
 
 // SuggestShift offers to move what is dated in a span of time, which AnswerShift then does. It searches the events by
 // their order, so the span may be in any year.
 func SuggestShift(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
 	s := attendance.Shift{Span: span, State: attendance.ShiftOffered}
 	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {
-		s.Last = tx.Meta().Seq
-		s.First = s.Last - min(s.Last, maxSearched)
+		start, err := searchStart(tx.ReadTx, span, searchedEvents)
+		if err != nil {
+			return err
+		}
+		s.First, s.Last = start, tx.Meta().Seq
 		first, ok, err := tx.FirstShifted(s)
 		if err != nil {
 			return err
