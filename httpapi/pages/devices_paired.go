@@ -88,7 +88,7 @@ func (s *Site) sendState(read stateReader) handler {
 // noteCertificate records whether the calling device trusts the certificate, if the device knows that.
 func (s *Site) noteCertificate(r *auth.Request) {
 	state := r.HTTP.Header.Get("X-Hadir-Certificate")
-	if state != "missing" && state != "trusted" {
+	if s.Hosting.IsOn() || state != "missing" && state != "trusted" { // A hosted school has nothing to install.
 		return
 	}
 	report := activity.CertificateReport{IsMissing: state == "missing", At: attendance.MillisOf(r.Began)}
