@@ -43,6 +43,8 @@ describe.each([200, 201, 302, 401, 403, 404, 409, 413, 422, 429, 502, 530])("aft
     const replace = vi.fn();
     vi.stubGlobal("location", { replace });
     vi.stubGlobal("navigator", {});
+    vi.stubGlobal("document", { documentElement: { lang: "en" }, getElementById: () => null });
+    vi.stubGlobal("addEventListener", vi.fn());
     vi.stubGlobal("localStorage", { getItem: () => null });
     respond(fromProxy(), fromNode(403));
     const kiosk = new Paired("kiosk", {});
