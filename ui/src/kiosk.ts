@@ -128,8 +128,7 @@ async function countUnsent(): Promise<void> {
   write("unsent", count > 0 ? texts.get("kiosk.unsent", count) : "");
 }
 
-function changed({ key, body, state, answer }: CheckIn): void {
-  if (state === "decided") confirmed.keep(key, body, answer).catch(console.error);
+function changed({ body, state, answer }: CheckIn): void {
   if (state === "waiting" || body.client_time !== current?.client_time || body.card !== current.card) return;
   const result: Result = state === "refused" ? { look: "unreadable" } : (answer as Result);
   if (result.look !== element("result").dataset["look"]) showResult({ at: Date.parse(body.client_time), ...result });
@@ -145,11 +144,15 @@ function failed(error: unknown): void {
   if (current && (element("result").dataset["look"] ?? "stored") === "stored") showResult({ look: "desk" });
 }
 
-/** send keeps a card waiting unless the card itself is invalid: a lost pairing must not end it. */
+/**
+ * send keeps a card waiting unless the card itself is invalid: a lost pairing must not end it. A confirmed card is
+ * stored before the outbox deletes it, so that it is on disk at every moment.
+ */
 async function send(checkIn: CheckIn): ReturnType<Deps["send"]> {
   const reply = await deps.send(checkIn);
   broken = false;
   if (!reply && !element("result").dataset["look"]) showUnsent?.();
+  if (reply?.status === 201) await confirmed.keep(checkIn.key, checkIn.body, reply.answer).catch(console.error);
   return reply && reply.status > 400 ? { ...reply, status: 503 } : reply;
 }
 
