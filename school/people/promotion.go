@@ -203,7 +203,7 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 		to := p.Targets[from]
 		b := attendance.Promote{From: from, To: to, On: p.On, Except: p.Except}
 		if to != 0 { // A graduation ends the memberships of deactivated pupils, too.
-			gone, err := deactivatedMembers(tx, from, p.On)
+			gone, err := deactivatedMembers(tx, b, earlier)
 			if err != nil {
 				return nil, nil, err
 			}
@@ -222,16 +222,24 @@ func (p Promotions) plan(tx *store.ReadTx) (commands []attendance.Promote, staye
 	return commands, stayed, nil
 }
 
-// deactivatedMembers returns the users who are stored as members of a class on a day, but do not belong to it.
-// It returns nil if that applies to all members, because a promotion that moves no pupil is refused.
-func deactivatedMembers(tx *store.ReadTx, class uint64, day attendance.Day) ([]uint64, error) {
-	stored, err := tx.PeopleDuring(class, day.Only())
+// deactivatedMembers returns the users who are stored as members of the class that b promotes, but do not belong to it.
+// It returns nil if that applies to all members, because a promotion that moves no pupil is refused. A class that b
+// has already emptied does not count as such, so a repeated command is identical to the first.
+func deactivatedMembers(tx *store.ReadTx, b attendance.Promote, earlier []attendance.Promotion) ([]uint64, error) {
+	stored, err := tx.PeopleDuring(b.From, b.On.Only())
 	if err != nil {
 		return nil, err
 	}
-	members, err := classlist.Members(tx, class, day.Only())
-	if err != nil || len(members) == 0 {
+	members, err := classlist.Members(tx, b.From, b.On.Only())
+	if err != nil {
 		return nil, err
+	}
+
+	isDone := slices.ContainsFunc(earlier, func(p attendance.Promotion) bool {
+		return p.From == b.From && p.To == b.To && p.On == b.On
+	})
+	if len(members) == 0 && !isDone {
+		return nil, nil
 	}
 	return attendance.Minus(stored[store.Member], members), nil
 }
