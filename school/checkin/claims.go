@@ -18,14 +18,20 @@ func (svc *Service) withClaim(
 	ctx context.Context, c *access.Caller, received attendance.Millis, b attendance.CheckIn,
 ) (attendance.CheckIn, error) {
 	at := min(b.ClientTime, received)
-	if !b.Offline || c.Device != nil || received-at > attendance.MaxClaimAge {
+	if !b.Offline || c.Device != nil {
 		return b, nil
 	}
 	user := cmp.Or(b.UserID, c.User.ID)
 	var level uint32
+	var cutoff attendance.Millis
 	var facts attendance.JudgeInput
-	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) error {
+	_, err := c.Read(ctx, cluster.Read{}, func(s *access.Scope) (err error) {
 		level = s.Meta().Level
+		cutoff, err = s.Cutoff(attendance.MaxClaimAge, received)
+		if err != nil || at < cutoff {
+			return err
+		}
+
 		day, _ := s.Params().Zone.Day(at)
 		register, err := s.Register(day.Only())
 		if err != nil {
@@ -40,6 +46,8 @@ func (svc *Service) withClaim(
 		return b, nil // checkSubject reports the unknown user.
 	case err != nil:
 		return b, err
+	case at < cutoff:
+		return b, nil // The state machine rejects an expired claim.
 	case level < attendance.ClaimLevel:
 		return b, nil // An older node could not decode the evidence.
 	}
