@@ -81,7 +81,10 @@ func (t Task) start(ctx context.Context, all admin.Jobs, c *access.Caller, from 
 
 	from.Kind = t.Kind
 	job, err := admin.StartJob(ctx, all, c, JobKind, from, file)
-	return job.ID, err
+	if err != nil {
+		return "", err
+	}
+	return job.ID, nil
 }
 
 // Run runs the task of a job. After an error, the next run continues.

@@ -104,10 +104,16 @@ func (t Task) size(s *access.Scope) (int, error) {
 		return countMembers(s.ReadTx, t.Classes), nil
 	case DeactivateGraduates:
 		graduates, err := people.ReadGraduates(s)
-		return len(graduates.Gone), err
+		if err != nil {
+			return 0, err
+		}
+		return len(graduates.Gone), nil
 	case CloseMonth:
 		groups, err := recap.ReadContents(s, recap.Selection{Days: t.Closing.Month, View: recap.Days})
-		return groups.People(), err
+		if err != nil {
+			return 0, err
+		}
+		return groups.People(), nil
 	}
 	return len(t.Users), nil
 }
