@@ -113,7 +113,7 @@ func TestMinutesNeedTheirLevelAndAnEdition(t *testing.T) {
 	}
 }
 
-func TestFingerprintCoversOnlyTheFigures(t *testing.T) {
+func TestFingerprintCoversOnlyTheResults(t *testing.T) {
 	closing := func(change func(*Closing)) string {
 		lines := []Line{{UserID: 3, Days: []Letters{{Present, Late}, {Sick}}}}
 		x := Closing{GroupID: 1, Month: 20_758, Revision: 1, Name: "X", Lines: lines}
@@ -146,7 +146,7 @@ func TestFingerprintCoversOnlyTheFigures(t *testing.T) {
 	}
 }
 
-func TestOnlyAClosingWithAnUnknownLetterNeedsItsLevel(t *testing.T) {
+func TestOnlyAClosingWithAnUnknownCodeNeedsItsLevel(t *testing.T) {
 	for day, want := range map[Letters]uint32{{Absent, NoSchool}: RecapLevel, {Present, Unknown}: NotTakenLevel} {
 		x := Closing{Lines: []Line{{UserID: 1, Days: []Letters{{Late}, day}}}}
 		if got := (Command{Body: PutFact{Content: x}}).Level(); got != want {

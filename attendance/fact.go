@@ -151,7 +151,7 @@ type descriptor struct {
 	empty Content // the zero value of its type
 	level uint32  // lowest command level that has the kind
 
-	keepsLetters bool // no letter depends on it
+	keepsLetters bool // no attendance code depends on it
 	personal     bool // see [FactKind.IsPersonal]
 	immutable    bool // a command cannot change it by its id
 	permanent    bool // a command cannot delete it

@@ -45,7 +45,7 @@ func Judge(f JudgeInput, day Day, asOf Millis) Verdict {
 	if !f.IsMember(day) {
 		return Verdict{}
 	}
-	var near [maxNear]session // on the stack: a recap judges 100 000 days
+	var near [maxNear]session // on the stack: a recap evaluates 100 000 days
 	j := newJudge(&f, day, asOf, near[:0])
 	var records [usualSteps]Sighting
 	seen, doubted := j.admitClaims(records[:0])
@@ -132,7 +132,7 @@ const nightReach = 2
 
 func (h Hours) openAtMidnight() bool { return h.Start+h.Opens < 0 || h.End+h.Closes >= DayMinutes }
 
-// judge decides one day. Its minutes count from the midnight that begins that day.
+// judge computes one person's attendance codes for one day. Its minutes count from the midnight that begins that day.
 type judge struct {
 	*JudgeInput
 	day   Day
@@ -180,7 +180,8 @@ func newJudge(f *JudgeInput, day Day, asOf Millis, near []session) judge {
 	return j
 }
 
-// newSessionJudge returns the judge of a session's day, and the index of the session. The person must have it.
+// newSessionJudge returns a judge for a session's day, and the session's index in it. The person must have that
+// session.
 func newSessionJudge(f *JudgeInput, s DatedSession) (j judge, i int) {
 	j = newJudge(f, s.Day, 0, nil)
 	return j, j.first + int(s.Number) - 1

@@ -181,8 +181,8 @@ func (l *Leave) add(x excusal) {
 	}
 }
 
-// longest returns the first note of the letter and reason that have most minutes of a session. Sick until 13:30, and
-// annual leave from then until 14:15, is sick.
+// longest returns the first note with the attendance code and reason that cover the most minutes of a session. For
+// example, sick until 13:30, and annual leave from then until 14:15, counts as sick.
 func longest(all []excusal, session Hours) Note {
 	if len(all) == 1 {
 		return all[0].Note
@@ -277,8 +277,9 @@ func (l *Leave) departure() (at Minute, ok bool) {
 	return l.parts[len(l.parts)-1].from, true
 }
 
-// isSentHome reports whether a note that sent the person home decides the letter. A check-in on the way out changes
-// nothing, but an arrival for a session that starts later does. The note also ends an earlier correction to H or T.
+// isSentHome reports whether a note that sent the person home determines the attendance code. A check-in on the way out
+// changes nothing, but an arrival for a session that starts later does. The note also ends an earlier correction to
+// present or late.
 func (j *judge) isSentHome(l *Leave, fix *Corrections, arrived Millis) bool {
 	switch home := l.home; {
 	case home.code == 0:

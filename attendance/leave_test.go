@@ -126,7 +126,7 @@ func TestLeaveThatFillsASessionExcusesEveryMinute(t *testing.T) {
 	}
 }
 
-func TestLetterIsThatOfTheNotesWithMostMinutes(t *testing.T) {
+func TestNotesWithMostMinutesDetermineTheCode(t *testing.T) {
 	const trip = "leave 0 - on_duty yields"
 	for events, want := range map[string]Code{
 		"leave 0 -13:30 sick, leave 0 13:30- annual_leave":              Sick,
@@ -220,7 +220,7 @@ func TestSpansAndYieldingNotesNeedTheirLevel(t *testing.T) {
 	}
 }
 
-func TestPersonWhoIsSentHomeHasTheLetterOfTheNote(t *testing.T) {
+func TestPersonWhoIsSentHomeGetsTheCodeOfTheNote(t *testing.T) {
 	const home = "leave 0 09:00- sent_home"
 	for _, c := range []storyCase{
 		{oneSession, "in 07:30, " + home + ", missed 1 10:00", "sick sent_home"},

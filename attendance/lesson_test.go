@@ -132,7 +132,7 @@ func TestMarkDependsOnWhenTheTeacherLooked(t *testing.T) {
 	}
 }
 
-func TestSecondTickMakesABSure(t *testing.T) {
+func TestSecondPresentMarkMakesASkippedLessonCertain(t *testing.T) {
 	later := storyLesson("10:30-12:00")
 	later.Present, later.Missing = []uint64{1}, nil
 	f := story(t, oneSession, "fix 1 present")

@@ -58,7 +58,7 @@ func JudgeLesson(f JudgeInput, user uint64, l Lesson, others []Lesson) LessonMar
 	return mark
 }
 
-// missedLesson is a lesson that misses a pupil.
+// missedLesson is a lesson in which a pupil is marked absent.
 type missedLesson struct {
 	Lesson
 	user   uint64
@@ -67,7 +67,8 @@ type missedLesson struct {
 	looked Millis
 }
 
-// lookedAt returns when the teacher last missed the person in a lesson. That is its end for an entry from paper.
+// lookedAt returns when the teacher last marked the person absent in a lesson. For an entry from paper, that is the
+// lesson's end.
 func (f *JudgeInput) lookedAt(l Lesson, s DatedSession) Millis {
 	at, end := l.At, f.Zone.At(l.Day, l.Until)
 	for _, o := range f.Observations.In(s.Day, s.Number) {
@@ -109,8 +110,8 @@ func (j *judge) lessonMark(i int, x missedLesson, seen []Sighting, isDuring bool
 	return LessonMark{Code: Absent}
 }
 
-// countTicks returns the number of entries that have found a pupil. It reads the lists of the lessons, because a tick
-// that repeats what is known has no observation.
+// countTicks returns the number of roll calls and lessons that marked a pupil present or late. It reads the lessons'
+// lists, because a mark that repeats what is already known has no observation.
 func (j *judge) countTicks(i int, x missedLesson) (n int) {
 	isInRoll := func(o Observed) bool { return o.IsTick() && o.LessonID == 0 }
 	if j.near[i].fix.Code != 0 || slices.ContainsFunc(j.observed(i), isInRoll) {
@@ -124,8 +125,8 @@ func (j *judge) countTicks(i int, x missedLesson) (n int) {
 	return n
 }
 
-// excuse returns the letter of the notes in a state that cover half of the lesson, or the moment at which the teacher
-// looked. Otherwise it returns 0.
+// excuse returns the attendance code of the notes in the given state that cover half of the lesson, or the moment at
+// which the teacher looked. Otherwise it returns 0.
 func (x missedLesson) excuse(f *JudgeInput, s DatedSession, state NoteState) Code {
 	notes := f.notesOf(s, state)
 	if len(notes) == 0 {
@@ -164,8 +165,8 @@ func covering(notes []excusal, hours interval) *excusal {
 	return nil
 }
 
-// seenElsewhere returns Present or Late if a lesson that covers half of a slot has the user so, and 0 otherwise. So a
-// prayer in the break of a double period counts for nothing.
+// seenElsewhere returns Present or Late if a lesson that covers half of s marks the user so, and 0 otherwise. A prayer
+// during the break of a double period therefore does not count.
 func seenElsewhere(user uint64, s Slot, others []Lesson) (code Code) {
 	for _, other := range others {
 		shared := min(other.Until, s.Until) - max(other.From, s.From)

@@ -107,7 +107,7 @@ func keepsDay(old, changed JudgeInput, c ListChange) bool {
 		return true
 	case hasOnly(had, NoSchool): // the person was not expected
 		over := len(hours) > 0 && c.At > changed.Zone.At(c.Day, hours[len(hours)-1].End)
-		if len(had) == 0 { // no other group has the day, so a later note may give it a letter
+		if len(had) == 0 { // no other group has the day, so a later note may give it an attendance code
 			return over && !c.Named && hasOnly(Judge(changed, c.Day, c.At).Marks, Absent)
 		}
 		return over && !c.Named && hasOnly(changed.marksAt(c), Absent)
@@ -155,7 +155,7 @@ func (f *JudgeInput) marksAt(change ListChange) []Mark {
 	return Judge(then, change.Day, change.At).Marks
 }
 
-// hasBegun reports whether a day has a letter or an arrival.
+// hasBegun reports whether a day has an attendance code or an arrival.
 func hasBegun(marks []Mark) bool {
 	return !hasOnly(marks, NotYet, NoSchool) || hasArrival(marks)
 }

@@ -102,7 +102,8 @@ func (j *judge) mark(i int, steps []step) Mark {
 		m.Flags |= OnLeave
 	}
 
-	// The first sighting decides between H and T. A tick has no minutes: the person may have come long before it.
+	// The first sighting decides between present and late. A teacher's mark yields no minutes of lateness, because the
+	// person may have arrived long before it.
 	var late Minute
 	var isLate bool
 	tick := j.firstTick(i, &leave)

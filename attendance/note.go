@@ -52,7 +52,7 @@ var noteReasonNames = map[NoteReason]string{
 	0: "", AnnualLeave: "annual_leave", OfficialTravel: "official_travel", SentHome: "sent_home", Permit: "permit",
 }
 
-// reasonCodes has the letters that fit each reason, the usual one first.
+// reasonCodes contains the attendance codes that fit each reason, the usual code first.
 var reasonCodes = map[NoteReason][]Code{
 	AnnualLeave: {Excused}, OfficialTravel: {OnDuty}, SentHome: {Sick, Excused}, Permit: {Excused, OnDuty},
 }
@@ -230,7 +230,7 @@ func (n Note) Covers(day Day, session uint8) bool {
 	return n.Days().Has(day) && (n.Session == 0 || n.Session == session)
 }
 
-// excuses reports whether the note sets the letter of a person who is away.
+// excuses reports whether the note sets the attendance code of a person who is away.
 func (n Note) excuses() bool { return n.State == Approved && n.Code != Late }
 
 func (n Note) isRuling() bool    { return n.State == Approved || n.State == Refused }

@@ -191,7 +191,8 @@ type ObservationChanges struct {
 	Added   []Observation
 }
 
-// maxObservationChanges bounds each of the two lists. It holds a tick and a miss for each member of a roll.
+// maxObservationChanges bounds each of the two lists. It allows a present and an absent mark for each member in a roll
+// call.
 const maxObservationChanges = 2 * MaxMissing
 
 // IsZero reports whether nothing changes.

@@ -16,7 +16,7 @@ func (t *timetable) on(day Day) ([]Hours, bool) {
 	return t.days[day-t.since], true
 }
 
-// daysPerBatch is the number of days that JudgeDays judges with one selection of facts.
+// daysPerBatch is the number of days that JudgeDays evaluates with one selection of facts.
 const daysPerBatch = 14
 
 // JudgeDays returns the attendance codes and the [JudgeInput.OwnTurnouts] for each day in p. For a semester, it is

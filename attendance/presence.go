@@ -55,7 +55,7 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 
 	for i := range j.near {
 		s := &j.near[i]
-		// A step outdates a corrected letter if it was recorded later, follows the session, or is for a later session.
+		// A step outdates a corrected code if it was recorded later, follows the session, or is for a later session.
 		isNewer := last.At != 0 && (last.Seq > s.fix.codeAfter || last.minute > s.ends() || last.of.last() > i)
 		if s.fix.Code != 0 && !isNewer && lasts(i) && (s.opens() <= at || last.of.has(i)) {
 			p = j.presenceByLetter(p, i, last, j.arrivedFor(steps))
@@ -70,11 +70,12 @@ func (f *JudgeInput) Presence(day Day, now Millis) Presence {
 	return p
 }
 
-// presenceByLetter returns the presence after a corrected letter of session i, which is newer than the last step.
+// presenceByLetter returns the presence after a corrected attendance code for session i, which is newer than the last
+// step.
 //
 //   - Present or late: the person is at school, even without a check-in, until a departure such as one at 11:00.
 //   - Absent: the person is away, even after an arrival for that session at 06:50.
-//   - Any other letter: a pupil who came at 06:55 and is then marked sick may have left.
+//   - Any other code: a pupil who came at 06:55 and is then marked sick may have left.
 //
 // An arrival for another session holds until session i starts. A pupil who came at 07:55 and is marked absent for an
 // afternoon from 13:00 is at school at 12:00, and may have left at 13:30.

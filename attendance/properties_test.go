@@ -140,14 +140,14 @@ func anyDayAtSchool(t *rapid.T) JudgeInput {
 	return f
 }
 
-// worth orders the letters from the worst to the best. Lateness is worse than leave, because it has a limit and a
-// message. A day on duty counts as attended.
+// worth orders the attendance codes from the worst to the best. Lateness is worse than leave, because it has a limit
+// and a message. A day on duty counts as attended.
 var worth = map[Code]int{Absent: 0, Late: 1, Sick: 2, Excused: 2, OnDuty: 3, Present: 3}
 
 // The evidence is a check-in. A check-out is evidence of being away, and may rightly add minutes early. It also divides
 // the day between two sessions, which is the one exception: after in 06:55 and out 16:05, a check-in at 13:30 shows
 // that the pupil came late to the afternoon.
-func TestEvidenceOfBeingAtSchoolNeverMakesALetterWorse(t *testing.T) {
+func TestEvidenceOfBeingAtSchoolNeverMakesACodeWorse(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		f := anyDayAtSchool(t)
 		before := Judge(f, storyDay, MaxMillis).Marks

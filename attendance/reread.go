@@ -2,9 +2,9 @@ package attendance
 
 import "slices"
 
-// The direction of a check-in is often a guess: a gate takes it from the schedule, and people miss the button. Letters
-// use the stored direction. Hours worked also use the check-ins around it, as this file describes. Nothing that is
-// stored changes, so a later check-in or a correction replaces the guess.
+// The direction of a check-in is often a guess: a gate takes it from the schedule, and people miss the button.
+// Attendance codes use the stored direction. Hours worked also use the check-ins around it, as this file describes.
+// Nothing that is stored changes, so a later check-in or a correction replaces the guess.
 //
 // The examples have a session from 07:00 to 14:15, unless they name other hours.
 

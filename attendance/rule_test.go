@@ -204,7 +204,7 @@ func inverse[T ~uint8](t *testing.T, what string, first, last T, word func(T) st
 	}
 }
 
-// Only maintenance operations of the cluster and the steps of a bundle or a shift lack an event of their own.
+// Only maintenance operations of the cluster and the steps of a bundle or a time correction lack an event of their own.
 func TestQuietOperations(t *testing.T) {
 	quiet := map[Op]bool{OpVerify: true, OpPrune: true, OpSetLevel: true, OpExportMark: true, OpBeginDay: true, OpListSession: true}
 	quiet[OpUpload], quiet[OpDecideLines] = true, true

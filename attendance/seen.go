@@ -17,8 +17,8 @@ func (j *judge) observed(i int) Observations {
 	return j.Observations.In(s.Day, s.Number)
 }
 
-// firstTick returns the first tick of session i, or zero. A corrected arrival beats all ticks. So does leave for the
-// whole session, which makes a sick note hold after "all present".
+// firstTick returns the first present or late mark of session i, or zero. A corrected arrival overrides all such marks.
+// So does leave for the whole session, which makes a sick note hold after "all present".
 func (j *judge) firstTick(i int, leave *Leave) Observed {
 	for _, o := range j.observed(i) {
 		if o.IsTick() && !leave.isWhole() && !j.near[i].fix.in.Set {
@@ -38,7 +38,7 @@ func (f *JudgeInput) IsTicked(day Day, session uint8) bool {
 	return !leave.hasWhole
 }
 
-// firstSeen returns the time of the first arrival or tick of session i, or 0.
+// firstSeen returns the time of the first arrival, or present or late mark, in session i, or 0.
 func (j *judge) firstSeen(i int, leave *Leave, arrived Millis) Millis {
 	tick := j.firstTick(i, leave).At
 	return min(cmp.Or(tick, arrived), cmp.Or(arrived, tick))
@@ -76,8 +76,9 @@ func (j *judge) minutesLate(leave *Leave, t Millis) Minute {
 	return at - start - leave.Between(start, at)
 }
 
-// isLateTick reports whether a tick shows a late arrival: it is a T, or a teacher has missed the person before. A pupil
-// who is missed at 07:19 and ticked at 08:49 is late. One who is missed at 07:08 may have come at 07:09.
+// isLateTick reports whether the mark tick shows a late arrival: it says late, or a teacher marked the person absent
+// earlier. For example, a pupil who is marked absent at 07:19 and present at 08:49 is late. A pupil who is marked
+// absent at 07:08 may have arrived at 07:09.
 func (j *judge) isLateTick(i int, leave *Leave, tick Observed) bool {
 	return slices.ContainsFunc(j.observed(i), func(o Observed) bool {
 		isEvidence := (o == tick && o.Saw == Late) || (o.At < tick.At && j.isMiss(o, leave))
@@ -85,14 +86,15 @@ func (j *judge) isLateTick(i int, leave *Leave, tick Observed) bool {
 	})
 }
 
-// notInClassAt returns the time of the last roll that has missed a person who was at school then, or 0.
+// notInClassAt returns the time of the last roll call that marked a person absent who was at school then, or 0.
 func (j *judge) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Millis) {
 	for _, o := range j.observed(i) {
 		if !o.IsOfRoll() || o.Afterwards || !j.isMiss(o, leave) {
 			continue
 		}
 
-		// A corrected H without a time holds from the start. A corrected T may have come after the roll.
+		// A correction to present without a time holds from the start. With a correction to late, the person may have
+		// arrived after the roll call.
 		seen := j.firstSeen(i, leave, m.ArrivedAt)
 		atSchool := seen <= o.At && (seen != 0 || m.Code == Present)
 		for _, x := range slices.Backward(steps) {
@@ -108,7 +110,8 @@ func (j *judge) notInClassAt(i int, m Mark, leave *Leave, steps []step) (at Mill
 	return at
 }
 
-// lastTick returns the last tick that counts for a near session, as an arrival. Both results are zero for none.
+// lastTick returns the last present or late mark that counts for a session in j.near, and the arrival that it implies.
+// Both results are zero if there is none.
 func (j *judge) lastTick() (step, Observed) {
 	for i := len(j.near) - 1; i >= 0; i-- {
 		for _, o := range slices.Backward(j.observed(i)) {
@@ -123,7 +126,7 @@ func (j *judge) lastTick() (step, Observed) {
 	return step{}, Observed{}
 }
 
-// lostAfter is the time between two misses from which on they show more than one errand.
+// lostAfter is the minimum time between two absent marks that one errand cannot explain.
 const lostAfter Millis = 30 * 60_000
 
 // LostSince detects a person who has disappeared after arriving. It returns when the person was first marked absent
@@ -152,7 +155,7 @@ func (f *JudgeInput) LostSince(s DatedSession, m Mark) (first Millis) {
 	return 0
 }
 
-// hasSaved reports whether a teacher has saved a roll or a lesson in session i, or earlier on its day without a
+// hasSaved reports whether a teacher has saved a roll call or a lesson in session i, or earlier on its day without a
 // check-out since.
 func (j *judge) hasSaved(i int, steps []step) bool {
 	for k := j.first; k <= i; k++ {

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-func TestFirstSightingDecidesTheLetter(t *testing.T) {
+func TestFirstSightingDeterminesTheCode(t *testing.T) {
 	for events, want := range map[string]string{
 		"tick 1 08:49":                                      "present",
 		"late 1 07:30":                                      "late",
@@ -41,7 +41,7 @@ func TestFirstSightingDecidesTheLetter(t *testing.T) {
 	}
 }
 
-func TestTickOwesNoCheckOut(t *testing.T) {
+func TestPresentMarkRequiresNoCheckOut(t *testing.T) {
 	m := Judge(story(t, oneSession, "tick 1 07:20"), storyDay, storyTime(t, "23:00")).Marks[0]
 	if m != (Mark{Code: Present}) {
 		t.Errorf("the mark is %+v", m)
@@ -106,7 +106,7 @@ func TestRowBeginsWithWhatIsKnown(t *testing.T) {
 	}
 }
 
-func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
+func TestTeacherIsSeenOnceOnTheDayOfHerRollCall(t *testing.T) {
 	for _, c := range []struct {
 		events, saved, arrived string
 		daysBack               Day
@@ -146,7 +146,7 @@ func TestTeacherIsSeenOnceOnTheDayOfHerRoll(t *testing.T) {
 	}
 }
 
-func TestTeacherIsSeenInTheSessionOfHerRoll(t *testing.T) {
+func TestTeacherIsSeenInTheSessionOfHerRollCall(t *testing.T) {
 	for _, c := range []struct {
 		sessions []Hours
 		number   uint8
@@ -161,7 +161,7 @@ func TestTeacherIsSeenInTheSessionOfHerRoll(t *testing.T) {
 	}
 }
 
-func TestRollOfTheMorningIsATraceForTheAfternoon(t *testing.T) {
+func TestMorningRollCallIsATraceForTheAfternoon(t *testing.T) {
 	for events, want := range map[string]bool{"out 05:00": true, "out 12:05": false} {
 		f, saved := story(t, twoSessions, events), storyTime(t, "07:20")
 		day, _ := f.Zone.Day(saved)

@@ -163,7 +163,7 @@ func (e Event) EntersToday(today Day, changesDay bool) bool {
 		return e.Type != FactDeleted && c.Day == today
 	case Correction: // A discard is about the check-ins of its day.
 		return isNew && c.Day == today && len(c.Discards) == 0
-	case Note: // A roll or a lesson withdraws a note without a key.
+	case Note: // A roll call or a lesson withdraws a note without a key.
 		isWithdrawn := changesDay && e.Type == FactUpdated && c.State == Withdrawn && e.Key == ""
 		isDeparture := e.Type == FactCreated && c.Reason.IsDeparture()
 		return (isNew || isWithdrawn || isDeparture) && c.Days() == today.Only()

@@ -18,8 +18,8 @@ func (s Span) around(t, boundary Millis) Span {
 // Steady returns an interval around t in which the running session, and the person's [Verdict] and [Presence] for day,
 // stay the same unless the data changes. Caches use it to expire results. The interval may be shorter than necessary.
 //
-// Every rule that depends on the current time must add its boundary here. TestKeptRollsEqualFreshOnes detects a missing
-// boundary.
+// Every rule that depends on the current time must add its boundary here. TestCachedClassListsEqualFreshOnes detects a
+// missing boundary.
 func (f *JudgeInput) Steady(day Day, t Millis) Span {
 	hasOwnTimes := slices.ContainsFunc(f.Entered, func(fact Fact) bool {
 		n, isNote := fact.Content.(Note)

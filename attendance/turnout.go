@@ -59,7 +59,7 @@ func (f *JudgeInput) Absence(day Day, number uint8) Absence {
 	return a
 }
 
-// statesAbsence reports whether the corrections explain an A: they name that letter, or discard an arrival.
+// statesAbsence reports whether the corrections explain an absence: they set the code Absent, or discard an arrival.
 func (s Corrections) statesAbsence() bool {
 	return s.Code == Absent || s.in.Set || slices.ContainsFunc(s.Discards, func(d Discard) bool { return d.Kind == In })
 }

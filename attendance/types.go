@@ -232,7 +232,7 @@ func (s TokenScope) NeedsPairing() bool {
 // PairingTime is how long a pairing code is valid.
 const PairingTime Millis = 10 * 60_000
 
-// Token is the token of a device, or the API token of a script. Only its holder has the secret; Hash is its
+// Token is the token of a device, or the API token of an API client. Only its holder has the secret; Hash is its
 // SHA-256 hash, which no event contains.
 type Token struct {
 	ID        uint64

@@ -307,7 +307,7 @@ func TestCheck(t *testing.T) {
 			if _, sizeErr := tt.c.Size(); (sizeErr == nil) != tt.ok {
 				t.Fatalf("Size: %v", sizeErr)
 			}
-			if !tt.ok { // committed by a program without the check
+			if !tt.ok { // committed by a binary without the check
 				b = unchecked(t, tt.c)
 			}
 			if _, err := DecodeEntry(b); (err == nil) != tt.ok || (err != nil && !errors.Is(err, ErrMalformed)) {

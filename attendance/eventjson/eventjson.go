@@ -168,7 +168,7 @@ func (w *writer) checkIn(t attendance.Tap) {
 		w.bool("gate_code", true)
 	}
 	w.flag("from_outside", t.FromOutside)
-	if t.Proof.Phone != 0 { // without SharedWith: the reader may have no right to that user
+	if t.Proof.Phone != 0 { // omits SharedWith: the reader may not be permitted to see that user
 		w.string("device", t.Proof.Phone.String())
 	}
 	w.time("received_at", t.Claim)

@@ -61,8 +61,8 @@ func AppendFact(dst []byte, f attendance.Fact) []byte {
 	return w.b
 }
 
-// kindOf returns the kind of a fact in its events. A bulletin has a kind of its own, because programs take each notice
-// for a message about a letter.
+// kindOf returns the kind under which a fact appears in events. A bulletin has its own kind, because API clients assume
+// that every notice is a message about an attendance code.
 func kindOf(f attendance.Fact) string {
 	if n, _ := f.Content.(attendance.Notice); n.IsBulletin() {
 		return "bulletin"
@@ -233,7 +233,7 @@ func (w *writer) lesson(l attendance.Lesson) {
 	w.string("date", l.Day.String())
 	w.string("from", l.From.String())
 	w.string("until", l.Until.String())
-	if l.HasPeriods { // In the events of other facts, first and last are dates, and released programs rely on that.
+	if l.HasPeriods { // In other facts' events, first and last are dates, and released clients rely on that.
 		w.ids("periods", []uint64{uint64(l.First), uint64(l.Last)})
 	}
 
