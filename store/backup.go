@@ -389,7 +389,7 @@ func verifyReceived(ctx context.Context, path string, want Header, opts Options)
 		return fmt.Errorf("%w: content does not match the header", ErrBackup)
 	}
 	if got.Level > attendance.Level {
-		return nil // this program cannot judge its rows, and stops at its next entry
+		return nil // this binary cannot validate its rows, and stops at its next entry
 	}
 	snapshot.checked.pagesDone = true // by unpack
 	return snapshot.Check(ctx)

@@ -10,8 +10,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// These bits mark a group in the place of the subject. So reads of the site's facts skip the many roll calls and closings.
-// Places have a bit without a group. Guardians have a bit beside their subject, so that reads for letters skip them.
+// These bits mark a group in the place of the subject. So reads of the site's facts skip the many roll calls and
+// closings. Places have a bit without a group. Guardians have a bit beside their subject, so that reads for attendance
+// codes skip them.
 const (
 	rollCallBit = 1 << 63
 	closingBit  = 1 << 62
@@ -19,7 +20,7 @@ const (
 	guardianBit = 1 << 60
 	noticeBit   = 1 << 58 // see noticesUnder
 	linkBit     = 1 << 59
-	bulletinBit = 1 << 57 // beside the pupil, so that reads of the notices about letters skip the bulletins
+	bulletinBit = 1 << 57 // beside the pupil, so that reads of attendance notices skip the bulletins
 	lessonBit   = 1 << 56 // see lessonsUnder
 
 	observationBit = 1 << 55 // beside the person, so that reads of notes and corrections skip the many observations

@@ -165,7 +165,7 @@ func TestFollowerStopsAfterAStep(t *testing.T) {
 	x.want("6", 6)
 }
 
-func TestFollowerRebuildsAfterAShift(t *testing.T) {
+func TestFollowerRebuildsAfterATimeCorrection(t *testing.T) {
 	x := newTracedIndex(t)
 	x.add("d", attendance.ShiftedAction, "f")
 	x.want("4 rebuild", 6)

@@ -10,8 +10,8 @@ import (
 // lessonGroup selects the group from the result of lessonsUnder.
 const lessonGroup = 1<<32 - 1
 
-// lessonsUnder returns what the key of a lesson has in the place of the subject. So the lessons lie together by day,
-// apart from all that letters read.
+// lessonsUnder returns the value that replaces the subject in a lesson's key. Lessons are thus stored together by day,
+// apart from the facts that attendance codes need.
 func lessonsUnder(day attendance.Day, group uint64) uint64 {
 	return lessonBit | uint64(day)<<32 | group&lessonGroup
 }

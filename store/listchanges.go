@@ -252,7 +252,7 @@ func (r *ReadTx) DaysIn(user uint64, p attendance.DayRange) (map[uint64]attendan
 		if err != nil {
 			return nil, err
 		}
-		if !f.IsMember(day) { // a day without a letter stays with its list
+		if !f.IsMember(day) { // a day without an attendance code stays with its list
 			continue
 		}
 		for group, listed := range groups {

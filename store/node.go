@@ -32,7 +32,7 @@ const NodeSchema = 1
 
 var (
 	bucketIdentity = []byte("identity")
-	bucketCursors  = []byte("cursors") // empty; older programs require it
+	bucketCursors  = []byte("cursors") // empty; older binaries require it
 	bucketSeen     = []byte("seen")
 
 	rowIncarnation = []byte("incarnation")

@@ -89,8 +89,8 @@ var (
 		bucketTrail, bucketOpen, bucketResolved, bucketStats, bucketUsers, bucketIdentifiers, bucketPasswords,
 		bucketGroups, bucketMembers, bucketMemberships, bucketTokens, bucketTokenHashes, bucketSecrets, bucketMarks,
 	}
-	// datedBuckets are created by a command of attendance.PeopleLevel. So during an upgrade, old and new programs
-	// have the same state and can read each other's snapshots.
+	// datedBuckets are created by a command of attendance.PeopleLevel. During an upgrade, old and new binaries
+	// therefore have the same state and can read each other's snapshots.
 	datedBuckets = [][]byte{bucketPeriods, bucketUserPeriods, bucketPromotions}
 	// optionalBuckets are created with their first row, by a command of attendance.AccountsLevel or higher.
 	optionalBuckets = [][]byte{

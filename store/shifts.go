@@ -106,8 +106,9 @@ func (r *ReadTx) Shifted(s attendance.Shift) iter.Seq2[attendance.Event, error] 
 	}
 }
 
-// shiftedFor returns the event that stands for one of a shift, and reports whether the shift would change it. A later
-// acceptance stands for its review. So does the new decision of a duplicate whose record another shift has withdrawn.
+// shiftedFor returns the event that s examines in place of the event seq, and reports whether s would change it. A
+// later acceptance replaces its review. Likewise, a new decision replaces a duplicate whose record another time
+// correction has withdrawn.
 func (r *ReadTx) shiftedFor(s attendance.Shift, seq uint64) (_ attendance.Event, isShifted bool, _ error) {
 	e, err := r.Event(seq)
 	if err != nil {
@@ -146,7 +147,8 @@ func (r *ReadTx) FirstShifted(s attendance.Shift) (_ attendance.Event, ok bool, 
 	return attendance.Event{}, false, nil
 }
 
-// isShifted reports whether a shift covers a check-in that counts or may count, or a change as of a day.
+// isShifted reports whether a time correction covers e, and e is either a check-in that counts or may count, or a
+// change as of a day.
 func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error) {
 	_, replaced := r.ResolvedBy(e.Seq)
 	if replaced || !s.Covers(e) {
@@ -163,7 +165,7 @@ func (r *ReadTx) isShifted(s attendance.Shift, e attendance.Event) (bool, error)
 		discarded, err := r.isDiscarded(e, d)
 		return !discarded, err
 	case attendance.Fact:
-		// A shift by 0 waits for its amount.
+		// A time correction with By 0 still awaits its amount.
 		changesDay := s.By == 0 || r.dayOf(e.At+s.By) != r.dayOf(e.At)
 		return r.meta.Level >= attendance.ClockRunLevel && e.EntersToday(r.dayOf(e.At), changesDay), nil
 	case attendance.UserChange:

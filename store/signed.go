@@ -6,9 +6,9 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// signedLetter returns Absent or Unknown from the first group whose last revision has one of them for an absence of a
-// user. Otherwise it returns 0. That letter depends on the classmates and on the rules, and neither may change a signed
-// sheet.
+// signedLetter returns Absent or Unknown from the first group whose last closing revision has one of these codes for a
+// user's absence. Otherwise it returns 0. The choice between the two codes depends on the classmates and on the rules,
+// and neither may change a signed report.
 func (t *Turnouts) signedLetter(user uint64, a attendance.Absence) (attendance.Code, error) {
 	groups, s := a.Groups, a.Session
 	if t.Sheet != 0 {

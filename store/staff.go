@@ -24,7 +24,7 @@ func (t *Tx) PutStaffPauses(days attendance.DaySet) error {
 	return t.PutItem(attendance.Item{Name: staffPausesItem, Value: encodeDaySet(days), Version: t.meta.Seq})
 }
 
-// pauses returns the days on which a user gets no letters as a member of a group.
+// pauses returns the days on which a user gets no attendance codes as a member of a group.
 func (g *Register) pauses(u attendance.User, group uint64) attendance.DaySet {
 	if u.Role == attendance.Student || !slices.Contains(g.site.Departments, group) {
 		return nil

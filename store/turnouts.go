@@ -40,7 +40,7 @@ type Judged struct {
 	Letters []attendance.Letters
 }
 
-// judgedUser is what the turnouts need of a user who was judged for the whole period.
+// judgedUser contains what the turnouts need about a user whose attendance codes were computed for the whole period.
 type judgedUser struct {
 	facts *attendance.JudgeInput
 	own   []attendance.OwnTurnouts

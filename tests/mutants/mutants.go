@@ -807,7 +807,7 @@ var mutants = append([]mutant{
 	{
 		name: "index-survives-shift", breaks: "an index keeps the times from before a shift",
 		edits: []edit{{"store/follow.go", "note.Action == attendance.ShiftedAction", `note.Action == "none"`}},
-		pkgs:  []string{"./store"}, run: "TestFollowerRebuildsAfterAShift",
+		pkgs:  []string{"./store"}, run: "TestFollowerRebuildsAfterATimeCorrection",
 	},
 	{
 		name: "shift-affects-nobody", breaks: "an absence that a shift uncovers gets no message",
