@@ -31,8 +31,9 @@ func (a *applier) admitToken() (attendance.Reason, error) {
 	return attendance.NoReason, nil
 }
 
-// needsSession reports whether the command could give the holder of an API token the rights of an administrator after
-// its revocation, or changes the account of an administrator, who could be locked out.
+// needsSession reports whether the command is forbidden to an API token. This applies if the command could give the
+// token's holder administrator permissions that outlast the token's revocation. It also applies if the command changes
+// the account of an administrator, who could be locked out.
 func (a *applier) needsSession() (bool, error) {
 	var user uint64
 	switch b := a.Body.(type) {
@@ -89,7 +90,8 @@ func (a *applier) sentByAdmin() (bool, error) {
 	return a.sentBy(u.ID) && u.Active && u.Role == attendance.Admin, nil
 }
 
-// endsAPITokens reports whether a change of a user ends the rights or all sessions of an administrator.
+// endsAPITokens reports whether a change to a user revokes an administrator's role, or ends all of that administrator's
+// sessions.
 func endsAPITokens(old, u attendance.User) bool {
 	return old.Role == attendance.Admin && (u.Role != attendance.Admin || u.SessionEpoch != old.SessionEpoch)
 }

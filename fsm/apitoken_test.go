@@ -46,7 +46,7 @@ func (c *client) revokedTokens() (revoked [3]bool) {
 	return revoked
 }
 
-func TestAPITokenEndsWithTheRightsOrSessionsOfItsOwner(t *testing.T) {
+func TestAPITokenEndsWithItsOwnersPermissionsOrSessions(t *testing.T) {
 	own, all := [3]bool{true, false, false}, [3]bool{true, true, false}
 	secret := attendance.RotateSecret{Name: attendance.SessionSecret, Value: make([]byte, 32), DropPrevious: true}
 	for name, tt := range map[string]struct {

@@ -24,8 +24,9 @@ func (a *applier) putClockRun(b attendance.PutClockRun) (attendance.Reason, erro
 	return attendance.NoReason, a.PutClockRuns(all[max(0, len(all)-attendance.MaxClockRuns):])
 }
 
-// afterDecline returns the shifts after a person has declined the offer for a run. The offers without a suggestion
-// for the earlier starts of that clock end with it, and a neighbour across a step may get one.
+// afterDecline returns the time corrections that remain after a person has declined the proposed correction for a clock
+// run. It drops the proposals for earlier starts of the same clock that suggest no amount. It may add a proposal for a
+// neighbouring run across a clock step; see wrongNeighbour.
 func (a *applier) afterDecline(shifts []attendance.Shift, declined attendance.Shift) ([]attendance.Shift, error) {
 	all, err := a.ClockRuns()
 	if err != nil {
@@ -50,12 +51,12 @@ func (a *applier) afterDecline(shifts []attendance.Shift, declined attendance.Sh
 	return append(slices.DeleteFunc(shifts, offer.Answers), offer), nil
 }
 
-// wrongNeighbour returns the offer that follows if the run before the one with an index was right, or the zero
-// value.
+// wrongNeighbour returns the proposed correction that follows if the run before all[next] had the correct time, or the
+// zero value.
 //
-// A right clock is set back at 08:35, and has the right time again at the next start. So the times from the step to
-// that start are wrong. If two steps cancel out, the leader ends the offer before the first. But if the times between
-// them were right, that offer was due.
+// For example, a correct clock is set back at 08:35, and is correct again at the next start. The times from the step to
+// that start are then wrong. If two steps cancel out, the leader drops the proposal for the run before the first step.
+// That proposal is needed after all if the times between the steps were correct.
 func wrongNeighbour(all attendance.ClockRuns, next int) attendance.Shift {
 	step := all[next].Step()
 	if step == 0 {
@@ -70,11 +71,12 @@ func wrongNeighbour(all attendance.ClockRuns, next int) attendance.Shift {
 	return attendance.Shift{}
 }
 
-// offerIfByOldClock offers to shift the check-in that was just decided, if its device may have the time from before the
-// last step. All such check-ins after one step share an offer.
+// offerIfByOldClock proposes a time correction for the check-in that was just decided, if its device may still use the
+// time from before the last clock step. All such check-ins after one step share a proposal.
 //
-// The clock is set from Monday 15:25 to Tuesday 06:52. A kiosk learns of that ten seconds later, and sends one more
-// card with 15:25. A card that it has kept since Monday 15:25 looks the same, so a person decides.
+// For example, the clock is set from Monday 15:25 to Tuesday 06:52. A kiosk learns the new time ten seconds later, and
+// meanwhile sends another scan dated 15:25. A scan that the kiosk has buffered since Monday 15:25 looks the same, so a
+// person decides.
 func (a *applier) offerIfByOldClock(tap attendance.Tap, seq uint64) error {
 	const minDelay = attendance.MinuteMillis
 	if a.level < attendance.ClockRunLevel || !tap.ClaimTrusted || tap.At > tap.Claim-minDelay {
@@ -113,8 +115,9 @@ func beforeLastSteps(all attendance.ClockRuns) (old attendance.ClockRun, by atte
 	return old, by
 }
 
-// addToOffer stores the offer for one check-in. It extends the last one that is like it and begins at an event or
-// later, unless that would cover others: a shift may have moved check-ins into its span since.
+// addToOffer stores the proposed correction for one check-in. It extends the last proposal that has the same From and
+// begins at the event since or later, unless that proposal would then cover other check-ins. A time correction may have
+// moved check-ins into its span in the meantime.
 func (a *applier) addToOffer(offer attendance.Shift, since uint64) error {
 	all, err := a.Shifts()
 	if err != nil {
@@ -138,6 +141,6 @@ func (a *applier) addToOffer(offer attendance.Shift, since uint64) error {
 		return a.PutShifts(all)
 	}
 
-	all, _ = withinLimit(append(all, offer)) // It has an offer to drop.
+	all, _ = withinLimit(append(all, offer)) // It contains a proposal that can be dropped.
 	return a.PutShifts(all)
 }

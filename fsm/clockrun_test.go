@@ -45,7 +45,7 @@ func TestStateKeepsTheLastClockRuns(t *testing.T) {
 	})
 }
 
-func TestCardsWithTheTimeBeforeAStepShareAnOffer(t *testing.T) {
+func TestCardsWithTheTimeBeforeAStepShareAProposedCorrection(t *testing.T) {
 	const by = 15 * anHour
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
@@ -74,7 +74,7 @@ func TestCardsWithTheTimeBeforeAStepShareAnOffer(t *testing.T) {
 	c.wantArrivals(2, true, before, step.Began-20*aMinute, step.Began-10*aMinute, step.Began+30*aMinute, last)
 }
 
-func TestCardWithTheTimeBeforeTwoQuickStepsGetsAnOffer(t *testing.T) {
+func TestCardWithTheTimeBeforeTwoQuickStepsGetsAProposedCorrection(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
 	c.beginStretch(anHour, true)
@@ -88,7 +88,7 @@ func TestCardWithTheTimeBeforeTwoQuickStepsGetsAnOffer(t *testing.T) {
 	}
 }
 
-func TestDecliningTheTimesBeforeAStepOffersThoseUntilTheNextStart(t *testing.T) {
+func TestDecliningTheRunBeforeAStepProposesCorrectingTheRunAfterIt(t *testing.T) {
 	for _, isRestarted := range []bool{false, true} {
 		c := newGate(t)
 		c.done(identify(2, attendance.Card, aCard))
@@ -108,7 +108,7 @@ func TestDecliningTheTimesBeforeAStepOffersThoseUntilTheNextStart(t *testing.T) 
 	}
 }
 
-func TestDecliningTheTimesBetweenTwoOppositeStepsOffersThoseBefore(t *testing.T) {
+func TestDecliningTheRunBetweenOppositeStepsProposesCorrectingTheRunBefore(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
 	all := attendance.ClockRuns{c.beginStretch(anHour, true)}
@@ -168,7 +168,7 @@ func (c *client) decline(s attendance.Shift) {
 	c.send(answer)
 }
 
-func TestShiftFindsADuplicateThatAnotherShiftHasDecidedAgain(t *testing.T) {
+func TestTimeCorrectionFindsADuplicateThatAnotherHasDecidedAgain(t *testing.T) {
 	const by = 15 * anHour
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
@@ -187,7 +187,7 @@ func TestShiftFindsADuplicateThatAnotherShiftHasDecidedAgain(t *testing.T) {
 	c.wantArrivals(2, true, first.At+by-anHour, second+by)
 }
 
-func TestOfferOfADeviceLeavesOutWhatAShiftHasMoved(t *testing.T) {
+func TestProposedCorrectionForADeviceOmitsCheckInsThatWereAlreadyMoved(t *testing.T) {
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
 	start := c.beginStretch(anHour, true)

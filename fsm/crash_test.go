@@ -21,9 +21,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// The crash tests run this program again as a child that applies a fixed log, takes and restores
-// snapshots, and ends at a failpoint or by SIGKILL. The child is started again until it reaches the
-// end of the log. The final state must be that of a run without crashes.
+// The crash tests run the test binary again as a child that applies a fixed log, takes and restores snapshots, and ends
+// at a failpoint or by SIGKILL. The child is started again until it reaches the end of the log. The final state must be
+// that of a run without crashes.
 
 const (
 	crashDir   = "HADIR_CRASH_DIR"   // directory of the child; set only there

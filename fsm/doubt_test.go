@@ -109,7 +109,7 @@ func TestGivenTimeDecidesTheDirectionOfACard(t *testing.T) {
 	}
 }
 
-func TestShiftLeavesAGivenTime(t *testing.T) {
+func TestTimeCorrectionKeepsATimeThatAReviewerEntered(t *testing.T) {
 	for _, isAfterwards := range []bool{false, true} {
 		c := newGate(t)
 		w := c.setClockWrong(-30 * aMinute)
@@ -128,14 +128,14 @@ func TestShiftLeavesAGivenTime(t *testing.T) {
 	}
 }
 
-func TestShiftInventsNoTimeForALostOne(t *testing.T) {
+func TestTimeCorrectionDoesNotInventALostTime(t *testing.T) {
 	c := newGate(t)
 	w := c.setClockWrong(-30 * aMinute)
 	c.do(command(inDoubt(c.now - aDay)).AtLevel(attendance.DoubtLevel - 1).Body)
 	w.correct()
 	w.carryOut()
 
-	again := c.event(c.meta().Seq - 1) // The last event is the end of the shift.
+	again := c.event(c.meta().Seq - 1) // The last event is the end of the time correction.
 	if tap, _ := again.Detail.(attendance.Tap); again.Type != attendance.TapReview || !tap.LacksTime() {
 		t.Errorf("after the shift: %s %+v", again.Type, tap)
 	}

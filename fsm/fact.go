@@ -160,7 +160,7 @@ func (a *applier) checkFact(f attendance.Fact) (attendance.Reason, error) {
 		}
 	}
 	for _, id := range f.NamedGroups() {
-		if f.ID != 0 && a.IsArchived(id) { // the hours of its past days can still be mended
+		if f.ID != 0 && a.IsArchived(id) { // the hours of its past days can still be corrected
 			continue
 		}
 		_, ok, err := found(a.Group(id))

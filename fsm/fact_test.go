@@ -137,7 +137,7 @@ func TestRequestsAndClaimsOfOneUserAreBounded(t *testing.T) {
 	}
 }
 
-func TestErasureRemovesTheTextsOfFactsAndKeepsLetters(t *testing.T) {
+func TestErasureRemovesTheTextsOfFactsAndKeepsAttendanceCodes(t *testing.T) {
 	c, day := newClass(t)
 	c.done(sickOn(2, day+1, attendance.Approved))
 	c.done(attendance.PutFact{Content: attendance.Correction{UserID: 2, Day: day, Session: 1, Reason: "tifus", Text: "tifus"}})
@@ -153,7 +153,7 @@ func TestErasureRemovesTheTextsOfFactsAndKeepsLetters(t *testing.T) {
 	c.wantValidBackup()
 }
 
-func TestDeletedSchoolYearsHaveNeitherFactsNorLetters(t *testing.T) {
+func TestDeletedSchoolYearsHaveNeitherFactsNorAttendanceCodes(t *testing.T) {
 	c, day := newClass(t)
 	first := attendance.DefaultParams().FirstKeptDay(day + 4*366)
 	c.do(sickOn(2, first-1, attendance.Approved), sickOn(2, first, attendance.Approved),

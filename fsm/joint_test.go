@@ -11,8 +11,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Cards, machines, claims, shifts, erasure and the daily Prune are in one log over years, on two machines. The second
-// commits late, loses what it has not committed, and moves through backups. HADIR_CASES / 1 000 is the number of logs.
+// Cards, machines, claims, time corrections, erasure and the daily Prune are in one log over years, on two machines.
+// The second commits late, loses what it has not committed, and moves through backups. HADIR_CASES / 1 000 is the
+// number of logs.
 func TestAllCommandsTogether(t *testing.T) {
 	first := number(t, "HADIR_SEED")
 	for i := range max(1, number(t, "HADIR_CASES")/1_000) {

@@ -147,12 +147,12 @@ func (a *applier) requestsOf(
 	return requests, attendance.NoReason, nil
 }
 
-// outdatedRequests returns the waiting requests of the lesson with an id that its next version contradicts. after is
-// zero for a deletion.
+// outdatedRequests returns the pending leave requests of lesson id that its next version contradicts. after is zero for
+// a deletion.
 //
-// A teacher reports a pupil sick at 07:20. If she changes that to excused or to late at 07:30, the request is outdated.
-// After a change to late, it stays while another lesson of the group misses the pupil: the report of that lesson may
-// have been dropped as known.
+// For example, a teacher reports a pupil sick at 07:20. If she changes that to excused or to late at 07:30, the request
+// is outdated. After a change to late, the request stays as long as another lesson of the group marks the pupil absent,
+// because that lesson's report may have been dropped as a duplicate.
 func (a *applier) outdatedRequests(id uint64, before, after attendance.Lesson) (all []attendance.Fact, _ error) {
 	for _, user := range before.Missing {
 		entered, err := a.FactsAbout(user, before.Days().Widen(1))
@@ -189,7 +189,8 @@ func reportOf(n attendance.Note, day attendance.Day) attendance.LeaveReport {
 	return attendance.LeaveReport{UserID: n.UserID, Code: n.Code, InNight: n.First < day, AtSchool: n.HasHours()}
 }
 
-// isMissedElsewhere reports whether a request covers another lesson of a slot's group and day that misses its pupil.
+// isMissedElsewhere reports whether the leave request n covers another lesson of slot's group and day that marks the
+// pupil absent.
 func (a *applier) isMissedElsewhere(id uint64, slot attendance.Slot, n attendance.Note) (bool, error) {
 	for f, err := range a.LessonsOfGroup(slot.GroupID, slot.Day.Only()) {
 		if err != nil {

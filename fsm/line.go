@@ -115,7 +115,7 @@ func (a *applier) discardLine(machine uint64, key string) error {
 	return a.CloseLine(machine, key)
 }
 
-// acceptLine applies the rule to a line at its own time plus a shift, and reports whether that was possible.
+// acceptLine applies the duplicate rule to a line at its own time plus shift, and reports whether that was possible.
 func (a *applier) acceptLine(line attendance.MachineLine, shift attendance.Millis) (bool, error) {
 	line.Wall += shift
 	if line.Check() != nil {

@@ -294,7 +294,7 @@ func TestDiscardedLineFromTheFutureLeavesRoomForTheRealOne(t *testing.T) {
 	})
 }
 
-func TestShiftedLineCountsOnce(t *testing.T) {
+func TestLineWithACorrectedTimeCountsOnce(t *testing.T) {
 	c := newWall(t)
 	at := c.now
 	fast, reset := lineAt(aPIN, at+3_600_000), attendance.MachineLine{PIN: aPIN, Wall: 1000, Kind: attendance.In}

@@ -11,8 +11,8 @@ import (
 // undated is the first day of a change whose command names none.
 const undated attendance.Day = 0
 
-// storeMemberships stores memberships that change from a day on. For a change as of today it records the groups that
-// the members had until now, so that the day can keep its letters. An earlier day overrules such records.
+// storeMemberships stores memberships that change from the day since. For a change as of today, it records the members'
+// previous groups, so that today can keep its attendance codes. A change as of an earlier day overrules such records.
 func (a *applier) storeMemberships(changes []store.Membership, since attendance.Day) (err error) {
 	today := a.today()
 	switch {

@@ -34,7 +34,7 @@ type Options struct {
 	keepExpired bool // set by tests that compare a machine with and without the deletion of expired data
 }
 
-// Commit describes the changes of one transaction to subscribers.
+// Commit describes the changes of one transaction, for subscribers.
 type Commit struct {
 	Index    uint64   // applied raft index
 	Term     uint64   // term of that index

@@ -74,7 +74,7 @@ func TestNoteLeavesItsBatchByAChangeOrAnErasure(t *testing.T) {
 	c.wantBatch(1, "[]")
 }
 
-func TestNewLastDayLeavesPastDaysTheirLetters(t *testing.T) {
+func TestNewLastDayKeepsTheAttendanceCodesOfPastDays(t *testing.T) {
 	c, day := newClass(t)
 	sick := sickOn(2, day, attendance.Approved).Content.(attendance.Note)
 	sick.Last = day + 20

@@ -11,9 +11,11 @@ func (a *applier) namesUnknownUser(x attendance.ObservationChanges) bool {
 	return slices.ContainsFunc(x.Added, func(o attendance.Observation) bool { return o.UserID >= a.Meta().NextUser })
 }
 
-// changeObservations stores what a roll or a lesson has seen, each change with its own event. lesson is 0 for a roll.
+// changeObservations stores the observations of a roll call or a lesson, each change with its own event. lesson is 0
+// for a roll call.
 //
-// It leaves the days of a closed month as they are, so a lesson that is entered late changes no signed letter.
+// It leaves the days of a closed month unchanged, so a lesson that is entered late changes no attendance code in a
+// signed report.
 func (a *applier) changeObservations(x attendance.ObservationChanges, lesson uint64) error {
 	for _, id := range x.Deleted {
 		f, ok, err := found(a.Fact(attendance.ObservationFact, id))

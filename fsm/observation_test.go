@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// observed returns a lesson that has missed the user 2 just now.
+// observed returns a lesson that has just marked user 2 absent.
 func (c *client) observed(day attendance.Day, from attendance.Minute) attendance.Lesson {
 	l := lessonAt(day, from)
 	miss := attendance.Observation{UserID: 2, Day: day, Session: 1, Saw: attendance.Absent, At: c.now, GroupID: 1}
@@ -66,7 +66,7 @@ func TestClosedMonthKeepsItsObservations(t *testing.T) {
 	c.wantObservedBy(1)
 }
 
-func TestShiftMovesAnObservationOnce(t *testing.T) {
+func TestTimeCorrectionMovesAnObservationOnce(t *testing.T) {
 	c, day := newClass(t)
 	w := c.setClockWrong(10 * aMinute)
 	l := c.observed(day, 480)

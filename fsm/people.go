@@ -124,7 +124,7 @@ func (a *applier) saveUser(u, old attendance.User) error {
 	return errors.Join(a.recordAccount(u, old), a.saveInactiveDays(u, old), a.PutUser(u, old))
 }
 
-// saveInactiveDays keeps the days on which a user was deactivated, because they have no letter.
+// saveInactiveDays stores the days on which a user was deactivated, because those days get no attendance code.
 func (a *applier) saveInactiveDays(u, old attendance.User) error {
 	if old.ID == 0 || old.Active || a.level < attendance.SchoolDayLevel {
 		return nil
@@ -274,7 +274,7 @@ func (a *applier) changes(group uint64, part store.Part, add, remove []uint64) (
 	return joining, leaving
 }
 
-// groupStep is the users who join or leave one part of a group.
+// groupStep contains the users who join or leave a group in one role (store.Part).
 type groupStep struct {
 	part  store.Part
 	users []uint64

@@ -603,7 +603,7 @@ func TestLevel(t *testing.T) {
 	if m := c.meta(); m.Level != attendance.Level || m.Seq != 0 {
 		t.Fatalf("%+v", m)
 	}
-	// A higher one stops this program (see TestUnreadableEntryHaltsWithoutChange).
+	// A higher level stops this binary (see TestUnreadableEntryHaltsWithoutChange).
 }
 
 func TestExportMarks(t *testing.T) {

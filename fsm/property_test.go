@@ -30,8 +30,8 @@ type tester interface {
 	Fatalf(format string, args ...any)
 }
 
-// casesDir creates the directory of the cases. Each case makes a dozen commits in its own state
-// file. It is created on first use, because the crash tests run this program again and kill it.
+// casesDir creates the directory of the cases. Each case makes a dozen commits in its own state file. It is created on
+// first use, because the crash tests run the test binary again and kill it.
 var casesDir = sync.OnceValues(func() (string, error) {
 	dir, err := os.MkdirTemp(scratch.Root(), "hadir-fsm-")
 	casesMade = dir
@@ -236,7 +236,7 @@ func apply(t tester, m *machine, src source, log []Entry) [][]attendance.Outcome
 	return out
 }
 
-// fingerprint must be equal on two nodes at one index.
+// fingerprint contains the hashes that must be equal on two nodes at the same index.
 type fingerprint struct{ state, chain attendance.Hash }
 
 func fingerprintOf(t tester, m *Machine) fingerprint {
@@ -681,8 +681,8 @@ func TestCheckInNearTheFloorNeedsReview(t *testing.T) {
 	})
 }
 
-// An entry that this program cannot apply stops the node without any change of the state, wherever
-// it is in a batch. No later entry is applied.
+// An entry that this binary cannot apply stops the node without any change of the state, wherever it is in a batch. No
+// later entry is applied.
 func TestUnreadableEntryHaltsWithoutChange(t *testing.T) {
 	property(t, func(t *rapid.T) {
 		s := newScenario(rapidSource{t})

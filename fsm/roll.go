@@ -26,7 +26,7 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 
 	call.At = a.Meta().Clock
 	before, _ := old.Content.(attendance.RollCall)
-	if before.IsObserved && !call.IsObserved { // The list of a program replaces the misses, and leaves the ticks.
+	if before.IsObserved && !call.IsObserved { // A list sent through the API replaces only the absent marks.
 		isMiss := func(o attendance.Observed) bool {
 			return o.IsOfRoll() && o.GroupID == call.GroupID && o.Session == call.Session && !o.IsTick()
 		}
@@ -35,13 +35,13 @@ func (a *applier) putRollCall(call attendance.RollCall) (attendance.Outcome, err
 		}
 	}
 	if replaces && call.Afterwards && !before.Afterwards {
-		// A pupil who was not in class on Monday at 07:20 keeps that remark when Monday is mended on Tuesday.
+		// A pupil who was not in class on Monday at 07:20 keeps that remark if Monday is corrected on Tuesday.
 		call.At, call.Afterwards = before.At, false
 	}
 	return a.saveFact(typ, attendance.Fact{ID: old.ID, Content: call})
 }
 
-// putRoll checks all facts of a roll before it stores the first.
+// putRoll validates all facts of a roll call before it stores any of them.
 func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 	facts, reason, err := a.factsOf(b)
 	switch {
@@ -68,7 +68,7 @@ func (a *applier) putRoll(b attendance.PutRoll) (attendance.Outcome, error) {
 	return a.putRollCall(b.Call)
 }
 
-// factsOf returns the notes and corrections that a roll stores, or the reason to refuse it.
+// factsOf returns the notes and corrections that a roll call stores, or the reason to refuse it.
 func (a *applier) factsOf(b attendance.PutRoll) (facts []attendance.Fact, _ attendance.Reason, _ error) {
 	_, ok, err := found(a.Group(b.Call.GroupID))
 	if err != nil {
@@ -131,8 +131,9 @@ func (a *applier) lastEventBefore(call attendance.RollCall) (uint64, error) {
 	return max(first-1, 1), nil // A correction after the event 0 would be a whole one.
 }
 
-// isOutdated reports whether the roll call, or a note or a correction about one of its people on its day, is newer than
-// a roll. The newer observation of a lesson does no harm: the result is that of a roll that came first.
+// isOutdated reports whether the stored roll call, or a note or a correction about one of its people on its day, has
+// changed since b was derived. A newer observation from a lesson is harmless: the result is the same as if the roll
+// call had come first.
 func (a *applier) isOutdated(b attendance.PutRoll) (bool, error) {
 	call, _, err := found(a.RollCall(b.Call.GroupID, b.Call.Day, b.Call.Session))
 	if err != nil || call.Seq > b.Seq {

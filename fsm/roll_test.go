@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// rollOf returns a roll of group 1 that is derived from the present state.
+// rollOf returns a roll call of group 1 that is derived from the current state.
 func (c *client) rollOf(day attendance.Day, letters ...attendance.RollLetter) attendance.PutRoll {
 	call := attendance.RollCall{GroupID: 1, Day: day, Session: 1}
 	return attendance.PutRoll{Seq: c.meta().Seq, Call: call, Letters: letters, Reason: "roll call"}
@@ -26,7 +26,7 @@ func (c *client) wantRollFacts(day attendance.Day, want string) {
 	})
 }
 
-// sendRoll sends a roll under the same key each time.
+// sendRoll sends a roll call under the same key each time.
 func (c *client) sendRoll(roll attendance.PutRoll) attendance.Outcome {
 	c.t.Helper()
 	cmd := command(roll)
@@ -38,7 +38,7 @@ func present(user uint64) attendance.RollLetter {
 	return attendance.RollLetter{UserID: user, Corrected: attendance.Present}
 }
 
-func TestRollIsStoredWholeOrNotAtAll(t *testing.T) {
+func TestRollCallIsStoredWholeOrNotAtAll(t *testing.T) {
 	c, day := newTrip(t)
 	sick := attendance.RollLetter{UserID: 3, Clears: true, Note: attendance.Sick}
 	c.refused(c.rollOf(day, present(2), sick, present(99)), attendance.UnknownUser)
@@ -65,7 +65,7 @@ func TestRollIsStoredWholeOrNotAtAll(t *testing.T) {
 	})
 }
 
-func TestOutdatedRollLeavesItsKeyToTheNextAttempt(t *testing.T) {
+func TestOutdatedRollCallLeavesItsKeyToTheNextAttempt(t *testing.T) {
 	for name, meanwhile := range map[string]func(attendance.Day) attendance.Content{
 		"another roll call": func(day attendance.Day) attendance.Content {
 			return attendance.RollCall{GroupID: 1, Day: day, Session: 1}
@@ -97,7 +97,7 @@ func TestOutdatedRollLeavesItsKeyToTheNextAttempt(t *testing.T) {
 	}
 }
 
-func TestRollCallThatIsMendedAfterwardsKeepsItsTime(t *testing.T) {
+func TestRollCallThatIsCorrectedAfterwardsKeepsItsTime(t *testing.T) {
 	c, day := newTrip(t)
 	c.done(c.rollOf(day))
 	taken := c.meta().Clock
@@ -114,7 +114,7 @@ func TestRollCallThatIsMendedAfterwardsKeepsItsTime(t *testing.T) {
 	})
 }
 
-func TestLargestRollFitsInACommand(t *testing.T) {
+func TestLargestRollCallFitsInACommand(t *testing.T) {
 	c, day := newTrip(t)
 	roll := c.rollOf(day)
 	for i := range uint64(attendance.MaxMissing) {

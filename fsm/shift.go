@@ -11,12 +11,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// shiftPerStep is the number of events that one step of a shift examines. Check-ins wait behind it.
+// shiftPerStep is the number of events that one step of a time correction examines. Check-ins wait for the step.
 const shiftPerStep = 250
 
 const shiftedNote = "its time was from a wrong clock"
 
-// putShift stores a shift, and does the next step of the first one that runs.
+// putShift stores a time correction, and performs the next step of the first running one.
 func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 	all, err := a.Shifts()
 	if err != nil {
@@ -56,7 +56,8 @@ func (a *applier) putShift(b attendance.PutShift) (attendance.Reason, error) {
 	return attendance.NoReason, a.PutShifts(all)
 }
 
-// withinLimit drops the oldest offers until the state can keep the shifts. ok is false if too many are running.
+// withinLimit drops the oldest proposed corrections until at most attendance.MaxShifts time corrections remain. ok is
+// false if too many are running.
 func withinLimit(all []attendance.Shift) (_ []attendance.Shift, ok bool) {
 	for len(all) > attendance.MaxShifts {
 		oldest := indexOf(all, attendance.ShiftOffered)
@@ -78,7 +79,7 @@ var shiftActions = map[attendance.ShiftState]string{
 	attendance.ShiftDeclined: "clock.shift_declined",
 }
 
-// noteShift adds a shift to the audit trail, unless it is the zero value.
+// noteShift adds a time correction to the audit trail, unless it is the zero value.
 func (a *applier) noteShift(s attendance.Shift) error {
 	if s.State == 0 {
 		return nil
@@ -92,7 +93,7 @@ func (a *applier) noteShift(s attendance.Shift) error {
 	return err
 }
 
-// stepShift carries out a shift for its next events, and advances s.First past them.
+// stepShift applies a time correction to its next events, and advances s.First past them.
 func (a *applier) stepShift(s *attendance.Shift) error {
 	step := *s
 	step.Last = min(s.Last, s.First+shiftPerStep-1)
@@ -121,7 +122,8 @@ func (a *applier) stepShift(s *attendance.Shift) error {
 	return a.endShift(*s)
 }
 
-// endShift deletes what the wrong clock has stored about days that have not come, and notes the end of a shift.
+// endShift deletes what the wrong clock has stored about future days, and adds the end of the time correction to the
+// audit trail.
 func (a *applier) endShift(s attendance.Shift) error {
 	ahead := attendance.DayRange{Since: max(a.today()+1, a.DayAt(s.From)), Until: a.DayAt(s.Until) + 1}
 	if !ahead.IsEmpty() {
@@ -135,7 +137,8 @@ func (a *applier) endShift(s attendance.Shift) error {
 	return err
 }
 
-// shiftCheckIn decides a check-in again, at its right time. It stays as it is if the rule cannot be checked there.
+// shiftCheckIn decides a check-in again, at its correct time. It leaves the check-in unchanged if the duplicate rule
+// cannot be checked at that time.
 func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap attendance.Tap) error {
 	moved := a.atRightTime(tap, s.By)
 	if !a.Params().NeighboursKept(moved.At, a.Meta().Floor) {
@@ -155,14 +158,15 @@ func (a *applier) shiftCheckIn(s attendance.Shift, e attendance.Event, tap atten
 	return a.decideAgain(s, e, moved)
 }
 
-// atRightTime returns a check-in with the times that a right clock would have given it, but at most the present one.
+// atRightTime returns a check-in with the times that a correct clock would have given it, capped at the current time.
 //
-// A kiosk reads a card at 06:50 by its own right clock, and a server that shows 15:20 of the day before sends it to
-// review as clock_suspect. After the shift the server's time of receipt is 06:52, so the card counts at 06:50.
+// For example, a kiosk with a correct clock reads a card at 06:50. The server's clock shows 15:20 of the day before, so
+// the check-in goes to review as clock_suspect. After the time correction, the server's time of receipt is 06:52, so
+// the check-in counts at 06:50.
 func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendance.Tap {
 	now := a.Meta().Clock
 	if tap.OwnTime && tap.Reason == attendance.TooOld {
-		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // Its age, too, was judged by the wrong clock.
+		tap.At, tap.Reason = tap.Claim, attendance.ClockSuspect // The wrong clock also determined its age.
 	}
 	tap.At = min(tap.At+by, now)
 	if tap.Claim != attendance.LostReceipt || a.level < attendance.DoubtLevel {
@@ -180,8 +184,9 @@ func (a *applier) atRightTime(tap attendance.Tap, by attendance.Millis) attendan
 	return tap
 }
 
-// withdraw withdraws a record, unless that is done. Its duplicates outside the shift have a right time, and are decided
-// again: a real departure at 13:42 must not be lost to an arrival that a wrong clock has dated 13:40.
+// withdraw withdraws a record, unless it is already withdrawn. Its duplicates outside the time correction have correct
+// times, and are decided again: a real departure at 13:42 must not be lost to an arrival that a wrong clock dated
+// 13:40.
 func (a *applier) withdraw(s attendance.Shift, id uint64) error {
 	e, err := a.Event(id)
 	if err != nil || a.IsWithdrawn(id) {
@@ -272,8 +277,9 @@ func (a *applier) reviewAgain(tap attendance.Tap) (attendance.Outcome, error) {
 	return a.decideFor(u, known, tap, attendance.CheckIn{Recorded: true})
 }
 
-// withdrawNeighbours withdraws the records near a check-in that the shift has yet to reach. With a shift of 20 minutes,
-// the check-in of 06:00 must not become a duplicate of that of 06:20, which moves on to 06:40.
+// withdrawNeighbours withdraws the records near a check-in that the time correction has yet to move. For example, with
+// a correction of 20 minutes, a check-in from 06:00 must not become a duplicate of the record from 06:20, which will
+// move to 06:40.
 func (a *applier) withdrawNeighbours(s attendance.Shift, tap attendance.Tap) error {
 	prev, next := a.Neighbours(tap.UserID, tap.Kind, tap.At, a.Params().Window)
 	for _, n := range []*attendance.Accepted{prev, next} {

@@ -16,7 +16,7 @@ const (
 	aDay    = attendance.DayMillis
 )
 
-// wrongClock is a time in which the clock of a client is wrong.
+// wrongClock is an interval during which a client's clock is wrong, with the time correction that fixes it.
 type wrongClock struct {
 	*client
 	shift attendance.Shift
@@ -40,7 +40,7 @@ func (w *wrongClock) correct() {
 	}
 }
 
-// carryOut proposes the steps of the shift as a leader does, and checks the state.
+// carryOut proposes the steps of the time correction as a leader does, and checks the state.
 func (w *wrongClock) carryOut() (steps int) {
 	w.t.Helper()
 	w.done(attendance.PutShift{Shift: w.shift})
@@ -76,7 +76,7 @@ func (c *client) keyed(key string, b attendance.Body) {
 	}
 }
 
-func TestShiftGivesACheckInItsRightTimeOnce(t *testing.T) {
+func TestTimeCorrectionMovesACheckInOnlyOnce(t *testing.T) {
 	for _, ahead := range []attendance.Millis{7 * anHour, -30 * aMinute, 40 * attendance.DayMillis} {
 		c := newGate(t)
 		c.done(identify(2, attendance.Card, aCard))
@@ -115,7 +115,7 @@ func TestShiftGivesACheckInItsRightTimeOnce(t *testing.T) {
 }
 
 // The server's clock has stood still since Monday 15:20, and shows that time on Tuesday at 06:40.
-func TestShiftMovesAMorningThatWasDatedYesterday(t *testing.T) {
+func TestTimeCorrectionMovesAMorningThatWasDatedYesterday(t *testing.T) {
 	c, monday := newClass(t)
 	zone := attendance.DefaultParams().Zone
 	monday++
@@ -148,7 +148,7 @@ func TestShiftMovesAMorningThatWasDatedYesterday(t *testing.T) {
 	}
 }
 
-func TestShiftKeepsTheRightTimeOfAKiosk(t *testing.T) {
+func TestTimeCorrectionKeepsAKiosksCorrectTime(t *testing.T) {
 	const behind = 50 * aMinute
 	c := newGate(t)
 	c.done(identify(2, attendance.Card, aCard))
@@ -170,7 +170,7 @@ func TestShiftKeepsTheRightTimeOfAKiosk(t *testing.T) {
 	c.wantArrivals(3, true, read)
 }
 
-func TestShiftLosesNoCheckInToOneThatMoves(t *testing.T) {
+func TestTimeCorrectionLosesNoCheckInToOneThatMoves(t *testing.T) {
 	t.Run("to a record that it has yet to reach", func(t *testing.T) {
 		c := newGate(t)
 		w := c.setClockWrong(-20 * aMinute)
@@ -196,7 +196,7 @@ func TestShiftLosesNoCheckInToOneThatMoves(t *testing.T) {
 	})
 }
 
-func TestShiftTakesBoundedSteps(t *testing.T) {
+func TestTimeCorrectionTakesBoundedSteps(t *testing.T) {
 	c := newGate(t)
 	w := c.setClockWrong(anHour)
 	for range 3 {
@@ -208,7 +208,7 @@ func TestShiftTakesBoundedSteps(t *testing.T) {
 	}
 }
 
-func TestOfferedShiftChangesNothingUntilItIsAnswered(t *testing.T) {
+func TestProposedCorrectionChangesNothingUntilItIsDecided(t *testing.T) {
 	c := newGate(t)
 	w := c.setClockWrong(anHour)
 	wrong := c.do(arrivalOf(2))[0]
@@ -260,7 +260,7 @@ func TestClockThatWasAheadHastensNoExpiryOfCoordinates(t *testing.T) {
 	}
 }
 
-func TestShiftLeavesADiscardedCheckInUncounted(t *testing.T) {
+func TestTimeCorrectionLeavesADiscardedCheckInUncounted(t *testing.T) {
 	c, day := newClass(t)
 	day++
 	c.now = attendance.DefaultParams().Zone.At(day, 6*60+20) - anHour
@@ -278,7 +278,7 @@ func TestShiftLeavesADiscardedCheckInUncounted(t *testing.T) {
 	}
 }
 
-func TestShiftKeepsTheTimeOfADeviceThatWasRight(t *testing.T) {
+func TestTimeCorrectionKeepsTheTimeOfADeviceThatWasRight(t *testing.T) {
 	for _, ahead := range []attendance.Millis{20 * aMinute, 40 * aDay} { // The latter makes the card too old.
 		c := newGate(t)
 		c.done(identify(2, attendance.Card, aCard))
@@ -294,7 +294,7 @@ func TestShiftKeepsTheTimeOfADeviceThatWasRight(t *testing.T) {
 	}
 }
 
-func TestShiftFollowsAnUnknownCardToItsHolder(t *testing.T) {
+func TestTimeCorrectionFollowsAnUnknownCardToItsHolder(t *testing.T) {
 	for _, registeredFirst := range []bool{true, false} {
 		c := newGate(t)
 		w := c.setClockWrong(-30 * aMinute)

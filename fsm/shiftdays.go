@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// dayShift is the day on which a wrong clock has dated a change, and the right one.
+// dayShift contains the day on which a wrong clock dated a change, and the correct day.
 type dayShift struct{ wrong, right attendance.Day }
 
 func (a *applier) dayShift(e attendance.Event, by attendance.Millis) (s dayShift) {

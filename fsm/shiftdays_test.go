@@ -34,7 +34,7 @@ func TestClockThatIsSetBackChangesNoStoredDay(t *testing.T) {
 	}
 }
 
-func TestShiftDatesChangesOfTheWrongDayRightly(t *testing.T) {
+func TestTimeCorrectionRedatesChangesOfTheWrongDay(t *testing.T) {
 	c := newClasses(t, attendance.Level)
 	today := c.today()
 	c.done(attendance.Join{GroupID: 1, Users: []uint64{5}, DayRange: (today + 40).Onwards()}) // planned
@@ -50,7 +50,7 @@ func TestShiftDatesChangesOfTheWrongDayRightly(t *testing.T) {
 	c.want(today, "[[2] [3 4] [5 6]]")
 }
 
-func TestShiftMovesOnlyWhatTheWrongDayHasChanged(t *testing.T) {
+func TestTimeCorrectionMovesOnlyWhatTheWrongDayHasChanged(t *testing.T) {
 	removal := attendance.PutGroup{GroupID: 1, RemoveMembers: []uint64{1}}
 	deletion := attendance.DeleteGroup{GroupID: 1}
 	club := attendance.PutGroup{GroupID: 4, AddMembers: []uint64{1}}
@@ -88,7 +88,7 @@ func TestShiftMovesOnlyWhatTheWrongDayHasChanged(t *testing.T) {
 	}
 }
 
-func TestShiftDatesADeactivationAndAnActivationRightly(t *testing.T) {
+func TestTimeCorrectionRedatesADeactivationAndAnActivation(t *testing.T) {
 	c, day := newClass(t)
 	for _, active := range []bool{false, true} {
 		w := c.setClockWrong(40 * aDay)

@@ -10,7 +10,7 @@ import (
 
 // This file moves what people have entered for "today" under a wrong clock. The wrong day gets back what it had.
 
-// misdated is the change of a fact under a wrong clock.
+// misdated is a change to a fact that was dated by a wrong clock.
 type misdated struct {
 	attendance.Fact // as the event has it
 	dayShift
@@ -60,8 +60,9 @@ func (a *applier) isClosed(f attendance.Fact, days ...attendance.Day) (bool, err
 	return false, nil
 }
 
-// rightLook returns the look of a roll that was saved for a session, at the right time. ok is false if the user has no
-// such session. From an error of an hour on, the running session becomes the one that was really running.
+// rightLook returns the look, at the correct time, of a roll call that was saved for a session. ok is false if the user
+// has no such session. If the clock was wrong by an hour or more, a roll call for the running session moves to the
+// session that was really running.
 func (a *applier) rightLook(
 	x misdated, user uint64, day attendance.Day, number uint8,
 ) (_ attendance.Look, ok bool, _ error) {
@@ -98,7 +99,7 @@ func (a *applier) scheduleOn(user uint64, day attendance.Day) (attendance.JudgeI
 	return register.Schedule(user)
 }
 
-// shiftNote moves the creation of a note for the wrong day, or its withdrawal by a misdated roll or lesson.
+// shiftNote moves the creation of a note for the wrong day, or its withdrawal by a misdated roll call or lesson.
 func (a *applier) shiftNote(x misdated) error {
 	h, err := a.historyOf(x, x.ID)
 	if err != nil {
@@ -120,7 +121,8 @@ func (a *applier) shiftNote(x misdated) error {
 	return a.redate(h, h, []save{s}, func(h history) error { return a.deriveNote(h, n) })
 }
 
-// deriveNote stores a note in the state of its last save. A roll or a lesson withdraws only a note of its own day.
+// deriveNote stores a note in the state of its last save. A roll call or a lesson withdraws only a note for its own
+// day.
 func (a *applier) deriveNote(h history, n attendance.Note) error {
 	last := h.saves[len(h.saves)-1]
 	was, _ := last.Content.(attendance.Note)
@@ -149,8 +151,8 @@ func (a *applier) rightDeparture(x misdated, n attendance.Note) attendance.Bound
 	return moved
 }
 
-// shiftCorrection moves a correction that was created for the wrong day, as it is now. The A by which a roll has
-// overruled the evidence of that day only takes a corrected letter back.
+// shiftCorrection moves the current version of a correction that was created for the wrong day. If a roll call created
+// it to mark a person absent despite that day's evidence, the moved correction only reverts an earlier corrected code.
 func (a *applier) shiftCorrection(x misdated) error {
 	f, _, err := found(a.Fact(attendance.CorrectionFact, x.ID))
 	if err != nil {

@@ -33,8 +33,8 @@ func (a *applier) shiftLesson(x misdated, l attendance.Lesson) error {
 	return a.redate(from, to, moved, a.deriveLesson)
 }
 
-// leftOver returns the later changes of a lesson that move with a save, because they would change nothing without it.
-// A teacher who mends the topic of "Monday's" lesson on Wednesday means the lesson of Tuesday.
+// leftOver returns the later changes to a lesson that move together with a save, because they would have no effect
+// without it. A teacher who edits the topic of "Monday's" lesson on Wednesday means Tuesday's lesson.
 func (a *applier) leftOver(h history, moved save) (all []save) {
 	for _, s := range h.saves {
 		if !h.holds(s) {
@@ -102,7 +102,7 @@ func (a *applier) deriveLesson(h history) (err error) {
 	return a.saveDerived(h, f)
 }
 
-// lessons is the observer for lessons. A pupil has at most one observation in each.
+// lessons is the observer for lessons. A pupil has at most one observation per lesson.
 type lessons struct{ *applier }
 
 func (lessons) owns(f attendance.Fact, o attendance.Observation) bool { return o.LessonID == f.ID }

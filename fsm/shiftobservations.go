@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// observer is a roll or a lesson, as the source of observations.
+// observer contains the rules by which a roll call or a lesson produces observations.
 type observer interface {
 	// owns reports whether an observation is of the fact with an id, in the session of a version of that fact.
 	owns(f attendance.Fact, o attendance.Observation) bool
@@ -21,7 +21,7 @@ type observer interface {
 	keepsEarlier() bool
 }
 
-// form is a save with what it has stored about its people.
+// form is a save with the events that it produced about its people.
 type form struct {
 	save
 	listed  map[uint64]attendance.Code
@@ -182,7 +182,7 @@ func (r *replay) applyChanges(x form, user uint64, before attendance.Observation
 		}
 
 		at := x.rightTime(o)
-		if i := slices.IndexFunc(before, isAlike); i >= 0 && o.IsTick() { // It has the time of the first tick.
+		if i := slices.IndexFunc(before, isAlike); i >= 0 && o.IsTick() { // It keeps the first mark's time.
 			at, rows = before[i].At, slices.DeleteFunc(rows, isAlike)
 		}
 		o, ok, err := r.retime(x.save, o, at)
@@ -258,7 +258,8 @@ func (a *applier) hasLeave(user uint64, days attendance.DayRange) (bool, error) 
 	}), nil
 }
 
-// shiftAtWork moves the observation of a teacher who has saved a roll or a lesson. The others move with their source.
+// shiftAtWork moves the observation of a teacher who saved a roll call or a lesson. Other observations move with their
+// roll call or lesson.
 func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
 	if !o.IsOwn() {
 		return nil
@@ -271,7 +272,7 @@ func (a *applier) shiftAtWork(x misdated, o attendance.Observation) error {
 	if err != nil || !ok {
 		return err
 	}
-	if look.Session.Is(o.Day, o.Session) && o.At < x.shift.From { // An earlier shift has given it that time.
+	if look.Session.Is(o.Day, o.Session) && o.At < x.shift.From { // It is already corrected.
 		return nil
 	}
 	moved := look.Observation(o.UserID, 0, o.Saw)

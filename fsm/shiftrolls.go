@@ -36,7 +36,7 @@ func (a *applier) shiftRoll(x misdated, call attendance.RollCall) error {
 	return a.redate(from, to, []save{s}, a.deriveRoll)
 }
 
-// rightLookOfRoll returns the right look of the first member who has one.
+// rightLookOfRoll returns the result of rightLook for the first member of the roll call's group who has such a session.
 func (a *applier) rightLookOfRoll(x misdated, s save) (_ attendance.Look, ok bool, _ error) {
 	call, _ := s.Content.(attendance.RollCall)
 	members, err := a.MembersDuring(call.GroupID, call.Days())
@@ -73,7 +73,8 @@ func (a *applier) deriveRoll(h history) error {
 	return a.saveDerived(h, f)
 }
 
-// rolls is the observer for roll calls. A member may have a tick and misses, as one who has left the room.
+// rolls is the observer for roll calls. A member may be marked both present and absent, for example after leaving the
+// room.
 type rolls struct{ *applier }
 
 func (rolls) owns(f attendance.Fact, o attendance.Observation) bool {

@@ -8,18 +8,19 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file makes the order of shifts irrelevant. A shift gives a save its right dating, and the facts that it leaves
-// and enters are then derived again from all their saves.
+// This file makes the order of time corrections irrelevant. A time correction assigns a save its correct time, day and
+// session. The facts that the save leaves and joins are then derived again from all their saves.
 //
-// On Tuesday the clock shows Monday, so Tuesday's roll replaces that of Monday. The roll call now has two saves. After
-// the shift, Monday is derived from the first and Tuesday from the second, even if another shift has dated the first.
+// For example, on Tuesday the clock shows Monday, so Tuesday's roll call replaces Monday's. The roll call now has two
+// saves. After the time correction, Monday is derived from the first save and Tuesday from the second, even if another
+// time correction has dated the first.
 
 // save is a version of a roll call, a lesson or a note that a person has stored.
 type save struct {
 	attendance.Fact
 	event        attendance.Event
-	dated, right store.Dating // They are equal until a shift.
-	replacedBy   uint64       // the last event of that shift; 0 without one
+	dated, right store.Dating // They are equal until a time correction.
+	replacedBy   uint64       // the last event of that time correction; 0 without one
 }
 
 func isSameSession(a, b store.Dating) bool { return a.Day == b.Day && a.Session == b.Session }
@@ -62,9 +63,9 @@ func sessionOf(f attendance.Fact) store.Dating {
 	return store.Dating{Day: f.Days().Since, Session: call.Session}
 }
 
-// history is a fact with all saves that it has ever had, in the order of their events.
+// history is a fact with all its saves, in the order of their events.
 type history struct {
-	stored  attendance.Fact // zero for one that a shift is about to create
+	stored  attendance.Fact // zero for a fact that a time correction is about to create
 	session store.Dating
 	saves   []save
 	isCut   bool // it was changed so long after the misdated event that the search has not reached that
@@ -88,15 +89,16 @@ func (h *history) add(s save) {
 	slices.SortFunc(h.saves, func(a, b save) int { return cmp.Compare(a.Seq, b.Seq) })
 }
 
-// find returns the index of the save that a misdated event stands for, or -1. The version that an earlier shift has
-// stored under a wrong date stands for the save that it has dated.
+// find returns the index of the save that a misdated event refers to, or -1. If an earlier time correction stored a
+// version under a wrong date, that version refers to the save that the correction dated.
 func (h history) find(x misdated) int {
 	return slices.IndexFunc(h.saves, func(s save) bool {
 		return h.holds(s) && (s.Seq == x.event.Seq || s.replacedBy == x.event.Seq && x.wrong != x.right)
 	})
 }
 
-// maxEventsBack bounds the search for the earlier saves of a fact. A shift leaves one that was changed weeks later.
+// maxEventsBack bounds the search for the earlier saves of a fact. A time correction therefore skips a fact that was
+// changed weeks later.
 const maxEventsBack = 50_000
 
 // historyOf returns the history of the fact with an id, which has the kind of a misdated one. It is zero if there is no
@@ -180,8 +182,8 @@ func (a *applier) readSave(seq uint64) (save, error) {
 	return s, nil
 }
 
-// redate gives some saves of one history their right dating, and derives the facts again. to is the history that
-// holds them now.
+// redate assigns some saves of the history from their correct time, day and session, and derives the facts again. to is
+// the history that now contains them.
 func (a *applier) redate(from, to history, saves []save, derive func(history) error) error {
 	if to.isCut {
 		return nil

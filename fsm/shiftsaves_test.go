@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
-// misdating has the true days of three saves, and those that the clock has shown. Monday is 0.
+// misdating contains the true days of three saves, and the days that the clock showed. Monday is 0.
 type misdating struct{ really, shown [3]attendance.Day }
 
 var misdatings = map[string]misdating{
@@ -59,7 +59,8 @@ func (w week) trueTime(m misdating, n int) attendance.Millis {
 	return w.zone.At(w.monday+m.really[n], 8*60+20+10*attendance.Minute(n))
 }
 
-// live makes each save in a stretch of its own, whose clock is also an hour slow, and then shifts these in an order.
+// live makes each save in a separate clock run, whose clock is also an hour slow. It then corrects the runs in the
+// given order.
 func (w week) live(m misdating, order [3]int, save func(n int, shown attendance.Day)) {
 	var shifts [3]attendance.Shift
 	for n := range shifts {
@@ -106,7 +107,7 @@ var letterCodes = map[byte]attendance.Code{
 	'H': attendance.Present, 'T': attendance.Late, 'A': attendance.Absent, 'S': attendance.Sick,
 }
 
-// letters returns those of a pupil from Monday to Wednesday. An absence that nothing states is "?".
+// letters returns a pupil's attendance codes from Monday to Wednesday. An unconfirmed absence is "?".
 func (w week) letters(pupil uint64) (all string) {
 	for day := w.monday; day < w.monday+3; day++ {
 		f := w.facts(pupil, day)
@@ -131,8 +132,8 @@ func (m misdating) trueLetters(answers string) string {
 	return string(letters)
 }
 
-// allAnswers returns each series of three letters. It leaves out those in which one of some letters is given on two
-// days: a form that shows the letter of another day does not store it again.
+// allAnswers returns every series of three attendance codes. It omits a series that has a code from notRepeated on two
+// days, because a form that shows another day's code does not store it again.
 func (m misdating) allAnswers(letters, notRepeated string) (all []string) {
 	for i := range len(letters) * len(letters) * len(letters) {
 		n := len(letters)
@@ -148,7 +149,7 @@ func (m misdating) allAnswers(letters, notRepeated string) (all []string) {
 	return all
 }
 
-// inAllOrders runs a test for each misdating and each order of its shifts.
+// inAllOrders runs a test for each misdating and each order of its time corrections.
 func inAllOrders(t *testing.T, test func(t *testing.T, m misdating, order [3]int)) {
 	t.Parallel()
 	for name, m := range misdatings {
@@ -189,7 +190,7 @@ func (w week) observe(answers []string, n int, day attendance.Day) (x attendance
 	return x
 }
 
-// pupilsWith returns those who get one of some letters in a save.
+// pupilsWith returns the pupils who get one of the given attendance codes in save n.
 func pupilsWith(letters string, answers []string, n int) (ids []uint64) {
 	for i, a := range answers {
 		if strings.Contains(letters, a[n:n+1]) {
@@ -199,8 +200,8 @@ func pupilsWith(letters string, answers []string, n int) (ids []uint64) {
 	return ids
 }
 
-// wantLastSaves checks that each true day has one fact, which misses the pupils of its last save, and that all
-// observations have the true time of a save.
+// wantLastSaves checks that each true day has one fact, whose absent pupils match its last save, and that every
+// observation has the true time of a save.
 func (w week) wantLastSaves(m misdating, answers []string, missing func(attendance.Day) [][]uint64) {
 	w.t.Helper()
 	for day := range attendance.Day(3) {
@@ -223,7 +224,7 @@ func (w week) wantLastSaves(m misdating, answers []string, missing func(attendan
 	}
 }
 
-func TestShiftsOfOneRollGiveTheTrueLettersInAnyOrder(t *testing.T) {
+func TestTimeCorrectionsOfOneRollCallGiveTheTrueCodesInAnyOrder(t *testing.T) {
 	inAllOrders(t, func(t *testing.T, m misdating, order [3]int) {
 		answers := m.allAnswers("HTA", "T")
 		w := newWeek(t, len(answers))
@@ -278,7 +279,7 @@ func (w week) saveLesson(answers []string, n int, day attendance.Day) {
 	w.done(put)
 }
 
-func TestShiftsOfOneLessonGiveTheTrueLettersInAnyOrder(t *testing.T) {
+func TestTimeCorrectionsOfOneLessonGiveTheTrueCodesInAnyOrder(t *testing.T) {
 	inAllOrders(t, func(t *testing.T, m misdating, order [3]int) {
 		answers := m.allAnswers("HTA", "")
 		w := newWeek(t, len(answers))
@@ -312,7 +313,7 @@ func TestLaterChangeOfAMisdatedLessonMovesWithIt(t *testing.T) {
 	}
 }
 
-func TestLessonThatAShiftHasMovedToAnotherWrongDayMovesAgain(t *testing.T) {
+func TestLessonThatWasCorrectedToAnotherWrongDayMovesAgain(t *testing.T) {
 	answers := []string{"H", "A"}
 	w := newWeek(t, len(answers))
 	w.setClock(w.zone.At(w.monday, 7*60))
@@ -331,7 +332,7 @@ func TestLessonThatAShiftHasMovedToAnotherWrongDayMovesAgain(t *testing.T) {
 	w.wantLetters(answers, func(a string) string { return "?" + a + "?" })
 }
 
-func TestShiftTicksOnlyThoseWhomARollHasFound(t *testing.T) {
+func TestTimeCorrectionMarksPresentOnlyThoseWhomARollCallHasFound(t *testing.T) {
 	w := newWeek(t, 2)
 	w.setClock(w.zone.At(w.monday, 7*60))
 	wrong := w.setClockWrong(0)
@@ -346,7 +347,7 @@ func TestShiftTicksOnlyThoseWhomARollHasFound(t *testing.T) {
 	w.wantLetters([]string{"H", "?"}, func(a string) string { return "?" + a + "?" })
 }
 
-func TestShiftLeavesALessonThatWasChangedWeeksLater(t *testing.T) {
+func TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater(t *testing.T) {
 	longtest.Only(t)
 	answers := []string{"HA"}
 	w := newWeek(t, len(answers))
@@ -367,7 +368,7 @@ func TestShiftLeavesALessonThatWasChangedWeeksLater(t *testing.T) {
 }
 
 // The answer S enters a note, T a correction, and H takes back both.
-func TestShiftsOfNotesAndCorrectionsGiveTheTrueLettersInAnyOrder(t *testing.T) {
+func TestTimeCorrectionsOfNotesAndCorrectionsGiveTheTrueCodesInAnyOrder(t *testing.T) {
 	inAllOrders(t, func(t *testing.T, m misdating, order [3]int) {
 		answers := m.allAnswers("HTS", "TS")
 		w := newWeek(t, len(answers))
@@ -385,7 +386,7 @@ func TestShiftsOfNotesAndCorrectionsGiveTheTrueLettersInAnyOrder(t *testing.T) {
 	})
 }
 
-// enter adds what gets a pupil a letter to a roll.
+// enter adds to a roll call the changes that give a pupil the attendance code want.
 func (w week) enter(roll *attendance.PutRoll, pupil uint64, want attendance.Code) {
 	day, isSick := roll.Call.Day, want == attendance.Sick
 	f, x := w.facts(pupil, day), &roll.Observations

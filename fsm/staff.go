@@ -2,10 +2,11 @@ package fsm
 
 import "github.com/hadir-school/hadir/attendance"
 
-// pauseStaff begins or ends a time in which the staff get no letters. Earlier days and closed months keep theirs.
+// pauseStaff begins or ends a period in which the staff get no attendance codes. Earlier days and closed months keep
+// their codes.
 //
 // A pause begins today. It ends tomorrow, because a teacher who is asked to check in at 13:00 would be absent today.
-// A pause that has begun today is taken back.
+// Ending a pause that began today cancels it.
 func (a *applier) pauseStaff(begins bool) error {
 	days, err := a.StaffPauses()
 	if err != nil {

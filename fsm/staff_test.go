@@ -69,7 +69,7 @@ func TestPauseOfTheStaffSparesAClosedMonth(t *testing.T) {
 	c.wantCounted(7, first.Month().Until-1, "x-")
 }
 
-func TestShiftEndsAPauseThatAWrongClockHasEnded(t *testing.T) {
+func TestTimeCorrectionEndsAPauseThatAWrongClockHasEnded(t *testing.T) {
 	c, first := newDepartment(t)
 	c.done(staffOff)
 	w := c.setClockWrong(30 * attendance.DayMillis)

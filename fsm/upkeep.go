@@ -63,8 +63,8 @@ func (a *applier) quiet(reason attendance.Reason, err error) (attendance.Outcome
 	return out, err
 }
 
-// setLevel raises the command level. A program that does not support the level stops here, and not
-// later at an operation that it cannot read.
+// setLevel raises the command level. A binary that does not support the level stops here, instead of later at an
+// operation that it cannot read.
 func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	if b.Level > attendance.Level {
 		return attendance.NoReason, fmt.Errorf("%w %d: this binary supports levels up to %d",
@@ -89,7 +89,7 @@ func (a *applier) setLevel(b attendance.SetLevel) (attendance.Reason, error) {
 	return attendance.NoReason, nil
 }
 
-// noteNewRules sets [attendance.NewRulesItem] if a school that has letters reaches ObservationLevel.
+// noteNewRules sets [attendance.NewRulesItem] if a school that has attendance codes reaches ObservationLevel.
 func (a *applier) noteNewRules(level uint32) error {
 	m := a.Meta()
 	hasLetters := m.Groups > 0 && a.Params().CountsFrom <= a.DayAt(m.Clock)
@@ -114,9 +114,8 @@ func (a *applier) exportMark(b attendance.ExportMark) (attendance.Reason, error)
 	return attendance.NoReason, a.PutWatermark(b.Target, b.Seq)
 }
 
-// prune raises the floor at once and permits the deletion of events up to ThroughSeq, which later
-// entries carry out in steps. It refuses to delete what the rule, an idempotency key or an export
-// target may need.
+// prune raises the floor at once and permits the deletion of events up to ThroughSeq, which later entries carry out in
+// steps. It refuses to delete what the duplicate rule, an idempotency key or an export target may need.
 func (a *applier) prune(b attendance.Prune) attendance.Reason {
 	m, params := a.Meta(), a.Params()
 	if reason := params.CheckPrune(b.Floor, m.Clock, m.Floor, b.ThroughSeq); reason != attendance.NoReason {

@@ -94,7 +94,7 @@ var All = []Suite{
 	long("register", "./school/register ./fsm ./tests/schoolday", "TestJudgeMatchesModel",
 		"TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
 		"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts", "TestNoLetterChangesOutsideTheEffectOfAnEvent",
-		"TestShiftLeavesALessonThatWasChangedWeeksLater").alias("letters", "rolls", "effects").
+		"TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater").alias("letters", "rolls", "effects").
 		checks("attendance/*.go school/register store/follow.go store/register.go store/turnouts.go fsm " +
 			"tests/schoolday"),
 	long("devices", "./tests/browser", "TestPrintedCardsThroughTheCameraWithTheLeaderKilledAreOneRecordEach",

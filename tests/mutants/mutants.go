@@ -527,7 +527,7 @@ var mutants = append([]mutant{
 	{
 		name: "api-token-survives-role", breaks: "the API token of a former administrator stays valid",
 		edits: []edit{{"fsm/apitoken.go", "u.Role != attendance.Admin || u.SessionEpoch", "u.SessionEpoch"}},
-		pkgs:  fsmTests, run: "TestAPITokenEndsWithTheRightsOrSessionsOfItsOwner",
+		pkgs:  fsmTests, run: "TestAPITokenEndsWithItsOwnersPermissionsOrSessions",
 	},
 	{
 		name: "guardian-outlives-link", breaks: "a guardian's device works after its link or number is replaced",
