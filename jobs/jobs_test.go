@@ -315,7 +315,7 @@ func TestJobsStayInMemoryWhileRedisHangs(t *testing.T) {
 	a.awaitRedis(t)
 }
 
-// Another program may replace the input of a job.
+// Another Redis client may replace the input of a job.
 func TestForeignInputIsRejected(t *testing.T) {
 	r, s := redistest.Start(t), newSite()
 	a := s.start(t, "a", r)

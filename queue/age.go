@@ -11,7 +11,7 @@ import (
 )
 
 // behindMark ends the boot id of a receipt whose wall clock was behind the stored time, or may be behind that of
-// another node. An older program takes that for another boot.
+// another node. An older binary treats it as a different boot.
 const behindMark = " behind"
 
 // sameClock is the difference up to which two times are from clocks that agree.

@@ -9,7 +9,7 @@ import (
 )
 
 // Admit gives a directory and its content to the system, the administrators, this user, and the account of hadir's
-// service. It inherits no rights.
+// service. It inherits no permissions.
 func Admit(dir string) error {
 	user, err := windows.GetCurrentProcessToken().GetTokenUser()
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Build identifies the source of a program.
+// Build identifies the source of a binary.
 type Build struct {
 	Commit   string // "" if it is unknown
 	Modified bool   // the source differed from the commit
@@ -21,7 +21,7 @@ const dirty = "-dirty"
 // v0.0.0-20261229214316-1a2b3c4d5e6f. Its groups are the time and the start of the commit.
 var pseudoVersion = regexp.MustCompile(`[-.](\d{14})-([0-9a-f]{12})$`)
 
-// BuildOf returns the build of a program. stamp is the commit that the linker has set, perhaps with the suffix -dirty.
+// BuildOf returns the build of a binary. stamp is the commit that the linker has set, perhaps with the suffix -dirty.
 // Without one, BuildOf reads what the go command has recorded in info, which may be nil. Outside a clone, go install
 // records the commit only in the module's version.
 func BuildOf(stamp string, info *debug.BuildInfo) Build {
@@ -45,7 +45,7 @@ func BuildOf(stamp string, info *debug.BuildInfo) Build {
 	return b
 }
 
-// DateOf returns the date of a program's source, or the zero time if it is unknown. stamp is what the linker has set: a
+// DateOf returns the date of a binary's source, or the zero time if it is unknown. stamp is what the linker has set: a
 // date as YYYY-MM-DD, or another word for none. Without a stamp, the date is that of the release, or else that of the
 // commit in info, which may be nil.
 func DateOf(stamp string, info *debug.BuildInfo) time.Time { return dateOf(cmp.Or(stamp, Date), info) }

@@ -4,7 +4,7 @@
 // and all later versions can read all data that it stored. The tests in tests/compat/promises verify both.
 package release
 
-// Release is a released commit with the formats that its program writes.
+// Release is a released commit with the formats that its binary writes.
 type Release struct {
 	Version string
 	Commit  string

@@ -8,10 +8,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Fault is why a backup was not made, or a folder was refused. It is stored, and sent to other nodes.
+// Fault is an error code that identifies why a backup failed or a folder was rejected. It is stored, and sent to other
+// nodes.
 type Fault string
 
-// The faults.
+// These are the error codes of backups.
 const (
 	ErrMissing  Fault = "missing"   // the folder or its disk is absent
 	ErrFull     Fault = "full"      // the disk of the folder is full
@@ -45,7 +46,7 @@ func (f Fault) Error() string {
 	return "backup failed"
 }
 
-// FaultOf returns the fault of an error, or "" for nil.
+// FaultOf returns the error code for err, or "" for nil.
 func FaultOf(err error) Fault {
 	if f, ok := errors.AsType[Fault](err); ok || err == nil {
 		return f

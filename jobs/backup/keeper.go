@@ -56,7 +56,7 @@ type Config struct {
 	Rand    io.Reader
 	Log     *slog.Logger
 	DataDir string
-	// Version is that of this program.
+	// Version is the version of this binary.
 	Version string
 	// Key encrypts the backups.
 	Key []byte
@@ -93,7 +93,7 @@ type Result struct {
 }
 
 // IsPending reports whether the next nightly backup has had no chance yet. After a weekend, a sleep or a step of the
-// clock, the age of the last one is then no fault. An attempt that hangs or was cut off counts for retryAfter.
+// clock, an old last backup is then no error. An attempt that hangs or was cut off counts for retryAfter.
 func (r Result) IsPending(now time.Time) bool {
 	return !r.Since.IsZero() && r.Fault == "" && (r.Untried || now.Sub(r.Begun).Abs() < retryAfter)
 }
@@ -113,7 +113,7 @@ func (r Result) Age(now time.Time) time.Duration {
 type record struct {
 	Place   place  `json:"place"`
 	Result  Result `json:"result"`
-	Version string `json:"version,omitempty"` // of the program that ran last
+	Version string `json:"version,omitempty"` // of the binary that ran last
 }
 
 // readRecord returns the zero record if there is none, and with an error.
@@ -164,7 +164,7 @@ func New(c Config) (*Keeper, error) {
 
 // Run makes backups when they are due or wanted, until ctx ends.
 func (k *Keeper) Run(ctx context.Context) {
-	// A failure before the start is tried again at once: the disk may have been mended meanwhile.
+	// A failure before the start is tried again at once: the disk may have been fixed meanwhile.
 	var tried time.Time
 	for pause := startDelay; clock.Sleep(ctx, k.cfg.Clock, pause, k.wake) == nil; pause = pollEvery {
 		due, err := k.isDue(ctx)

@@ -115,7 +115,7 @@ func (n *node) PeerStates(string) []cluster.PeerState {
 	return []cluster.PeerState{{Node: n.peer.name, Body: *n.peer.published.Load()}}
 }
 
-// after waits, and then checks the last fault and the times of the files, the oldest first.
+// after waits, and then checks the last error code and the times of the files, the oldest first.
 func (n *node) after(d time.Duration, fault Fault, times ...string) {
 	n.t.Helper()
 	time.Sleep(d)

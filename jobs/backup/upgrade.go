@@ -13,9 +13,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// BeforeUpgrade backs up the state of a stopped node as the last program has left it, so that that program can restore
-// it. It does so only if nightly backups are on and that program had another version. It uses the default folder: a
-// chosen one may hang, and check-ins wait for this. It needs neither c.Cluster nor c.Nightly.
+// BeforeUpgrade backs up the state of a stopped node as the previous binary left it, so that the previous binary can
+// restore it. It does so only if nightly backups are on and that binary had another version. It uses the default
+// folder, because a chosen folder may hang, and check-ins wait for this backup. It needs neither c.Cluster nor
+// c.Nightly.
 func BeforeUpgrade(ctx context.Context, c Config, node string) error {
 	r, _ := readRecord(c.DataDir) // New reports a record that cannot be read
 	if r.Version == c.Version || r.Result.Since.IsZero() {

@@ -133,7 +133,7 @@ func (w *worker) archive(ctx context.Context, reason error) error {
 		Subject: "redis task " + truncate(name, 64),
 		Note:    truncate(fmt.Sprint(reason), attendance.MaxNote),
 	})
-	if err := note.Check(); err != nil { // the name comes from another program
+	if err := note.Check(); err != nil { // the name comes from another process
 		note.Key, note.Body = "poison-unnamed", attendance.Audit{Action: "queue.poison", Subject: "redis task", Note: "its name is not valid"}
 	}
 	if _, err := w.cfg.Node.Propose(ctx, cluster.Request{Command: note, ReceivedAt: w.cfg.Clock.Now()}); err != nil {
