@@ -9,13 +9,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ToView returns the scope for reading the letters, notes and corrections of some days. The handler must read no other
-// days with it.
+// ToView returns the scope for reading the attendance codes, notes and corrections of some days. The handler must read
+// no other days with it.
 //
 // On Monday at 09:00, the front desk gets everyone for Monday alone, and only its own groups for the whole week.
 func (s *Scope) ToView(days attendance.DayRange) *Scope { return s.with(s.granted(view, days)) }
 
-// ToSeeRecaps returns the scope for reading the recap of some days. A stand-in has no right to it.
+// ToSeeRecaps returns the scope for reading the recap of some days. A stand-in has no permission for it.
 func (s *Scope) ToSeeRecaps(days attendance.DayRange) *Scope {
 	return s.with(s.granted(seeRecaps, days))
 }
@@ -116,7 +116,7 @@ func (s *Scope) MayCloseMonth() bool { return s.mayAlways(closeMonth) }
 // MayNameStandIns reports whether the caller may name and remove stand-ins.
 func (s *Scope) MayNameStandIns() bool { return s.mayAlways(nameStandIns) }
 
-// mayAlways reports whether a right allows an action for everyone on any day.
+// mayAlways reports whether a permission allows an action for everyone on any day.
 func (s *Scope) mayAlways(what action) bool {
 	s.MarkChecked()
 	return s.granted(what, attendance.Always()).always.hasAny(everyone)
@@ -165,7 +165,7 @@ func (s *Scope) with(g grant) *Scope {
 	return &wide
 }
 
-// mayNow reports whether a right allows an action for a user today, or in the user's running night.
+// mayNow reports whether a permission allows an action for a user today, or in the user's running night.
 func (s *Scope) mayNow(what action, user uint64) (bool, error) {
 	today := s.duties.today
 	g := s.granted(what, today.Only())

@@ -25,8 +25,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Node is this node of the cluster. *cluster.Node implements it. Its methods may be called concurrently, and the
-// errors that they name are those of package cluster.
+// Node is this node of the cluster. *cluster.Node implements it. Its methods may be called concurrently, and the errors
+// named below belong to package cluster.
 type Node interface {
 	// Name returns the name of this node.
 	Name() string
@@ -63,7 +63,7 @@ type Node interface {
 	Principals() *store.Principals
 }
 
-// Cluster is the cluster as this node reaches it.
+// Cluster gives callers access to the cluster through this node.
 type Cluster struct {
 	Node  Node
 	Clock clock.Clock
@@ -109,7 +109,7 @@ type Caller struct {
 	step  uuid.UUID // key of the latest step; zero before the first
 }
 
-// Trace is what the cluster did for a caller, for response headers and the journal.
+// Trace records a caller's reads and decisions, for response headers and the journal.
 type Trace struct {
 	Index    uint64 // highest raft index that was seen
 	Key      string // idempotency key of the latest decision under the request's key
@@ -193,7 +193,7 @@ func (n *Cluster) CheckIndex(index uint64) error {
 	return nil
 }
 
-// Read runs f on a consistent state with the caller's rights. A strong read also checks the session again.
+// Read runs f on a consistent state with the caller's permissions. A strong read also checks the session again.
 func (c *Caller) Read(ctx context.Context, how cluster.Read, f func(*Scope) error) (cluster.Freshness, error) {
 	if err := c.cluster.CheckIndex(how.MinIndex); err != nil {
 		return cluster.Freshness{}, err
@@ -318,7 +318,7 @@ func (c *Caller) Command(key string, body attendance.Body) (attendance.Command, 
 	return command, nil
 }
 
-// View runs f on the state within the budget of a read. It checks no rights.
+// View runs f on the state within the budget of a read. It checks no permissions.
 func (n *Cluster) View(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) error {
 	ctx, cancel := context.WithTimeout(ctx, n.Budget)
 	defer cancel()
@@ -389,7 +389,7 @@ func (c *Caller) Propose(ctx context.Context, key string, body attendance.Body) 
 func (c *Caller) Audit(ctx context.Context, key string, a attendance.Audit) (cluster.Result, error) {
 	result, err := c.Propose(ctx, key, a)
 	if err == nil && (result.Outcome.Replayed || result.Outcome.Reason == attendance.KeyReused) {
-		err = c.Confirm(ctx) // the outcome under a used key says nothing about the present rights
+		err = c.Confirm(ctx) // the outcome under a used key says nothing about the current permissions
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -438,7 +438,7 @@ func (c *Caller) StepUnder(ctx context.Context, key string, body attendance.Body
 	return result, err
 }
 
-// Event returns the event of the caller's own decision, also if that ended their rights.
+// Event returns the event of the caller's own decision, even if that decision revoked the caller's permissions.
 func (c *Caller) Event(ctx context.Context, r cluster.Result) (e attendance.Event, err error) {
 	_, err = c.read(ctx, cluster.Read{MinIndex: r.Index}, func(tx *store.ReadTx) (err error) {
 		e, err = tx.Event(r.Outcome.Seq)

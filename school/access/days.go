@@ -217,7 +217,7 @@ func (s *Scope) NeedGroupDuring(group uint64, p attendance.DayRange) error {
 // forPeople returns the scope for the days of some users. It differs from s only if ToView has granted a night.
 //
 // On Tuesday at 00:30, the front desk's scope for Monday has everyone. It keeps everyone for a pupil who has school
-// from Monday 22:00 to 06:00. For a pupil of a day class, it shrinks to the caller's other rights.
+// from Monday 22:00 to 06:00. For a pupil of a day class, it shrinks to the caller's other permissions.
 func (s *Scope) forPeople(users ...uint64) (*Scope, error) {
 	if !s.grant.needsNight() {
 		return s, nil

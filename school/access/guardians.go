@@ -63,9 +63,9 @@ func (s *Scope) NeedLinks(group uint64) error {
 	return nil
 }
 
-// TellsParents reports whether the caller sees and decides the messages about a pupil. The right follows the pupil's
-// present class and today's front desk, also for an earlier day: on Tuesday at 07:00, Tuesday's front desk deals with a
-// message that has expired on Monday.
+// TellsParents reports whether the caller sees and decides the messages about a pupil. The permission follows the
+// pupil's present class and today's front desk, also for an earlier day: on Tuesday at 07:00, Tuesday's front desk
+// deals with a message that has expired on Monday.
 func (s *Scope) TellsParents(pupil uint64) (bool, error) {
 	s.MarkChecked()
 	return s.mayNow(tellParents, pupil)

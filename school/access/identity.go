@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// identity is who a device token or a session belongs to.
+// identity identifies the owner of a device token or a session.
 type identity struct {
 	User     attendance.User   // zero for a device
 	Device   *attendance.Token // nil for a person; read only
@@ -32,8 +32,8 @@ type identity struct {
 // maxIdentities bounds the identities in memory, which take about 300 bytes each.
 const maxIdentities = 10_000
 
-// identities has those who sent requests since the principals last changed, by the hash of their token. So
-// most requests are authenticated without a read transaction.
+// identities caches the callers who have sent requests since the principals last changed, by the hash of their token.
+// Most requests are thus authenticated without a read transaction.
 type identities struct {
 	mu     sync.Mutex
 	of     *store.Principals
@@ -59,14 +59,14 @@ func (i *identities) add(hash [sha256.Size]byte, who identity) {
 	i.byHash[hash] = who
 }
 
-// Callers recognises callers by their tokens. Its methods may be called concurrently.
+// Callers authenticates callers by their tokens. Its methods may be called concurrently.
 type Callers struct {
 	Cluster
 	identities identities
 	namesakes  namesakes.Index
 }
 
-// Purpose is what a caller asks for.
+// Purpose describes the request for which a caller is authenticated.
 type Purpose struct {
 	Name    string // for errors
 	Request string // id of the request, for logs
@@ -168,8 +168,8 @@ func (c *Caller) reaches(user uint64) bool {
 	return now != nil && now == c.principals && user < now.NextUser
 }
 
-// Recheck runs f with the rights that a user has now. The error is ErrNoSession if the
-// session has ended or the role has changed.
+// Recheck runs f with the user's current permissions. The error is ErrNoSession if the session has ended or the role
+// has changed.
 func (c *Caller) Recheck(ctx context.Context, f func(*Scope) error) error {
 	_, err := c.cluster.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error {
 		who, err := holderOf(tx, c.token, attendance.MillisOf(c.cluster.Clock.Now()))

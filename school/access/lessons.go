@@ -37,7 +37,8 @@ func (s *Scope) HasLessons() bool { return s.ItemVersion(BellsItem) != 0 }
 func (s *Scope) HasOwnLessons() bool { return s.HasLessons() && !s.Viewer.NonTeaching }
 
 // NeedToEnterLesson returns a problem unless lessons are on, and the caller may enter, change and delete a lesson. The
-// right includes the names of the group's pupils and their letters of that day, and nothing else about them.
+// permission includes the names of the group's pupils and their attendance codes for that day, and nothing else about
+// them.
 //
 // On Tuesday at 08:00, any teacher enters an own lesson in any class, back to the Tuesday before. The front desk also
 // enters Tuesday's lessons of other teachers. A department, such as an elective, takes the lessons of its heads, and

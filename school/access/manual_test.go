@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// manualColumns are the standings in the manual's table of rights, by the heading of their column.
+// manualColumns maps each column heading in the manual's permissions table to its capacity.
 var manualColumns = map[string]struct {
 	who    capacity
 	whom   audience
@@ -41,9 +41,9 @@ var manualRows = map[string]struct {
 	"read and change assignments": {what: ordinary},
 }
 
-// The manual promises no right that the code lacks. The columns of the duties are equal to the code. The other columns
-// may promise less, because routes and package facts narrow them.
-func TestManualHasTheTableOfRights(t *testing.T) {
+// The manual promises no permission that the code lacks. The columns of the duties are equal to the code. The other
+// columns may promise less, because routes and package facts narrow them.
+func TestManualMatchesThePermissionsTable(t *testing.T) {
 	table := readTable(t, "../../docs/integrate/rights.md")
 	if len(table) != 1+len(manualRows) || len(table[0]) != 1+len(manualColumns) {
 		t.Fatalf("the manual has other rows or columns than this test: %q", table)
@@ -78,7 +78,7 @@ func TestManualHasTheTableOfRights(t *testing.T) {
 	}
 }
 
-// The days of a right, in ascending order.
+// These are the days on which a permission applies, in ascending order.
 const (
 	noDay = iota
 	onlyToday

@@ -7,11 +7,11 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Marks are what only the sign-in knew about a session. They are part of its id, so the token signs them, they need
-// no quorum, and the nodes of release 0.4.0 accept such a session.
+// Marks are the properties of a session that are known only at sign-in. They are part of the session's id, so the
+// token's signature covers them, they need no quorum, and nodes of release 0.4.0 accept such a session.
 //
-// From the left, an id has a tag of 22 bits, two marks and 40 random bits. An id of release 0.4.0 is random
-// throughout, so one in four million has the tag by chance.
+// From the left, an id consists of a 22-bit tag, two marks and 40 random bits. An id from release 0.4.0 is entirely
+// random, so one in four million has the tag by chance.
 type Marks struct {
 	IsChecked   bool // the sign-in has set the other marks
 	IsGuessable bool // the password; see password.Names

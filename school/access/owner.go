@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Owner returns the administrator who started a job, with their present rights. The error
-// is ErrNotAdmin if they are no longer an administrator, or if the API token that started it is revoked.
-// The job's changes depend on the epochs under which it was started, or on the present ones if it names none.
+// Owner returns the administrator who started a job, with their current permissions. The error is ErrNotAdmin if they
+// are no longer an administrator, or if the API token that started the job is revoked. The job's changes depend on the
+// epochs under which it was started, or on the current epochs if it names none.
 func (n *Cluster) Owner(ctx context.Context, user, apiToken uint64, by attendance.Sender) (*Caller, error) {
 	return n.OwnerAmong(ctx, Admins, user, apiToken, by)
 }

@@ -9,8 +9,8 @@ var errNotToReissue = problem.Forbidden(problem.RuleReissue,
 	"Only administrators and the teachers of an active pupil's class replace that pupil's card or password.")
 
 // Reissues reports whether the caller may print and replace the card of an active pupil, and reset the password. The
-// right follows the present class: for a pupil who moves on Monday, it passes to the new teacher on Monday at 00:00. It
-// never reaches the account of a teacher or an administrator who is a member of a class.
+// permission follows the present class: for a pupil who moves on Monday, it passes to the new teacher on Monday at
+// 00:00. It never reaches the account of a teacher or an administrator who is a member of a class.
 func (s *Scope) Reissues(pupil uint64) (bool, error) {
 	s.MarkChecked()
 	may, err := s.mayNow(reissue, pupil)

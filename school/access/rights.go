@@ -2,9 +2,9 @@ package access
 
 import "github.com/hadir-school/hadir/attendance"
 
-// rights has one row for each capacity: whom a caller reaches, on which days, and what the caller may do. A caller has
-// all rights of each capacity that applies, and a [Scope] computes its results from this table alone.
-// docs/integrate/rights.md has the same rights for users, and a test compares the two.
+// rights is the permissions table. It has one row for each capacity: whom a caller reaches, on which days, and what the
+// caller may do. A caller has all permissions of each capacity that applies, and a [Scope] computes its results from
+// this table alone. docs/integrate/rights.md lists the same permissions for users, and a test compares the two.
 //
 // Two other checks come on top. The [Access] of a route admits the caller at all, and so distinguishes a kiosk from a
 // wall display. Package facts has the rules of each kind of fact: only an administrator changes a closed month,
@@ -36,14 +36,14 @@ var rights = [...][]right{
 	widerPrincipal: {{everyone, anyDay, change | reachBack | closeMonth | nameStandIns | copyTotals}},
 }
 
-// right lets a caller do something for some people on some days.
+// right is a permission: it allows some actions for some people on some days.
 type right struct {
 	audience audience
 	days     span
 	what     action
 }
 
-// capacity is a reason for which a caller has rights, such as being the front desk.
+// capacity is a source of permissions, such as front desk duty.
 type capacity uint8
 
 const (
@@ -94,8 +94,8 @@ func (c *Caller) capacities(user attendance.User, groups []uint64, duties Duties
 	}
 }
 
-// audience is a set of circles of people. [Scope.includes] finds the people of each, and [Scope.includesGroup] the
-// groups.
+// audience is a bit set of the categories of people that a permission covers. [Scope.includes] finds the people in each
+// category, and [Scope.includesGroup] finds the groups.
 type audience uint8
 
 const (
@@ -112,7 +112,7 @@ const (
 // hasAny reports whether the set has one of some circles.
 func (w audience) hasAny(circles audience) bool { return w&circles != 0 }
 
-// span is the days on which a right holds.
+// span selects the days on which a permission applies.
 type span uint8
 
 const (
@@ -140,13 +140,13 @@ const (
 	deskDay
 )
 
-// action is a set of things that a caller does. The comment of each names the method that asks for it.
+// action is a bit set of operations. The comment on each constant names the method that requests it.
 type action uint32
 
 const (
-	seeLetters      action = 1 << iota // names and letters: ToView
+	seeLetters      action = 1 << iota // names and attendance codes: ToView
 	seeDetails                         // times, notes, corrections and roll calls: ToView
-	seeRecaps                          // sums of letters: ToSeeRecaps
+	seeRecaps                          // totals of attendance codes: ToSeeRecaps
 	seeNumbers                         // NIS and NISN in a recap: ToSeeNumbers
 	change                             // notes, corrections and roll calls: ToChange, ToChangeFor
 	reachBack                          // use change before the recentDays: EarliestDayOf, EarliestDayOfGroup
@@ -167,12 +167,12 @@ const (
 
 	view = seeLetters | seeDetails
 
-	// ordinary is all that a route offers, except guardians, messages, cards, passwords, lessons and earlier totals.
-	// A new scope has the rights that allow all of it.
+	// ordinary is all that a route offers, except guardians, messages, cards, passwords, lessons and earlier totals. A
+	// new scope has the permissions that allow all of it.
 	ordinary = view | seeRecaps | seeNumbers | change | checkIn | overseeStaff | useRoute
 )
 
-// grant is whom the rights of a caller reach, for one action on some days.
+// grant contains the people whom a caller's permissions cover, for one action on some days.
 type grant struct {
 	always  audience       // on each of the days
 	inGroup audience       // only on their daysInGroup
@@ -190,7 +190,7 @@ func (g grant) all() audience { return g.always | g.inGroup | g.atNight }
 // needsNight reports whether the grant reaches some people only during their night.
 func (g grant) needsNight() bool { return g.atNight&^g.always != 0 }
 
-// grant returns the sum of the rights that allow all of an action on all of some days.
+// grant returns the union of the permissions that allow every action in what on all the given days.
 func (held capacities) grant(what action, days attendance.DayRange, duties Duties) (g grant) {
 	for who, applies := range held {
 		if !applies {
@@ -226,7 +226,7 @@ func (held capacities) grant(what action, days attendance.DayRange, duties Dutie
 	return g
 }
 
-// addPresentDay adds a right for the presentDay or the deskDay, if it covers the days.
+// addPresentDay adds a permission for the presentDay or the deskDay, if it covers the days.
 func (g *grant) addPresentDay(r right, days attendance.DayRange, duties Duties) {
 	if !duties.isPresent(days) {
 		return

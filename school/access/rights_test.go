@@ -49,7 +49,7 @@ func (s *school) check(questions []question, examples []example) {
 
 // Each cell has the people whom a caller reaches: a and b are pupils of 7A and 7B, c is in the night class, and d works
 // in the office.
-func TestRightsOfEachStanding(t *testing.T) {
+func TestEachKindOfCallerHasItsPermissions(t *testing.T) {
 	s := newSchool(t)
 	s.At(tuesday, "12:00")
 
@@ -78,7 +78,7 @@ func TestRightsOfEachStanding(t *testing.T) {
 	})
 }
 
-func TestRightsOfSeveralCapacitiesAddUp(t *testing.T) {
+func TestPermissionsOfSeveralCapacitiesAddUp(t *testing.T) {
 	s := newSchool(t)
 	s.addDuty(teacherOf7A, attendance.FrontDeskDuty, tuesday, tuesday)
 	s.addDuty(theCounsellor, attendance.FrontDeskDuty, tuesday, tuesday)

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Kind distinguishes callers by their rights.
+// Kind distinguishes callers by their permissions.
 type Kind uint8
 
 // All kinds of callers.
@@ -30,7 +30,7 @@ var kindNames = [Kinds]string{"guest", "student", "teacher", "admin", "device", 
 // String returns the name used in openapi.yaml.
 func (k Kind) String() string { return kindNames[k] }
 
-// Reach is whose data a caller may use on a route.
+// Reach defines whose data a caller may access through a route.
 type Reach uint8
 
 // All reaches, in ascending order.
@@ -46,7 +46,7 @@ var reachNames = [...]string{"none", "own", "group", "all"}
 // String returns the name used in openapi.yaml.
 func (r Reach) String() string { return reachNames[r] }
 
-// Subject is whose data a route handles.
+// Subject defines whose data a route handles.
 type Subject uint8
 
 // All subjects.
@@ -64,7 +64,7 @@ var subjectNames = [...]string{"nothing", "self", "person", "record", "group", "
 // String returns the name of the subject.
 func (s Subject) String() string { return subjectNames[s] }
 
-// Access is the reach of each kind of caller on a route.
+// Access contains a route's permissions: the reach of each kind of caller.
 type Access struct {
 	Reach   [Kinds]Reach
 	Subject Subject
@@ -74,19 +74,19 @@ type Access struct {
 	Principal bool
 }
 
-// About returns the same rights on a route with a subject.
+// About returns the same permissions for a route with the subject s.
 func (a Access) About(s Subject) Access {
 	a.Subject = s
 	return a
 }
 
-// And returns the same rights, and admits a kind of device, too.
+// And returns the same permissions, extended to one kind of device.
 func (a Access) And(device Kind) Access {
 	a.Reach[device] = All
 	return a
 }
 
-// The rights on routes.
+// These are the common permissions of routes.
 var (
 	Admins = Access{Reach: [Kinds]Reach{Admin: All}}
 	// FrontDesk are administrators, and the teachers who have that duty today.

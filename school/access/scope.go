@@ -20,11 +20,11 @@ var (
 	errOtherGroup = problem.Forbidden(problem.RuleOwnGroups, "Teachers see their own groups only.")
 )
 
-// Scope is a consistent state with the rights that the caller has in it. It is valid inside the function that
-// receives it.
+// Scope is a consistent view of the state, together with the caller's permissions. It is valid only inside the function
+// that receives it.
 //
-// A new scope has the rights that hold for all that a route offers. [Scope.ToView] and the other methods that are named
-// after an action return a scope that also has the rights for that action.
+// A new scope has the permissions that apply to everything a route offers. [Scope.ToView] and the other methods that
+// are named after an action return a scope that also has the permissions for that action.
 type Scope struct {
 	*store.ReadTx
 	Viewer attendance.User // the caller; zero for a device, and the child for a guardian
@@ -41,8 +41,7 @@ type Scope struct {
 	nameErr error  // the first error of NameInClass and NameInSchool; set only in root
 }
 
-// scope reads the caller's rights again: the state may be newer than when the request was
-// admitted.
+// scope reads the caller's permissions again, because the state may be newer than when the request was admitted.
 func (c *Caller) scope(tx *store.ReadTx) (*Scope, error) {
 	s := &Scope{ReadTx: tx, caller: c}
 	s.root = s
@@ -128,7 +127,7 @@ func (s *Scope) Reach() Reach {
 	return s.reach()
 }
 
-// reach returns whose data the scope opens. Unlike [Scope.Reach], it does not count as a check of rights.
+// reach returns whose data the scope opens. Unlike [Scope.Reach], it does not count as a permission check.
 func (s *Scope) reach() Reach {
 	switch {
 	case s.reaches(everyone):
@@ -152,11 +151,11 @@ func (s *Scope) SeesOnlyPupilsOf(group uint64) bool {
 	return s.reaches(pupils) && !s.Everyone() && !slices.Contains(s.groups, group)
 }
 
-// MarkChecked records that the use case has checked the caller's rights, as [Caller.Cleared] demands. The methods that
-// check a right call it themselves.
+// MarkChecked records that the use case has checked the caller's permissions, as [Caller.Cleared] requires. The methods
+// that check a permission call it themselves.
 func (s *Scope) MarkChecked() { s.caller.scoped.Store(true) }
 
-// OwnGroups returns the ids of the groups that the caller's rights come from, ascending.
+// OwnGroups returns the ids of the groups that the caller's permissions come from, ascending.
 func (s *Scope) OwnGroups() []uint64 { return s.groups }
 
 // reachedGroups returns OwnGroups with the classes that the scope has as that of a stand-in.
@@ -268,7 +267,7 @@ func (s *Scope) scanVisible(after uint64, limit int) (ids []uint64) {
 	return ids
 }
 
-// IsInPerson reports whether the caller is a person, and no program with that person's token.
+// IsInPerson reports whether the caller is a person, rather than an API client with that person's token.
 func (s *Scope) IsInPerson() bool { return s.caller.User.ID != 0 && s.caller.APIToken == 0 }
 
 // IsAtSchool reports whether the caller is such a person on the school's network. A hosted server cannot tell.

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Sender returns the session on whose rights the caller acts; zero for a device or an API token.
+// Sender returns the session that authorizes the caller. It is zero for a device or an API token.
 func (c *Caller) Sender() attendance.Sender {
 	if c.Child != 0 {
 		return attendance.Sender{Session: c.claims.ID, Secret: c.secret}
@@ -39,14 +39,14 @@ func (c *Caller) checkSession(tx *store.ReadTx) error {
 	return problemOf(reason)
 }
 
-// Confirm returns an error unless the caller has the rights of the route after all earlier decisions. Call it before
-// an action that proposes no command.
+// Confirm returns an error unless the caller has the route's permissions after all earlier decisions. Call it before an
+// action that proposes no command.
 func (c *Caller) Confirm(ctx context.Context) error {
 	_, err := c.Read(ctx, Strong, func(*Scope) error { return nil })
 	return err
 }
 
-// ConfirmIfLed checks the caller's rights after all earlier decisions, before an action that also works without a
+// ConfirmIfLed checks the caller's permissions after all earlier decisions, before an action that also works without a
 // leader. This node's state then decides.
 func (c *Caller) ConfirmIfLed(ctx context.Context) error {
 	if err := c.Confirm(ctx); !errors.Is(err, cluster.ErrNoLeader) {
@@ -62,7 +62,7 @@ func (c *Caller) senderOf(ctx context.Context, body attendance.Body) (attendance
 		return c.Sender(), nil
 	}
 	end, isEnd := body.(attendance.EndSession)
-	if !c.HasSession() || isEnd && c.IsCurrent(end.UserID, end.ID) { // signing out needs no rights
+	if !c.HasSession() || isEnd && c.IsCurrent(end.UserID, end.ID) { // signing out needs no permissions
 		return attendance.Sender{}, nil
 	}
 

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Claims are the content of a session token, in the order of its bytes.
+// Claims are the contents of a session token, in the order in which they are encoded.
 type Claims struct {
 	User    uint64
 	Epoch   uint64 // of the user's sessions
@@ -156,7 +156,7 @@ func SessionSecret(tx *store.ReadTx) (attendance.Secret, error) {
 	return secret, err
 }
 
-// ListedSignIn is a session in the list of a user.
+// ListedSignIn is an entry in a user's list of sessions.
 type ListedSignIn struct {
 	attendance.SignIn
 	Current bool // the request belongs to it

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// StandIn is the duty of a stand-in, with the days that remain of it.
+// StandIn is a stand-in's duty, limited to the days that still apply.
 type StandIn struct {
 	attendance.Duty
 	ID      uint64
@@ -41,8 +41,8 @@ func (s *Scope) StandsInFor(pupil uint64) bool {
 	return s.covers(s.granted(view, s.duties.today.Only()), pupil)
 }
 
-// standIns returns the stand-ins of a period among some users. It leaves out those who can no longer take a roll, and
-// those of a deleted class.
+// standIns returns the stand-ins of a period among some users. It leaves out those who can no longer take a roll call,
+// and those of a deleted class.
 func standIns(tx *store.ReadTx, days attendance.DayRange, isWanted func(user uint64) bool) (all []StandIn, _ error) {
 	for row := range tx.FactRows(attendance.DutyFact, 0) {
 		if row.Until <= days.Since || !isWanted(row.Subject) {
@@ -164,8 +164,8 @@ func (s *Scope) covers(g grant, user uint64) bool {
 // reports whether that duty has ended. It does nothing for any other caller. Only the use case that saves the form of a
 // roll call may use it, and must show nothing that it reads.
 //
-// A stand-in saves Friday's roll without a signal, and the phone sends it on Monday. The roll is stored, although the
-// stand-in can no longer open it.
+// A stand-in saves Friday's roll call without a signal, and the phone sends it on Monday. The roll call is stored,
+// although the stand-in can no longer open it.
 func (s *Scope) AdmitLateRoll(group uint64, day attendance.Day) (hasEnded bool, _ error) {
 	if !s.capacities[homeroomTeacher] || day >= s.duties.today || day < s.duties.firstRecent {
 		return false, nil

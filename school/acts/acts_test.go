@@ -288,7 +288,7 @@ func TestNoteForManyAndPromotionAreOneActEach(t *testing.T) {
 	)
 }
 
-func TestRollCountsOnlyTheLettersThatAreProven(t *testing.T) {
+func TestRollCallCountsOnlyProvenAttendanceCodes(t *testing.T) {
 	s := newSchool(t)
 	s.At(schooltest.Monday, "06:50")
 	s.Put(note(ani, attendance.Sick, attendance.Approved))

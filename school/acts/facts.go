@@ -169,8 +169,8 @@ func (w *writer) correction(e attendance.Event, deed string, x attendance.Correc
 	return l
 }
 
-// letters returns the words for some counts, as in "32 present, 1 sick". The code 0 counts those who were not in the
-// room, and whose letter is not known.
+// letters formats the number of people with each attendance code, as in "32 present, 1 sick". The code 0 counts the
+// people who were not in the room, and whose code is unknown.
 func (w *writer) letters(counts map[attendance.Code]int) string {
 	var l Line
 	for code := attendance.Present; code <= attendance.Absent; code++ {
@@ -191,7 +191,7 @@ func (w *writer) lessonCounts(x attendance.Lesson) string {
 	})
 }
 
-// rollCounts returns the words for the answers of a roll.
+// rollCounts formats the number of people with each mark in a roll call.
 func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
 	entered := make(map[uint64]attendance.Code)
 	for e := range a.events() {
@@ -227,10 +227,11 @@ func (w *writer) rollCounts(call attendance.RollCall, a *act) string {
 	return w.letters(counts)
 }
 
-// letterOfMissing returns the letter that a missing pupil had at the roll with a seq, or 0 if that is in doubt.
+// letterOfMissing returns the attendance code that a pupil marked absent had at the roll call with the given seq, or 0
+// if that is uncertain.
 //
-// A roll at 07:15 misses Ani, Budi and Citra. Ani has a note from 06:20, so she is sick. Budi has checked in at 06:50,
-// so he is only not in the room. Nothing else is known about Citra, so she is absent.
+// For example, a roll call at 07:15 marks Ani, Budi and Citra absent. Ani has a note from 06:20, so she is sick. Budi
+// checked in at 06:50, so he is only not in the room. Nothing else is known about Citra, so she is absent.
 func (w *writer) letterOfMissing(user uint64, call attendance.RollCall, seq uint64) attendance.Code {
 	facts, errFacts := w.tx.FactsAbout(user, call.Days())
 	seen, err := w.tx.Observations(user, call.Days())

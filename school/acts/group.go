@@ -20,13 +20,13 @@ const (
 	longPause                      = 15 * attendance.MinuteMillis
 )
 
-// command is a decision with the events that it has caused before it.
+// command is a decision event with the earlier events that the same command produced.
 type command struct {
 	attendance.Event
 	parts []attendance.Event // newest first
 }
 
-// act is the commands of one request, job or batch of messages.
+// act contains the commands of one request, job or batch of messages.
 type act struct {
 	commands []command // newest first
 	series   series    // zero if no older command can join
@@ -75,7 +75,7 @@ type sender struct {
 
 func senderOf(e attendance.Event) sender { return sender{e.Principal, e.Via.ID, e.Node} }
 
-// series is what the commands of one act have in common.
+// series contains the properties that the commands of one act share.
 type series struct {
 	sender
 	name  string
@@ -100,7 +100,7 @@ func seriesOf(e attendance.Event) series {
 	request, part, _ := strings.Cut(e.Key, ".")
 	family := familyOf(e, part)
 
-	// A client may choose keys that look like those of steps. Hours and rolls are never steps, and their sentences
+	// A client may choose keys that look like those of steps. Hours and roll calls are never steps, and their sentences
 	// would hide the other commands.
 	if steps := access.StepsOf(e.Key); steps != "" && family != hoursFamily && family != rollFamily {
 		return series{senderOf(e), steps, longPause}
@@ -120,7 +120,7 @@ const importKey = "import"
 // The families whose acts have the sentence of one command.
 const (
 	hoursFamily = "hours" // schedules and their assignments
-	rollFamily  = "roll"  // a roll and the reports that it approves
+	rollFamily  = "roll"  // a roll call and the reports that it approves
 )
 
 // familyOf returns a name for the decisions that one request makes under the keys KEY and KEY.PART, or "".
@@ -217,7 +217,7 @@ func mayBeImported(e attendance.Event) bool {
 	return isGuardian
 }
 
-// grouper joins events into acts. It takes them newest first.
+// grouper groups events into acts. It receives the events newest first.
 type grouper struct {
 	waiting []*act // by their newest events, descending
 	current *act   // of the latest event

@@ -66,7 +66,7 @@ func TestImportTakesInNoOtherAct(t *testing.T) {
 		"Ratna signed Agus out on all devices", "Ratna created X-3", "Ratna signed Agus out on all devices")
 }
 
-func TestKeysOfAClientHideNothingBehindARoll(t *testing.T) {
+func TestKeysOfAClientHideNothingBehindARollCall(t *testing.T) {
 	s := newSchool(t)
 	const shared = "01234567-89ab-8def-8123-4567"
 	call := attendance.RollCall{GroupID: x1, Day: schooltest.Monday, Session: 1, Missing: []uint64{ani}}

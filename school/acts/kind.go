@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-// Kind is a group of acts.
+// Kind is a category of acts, by which the log can be filtered.
 type Kind string
 
 // The kinds. Changes and All include others.
@@ -52,7 +52,7 @@ func kindOf(e attendance.Event) Kind {
 		return People
 	case attendance.AuditNote:
 		return kindOfNote(d)
-	case attendance.Refusal: // The node derives a refused roll again, and reads a refused message again.
+	case attendance.Refusal: // The node derives a refused roll call again, and rereads a refused message.
 		if e.Key == "" || e.Principal.Kind == attendance.SystemPrincipal {
 			return All
 		}

@@ -27,7 +27,7 @@ type Query struct {
 	Node string
 }
 
-// Page is some acts, newest first.
+// Page is one page of acts, newest first.
 type Page struct {
 	Rows []Row
 	Next uint64 // Query.Before of the next page; 0 at the end
@@ -111,7 +111,7 @@ func (q Query) bounds(tx *store.ReadTx) (first, last uint64, err error) {
 	return first, last, err
 }
 
-// named is the users and the tokens that a search means.
+// named contains the users and tokens that match a search.
 type named struct {
 	users, tokens map[uint64]bool
 	isSystem      bool

@@ -30,7 +30,7 @@ type Row struct {
 	NextPart  uint64 // seq of the first of those
 }
 
-// Line is the words for an act or an event.
+// Line is the description of an act or an event.
 type Line struct {
 	Sentence      Sentence
 	Details       []string
@@ -66,7 +66,7 @@ func (w *writer) row(a *act, at uint64) Row {
 	_, isUse := access.UseFromHome(lead)
 	r.FromHome = isUse || isCheckIn(lead) && lead.Evidence().FromOutside
 
-	// A roll or a lesson stands for its observations.
+	// A roll call or a lesson represents its observations.
 	events := slices.DeleteFunc(slices.Collect(a.events()), func(e attendance.Event) bool {
 		_, isObservation := contentOf(e).(attendance.Observation)
 		return isObservation && e.Seq != at
@@ -90,7 +90,7 @@ func (w *writer) row(a *act, at uint64) Row {
 	return r
 }
 
-// lead returns the command that an act is about: its roll or its new hours, or else the first.
+// lead returns the command that an act is about: its roll call or its new hours, or else the first command.
 func (a *act) lead() *command {
 	for i, c := range slices.Backward(a.commands) {
 		_, isRoll := contentOf(c.Event).(attendance.RollCall)

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Language has the texts of one language. ui.Lang implements it.
+// Language provides the texts of one language. ui.Lang implements it.
 type Language interface {
 	// Text returns the text with a key, filled with values; "" for an unknown key. Without values it keeps {0} and {1}.
 	Text(key string, values ...any) string
@@ -24,7 +24,7 @@ type Language interface {
 	LongDate(t time.Time) string
 }
 
-// Sentence is plain text in pieces.
+// Sentence is plain text, split into pieces so that names can be highlighted.
 type Sentence []Piece
 
 // Piece is a part of a sentence.
@@ -83,7 +83,7 @@ func actorOf(e attendance.Event) attendance.Principal {
 	return e.Principal
 }
 
-// writer words acts. It keeps the first error of the state in err.
+// writer describes acts in words. It stores the first error from reading the state in err.
 type writer struct {
 	tx      *access.Scope
 	lang    Language

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Kind is what a task does.
+// Kind identifies the operation that a task performs.
 type Kind string
 
 // The kinds of task. Jobs store these values.
@@ -48,7 +48,7 @@ type Closing struct {
 	Anyway bool // the caller accepts that check-ins may be missing
 }
 
-// Outcome is how a task has ended.
+// Outcome is the result of a task.
 type Outcome struct {
 	Kind Kind
 	Err  error `json:"-"`

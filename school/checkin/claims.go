@@ -97,8 +97,8 @@ func Others(tx *store.ReadTx, claims ...Review) (n int, err error) {
 	return n, nil
 }
 
-// Outage is the claims of several users that were made and delivered at about the same time. An administrator may decide
-// them together.
+// Outage contains the offline check-ins of several users that were made and delivered at about the same time. An
+// administrator may decide them together.
 type Outage struct {
 	Claims      []Review          // ascending by time
 	First, Last attendance.Millis // claimed times

@@ -10,8 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Receipt is the decision about a card, as a kiosk keeps it. If a restore loses the event, the kiosk resends the card
-// with these values. So a departure at 10:00 stays a departure, although the backup lacks the short hours of that day.
+// Receipt is the decision about a card scan, as a kiosk stores it. If a restore loses the event, the kiosk resends the
+// scan with these values. A departure at 10:00 thus stays a departure, even if the backup lacks that day's shortened
+// hours.
 type Receipt struct {
 	History string
 	Seq     uint64

@@ -49,8 +49,8 @@ func (r Review) wasAtDesk(zone attendance.Zone) bool {
 	return r.Tap.Reason == attendance.UnknownCard && r.Tap.UserID == 0 && delivered == r.Tap.Day
 }
 
-// claimDays is for how long a claim is listed as needing a person. Harmless claims stay open for years, and each
-// listing judges those within this time.
+// claimDays is the number of days for which a claim is listed for review. Harmless claims stay open for years, and each
+// listing evaluates all claims within this period.
 const claimDays = 62
 
 // Reviews returns up to limit open reviews that the caller may see after a seq, oldest first, and the seq after which

@@ -19,7 +19,7 @@ type SchoolDays struct {
 	People   int
 }
 
-// Edit is a change of what attendance is computed from, other than memberships: hours, the calendar, leave or settings.
+// Edit is a change to the inputs of attendance codes, other than memberships: hours, the calendar, leave or settings.
 type Edit struct {
 	Days  attendance.DayRange // includes all days that may change
 	Users []uint64            // includes all people who may be affected, ascending; nil for everyone

@@ -11,8 +11,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Impact is what a [Draft] or an [Edit] changes before today. A pupil's days off are ignored, because they change no
-// closed report.
+// Impact describes what a [Draft] or an [Edit] changes before today. A pupil's days off are ignored, because they
+// change no closed report.
 type Impact struct {
 	People []PastDays    `json:"past_days,omitempty"`     // of a Draft, by name
 	School SchoolDays    `json:"-"`                       // of an Edit
@@ -66,7 +66,7 @@ func (i Impact) Months() (months []string) {
 	return months
 }
 
-// Confirmation is what the sender of a form has accepted. The zero value accepts no change of the past.
+// Confirmation contains the changes to past days that the sender of a form has accepted. The zero value accepts none.
 type Confirmation struct {
 	Since  string   // the page has announced changes from this date on
 	Months []string // the closed months that were confirmed by name

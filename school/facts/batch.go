@@ -98,7 +98,7 @@ func DeleteBatch(ctx context.Context, c *access.Caller, key string, id uint64) e
 	return err
 }
 
-// changeBatch creates a batch (id 0) or changes one, with a command that edit completes. The caller needs the rights
+// changeBatch creates a batch (id 0) or changes one, with a command that edit completes. The caller needs permission
 // for each person. One decision stores all notes or none.
 func changeBatch(
 	ctx context.Context, c *access.Caller, key string, id uint64, edit func(*attendance.PutBatch) error,
@@ -117,7 +117,7 @@ func changeBatch(
 		if err := edit(&b); err != nil {
 			return err
 		}
-		b.Seq = min(b.Seq, old.Seq) // a higher one could name a later version than that whose rights are checked
+		b.Seq = min(b.Seq, old.Seq) // a higher seq could name a later version than the one that is authorized
 
 		if result.Outcome, err = answered(s, c, key, b); err != nil {
 			return err

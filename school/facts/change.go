@@ -13,14 +13,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Ref names a fact. ID is 0 for a new one.
+// Ref identifies a fact. ID is 0 for a new fact.
 type Ref struct {
 	Kind attendance.FactKind
 	ID   uint64
 }
 
-// Put creates a fact (id 0) from a body, or changes the fields that the body has. It returns the result. The kind must
-// have the right Create or Change.
+// Put creates a fact (id 0) from a body, or changes the fields that the body has. It returns the result. The kind's
+// Rights must permit Create or Change.
 func (k Kind) Put(
 	ctx context.Context, c *access.Caller, key string, id uint64, in *input.Body,
 ) (attendance.Fact, error) {
@@ -111,8 +111,8 @@ func findBase(s *access.Scope, p attendance.Principal, key string, ref Ref) (att
 	return Find(s, ref)
 }
 
-// decide checks the caller's rights and confirmation, proposes a command, revises closed months and returns the fact in
-// its event.
+// decide checks the caller's permissions and confirmation, proposes a command, revises closed months and returns the
+// fact in its event.
 func decide(ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body) (attendance.Fact, error) {
 	return decideWith(ctx, c, key, old, b, func(s *access.Scope) (attendance.Body, error) {
 		completed, err := complete(s, old, b)
@@ -141,7 +141,7 @@ func decideStep(
 	})
 }
 
-// decideWith checks the caller's rights, lets finish complete the command from the state, and proposes it.
+// decideWith checks the caller's permissions, lets finish complete the command from the state, and proposes it.
 func decideWith(
 	ctx context.Context, c *access.Caller, key string, old attendance.Fact, b attendance.Body,
 	finish func(*access.Scope) (attendance.Body, error),

@@ -19,7 +19,8 @@ var (
 	errClosedDeletion = problem.New(problem.CodeMonthClosed, "A deletion has no reason. Enter a correction instead.")
 )
 
-// closedMonths returns the closed months whose letters some facts about one user set. A fact may be nil.
+// closedMonths returns the closed months in which the given facts set attendance codes. All facts are about one user,
+// and any of them may be nil.
 func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, months []recap.Selection, err error) {
 	for _, c := range all {
 		if !attendance.SetsLetters(c) {
@@ -43,7 +44,8 @@ func closedMonths(s *access.Scope, all ...attendance.Content) (user uint64, mont
 	return user, months, nil
 }
 
-// daysOf returns the days whose letters a fact sets. A span from 1 December 02:00 includes the night of 30 November.
+// daysOf returns the days whose attendance codes a fact sets. A span from 1 December 02:00 includes the night of 30
+// November.
 func daysOf(s *access.Scope, c attendance.Content) (attendance.DayRange, error) {
 	days, n := c.Days(), as[attendance.Note](c)
 	if !n.Continuous {
@@ -90,8 +92,8 @@ func checkClosed(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// needsWiderRights reports whether a new fact begins before the recent days. Without those rights it is forbidden
-// before its month is looked at, and programs know that code.
+// needsWiderRights reports whether a new fact begins before the recent days. Without the wider permissions, such a fact
+// is forbidden before its month is checked, and API clients rely on that error code.
 func needsWiderRights(s *access.Scope, c attendance.Content) bool {
 	return c.Days().Since < s.RecentDays().Since
 }
@@ -112,7 +114,8 @@ func differIn(s *access.Scope, months []recap.Selection, before, after attendanc
 	return false, nil
 }
 
-// noteParts has the part of a note for each session of a day, without its text; zero for none.
+// noteParts contains the part of a note that applies to each session of a day, without its text. An element is zero if
+// no part applies.
 type noteParts [attendance.MaxSessions]attendance.Note
 
 func partsOn(f *attendance.JudgeInput, n attendance.Note, day attendance.Day) (parts noteParts) {

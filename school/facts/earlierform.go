@@ -21,7 +21,7 @@ type EarlierForm struct {
 	Semester attendance.DayRange
 }
 
-// EarlierEntry is a row of that form as it was sent.
+// EarlierEntry is a submitted row of an [EarlierForm].
 type EarlierEntry struct {
 	UserID       uint64
 	Last         attendance.Day // the last day that the form asked about

@@ -13,15 +13,15 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Form has the fields of a page's form about a fact, under the names that they have in the API. The reader of the kind
-// reads both. A value is a text as it was typed, any value of JSON, or a list of forms.
+// Form contains the fields of a page's form about a fact, under their API names. The kind's reader accepts both a form
+// and an API request body. A value is a string as it was typed, any JSON value, or a list of forms.
 //
-// A form differs from a body of the API only as follows:
+// A form differs from an API request body only as follows:
 //
 //   - A number is a text. An empty session or weekday is absent. A flag of a note is "true" or "false".
 //   - A time may be typed as 7:30 or 07.30.
 //   - With a first day and no last one, the fact lasts one day, also after a change. A duty then has no end.
-//   - A day out of range, such as 0026-11-23, is an invalid field before the rights for that day are checked.
+//   - A day out of range, such as 0026-11-23, is an invalid field before the permissions for that day are checked.
 //   - A time of a note stays if its field still shows it: 02:00 in the form leaves 26:00 as it is.
 //   - Hours over several days are continuous, unless the form says otherwise or the note has such hours already.
 //   - The fields of a session have no prefix in a problem: "end", not "sessions[0].end".

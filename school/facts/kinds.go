@@ -27,7 +27,7 @@ var kinds = []Kind{
 	earlierTotals,
 }
 
-// Kind describes how callers read and change the facts of one kind. A field that is left out grants nothing.
+// Kind describes how callers read and change the facts of one kind. An omitted field grants no access.
 type Kind struct {
 	Of         attendance.FactKind
 	Collection string // its name in the API
@@ -39,7 +39,7 @@ type Kind struct {
 	read func(r reader, old attendance.Content) attendance.Content
 	// lasts leaves a fact open-ended if its form has a first day and no last one.
 	lasts bool
-	// check returns a problem unless the caller may enter a fact. The scope has the rights for the days of the fact.
+	// check returns a problem unless the caller may enter a fact. The scope has the permissions for the fact's days.
 	// Without check, only administrators may.
 	check func(s *access.Scope, c attendance.Content) error
 	// complete returns a change, which is nil for a deletion, with what this node adds from the state, or a problem.
@@ -49,7 +49,8 @@ type Kind struct {
 	checksAdmins bool
 }
 
-// Rights has the callers that the API admits to each operation. An operation without callers has no route.
+// Rights contains the permissions for each API operation on a kind of fact. An operation that admits no caller has no
+// route.
 type Rights struct{ List, Get, Create, Change, Delete access.Access }
 
 // adminsOnly admits administrators to all operations.
@@ -60,7 +61,7 @@ var adminsOnly = Rights{
 // Kinds returns all kinds.
 func Kinds() []Kind { return slices.Clone(kinds) }
 
-// kindOf returns the row of a kind. A missing row is an error in the program.
+// kindOf returns the row of a kind. A missing row is a bug.
 func kindOf(of attendance.FactKind) (Kind, error) {
 	for _, k := range kinds {
 		if k.Of == of {

@@ -40,7 +40,7 @@ func PutLesson(
 	}
 
 	seq := old.Seq
-	if id != 0 { // A higher seq could name a later version than the one whose rights are checked.
+	if id != 0 { // A higher seq could name a later version than the one that is authorized.
 		seq = min(cmp.Or(in.ID("seq"), seq), seq)
 	}
 	content, err := lessons.readBody(in, old.Content, c.User.ID)
@@ -149,7 +149,7 @@ func (r reader) pupils(l *attendance.Lesson) {
 	}
 }
 
-// checkLesson checks only the right, so that a lesson that a wrong clock has dated ahead can still be deleted.
+// checkLesson checks only the permission, so that a lesson that a wrong clock has dated ahead can still be deleted.
 func checkLesson(s *access.Scope, c attendance.Content) error {
 	l := as[attendance.Lesson](c)
 	if _, err := s.AnyGroup(l.GroupID); errors.Is(err, store.ErrNotFound) && !s.Everyone() {

@@ -12,7 +12,7 @@ import (
 )
 
 // LessonForm describes the form on which a teacher has entered a lesson. That form may have waited on her phone. The
-// zero value stands for a request to the API.
+// zero value represents an API request.
 type LessonForm struct {
 	// TakenAt is when the teacher saved the form, by the clock of the site; 0 for now.
 	TakenAt attendance.Millis

@@ -110,7 +110,7 @@ func mayRequest(role attendance.Role, n attendance.Note) bool {
 }
 
 // movedEnd returns a note for the days that a change adds to the end of a note, or takes from it. ok is false for any
-// other change. Below LeaveLevel such a change could alter the letters of earlier days, too.
+// other change. Below LeaveLevel such a change could alter the attendance codes of earlier days, too.
 func movedEnd(s *access.Scope, old, changed attendance.Content) (days attendance.Note, ok bool) {
 	before, after := as[attendance.Note](old), as[attendance.Note](changed)
 	days = after
@@ -143,7 +143,7 @@ func checkStart(s *access.Scope, old, changed attendance.Content) error {
 	return nil
 }
 
-// NoteAct is a change of a note's state, as a button offers it.
+// NoteAct is an action that changes a note's state. A page shows it as a button.
 type NoteAct struct {
 	Name  string // approve, refuse, withdraw or undo
 	State attendance.NoteState
@@ -210,7 +210,7 @@ func ChangeNote(ctx context.Context, c *access.Caller, key string, id, seq uint6
 	if err != nil {
 		return err
 	}
-	// A higher seq could name a later version than the one whose rights are checked.
+	// A higher seq could name a later version than the one whose permissions are checked.
 	_, err = decide(ctx, c, key, old, attendance.PutFact{ID: id, Seq: min(seq, old.Seq), Content: note})
 	return err
 }

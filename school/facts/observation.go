@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Only rolls and lessons store this kind, so it has no routes.
+// Only roll calls and lessons store this kind, so it has no routes.
 var observations = Kind{Of: attendance.ObservationFact}
 
 // observeLesson returns the changes of the observations for a lesson that replaces a stored one. old is zero for a new
@@ -53,7 +53,7 @@ type lessonObserver struct {
 	changes   attendance.ObservationChanges
 	rows      attendance.Rows
 	mustStore bool
-	confirmed []attendance.Observation // the misses that are always stored; see [attendance.JudgeInput.Confirms]
+	confirmed []attendance.Observation // absent marks that are always stored; see [attendance.JudgeInput.Confirms]
 }
 
 // observe replaces the lesson's observation of a user, if the row or the hours have changed.
@@ -137,7 +137,7 @@ func (x *lessonObserver) addTick(o attendance.Observation, f attendance.JudgeInp
 		f.Observations = nil
 	}
 
-	// The form may have been open since the start. Its tick does not bring back a pupil who has gone home since.
+	// The form may have been open since the lesson began. Its present mark does not override a later departure.
 	start, _ := f.LookAtLesson(x.lesson.Slot, 0)
 	wasInside := f.Expect(look) == attendance.ExpectInside || f.Expect(start) == attendance.ExpectInside
 	isNews := !wasInside
@@ -168,8 +168,8 @@ func (x *lessonObserver) earlier(user uint64) (none attendance.Observed, _ error
 	return none, nil
 }
 
-// ObserveCaller adds to some changes what follows for a teacher who has saved the roll or the lesson of a slot, at a
-// time; see [attendance.JudgeInput.AtWork]. The time 0 and a time ahead mean now.
+// ObserveCaller adds to x the observation about the teacher who saved a roll call or a lesson for the slot of, at the
+// time at; see [attendance.JudgeInput.AtWork]. The time 0 and a future time both mean now.
 func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attendance.Slot, at attendance.Millis) error {
 	if !s.IsInPerson() || s.Meta().Level < attendance.ObservationLevel {
 		return nil
@@ -193,7 +193,7 @@ func ObserveCaller(s *access.Scope, x *attendance.ObservationChanges, of attenda
 	return nil
 }
 
-// MakesCallerPresent reports whether the caller becomes present by saving the roll of a session now.
+// MakesCallerPresent reports whether the caller becomes present by saving the roll call of a session now.
 func MakesCallerPresent(s *access.Scope, session attendance.DatedSession) (bool, error) {
 	var x attendance.ObservationChanges
 	if err := ObserveCaller(s, &x, session.Slot(0), s.Now()); err != nil || x.IsZero() {

@@ -21,7 +21,7 @@ const unsavedID = math.MaxUint64
 // errOutranked refuses hours that would have no effect beside an entry that replaces the week of a class.
 var errOutranked = invalid.New("replaces_class", invalid.Missing)
 
-// Owner is a group or a person that can have hours of its own. One of the ids is 0.
+// Owner is a group or a person that can have its own hours. One of the ids is 0.
 type Owner struct{ GroupID, UserID uint64 }
 
 // Entry is an assignment to an Owner, with its schedule.
@@ -53,7 +53,7 @@ func (e Entry) Versions() (all []attendance.Version) {
 	return all
 }
 
-// Entries are ascending by their last change.
+// Entries is a list of entries, sorted by their last change, oldest first.
 type Entries []Entry
 
 // ReadEntries returns the hours of all groups and people. The caller must be an administrator.

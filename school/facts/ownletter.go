@@ -7,10 +7,12 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// keepOwnLetters returns a special day that changes no letter of the caller on a day that has begun, if need be with
-// an exception. changed is nil for a deletion. It returns a problem if no exception helps.
+// keepOwnLetters returns the special day changed, if necessary with an exception, so that it changes none of the
+// caller's attendance codes on a day that has begun. changed is nil for a deletion. It returns a problem if no
+// exception helps.
 //
-// A school may have one administrator, who therefore can always give everyone a day off, and delete a mistake.
+// A school may have only one administrator, so an administrator can always give everyone a day off, and delete a
+// mistake.
 func keepOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (attendance.Content, error) {
 	day, isAdmin := as[attendance.SpecialDay](changed), s.Viewer.Role == attendance.Admin
 	canExcept := s.Meta().Level >= attendance.HoursLevel
@@ -46,8 +48,8 @@ func begunDays(s *access.Scope) attendance.DayRange {
 	return attendance.DayRange{Until: s.Today() + 2}
 }
 
-// changesOwnLetters reports whether replacing a special day could change a letter of the caller on a day that has
-// begun. old has no content for a new one, and changed is nil for a deletion.
+// changesOwnLetters reports whether replacing a special day could change one of the caller's attendance codes on a day
+// that has begun. old has no content for a new special day, and changed is nil for a deletion.
 func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.Content) (bool, error) {
 	for _, c := range []attendance.Content{old.Content, changed} {
 		if c == nil || c.Days().Within(begunDays(s)).IsEmpty() {
@@ -79,7 +81,8 @@ func changesOwnLetters(s *access.Scope, old attendance.Fact, changed attendance.
 	return false, nil
 }
 
-// mayDiffer reports whether two sets of facts give a person other letters on a day, now or after an arrival.
+// mayDiffer reports whether two sets of facts give a person different attendance codes on a day, now or after an
+// arrival.
 func mayDiffer(a, b attendance.JudgeInput, day attendance.Day, now attendance.Millis) bool {
 	marks := attendance.Judge(a, day, now).Marks
 	same := func(x, y attendance.Mark) bool { return x.Code == y.Code && x.Late == y.Late }

@@ -13,7 +13,8 @@ import (
 // maxWord bounds a choice or a time of day, in bytes.
 const maxWord = 32
 
-// reader overwrites values with the fields that a body has. attendance.Command.Check validates the result.
+// reader overwrites a fact's values with the fields that a request body contains. attendance.Command.Check validates
+// the result.
 type reader struct {
 	*input.Body
 	isNew  bool

@@ -18,8 +18,8 @@ const (
 	maxLag = 100_000
 )
 
-// Requests lists requests for leave. It keeps an index of the notes that may be among them, so a list does not read the
-// notes of all years. The zero value is ready for use, and its methods may be called concurrently.
+// Requests lists leave requests. It indexes the notes that may be listed, so that a list need not read the notes of all
+// years. The zero value is ready for use, and its methods may be called concurrently.
 type Requests struct {
 	mu       sync.Mutex
 	events   store.EventFollower

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Decider is who is shown a request of a teacher or an administrator, and decides it.
+// Decider identifies who sees and decides a leave request from a teacher or an administrator.
 type Decider string
 
 // The deciders. The first one that the school has applies.
@@ -113,8 +113,8 @@ func hasHomeroomTeacher(s *access.Scope, request attendance.Note) (bool, error) 
 	return false, nil
 }
 
-// hasTeacherSince reports whether an active teacher of a group has the rights for its days from one on. A teacher who
-// took over on 1 July lacks those for June; see [access.Scope.DaysOf].
+// hasTeacherSince reports whether an active teacher of a group has permission for its days from first on. A teacher who
+// took over on 1 July has no permission for June; see [access.Scope.DaysOf].
 func hasTeacherSince(s *access.Scope, group uint64, first attendance.Day) (bool, error) {
 	for _, id := range s.PeopleOf(group, store.Responsible) {
 		u, errUser := s.User(id)

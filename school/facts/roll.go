@@ -14,15 +14,15 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// maxRollAttempts bounds how often a roll is derived. Of the teachers who save one class at once, one succeeds in each
-// round.
+// maxRollAttempts bounds how often a roll call is derived. If several teachers save the same class at once, one of them
+// succeeds in each round.
 const maxRollAttempts = 8
 
-// PutRoll stores a roll call with its observations, corrections and notes, all of them or none, and returns the roll
-// call. request is the hash of what the caller has asked for. derive returns the command for a state, and checks the
-// caller's right to take that roll. It is called again if another change comes first.
+// PutRoll atomically stores a roll call with its observations, corrections and notes, and returns the roll call.
+// request is the hash of the caller's request. derive returns the command for a state, and checks the caller's
+// permission to take that roll call. It is called again if another change comes first.
 //
-// Below attendance.RollLevel the facts are stored one by one. After an error, the same call then continues.
+// Below attendance.RollLevel, the facts are stored one by one. After an error, repeating the call stores the rest.
 func PutRoll(
 	ctx context.Context, c *access.Caller, key string, request [sha256.Size]byte,
 	derive func(*access.Scope) (attendance.PutRoll, error),
@@ -75,7 +75,7 @@ func attemptRoll(
 	return access.DetailOf[attendance.Fact](ctx, c, key, result)
 }
 
-// checkRoll returns the notes and corrections that a roll stores, or a problem unless the caller may store each.
+// checkRoll returns the notes and corrections that a roll call stores, or a problem unless the caller may store each.
 func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact, err error) {
 	for _, id := range roll.Withdrawn {
 		f, err := s.Fact(attendance.NoteFact, id)
@@ -102,8 +102,8 @@ func checkRoll(s *access.Scope, roll attendance.PutRoll) (all []attendance.Fact,
 	return all, checkTicks(s, roll.Observations)
 }
 
-// checkTicks returns a problem if a roll adds or deletes a tick in a month that another group of the member has closed.
-// A miss changes no signed letter.
+// checkTicks returns a problem if a roll call adds or deletes a present or late mark in a month that another of the
+// member's groups has closed. An absent mark changes no code in a signed report.
 func checkTicks(s *access.Scope, x attendance.ObservationChanges) error {
 	changed := slices.Clone(x.Added)
 	for _, id := range x.Deleted {
@@ -127,7 +127,7 @@ func checkTicks(s *access.Scope, x attendance.ObservationChanges) error {
 }
 
 // checkRollFact returns a problem unless the caller may make a change, and it is outside closed months, even for an
-// administrator. A roll has no reason for each member, which the revision of a month needs.
+// administrator. A roll call gives no reason per member, which the revision of a closed month requires.
 func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
 	_, closed, err := closedMonths(s, old, changed)
 	if err != nil || len(closed) > 0 {
@@ -136,11 +136,11 @@ func checkRollFact(s *access.Scope, old, changed attendance.Content) error {
 	return checkChange(s, old, changed)
 }
 
-// ErrClosedRoll refuses a roll in a closed month.
+// ErrClosedRoll refuses a roll call in a closed month.
 var ErrClosedRoll = problem.New(problem.CodeMonthClosed, "An administrator can correct each member, with a reason.")
 
-// putInSteps stores a roll in a cluster below attendance.RollLevel. A retry may derive other facts from a newer state.
-// So the key of a step depends on the request, and a step whose key has a fact is done.
+// putInSteps stores a roll call in a cluster below attendance.RollLevel. A retry may derive other facts from a newer
+// state. So the key of a step depends on the request, and a step whose key has a fact is done.
 func putInSteps(
 	ctx context.Context, c *access.Caller, key string, roll attendance.PutRoll, steps []attendance.Fact,
 ) (attendance.Fact, error) {

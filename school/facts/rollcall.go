@@ -34,7 +34,7 @@ func readRollCall(r reader, _ attendance.Content) attendance.Content {
 }
 
 // checkRollCall limits administrators to today and a running night, too: the time of a roll call is that of its
-// decision. An earlier day needs letters, and [PutRoll].
+// decision. An earlier day needs attendance codes, and [PutRoll].
 func checkRollCall(s *access.Scope, c attendance.Content) error {
 	call := as[attendance.RollCall](c)
 	if err := s.NeedGroup(call.GroupID); err != nil {

@@ -25,7 +25,7 @@ var schedules = Kind{
 }
 
 // readSchedule reads a new name, a new version, or both. A version without the field breaks keeps those that applied on
-// its first day, as far as its hours contain them. So a program that knows no breaks loses none.
+// its first day, as far as its hours contain them. An API client that is unaware of breaks therefore preserves them.
 func readSchedule(r reader, old attendance.Content) attendance.Content {
 	before := as[attendance.Schedule](old)
 	s := attendance.Schedule{Name: before.Name}

@@ -9,8 +9,8 @@ import (
 	"github.com/hadir-school/hadir/school/access"
 )
 
-// SharedNumber is another entry with a guardian's phone number, usually that of a sibling. The number opens the page of
-// each pupil who has it, so a new number must replace it everywhere.
+// SharedNumber is another guardian entry with the same phone number, usually a sibling's. The number opens the page of
+// every pupil who has it, so a new number must replace it everywhere.
 type SharedNumber struct {
 	ID        uint64 // of the guardian's fact
 	Guardian  attendance.Guardian

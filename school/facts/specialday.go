@@ -55,8 +55,8 @@ func readSpecialDay(r reader, old attendance.Content) attendance.Content {
 	return s
 }
 
-// ends reads the end of each weekday. Without the field, those stay that the sessions admit. So a program that knows no
-// ends loses none.
+// ends reads the end time for each weekday. If the field is absent, it keeps the existing ends that fit the sessions.
+// An API client that is unaware of ends therefore preserves them.
 func (r reader) ends(s attendance.SpecialDay) (ends attendance.Ends) {
 	raw, ok := r.Raw("ends")
 	if !ok {
@@ -104,7 +104,7 @@ func checkSpecialDay(s *access.Scope, c attendance.Content) error {
 	return errAdminsOnly
 }
 
-// HoursChange is new hours for one session of the site on one day.
+// HoursChange sets new hours for one of the school's sessions on one day.
 type HoursChange struct {
 	Name    string
 	Day     attendance.Day

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Gap is the days for which a class lacks its teacher.
+// Gap is a range of days on which a class lacks its teacher.
 type Gap struct {
 	attendance.Dates
 	Class attendance.Group
@@ -62,8 +62,8 @@ func ReadGap(s *access.Scope, class uint64, day attendance.Day, preferred uint64
 	return g, nil
 }
 
-// leavesGap reports whether a note keeps a teacher from a roll, or will once it is approved. One who leaves at 11:00
-// and is back on the next day has taken it.
+// leavesGap reports whether a note prevents a teacher from taking a roll call, or will once it is approved. A teacher
+// who leaves at 11:00 and returns the next day has already taken it.
 func leavesGap(n attendance.Note) bool {
 	isLive := n.State == attendance.Requested || n.State == attendance.Approved
 	return isLive && n.Code != attendance.Late && (!n.From.Set || n.First < n.Last)

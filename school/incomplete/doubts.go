@@ -8,8 +8,7 @@ type Shifted struct {
 	HasToday bool
 }
 
-// Doubts contains the reasons of all days at one moment. A caller takes it before a read, and selects the days
-// afterwards.
+// Doubts is a snapshot of the reasons for all days. A caller takes it before a read, and selects the days afterwards.
 type Doubts struct {
 	AllDays Reasons
 	Shifted Shifted

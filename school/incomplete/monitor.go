@@ -21,7 +21,7 @@ const (
 
 const interval = 250 * time.Millisecond
 
-// Node is what a Monitor needs of the cluster; *cluster.Node implements it.
+// Node is the part of the cluster that a Monitor uses. *cluster.Node implements it.
 type Node interface {
 	Status() cluster.Status
 	Publish(topic string, body []byte) error

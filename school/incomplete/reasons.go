@@ -2,7 +2,7 @@ package incomplete
 
 import "encoding/json"
 
-// Reasons is a set of reasons why check-ins may be missing. The zero value means that none is.
+// Reasons is a set of reasons why check-ins may be missing. The zero value means that no check-in is missing.
 type Reasons uint8
 
 // The reasons, the gravest first.

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Replica is what a ShiftMonitor needs of the cluster; *cluster.Node implements it.
+// Replica is the part of the cluster that a ShiftMonitor uses. *cluster.Node implements it.
 type Replica interface {
 	Shifts() []attendance.Shift
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)

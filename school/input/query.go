@@ -15,8 +15,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Query reads the parameters of a request. Unknown ones are errors: a filter that is
-// ignored returns a wrong result that looks right.
+// Query reads the query parameters of a request. Unknown parameters are errors, because an ignored filter would return
+// a wrong result that looks right.
 type Query struct {
 	values url.Values
 	errs   []invalid.Field

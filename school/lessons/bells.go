@@ -23,7 +23,7 @@ type Period struct {
 	Until  attendance.Minute `json:"until"`
 }
 
-// Periods are those of one day, ascending by number and time.
+// Periods lists one day's periods, ascending by number and time.
 type Periods []Period
 
 // Times returns the start of the period first and the end of the period last, and reports whether the day has both.

@@ -82,7 +82,7 @@ func (s *school) addClasses() (classes [][]uint64) {
 }
 
 // passDay returns the lessons of a day. One pupil of 30 is sick, one of 60 is absent, and one of 100 skips a lesson.
-// Each lesson stores its misses. It enters the notes and check-ins only for a day that is read.
+// Each lesson stores its absent marks. It enters the notes and check-ins only for a day that is read.
 func (s *school) passDay(day attendance.Day, classes [][]uint64, isRead bool) (lessons []attendance.Body) {
 	var notes []attendance.Body
 	var come []uint64

@@ -203,7 +203,7 @@ func TestEntriesAboutOneTimeAreOneSkippedLesson(t *testing.T) {
 	}
 }
 
-func TestTwoMissesInOneLessonCastNoDoubt(t *testing.T) {
+func TestTwoAbsentMarksInOneLessonCastNoDoubt(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "06:50")
 	s.CheckIn(attendance.In, ani, budi)

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/register"
 )
 
-// Answer is what a teacher says about a pupil. The values are the names of the lists in the API.
+// Answer is the mark that a teacher enters for a pupil. The values are the names of the lists in the API.
 type Answer string
 
 // The answers.
@@ -29,7 +29,7 @@ var listAnswers = map[attendance.Code]Answer{
 	attendance.Present: Present, attendance.Late: Late, attendance.Absent: Missing,
 }
 
-// Draft is what the form of a lesson shows.
+// Draft contains the data that a lesson's form shows.
 type Draft struct {
 	ID, Seq           uint64 // 0 for a new lesson
 	attendance.Lesson        // without the lists

@@ -11,8 +11,8 @@ import (
 
 const gapAfter attendance.Minute = 10 // from the start of a period
 
-// Gap is a running period in which pupils of a class have no lesson. It only prompts the front desk, and is never
-// stored or counted: the teacher may be in the room without a signal.
+// Gap is a running period in which pupils of a class have no lesson. It only alerts the front desk. It is never stored
+// or counted, because the teacher may be in the room without a signal.
 type Gap struct {
 	Group           attendance.Group
 	Waiting, Pupils int // the pupils without a lesson, and all of the class
@@ -94,7 +94,7 @@ func (all Periods) nextGapChange(now attendance.Minute) (attendance.Minute, bool
 	return 0, false
 }
 
-// gapFinder caches what the classes of one call of Gaps have in common.
+// gapFinder caches the data that all classes share during one call of Gaps.
 type gapFinder struct {
 	*access.Scope
 	now     attendance.Minute

@@ -84,7 +84,7 @@ func usualHours(f *attendance.JudgeInput, day attendance.Day) attendance.Hours {
 	return attendance.Hours{}
 }
 
-// classDay has the hours that decide the periods of a group on one day.
+// classDay contains the hours that determine the periods of a group on one day.
 type classDay struct {
 	sessions    []attendance.Hours
 	isSpecial   bool

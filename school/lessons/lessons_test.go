@@ -24,7 +24,7 @@ func inGroup(group uint64) attendance.Lesson {
 	return attendance.Lesson{Slot: attendance.Slot{GroupID: group}}
 }
 
-// wantSeats checks the letter and the answer of each row.
+// wantSeats checks the attendance code and the answer of each row.
 func wantSeats(t *testing.T, d Draft, want string) {
 	t.Helper()
 	var got []string
@@ -36,7 +36,7 @@ func wantSeats(t *testing.T, d Draft, want string) {
 	}
 }
 
-func TestDraftTicksThoseAtSchool(t *testing.T) {
+func TestDraftMarksPupilsAtSchoolPresent(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "06:55")
 	s.CheckIn(attendance.In, ani, citra)

@@ -57,8 +57,8 @@ func Counted(all []Marked) map[uint64][]Mark {
 	return counted
 }
 
-// Marker computes marks, and checks no rights. It reads the facts of missing pupils only, and keeps those of one day,
-// so it is fastest for lessons in the order of their days. It is valid as long as its transaction.
+// Marker computes lesson marks, and checks no permissions. It reads the facts of missing pupils only, and caches one
+// day's facts, so it is fastest for lessons in date order. It is valid as long as its transaction.
 type Marker struct {
 	tx       *store.ReadTx
 	turnouts *store.Turnouts
@@ -131,8 +131,8 @@ func (m *Marker) skipped(l attendance.Lesson) (all []Mark, _ error) {
 	return all, nil
 }
 
-// attended reads those of some users who are missing in a lesson, and returns the other lessons of the day that have
-// ticked one of them.
+// attended loads the given users who are missing in a lesson, and returns the day's other lessons that marked one of
+// them present or late.
 func (m *Marker) attended(l attendance.Lesson, users []uint64) ([]attendance.Lesson, error) {
 	missing := slices.DeleteFunc(slices.Clone(l.Missing), func(id uint64) bool { return !slices.Contains(users, id) })
 	if len(missing) == 0 {
@@ -172,8 +172,8 @@ func (m *Marker) read(user uint64, day attendance.Day) (p pupil, err error) {
 	return p, err
 }
 
-// judge returns the mark of a missing pupil. An absence is unsure while the letter is unknown: on a day without the
-// gate, a pupil who is missing at a prayer may well be at school.
+// judge returns the mark of a missing pupil. An absence is unsure while the session's attendance code is unknown: on a
+// day without the gate, a pupil who is missing at a prayer may well be at school.
 func (m *Marker) judge(p pupil, l attendance.Lesson, others []attendance.Lesson) (attendance.LessonMark, error) {
 	mark := attendance.JudgeLesson(p.facts, p.ID, l, others)
 	if _, isDuring := p.facts.SessionOf(l.Slot); mark.Code != attendance.Absent || mark.Unsure || !isDuring {

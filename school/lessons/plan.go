@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Plan describes a day whose periods have one length.
+// Plan describes a day whose periods all have the same length.
 type Plan struct {
 	Start, Length attendance.Minute
 	Count         uint8

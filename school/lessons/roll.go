@@ -28,8 +28,8 @@ func takeRoll(ctx context.Context, c *access.Caller, key string, m Marked) (bool
 	return err == nil, err
 }
 
-// asRoll returns the roll of a lesson, or errNoRoll. The letters follow from the lesson's observations, so they change
-// with the lesson. Only below ObservationLevel does the roll enter corrections.
+// asRoll returns the roll call that a lesson implies, or errNoRoll. The attendance codes follow from the lesson's
+// observations, so they change with the lesson. The roll call enters corrections only below ObservationLevel.
 func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 	if err := s.AdoptClass(m.Lesson); err != nil {
 		return roll, err
@@ -62,7 +62,7 @@ func (m Marked) asRoll(s *access.Scope) (roll attendance.PutRoll, _ error) {
 		switch {
 		case saw == attendance.Absent && e != attendance.ExpectInside:
 			roll.Call.Missing = append(roll.Call.Missing, id)
-			if roll.Call.IsObserved && !m.HasPeriods { // An activity stores no miss of its own.
+			if roll.Call.IsObserved && !m.HasPeriods { // An activity itself stores no absent mark.
 				roll.Observations.Added = append(roll.Observations.Added, look.Observation(id, m.GroupID, saw))
 			}
 		case saw != 0 && e == attendance.ExpectUnknown && !roll.Call.IsObserved:

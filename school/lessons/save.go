@@ -64,8 +64,8 @@ func Delete(ctx context.Context, c *access.Caller, key string, id uint64) error 
 	return facts.Delete(ctx, c, key, facts.Ref{Kind: attendance.LessonFact, ID: id}, 0)
 }
 
-// Entry is the form of a lesson as it was sent. Its texts are as they were typed, and a problem names them as the API
-// does: date, first, last, from, until, subject, topic, state.
+// Entry is a submitted lesson form. Its texts are as they were typed, and a problem refers to them by their API names:
+// date, first, last, from, until, subject, topic, state.
 type Entry struct {
 	ID, Seq            uint64 // of the draft; 0 for a new lesson
 	GroupID, TeacherID uint64 // the teacher 0 is the caller, or the one of the stored lesson

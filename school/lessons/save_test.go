@@ -99,7 +99,7 @@ func TestNoteForTheOtherSessionReplacesNoRequest(t *testing.T) {
 	s.wantMarks(saved.ID, attendance.Sick)
 }
 
-func TestTickInAnotherRoomBeatsAMiss(t *testing.T) {
+func TestPresentMarkInAnotherRoomOverridesAnAbsentMark(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "07:20")
 	choir := Entry{GroupID: club, Date: monday.String(), First: "1", Subject: "Paduan suara"}
@@ -152,7 +152,7 @@ func TestErasedPeopleStayInLessonsAndJoinNone(t *testing.T) {
 	}
 }
 
-// wantLetters checks the letters of Ani, Budi and Citra on Monday.
+// wantLetters checks the attendance codes of Ani, Budi and Citra on Monday.
 func (s *school) wantLetters(want string) {
 	s.T.Helper()
 	judged, err := schooltest.Read(s.School, admin, func(scope *access.Scope) ([]store.Judged, error) {
@@ -165,7 +165,7 @@ func (s *school) wantLetters(want string) {
 	}
 }
 
-func TestLettersFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) {
+func TestAttendanceCodesFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "08:49")
 	e := maths(monday)
@@ -192,7 +192,7 @@ func TestLettersFollowALessonThatIsChangedMovedAndDeleted(t *testing.T) {
 	s.wantLetters("not_taken not_taken not_taken")
 }
 
-func TestLessonLeavesTheLettersOfAClosedMonth(t *testing.T) {
+func TestLessonKeepsTheAttendanceCodesOfAClosedMonth(t *testing.T) {
 	s := newSchool(t)
 	s.At(monday, "08:49")
 	e := maths(monday)

@@ -60,7 +60,7 @@ const (
 	maxGuessers   = 10_000 // networks
 )
 
-// guesses has the unknown serial numbers that each network has sent, and when they expire.
+// guesses records the unknown serial numbers that each network has sent, and when they expire.
 type guesses struct {
 	mu        sync.Mutex
 	byNetwork map[netip.Prefix]map[string]time.Time

@@ -18,7 +18,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Obstacle is why a line cannot be accepted.
+// Obstacle is the reason why a line cannot be accepted.
 type Obstacle uint8
 
 // The obstacles.
@@ -52,7 +52,7 @@ func Examine(s *access.Scope, machine uint64, from string, visit func(Line) bool
 	return nil
 }
 
-// examiner finds the obstacles of lines in one state.
+// examiner finds the obstacles to accepting lines, in one view of the state.
 type examiner struct {
 	*access.Scope
 	holders map[string]uint64 // by PIN
@@ -72,7 +72,7 @@ func (x examiner) examine(waiting store.WaitingLine) (l Line, err error) {
 	return x.shift(Line{WaitingLine: waiting, UserID: user}, 0), nil
 }
 
-// shift returns a line with the time and the obstacle that it has after a shift.
+// shift returns l with the time and the obstacle that it has after its time is corrected by the given amount.
 func (x examiner) shift(l Line, by attendance.Millis) Line {
 	p, meta := x.Params(), x.Meta()
 	l.At = p.Zone.InstantFor(meta.Level, l.Wall+by)
@@ -94,15 +94,15 @@ func (x examiner) shift(l Line, by attendance.Millis) Line {
 // JobKind is the kind of the jobs of this package.
 const JobKind = "bundle"
 
-// Decision is what an administrator has decided about the bundle of a machine.
+// Decision is an administrator's decision about a machine's bundle.
 type Decision struct {
 	MachineID     uint64
 	Accept        bool              // else discard
 	Since         attendance.Day    // lines from before stay; 0 for none
 	ReceivedSince attendance.Millis // lines that arrived earlier stay
 	ReceivedUntil attendance.Millis // lines that arrived later stay; 0 for now
-	// Shift is the minutes to add to the lines with a wrong time. All others stay, unless ShiftAll is set. A shift of 0
-	// accepts the lines that came ahead of their time as they are.
+	// Shift is the time correction: the minutes to add to the lines with a wrong time. All other lines stay, unless
+	// ShiftAll is set. The value 0 accepts future-dated lines unchanged.
 	Shift    *int
 	ShiftAll bool
 }

@@ -14,7 +14,7 @@ const (
 	clockTolerance = 2 * minute
 	// uploadGap separates the requests of one upload from those of the next.
 	uploadGap attendance.Millis = 10_000
-	// MaxShift bounds a shift in minutes. It is enough for a clock that shows 1970.
+	// MaxShift bounds a time correction, in minutes. It is enough for a clock that shows 1970.
 	MaxShift = 100 * 366 * 24 * 60
 )
 
@@ -23,7 +23,7 @@ func Minutes(offset attendance.Millis) int {
 	return int(offset.Duration().Round(time.Minute) / time.Minute)
 }
 
-// Episode is a time in which the clock of a machine was wrong by the same amount.
+// Episode is an interval during which a machine's clock was wrong by the same amount.
 type Episode struct {
 	Since, Until attendance.Millis // receipt of its first and its last line
 	Lines        int

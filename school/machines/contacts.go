@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// Peers asks the other nodes; *cluster.Node implements it.
+// Peers sends questions to the other nodes, and answers theirs. *cluster.Node implements it.
 type Peers interface {
 	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
 	Answer(question string, f cluster.Answerer)
@@ -24,11 +24,11 @@ const (
 	questionContacts = "machine.contacts"
 	// askTimeout bounds the wait for nodes that hang.
 	askTimeout = 500 * time.Millisecond
-	// maxContacts bounds the memory that strangers can fill.
+	// maxContacts bounds the memory that untrusted clients can fill.
 	maxContacts = 100
 )
 
-// Contact is the last request of a machine, and the last finding of each kind of trouble.
+// Contact contains a machine's last request, and the latest finding for each kind of problem.
 type Contact struct {
 	Serial  string
 	Address netip.Addr
@@ -40,7 +40,7 @@ type Contact struct {
 	Table    Finding // an upload that cannot be read, with the name of its table as the Text
 }
 
-// Finding is something that a node has noticed about a machine.
+// Finding is a condition that a node has observed at a machine, such as a wrong clock.
 type Finding struct {
 	At     attendance.Millis // 0 for none
 	Text   string
@@ -63,7 +63,7 @@ func (c Contact) merge(other Contact) Contact {
 	return c
 }
 
-// contacts has the latest contacts at this node. The zero value is empty.
+// contacts contains the latest contacts at this node. The zero value is empty.
 type contacts struct {
 	mu       sync.Mutex
 	bySerial map[string]Contact

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-func TestStrangersFillBoundedMemory(t *testing.T) {
+func TestUntrustedClientsFillBoundedMemory(t *testing.T) {
 	var all contacts
 	for i := range 3 * maxContacts {
 		all.add(Contact{Serial: strconv.Itoa(i), At: attendance.Millis(i)})

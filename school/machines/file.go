@@ -21,7 +21,7 @@ import (
 // FileJobKind is the kind of the jobs that read a file from a USB stick.
 const FileJobKind = "machine_file"
 
-// FileOptions are an administrator's choices about a file.
+// FileOptions configure the import of a machine's log file.
 type FileOptions struct {
 	MachineID uint64
 	DryRun    bool
@@ -29,13 +29,13 @@ type FileOptions struct {
 	Shift     int            // minutes to add to each line that counts
 }
 
-// FileReport is what a file has changed, or would change.
+// FileReport describes what the import of a file has changed, or would change.
 type FileReport struct {
 	DryRun     bool        `json:"dry_run"`
 	Accepted   int         `json:"accepted"`
 	Known      int         `json:"known"`
 	Waiting    int         `json:"waiting"`
-	Unshifted  int         `json:"unshifted"` // not stored: they would wait without the shift
+	Unshifted  int         `json:"unshifted"` // not stored: they would wait without the time correction
 	Ambiguous  int         `json:"ambiguous"` // not stored: see mayBePadded
 	Older      int         `json:"older"`     // waiting or unshifted ones that an earlier Since would accept
 	Unreadable int         `json:"unreadable"`
@@ -45,7 +45,8 @@ type FileReport struct {
 	Faults     []usb.Fault `json:"faults,omitempty"`
 }
 
-// FileResult is the result of a job. That of a dry run keeps the lines, so that exactly they are applied.
+// FileResult is the result of a file import job. A dry run's result keeps the lines, so that exactly those lines are
+// applied later.
 type FileResult struct {
 	Report  FileReport
 	Options FileOptions
@@ -134,7 +135,7 @@ func (m *Machines) beginFile(ctx context.Context, c *access.Caller, o FileOption
 	return m.Machine(ctx, machine.Serial)
 }
 
-// fileRun is the state of a job.
+// fileRun is the state of a file import job.
 type fileRun struct {
 	FileOptions
 	report FileReport
@@ -197,7 +198,7 @@ func (f *fileRun) sort(
 		return err
 	}
 	if !isKnown {
-		if !counts && f.Shift != 0 { // a bundle keeps no shift
+		if !counts && f.Shift != 0 { // a bundle stores no time correction
 			f.report.Unshifted++
 			return nil
 		}

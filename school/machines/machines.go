@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-// Config is what Machines need.
+// Config contains the dependencies of [Machines].
 type Config struct {
 	access.Cluster
 	CheckIns *checkin.Service

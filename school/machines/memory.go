@@ -45,7 +45,7 @@ func requestFor(tx *store.ReadTx, id uint64, state store.Machine) attendance.Mem
 	return request
 }
 
-// Reading is whether a machine has been asked for its memory.
+// Reading is the status of the request for a machine's memory.
 type Reading string
 
 // The readings. The texts are those of the API.

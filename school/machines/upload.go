@@ -16,7 +16,7 @@ import (
 // linesPerStep is the number of lines in one command about a bundle. A step then costs about as much as a check-in.
 const linesPerStep = 25
 
-// checkIn is a line that needs no person.
+// checkIn is a line that can be checked in without an administrator's decision.
 type checkIn struct {
 	key  string
 	body attendance.CheckIn
@@ -97,7 +97,7 @@ func lookUp(
 	return l, tx.KnowsLine(machine.ID, l.Key(machine)), nil
 }
 
-// sorted is an upload whose lines are sorted by where they go.
+// sorted contains the lines of an upload, divided by destination.
 type sorted struct {
 	recent []checkIn
 	old    []attendance.MachineLine // for the bundle; some may be known
@@ -165,11 +165,11 @@ func sortLines(s *access.Scope, machine attendance.Token, lines []attendance.Mac
 // maxDelay is how long after its time a connected machine has sent a line, also after some failed attempts.
 const maxDelay = 5 * minute
 
-// areReal reports whether lines that came ahead of their time, and now come again, are check-ins of that time.
+// areReal reports whether lines that first arrived future-dated, and now arrive again, are real check-ins at that time.
 //
-// The first ones may have been forged to swallow them. But a machine with a fast clock also sends its lines again, and
-// those must keep waiting for a shift. It then repeats its memory: the upload has older known lines, or several late
-// ones.
+// The first copies may have been forged to suppress the real ones. But a machine with a fast clock also resends its
+// lines, and those must keep waiting for a time correction. Such a machine resends its whole memory, so the upload
+// contains older known lines, or several late ones.
 func areReal(s *access.Scope, machine attendance.Token, again []checkIn, rest []attendance.MachineLine) (bool, error) {
 	isLate := func(c checkIn) bool { return s.Now()-c.body.ClientTime > maxDelay }
 	if len(again) == 0 || len(again) > 1 && slices.ContainsFunc(again, isLate) {

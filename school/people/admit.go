@@ -69,7 +69,7 @@ func ReadAdmission(in *input.Body, user attendance.PutUser, password string) Adm
 	return a
 }
 
-// Admitted is what is stored of an [Admission].
+// Admitted describes which parts of an [Admission] were stored.
 type Admitted struct {
 	User       attendance.User // zero if the first step has failed
 	IsReplayed bool            // as in CreateUser

@@ -10,7 +10,7 @@ import (
 )
 
 // WithoutClass returns the active pupils who are in no class, by name. It leaves out those whose class has graduated,
-// and those who join one on a later day. A school whose classes have no members has none. It checks no rights.
+// and those who join one on a later day. A school whose classes have no members has none. It checks no permissions.
 func WithoutClass(tx *store.ReadTx, today attendance.Day) (pupils []attendance.User, err error) {
 	placed, err := placedUsers(tx)
 	if err != nil || placed == nil {

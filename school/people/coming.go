@@ -8,12 +8,12 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Coming is a group with the people for whom the school prepares it: cards, links, guardians and homeroom teachers.
+// Coming is a group with the people for whom the school prepares cards, links, guardians and homeroom teachers.
 //
-// These are its present and its planned members, without those who move on to another class. If most of the present
-// members leave, the list is that of the time after them. On 28 June, with a promotion on 12 July, VII A has the new
-// pupils and those who repeat the year, and the graduates are in no list. A pupil who joins next Monday is listed
-// already today.
+// These people are the group's current and planned members, except those who move on to another class. If most of the
+// current members leave, the list describes the time after they have left. For example, on 28 June, with a promotion on
+// 12 July, VII A contains the new pupils and those who repeat the year, and the graduates are in no list. A pupil who
+// joins next Monday is already listed today.
 type Coming struct {
 	attendance.Group
 	Since  attendance.Day    // on which most of the present members have left; else today
@@ -122,7 +122,7 @@ func WithoutCard(groups ...Coming) (ids []uint64) {
 	return ids
 }
 
-// Readiness counts pupils, and those of them who have a card, a guardian with a number, and a link for guardians.
+// Readiness counts pupils, and how many of them have a card, a guardian with a phone number, and a link for guardians.
 type Readiness struct{ Pupils, Cards, Guardians, Links int }
 
 // ReadinessOf counts the coming pupils of some classes.

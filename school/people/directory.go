@@ -25,7 +25,7 @@ const (
 // AllLacks returns all lacks.
 func AllLacks() []Lack { return []Lack{NoClass, NoPhone, NoCard} }
 
-// Lacks has what each pupil lacks, by id.
+// Lacks lists what each pupil lacks, by id.
 type Lacks map[uint64][]Lack
 
 // ReadLacks examines the pupils [WithoutClass], and the coming pupils of the classes among some groups.

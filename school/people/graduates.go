@@ -15,7 +15,7 @@ type Graduates struct {
 	From   attendance.Day // on which all of those have gone
 }
 
-// ReadGraduates returns the graduates. It checks no rights.
+// ReadGraduates returns the graduates. It checks no permissions.
 func ReadGraduates(s *access.Scope) (g Graduates, err error) {
 	promotions, err := s.Promotions()
 	if err != nil {

@@ -81,7 +81,7 @@ func groupPage(s *access.Scope, after uint64) (page []attendance.Group, err erro
 	return page, nil
 }
 
-// Edit changes the people in one part of a group: the whole list, or some of it.
+// Edit changes a group's members or its teachers. It either replaces the whole list, or adds and removes people.
 type Edit struct {
 	Whole       *[]uint64
 	Add, Remove []uint64
@@ -123,7 +123,7 @@ func (e Edit) allows(added, removed []uint64) bool {
 	return len(attendance.Minus(added, e.Add)) == 0 && len(attendance.Minus(removed, e.Remove)) == 0
 }
 
-// GroupChange is a change of a group. Zero fields keep what they stand for.
+// GroupChange describes a change to a group. A zero field leaves its value unchanged.
 type GroupChange struct {
 	Name              string
 	Kind              attendance.GroupKind

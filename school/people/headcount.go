@@ -6,10 +6,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Headcount has the numbers of the active people, without the administrators.
+// Headcount contains the numbers of active people, excluding administrators.
 type Headcount struct{ Pupils, Teachers, NonTeaching int }
 
-// CountActive counts the active people. It checks no rights.
+// CountActive counts the active people. It checks no permissions.
 func CountActive(tx *store.ReadTx) (n Headcount, _ error) {
 	err := eachActive(tx, func(u attendance.User) {
 		switch {

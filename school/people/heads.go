@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ActiveStaff returns the users who can be in charge of a group, by name. It checks no rights.
+// ActiveStaff returns the users who can be in charge of a group, by name. It checks no permissions.
 func ActiveStaff(tx *store.ReadTx) (staff []attendance.User, _ error) {
 	for u, err := range tx.Staff() {
 		if err != nil {

@@ -28,8 +28,8 @@ func SetIdentifier(in *input.Body, b *attendance.PutUser, kind attendance.Identi
 	b.SetIdentifier(id)
 }
 
-// withoutMasked returns a command without the masked card and PIN that a program has read from a user and sent back.
-// The masked form of any other number is a problem, because it cannot be stored.
+// withoutMasked returns a command without the masked card and PIN that an API client has read from a user and sent
+// back. The masked form of any other number is a problem, because it cannot be stored.
 func withoutMasked(b attendance.PutUser, u attendance.User) (attendance.PutUser, error) {
 	for _, id := range b.Identifiers {
 		if id.IsMasked() && !u.Masked().Has(id) {
@@ -105,7 +105,7 @@ func queryIdentifier(q *input.Query) attendance.Identifier {
 	return id
 }
 
-// TakenError is the cause of the problem that an identifier belongs to another user.
+// TakenError reports that an identifier belongs to another user. It is used as the cause of a problem.
 type TakenError struct {
 	Kind  attendance.IdentifierKind // in the refused command
 	Owner uint64

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Membership is a period of a user in a group.
+// Membership is a period during which a user belongs to a group.
 type Membership struct {
 	attendance.Group
 	attendance.DayRange

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Move takes pupils to a class from a day on.
+// Move transfers pupils to a class, starting on a given day.
 type Move struct {
 	Users []uint64 // ascending, and at most MaxCommandIDs
 	Class uint64
@@ -116,7 +116,7 @@ func InOtherClasses(tx *store.ReadTx, users []uint64, class uint64, day attendan
 	return all, nil
 }
 
-// Plans are what a move cancels for a pupil.
+// Plans contains a pupil's planned changes that a move cancels.
 type Plans struct {
 	Classes []Membership   // that begin after the move
 	LastDay attendance.Day // at school; 0 for none

@@ -31,7 +31,7 @@ const (
 	IsInClass Skip = "in_class"
 )
 
-// PickActive returns the active ones among some users. It checks no rights.
+// PickActive returns those of the given users who are active. It checks no permissions.
 func PickActive(tx *store.ReadTx, users []uint64) (Picked, error) { return pick(tx, users, true) }
 
 // PickPupils returns the active pupils among some users.

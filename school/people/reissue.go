@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// ReissueCard replaces the printed card of a pupil, if the caller has the right of [access.Scope.NeedToReissue].
+// ReissueCard replaces the printed card of a pupil, if [access.Scope.NeedToReissue] permits it.
 func ReissueCard(ctx context.Context, c *access.Caller, random io.Reader, key string, pupil uint64) error {
 	if err := needToReissue(ctx, c, pupil); err != nil {
 		return problem.NotDone(key, err)

@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// search is a text that people are searched by.
+// search is a search query for people.
 type search struct {
 	folded string // for addresses and identifiers
 	key    string // for names
@@ -46,7 +46,7 @@ func (q search) fit(u attendance.User, name string) names.Fit {
 	return names.None
 }
 
-// rank is the place of a user in a list: active people first, then the better fit, then by name.
+// rank is a user's sort key in a list: active people first, then the better match, then by name.
 type rank struct {
 	active bool
 	fit    names.Fit
@@ -66,7 +66,7 @@ func (a rank) compare(b rank) int {
 	return cmp.Or(cmp.Compare(b.fit, a.fit), strings.Compare(a.name, b.name), cmp.Compare(a.id, b.id))
 }
 
-// top keeps the first few of all ranks that it receives.
+// top keeps the best ranks that it receives, up to a limit.
 type top struct {
 	limit int
 	ranks []rank // ascending
@@ -96,7 +96,7 @@ func (t *top) read(tx *store.ReadTx) (Found, error) {
 	return found, nil
 }
 
-// Found is the beginning of a list of users.
+// Found contains the first users of a list, and whether more follow.
 type Found struct {
 	Users []attendance.User
 	More  bool
@@ -270,7 +270,7 @@ func Match(s *access.Scope, texts ...string) ([]Found, error) {
 	return all, err
 }
 
-// candidates are the users whom one text of Match fits.
+// candidates contains the users who match one text passed to Match.
 type candidates struct {
 	search
 	leaver     uint64 // who has the text as their sign-in name; 0 for none

@@ -20,7 +20,8 @@ var errUnrecorded = problem.New(problem.CodeNoLeader,
 	"Links and cards are shown only while the cluster can record that. Try again when it has a quorum.")
 
 // RecordShown writes to the audit trail that the caller is shown some links or cards of a group. secrets has them by
-// user. After an error they must not be shown: a secret outlives the caller's right, so each reader has to be known.
+// user. After an error they must not be shown: a secret outlives the caller's permission, so each reader has to be
+// known.
 //
 // A session or an API token has one event a day for the same secrets. A teacher who opens the slips at 07:00 and prints
 // them at 13:00 has one event, and needs no quorum at 13:00. A link that is replaced at 10:00 causes a second event.

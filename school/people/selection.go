@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Selection names the people for whom cards or links are made and printed.
+// Selection selects the people for whom cards or links are made and printed.
 type Selection struct {
 	Group uint64                 // 0 for all groups
 	User  uint64                 // one present or planned member of Group; 0 for its list
@@ -22,8 +22,8 @@ type Selection struct {
 }
 
 // Read returns the selected people by group. An administrator gets the [Coming] people, and can also narrow one group
-// to its present members. Other callers get the present ones, because their rights follow the present class. The caller
-// checks the right to the group.
+// to its present members. Other callers get the present members, because their permissions depend on the present class.
+// The caller checks the permission for the group.
 func (sel Selection) Read(s *access.Scope) ([]Coming, error) {
 	groups, err := sel.groups(s)
 	if err != nil {

@@ -12,9 +12,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Stray is a pupil in whom a promotion differs from its class. A promotion moves the members that the class has when it
-// is decided. A pupil who joins afterwards stays behind, like one who repeats the year. A pupil who is taken out of the
-// class afterwards still enters the next one.
+// Stray is a pupil who joined or left a class after its promotion was decided. A promotion moves the members that the
+// class has when it is decided. A pupil who joins afterwards stays behind, like one who repeats the year. A pupil who
+// is taken out of the class afterwards still enters the next one.
 type Stray struct {
 	attendance.User
 	Promotion attendance.Promotion
@@ -23,7 +23,7 @@ type Stray struct {
 	Repeats   bool             // the pupil stays behind on purpose
 }
 
-// Strays returns the active strays of the promotions on a day or later, by name. It checks no rights.
+// Strays returns the active strays of the promotions on a day or later, by name. It checks no permissions.
 func Strays(tx *store.ReadTx, since attendance.Day) (all []Stray, _ error) {
 	promotions, err := tx.Promotions()
 	if err != nil {

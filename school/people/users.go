@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// People makes the changes that need more than a caller.
+// People performs the changes that need further dependencies besides a caller, such as a password hasher.
 type People struct {
 	access.Cluster
 	// Hash returns the hash of a password, or "" for "".
@@ -183,7 +183,7 @@ func SetNickname(in *input.Body, b *attendance.PutUser, text string) {
 	in.Check(attendance.CheckText("nickname", *b.Nickname, attendance.MaxName))
 }
 
-// SetOwnNickname changes the caller's nickname, which grants no right. An empty text removes it.
+// SetOwnNickname changes the caller's nickname, which grants no permission. An empty text removes it.
 func SetOwnNickname(ctx context.Context, c *access.Caller, key string, in *input.Body) error {
 	b := attendance.PutUser{UserID: c.User.ID}
 	text, _ := in.Text("nickname", attendance.MaxName)

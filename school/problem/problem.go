@@ -16,10 +16,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Code names a kind of problem. Codes are stable: programs act on them.
+// Code identifies a kind of problem. Codes are stable, because API clients act on them.
 type Code string
 
-// The codes that this program names. The map meanings has all.
+// These are the codes that Go code refers to by name. The map meanings contains all codes.
 const (
 	CodeInvalidBody     Code = "invalid_body"
 	CodeInvalidQuery    Code = "invalid_query"
@@ -167,7 +167,7 @@ func (c Code) Status() int { return meanings[c].status }
 // Codes returns all codes.
 func Codes() []Code { return slices.Collect(maps.Keys(meanings)) }
 
-// Problem is an error with its response.
+// Problem is an error with the details that its response reports to the caller.
 type Problem struct {
 	Code   Code
 	Rule   Rule            // set only for CodeForbidden
@@ -249,7 +249,7 @@ const (
 	detailBehind = "This node has not applied as much as was asked for. Try again, or ask another node."
 )
 
-// Known is an error of another package with its problem.
+// Known maps an error from another package to its problem.
 type Known struct {
 	Err    error
 	Code   Code

@@ -38,7 +38,7 @@ type Answers struct {
 	Opened map[uint64]OpenedRow `json:"-"`
 }
 
-// OpenedRow is a row as its form has shown it.
+// OpenedRow is a row as the form displayed it.
 type OpenedRow struct {
 	Answer   Answer
 	Evidence Evidence
@@ -48,7 +48,7 @@ type OpenedRow struct {
 // Change is a teacher's answer about one member.
 type Change struct {
 	Answer Answer
-	ByAll  bool   // the tick is that of "all are present"
+	ByAll  bool   // the mark comes from "all are present"
 	Shown  bool   // the teacher has answered on a form
 	Was    Answer // what the row had when that form was read
 
@@ -236,10 +236,10 @@ func ParseAnswer(name string) (Answer, bool) {
 	return a, slices.Contains([]Answer{Present, Late, Sick, Excused, Absent, Away, Never}, a)
 }
 
-// HasAnswers reports whether the body of a roll call gives letters, so that ReadAnswers reads it.
+// HasAnswers reports whether the body of a roll call contains attendance codes, so that ReadAnswers reads it.
 func HasAnswers(in *input.Body) bool { return in.Has("marks") || in.Has("all_present") }
 
-// ReadAnswers reads a roll call of the API that gives letters.
+// ReadAnswers reads an API roll call that contains attendance codes.
 func ReadAnswers(in *input.Body) (Answers, error) {
 	t := Answers{GroupID: in.ID("group_id"), Changes: make(map[uint64]Change)}
 	in.Require("group_id", t.GroupID != 0)

@@ -7,11 +7,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// maxLag is the number of new events above which all rolls count as changed, and the events are not read.
+// maxLag is the number of new events above which all class lists count as changed, and the events are not read.
 const maxLag = 5_000
 
-// cacheKey has the parts of the state that rolls depend on and that change without an event. If it changes, all cached
-// rolls are discarded.
+// cacheKey contains the parts of the state that class lists depend on, and that change without an event. If it changes,
+// all cached class lists are discarded.
 type cacheKey struct {
 	firstSeq uint64
 	floor    attendance.Millis
@@ -26,8 +26,8 @@ func cacheKeyOf(tx *store.ReadTx, today attendance.Day) cacheKey {
 	return cacheKey{m.FirstSeq, m.Floor, inEffect, today, settings.Gate.IsOn(tx)}
 }
 
-// changes has the seq of the newest event that may have changed all rolls, and that of the newest one for each user. A
-// cached member is valid if it is at least as new as both.
+// changes contains the seq of the newest event that may have changed all class lists, and the seq of the newest event
+// for each user. A cached member is valid if it is at least as new as both.
 type changes struct {
 	all   uint64
 	users map[uint64]uint64

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Day counts the people of the present day.
+// Day computes today's attendance totals.
 type Day struct {
 	access.Cluster
 	counter today.Counter

@@ -10,14 +10,14 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// JudgedDay is the verdict about a person on a day.
+// JudgedDay is one person's computed attendance on one day.
 type JudgedDay struct {
 	UserID uint64
 	Day    attendance.Day
 	attendance.Verdict
 }
 
-// Days selects judged days.
+// Days selects the people and days whose attendance is listed.
 type Days struct {
 	attendance.Dates
 	GroupID, UserID uint64 // 0 for all
@@ -25,7 +25,7 @@ type Days struct {
 	Cursor          uint64 // first item of the page: user × attendance.MaxDates + days after First
 	Limit           int
 
-	running bool // the query has no dates, so each person is judged on the day of their running session
+	running bool // the query has no dates, so each person is evaluated on the day of their running session
 }
 
 // DaysParams are the parameters that ReadDays reads.
@@ -47,8 +47,8 @@ func ReadDays(q *input.Query, today attendance.Day, now attendance.Millis) Days 
 	return d
 }
 
-// Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without a
-// letter are included only for a single user.
+// Page returns the days that the caller may see, by user and day, and the cursor of the next page, or 0. Days without
+// an attendance code are included only for a single user.
 func (d Days) Page(s *access.Scope) (page []JudgedDay, next uint64, err error) {
 	s = s.ToView(d.Days())
 	people, err := d.people(s)

@@ -112,7 +112,7 @@ func (t Answers) deriveRow(roll *attendance.PutRoll, s Row, c Change) (isMissing
 
 // isMissing reports whether a member is missing for whom the teacher has given no answer.
 func (t Answers) isMissing(s Row) bool {
-	if t.Shown == nil && s.IsUnconfirmed() { // No form has shown the row without its tick.
+	if t.Shown == nil && s.IsUnconfirmed() { // No form has shown the row without its mark.
 		return s.Skipping() || s.Expected == attendance.ExpectAway
 	}
 	return !s.Answer.isThere() || s.Skipping()

@@ -7,10 +7,11 @@
 //
 // # Terms
 //
-//   - A [Roll] is a group with each member's current mark, as shown on the live pages.
-//   - A [RollCall] is the form on which a teacher records a group's attendance in one session, with a [Row] per
-//     member. A roll that is "taken" or "saved" is a roll call.
-//   - A tick is a stored observation that a member was present. A miss is an observation that the member was absent.
+//   - A [Roll] is a group with each member's current mark, as shown on the live pages. Comments call it a class list.
+//   - A [RollCall] is the form on which a teacher records a group's attendance in one session, with a [Row] per member.
+//     Identifiers sometimes shorten "roll call" to "roll".
+//   - In identifiers, a tick is a stored observation that a member was present or late, a miss is an observation that
+//     the member was absent, and a letter is an attendance code.
 //   - A look is the time to which a form's answers refer.
 //   - A person's running session is the session that applies at a given time, even before its start or after its end;
 //     see [attendance.JudgeInput.Running].

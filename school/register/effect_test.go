@@ -17,13 +17,13 @@ type userDay struct {
 	day  attendance.Day
 }
 
-// judgement has the marks of a user's day, and the letters that also depend on the classmates.
+// judgement contains the marks of a user's day, and the attendance codes, which also depend on the classmates.
 type judgement struct {
 	marks   []attendance.Mark
 	letters attendance.Letters
 }
 
-// judgeAll judges all pupils on some days, as of a fixed time.
+// judgeAll computes all pupils' attendance on some days, as of a fixed time.
 func (x *indexes) judgeAll(tx *store.ReadTx, days attendance.DayRange, asOf attendance.Millis) map[userDay]judgement {
 	judged, err := tx.Turnouts(days, asOf).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	x.Must(err)
@@ -55,7 +55,7 @@ func (x *indexes) rareEvent() attendance.Body {
 	)
 }
 
-// checkEffects applies a command, and fails if a judgement changes outside the effects of its events.
+// checkEffects applies a command, and fails if a computed result changes outside the effects of its events.
 func (x *indexes) checkEffects(body attendance.Body) {
 	days := attendance.DayRange{Since: x.Today() - 18, Until: x.Today() + 3}
 	asOf := x.Now()
@@ -95,7 +95,7 @@ func (x *indexes) checkEffects(body attendance.Body) {
 	}))
 }
 
-func TestNoLetterChangesOutsideTheEffectOfAnEvent(t *testing.T) {
+func TestNoAttendanceCodeChangesOutsideTheEffectOfAnEvent(t *testing.T) {
 	t.Parallel()
 	schools := uint64(4)
 	if longtest.Enabled(t) {

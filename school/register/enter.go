@@ -6,11 +6,12 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// This file turns the answer about one row into the facts of a roll.
+// This file converts the answer for one row into the facts of a roll call.
 
-// enter adds to a roll the least that gives the member the letter of an answer: an observation, then a note, and only
-// then a correction. It first withdraws what was entered by mistake. So a pupil who did not come after all has no
-// corrected letter, and still becomes late with a check-in at 07:30, or sick with a note on the next day.
+// enter adds to a roll call the smallest change that gives the member the attendance code of an answer: an observation,
+// then a note, and only then a correction. It first withdraws what was entered by mistake. A pupil who did not come
+// after all therefore has no corrected code, and still becomes late with a check-in at 07:30, or sick with a note on
+// the next day.
 func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	if answer == Never {
 		answer = Absent
@@ -49,9 +50,9 @@ func (s Row) enter(roll *attendance.PutRoll, answer Answer, c Change) {
 	}
 }
 
-// tick records that the member is there, in place of this roll's earlier observations. If it replaces a tick, it keeps
-// that time. It stores nothing for a member who is known to be inside. A miss from before the member came was right,
-// and stays.
+// tick marks the member present or late, replacing this roll call's earlier observations. If it replaces a present or
+// late mark, it keeps that mark's time. It stores nothing for a member who is known to be inside. An absent mark from
+// before the member arrived was correct, and stays.
 func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 	x, tick := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, saw)
 	tick.Yields = c.yielding()
@@ -73,8 +74,8 @@ func (s Row) tick(roll *attendance.PutRoll, saw attendance.Code, c Change) {
 	}
 }
 
-// miss records that the member is missing, unless the roll has an equal observation. "Not in class" keeps the roll's
-// tick, which was right at its time.
+// miss marks the member absent, unless the roll call has an equal observation. "Not in class" keeps the roll call's
+// present or late mark, which was correct at its time.
 func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 	x, miss := &roll.Observations, s.look.Observation(s.ID, roll.Call.GroupID, attendance.Absent)
 	miss.Yields = c.yielding()
@@ -90,9 +91,9 @@ func (s Row) miss(roll *attendance.PutRoll, keepsTick bool, c Change) {
 	}
 }
 
-// lacksMiss reports whether the roll must store a miss for a member without a tick. Saving a roll again stores a new
-// miss only if that states or confirms an absence: after leave until 10:00, a miss at 07:19 is void, and one at 11:00
-// counts.
+// lacksMiss reports whether the roll call must store an absent mark for a member who is not marked present. Saving a
+// roll call again stores a new absent mark only if that states or confirms an absence: after leave until 10:00, a mark
+// at 07:19 is void, and a mark at 11:00 counts.
 func (s Row) lacksMiss() bool {
 	if len(s.own) == 0 || s.resolvesDoubt() {
 		return true
@@ -102,8 +103,8 @@ func (s Row) lacksMiss() bool {
 }
 
 // isMistake reports whether a note is one that a roll call or a button has entered for this session, with another
-// letter. Any other note says more than the roll call does, and stays. So does a note for the whole day once the second
-// session has begun: it may be right for that one.
+// attendance code. Any other note says more than the roll call does, and stays. So does a note for the whole day once
+// the second session has begun: it may be right for that one.
 func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.RollCall) bool {
 	n, _ := f.Content.(attendance.Note)
 	sessions := s.person.Facts.Sessions(call.Day)
@@ -114,8 +115,8 @@ func (s Row) isMistake(f attendance.Fact, want attendance.Code, call attendance.
 	return isPlain && n.Code != want && (n.Code == attendance.Sick || n.Code == attendance.Excused)
 }
 
-// gets reports whether the member would have the letter want after the roll is stored with the facts of l. Late also
-// counts as Present, unless a correction has set it.
+// gets reports whether the member would have the attendance code want after the roll call is stored with the facts of
+// l. Late also counts as Present, unless a correction has set it.
 func (s Row) gets(want attendance.Code, roll attendance.PutRoll, l attendance.RollLetter) bool {
 	if s.overrulesMissingEvidence(want) {
 		return false

@@ -12,7 +12,7 @@ import (
 // maxEvents bounds how many events one request reads.
 const maxEvents = 5_000
 
-// Events selects events by seq: upwards after one, or downwards before one.
+// Events selects events by seq: in ascending order after a given seq, or in descending order before it.
 type Events struct {
 	After, Before uint64 // Before is 0 for upwards
 	User          uint64 // that the event is about; 0 for all

@@ -20,7 +20,7 @@ func Sender(r attendance.Record) any {
 	return "device"
 }
 
-// Doubts are the check-ins that look like cheating, newest first.
+// Doubts contains the check-ins that may be fraudulent, newest first.
 type Doubts struct {
 	Flagged []attendance.Record // by their evidence
 	Early   []attendance.Record // arrivals long before the session, with nothing to show that the person was there

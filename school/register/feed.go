@@ -99,7 +99,7 @@ func (x *Feed) Totals(s *access.Scope) (FeedTotals, error) {
 	return t, err
 }
 
-// Position is where a check-in was made.
+// Position is the location at which a check-in was made.
 type Position struct {
 	attendance.Point
 	Place attendance.Placement

@@ -58,7 +58,7 @@ type namedPerson struct {
 	classes Classes
 }
 
-// fileRow is a record with what a file adds to it.
+// fileRow is a record with the additional values that an exported file contains.
 type fileRow struct {
 	*attendance.Record
 	*namedPerson

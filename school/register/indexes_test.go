@@ -233,7 +233,7 @@ func (x *indexes) equal(what string, got, want any) {
 	}
 }
 
-func TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts(t *testing.T) {
+func TestIndexesEqualFreshOnesAfterRestoresPruningAndTimeCorrections(t *testing.T) {
 	t.Parallel()
 	schools := uint64(3)
 	if longtest.Enabled(t) {

@@ -7,9 +7,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// OnNoRoll returns the users who are on none of some rolls, but may be at school: those without a group, or whose group
-// is archived. A user who was deactivated over three days ago is included only with a record, a fact or a queued
-// check-in since then.
+// OnNoRoll returns the users who are on none of the given class lists, but may be at school: those without a group, or
+// whose group is archived. A user who was deactivated over three days ago is included only with a record, a fact or a
+// queued check-in since then.
 func OnNoRoll(
 	tx *store.ReadTx, rolls []Roll, today attendance.Day, queued map[uint64]attendance.Sighting,
 ) (users []uint64, _ error) {
@@ -37,8 +37,8 @@ func OnNoRoll(
 	return users, nil
 }
 
-// Inside reports whether the person is or may be at school now, whatever the letter is. queued is a check-in that waits
-// for its decision, or zero.
+// Inside reports whether the person is or may be at school now, whatever the attendance code is. queued is a check-in
+// that waits for its decision, or zero.
 func (m Member) Inside(queued attendance.Sighting) bool {
 	if queued.At > m.presence.Since {
 		return queued.Kind == attendance.In
@@ -85,7 +85,8 @@ func decidingRemote(
 	return last
 }
 
-// LastTick returns the tick that shows the person at school, if that is newer than any check-in; otherwise zero.
+// LastTick returns the teacher's mark that shows the person at school, if it is newer than any check-in. Otherwise it
+// returns zero.
 func (m Member) LastTick() attendance.Observation { return m.presence.Tick }
 
 // IsOnLeave reports whether the person came, and has leave for some hours that is running now.

@@ -10,7 +10,8 @@ import (
 const leftWithin = 31
 
 // NamesOfLeavers returns the names of some users whom a form has skipped, because they were no longer members of its
-// group on its day. It names only recent members who are not erased. The caller checks the right to open that form.
+// group on its day. It names only recent members who are not erased. The caller checks the permission to open that
+// form.
 func NamesOfLeavers(
 	tx *access.Scope, group uint64, day attendance.Day, isSkipped func(user uint64) bool,
 ) (all []string, _ error) {

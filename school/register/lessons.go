@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// InLesson is the mark of a pupil in one entry: what a teacher has stored about one lesson or activity.
+// InLesson is a pupil's mark in one entry. An entry is what a teacher has stored about one lesson or activity.
 type InLesson struct {
 	ID     uint64
 	Lesson *attendance.Lesson
@@ -30,9 +30,10 @@ func AtOneTime(a, b *attendance.Lesson) bool {
 // CountOnce returns those marks of one pupil that count: one for entries that are [AtOneTime], as when two teachers
 // share a lesson. It reorders all, and the result shares its memory.
 //
-// A tick that covers half of another entry has already changed the mark there, by [attendance.JudgeLesson]. If the
-// marks still differ, one that [attendance.LessonMark.HasSkipped] counts, or else that of the longest entry. Between
-// entries of one length, the lower code counts, so Present goes before Late. Any other tie goes to the earlier in all.
+// A present or late mark that covers half of another entry has already changed the mark there, by
+// [attendance.JudgeLesson]. If the marks still differ, one that [attendance.LessonMark.HasSkipped] counts, or else that
+// of the longest entry. Between entries of one length, the lower code counts, so Present goes before Late. Any other
+// tie goes to the earlier in all.
 func CountOnce(all []InLesson) []InLesson {
 	rank := func(x InLesson) int {
 		if x.Mark.HasSkipped() {
@@ -54,7 +55,7 @@ func CountOnce(all []InLesson) []InLesson {
 	return counted
 }
 
-// InLessons is what the lessons of a session show about a pupil.
+// InLessons summarises what the lessons of a session show about a pupil.
 type InLessons struct {
 	SkippedAt attendance.Millis // the start of the last lesson that was surely skipped; 0 for none
 	TickedAt  attendance.Millis // when the last lesson with Present or Late was saved, at most at its end; 0 for none
@@ -70,7 +71,7 @@ func (in *InLessons) Add(l attendance.Lesson, mark attendance.LessonMark, zone a
 	}
 }
 
-// Flag returns a mark as pages show it: a skipped lesson has the flag of a roll call that has missed the pupil.
+// Flag returns a mark as pages show it: a skipped lesson has the flag of a roll call that has marked the pupil absent.
 func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
 	if in.SkippedAt != 0 {
 		m.Flags |= attendance.NotInClass
@@ -79,8 +80,9 @@ func (in InLessons) Flag(m attendance.Mark) attendance.Mark {
 	return m
 }
 
-// IsDoubtful reports whether the homeroom teacher should look for the pupil, who was seen, then missed twice, half an
-// hour apart, and not ticked since. The cause may be a lent card, a careless tick, or a pupil who has run away.
+// IsDoubtful reports whether the homeroom teacher should look for the pupil: the pupil was seen, was then marked absent
+// twice, half an hour apart, and has not been marked present since. The cause may be a lent card, a careless mark, or a
+// pupil who has run away.
 func (m Member) IsDoubtful() bool { return m.lostSince != 0 && m.Lessons.TickedAt <= m.lostSince }
 
 // OwesLesson reports whether the member is a pupil who should be in a lesson during a minute of a day. A pupil who has
@@ -102,7 +104,7 @@ func (m Member) OwesLesson(day attendance.Day, minute attendance.Minute) bool {
 	return !hasLeave
 }
 
-// forgetIfFound ends the doubt about a member whom a roll call has ticked since.
+// forgetIfFound ends the doubt about a member whom a roll call has since marked present.
 func (all attendees) forgetIfFound(m *Member) error {
 	for _, group := range m.groups {
 		f, err := all.s.RollCall(group, m.Session.Day, m.Session.Number)
@@ -117,7 +119,7 @@ func (all attendees) forgetIfFound(m *Member) error {
 	return nil
 }
 
-// withLessons returns a person as a member of a roll, with the marks in the lessons of the session.
+// withLessons returns a person as a member of a class list, with the marks in the lessons of the session.
 func (all attendees) withLessons(a Attendee) (Member, error) {
 	m := all.member(a)
 	if m.Role == attendance.Student && m.Session.Number != 0 && all.lessons != nil {
@@ -135,8 +137,8 @@ func (all attendees) withLessons(a Attendee) (Member, error) {
 	return m, err
 }
 
-// addLessons counts the marks of the session. Two teachers who miss the pupil in one lesson, at 07:05 and at 07:50,
-// have one miss. They have none if one of them has ticked the pupil.
+// addLessons counts the marks of the session. If two teachers mark the pupil absent in the same lesson, at 07:05 and at
+// 07:50, that counts as one absent mark. It counts as none if one of them has marked the pupil present.
 func (m *Member) addLessons(f attendance.JudgeInput, marks []InLesson) {
 	for _, x := range marks {
 		m.Lessons.Add(*x.Lesson, x.Mark, f.Zone)

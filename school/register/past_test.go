@@ -67,7 +67,7 @@ func (x *indexes) lateEvent() attendance.Body {
 	return pick[attendance.Body](x.school, put, move, move, removal, queued, queued, claim, review, review)
 }
 
-func TestKeptLettersEqualFreshOnes(t *testing.T) {
+func TestCachedAttendanceCodesEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	schools := uint64(6)
 	if longtest.Enabled(t) {
@@ -79,7 +79,7 @@ func TestKeptLettersEqualFreshOnes(t *testing.T) {
 			x.Do(attendance.PutGroup{GroupID: 1, AddMembers: []uint64{2, 3, 4, 5, 6, 7}})
 			for range 400 {
 				x.Clock.Advance(time.Duration(x.IntN(240)) * time.Minute)
-				if x.IntN(4) == 0 { // Letters also change without an event, at a cut-off.
+				if x.IntN(4) == 0 { // Attendance codes also change without an event, at a cut-off.
 					x.view(x.checkPast)
 				}
 				x.Try(pick(x.school, x.event(), x.lateEvent(), x.lateEvent()))

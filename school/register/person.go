@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Person is a user with the facts that decide their letters in a period.
+// Person is a user with the facts that determine their attendance codes in a period.
 type Person struct {
 	User  attendance.User
 	Facts attendance.JudgeInput
@@ -18,8 +18,8 @@ type Person struct {
 	noGate  bool                 // see AsShown
 }
 
-// ReadPerson returns a user with the facts of a period. It checks no rights: a kiosk shows the result of a card
-// without seeing its holder. Call Scope.Need first for any other use.
+// ReadPerson returns a user with the facts of a period. It checks no permissions, because a kiosk shows the result of a
+// card without seeing its holder. Call Scope.Need first for any other use.
 func ReadPerson(s *access.Scope, user uint64, days attendance.DayRange) (Person, error) {
 	register, err := s.Register(days)
 	if err != nil {
@@ -50,7 +50,7 @@ func (p *Person) awaitsRoll(day attendance.Day, number uint8) bool {
 	return p.noGate && !p.Facts.Absence(day, number).IsStated
 }
 
-// Verdict returns the letters of a day of the period, as they stand now, with the flag NotTaken.
+// Verdict returns the current attendance codes for a day of the period, with the flag NotTaken.
 func (p Person) Verdict(day attendance.Day) attendance.Verdict {
 	v := attendance.Judge(p.Facts, day, p.now)
 	var letters attendance.Letters

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// PlannedRoll is a session of a class, with the members who have it.
+// PlannedRoll is a session for which a class takes a roll call, with the members who have that session.
 type PlannedRoll struct {
 	Class    attendance.Group
 	Session  attendance.DatedSession // with the hours of the first member
@@ -42,8 +42,8 @@ func PlanRolls(s *access.Scope, days attendance.DayRange) (plan []PlannedRoll, _
 	return plan, nil
 }
 
-// planDay returns the sessions of a class on a day. It returns none for a department, and unless the caller may take
-// the roll.
+// planDay returns the sessions of a class on a day. It returns none for a department, or if the caller may not take the
+// roll call.
 func (all attendees) planDay(group uint64, day attendance.Day) (plan []PlannedRoll, _ error) {
 	may, err := all.s.MayTakeRoll(group, day)
 	if err != nil || !may {

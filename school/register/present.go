@@ -5,8 +5,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// presentFollower keeps an index up to date with the events of the present: those since midnight, or since the opening
-// of a night that is still running. The zero value is ready for use. The lock of the index must guard it.
+// presentFollower keeps an index up to date with the current day's events: those since midnight, or since the opening
+// of an overnight session that is still running. The zero value is ready for use. The index's lock must guard it.
 type presentFollower struct {
 	events store.EventFollower
 	start  attendance.Millis // see store.ReadTx.PresentSince

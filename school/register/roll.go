@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Roll is a group with the attendance of its members, each in their running session.
+// Roll is a class list: a group with the attendance of its members, each in their running session.
 type Roll struct {
 	Group   attendance.Group
 	Members []Member // by name; shared with other callers
@@ -18,7 +18,7 @@ type Roll struct {
 	NoGate   bool              // only teachers show who has come
 }
 
-// Only returns the roll with the members that keep selects.
+// Only returns the class list with the members that keep selects.
 func (r Roll) Only(keep func(Member) bool) Roll {
 	var kept []Member
 	for _, m := range r.Members {
@@ -30,8 +30,8 @@ func (r Roll) Only(keep func(Member) bool) Roll {
 	return r
 }
 
-// Counted returns the roll without the staff who get no letter, as when the school keeps no attendance of them. ok is
-// false if it has only those.
+// Counted returns the class list without the staff who get no attendance code, for example because the school does not
+// track their attendance. ok is false if the list contains only such staff.
 func (r Roll) Counted() (_ Roll, ok bool) {
 	isUncounted := func(m Member) bool { return m.Role != attendance.Student && m.Code == 0 }
 	if r.Group.Kind == attendance.Class || !slices.ContainsFunc(r.Members, isUncounted) {
@@ -94,7 +94,7 @@ type Member struct {
 
 	lostSince  attendance.Millis   // see attendance.JudgeInput.LostSince
 	absence    *attendance.Absence // nil unless the code is Absent
-	observedAt attendance.Millis   // when a teacher first ticked or missed the person in the session; 0 for never
+	observedAt attendance.Millis   // when a teacher first marked the person in the session; 0 for never
 
 	// These are of the day of the session.
 	groups   []uint64
@@ -132,8 +132,8 @@ func (m Member) HasLeave(states ...attendance.NoteState) bool {
 	})
 }
 
-// shownTo returns the roll as the caller may see it. A caller who sees a class only as the counsellor does not see its
-// staff.
+// shownTo returns the class list as the caller may see it. A caller who sees a class only as the counsellor does not
+// see its staff.
 func (r Roll) shownTo(view *access.Scope) Roll {
 	if !view.SeesOnlyPupilsOf(r.Group.ID) {
 		return r
@@ -162,7 +162,7 @@ func readMembers(s *access.Scope, users []uint64, keep func(Attendee) bool) ([]M
 	return all.members(users, keep)
 }
 
-// judge judges everyone who is or may be on the roll of a group.
+// judge computes the attendance of everyone who is or may be on a group's class list.
 func (all attendees) judge(group uint64) (j judged, err error) {
 	register, err := all.register(all.today)
 	if err != nil {
@@ -196,7 +196,7 @@ func (all attendees) judge(group uint64) (j judged, err error) {
 	return j, nil
 }
 
-// isOnRoll reports whether a person is on the roll of a group. A person is in the groups for which the day of the
+// isOnRoll reports whether a person is on a group's class list. A person is in the groups for which the day of the
 // running session counts, also if the memberships change during that day or its night.
 func (all attendees) isOnRoll(a Attendee, group uint64) bool {
 	inEffect, _ := all.s.Day() // is an earlier day while there is no quorum

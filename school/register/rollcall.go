@@ -14,10 +14,10 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Answer is what a roll call says about a member. The values are those of forms and of the API.
+// Answer is the mark that a teacher enters for a member in a roll call. The values appear in forms and in the API.
 type Answer string
 
-// The answers. Those with a letter have the name of its code.
+// These are the answers. An answer that corresponds to an attendance code has that code's name.
 const (
 	Unknown Answer = ""        // the member has neither evidence nor an answer
 	Present Answer = "present" // in the room; a member who has checked in late stays late
@@ -26,8 +26,8 @@ const (
 	Excused Answer = "excused"
 	OnDuty  Answer = "on_duty" // it comes only from a note or a correction
 	Absent  Answer = "absent"  // not in the room, and seen by no one
-	Away    Answer = "away"    // not in the room; the letter stays
-	Never   Answer = "never"   // did not come: the ticks were wrong, or the card was lent
+	Away    Answer = "away"    // not in the room; the attendance code stays
+	Never   Answer = "never"   // did not come: the present marks were wrong, or the card was lent
 	Came    Answer = "came"    // has come just now, which is Present or Late by the clock
 )
 
@@ -78,10 +78,10 @@ type Row struct {
 	Seen     Seen            // by another teacher
 	Report   attendance.Fact // a guardian's request that saving can accept; zero for none
 
-	IsVouchedFor bool // a check-in at school or another teacher's tick shows that the member has come
+	IsVouchedFor bool // a check-in at school or another teacher's mark shows that the member has come
 
 	look    attendance.Look
-	own     attendance.Observations // that this roll has stored
+	own     attendance.Observations // that this roll call has stored
 	onLeave bool                    // for some hours, which are running
 	person  Person
 
@@ -97,8 +97,9 @@ type Row struct {
 	shownEvidence Evidence
 }
 
-// isTickedByAll reports whether all_present of the API ticks the row. It leaves out a member who has leave or has
-// requested it, has gone home, or has a corrected letter. Unlike the button of the form, it replaces a miss.
+// isTickedByAll reports whether the API's all_present marks the row present. It skips a member who has leave or has
+// requested it, has gone home, or has a corrected attendance code. Unlike the form's button, it replaces an absent
+// mark.
 func (s Row) isTickedByAll() bool {
 	switch {
 	case s.onLeave || s.HasLeave(attendance.Requested):
@@ -118,12 +119,12 @@ func (s Row) Suggestion() Change {
 	return Change{Answer: Present, ByAll: s.Expected == attendance.ExpectUnknown}
 }
 
-// hasOwn reports whether this roll has stored an observation of one kind.
+// hasOwn reports whether this roll call has stored an observation of one kind.
 func (s Row) hasOwn(saw attendance.Code) bool {
 	return slices.ContainsFunc(s.own, func(o attendance.Observed) bool { return o.Saw == saw })
 }
 
-// Obstacle is a reason for which a roll call cannot be saved.
+// Obstacle is a reason why a roll call cannot be saved.
 type Obstacle string
 
 // The obstacles.
@@ -299,7 +300,7 @@ func (r *RollCall) readRow(all attendees, a Attendee) (s Row, err error) {
 }
 
 // impliesTick reports whether an old roll call, from below attendance.ObservationLevel, has counted as present a member
-// who had checked in remotely. Such a roll stored no tick for that member, so the next save stores one.
+// who had checked in remotely. Such a roll call stored no present mark for that member, so the next save stores one.
 func (r *RollCall) impliesTick(m Member) bool {
 	hasFound := r.IsTaken && !r.stored.IsObserved && !slices.Contains(r.stored.Missing, m.ID)
 	return hasFound && m.IsUnconfirmed() && m.ArrivedAt <= r.stored.At

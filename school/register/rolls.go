@@ -10,14 +10,15 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Rolls reads the rolls of groups, and caches them for all callers. It judges a person again only after an event that
-// affects them, or when time reaches a boundary of their day, such as a cut-off. So its results equal those of a new
-// Rolls.
+// Rolls reads the class lists of groups, and caches them for all callers. It reevaluates a person only after an event
+// that affects them, or when time reaches a boundary of their day, such as a cut-off. Its results therefore equal those
+// of a new Rolls.
 //
-// It has no goroutine: each read first applies the new events of the caller's transaction. The zero value is ready for
-// use, and its methods may be called concurrently. Callers share the members of a roll, and must not change them.
+// It runs no goroutine: each read first applies the new events in the caller's transaction. The zero value is ready for
+// use, and its methods may be called concurrently. Callers share the members of a class list, and must not change them.
 type Rolls struct {
-	// mu is held while one group is judged. So many callers at once judge it once, and none waits for a whole school.
+	// mu is held while one group is evaluated. Concurrent callers thus evaluate it only once, and no caller waits for a
+	// whole school.
 	mu      sync.Mutex
 	events  store.EventFollower
 	key     cacheKey
@@ -32,10 +33,10 @@ type Rolls struct {
 type judged struct {
 	seq     uint64
 	members []Member // by name
-	others  []Member // not on the roll now, but may join it without a change of memberships
+	others  []Member // not on the class list now, but may join it without a change of memberships
 }
 
-// All returns the rolls of all groups that the caller may see, sorted by [grade.Sort]; see [Roll.Counted].
+// All returns the class lists of all groups that the caller may see, sorted by [grade.Sort]; see [Roll.Counted].
 func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	all := newAttendees(s, s.Now())
 	view := s.ToView(all.today.Only())
@@ -57,7 +58,7 @@ func (r *Rolls) All(s *access.Scope) ([]Roll, error) {
 	return rolls, nil
 }
 
-// Of returns the roll of a group, or a problem unless the caller may see it.
+// Of returns a group's class list, or a problem unless the caller may see it.
 func (r *Rolls) Of(s *access.Scope, group uint64) (Roll, error) {
 	all := newAttendees(s, s.Now())
 	view := s.ToView(all.today.Only())
@@ -90,8 +91,8 @@ func (r *Rolls) sorted(groups []attendance.Group) []attendance.Group {
 	return inOrder
 }
 
-// judged returns the people of a group, from the cache as far as that is valid. Each is judged without the classmates,
-// so no absence is marked as unknown yet. It checks no rights.
+// judged returns the people of a group, from the cache as far as that is valid. Each person is evaluated without the
+// classmates, so no absence is marked as unknown yet. It checks no permissions.
 func (r *Rolls) judged(all attendees, key cacheKey, group uint64) (judged, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -134,7 +135,7 @@ func (r *Rolls) follow(tx *store.ReadTx, key cacheKey) error {
 	return r.events.Follow(tx, store.Indexer{Rebuild: r.forget, Apply: r.changes.add, MaxLag: maxLag})
 }
 
-// forget discards all results. The readers judge each group again when they need it.
+// forget discards all results. The readers evaluate each group again when they need it.
 func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
 	seq = tx.Meta().Seq
 	r.changes = changes{today: r.key.today, all: seq, earlier: seq, users: make(map[uint64]uint64)}
@@ -143,8 +144,8 @@ func (r *Rolls) forget(tx *store.ReadTx) (seq uint64, _ error) {
 	return seq, nil
 }
 
-// update returns j with its outdated members judged again. ok is false if the group must be judged anew, because it may
-// have other people or another order now.
+// update returns j with its outdated members reevaluated. ok is false if the group must be evaluated from scratch,
+// because it may have other people or another order now.
 func (all attendees) update(group uint64, j judged, isOutdated func(*Member) bool) (_ judged, ok bool, err error) {
 	for i := range j.others {
 		if isOutdated(&j.others[i]) {

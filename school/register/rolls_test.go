@@ -134,7 +134,7 @@ func (s *school) event() (body attendance.Body) {
 	)
 }
 
-// lesson returns a lesson that has seen or missed a user just now. As a recent event, it may be deleted again.
+// lesson returns a lesson that has just marked a user present or absent. As a recent event, it may be deleted again.
 func (s *school) lesson(user uint64) attendance.Body {
 	day, from := s.day(), min(s.minute(), attendance.DayMinutes-45)
 	slot := attendance.Slot{GroupID: s.class(), TeacherID: 1, Day: day, From: from, Until: from + 45}
@@ -154,7 +154,7 @@ func (s *school) view(f func(*access.Scope)) {
 	s.Must(err)
 }
 
-// compare fails unless kept returns what a new computation does. It returns the rolls.
+// compare fails unless kept returns what a new computation does. It returns the class lists.
 func (s *school) compare(kept *Rolls, scope *access.Scope) []Roll {
 	got, err := kept.All(scope)
 	s.Must(err)
@@ -176,7 +176,7 @@ func (s *school) compare(kept *Rolls, scope *access.Scope) []Roll {
 	return got
 }
 
-func TestKeptRollsEqualFreshOnes(t *testing.T) {
+func TestCachedClassListsEqualFreshOnes(t *testing.T) {
 	t.Parallel()
 	codes := make(map[attendance.Code]bool)
 	schools := uint64(3)
@@ -212,7 +212,7 @@ func TestKeptRollsEqualFreshOnes(t *testing.T) {
 	}
 }
 
-func TestCheckInLeavesOtherRollsUntouched(t *testing.T) {
+func TestCheckInLeavesOtherClassListsUntouched(t *testing.T) {
 	s, kept := newSchool(t, 0), new(Rolls)
 	var before []Roll
 	s.view(func(scope *access.Scope) { before = s.compare(kept, scope) })

@@ -14,7 +14,7 @@ type Attendee struct {
 	steady attendance.Span // of a running session; see attendance.JudgeInput.Steady
 }
 
-// ReadAttendee returns a person in the session that is running at a time. Like ReadPerson, it checks no rights.
+// ReadAttendee returns a person in the session that is running at a time. Like ReadPerson, it checks no permissions.
 func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee, error) {
 	all := newAttendees(s, at)
 	all.now = s.Now()
@@ -30,8 +30,8 @@ func ReadAttendee(s *access.Scope, user uint64, at attendance.Millis) (Attendee,
 // Mark returns the mark of the session; zero without a group.
 func (a Attendee) Mark() attendance.Mark { return a.markIn(a.Verdict(a.Session.Day)) }
 
-// markIn returns the mark of the session from the verdict of its day. A person without a schedule is either present or
-// not there yet.
+// markIn returns the mark of the session from the computed attendance of its day. A person without a schedule is either
+// present or not there yet.
 func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 	if len(v.Marks) == 0 {
 		return attendance.Mark{}
@@ -56,7 +56,7 @@ func (a Attendee) markIn(v attendance.Verdict) attendance.Mark {
 type attendees struct {
 	s         *access.Scope
 	at        attendance.Millis // decides the running session
-	now       attendance.Millis // decides the letters
+	now       attendance.Millis // the time as of which attendance codes are computed
 	today     attendance.Day
 	registers map[attendance.Day]*store.Register
 	lessons   map[attendance.Day][]InLesson // see lessonsOf; nil while lessons are off

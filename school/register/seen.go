@@ -9,17 +9,17 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Seen is an observation as a page names it. The zero value means none.
+// Seen is an observation with the names that a page shows for it. The zero value means none.
 type Seen struct {
-	Code    attendance.Code // that of the observation; Skipped for a miss in a lesson that was surely skipped
+	Code    attendance.Code // the observation's code; Skipped if the lesson was surely skipped
 	At      attendance.Millis
 	IsOwn   bool // see attendance.Observation.IsOwn
 	Group   string
-	Subject string // "" for a roll
+	Subject string // "" for a roll call
 	Periods string
 }
 
-// ReadSeen returns an observation, which may be zero, with the names of its source. It checks no rights.
+// ReadSeen returns an observation, which may be zero, with the names of its source. It checks no permissions.
 func ReadSeen(tx *store.ReadTx, o attendance.Observation) (Seen, error) {
 	seen, _, err := readSource(tx, o)
 	return seen, err
@@ -48,8 +48,7 @@ func readSource(tx *store.ReadTx, o attendance.Observation) (seen Seen, l attend
 }
 
 // SeenByOthers returns the last observation up to a look, for a row of a form. isOwn selects those that the form's own
-// roll or lesson has stored. The first check-in at school outdates what came before it. It checks no
-// rights.
+// roll call or lesson has stored. The first check-in at school outdates what came before it. It checks no permissions.
 func SeenByOthers(
 	tx *store.ReadTx, f attendance.JudgeInput, look attendance.Look, isOwn func(attendance.Observed) bool,
 ) (Seen, error) {
@@ -76,7 +75,7 @@ func SeenByOthers(
 				seen.Code = attendance.Skipped
 			}
 			return seen, nil
-		default: // Leave or another lesson explains the miss, so an earlier observation matters more.
+		default: // Leave or another lesson explains the absence, so an earlier observation matters more.
 		}
 	}
 	return Seen{}, nil

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// SourceKind is the way in which a row has got its stored answer.
+// SourceKind identifies where a row's stored answer came from.
 type SourceKind string
 
 // The kinds of sources.

@@ -12,9 +12,9 @@ import (
 // firstBatchDays is the number of days that AbsentDays reads first. Most streaks end within them.
 const firstBatchDays = 7
 
-// streak counts a person's days of absence, from a day backwards.
+// streak counts a person's consecutive days of absence, going backwards from a given day.
 type streak struct {
-	floor attendance.Day // the person has no letter before it
+	floor attendance.Day // the person has no attendance code before it
 	days  int
 	ended bool
 
@@ -22,8 +22,9 @@ type streak struct {
 }
 
 // AbsentDays returns on how many school days in a row each missing member was absent before the day of their running
-// session. Days without school, without a class or not taken are skipped, however many. Any session with another letter
-// ends the streak, also one on that day itself. The result omits people whose earlier days the caller may not see.
+// session. Days without school, without a class or not taken are skipped, however many. Any session with another
+// attendance code ends the streak, also one on that day itself. The result omits people whose earlier days the caller
+// may not see.
 func (r *Rolls) AbsentDays(s *access.Scope, roll Roll) (map[uint64]int, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -106,7 +107,7 @@ func absentDaysBefore(s *access.Scope, members []Member, day attendance.Day) (ma
 	return streaks, nil
 }
 
-// extend continues the count through the letters of earlier days. Today can end it, and does not count.
+// extend continues the count through the attendance codes of earlier days. Today can end it, and does not count.
 func (k *streak) extend(letters []attendance.Letters, days attendance.DayRange, today attendance.Day) {
 	for day := days.Until - 1; day >= max(days.Since, k.floor) && !k.ended; day-- {
 		var t attendance.Totals

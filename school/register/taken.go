@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// This file answers whether the roll of a group is taken in its running session. All pages ask here.
+// This file determines whether a group's roll call is taken in its running session. All pages use it.
 
 // readCalledAt returns when the roll call of the running session was saved; 0 for none.
 func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
@@ -28,12 +28,12 @@ func (r Roll) readCalledAt(tx *store.ReadTx) (attendance.Millis, error) {
 	return call.At, nil
 }
 
-// TakenAt returns when the roll was taken, or 0. A pupil who joins at 10:00 leaves the roll of 07:12 taken.
+// TakenAt returns when the roll call was taken, or 0. A roll call from 07:12 stays taken if a pupil joins at 10:00.
 //
-// The time is that of the first tick or miss, even if the roll call reached the server later or was saved again.
+// The result is the time of the first mark, even if the roll call reached the server later or was saved again.
 //
-// Without a roll call, lessons count once teachers have ticked or missed three members for each unknown one. So a
-// first lesson of the whole class is its roll, and one of half the class is not.
+// Without a roll call, lessons count once teachers have marked three members for each unknown member. A first lesson of
+// the whole class thus serves as its roll call, and a lesson of half the class does not.
 func (r Roll) TakenAt() attendance.Millis {
 	first := r.CalledAt
 	observed := 0
@@ -53,11 +53,12 @@ func (r Roll) TakenAt() attendance.Millis {
 	return first
 }
 
-// IsWanted reports whether a teacher has yet to take the roll. With a gate, it is wanted while a member is unknown.
-// Without one, it is wanted from the opening of the session, unless all have leave, even after check-ins by phone.
+// IsWanted reports whether a teacher has yet to take the roll call. With a gate, it is wanted while a member is
+// unknown. Without one, it is wanted from the opening of the session, unless all have leave, even after check-ins by
+// phone.
 func (r Roll) IsWanted() bool { return r.WantedSession().Number != 0 }
 
-// WantedSession returns the session whose roll is wanted, or zero.
+// WantedSession returns the session whose roll call is wanted, or zero.
 func (r Roll) WantedSession() attendance.DatedSession {
 	for i := range r.Members {
 		m := &r.Members[i]
@@ -73,17 +74,17 @@ func (r Roll) WantedSession() attendance.DatedSession {
 	return attendance.DatedSession{}
 }
 
-// IsUntaken reports whether pages show "not taken" in place of the group's figures. If a gate has seen most members,
-// pages show the figures although the roll is wanted.
+// IsUntaken reports whether pages show "not taken" in place of the group's totals. If a gate has seen most members,
+// pages show the totals even though the roll call is wanted.
 func (r Roll) IsUntaken() bool {
 	return r.IsWanted() && (r.dependsOnRoll() || r.count((*Member).IsUnknown) > r.count((*Member).Arrived))
 }
 
-// dependsOnRoll reports whether the group is a class without a gate, so that only a roll shows who has come. Staff
-// count as present when they save a roll or a lesson.
+// dependsOnRoll reports whether the group is a class without a gate, so that only a roll call shows who has come. Staff
+// count as present when they save a roll call or a lesson.
 func (r Roll) dependsOnRoll() bool { return r.NoGate && r.Group.Kind == attendance.Class }
 
-// IsDue reports whether the session of a member has opened, or the roll is taken ahead of that.
+// IsDue reports whether the session of a member has opened, or the roll call is taken ahead of that.
 func (r Roll) IsDue() bool {
 	isDue := func(m Member) bool { return m.Session.Number != 0 && m.Code != attendance.NoSchool && !m.IsLater }
 	return r.CalledAt != 0 || slices.ContainsFunc(r.Members, isDue)

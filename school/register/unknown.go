@@ -7,9 +7,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// unknowns finds the absences on rolls that are unknown, because too few of the class have checked in. It gives
-// [store.Turnouts] the cached members of Rolls to count, so that one check-in does not make a page judge the whole
-// class again.
+// unknowns finds the absences on class lists that are unknown, because too few of the class have checked in. It passes
+// the cached members of Rolls to [store.Turnouts], so that one check-in does not make a page reevaluate the whole
+// class.
 type unknowns struct {
 	rolls    *Rolls
 	all      attendees
@@ -23,7 +23,7 @@ func (r *Rolls) unknowns(all attendees) unknowns {
 	return u
 }
 
-// roll returns the roll of a group. It checks no rights.
+// roll returns a group's class list. It checks no permissions.
 func (u unknowns) roll(g attendance.Group) (Roll, error) {
 	members, err := u.members(g.ID)
 	if err != nil {

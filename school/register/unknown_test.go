@@ -37,7 +37,7 @@ func (s *school) plainTurnouts(scope *access.Scope, group uint64, day attendance
 	return sum
 }
 
-// plainVerdict judges a day, and takes the flag NotTaken from plainTurnouts.
+// plainVerdict computes a day's attendance, and takes the flag NotTaken from plainTurnouts.
 func (s *school) plainVerdict(scope *access.Scope, p Person, day attendance.Day) attendance.Verdict {
 	turnouts := scope.Turnouts(day.Only(), scope.Now())
 	turnouts.Kept = func(group uint64, day attendance.Day) (attendance.Turnouts, bool, error) {
@@ -48,7 +48,7 @@ func (s *school) plainVerdict(scope *access.Scope, p Person, day attendance.Day)
 	return v
 }
 
-// compareDays fails unless each reader has the plain verdicts of some days. It adds them to totals.
+// compareDays fails unless each reader returns the results of plainVerdict for some days. It adds them to totals.
 func (s *school) compareDays(scope *access.Scope, days attendance.DayRange, totals *attendance.Totals) {
 	together, err := scope.Turnouts(days, scope.Now()).Letters([]uint64{2, 3, 4, 5, 6, 7, 8, 9})
 	s.Must(err)
@@ -84,7 +84,7 @@ func (s *school) compareTurnouts(scope *access.Scope, days attendance.DayRange) 
 	}
 }
 
-// compareMembers fails unless the kept rolls and the single members have the marks of ReadAttendee.
+// compareMembers fails unless the cached class lists and the single members have the marks of ReadAttendee.
 func (s *school) compareMembers(kept *Rolls, scope *access.Scope) {
 	for _, roll := range s.compare(kept, scope) {
 		for _, m := range roll.Members {

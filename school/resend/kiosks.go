@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Progress is how far a kiosk has resent the cards that a restore has lost.
+// Progress states how far a kiosk has resent the card scans that a restore lost.
 type Progress string
 
 // Progress values.

@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// faultKind is how the calls to a node fail.
+// faultKind selects how injected faults make the calls to a node fail.
 type faultKind string
 
 const (

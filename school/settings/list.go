@@ -49,7 +49,7 @@ var All = []Setting{
 // Offered has the switches that a new school starts with, and that an existing one is asked about.
 var Offered = []Switch{WiderRights, GuardPasswords, GuardianKeys}
 
-// Setting is a row of [All].
+// Setting describes one school-wide setting. [All] lists them.
 type Setting struct {
 	Name     string // of its field in a form, and in the keys of its texts
 	Section  Section
@@ -62,7 +62,7 @@ type Setting struct {
 	set func(*Values, Value) bool // reports whether the value is valid
 }
 
-// Section is a part of the page.
+// Section is a part of the settings page.
 type Section string
 
 // The sections.

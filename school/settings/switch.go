@@ -8,8 +8,8 @@ import (
 
 // The switches. The state machine knows only StaffAttendance.
 var (
-	// Gate is on if pupils are expected to check in. Without a gate the teachers take the roll, and no page asks for
-	// cards, kiosks or check-outs.
+	// Gate is on if pupils are expected to check in. Without a gate the teachers take the roll call, and no page asks
+	// for cards, kiosks or check-outs.
 	Gate = Switch{Name: "gate", Default: true, item: "no-gate"}
 
 	// CheckOut is on if pupils are expected to check out, too. Use [PupilsCheckOut] to read it.
@@ -18,8 +18,8 @@ var (
 	// StaffAttendance is on if the school wants the attendance of its staff. See [store.ReadTx.StaffPauses].
 	StaffAttendance = Switch{Name: "staff_attendance", Default: true, item: attendance.NoStaffItem}
 
-	// WiderRights lets the principal take any roll, name stand-ins and close a month. It also lets homeroom teachers
-	// repair this month and the last. A new school starts with it.
+	// WiderRights lets the principal take any roll call, name stand-ins and close a month. It also lets homeroom
+	// teachers repair this month and the last. A new school starts with it.
 	WiderRights = Switch{Name: "wider_rights", item: "wider-rights"}
 
 	// GuardPasswords lets a password of the person's or the school's own names count as wrong from the internet. It
@@ -52,5 +52,6 @@ func (s Switch) Put(on bool) attendance.PutItem {
 	return attendance.PutItem{Name: s.item, Value: []byte("true")}
 }
 
-// PupilsCheckOut reports whether pupils are expected to check out. If not, no page offers that or misses it.
+// PupilsCheckOut reports whether pupils are expected to check out. If not, no page offers a check-out or reports a
+// missing one.
 func PupilsCheckOut(tx *store.ReadTx) bool { return Gate.IsOn(tx) && CheckOut.IsOn(tx) }

@@ -20,7 +20,7 @@ func YesOrNo(yes bool) Value {
 	return Value{Unit: "no"}
 }
 
-// IsYes reports whether the value is that of a ticked Box.
+// IsYes reports whether the value represents a checked Box.
 func (v Value) IsYes() bool { return v == YesOrNo(true) }
 
 // Values are all settings of a school.

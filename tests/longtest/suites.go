@@ -92,8 +92,9 @@ var All = []Suite{
 		"TestPurgesUnderFaultsKeepEveryDecision", "TestPowerLossKeepsTheLog", "TestFlippedBitsAreFound").
 		checks("store cluster/raftlog cluster/snapshot*.go cluster/retention.go internal/fsync"),
 	long("register", "./school/register ./fsm ./tests/schoolday", "TestJudgeMatchesModel",
-		"TestKeptRollsEqualFreshOnes", "TestKeptLettersEqualFreshOnes",
-		"TestIndexesEqualFreshOnesAfterRestoresPruningAndShifts", "TestNoLetterChangesOutsideTheEffectOfAnEvent",
+		"TestCachedClassListsEqualFreshOnes", "TestCachedAttendanceCodesEqualFreshOnes",
+		"TestIndexesEqualFreshOnesAfterRestoresPruningAndTimeCorrections",
+		"TestNoAttendanceCodeChangesOutsideTheEffectOfAnEvent",
 		"TestTimeCorrectionSkipsALessonThatWasChangedWeeksLater").alias("letters", "rolls", "effects").
 		checks("attendance/*.go school/register store/follow.go store/register.go store/turnouts.go fsm " +
 			"tests/schoolday"),

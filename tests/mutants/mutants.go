@@ -815,7 +815,7 @@ var mutants = append([]mutant{
 			{"store/follow.go", "note.Action == attendance.ShiftedAction", `note.Action == "none"`},
 			{"attendance/effect.go", "note.Action != ShiftedAction && ", ""},
 		},
-		pkgs: []string{"./school/parents/notices"}, run: "TestAbsenceThatAShiftUncoversIsReported",
+		pkgs: []string{"./school/parents/notices"}, run: "TestAbsenceThatATimeCorrectionUncoversIsReported",
 	},
 
 	// The holder's schedule decides the direction.

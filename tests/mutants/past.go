@@ -13,13 +13,13 @@ var pastMutants = []mutant{
 	{
 		name: "night-outside-the-effect", breaks: "a check-out after midnight leaves the kept letter of its night",
 		edits: []edit{{"attendance/effect.go", "last + 1}.Widen(nightReach)", "last + 1}"}},
-		pkgs:  []string{"./school/register"}, run: "TestNoLetterChangesOutsideTheEffectOfAnEvent",
+		pkgs:  []string{"./school/register"}, run: "TestNoAttendanceCodeChangesOutsideTheEffectOfAnEvent",
 	},
 }
 
 func pastMutant(name, breaks, file, old, broken string) mutant {
 	return mutant{
 		name: name, breaks: breaks, edits: []edit{{file, old, broken}},
-		pkgs: []string{"./school/register"}, run: "TestKeptLettersEqualFreshOnes",
+		pkgs: []string{"./school/register"}, run: "TestCachedAttendanceCodesEqualFreshOnes",
 	}
 }

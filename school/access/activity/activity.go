@@ -17,14 +17,14 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// Peers asks the other nodes; *cluster.Node implements it.
+// Peers sends questions to the other nodes, and answers theirs. *cluster.Node implements it.
 type Peers interface {
 	Status() cluster.Status
 	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
 	Answer(question string, f cluster.Answerer)
 }
 
-// SignIn identifies a browser or a program in which a user has signed in.
+// SignIn identifies a user's login session in one browser or API client.
 type SignIn struct {
 	User   uint64
 	ID     attendance.SessionID
@@ -41,11 +41,11 @@ const (
 	minute attendance.Millis = 60_000
 )
 
-// times has the last request in each of the last three minutes with requests, newest first. So a phone that has just
-// connected again cannot displace its earlier time.
+// times contains the time of the last request in each of the last three minutes that had requests, newest first. A
+// phone that has just reconnected therefore cannot displace its earlier time.
 type times [3]attendance.Millis
 
-// Log has the recent requests of the sessions at this node. Its methods may be called concurrently.
+// Log records the recent requests of each login session at this node. Its methods may be called concurrently.
 type Log struct {
 	peers Peers
 	log   *slog.Logger

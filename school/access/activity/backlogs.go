@@ -13,7 +13,7 @@ import (
 
 const questionBacklogs = "activity.backlogs"
 
-// Backlog is a kiosk's report of the cards that the server lacks.
+// Backlog is a kiosk's report of the card scans that the server lacks.
 type Backlog struct {
 	History string // with which the kiosk has compared its receipts
 	Unsent  int    // new cards, and those that a restore has lost

@@ -23,10 +23,10 @@ const (
 	MaxDelay attendance.Millis = 30_000
 )
 
-// Heard has the time of the last request of each device, by the id of its token.
+// Heard contains the time of each device's last request, by the id of its token.
 type Heard map[uint64]attendance.Millis
 
-// Heartbeats has the time at which each device has last called, for each kind of request.
+// Heartbeats contains the time of each device's last contact, for each kind of contact.
 type Heartbeats struct {
 	Heard   Heard // any request
 	Resumed Heard // the end of a silence
@@ -45,7 +45,7 @@ func (s Heartbeats) Merge(other Heartbeats, lag attendance.Millis) {
 	}
 }
 
-// Devices remembers when each device has last reached this node. A file keeps the times across a restart, to within a
+// Devices records when each device last reached this node. A file preserves the times across a restart, to within a
 // minute. Its methods may be called concurrently.
 type Devices struct {
 	Backlogs *Backlogs

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Among selects the pupils from whom a pupil must be told apart.
+// Among selects the pupils from whom a pupil must be distinguished.
 type Among int
 
 // The selections.
@@ -23,7 +23,7 @@ const (
 // maxCompared bounds the reads for one row. A name that more pupils have always gets a label.
 const maxCompared = 32
 
-// Set is a pupil with the others of that name.
+// Set contains a pupil and the other pupils with the same name.
 type Set struct {
 	pupil     attendance.User
 	others    []attendance.User

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/names"
 )
 
-// Names are the names and numbers of a person and of the school, as they were entered. Strangers may know them all.
+// Names are the names and numbers of a person and of the school, as they were entered. An attacker may know them all.
 type Names []string
 
 // Check returns an invalid.Field if a text is guessable.

@@ -38,7 +38,7 @@ func (l *Limiter) Do(ctx context.Context, f func() error) error {
 	return f()
 }
 
-// Limiters has a limiter with the same limits for each key, while that is in use. It is safe for concurrent use.
+// Limiters keeps one limiter for each key that is in use. All have the same limits. It is safe for concurrent use.
 type Limiters[K comparable] struct {
 	running, waiting int
 

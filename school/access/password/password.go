@@ -28,8 +28,8 @@ type Cost struct {
 	Passes    uint32
 }
 
-// DefaultCost is the minimum that OWASP recommends for Argon2id. It leaves memory and processor time
-// for the rest of the node.
+// DefaultCost is the minimum that OWASP recommends for Argon2id. It leaves memory and CPU time for the rest of the
+// node.
 var DefaultCost = Cost{MemoryKiB: 19 << 10, Passes: 2}
 
 // Limits for the parameters of a stored hash: a damaged one must not allocate all memory.

@@ -70,8 +70,8 @@ func isCommon(text string) bool {
 	return period <= minPassword/2 || strings.Contains(runs, text) || isLocal(text[:period])
 }
 
-// maxFillers is the number of digits and signs around one of localWords that are still easy to guess. A school's
-// scripts may give each pupil a word and a longer number.
+// maxFillers is the number of digits and signs around one of localWords that are still easy to guess. A school's own
+// API clients may give each pupil a word and a longer number.
 const maxFillers = 4
 
 // isLocal reports whether a text is one of localWords, with a few digits and signs around it.

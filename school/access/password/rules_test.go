@@ -12,7 +12,7 @@ func TestEasyPasswordsAreRefused(t *testing.T) {
 		"": {
 			"k7mq2xw9", "kopi susu dingin", "budi suka kopi", "admin tidur siang", "0051234567", "guru83749201938",
 			"surel2718", "ééèêëééèa", "\xff\xfeadmin123",
-			"siswa17081945", "siswa0051234567", "Santoso#77", "rahasia-sekolah-1", // as scripts set them with 0.2.0
+			"siswa17081945", "siswa0051234567", "Santoso#77", "rahasia-sekolah-1", // as API clients set them with 0.2.0
 		},
 		invalid.TooShort: {"", "k7mq2xw", "éèêë"},
 		invalid.Common: {

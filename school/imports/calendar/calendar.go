@@ -23,7 +23,7 @@ const (
 	maxText = 200  // bytes of a cell that are read as dates or as a remark
 )
 
-// Options have what a file may leave open.
+// Options supply the settings that a file may leave unspecified.
 type Options struct {
 	Zone  attendance.Zone // of the school, for times in UTC
 	Order Order           // that a person has chosen, or ""
@@ -38,7 +38,7 @@ type Calendar struct {
 	// Assumed is the order of day and month if it matters and the file does not show it. Example is such a date.
 	Assumed Order
 	Example string
-	// MustChoose is set if the order is too uncertain to tick the entries that depend on it.
+	// MustChoose is set if the order is too uncertain to preselect the entries that depend on it.
 	MustChoose bool
 }
 

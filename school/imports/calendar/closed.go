@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// This file finds the signs that the school is closed. An entry without one is left for a person to tick, because a
+// This file finds the signs that the school is closed. An entry without one is left for a person to select, because a
 // wrong day off hides every absence of that day.
 
 // anyOf returns the pattern that matches one of the alternatives.

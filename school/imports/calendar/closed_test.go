@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-func TestOnlyASignOfClosureTicksAName(t *testing.T) {
+func TestOnlyANameThatIndicatesAClosureIsPreselected(t *testing.T) {
 	for want, lists := range map[Code][]string{
 		"": {
 			"Libur semester 1|LIBUR AWAL PUASA|Perkiraan libur Idul Fitri|Liburan akhir tahun|Libur kenaikan kelas",

@@ -117,7 +117,7 @@ func isRunningNumber(c table.Column) bool {
 	return slices.Contains([]string{"", "no", "nomor", "nourut", "nr", "id"}, table.Key(c.Title))
 }
 
-// layout has the columns of a table by their use.
+// layout contains the columns of a table, grouped by their purpose.
 type layout struct {
 	columns map[string]table.Column // by field
 	remarks []table.Column          // which may say whether a day is off

@@ -22,7 +22,7 @@ const (
 
 const months = 12
 
-// date is a date as it is written. A part that is left out is 0.
+// date is a date as it is written. An omitted part is 0.
 type date struct {
 	year, month, day int
 
@@ -251,7 +251,8 @@ func (d date) shownOrder() Order {
 	return ""
 }
 
-// years has the year of dates that name none: one year, or the two of a school year. It is zero if there is none.
+// years contains the default year for dates without one: a single year, or the two years of a school year. It is zero
+// if there is no default.
 type years struct{ first, last int }
 
 // of returns 0 for July of a school year, which has one at each end.

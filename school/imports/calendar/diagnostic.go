@@ -1,9 +1,9 @@
 package calendar
 
-// Code identifies a message. Package ui has its texts.
+// Code identifies a message. Package ui contains its texts.
 type Code string
 
-// Diagnostic is a message with its values. As an error it is the reason why a file is refused.
+// Diagnostic is a message with its arguments. As an error, it is the reason why a file is rejected.
 type Diagnostic struct {
 	Code  Code // "" for none
 	Args  []any
@@ -52,7 +52,7 @@ const (
 	Cancelled  Code = "cancelled"
 )
 
-// Why an entry is left for a person to tick.
+// These are the reasons why an entry is left for a person to select.
 const (
 	NoSign       Code = "no_sign"
 	Observance   Code = "observance"    // text

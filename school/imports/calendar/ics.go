@@ -26,7 +26,7 @@ func isFoldedUTF8(file []byte) bool {
 	return !utf8.Valid(file) && utf8.Valid(foldedBytes.ReplaceAll(file, nil))
 }
 
-// line is an unfolded line with the number of its start.
+// line is an unfolded iCalendar line, with the number of the line on which it starts.
 type line struct {
 	number int
 	text   string
@@ -52,7 +52,7 @@ func unfold(text string) (lines []line) {
 	return lines
 }
 
-// event has the properties of a VEVENT by name.
+// event contains the properties of a VEVENT by name.
 type event struct {
 	line   int
 	broken int // the first line that is no property, or 0

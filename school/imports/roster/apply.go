@@ -29,7 +29,7 @@ const maxInFlight = 16
 // maxHashing is the number of passwords that are hashed at a time. A sign-in waits for at most one of them.
 const maxHashing = 2
 
-// run is one run of an import.
+// run contains the state of one run of an import.
 type run struct {
 	*Importer
 	*plan

@@ -45,7 +45,7 @@ type BasicReport struct {
 	Items     []BasicRow `json:"items"`
 }
 
-// Stop is why an import ended early.
+// Stop is the reason why an import ended early.
 type Stop struct {
 	Code   problem.Code `json:"code"`
 	Detail string       `json:"detail"`

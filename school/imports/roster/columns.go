@@ -43,7 +43,8 @@ const (
 	Ignore = "ignore"
 )
 
-// field is the meaning of a column. Its titles are in compact form, with spaces between them.
+// field is the attribute that a column contains, with the column titles that indicate it. The titles are in compact
+// form, and separated by spaces.
 type field struct {
 	name       string
 	titles     string // that leave no doubt
@@ -100,7 +101,7 @@ func Fields() (all []string) {
 	return append(all, guardianFields...)
 }
 
-// certainty orders the columns that have the same field.
+// certainty ranks the columns that map to the same field.
 type certainty int
 
 const (
@@ -110,7 +111,7 @@ const (
 	stated
 )
 
-// meaning is the field of a title.
+// meaning is the field to which a column title maps, and how certain that is.
 type meaning struct {
 	field string
 	certainty
@@ -202,7 +203,7 @@ func identifies(field string) bool {
 		slices.Contains([]string{nuptkField, nisNISNField, nisnNISField, nipNUPTKField}, field)
 }
 
-// Mapping states how to read a file. The zero value leaves everything to its titles.
+// Mapping specifies how to read a file. With the zero value, the file's titles determine everything.
 type Mapping struct {
 	// Columns has a field or Ignore by the title of a column, as Column has it. Other columns keep their meaning.
 	Columns map[string]string `json:",omitempty"`
@@ -283,7 +284,7 @@ func nameColumns(found table.Columns) []column {
 	return columns
 }
 
-// layout has the position of each field that a table has.
+// layout maps each field of a table to the position of its column.
 type layout map[string]int
 
 func (l layout) has(fields ...string) bool {

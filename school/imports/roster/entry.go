@@ -49,13 +49,13 @@ type entry struct {
 	weak     error // the password is a common one, which matters only if it is set
 }
 
-// warning is a fault that does not refuse a line.
+// warning is a validation error that does not reject a line.
 type warning struct {
 	invalid.Field
 	leftOut string // the text of the cell, if it is not imported
 }
 
-// cells has the cells of a line by field, without the empty ones.
+// cells contains the cells of a line by field, without the empty ones.
 type cells map[string]table.Cell
 
 // text returns the text of a cell that is no name, or "" if it stands for none.
@@ -100,7 +100,7 @@ func (e *entry) canSpare(kind attendance.IdentifierKind) bool {
 	return kind.IsBadge() || (kind == attendance.Email && cmp.Or(u.Login, u.NIS, u.NISN, u.NIP, u.Dapodik) != "")
 }
 
-// lostIdentifier returns the fault of the first invalid cell that could have identified the person, or nil.
+// lostIdentifier returns the error for the first invalid cell that could have identified the person, or nil.
 func (e *entry) lostIdentifier() error {
 	for _, w := range e.warnings {
 		if w.leftOut != "" && identifies(w.Name) {
@@ -134,7 +134,7 @@ func readEntry(c cells) entry {
 	e.groups, err = readGroups(groupsField, c[groupsField].Text)
 	e.leaveOut(c[groupsField].Text, err)
 	wrong := cmp.Or(e.readRole(c), e.readPassword(c))
-	if wrong != nil && !e.canSpare(attendance.Email) { // The fault of the only identifier comes first.
+	if wrong != nil && !e.canSpare(attendance.Email) { // An error in the only identifier comes first.
 		wrong = cmp.Or(e.lostIdentifier(), wrong)
 	}
 	e.wrong = cmp.Or(checkName(e.user.Name), wrong)

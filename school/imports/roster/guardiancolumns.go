@@ -142,7 +142,7 @@ func (p *parser) askWhose(l *list) {
 	}
 }
 
-// family has what a line says about each relation.
+// family contains a line's guardian for each relation.
 type family [len(nameFieldOf)]attendance.Guardian
 
 // readGuardians reads the guardians of a line. owner is that of the numbers without one.

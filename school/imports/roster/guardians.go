@@ -16,7 +16,7 @@ import (
 // guardiansField stands for all guardians of a pupil, in Row.Changed and in warnings.
 const guardiansField = "guardians"
 
-// slot is one of the places that a pupil has for guardians.
+// slot is one of a pupil's guardian entries, during the planning of an import.
 type slot struct {
 	id, seq uint64 // of the stored fact; 0 for a new one
 	attendance.Guardian

@@ -42,7 +42,7 @@ var (
 
 const maxClassWords = 5
 
-// headings is what the name of a sheet and the lines above a header say about a table.
+// headings contains what a sheet's name and the lines above a header state about a table.
 type headings struct {
 	pupils, teachers, leavers bool
 	class                     string

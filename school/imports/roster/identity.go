@@ -11,7 +11,7 @@ import (
 // This file decides whether a line is about the user who has its number. A mistyped number must not hand the days, the
 // card and the guardians of one person to another.
 
-// agreement is the result of comparing one thing between a line and a user.
+// agreement is the result of comparing one attribute between a line and a user.
 type agreement int
 
 const (
@@ -20,7 +20,7 @@ const (
 	differs
 )
 
-// likeness is what a line and a user have in common, besides the number by which they were matched.
+// likeness records what a line and a user have in common, besides the number by which they were matched.
 type likeness struct {
 	respelled bool // see isRespelled
 	firstName bool // it stays, as in a married name

@@ -34,7 +34,7 @@ type Importer struct {
 	Log  *slog.Logger
 }
 
-// Options are the choices about an import.
+// Options configure an import.
 type Options struct {
 	DryRun bool           `json:"dry_run"`
 	On     attendance.Day // first day in the new groups; 0 for today
@@ -53,7 +53,7 @@ type Options struct {
 	basic bool // see the package comment
 }
 
-// spec has the parameters of a job.
+// spec contains the parameters of a job.
 type spec struct {
 	Options
 	Secret []byte            // of the generated passwords

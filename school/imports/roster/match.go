@@ -17,13 +17,14 @@ var matchKinds = []attendance.IdentifierKind{
 	attendance.Dapodik, attendance.NISN, attendance.NIS, attendance.NIP, attendance.Login, attendance.Email,
 }
 
-// holding is an identifier of a stored user: as it is stored, or as a file with the same text is read.
+// holding is an identifier with the user who holds it. The identifier is in its stored form, or in the form that
+// importing the same text would produce.
 type holding struct {
 	attendance.Identifier
 	user *attendance.User
 }
 
-// directory has the stored users, also by numbers and names that are only alike.
+// directory indexes the stored users, so that they can also be found by similar numbers and names.
 type directory struct {
 	users  []attendance.User
 	byStem map[string][]holding

@@ -35,7 +35,7 @@ func workbook(t testing.TB, sheets ...[][]any) []byte {
 	return b.Bytes()
 }
 
-// describe returns the people of a file, each with role, identifiers, sex, classes and faults.
+// describe returns the people of a file, each with role, identifiers, sex, classes and errors.
 func describe(p *parser) string {
 	var people []string
 	for _, e := range p.entries {

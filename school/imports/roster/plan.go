@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// work is what there is to do for one person.
+// work contains the planned changes for one person, and their progress.
 type work struct {
 	Row
 	old      attendance.User // zero for a new user
@@ -51,7 +51,7 @@ type plan struct {
 	active   int     // users before the import
 }
 
-// planner makes a plan. An error of its methods refuses the row if it is an invalid.Field.
+// planner builds a plan. If one of its methods returns an invalid.Field, the row is rejected.
 type planner struct {
 	plan
 	Options
@@ -244,7 +244,7 @@ func (p *planner) checkUser(w *work, e *entry, u attendance.User) error {
 		return err
 	case taken != 0:
 		return invalid.New(taken.String(), invalid.Taken)
-	case u.ID == 0 && e.isStaff(): // Rights are never guessed.
+	case u.ID == 0 && e.isStaff(): // Permissions are never guessed.
 		return invalid.New("role", invalid.Missing)
 	case u.Role == attendance.Student && e.isStaff():
 		return invalid.New("role", invalid.IsPupil)

@@ -18,8 +18,8 @@ var (
 		`teknisi|(petugas|tenaga)perpustakaan|pustakawan|pengemudi|sopir|terapis|pengawas|penilik)`)
 )
 
-// planPost lets the post of a line decide whether a new member of the staff teaches. A stored account keeps its
-// rights, because a person may have chosen them. Each result that the post does not explain gets a warning.
+// planPost determines from a line's job title whether a new staff member teaches. An existing account keeps its
+// permissions, because a person may have chosen them. Each result that the job title does not explain gets a warning.
 func (p *planner) planPost(w *work, e *entry) {
 	post := shorten(clean(e.post))
 	if !e.hasPostColumn || teachingPosts.MatchString(compact(e.post)) {
@@ -43,7 +43,7 @@ func (p *planner) planPost(w *work, e *entry) {
 	}
 
 	w.put.NonTeaching, w.NonTeaching = new(true), true
-	if !isKnown { // A teacher who lacks a right reports that. A watchman who has one does not.
+	if !isKnown { // A teacher reports a missing permission. A watchman does not report an extra one.
 		e.warn(postField, invalid.UnknownPost, post)
 	}
 }

@@ -67,7 +67,7 @@ type Table struct {
 // Place returns the number of the header's line, with its sheet if the file has several.
 func (t Table) Place() string { return Row{Sheet: t.Sheet, Line: t.Line}.Place() }
 
-// Column is how the columns with a title were read. The schema ImportColumn describes its fields.
+// Column describes how the columns with one title were read. The schema ImportColumn describes its fields.
 type Column struct {
 	Title string `json:"title"`
 	Field string `json:"field"`

@@ -13,8 +13,8 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// shape is a set of forms of keys. A key is a value that tells rows apart, such as a number or a date. Titles and
-// signatures lack one, and that of a total is a count or a sum.
+// shape is a bit set of the formats of keys. A key is a value that distinguishes rows, such as a number or a date.
+// Titles and signatures have no key, and a total's key is a count or a sum.
 type shape uint32
 
 // Bit n, from 3, is a number or a date with n digits.
@@ -53,7 +53,7 @@ func shapeOf(text string) shape {
 	return 0
 }
 
-// body knows what the rows of a table look like, to tell them from the other lines below a header.
+// body describes what a table's rows look like, to distinguish them from the other lines below a header.
 type body struct {
 	header header
 	known  []profile // the columns with a field, from the left
@@ -64,7 +64,7 @@ type body struct {
 	number int // the running number of the last row
 }
 
-// profile sums up the values of a column.
+// profile summarizes the values of a column.
 type profile struct {
 	index  int
 	shapes shape

@@ -7,7 +7,7 @@ import (
 	"unicode"
 )
 
-// Kind is the type of a cell's value. Only a workbook has other kinds than Text.
+// Kind is the type of a cell's value. Kinds other than Text occur only in a workbook.
 type Kind uint8
 
 // All kinds. The comments describe the text of the cell.

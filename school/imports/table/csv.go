@@ -69,8 +69,9 @@ func (s *scanner) chooseSeparator(text string) byte {
 	return best
 }
 
-// csvReader reads records by RFC 4180. Unlike encoding/csv, it continues after a stray quotation mark with the next
-// line, and not with the next mark. As in Excel, a mark inside a field without quotation is an ordinary character.
+// csvReader reads RFC 4180 records. Unlike encoding/csv, it resumes at the next line after a stray quotation mark,
+// instead of at the next quotation mark. As in Excel, a quotation mark inside an unquoted field is an ordinary
+// character.
 type csvReader struct {
 	text      string // what is left
 	separator byte

@@ -20,7 +20,7 @@ type finder struct {
 	tables  []*Table
 	skipped []Skip
 
-	queue    []Line       // A line is judged when the lines that may belong to its header, and a row, have arrived.
+	queue    []Line       // A line is classified once its possible header lines, and one row, have arrived.
 	expected int          // number of the next line, if there is no gap
 	held     []held       // the lines since the last row
 	block    invalid.Code // the totals, signatures or notes that have begun since the last row, or ""
@@ -35,7 +35,7 @@ type finder struct {
 	isSide bool
 }
 
-// held is a line that is a title if a header follows.
+// held is a line whose classification is pending. It is a title if a header follows.
 type held struct {
 	Line
 	why invalid.Code // the reason to skip it otherwise; "" if it is a row
@@ -64,7 +64,7 @@ func (f *finder) noteLateHeader(l Line) {
 	}
 }
 
-// flush judges the last lines.
+// flush classifies the remaining lines.
 func (f *finder) flush() {
 	for len(f.queue) > 0 {
 		f.step()
@@ -73,7 +73,7 @@ func (f *finder) flush() {
 	f.release(len(f.held))
 }
 
-// step judges the first line of the queue, or the header that begins with it.
+// step classifies the first line of the queue, or the header that begins with it.
 func (f *finder) step() {
 	l, used := f.queue[0], 1
 	var h header
@@ -117,7 +117,7 @@ func excerpt(l Line) Line {
 	return l
 }
 
-// judge decides what a line below a header is. The order of the cases is that of their certainty.
+// judge classifies a line below a header. The cases are ordered from the most to the least certain.
 func (f *finder) judge(l Line) {
 	b := f.body
 	switch {

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// otherFormat is a format that is recognized only to be named.
+// otherFormat is an unsupported file format. It is detected only so that the error can name it.
 type otherFormat struct {
 	mark string
 	code invalid.Code

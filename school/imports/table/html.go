@@ -17,7 +17,7 @@ var (
 	knownCharset  = regexp.MustCompile(`^(utf|unicode|(windows-|cp)1252$|iso-8859-1$|latin1$|us-ascii$)`)
 )
 
-// htmlReader lays out a page on one sheet, as Excel does. A paragraph outside of a table is a line with one cell.
+// htmlReader reads an HTML page as one sheet, as Excel does. A paragraph outside of a table is a line with one cell.
 type htmlReader struct {
 	*scanner
 	merges  merges

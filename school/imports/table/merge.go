@@ -12,7 +12,7 @@ type merge struct {
 	value                    Cell
 }
 
-// merges has the merged ranges of a sheet.
+// merges contains the merged ranges of a sheet.
 type merges struct {
 	waiting []merge // by top row
 	active  []merge

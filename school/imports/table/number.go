@@ -12,7 +12,7 @@ import (
 // precision is the number of digits that a spreadsheet keeps.
 const precision = 15
 
-// numberFormat is what a format of a spreadsheet says about the meaning of a number.
+// numberFormat describes how a spreadsheet's cell format interprets a number.
 type numberFormat struct {
 	kind     Kind   // Number, Date or Clock
 	elapsed  bool   // the hours of a Clock go beyond a day

@@ -30,7 +30,7 @@ type Schema struct {
 // Ignore is the result of Schema.Field for a column that has no field, whatever its lower title is.
 const Ignore = "-"
 
-// Titles has titles by field. The name of a field is a title, too.
+// Titles lists the accepted column titles for each field. A field's name is also accepted as a title.
 type Titles map[string][]string
 
 // Field returns the field with a title of the same Key, or "".
@@ -112,7 +112,7 @@ func (c Columns) Has(field string) bool {
 	return slices.ContainsFunc(c, func(c Column) bool { return c.Field == field })
 }
 
-// Row is a line of a table. It has the cells of the columns with a field.
+// Row is a line of a table. It contains the cells of the columns that map to a field.
 type Row struct {
 	Line   int
 	Hidden bool  // by hand or by a filter

@@ -42,7 +42,7 @@ func decode(content []byte) string {
 	if marked || utf8.ValidString(text) {
 		return text
 	}
-	// Each line is judged alone, because a file may have been joined from two.
+	// Each line is examined separately, because a file may have been joined from two.
 	var b strings.Builder
 	for line := range strings.Lines(text) {
 		if utf8.ValidString(line) || !isWindows1252(line) {

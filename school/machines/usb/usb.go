@@ -27,7 +27,7 @@ type Log struct {
 	Faults     []Fault // of the first unreadable lines
 }
 
-// Fault is why a line of a file is unreadable.
+// Fault is a parse error: it describes why a line of a file is unreadable.
 type Fault struct {
 	Line   int          `json:"line"`
 	Text   string       `json:"text"`
@@ -37,7 +37,8 @@ type Fault struct {
 
 const maxFaults, maxQuoted = 100, 80
 
-// Order is the order of day and month in a date that ends in the year. The zero value leaves it to the file.
+// Order is the order of day and month in a date that ends in the year. With the zero value, the order is inferred from
+// the file.
 type Order string
 
 // The orders.
@@ -52,7 +53,8 @@ func ParseOrder(name string) (Order, bool) {
 	return order, order == "" || order == DayFirst || order == MonthFirst
 }
 
-// layout has the columns of a file, from 0; -1 for none. clock is set if the time of day has a column of its own.
+// layout contains the column indexes of a file, counted from 0, or -1 for a missing column. clock is set if the time of
+// day has a column of its own.
 type layout struct{ pin, time, clock, status int }
 
 var (
@@ -76,7 +78,7 @@ var (
 		`pegawai|karyawan|siswa|guru|user|staff|emp|employee|badge|finger|enroll)(id|no|number|code)?$`)
 )
 
-// columns has the first column of each field in titles, from 0.
+// columns maps each field in titles to the index of its first column, counted from 0.
 type columns map[string]int
 
 func columnsOf(cells []table.Cell) columns {
@@ -115,8 +117,8 @@ func layoutOf(cells []table.Cell) (layout, bool) {
 	return found, found.pin >= 0 && found.time >= 0
 }
 
-// header has the two meanings of a header with empty cells. They are columns without a title, or tabs that only line
-// the titles up on a screen.
+// header contains the two interpretations of a header with empty cells. The cells are either untitled columns, or tabs
+// that only align the titles on a screen.
 type header struct {
 	spaced, packed layout // with and without the empty cells
 	titles         int

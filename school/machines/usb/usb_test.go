@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// outcome returns the lines and the faults of a file, after the code of its error.
+// outcome returns the lines and the parse errors of a file, after the code of its error.
 func outcome(file string, order Order) string {
 	var got []string
 	log, err := Read([]byte(file), order)

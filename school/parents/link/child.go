@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Child is what a guardian sees of a pupil. It is valid as long as its scope.
+// Child contains the data that a guardian sees about a pupil. It is valid as long as its scope.
 type Child struct {
 	Name     string
 	Class    string   // "" for a pupil without one
@@ -71,7 +71,7 @@ func ReadChild(
 	return c, c.readClass(s)
 }
 
-// Verdict returns the letters of one of the child's Days.
+// Verdict returns the child's attendance codes for one of c.Days.
 func (c Child) Verdict(day attendance.Day) attendance.Verdict {
 	if c.Unsure && day == c.Session.Day {
 		return attendance.Verdict{Marks: c.Marks}

@@ -98,7 +98,7 @@ func UseKey(ctx context.Context, n *access.Cluster, code, press string) (tokens 
 	return tokens, nil
 }
 
-// keyUse is one press of the button that spends a key.
+// keyUse is one attempt to redeem a one-time key.
 type keyUse struct {
 	cluster *access.Cluster
 	code    string

@@ -30,7 +30,7 @@ var (
 	ErrDecided = problem.New(problem.CodeNotNow, "A teacher has decided this request.")
 )
 
-// Leave is what a guardian asks for.
+// Leave contains the details of a guardian's leave request.
 type Leave struct {
 	attendance.Dates
 	Code attendance.Code // Sick or Excused

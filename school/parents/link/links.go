@@ -14,7 +14,7 @@ import (
 
 var errNoPupil = problem.NotFound("Only an active pupil has a link for guardians.")
 
-// Slip is a pupil with the link, as the teacher sees them.
+// Slip contains a pupil and the pupil's link, as a teacher sees them.
 type Slip struct {
 	Pupil    attendance.User
 	Link     attendance.Link // zero until one is issued

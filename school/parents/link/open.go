@@ -31,7 +31,7 @@ type Visit struct {
 	Outside string
 }
 
-// Entrance is what a valid link reveals before a device has opened it.
+// Entrance contains what a valid link reveals before a device has opened it with the digits of a phone number.
 type Entrance struct {
 	Pupil     uint64
 	TriesLeft int

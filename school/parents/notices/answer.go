@@ -15,7 +15,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Act is what a person does about the unsent messages of a pupil's session. The values are those of the API.
+// Act is the action that a person takes on the unsent messages about a pupil's session. The values appear in the API.
 type Act string
 
 // The acts.

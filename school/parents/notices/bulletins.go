@@ -106,13 +106,13 @@ func (w *watcher) expectsUrgent(now attendance.Millis) bool {
 	return w.next.Time().Sub(now.Time()) < gateway.Timeout || slices.ContainsFunc(w.open, isNear)
 }
 
-// haveFailed reports whether one of some bulletins has a fault, and none of them was sent.
+// haveFailed reports whether one of the bulletins has a delivery error, and none of them was sent.
 func haveFailed(all []store.Notice) bool {
 	return slices.ContainsFunc(all, func(n store.Notice) bool { return n.Fault != "" }) &&
 		!slices.ContainsFunc(all, func(n store.Notice) bool { return n.State == attendance.NoticeSent })
 }
 
-// isBulletinRight judges a reserved bulletin again, and reports whether its message would still be right.
+// isBulletinRight reevaluates a reserved bulletin, and reports whether its message would still be correct.
 func (v *view) isBulletinRight(p plan, reserved store.Notice) (bool, error) {
 	i := slices.IndexFunc(p.bulletins, func(n store.Notice) bool { return n.Seq == reserved.Seq })
 	if i < 0 {

@@ -13,11 +13,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// errCannotStart is the problem of a guardian whom the school does not offer the passages, or who has started them too
-// often today.
+// errCannotStart is returned to a guardian if the school does not offer arrival and departure messages, or if the
+// guardian has subscribed too often today.
 var errCannotStart = problem.New(problem.CodeNotNow, "Messages about arrivals and departures cannot be started now.")
 
-// Offer is what a guardian sees of the messages about arrivals and departures.
+// Offer is a guardian's subscription status for arrival and departure messages.
 type Offer struct {
 	IsOpen   bool // the school sends them, and the guardian's number can receive them
 	IsChosen bool
@@ -25,7 +25,7 @@ type Offer struct {
 	guardians []attendance.Fact // with that number; both parents may have the same
 }
 
-// ReadOffer returns the offer for the number with which the caller, a guardian, has opened the link.
+// ReadOffer returns the subscription status for the number with which the caller, a guardian, has opened the link.
 func ReadOffer(s *access.Scope, c *access.Caller, keys items.Keys) (o Offer, err error) {
 	settings, errSettings := settingsInForce(s.ReadTx, keys)
 	link, _, errLink := s.Link(c.Child)
@@ -77,7 +77,7 @@ func Choose(ctx context.Context, c *access.Caller, keys items.Keys, arrivals boo
 	return nil
 }
 
-// Load is how many messages a morning has if each number is told of one arrival.
+// Load is the number of messages in one morning if each phone number is notified of one arrival.
 type Load struct {
 	Chosen int // the numbers whose guardians have chosen that
 	All    int // the mobile numbers of all active pupils; one that two pupils share counts twice

@@ -85,8 +85,8 @@ func confirms(n store.Notice, request uint64) bool {
 	return n.Topic == attendance.RequestTopic && n.Number == request
 }
 
-// isAskedFor reports whether a guardian's open request explains a letter to the phone of a key, or to any phone if the
-// key has none.
+// isAskedFor reports whether a guardian's open request explains an attendance code to the phone of a key, or to any
+// phone if the key has none.
 //
 // The pupil may know the link, so a request counts only for a phone that was sent its confirmation. If the pupil asks
 // for leave at 07:30 and the confirmation to the father fails, he gets the absence of 08:00. A request from before

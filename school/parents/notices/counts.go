@@ -35,7 +35,7 @@ type pupilState struct {
 	isConfirmed bool // see attendance.Absence
 	isUnlisted  bool // see attendance.Absence
 	gateWorked  bool // enough classmates have checked in; set only for a missing pupil
-	isUndecided bool // a check-in that would change the letter waits for a person
+	isUndecided bool // a check-in that would change the attendance code waits for a person
 	isRequested bool // a request for leave that is not a guardian's waits for a person
 }
 
@@ -69,7 +69,7 @@ func readClassCounts(v *view, s classSession) (t classCounts, err error) {
 	return t, err
 }
 
-// readPupilState derives the state of a pupil in a session from the letters of the day.
+// readPupilState derives the state of a pupil in a session from the day's attendance codes.
 func readPupilState(v *view, l letters, session uint8) (s pupilState, err error) {
 	m, a := l.mark(session), l.facts.Absence(l.day, session)
 	s = pupilState{user: l.user, starts: l.at(a.Session.Start), hasCard: m.ArrivedAt != 0 || l.user.HasBadge()}
@@ -91,8 +91,8 @@ func readPupilState(v *view, l letters, session uint8) (s pupilState, err error)
 	s.isUndecided = (isWaiting || m.Flags&attendance.ClaimPending != 0) && !s.isConfirmed &&
 		m.Flags&attendance.Corrected == 0
 
-	// The counts of 07:59 may still be in use at 08:00, when the letter has become A. So every pupil who is not late is
-	// examined as for an absence.
+	// The counts of 07:59 may still be in use at 08:00, when the attendance code has become A. So every pupil who is
+	// not late is examined as for an absence.
 	key := attendance.NoticeKey{Session: session, About: attendance.Absent}
 	if m.Code == attendance.Late {
 		key.About = attendance.Late

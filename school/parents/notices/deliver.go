@@ -115,7 +115,7 @@ func (s *Sender) caseOf(v *view, p plan, n store.Notice) (c Case, err error) {
 			return c, err
 		}
 		c.Request, _ = f.Content.(attendance.Note)
-	case !isPassage(n): // The message reports a letter, in a text that the school may have written.
+	case !isPassage(n): // The message reports an attendance code, in a text that the school may have written.
 		c.Mark, c.Now = p.reported(n.Session), v.now
 		if len(p.hours) > 1 || n.Session > 1 {
 			c.Session = n.Session

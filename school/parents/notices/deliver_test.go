@@ -170,7 +170,7 @@ func TestRetractionPassesAPacedQueue(t *testing.T) {
 	s.wantGaps(maxRetractionPause)
 }
 
-func TestLetterAndLeadershipAreCheckedAfterTheReservation(t *testing.T) {
+func TestAttendanceCodeAndLeadershipAreCheckedAfterTheReservation(t *testing.T) {
 	for want, happens := range map[string]func(*school){
 		"1 absent withdrawn": func(s *school) { s.arrive(1) },
 		"1 absent waiting":   func(s *school) { s.elect(1) },
@@ -224,9 +224,10 @@ func TestNewLeaderRepeatsOnlyTheMessageWhoseResultIsLost(t *testing.T) {
 	}
 }
 
-// TestNoMessageContradictsTheLetter changes letters, leaders and the gateway at random, also between a reservation and
-// its attempt. At the end each guardian who was told of a letter that has changed has its retraction.
-func TestNoMessageContradictsTheLetter(t *testing.T) {
+// TestNoMessageContradictsTheAttendanceCode changes attendance codes, leaders and the gateway at random, even between a
+// reservation and its attempt. At the end, each guardian who was notified of a code that has since changed has a
+// retraction.
+func TestNoMessageContradictsTheAttendanceCode(t *testing.T) {
 	for seed := range uint64(8) {
 		s, random := newSchool(t), rand.New(rand.NewPCG(seed, 0))
 		s.configure(func(m *Settings) {

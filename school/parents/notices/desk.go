@@ -18,7 +18,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// State is the state of a notice for people: the name of an attendance.NoticeState, or Held.
+// State is the displayed state of a notice: the name of an attendance.NoticeState, or Held.
 type State string
 
 // Held is the state of a waiting notice that has a hold.
@@ -29,7 +29,7 @@ func States() []State {
 	return []State{Held, "failed", "waiting", "sending", "sent", "withdrawn", "discarded", "expired", "told"}
 }
 
-// Item is a notice with what people need to know about it.
+// Item is a notice with the details that are displayed beside it.
 type Item struct {
 	store.Notice
 	Shown                  State
@@ -157,7 +157,8 @@ func AddNames(tx *store.ReadTx, items []Item) error {
 	return nil
 }
 
-// GatewayFault returns the fault that keeps messages waiting; "" if the gateway has taken a message since that fault.
+// GatewayFault returns the error code that keeps messages waiting, or "" if the gateway has accepted a message since
+// that error.
 func GatewayFault(items []Item) (fault string) {
 	var latest attendance.Millis
 	for _, item := range items {
@@ -178,7 +179,7 @@ func HasPhone(tx *store.ReadTx, pupil uint64) (bool, error) {
 // MaxIDs bounds the notices of one decision.
 const MaxIDs = 5_000
 
-// Decision is what a person does with notices.
+// Decision is a person's decision to send or discard notices.
 type Decision struct {
 	IDs     []uint64
 	Discard bool // false sends them despite their hold, or retries them after a failure
@@ -221,7 +222,8 @@ func Decide(ctx context.Context, c *access.Caller, key string, d Decision) (chan
 	return decide(ctx, c, key, note, d.pending)
 }
 
-// decide records a note in the audit trail, and stores the notices that changes returns. changes must check the rights.
+// decide records a note in the audit trail, and stores the notices that changes returns. changes must check
+// permissions.
 func decide(
 	ctx context.Context, c *access.Caller, key string, note attendance.Audit,
 	changes func(*access.Scope) ([]store.Notice, error),

@@ -170,7 +170,7 @@ func TestClaimHoldsOnlyTheLatenessOfItsPupil(t *testing.T) {
 }
 
 // The reservation of pupil 1 has skipped the hold, so it does not prove that the queue of the other node was empty.
-func TestRollEndsEveryDoubtOfItsClassAndNoOther(t *testing.T) {
+func TestRollCallEndsEveryDoubtOfItsClassAndNoOther(t *testing.T) {
 	s := newSchool(t)
 	s.addGate("Gate", attendance.KioskScope, 1)
 	s.reasons = incomplete.NodeAway

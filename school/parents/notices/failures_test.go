@@ -42,7 +42,7 @@ func TestSenderContinuesAfterAPanic(t *testing.T) {
 	s.wantTaken("p1 absent")
 }
 
-func TestEachFaultOfTheGatewayIsLoggedOnce(t *testing.T) {
+func TestEachGatewayErrorIsLoggedOnce(t *testing.T) {
 	s := newSchool(t)
 	s.answer = always(errDown)
 	s.morning(1, 11)

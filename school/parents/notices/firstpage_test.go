@@ -18,7 +18,7 @@ func (s *school) addAdministrator() uint64 {
 }
 
 // openItems returns the matters of Monday about which a first page asks a person, as the pages read them. An unknown
-// absence counts, too: the pages ask for the roll. isWaiting reports whether a message only awaits its turn.
+// absence counts, too: the pages ask for the roll call. isWaiting reports whether a message only awaits its turn.
 func (w *world) openItems() (open map[PupilSession]bool, isWaiting bool) {
 	ctx, sender := w.T.Context(), w.nodes[w.leader].sender
 	admin, err := sender.cfg.Owner(ctx, w.admin, 0, attendance.Sender{})
@@ -84,7 +84,7 @@ func TestAbsenceThatArisesAfterItsSessionIsAnOpenItem(t *testing.T) {
 				s := newSchool(t)
 				s.morning(1, 2, 3, 4, 5, 6)
 				s.jump(clock)
-				s.elect(1) // The new leader has never seen Monday's letters.
+				s.elect(1) // The new leader has never seen Monday's attendance codes.
 				s.runFor(time.Minute)
 				s.wantOpen()
 

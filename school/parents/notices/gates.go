@@ -34,7 +34,7 @@ const (
 	askTimeout    = time.Second
 )
 
-// heartbeats is a node's answer about when each device has last called it. Its times are by that node's clock.
+// heartbeats is a node's report of when each device last contacted it. The times are by that node's clock.
 type heartbeats struct {
 	Now attendance.Millis
 	activity.Heartbeats
@@ -90,7 +90,7 @@ type gate struct {
 
 var gateScopes = []attendance.TokenScope{attendance.KioskScope, attendance.MachineScope, attendance.CheckInScope}
 
-// bundle summarises the lines of a machine that wait for an administrator's decision: when the newest one of each user
+// bundle summarises a machine's lines that await an administrator's decision. It records when each user's newest line
 // was received.
 type bundle struct {
 	machine store.Machine

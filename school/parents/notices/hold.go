@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Reason is why a message is held. The values are those of the API.
+// Reason is the reason why a message is held. The values appear in the API.
 type Reason string
 
 // The reasons to fear that a check-in is missing. They end when a teacher marks the pupil absent after the cut-off.
@@ -26,7 +26,7 @@ const (
 	Undecided    Reason = "undecided"     // with Name and Count: a claim of the pupil's phone, or another review
 	ClassMissing Reason = "class_missing" // with Count and Of: over half of the class is missing or late
 	FewCards     Reason = "few_cards"     // the class has cards, but its gate has not worked
-	Unlisted     Reason = "unlisted"      // a roll call without letters implies A, but does not list the pupil
+	Unlisted     Reason = "unlisted"      // a roll call without marks implies A, but does not list the pupil
 
 	// settling is the normal wait for a gate's first request after the due time. People do not see it.
 	settling Reason = "settling"
@@ -54,7 +54,7 @@ func canBeHeld(n attendance.Notice) bool {
 	return n.State == attendance.NoticeWaiting && !n.Released && (!n.Retracts || n.Overdue)
 }
 
-// holdChecker finds the holds of notices, from one state and one round of answers by the nodes.
+// holdChecker computes the holds on notices, from one view of the state and one round of responses from the nodes.
 type holdChecker struct {
 	*view
 	watcher *watcher
@@ -202,8 +202,8 @@ func latenessDoubts(t classCounts, pupil pupilState, by attendance.Millis) []Hol
 	return nil
 }
 
-// absenceDoubts returns a hold if the pupil may be in class without a check-in. If few of the class have checked in,
-// a pupil whom a teacher missed at 07:19 may have come at 07:30 and, like the others, not have checked in.
+// absenceDoubts returns a hold if the pupil may be in class without a check-in. If few of the class have checked in, a
+// pupil whom a teacher marked absent at 07:19 may have come at 07:30 and, like the others, not have checked in.
 func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 	if pupil.isUnlisted {
 		return []Hold{{Reason: Unlisted}}
@@ -215,8 +215,8 @@ func (in holdChecker) absenceDoubts(t classCounts, pupil pupilState) []Hold {
 }
 
 // IsInDoubt reports whether a pupil with A in a session may be at school all the same. That is so if the message is
-// held because a check-in may be missing, or was held for that until it expired. Faults of the gateway do not count.
-// The report is from [Sender.LeadersReport].
+// held because a check-in may be missing, or was held for that until it expired. Gateway errors do not count. The
+// report is from [Sender.LeadersReport].
 func IsInDoubt(s *access.Scope, pupil uint64, day attendance.Day, session uint8, report *Report) (bool, error) {
 	v := newView(s.ReadTx, Settings{}, s.Now())
 	p, err := v.plan(pupil, day)

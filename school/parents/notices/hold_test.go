@@ -198,7 +198,7 @@ func TestCopyThatIsConfirmedBeforeSchoolSendsAsUsual(t *testing.T) {
 	s.wantTaken("p1 absent")
 }
 
-func TestReleaseCoversOnlyWhatWasHeldAndTheLetterIsJudgedAgain(t *testing.T) {
+func TestReleaseCoversOnlyWhatWasHeldAndTheCodeIsRecomputed(t *testing.T) {
 	s := newSchool(t)
 	s.reasons = incomplete.Queued
 	excuse := s.note(11, attendance.Sick, attendance.Approved)
@@ -312,8 +312,8 @@ func (s *school) removeGate() {
 	s.Do(put)
 }
 
-// Four of ten pupils have no check-in, and the roll of 07:19 misses pupil 1.
-func TestClassWithFewCardsWaitsForAMissAfterTheCutOff(t *testing.T) {
+// Four of ten pupils have no check-in, and the roll call at 07:19 marks pupil 1 absent.
+func TestClassWithFewCardsWaitsForAnAbsentMarkAfterTheCutOff(t *testing.T) {
 	for name, end := range map[string]func(*school){
 		"a second miss":  func(s *school) { s.miss(1) },
 		"a correction":   func(s *school) { s.correct(1, attendance.Absent) },
@@ -339,7 +339,7 @@ func TestClassWithFewCardsWaitsForAMissAfterTheCutOff(t *testing.T) {
 	}
 }
 
-func TestClassWithoutCardsNeedsNoSecondMiss(t *testing.T) {
+func TestClassWithoutCardsNeedsNoSecondAbsentMark(t *testing.T) {
 	for cards, want := range map[uint64]string{0: "sent", 3: "sent", 4: "few_cards"} {
 		s := newSchool(t)
 		for id := cards + 1; id <= classSize; id++ {
@@ -353,7 +353,7 @@ func TestClassWithoutCardsNeedsNoSecondMiss(t *testing.T) {
 	}
 }
 
-func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
+func TestRollCallBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s := newSchool(t)
 	s.jump("06:40")
 	s.addGate("Gate", attendance.KioskScope)
@@ -365,8 +365,8 @@ func TestRollBeforeTheCutOffDoesNotSpeakForASilentGate(t *testing.T) {
 	s.wantStates("1 absent gate_silent Gate")
 }
 
-// A program's roll call can leave a pupil absent although it has found the pupil in the room.
-func TestRollWithoutLettersHoldsTheMessagesOfThoseItDoesNotList(t *testing.T) {
+// An API client's roll call can leave a pupil absent although it has found the pupil in the room.
+func TestRollCallWithoutMarksHoldsTheMessagesOfUnlistedPupils(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1, 2, 3)
 	s.Put(attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: []uint64{1}})

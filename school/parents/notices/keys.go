@@ -102,7 +102,8 @@ func (s *Sender) answerKeyRequest(_ context.Context, phone []byte) ([]byte, erro
 	return s.keyRequests.add(attendance.PhoneNumber(phone), attendance.MillisOf(s.cfg.Clock.Now()))
 }
 
-// keyRequests are the numbers for which a key was requested. Its methods may be called concurrently.
+// keyRequests contains the phone numbers for which a one-time key was requested. Its methods may be called
+// concurrently.
 type keyRequests struct {
 	mu       sync.Mutex
 	at       map[attendance.PhoneNumber]attendance.Millis // the latest request

@@ -14,8 +14,8 @@ import (
 )
 
 // TestMornings lives through whole school days, each from a seed, and compares what the parents hear with where their
-// children are. Every fifth day is ordinary. The others have dead gates, wrong buttons, forgotten cards, leave, rolls,
-// failing gateways and killed leaders. A failure prints the story of its day.
+// children are. Every fifth day is ordinary. The others have dead gates, wrong buttons, forgotten cards, leave, roll
+// calls, failing gateways and killed leaders. A failure prints the story of its day.
 func TestMornings(t *testing.T) {
 	t.Parallel()
 	first, count := uint64(0), uint64(60) // The short run always has the same days, so that it finds each mutant.
@@ -74,8 +74,8 @@ func (w *world) fail(what string, c *child, session int) {
 	w.T.Errorf("%s: p%d in session %d, at %s", what, c.id, session+1, w.clockOf(w.Now()))
 }
 
-// checkAbsence runs when hadir hands the message about an absence to the gateway. A teacher's miss before the cut-off
-// outweighs a wrong button, and a later one also outweighs a line that waits in a gate.
+// checkAbsence runs when hadir hands the message about an absence to the gateway. A teacher's absent mark before the
+// cut-off outweighs a wrong button, and a later one also outweighs a line that waits in a gate.
 func (w *world) checkAbsence(c *child, session int) {
 	due, missed := w.dueAt(c, session), c.missedAt[session]
 	isConfirmed := missed != never && missed >= due

@@ -41,8 +41,8 @@ func (v *view) waitsForMorning(n store.Notice) (bool, error) {
 //     This delays only the retractions about pupils whose records of that day would move, and those that were
 //     waiting at an upgrade.
 //
-// On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll then seems to find the pupil who was
-// absent on Monday.
+// On Tuesday a PC with a flat battery starts with Monday 15:20. Tuesday's roll call then seems to find the pupil who
+// was absent on Monday.
 func (v *view) waitsForClock(n store.Notice, pending *incomplete.ShiftIndex) (bool, error) {
 	if !n.Retracts || n.Session == 0 {
 		return false, nil

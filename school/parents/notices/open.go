@@ -55,7 +55,7 @@ func keptFilter(s *access.Scope) (func(store.Notice) bool, error) {
 	}, nil
 }
 
-// mayBeOpen reports whether a notice could be an open item, depending on the pupil's letter.
+// mayBeOpen reports whether a notice could be an open item, depending on the pupil's attendance code.
 func mayBeOpen(n attendance.Notice) bool {
 	return !n.IsBulletin() && (n.Retracts || slices.Contains(urgency, n.State))
 }
@@ -65,8 +65,8 @@ func (t ContactStatus) isOpenBecauseOf(n attendance.Notice) bool {
 	return n.Session == t.Session && mayBeOpen(n) && (t.Status == StatusRetracted || len(t.Unsent) > 0)
 }
 
-// ContactStatuses returns whether the parents of the absent pupils of some rolls were told, and all open items of the
-// caller. The caller then completes them with [ContactStatuses.ApplyHolds].
+// ContactStatuses returns whether the parents of the absent pupils on the given class lists were notified, and all open
+// items of the caller. The caller then completes them with [ContactStatuses.ApplyHolds].
 func (s *Sender) ContactStatuses(tx *access.Scope, rolls []register.Roll) (ContactStatuses, error) {
 	return s.readContactStatuses(tx, rolls, func(uint64) bool { return true })
 }
@@ -179,7 +179,7 @@ func missingIn(rolls []register.Roll) map[pupilDay]bool {
 }
 
 // openIndex lists the pupils and days that may have an open item. With it, a live page need not read a month of
-// notices, nor judge the days that are settled. The zero value is ready for use.
+// notices, nor evaluate the days that are settled. The zero value is ready for use.
 type openIndex struct {
 	mu     sync.Mutex
 	events store.EventFollower
@@ -238,7 +238,7 @@ func (x *openIndex) add(all ...store.Notice) {
 	}
 }
 
-// apply marks as stale the days whose letters, numbers or notices an event may have changed.
+// apply marks as stale the days whose attendance codes, phone numbers or notices an event may have changed.
 func (x *openIndex) apply(v *view, e attendance.Event) error {
 	effect := e.Effect(v.Params().Zone)
 	if f, ok := e.Detail.(attendance.Fact); ok && effect.IsZero() { // A guardian and a notice concern their pupil.
@@ -315,8 +315,8 @@ func (x *openIndex) judge(
 	return unsettled, nil
 }
 
-// markSettled records that a day needs no check until time changes its letters. It removes a day none of whose notices
-// can become an open item.
+// markSettled records that a day needs no check until time changes its attendance codes. It removes a day none of whose
+// notices can become an open item.
 func (x *openIndex) markSettled(v *view, d pupilDay, p plan) {
 	x.mu.Lock()
 	defer x.mu.Unlock()

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/tests/longtest"
 )
 
-// itemsOf returns the status of each item that an index finds without a look at any roll.
+// itemsOf returns the status of each item that an index finds without reading any class list.
 func (s *school) itemsOf(x *openIndex) map[PupilSession]Status {
 	items := make(map[PupilSession]Status)
 	s.withView(func(v *view) error {

@@ -51,7 +51,7 @@ type pace struct {
 
 // note records the result of an attempt in the count of the gateway's failures; failure is nil for a success.
 //
-// One unclear response may be the fault of its number. It counts against the gateway if that is already failing. It
+// One unclear response may be caused by its phone number. It counts against the gateway if that is already failing. It
 // also counts if it is the first for its message, and the attempt before it was unclear for another number.
 func (p *pace) note(n store.Notice, failure *gateway.Error, now time.Time) {
 	before := p.unclear

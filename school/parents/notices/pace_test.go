@@ -23,7 +23,7 @@ func (s *school) looksDownUntil(clock string) (isDown bool) {
 	return isDown
 }
 
-// wantFaults checks the faults of all notices, in the order of their pupils.
+// wantFaults checks the error codes of all notices, in the order of their pupils.
 func (s *school) wantFaults(want ...gateway.Fault) {
 	s.T.Helper()
 	var got []gateway.Fault
@@ -57,7 +57,7 @@ func TestUnclearErrorsGiveThreeCopiesAndARetraction(t *testing.T) {
 	s.wantTaken("p1 is recorded as present")
 }
 
-func TestUnclearErrorsOfOneNumberAreItsFault(t *testing.T) {
+func TestUnclearErrorsOfOneNumberAreAttributedToThatNumber(t *testing.T) {
 	for i, bad := range []uint64{1, 2, 11} {
 		s := newSchool(t)
 		s.answer = only(bad, errUnclear)

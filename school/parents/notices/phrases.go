@@ -9,12 +9,12 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// phrasebook has the words of the messages in one language. They stand in its file in ui/texts.
+// phrasebook provides the phrases for messages in one language. They are stored in that language's file in ui/texts.
 //
-// WhatsApp has approved the standard texts as templates of schools, so the placeholders of a text never change.
+// WhatsApp has approved the standard texts as schools' templates, so the placeholders of a text never change.
 type phrasebook struct{ texts.Language }
 
-// phrases returns the words in the language of the settings, or in the default if the program lacks that language.
+// phrases returns the words in the language of the settings, or in the default if the binary lacks that language.
 func (s Settings) phrases() phrasebook { return phrasebook{texts.Of(string(s.Language))} }
 
 // standard returns hadir's own text for a kind.
@@ -30,7 +30,7 @@ func (p phrasebook) defaults() Texts {
 	return Texts{p.standard(gateway.Absence), p.standard(gateway.Lateness), p.standard(gateway.Retraction)}
 }
 
-// status returns the words for a letter. A day without a letter counts as one without school.
+// status returns the phrase for an attendance code. A day without a code counts as a day without school.
 func (p phrasebook) status(code attendance.Code) string {
 	return cmp.Or(p.Text("message.status."+code.String()), p.Text("message.status.no_school"))
 }

@@ -22,13 +22,13 @@ const (
 )
 
 // window returns the days whose notices can still change: today and the seven days before it. A teacher may change the
-// letters of the same days.
+// attendance codes of the same days.
 func window(today attendance.Day) attendance.DayRange {
 	return attendance.DayRange{Since: today - attendance.NoteDaysBack, Until: today + 1}
 }
 
-// view reads the letters and notices of pupils from one transaction, as of one time. It is valid as long as the
-// transaction.
+// view reads the attendance codes and notices of pupils from one transaction, as of one time. It is valid as long as
+// the transaction.
 type view struct {
 	*store.ReadTx
 	settings  Settings
@@ -63,7 +63,8 @@ func (v *view) register(day attendance.Day) (*store.Register, error) {
 	return v.registers[day], nil
 }
 
-// letters has the marks of one person on one day, with the facts and the hours behind them.
+// letters contains one person's attendance codes and marks for one day, with the facts and hours that they were
+// computed from.
 type letters struct {
 	user  attendance.User
 	day   attendance.Day
@@ -94,8 +95,8 @@ func (l letters) isPupil() bool { return l.user.Active && l.user.Role == attenda
 
 func (l letters) has(session uint8) bool { return int(session) <= len(l.hours) }
 
-// code returns the letter of a session as a notice stores it. An unknown letter is stored as NotYet, because older
-// releases read notices, too.
+// code returns a session's attendance code as a notice stores it. An unknown code is stored as NotYet, because older
+// releases also read notices.
 func (l letters) code(session uint8) attendance.Code {
 	if letter := l.mark(session).Letter(); letter != attendance.Unknown {
 		return letter
@@ -103,10 +104,10 @@ func (l letters) code(session uint8) attendance.Code {
 	return attendance.NotYet
 }
 
-// isUnknown reports whether the letter of a session is unknown.
+// isUnknown reports whether a session's attendance code is unknown.
 func (l letters) isUnknown(session uint8) bool { return l.mark(session).Letter() == attendance.Unknown }
 
-// mark returns the mark of a session; zero for a person without letters on the day.
+// mark returns the mark of a session; zero for a person without attendance codes on the day.
 func (l letters) mark(session uint8) attendance.Mark {
 	switch {
 	case l.has(session):
@@ -117,7 +118,8 @@ func (l letters) mark(session uint8) attendance.Mark {
 	return attendance.Mark{}
 }
 
-// atSchool returns the letters as they would be without the remote check-ins. Only their times may be reported.
+// atSchool returns the attendance codes as they would be without the remote check-ins. Only their times may be
+// reported.
 func (l letters) atSchool() letters {
 	if len(l.facts.RemoteCheckIns()) > 0 {
 		l.facts = l.facts.WithoutRemote(attendance.In, attendance.Out)
@@ -161,7 +163,7 @@ func (l letters) class() (class uint64) {
 	return 0
 }
 
-// due returns the time from which the letter of a message can be reported.
+// due returns the time from which the attendance code in a message can be reported.
 //
 // An absence is due at the cut-off, 08:00. Approved leave from 07:00 to 10:00 moves that to 11:00. A lateness is due at
 // the arrival, such as 07:20, and never before the start of the session.
@@ -177,8 +179,8 @@ func (l letters) due(key attendance.NoticeKey) attendance.Millis {
 	return cutOff
 }
 
-// requests returns the undecided requests for leave that would explain a letter. byGuardian selects either the
-// requests of guardians or those of all other people.
+// requests returns the undecided requests for leave that would explain an attendance code. byGuardian selects either
+// the requests of guardians or those of all other people.
 //
 // The request must cover the time at which an absence is due, or for a lateness the start of the session. So a request
 // for 07:00 to 09:00 explains the absence of 08:00, and a request for 13:00 to 14:00 does not.
@@ -199,7 +201,8 @@ func (l letters) requests(key attendance.NoticeKey, byGuardian bool) (all []atte
 	return all
 }
 
-// hasRequest reports whether a person other than a guardian has an open request for leave that would explain a letter.
+// hasRequest reports whether a person other than a guardian has an open request for leave that would explain an
+// attendance code.
 func (l letters) hasRequest(key attendance.NoticeKey) bool { return len(l.requests(key, false)) > 0 }
 
 // phonesOf returns the distinct numbers of a pupil's guardians that can receive a message.
@@ -220,8 +223,8 @@ func mobileNumbers(guardians []attendance.Guardian) (phones []attendance.PhoneNu
 	return phones
 }
 
-// plan has all that decides the messages about one pupil on one day: the letters, the phones and the stored notices.
-// Its methods read no state, and [plan.changes] returns what must be stored.
+// plan contains everything that determines the messages about one pupil on one day: the attendance codes, the phones
+// and the stored notices. Its methods read no state, and [plan.changes] returns what must be stored.
 type plan struct {
 	letters
 	now      attendance.Millis
@@ -269,11 +272,11 @@ func (p plan) find(key attendance.NoticeKey) store.Notice {
 	return store.Notice{}
 }
 
-// callsFor reports whether the message with a key should be sent, given the pupil's present letter.
+// callsFor reports whether the message with a key should be sent, given the pupil's current attendance code.
 //
 // A remote check-in at 08:20 causes no message until a gate or a teacher has seen the pupil.
 func (p plan) callsFor(key attendance.NoticeKey) bool {
-	if !slices.Contains(p.phones, key.Phone) { // A number that was removed may be a stranger's.
+	if !slices.Contains(p.phones, key.Phone) { // A removed number may belong to an unrelated person.
 		return false
 	}
 	if p.mark(key.Session).IsUnconfirmed() {
@@ -309,8 +312,8 @@ func (p plan) needsMessage(key attendance.NoticeKey) bool {
 	return !p.isCoveredByRetraction(key)
 }
 
-// needsRetraction reports whether a message that may have arrived must be corrected, because the letter has changed.
-// That happens if an absence is reported at 08:00:30, and the pupil arrives at 08:20.
+// needsRetraction reports whether a message that may have arrived must be corrected, because the attendance code has
+// changed. That happens if an absence is reported at 08:00:30, and the pupil arrives at 08:20.
 func (p plan) needsRetraction(key attendance.NoticeKey) bool {
 	if p.code(key.Session) == key.About { // The message is still right.
 		return false
@@ -336,7 +339,7 @@ func (l letters) closes(session uint8) attendance.Millis {
 }
 
 // isCoveredByRetraction reports whether a message is needless, because the retraction of another message names the same
-// letter, or will name it.
+// attendance code, or will name it.
 //
 // An absence is reported at 08:00:30, and the pupil arrives at 08:20. The retraction says "late", so the lateness gets
 // no message of its own. If the retraction was sent earlier and said "sick", the lateness does get one.
@@ -446,7 +449,7 @@ func (p plan) revised(n store.Notice) store.Notice {
 // then stored and expires at once, so that the pages show an open item.
 //
 // A pupil seems to stay for the session from 13:00 to 16:00. At 19:00 a gate delivers the check-out of 12:05. Or a
-// teacher enters Monday's roll on Thursday.
+// teacher enters Monday's roll call on Thursday.
 func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 	isKnown := slices.ContainsFunc(p.notices, func(n store.Notice) bool {
 		return n.Session == key.Session && n.About == attendance.Absent && n.State != attendance.NoticeWithdrawn
@@ -456,8 +459,9 @@ func (p plan) aroseTooLate(key attendance.NoticeKey) bool {
 
 // opened returns a notice in the state waiting, with its due time. An earlier release does not carry over.
 //
-// A notice is due when its letter arose. If a teacher deletes an excuse at 11:00, the absence is due at 11:00, and is
-// sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a person.
+// A notice is due when its attendance code arose. If a teacher deletes an excuse at 11:00, the absence is due at 11:00,
+// and is sent as usual. If a pupil joins a class at 08:20, after its cut-off, the absence is overdue and waits for a
+// person.
 func (p plan) opened(n store.Notice) store.Notice {
 	n.State, n.Released = attendance.NoticeFailed, false
 	if !hasUsedItsTries(n) { // A reason that ends and returns brings no further tries.

@@ -33,7 +33,7 @@ func TestEachPhoneOfAnAbsentPupilGetsOneMessage(t *testing.T) {
 	}
 }
 
-func TestChangedLetterIsRetractedOnceWithTheTrueLetter(t *testing.T) {
+func TestChangedCodeIsRetractedOnceWithTheTrueCode(t *testing.T) {
 	for want, change := range map[string]func(*school){
 		"p1 is recorded as late, and arrived at 08:20": func(s *school) { s.arrive(1) },
 		"p1 is recorded as present":                    func(s *school) { s.correct(1, attendance.Present) },
@@ -76,7 +76,7 @@ func TestRetractionGoesToTheNumberThatWasTold(t *testing.T) {
 	}
 }
 
-func TestLetterThatChangesBeforeTheMessageNeedsNoRetraction(t *testing.T) {
+func TestCodeThatChangesBeforeTheMessageNeedsNoRetraction(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1, 2)
 	s.runFor(10 * time.Second)
@@ -239,7 +239,7 @@ func TestPupilWhoLeavesGetsNoMessageAndErasureDeletesTheNotices(t *testing.T) {
 	}))
 }
 
-func TestIdleSenderJudgesNoPupil(t *testing.T) {
+func TestIdleSenderEvaluatesNoPupil(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1)
 	s.runUntil("08:01")
@@ -300,9 +300,9 @@ func TestTapThatIsUndoneAtOnceCausesNoRetraction(t *testing.T) {
 	s.wantTaken("p1 is recorded as sick")
 }
 
-// On Monday at 06:00 the clock shows Tuesday, and pupil 1 is reactivated. The shift moves that to Monday, without an
-// event about the pupil.
-func TestAbsenceThatAShiftUncoversIsReported(t *testing.T) {
+// On Monday at 06:00 the clock shows Tuesday, and pupil 1 is reactivated. The time correction moves that to Monday,
+// without an event about the pupil.
+func TestAbsenceThatATimeCorrectionUncoversIsReported(t *testing.T) {
 	s := newSchool(t)
 	s.jump("-72:00")
 	s.Do(attendance.DeactivateUser{UserID: 1})
@@ -321,7 +321,7 @@ func TestAbsenceThatAShiftUncoversIsReported(t *testing.T) {
 	s.wantTaken("p1 absent")
 }
 
-func TestSenderJudgesEveryPupilAgainAfterARestoreAndAfterPruning(t *testing.T) {
+func TestSenderReevaluatesEveryPupilAfterARestoreAndAfterPruning(t *testing.T) {
 	for name, change := range map[string]func(*store.Tx) error{
 		"restore": func(tx *store.Tx) error {
 			tx.SetMeta(func(m *store.Meta) { m.Epoch++ })

@@ -32,7 +32,7 @@ var (
 	badNumbers = []reply{replyNoWhatsApp, replyStrange, replyCrash}
 )
 
-// answers has the result of package gateway for each reply.
+// answers contains the result of package gateway for each reply.
 type answers map[reply]error
 
 // readAnswers sends one message for each reply to a server on loopback.

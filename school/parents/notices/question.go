@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/export/gateway"
 )
 
-// Question returns the text that a teacher sends by hand about a missing pupil; "" for any other letter.
+// Question returns the text that a teacher sends by hand about a missing pupil; "" for any other attendance code.
 func (s Settings) Question(c Case) string {
 	return s.byHand(s.phrases().Text("message.question."+c.Mark.Code.String()), c)
 }

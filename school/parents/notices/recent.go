@@ -6,14 +6,14 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// recentChange is an event that may have changed a pupil's letters. Its time decides when a new message is due: if a
-// teacher deletes an excuse at 11:00, the absence is due at 11:00 and not at 08:00.
+// recentChange is an event that may have changed a pupil's attendance codes. Its time decides when a new message is
+// due: if a teacher deletes an excuse at 11:00, the absence is due at 11:00 and not at 08:00.
 type recentChange struct {
 	at          attendance.Millis // of the event
 	from, until attendance.Millis // the time that it is about
 }
 
-// recentChanges has the changes of about the last hour by pupil, oldest first.
+// recentChanges contains the changes from about the last hour, by pupil, oldest first.
 type recentChanges map[uint64][]recentChange
 
 // addTap records a check-in that affects a pupil. It may be the check-in of a classmate.
@@ -46,7 +46,7 @@ func (ts recentChanges) forget(before attendance.Millis) {
 	}
 }
 
-// lastChange returns the time of the last recent event that may have changed the letter of a session; 0 for none.
+// lastChange returns the time of the last recent event that may have changed a session's attendance code; 0 for none.
 //
 // Such an event is about the time from the day's first opening to the end of the session. A check-out of 10:00 can make
 // a pupil absent from 13:00 to 16:00. An arrival at 12:50 cannot change the morning, nor can a note for tomorrow.

@@ -12,7 +12,8 @@ import (
 
 const questionReport = "notices.report"
 
-// Report has the holds that the leader has found at its last step. Holds are never stored, so other nodes ask for it.
+// Report contains the holds that the leader found in its last step. Holds are never stored, so other nodes request the
+// report from the leader.
 type Report struct {
 	IsOff     bool
 	IsFailing bool // messages wait, and the last attempt has failed because of the gateway

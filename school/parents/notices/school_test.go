@@ -169,7 +169,7 @@ func (n *node) restart() {
 	})
 }
 
-// configure stores settings whose texts are short: type, name and letter.
+// configure stores settings whose texts are short: type, name and attendance code.
 func (s *school) configure(change func(*Settings)) {
 	settings := Settings{
 		Enabled: true, Language: English,
@@ -320,7 +320,7 @@ func (s *school) look(saw attendance.Code, pupils ...uint64) (x attendance.Obser
 	return x
 }
 
-// miss stores a roll of class 1 that misses some pupils on Monday.
+// miss stores a roll call of class 1 that marks some pupils absent on Monday.
 func (s *school) miss(pupils ...uint64) {
 	s.T.Helper()
 	call := attendance.RollCall{GroupID: 1, Day: s.monday, Session: 1, Missing: pupils, ByName: true, IsObserved: true}
@@ -329,7 +329,7 @@ func (s *school) miss(pupils ...uint64) {
 	})
 }
 
-// teach stores a lesson of class 1 on Monday that ticks a pupil.
+// teach stores a lesson of class 1 on Monday that marks a pupil present.
 func (s *school) teach(pupil uint64) attendance.Outcome {
 	s.T.Helper()
 	now := attendance.Minute((s.Now() - s.zone.Start(s.monday)) / minute)

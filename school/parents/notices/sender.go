@@ -35,13 +35,13 @@ const (
 	undoTime = 15 * time.Second
 )
 
-// Peers reaches the other nodes; *cluster.Node implements it.
+// Peers sends questions to the other nodes, and answers theirs. *cluster.Node implements it.
 type Peers interface {
 	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
 	Answer(question string, f cluster.Answerer)
 }
 
-// Config is what a Sender needs. Fields without "optional" are required.
+// Config configures a Sender. Fields without "optional" are required.
 type Config struct {
 	access.Cluster
 	Peers   Peers

@@ -20,7 +20,7 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Settings are the choices of a school about its messages.
+// Settings configure a school's messages to guardians.
 type Settings struct {
 	// Enabled is false while a school only tries its gateway.
 	Enabled bool             `json:"enabled"`

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Status is whether the parents of a pupil were told. The values are those of the API.
+// Status states whether a pupil's parents were notified. The values appear in the API.
 type Status string
 
 // The statuses that need no person.
@@ -19,7 +19,7 @@ const (
 	StatusDiscarded Status = "discarded" // by a person
 	StatusAsked     Status = "asked"     // a guardian has asked for leave, so the parents know
 	StatusWaiting   Status = "waiting"   // for its turn
-	StatusNotTaken  Status = "not_taken" // the absence is unknown; package untaken asks for the roll
+	StatusNotTaken  Status = "not_taken" // the absence is unknown; package untaken asks for a roll call
 )
 
 // The statuses of an open item.
@@ -28,7 +28,7 @@ const (
 	StatusStuck     Status = "stuck" // the gateway fails, and the sender keeps trying
 	StatusFailed    Status = "failed"
 	StatusExpired   Status = "expired"   // the session has ended without a message
-	StatusRetracted Status = "retracted" // the last message names another letter, and the pupil is absent again
+	StatusRetracted Status = "retracted" // the last message names another code, and the pupil is absent again
 	StatusNoNumber  Status = "no_number"
 )
 
@@ -54,7 +54,8 @@ func (m PupilSession) byHand() attendance.NoticeKey {
 	return attendance.NoticeKey{UserID: m.UserID, Day: m.Day, Session: m.Session, About: attendance.Absent}
 }
 
-// ContactStatus is whether the parents were told about one session of a pupil, and which messages have yet to be sent.
+// ContactStatus states whether the parents were notified about one session of a pupil, and which messages have yet to
+// be sent.
 type ContactStatus struct {
 	PupilSession
 	Status       Status
@@ -67,7 +68,8 @@ type ContactStatus struct {
 	ToldAt attendance.Millis
 	// IsOnlyAccepted reports that ToldAt is the time of a message, and that the present gateway is the Cloud API.
 	IsOnlyAccepted bool
-	// Unsent are the messages that the letter requires and that are not sent yet. The most urgent one is first.
+	// Unsent are the messages that the attendance code requires and that are not sent yet. The most urgent one is
+	// first.
 	Unsent []store.Notice
 	Holds  []Hold // set by [ContactStatuses.ApplyHolds]
 }
@@ -142,7 +144,7 @@ func (all ContactStatuses) ApplyHolds(report *Report) {
 }
 
 // contactStatuses returns the status of each session of a pupil's day that has an absence or an unsent message. It
-// checks no rights.
+// checks no permissions.
 func (v *view) contactStatuses(p plan) (all ContactStatuses, err error) {
 	for session := uint8(1); session <= attendance.MaxSessions && p.isPupil(); session++ {
 		t := p.contactStatus(session, v.settings.Enabled)
@@ -213,7 +215,8 @@ var urgency = []attendance.NoticeState{
 	attendance.NoticeFailed, attendance.NoticeExpired, attendance.NoticeWaiting, attendance.NoticeSending,
 }
 
-// unsent returns the unsent messages about a session that the letter still requires, the most urgent one first.
+// unsent returns the unsent messages about a session that the attendance code still requires, the most urgent one
+// first.
 func (p plan) unsent(session uint8) (all []store.Notice) {
 	for _, n := range p.notices {
 		n = asOf(n, p.now)

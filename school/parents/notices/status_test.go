@@ -48,7 +48,7 @@ func (s *school) wantStatuses(want ...string) {
 	}
 }
 
-// wantOpen checks the pupils who have an open item without a look at any roll. The index must equal a new one.
+// wantOpen checks the pupils who have an open item without reading any class list. The index must equal a new one.
 func (s *school) wantOpen(want ...uint64) {
 	s.T.Helper()
 	for _, x := range []*openIndex{&s.nodes[0].sender.openIndex, new(openIndex)} {

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Language is the language of dates, of the state of a pupil, and of the texts that a school has not replaced.
+// Language is the language of dates, of a pupil's status, and of the texts that a school has not customized.
 type Language string
 
 // Two of the languages; each file in ui/texts adds one. Indonesian is the default.
@@ -21,7 +21,7 @@ const (
 	English    Language = "en"
 )
 
-// Texts are the templates of the messages. An empty one stands for the default.
+// Texts are the message templates. An empty template selects the default.
 type Texts struct {
 	Absent     string `json:"absent"`
 	Late       string `json:"late"`
@@ -92,12 +92,12 @@ func (s Settings) Templates() Texts {
 	}
 }
 
-// Case is what a message says about a pupil.
+// Case contains the values that a message states about a pupil.
 type Case struct {
 	Name, Class, School string
 	Day                 attendance.Day
 	Session             uint8 // counted from 1; 0 if the day has only one
-	// Mark is the letter at the time of sending. Its zero value stands for a day without a letter.
+	// Mark is the attendance code at the time of sending. It is zero for a day without a code.
 	Mark attendance.Mark
 	Zone attendance.Zone
 	Now  attendance.Millis

@@ -28,7 +28,7 @@ func example(t *testing.T, code attendance.Code, arrival attendance.Minute) Case
 	return c
 }
 
-func TestTextsHaveTheLetterAndLocalTimes(t *testing.T) {
+func TestTextsContainTheAttendanceCodeAndLocalTimes(t *testing.T) {
 	id, en := Settings{}, Settings{Language: English}
 	own := Settings{Texts: Texts{Retraction: "{name}: {status}"}}
 	second := example(t, attendance.Late, 13*60+20)

@@ -23,7 +23,7 @@ var (
 	errOldTrial  = problem.New(problem.CodeNotNow, "The gateway has changed since the trial. Send another one.")
 )
 
-// Trial is the outcome of a trial message.
+// Trial is the outcome of a test message.
 type Trial struct {
 	Failure *gateway.Error // nil if the gateway has taken the message
 	Shape   string         // a digest of the response, for ConfirmTrial; "" if there is nothing to confirm

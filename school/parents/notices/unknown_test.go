@@ -8,8 +8,8 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// The kiosk is dead since 06:40. The teacher of class 1 takes the roll at 09:30.
-func TestUnknownAbsenceHasNoNoticeUntilATeacherMissesThePupil(t *testing.T) {
+// The kiosk is dead since 06:40. The teacher of class 1 takes the roll call at 09:30.
+func TestUnknownAbsenceHasNoNoticeUntilATeacherMarksThePupilAbsent(t *testing.T) {
 	s := newSchool(t)
 	s.jump("06:40")
 	s.addGate("Gate", attendance.KioskScope)
@@ -87,7 +87,7 @@ func TestCheckOutsOfClassmatesUncoverAnOpenItem(t *testing.T) {
 	s.wantOpen(1)
 }
 
-func TestTickOfALessonRetractsTheMessage(t *testing.T) {
+func TestPresentMarkInALessonRetractsTheMessage(t *testing.T) {
 	s := newSchool(t)
 	s.morning(1)
 	s.runUntil("08:01")
@@ -105,7 +105,7 @@ func TestTickOfALessonRetractsTheMessage(t *testing.T) {
 	s.wantOpen(1)
 }
 
-func TestTickThatIsTakenBackLetsTheMessageGo(t *testing.T) {
+func TestPresentMarkThatIsTakenBackLetsTheMessageGo(t *testing.T) {
 	s := newSchool(t)
 	s.arrive(allBut(1)...)
 	s.jump("07:10")

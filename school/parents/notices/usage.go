@@ -9,8 +9,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// usage follows the events to find who checks in at which gate. Events serve better than the gate's requests: they
-// outlast the node that has received them, and they include the files of machines. The zero value is ready for use.
+// usage follows the events to determine who checks in at which gate. It uses events instead of the gate's requests,
+// because events outlast the node that received them, and include the files imported from machines. The zero value is
+// ready for use.
 type usage struct {
 	events store.EventFollower
 
@@ -19,7 +20,7 @@ type usage struct {
 	reading map[attendance.Principal][]uint64 // the machines whose file an administrator is reading in
 }
 
-// traffic is what the events show of one gate.
+// traffic summarises the events of one gate.
 type traffic struct {
 	users         map[uint64]attendance.Millis // time of each user's last check-in
 	first, newest attendance.Millis            // times of check-ins

@@ -25,8 +25,8 @@ const (
 	reserveDelay = 15 * second
 )
 
-// watcher follows the events, marks the pupils whom they affect, and plans the notices of those again. The zero value
-// is ready for use.
+// watcher follows the events, marks the affected pupils, and plans their notices again. The zero value is ready for
+// use.
 type watcher struct {
 	events store.EventFollower
 
@@ -38,7 +38,7 @@ type watcher struct {
 	recent   recentChanges                // check-ins, notes, corrections, observations and roll calls
 	joined   map[uint64]attendance.Millis // when each pupil last entered a group
 	stated   map[pupilDay]bool            // a teacher may have confirmed an absence
-	unknown  map[pupilDay]bool            // the last plan had an unknown letter
+	unknown  map[pupilDay]bool            // the last plan had an unknown attendance code
 	restored attendance.Millis            // time of the last restore, its confirmation or a recovery, if recent
 	notedAt  attendance.Millis            // time of the audit event that has set restored
 	drained  attendance.Millis            // no node has a check-in from before this time in its queue
@@ -286,7 +286,7 @@ func (w *watcher) changes(v *view) (changed []store.Notice, err error) {
 	}
 	clear(w.dirty)
 	for _, n := range changed {
-		w.dirty[n.UserID] = true // The command may fail, so the next step judges the pupil again.
+		w.dirty[n.UserID] = true // The command may fail, so the next step evaluates the pupil again.
 	}
 	w.open = slices.DeleteFunc(stored, func(n store.Notice) bool { return !n.State.IsOpen() })
 	return changed, nil
@@ -316,8 +316,8 @@ type pupilDay struct {
 // dirtyDays returns the days of the dirty pupils that have a notice or may need one, in order.
 //
 // Besides today, yesterday may need a new notice: in a school with night sessions, and in any school until 01:00,
-// because a message that was due at 23:50 expires at 00:50. So may any day that a recent event has changed: a roll from
-// paper turns Monday's unknown absence into A on Thursday.
+// because a message that was due at 23:50 expires at 00:50. So may any day that a recent event has changed: a roll call
+// from paper turns Monday's unknown absence into A on Thursday.
 func (w *watcher) dirtyDays(v *view, stored []store.Notice) (days []pupilDay, err error) {
 	for _, n := range stored {
 		if w.dirty[n.UserID] {

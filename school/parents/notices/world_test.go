@@ -48,10 +48,10 @@ type child struct {
 	excused   bool              // for the whole day, or the guardian has asked for that
 	dueLater  bool              // leave until 10:00
 
-	// passedAt is when the child first left a line at a gate for the session, and missedAt when a roll missed the
-	// child. Each is never until then.
+	// passedAt is when the child first left a line at a gate for the session, and missedAt when a roll call marked the
+	// child absent. Each is never until then.
 	passedAt, missedAt [2]attendance.Millis
-	// hasArrival reports whether hadir has got an arrival or a tick, so that the letter is not A.
+	// hasArrival reports whether hadir has received an arrival or a present mark, so that the attendance code is not A.
 	hasArrival [2]bool
 }
 
@@ -317,7 +317,7 @@ func (w *world) killLeader() {
 	})
 }
 
-// planTeachers lets some teachers take the roll, before the cut-off or after it.
+// planTeachers lets some teachers take the roll call, before the cut-off or after it.
 func (w *world) planTeachers() {
 	for class := uint64(1); class <= 2; class++ {
 		for session, h := range w.sessions {
@@ -328,7 +328,7 @@ func (w *world) planTeachers() {
 	}
 }
 
-// takeRoll ticks the children of a class who are in the room, and misses the others.
+// takeRoll marks the children of a class who are in the room present, and the others absent.
 func (w *world) takeRoll(class uint64, session int) {
 	roll := attendance.PutRoll{Seq: w.Meta().Seq, Reason: "roll call"}
 	roll.Call = attendance.RollCall{

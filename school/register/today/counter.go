@@ -18,7 +18,7 @@ const (
 
 // Count is a number of people, each counted once.
 type Count struct {
-	Arrived int `json:"arrived"` // with an accepted check-in, or present by a tick or a correction
+	Arrived int `json:"arrived"` // with an accepted check-in, or present by a mark or a correction
 	Left    int `json:"left"`    // with an accepted check-out
 	Present int `json:"present"` // who have arrived, and whose last record is no check-out
 }
@@ -39,7 +39,7 @@ type Counter struct {
 	count
 }
 
-// count is the part of a counter that is reset when it starts again.
+// count is the part of a Counter that is reset when it is rebuilt.
 type count struct {
 	day     attendance.Day
 	loading bool         // some of the records that the day had at the start are still unread
@@ -53,17 +53,17 @@ type count struct {
 	steady  attendance.Span // in which the users of the records that were read keep their running sessions
 }
 
-// source is what one step reads.
+// source contains the data that one step reads.
 type source struct {
 	*store.ReadTx
 	register *store.Register // of the day
 	now      attendance.Millis
 }
 
-// person is a user with a record, a tick or a correction today.
+// person is a user with a record, a present or late mark, or a correction today.
 type person struct {
 	in, out attendance.Millis // time of the last record; 0 for none
-	called  bool              // a tick or a correction has made the person present
+	called  bool              // a teacher's mark or a correction has made the person present
 	groups  []uint64
 }
 
@@ -107,8 +107,8 @@ func (c *Counter) Step(tx *store.ReadTx, now attendance.Millis) (totals Totals, 
 	return Totals{Day: c.day, Seq: seq, People: c.all, Groups: maps.Clone(c.groups)}, true, nil
 }
 
-// ByUser returns what each user adds to the totals of the last step. It has only users with a record, a tick or a
-// correction.
+// ByUser returns what each user adds to the totals of the last step. It contains only users with a record, a present or
+// late mark, or a correction.
 func (c *Counter) ByUser() map[uint64]Count {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -168,7 +168,7 @@ func (c *count) readCorrections(tx source, seq uint64) (done bool, _ error) {
 	return false, nil
 }
 
-// addCorrections counts whether corrections or ticks show that a user has come on the running day.
+// addCorrections counts whether corrections or teachers' marks show that a user has come on the running day.
 func (c *count) addCorrections(tx source, user uint64) error {
 	days := c.day.Only()
 	if c.atNight {
@@ -198,7 +198,8 @@ func (c *count) addCorrections(tx source, user uint64) error {
 	return nil
 }
 
-// isCalled reports whether a day has a tick for a person, or a correction that sets Present, Late or an arrival.
+// isCalled reports whether a day has a present or late mark for a person, or a correction that sets Present, Late or an
+// arrival.
 func isCalled(f attendance.JudgeInput, day attendance.Day) bool {
 	for session := range uint8(attendance.MaxSessions) {
 		s := f.Corrections(day, session+1)

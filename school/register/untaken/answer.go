@@ -11,7 +11,8 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// schoolDays stores the days for which an administrator has confirmed that there was school. No letter depends on it.
+// schoolDays stores the days for which an administrator has confirmed that there was school. No attendance code depends
+// on it.
 var schoolDays = items.Plain[attendance.DaySet]("school-days")
 
 // ErrNotAsked refuses an answer about the wrong days. [Index.EnterDayOff] requires days of one of [School.Questions].
@@ -42,8 +43,8 @@ func ConfirmSchool(ctx context.Context, c *access.Caller, dates attendance.Dates
 // EnterDayOff enters some days of a question into the calendar, as days off for the whole school. The caller must be an
 // administrator.
 //
-// A page with the question may be hours old. If it was opened at 08:05 and a teacher took the roll at 08:20, the answer
-// of 09:00 is refused with ErrNotAsked.
+// A page with the question may be hours old. If it was opened at 08:05 and a teacher took the roll call at 08:20, the
+// answer of 09:00 is refused with ErrNotAsked.
 func (x *Index) EnterDayOff(ctx context.Context, c *access.Caller, key, name string, dates attendance.Dates) error {
 	if _, err := c.Read(ctx, access.Strong, func(s *access.Scope) error {
 		_, isRetry, err := s.Key(c.Principal(), key)

@@ -14,20 +14,20 @@ const maxLag = 20_000
 
 const minute attendance.Millis = 60_000
 
-// Index caches for each class and day whether its sessions were taken. It judges a day again only after an event that
+// Index caches for each class and day whether its sessions were taken. It reevaluates a day only after an event that
 // may affect it. The zero value is ready for use, and its methods may be called concurrently.
 type Index struct {
-	// mu is held while one class is judged.
+	// mu is held while one class is evaluated.
 	mu       sync.Mutex
 	events   store.EventFollower
-	firstSeq uint64 // The retention deletes the letters of old days without an event.
+	firstSeq uint64 // Retention deletes the attendance codes of old days without an event.
 	classes  map[uint64]map[attendance.Day]classDay
 	shared   map[uint64]bool // the classes with a day that isShared
 }
 
 // classDay is the state of one class on one day.
 type classDay struct {
-	isNotTaken [attendance.MaxSessions]bool // by session: a pupil has the letter Unknown
+	isNotTaken [attendance.MaxSessions]bool // by session: a pupil has the code Unknown
 	hadSchool  bool                         // a session has a roll call, or at least half of its pupils have come
 	isShared   bool                         // a pupil has another class, whose turnout counts, too
 
@@ -43,7 +43,7 @@ func cacheMinute(tx *store.ReadTx, day attendance.Day, now attendance.Millis) at
 	return now / minute
 }
 
-// read returns the state of a class on each of some days. It judges those that are not cached, or have expired.
+// read returns the state of a class on each of some days. It computes the days that are not cached, or have expired.
 func (x *Index) read(
 	tx *store.ReadTx, class uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]classDay, error) {
@@ -110,7 +110,8 @@ func judge(
 	return nil
 }
 
-// countDay returns the state of a day from the letters of a class's pupils. index is that of the day in the letters.
+// countDay returns the state of a day from the attendance codes of a class's pupils. index is the day's position in
+// their Letters.
 func countDay(judged []store.Judged, class uint64, day attendance.Day, index int) (state classDay) {
 	var come, missing [attendance.MaxSessions]int
 	for i := range judged {
@@ -185,7 +186,7 @@ func (x *Index) apply(tx *store.ReadTx, e attendance.Event) error {
 	return nil
 }
 
-// groupsOf returns the groups of the people whom an effect concerns. The roll of a club changes the day of a class.
+// groupsOf returns the groups of the people whom an effect concerns. A club's roll call changes the day of a class.
 func groupsOf(tx *store.ReadTx, effect attendance.Effect) ([]uint64, error) {
 	users, err := tx.UsersOf(effect)
 	if err != nil {

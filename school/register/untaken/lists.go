@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Session is a session of a class that is not taken.
+// Session is a session in which a class's attendance was not taken.
 type Session struct {
 	Class  attendance.Group
 	Day    attendance.Day
@@ -20,7 +20,7 @@ type Session struct {
 }
 
 // Recent returns the sessions of a class that its teacher can still enter, the latest first: those of
-// [access.Scope.RecentDays], unless their month is closed. It checks no rights.
+// [access.Scope.RecentDays], unless their month is closed. It checks no permissions.
 func (x *Index) Recent(s *access.Scope, class attendance.Group) ([]Session, error) {
 	days := s.RecentDays()
 	if class.Kind != attendance.Class {
@@ -74,7 +74,7 @@ func openDays(tx *store.ReadTx, class uint64, days attendance.DayRange) (attenda
 	return open, nil
 }
 
-// School lists what an administrator must clear up. Both lists begin with the latest days.
+// School lists what an administrator must resolve. Both lists begin with the latest days.
 type School struct {
 	// Questions are the consecutive school days on which no class was taken. They may be a forgotten holiday.
 	Questions []attendance.Dates
@@ -133,7 +133,7 @@ func (x *Index) School(s *access.Scope) (school School, err error) {
 	return school, nil
 }
 
-// readSchool returns the state of each day of a period. It judges no month that a class has closed. Those days count
+// readSchool returns the state of each day of a period. It skips every month that a class has closed. Those days count
 // as school days, so no answer puts a holiday into a signed sheet.
 func (x *Index) readSchool(s *access.Scope, days attendance.DayRange) ([]schoolDay, error) {
 	classes, err := s.GroupsDuring(days)

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
-// Month has the sheets of a month.
+// Month contains the sheets of a month.
 type Month struct {
 	Days   attendance.DayRange
 	Sheets []recap.Sheet // of all groups that had school or are closed, in the order of a school
@@ -44,7 +44,7 @@ func monthOf(s *access.Scope, days attendance.DayRange, sheets []recap.Sheet) (M
 // ErrMoreOpen is the refusal of Close.
 var ErrMoreOpen = errors.New("more is open than the caller has accepted")
 
-// Shown describes the page on which the caller has seen what is open.
+// Shown describes the page on which the caller saw the month's outstanding tasks.
 type Shown struct {
 	Open int    // see [Open.Len]
 	Seq  uint64 // the last event that it included

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// Open has what should be settled before a month is closed.
+// Open contains the outstanding tasks that should be resolved before a month is closed.
 type Open struct {
 	Rolls    []Roll
 	Requests []attendance.Fact // for leave, which wait for a decision
@@ -17,15 +17,15 @@ type Open struct {
 	Reviews  int // check-ins that wait for a decision
 }
 
-// Roll has the sessions of a class or a department that are not taken.
+// Roll lists the missing roll calls of a class or a department: the sessions in which attendance was not taken.
 type Roll struct {
 	GroupID  uint64
 	Name     string
 	Sessions recap.NotTaken
 }
 
-// Gap has the sessions in which a member of the staff has an A that no correction confirms. The caller's own gap also
-// has her unknown letters, because a roll that she takes has no row for her.
+// Gap lists the sessions in which a staff member has an A that no correction confirms. The caller's own gap also
+// includes her unknown attendance codes, because a roll call that she takes has no row for her.
 type Gap struct {
 	attendance.User
 	Sessions recap.NotTaken

@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/timesheet"
 )
 
-// Contents lists the groups that may have a paper for a month.
+// Contents lists the groups that may have a document to sign for a month.
 type Contents struct {
 	Days   attendance.DayRange
 	Groups recap.Contents // the classes, and then the departments with staff
@@ -44,7 +44,7 @@ func classesAmong(all recap.Contents) recap.Contents {
 // IsTooLarge reports whether the papers are too many for one file.
 func (c Contents) IsTooLarge() bool { return c.Groups.People()*c.Days.Len() > recap.MaxLetters }
 
-// Papers are what a school signs for a month, or a part of that.
+// Papers are the documents that a school signs for a month, or some of them.
 type Papers struct {
 	Summary    recap.School // of all classes; only the first part contains it
 	Classes    []recap.Sheet

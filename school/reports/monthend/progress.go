@@ -8,14 +8,14 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Progress counts the groups of a month that is over.
+// Progress counts the closed groups of a past month, and those that still need closing.
 type Progress struct {
 	Closed  int
 	Waiting int // have days that count, and no revision
 }
 
 // ReadProgress returns the progress of a month. It reads about one person for each group that is not closed, so a first
-// page may call it. It checks no rights.
+// page may call it. It checks no permissions.
 func ReadProgress(tx *store.ReadTx, month attendance.DayRange) (p Progress, err error) {
 	if tx.Params().CountsFrom >= month.Until {
 		return p, nil

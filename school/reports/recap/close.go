@@ -59,10 +59,10 @@ func (s Sheet) IsBlank() bool {
 	return len(s.Revisions) == 0 && s.Totals.SchoolDays() == 0 && len(s.NotTaken) == 0 && !s.IsUnfinished()
 }
 
-// NeedsClosing reports whether the figures are new, and can be stored once the month is finished.
+// NeedsClosing reports whether the results are new, and can be stored once the month is finished.
 func (s Sheet) NeedsClosing() bool { return s.Revision == 0 && !s.IsTooLong() && !s.IsBlank() }
 
-// Close stores a revision for each selected group whose figures are new, and returns the last revisions of all. Every
+// Close stores a revision for each selected group whose results are new, and returns the last revisions of all. Every
 // revision after the first needs a reason and an administrator: the principal leaves closed groups as they are. After
 // an error, the same call continues.
 func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
@@ -70,7 +70,7 @@ func Close(ctx context.Context, c *access.Caller, sel Selection, reason string) 
 }
 
 // CloseIfTaken closes a month like [Close], unless attendance was not taken on some day. It returns ErrNotTaken, and
-// stores nothing, if a new revision would have an unknown letter.
+// stores nothing, if a new revision would have an unknown attendance code.
 func CloseIfTaken(ctx context.Context, c *access.Caller, sel Selection, reason string) ([]attendance.Closing, error) {
 	return closeMonth(ctx, c, sel, reason, true)
 }
@@ -150,7 +150,7 @@ func readDecided(ctx context.Context, c *access.Caller, r reader) (sheets []Shee
 	return sheets, err
 }
 
-// closeSheet stores a revision of a sheet, and also succeeds if a faster request has stored the present figures. That
+// closeSheet stores a revision of a sheet, and also succeeds if a faster request has stored the current results. That
 // happens when a button is pressed twice.
 func closeSheet(ctx context.Context, c *access.Caller, s Sheet, reason string) (attendance.Closing, error) {
 	x, refusal := storeRevision(ctx, c, s, reason)

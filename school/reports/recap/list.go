@@ -8,15 +8,15 @@ import (
 	"github.com/hadir-school/hadir/school/classlist"
 )
 
-// List has the sheets of all groups, however large the school is.
+// List contains the sheets of all groups, however large the school is.
 type List struct {
 	Sheets []Sheet
 	// IsTooLarge reports whether Read would refuse the selection, or may. Some sheets may then be outlines.
 	IsTooLarge bool
 }
 
-// ReadList returns the sheets of a list of groups. It judges them from the group start on, or from the first one if
-// that is 0, until it has MaxLetters. The other sheets are outlines.
+// ReadList returns the sheets for a list of groups. It computes them from the group start on, or from the first group
+// if start is 0, until it has computed MaxLetters attendance codes. The other sheets are outlines.
 func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64) (l List, err error) {
 	letters, started := 0, start == 0
 	r := reader{Selection: sel}
@@ -33,7 +33,7 @@ func ReadList(ctx context.Context, s *access.Scope, sel Selection, start uint64)
 	return l, err
 }
 
-// outline returns a sheet without letters. ok is false if it would be empty.
+// outline returns a sheet without attendance codes. ok is false if it would be empty.
 func (r reader) outline(g attendance.Group) (s Sheet, ok bool, err error) {
 	s = Sheet{Selection: r.Selection, Name: g.Name, IsOutline: true}
 	s.GroupID = g.ID

@@ -11,7 +11,8 @@ import (
 
 var newRules = items.Plain[bool](attendance.NewRulesItem)
 
-// HasNewRules reports whether an upgrade has changed the rules of the school's letters, and that is not confirmed yet.
+// HasNewRules reports whether an upgrade has changed the rules for the school's attendance codes, and that is not
+// confirmed yet.
 func HasNewRules(tx *store.ReadTx) bool { return tx.ItemVersion(newRules.Name()) != 0 }
 
 // ConfirmNewRules ends the notice for all administrators. The caller must be one.

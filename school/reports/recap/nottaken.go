@@ -20,11 +20,11 @@ func (s Session) compare(other Session) int {
 	return cmp.Or(cmp.Compare(s.Day, other.Day), cmp.Compare(s.Number, other.Number))
 }
 
-// NotTaken lists the sessions in which somebody's letter is unknown, ascending. It is made from the letters of a
-// report, so it names no day that its reader may not see.
+// NotTaken lists the sessions in which a person's attendance code is unknown, ascending. It is built from a report's
+// codes, so it names only days that the report's reader may see.
 type NotTaken []Session
 
-// Add adds the unknown letters of consecutive days.
+// Add adds the unknown attendance codes of consecutive days.
 func (n *NotTaken) Add(since attendance.Day, days ...attendance.Letters) {
 	for i, letters := range days {
 		for index, code := range letters {
@@ -63,7 +63,7 @@ func (n NotTaken) Dates(l sheet.Language) string {
 	return strings.Join(months, "; ")
 }
 
-// Note returns the sentence that names the days beside some figures; "" for none.
+// Note returns the sentence that names the days beside a report's totals; "" for none.
 func (n NotTaken) Note(l sheet.Language) string {
 	if len(n) == 0 {
 		return ""

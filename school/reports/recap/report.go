@@ -21,7 +21,7 @@ type Report struct {
 	Selection
 	Format      string // csv, xlsx, or "" for the sheets themselves
 	Lang        string
-	Spreadsheet bool // a CSV file is for a spreadsheet, not for a program
+	Spreadsheet bool // a CSV file is for a spreadsheet, not for an API client
 	MinIndex    uint64
 }
 

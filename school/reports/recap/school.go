@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// School is the sum of the sheets of all classes.
+// School contains the totals of all classes' sheets.
 type School struct {
 	Classes  []Sheet
 	Totals   attendance.Totals

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// View is the form of a sheet.
+// View selects the layout of a sheet.
 type View string
 
 // The views.
@@ -26,7 +26,7 @@ type Selection struct {
 	GroupID  uint64 // 0 for all groups that the caller may see
 	Days     attendance.DayRange
 	View     View
-	Revision uint32 // 0 for the present letters
+	Revision uint32 // 0 for the current attendance codes
 }
 
 // Params returns the parameters that ReadSelection reads, and some more.

@@ -17,7 +17,7 @@ import (
 
 // Sheet is the recap of one group.
 type Sheet struct {
-	Selection // with the group, and with the revision that has exactly these letters, or 0
+	Selection // with the group, and the revision that has exactly these attendance codes, or 0
 	Name      string
 	Rows      []Row // by name
 	Totals    attendance.Totals
@@ -41,7 +41,7 @@ type Sheet struct {
 	level    uint32 // of the cluster
 }
 
-// Row is a person with the letters of each day. They are zero outside the group.
+// Row is a person with the attendance codes of each day. The codes are zero on days outside the group.
 type Row struct {
 	attendance.User
 	First    attendance.Day // of those that the caller may see
@@ -68,10 +68,11 @@ func (s Sheet) Closing() (x attendance.Closing, ok bool) {
 	return s.Revisions[s.Revision-1], true
 }
 
-// HasChanged reports whether the month is closed, and the figures differ from its last revision.
+// HasChanged reports whether the month is closed, and the results differ from its last revision.
 func (s Sheet) HasChanged() bool { return s.Revision == 0 && len(s.Revisions) > 0 }
 
-// CanStoreUnknown reports whether a revision can have unknown letters. During an upgrade it gets A in their place.
+// CanStoreUnknown reports whether a revision can have unknown attendance codes. During an upgrade it gets A in their
+// place.
 func (s Sheet) CanStoreUnknown() bool { return s.level >= attendance.NotTakenLevel }
 
 // next returns the sheet as the next revision.
@@ -97,7 +98,7 @@ func (s Sheet) next() attendance.Closing {
 	return x
 }
 
-// differsBeyond reports whether the figures of anyone but some users differ from the last revision.
+// differsBeyond reports whether the results of anyone but some users differ from the last revision.
 func (s Sheet) differsBeyond(users []uint64) bool {
 	last := s.Revisions[len(s.Revisions)-1]
 	return !slices.EqualFunc(last.Lines, s.next().Lines, func(a, b attendance.Line) bool {
@@ -126,7 +127,7 @@ func Read(ctx context.Context, s *access.Scope, sel Selection) ([]Sheet, error) 
 	})
 }
 
-// ReadEach returns all selected sheets, however large. It calls before for each person that it judges; an error ends
+// ReadEach returns all selected sheets, however large. It calls before for each person that it evaluates; an error ends
 // it.
 func ReadEach(s *access.Scope, sel Selection, before func() error) ([]Sheet, error) {
 	return reader{Selection: sel, before: before}.read(s)
@@ -347,7 +348,7 @@ func (r reader) readSignatures(s *Sheet) (err error) {
 	return nil
 }
 
-// LettersOf returns the letters of a day. Leave that is yet to come does not count.
+// LettersOf returns the attendance codes of a day. Leave that is yet to come does not count.
 func LettersOf(v attendance.Verdict, future bool) attendance.Letters {
 	return counted(v.Letters(), future)
 }

@@ -47,7 +47,8 @@ func readSheet(s *schooltest.School, group uint64, view recap.View) recap.Sheet 
 	return sheets[0]
 }
 
-// sign stores the next revision as a program with other rules would: with these letters for the pupil's two days.
+// sign stores the next revision as a binary with other rules would: with these attendance codes for the pupil's two
+// days.
 func sign(s *schooltest.School, group uint64, first, second attendance.Code) {
 	s.T.Helper()
 	sheet := readSheet(s, group, recap.Days)
@@ -61,7 +62,7 @@ func sign(s *schooltest.School, group uint64, first, second attendance.Code) {
 	s.Put(x)
 }
 
-// wantLetter checks the letter of the pupil in each reader of letters.
+// wantLetter checks the pupil's attendance code in every view that shows it.
 func wantLetter(s *schooltest.School, day attendance.Day, want attendance.Code) {
 	s.T.Helper()
 	got := make(map[string]attendance.Letters)
@@ -130,7 +131,7 @@ func TestEntryAboutThePupilOutweighsTheRevision(t *testing.T) {
 	}
 }
 
-func TestClassmatesLeaveASignedLetterAlone(t *testing.T) {
+func TestClassmatesDoNotChangeASignedAttendanceCode(t *testing.T) {
 	s := newClass(t)
 	sign(s, class, attendance.Absent, attendance.Unknown)
 	for user := uint64(1); user < pupil; user++ {
@@ -139,7 +140,7 @@ func TestClassmatesLeaveASignedLetterAlone(t *testing.T) {
 	wantLetter(s, dark, attendance.Unknown)
 }
 
-func TestLetterOfAClubHoldsOnlyOnItsOwnSheet(t *testing.T) {
+func TestAttendanceCodeOfAClubHoldsOnlyOnItsOwnSheet(t *testing.T) {
 	s := newClass(t)
 	sign(s, club, attendance.Unknown, attendance.Absent)
 	wantLetter(s, attended, attendance.Absent) // The class is still open.

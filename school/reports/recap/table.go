@@ -43,7 +43,7 @@ func (sel Selection) Heading(l sheet.Language) string {
 }
 
 // RulesNote names an edition of the rules, or returns "" for the present one. It explains why a closed sheet may differ
-// from the figures that the same data gives today.
+// from the results that the same data gives today.
 func RulesNote(edition uint32, l sheet.Language) string {
 	switch edition {
 	case attendance.Edition:
@@ -97,7 +97,7 @@ func (s Sheet) IsOfStaff() bool {
 }
 
 // StaffTable returns the table of a department's sheet: with the NIP in place of the numbers of pupils, and with the
-// head in place of the homeroom teacher. Files keep the columns of Table, because programs read them.
+// head in place of the homeroom teacher. Files keep the columns of Table, because API clients read them.
 func (s Sheet) StaffTable(l sheet.Language) sheet.Table {
 	t := s.Table(l)
 	first := slices.IndexFunc(t.Columns, func(c sheet.Column) bool { return strings.HasPrefix(c.Class, "nis") })
@@ -218,7 +218,7 @@ func (s Sheet) dayColumns(l sheet.Language) (all []sheet.Column) {
 	return all
 }
 
-// earlierLetters returns the letters of the revision before the sheet by user, or nil if there is none.
+// earlierLetters returns the attendance codes of the revision before the sheet by user, or nil if there is none.
 func (s Sheet) earlierLetters() map[uint64][]attendance.Letters {
 	before := s.Revisions
 	if s.Revision != 0 {
@@ -234,7 +234,8 @@ func (s Sheet) earlierLetters() map[uint64][]attendance.Letters {
 	return letters
 }
 
-// DayCell returns the letters of a day as one cell. Its class is the first code that is not Present, if there is one.
+// DayCell returns the attendance codes of a day as one cell. Its class is the first code that is not Present, if there
+// is one.
 func DayCell(l sheet.Language, day attendance.Letters) sheet.Cell {
 	var letters []string
 	var shown attendance.Code

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// kind is what a cell holds.
+// kind is the type of a cell's value.
 type kind uint8
 
 const (
@@ -25,20 +25,21 @@ type Cell struct {
 	// Text may be changed freely.
 	Text string
 
-	Class   string // of its style on a page, such as the code of a letter; "" for the class of its column
+	Class   string // of its style on a page, such as an attendance code; "" for the class of its column
 	Href    string // where it leads on a page; "" for no link
 	Changed bool   // a page marks it as different from the revision before
 	Hatched bool   // the layout Paper hatches it in a workbook
 
 	kind   kind
-	value  string  // as a program reads it from a CSV file
+	value  string  // as an API client reads it from a CSV file
 	number float64 // as a workbook stores it: dates, times and durations count days
 }
 
 // Text returns a cell with any text, also one from a user.
 func Text(s string) Cell { return Cell{Text: s} }
 
-// Word returns a cell with a text of the program, such as a timestamp. A CSV file has it unprotected.
+// Word returns a cell with a text that hadir itself generates, such as a timestamp. A CSV file contains it without
+// protection against formulas.
 func Word(s string) Cell { return Cell{Text: s, kind: wordKind} }
 
 // Number returns a number that is written with a decimal point.

@@ -5,12 +5,12 @@ import (
 	"io"
 )
 
-// Form is the type of a file.
+// Form is a file format.
 type Form uint8
 
 // The forms. Their numbers are in the keys of cached files, which nodes of different releases share.
 const (
-	// CSV is for programs: commas, decimal points, and no byte order mark.
+	// CSV is for API clients: commas, decimal points, and no byte order mark.
 	CSV Form = iota
 	// SpreadsheetCSV is for Excel and LibreOffice with Indonesian settings: a byte order mark, semicolons and decimal
 	// commas. A text that resembles a value is written as ="0042".

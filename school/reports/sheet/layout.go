@@ -7,7 +7,7 @@ import (
 	"unicode"
 )
 
-// Layout is how a table lies on a worksheet.
+// Layout selects how a table is arranged on a worksheet.
 type Layout uint8
 
 // The layouts.

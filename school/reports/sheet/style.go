@@ -21,7 +21,7 @@ var formats = [...]int{
 	dateKind: dateFormat, timeKind: timeFormat, durationKind: durationFormat,
 }
 
-// style is the look of a cell in a workbook.
+// style is the formatting of a cell in a workbook.
 type style struct {
 	format                        int
 	bold, ruled, centred, hatched bool

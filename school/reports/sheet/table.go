@@ -6,11 +6,11 @@ import (
 	"time"
 )
 
-// Language has the words of a table. Package ui has the implementations.
+// Language provides the translated texts of a table. Package ui implements it.
 type Language interface {
 	// Text returns the text with a key, filled with values; "" for an unknown key.
 	Text(key string, values ...any) string
-	// Letter returns the letter of a code in the API.
+	// Letter returns the letter that reports print for an attendance code, given the code's API name.
 	Letter(code string) string
 	Month(time.Time) string
 	Date(time.Time) string
@@ -22,7 +22,7 @@ type Table struct {
 	Title, Name, Period, School string // the heading, such as Attendance, X-3 and November 2026
 
 	About    string // a line below the heading of a page, such as the NIP of a person
-	Coverage string // that the figures leave out the start of the period
+	Coverage string // that the totals leave out the start of the period
 	Status   string // revision and fingerprint, or that it is a draft
 	Warning  string // that check-ins may be missing
 	Rules    string // names the rules under which it was closed; "" for the present ones

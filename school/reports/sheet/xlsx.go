@@ -46,7 +46,7 @@ var needsEscaping = func() *byteSet {
 	return set
 }()
 
-// workbook writes XLSX. It sends its rows as they come.
+// workbook writes an XLSX file. It streams each row as it arrives.
 type workbook struct {
 	archive *zip.Writer
 	maxRows int

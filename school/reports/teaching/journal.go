@@ -69,7 +69,7 @@ func (sel Selection) Filename(form sheet.Form) string {
 	return name + "." + form.Extension()
 }
 
-// Journal has the lessons of a selection.
+// Journal contains the lessons of a selection.
 type Journal struct {
 	Selection
 	Entries   []Entry // by day and start

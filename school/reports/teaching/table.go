@@ -21,7 +21,7 @@ var codes = []attendance.Code{
 	attendance.Absent, attendance.Unknown,
 }
 
-// counts are numbers of marks by code.
+// counts contains the number of marks with each code.
 type counts map[attendance.Code]int
 
 func (c counts) add(m lessons.Mark) {
@@ -142,7 +142,7 @@ func (l layout) times(e Entry) string {
 	return clock(e.From) + "–" + clock(e.Until)
 }
 
-// Missing returns the pupils who were not in a lesson with their letters, such as "Ani (B), Budi (S)".
+// Missing returns the pupils who were not in a lesson with their marks, such as "Ani (B), Budi (S)".
 func (j Journal) Missing(e Entry, l sheet.Language) string {
 	var all []string
 	for _, m := range e.Marks {
@@ -252,7 +252,7 @@ func (l layout) addPupils(t *sheet.Table) {
 	t.Notes = append(l.legend(rows), l.Text("teachingsheet.not_part"))
 }
 
-// meeting is a column of the sheet of a subject: a lesson with pupils, which may have several entries.
+// meeting is a column in a subject's attendance sheet: a lesson with pupils, which may have several entries.
 type meeting struct {
 	first *attendance.Lesson
 	marks map[uint64]lessons.Mark // by user

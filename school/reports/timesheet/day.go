@@ -8,18 +8,19 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// Kind is what a session counts as: its letter, with two of them divided by the reason of the note.
+// Kind is the category in which a session counts: its attendance code, with two of the codes subdivided by the note's
+// reason.
 type Kind uint8
 
 // The kinds, in the order of a sheet.
 const (
-	Uncounted Kind = iota // a day off, or one whose letter is open
+	Uncounted Kind = iota // a day off, or a day whose attendance code is undecided
 	Present
 	Late
 	Sick
 	Excused        // izin
-	AnnualLeave    // cuti; its letter is I
-	OfficialTravel // dinas luar; its letter is D
+	AnnualLeave    // cuti; its code is I
+	OfficialTravel // dinas luar; its code is D
 	OnDuty
 	Absent
 	NotTaken // it is no work day, and no absence
@@ -32,7 +33,7 @@ var kindNames = [...]string{
 // String returns the name used in the API; "" for Uncounted.
 func (k Kind) String() string { return kindNames[k] }
 
-// KindOf returns the kind of a letter, and of the reason of the note that has caused it.
+// KindOf returns the kind for an attendance code and the reason of the note that caused it.
 func KindOf(code attendance.Code, reason attendance.NoteReason) Kind {
 	name := code.String()
 	if reason.Code() == code && !reason.IsDeparture() {
@@ -48,7 +49,7 @@ type Session struct {
 	Stays           []attendance.Span
 	Worked, Break   attendance.Minute // Worked is without Break
 
-	// Saved is the code that follows from the person's own roll or lesson: Present, Unknown, or 0 for nothing.
+	// Saved is the code that follows from the person's own roll call or lesson: Present, Unknown, or 0 for nothing.
 	Saved attendance.Code
 
 	Running, NoCheckOut bool
@@ -57,7 +58,7 @@ type Session struct {
 	Inferred, Uncounted []attendance.Sighting
 	// Remote has the remote check-ins among those that the sheet names.
 	Remote []attendance.Sighting
-	// Leave has the approved notes that explain no letter, such as those for some hours.
+	// Leave contains the approved notes that explain no attendance code, such as those for some hours.
 	Leave []attendance.Note
 }
 
@@ -72,7 +73,7 @@ type Day struct {
 	InDoubt  bool // an older release has signed an A, although no gate had worked
 }
 
-// Letters returns the letters as the recap has them.
+// Letters returns the day's attendance codes as the recap shows them.
 func (d Day) Letters() (l attendance.Letters) {
 	for i, s := range d.Sessions {
 		l[i] = s.Letter()
@@ -113,7 +114,7 @@ type Totals struct {
 	Remote              int // check-ins; see Session.Remote
 }
 
-// WorkDays returns the days whose letter is decided.
+// WorkDays returns the days whose attendance code is decided.
 func (t Totals) WorkDays() (sum attendance.Halves) {
 	for _, days := range t.Days[Present:NotTaken] {
 		sum += days
@@ -190,7 +191,7 @@ func (s *Session) explain(notes []attendance.Note) {
 	}
 }
 
-// addWork sets the times. The letter and the minutes late stay those of the recap.
+// addWork sets the times. The attendance code and the minutes late stay as in the recap.
 func (s *Session) addWork(w attendance.Work) {
 	minutes := w.Count(s.Mark)
 	s.Worked, s.LeftEarly = minutes.Worked, minutes.Early

@@ -61,7 +61,7 @@ func TestLeaveForSomeHours(t *testing.T) {
 	}
 }
 
-func TestLoneCheckInIsShownOnADayWithoutLetters(t *testing.T) {
+func TestLoneCheckInIsShownOnADayWithoutAttendanceCodes(t *testing.T) {
 	date, _ := attendance.ParseDay("2026-11-22")
 	zone := attendance.DefaultParams().Zone
 	at := zone.At(date, 9*60)

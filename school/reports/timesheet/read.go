@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Report has the sheets of a selection.
+// Report contains the sheets of a selection.
 type Report struct {
 	Selection
 	Name   string  // of the selected department
@@ -31,7 +31,7 @@ type Report struct {
 	Heads, Principal []attendance.User // who sign
 }
 
-// Sheet has the days of one person.
+// Sheet is one person's timesheet.
 type Sheet struct {
 	attendance.User
 	Groups []string // names of those on whose sheets the days are
@@ -45,21 +45,21 @@ type Sheet struct {
 // Status describes how far a sheet can be relied on. Only the sheet of a whole month has a revision.
 type Status struct {
 	Revision    uint32 // the last one of a closed month; 0 for an open one
-	Fingerprint string // of that revision; "" if the figures have changed since
+	Fingerprint string // of that revision; "" if the results have changed since
 	Edition     uint32 // of that revision; see attendance.Closing
 	IsPartial   bool   // the sheet lacks days that the caller may not see
 
 	stated attendance.Coverage // by that revision
 
 	// Only the sheet of a person has these.
-	IsComputed bool                    // the revision has no minutes, so it vouches for the letters alone
+	IsComputed bool                    // the revision has no minutes, so it covers only the attendance codes
 	Signed     *attendance.WorkMinutes // of the person in that revision; nil for none
 }
 
-// HasChanged reports whether the month is closed, and the figures differ from its last revision.
+// HasChanged reports whether the month is closed, and the results differ from its last revision.
 func (s Status) HasChanged() bool { return s.Revision != 0 && s.Fingerprint == "" }
 
-// isDraft reports whether no revision has these figures.
+// isDraft reports whether no revision has these results.
 func (s Status) isDraft() bool { return s.Fingerprint == "" }
 
 // coverage returns what a printed sheet states as covered: the present coverage for a draft, and otherwise the coverage
@@ -71,7 +71,7 @@ func (s Status) coverage(present attendance.Coverage) attendance.Coverage {
 	return s.stated
 }
 
-// edition returns that of the rules which have decided the letters.
+// edition returns the edition of the rules that determined the attendance codes.
 func (s Status) edition() uint32 {
 	if s.isDraft() {
 		return attendance.Edition
@@ -332,7 +332,7 @@ func (r reader) describeGroups(s *Sheet, f attendance.JudgeInput) error {
 	return nil
 }
 
-// statusAmong compares the figures of a sheet with the last revision of a group's month.
+// statusAmong compares the results of a sheet with the last revision of a group's month.
 func statusAmong(signed recap.Signed, s *Sheet, f attendance.JudgeInput) Status {
 	if signed.First.Revision != 1 { // The month is open, or the retention is deleting its revisions.
 		return Status{}

@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// View is the form of a report.
+// View selects the layout of a report.
 type View string
 
 // The views.

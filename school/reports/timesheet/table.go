@@ -127,7 +127,7 @@ func (l layout) remote() sheet.Column {
 	return l.sum("summed", l.label("remote"), func(t Totals) sheet.Cell { return l.number(float64(t.Remote)) })
 }
 
-// times returns the columns of a day's letters, and of the arrival and the departure in each session.
+// times returns the columns of a day's attendance codes, and of the arrival and the departure in each session.
 func (l layout) times() []sheet.Column {
 	sessions := 1
 	for _, r := range l.rows {
@@ -155,7 +155,7 @@ func (l layout) times() []sheet.Column {
 	return all
 }
 
-// remarks returns the column that explains the letters and the hours of a day.
+// remarks returns the column that explains the attendance codes and the hours of a day.
 func (l layout) remarks() sheet.Column {
 	return l.text("remarks", l.label("remarks"), func(r row) string {
 		var all []string
@@ -288,7 +288,7 @@ func (r Report) Table(s Sheet, lang sheet.Language) sheet.Table {
 	return t
 }
 
-// Reservations returns the notes that qualify the figures of some sheets. They name the days that are not taken, and
+// Reservations returns the notes that qualify the totals of some sheets. They name the days that are not taken, and
 // minutes that are not those of a revision: because that has none, or has others. They explain remote check-ins.
 func Reservations(l sheet.Language, sheets ...Sheet) (notes []string) {
 	var unknown recap.NotTaken

@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// Timekeeper takes the time; *cluster.Node implements it.
+// Timekeeper sets the cluster time; *cluster.Node implements it.
 type Timekeeper interface {
 	SetTime(ctx context.Context, t attendance.Millis)
 	Status() cluster.Status
@@ -38,7 +38,7 @@ const (
 // ErrFarOff means that the person has to confirm a time, because it is far from that of the site.
 var ErrFarOff = errors.New("time is far off")
 
-// Given is a time that a person gives.
+// Given is a time that a person supplies for the cluster's clock.
 type Given struct {
 	Time        attendance.Millis
 	IsTyped     bool // otherwise it is that of the person's device

@@ -37,7 +37,8 @@ func StartJob(ctx context.Context, all Jobs, c *access.Caller, kind string, spec
 		return jobs.Job{}, err
 	}
 
-	// A script may start a job and sign out. So the job depends on the user's role and epochs, and on no single session.
+	// An API client may start a job and sign out. So the job depends on the user's role and epochs, and on no single
+	// session.
 	sender := c.Sender()
 	sender.Session = 0
 	job, err := all.Start(ctx, jobs.Task{

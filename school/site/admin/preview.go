@@ -43,8 +43,8 @@ func IsPreviewQuick(tx *store.ReadTx) bool {
 	return size <= maxQuickBytes
 }
 
-// Count returns the changes up to today by the ID of each offer, as if only that offer were accepted. It fails if the
-// copy would leave less than minFree bytes on the disk.
+// Count returns the changes up to today for each proposed correction, by its ID, as if only that correction were
+// accepted. It fails if the copy would leave less than minFree bytes on the disk.
 func (p *Previewer) Count(
 	ctx context.Context, s *access.Scope, offers []ShiftOffer, minFree uint64,
 ) (map[string][]CodeChange, error) {
@@ -74,7 +74,7 @@ func (p *Previewer) Count(
 	return all, nil
 }
 
-// countChanges returns the changes of one offer, the most frequent first. It leaves scratch unchanged.
+// countChanges returns the changes of one proposed correction, the most frequent first. It leaves scratch unchanged.
 func countChanges(ctx context.Context, s *access.Scope, scratch *store.State, o ShiftOffer) ([]CodeChange, error) {
 	if o.CheckIns > maxPreviewCheckIns {
 		return nil, fmt.Errorf("correction has more than %d check-ins", maxPreviewCheckIns)

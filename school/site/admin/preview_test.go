@@ -43,7 +43,7 @@ func TestPreviewCountsChangedCodesAndStoresNothing(t *testing.T) {
 		24 * 60: "[{present not_taken 3} {not_taken present 3} {sick not_taken 1} {absent not_taken 1} " +
 			"{not_taken sick 1} {not_taken absent 1}]",
 	} {
-		shift.From-- // Each offer needs its own ID.
+		shift.From-- // Each proposed correction needs its own ID.
 		shift.By = minutes * attendance.MinuteMillis
 		offer := admin.ShiftOffer{Shift: shift}
 		offers = append(offers, offer)

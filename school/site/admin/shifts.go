@@ -15,13 +15,13 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// ShiftOffer is a shift that waits for a person, with what it would move.
+// ShiftOffer is a proposed time correction that awaits a person's decision, with the data that it would move.
 type ShiftOffer struct {
 	attendance.Shift
 	CheckIns         int
 	Rolls, Lessons   []string          // the names of their groups, and the subjects
 	Changes          int               // of class lists, notes and corrections
-	Earliest, Latest attendance.Millis // of their wrong times; the span of the shift if there are none
+	Earliest, Latest attendance.Millis // of their wrong times; the correction's span if there are none
 	BeforeRestart    bool              // the servers have started again since
 
 	// earliestOfServer is the earliest time that the server's clock has given, or has agreed with; 0 for none. A person
@@ -29,11 +29,11 @@ type ShiftOffer struct {
 	earliestOfServer attendance.Millis
 }
 
-// ID names the offer. It stays while further check-ins join.
+// ID identifies the proposed correction. It stays the same when further check-ins are added.
 func (o ShiftOffer) ID() string { return fmt.Sprint(o.First, "-", int64(o.From)) }
 
-// ShiftOffers returns the shifts that wait for a person, and reports whether another one is running. Those
-// without a suggestion come last, the newest first, because declining one ends the older ones.
+// ShiftOffers returns the proposed time corrections, and reports whether another time correction is running. Proposals
+// without a suggested amount come last, newest first, because declining one drops the older ones.
 func ShiftOffers(tx *store.ReadTx) (offers []ShiftOffer, running bool, err error) {
 	all, err := tx.Shifts()
 	if err != nil {
@@ -87,7 +87,7 @@ func readOffer(tx *store.ReadTx, s attendance.Shift) (ShiftOffer, error) {
 	return o, nil
 }
 
-// add counts an event of the offer.
+// add counts an event that the proposed correction covers.
 func (o *ShiftOffer) add(tx *store.ReadTx, e attendance.Event) error {
 	tap, isTap := e.Detail.(attendance.Tap)
 	at := cmp.Or(tap.At, e.At)
@@ -107,7 +107,7 @@ func (o *ShiftOffer) add(tx *store.ReadTx, e attendance.Event) error {
 
 	f, _ := e.Detail.(attendance.Fact)
 	switch c := f.Content.(type) {
-	case attendance.Observation: // Its roll or lesson is listed.
+	case attendance.Observation: // Its roll call or lesson is listed.
 	case attendance.RollCall:
 		g, err := tx.AnyGroup(c.GroupID)
 		if err != nil {
@@ -133,10 +133,10 @@ func ignoreMissing(err error) error {
 	return err
 }
 
-// ErrAnswered means that another request has answered an offer.
+// ErrAnswered means that another request has decided a proposed correction.
 var ErrAnswered = problem.New(problem.CodeResolved, "Another request has decided this time correction.")
 
-// FindOffer returns the offer with an ID, or ErrAnswered.
+// FindOffer returns the proposed correction with an ID, or ErrAnswered.
 func FindOffer(tx *store.ReadTx, id string) (ShiftOffer, error) {
 	offers, _, err := ShiftOffers(tx)
 	if err != nil {
@@ -149,8 +149,8 @@ func FindOffer(tx *store.ReadTx, id string) (ShiftOffer, error) {
 	return offers[i], nil
 }
 
-// AnswerShift carries out an offer, so that its earliest time falls into the minute that begins at first. It declines
-// the offer if first is 0, or is the minute which that time has.
+// AnswerShift accepts a proposed time correction, so that its earliest time moves into the minute that begins at first.
+// It declines the proposal if first is 0, or if the earliest time is already in that minute.
 func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first attendance.Millis) (moves bool, _ error) {
 	var s attendance.Shift
 	_, err := c.Read(ctx, access.Strong, func(tx *access.Scope) error {
@@ -173,13 +173,13 @@ func AnswerShift(ctx context.Context, c *access.Caller, key, id string, first at
 
 const minute = attendance.MinuteMillis
 
-// Suggested returns the minute into which the offer would move its earliest time.
+// Suggested returns the minute into which the proposed correction would move its earliest time.
 func (o ShiftOffer) Suggested() attendance.Millis {
 	at := o.Earliest + o.By
 	return at - at%minute
 }
 
-// Answer returns the shift after an answer, which is first as for AnswerShift.
+// Answer returns the time correction that results from a decision. first has the same meaning as in [AnswerShift].
 func (o ShiftOffer) Answer(first, now attendance.Millis) (attendance.Shift, error) {
 	s := o.Shift
 	if first == 0 || first == o.Earliest-o.Earliest%minute {
@@ -214,8 +214,8 @@ func searchStart(tx *store.ReadTx, span attendance.Span, n uint64) (uint64, erro
 	return meta.FirstSeq, nil
 }
 
-// SuggestShift offers to move what is dated in a span of time, which AnswerShift then does. It searches the events by
-// their order, so the span may be in any year.
+// SuggestShift proposes a time correction for the data dated within span. [AnswerShift] then accepts or declines it. It
+// searches the events in sequence order, so the span may be in any year.
 func SuggestShift(ctx context.Context, c *access.Caller, key string, span attendance.Span) error {
 	s := attendance.Shift{Span: span, State: attendance.ShiftOffered}
 	_, err := c.Read(ctx, cluster.Read{}, func(tx *access.Scope) error {

@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/admin"
 )
 
-func TestOfferAsksAboutATimeThatTheServerHasGiven(t *testing.T) {
+func TestProposedCorrectionAsksAboutATimeThatTheServerHasGiven(t *testing.T) {
 	t.Parallel()
 	const ahead = 12 * attendance.MinuteMillis
 	s := schooltest.New(t)

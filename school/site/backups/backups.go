@@ -20,7 +20,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Keeper reaches the backups of all nodes; *backup.Keeper implements it and documents the methods.
+// Keeper gives access to the backups of all nodes; *backup.Keeper implements it and documents the methods.
 type Keeper interface {
 	Results() map[string]backup.Result
 	Reports(ctx context.Context) []backup.Report
@@ -29,7 +29,7 @@ type Keeper interface {
 	Open(ctx context.Context, node, name string) (io.Reader, int64, error)
 }
 
-// Key is a cluster key as the recovery sheet has it.
+// Key is a cluster key as the recovery sheet shows it.
 type Key struct {
 	ID store.Fingerprint // in the header of the backups that it opens
 	// Groups returns the secret itself. It is a function, so that it is never printed by accident.

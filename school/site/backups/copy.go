@@ -18,7 +18,8 @@ var (
 	confirmed = items.Plain[bool](ConfirmedItem)
 )
 
-// copyMark names its cluster, because it travels in backups: a restore by the API must yield no copy.
+// copyMark marks a cluster as a restored copy. It names that cluster, because backups include the mark, and a restore
+// through the API must not yield a copy.
 type copyMark struct {
 	Cluster string            `json:"cluster"`
 	Until   attendance.Millis `json:"until"`

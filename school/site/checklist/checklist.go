@@ -18,7 +18,7 @@ import (
 // Progress is the state of one step.
 type Progress struct {
 	Done bool
-	// Figures describe what exists so far, as numbers and times. They are empty if nothing does.
+	// Figures contains the numbers and times that describe what exists so far. It is empty if nothing exists.
 	Figures []any
 	// From is the day before which the step cannot be done; 0 if it can be done now.
 	From attendance.Day
@@ -66,7 +66,7 @@ func Hours(s School) (Progress, error) {
 	return Progress{Done: saved.Principal.Kind != attendance.SystemPrincipal}, nil
 }
 
-// Calendar is done when the calendar has an entry. Its figure is their number.
+// Calendar is done when the calendar has an entry. It reports the number of entries.
 func Calendar(s School) (Progress, error) {
 	n := 0
 	for range s.FactRows(attendance.SpecialDayFact, 0) {
@@ -75,7 +75,8 @@ func Calendar(s School) (Progress, error) {
 	return counted(n), nil
 }
 
-// Kiosk is done when a device takes check-ins: a paired kiosk, a reader or a machine. Its figure is their number.
+// Kiosk is done when a device takes check-ins: a paired kiosk, a reader or a machine. It reports the number of such
+// devices.
 func Kiosk(s School) (Progress, error) {
 	tokens, err := people.ActiveTokens(s.ReadTx)
 	if err != nil {
@@ -87,7 +88,7 @@ func Kiosk(s School) (Progress, error) {
 	return counted(len(tokens)), nil
 }
 
-// Counting is done when the first day that counts is chosen, which is its figure. A school in use needs no such day.
+// Counting is done when the first day that counts is chosen. It reports that day. A school in use needs no such day.
 func Counting(s School) (Progress, error) {
 	from := s.Params().CountsFrom
 	if from == 0 || from == attendance.Undecided {

@@ -25,7 +25,8 @@ type Duty struct {
 // isVoid reports whether the holder has left the school, or now has another role.
 func (d Duty) isVoid() bool { return !d.Holder.Active || d.Holder.Role != attendance.Teacher }
 
-// RecentDuties returns the duties that have not ended, or only just, by weekday and first day. It checks no rights.
+// RecentDuties returns the duties that have not ended, or only just, by weekday and first day. It checks no
+// permissions.
 func RecentDuties(s *access.Scope) (all []Duty, err error) {
 	for row := range s.FactRows(attendance.DutyFact, 0) {
 		if row.Until <= s.Today()-noticeDays {
@@ -64,8 +65,8 @@ type Vacancy struct {
 	HasLeft bool // the duty goes on, and its holder has left the teaching staff
 }
 
-// Vacancies returns the duties that lapse, and the posts without any duty: the principal, the counsellor, and the
-// front desk of each school day of the week. It checks no rights.
+// Vacancies returns the duties that lapse, and the posts without any duty: the principal, the counsellor, and the front
+// desk of each school day of the week. It checks no permissions.
 //
 // A duty lapses if it ends within 31 days of today, or its holder has left, and no teacher has that post on the next
 // school day that it would have had. Monday's front desk until Wednesday 30 June, with holidays until 11 July, needs
@@ -93,7 +94,7 @@ func Vacancies(s *access.Scope) ([]Vacancy, error) {
 // posts has the kinds of duty in the order of the pages.
 var posts = []attendance.DutyKind{attendance.PrincipalDuty, attendance.CounsellorDuty, attendance.FrontDeskDuty}
 
-// roster has the recent duties of a school, and its days.
+// roster contains a school's recent duties and its calendar.
 type roster struct {
 	duties []Duty
 	site   *attendance.JudgeInput

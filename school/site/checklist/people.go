@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/school/people"
 )
 
-// Pupils is done when a class has a pupil, today or later. Its figures are the pupils and their classes.
+// Pupils is done when a class has a pupil, today or later. It reports the numbers of pupils and of their classes.
 func Pupils(s School) (Progress, error) {
 	if s.ready.Pupils > 0 {
 		return Progress{Done: true, Figures: []any{s.ready.Pupils, len(s.filledClasses())}}, nil
@@ -15,7 +15,7 @@ func Pupils(s School) (Progress, error) {
 	return Progress{}, nil
 }
 
-// Teachers is done when the school has an active teacher. Its figure is their number.
+// Teachers is done when the school has an active teacher. It reports the number of active teachers.
 func Teachers(s School) (Progress, error) {
 	staff, err := people.ActiveStaff(s.ReadTx)
 	if err != nil {
@@ -25,7 +25,8 @@ func Teachers(s School) (Progress, error) {
 	return counted(len(teachers)), nil
 }
 
-// Homerooms is done when each class with pupils has a homeroom teacher. Its figures are those that have, and all.
+// Homerooms is done when each class with pupils has a homeroom teacher. It reports how many of those classes have one,
+// and their total.
 func Homerooms(s School) (Progress, error) {
 	classes := s.filledClasses()
 	with := 0
@@ -55,15 +56,16 @@ func FrontDesk(s School) (Progress, error) {
 // guardiansPercent is the share of pupils with a guardian's number that is enough. Some families have no phone.
 const guardiansPercent = 90
 
-// Guardians is done when nearly all pupils have a guardian with a number. Its figures are those who have, and all.
+// Guardians is done when nearly all pupils have a guardian with a number. It reports how many pupils have one, and the
+// total.
 func Guardians(s School) (Progress, error) {
 	p := share(s.ready.Guardians, s.ready.Pupils)
 	p.Done = s.ready.Guardians > 0 && 100*s.ready.Guardians >= guardiansPercent*s.ready.Pupils
 	return p, nil
 }
 
-// Cards is done when each pupil has a card of either kind, or a PIN of a machine. Its figures are those who have, and
-// all.
+// Cards is done when each pupil has a card of either kind, or a PIN of a machine. It reports how many pupils have one,
+// and the total.
 func Cards(s School) (Progress, error) { return share(s.ready.Cards, s.ready.Pupils), nil }
 
 // WithoutCard returns how many pupils lack a card in a school where most have one at the gate.

@@ -18,7 +18,8 @@ const (
 	daysIntoYear   = 62
 )
 
-// Year is a change of the school year. It goes by where the pupils are, so an import can replace the promotion.
+// Year describes the transition to a new school year. It is derived from the pupils' classes, so an import can replace
+// the promotion.
 type Year struct {
 	Begins   attendance.Day // 1 July; 0 if the school is in no such change
 	FirstDay attendance.Day // on which the first class moves on; 0 if none does
@@ -78,14 +79,14 @@ func (y *Year) add(members []store.Membership) {
 	}
 }
 
-// Promotion is done when the pupils of all classes move on. Its figures are those classes, and all.
+// Promotion is done when the pupils of all classes move on. It reports how many classes move on, and the total.
 func Promotion(s School) (Progress, error) {
 	p := share(s.Year.moved, s.Year.classes)
 	p.Done = p.Done && s.ready.Pupils > 0 // A promotion leaves pupils in the classes.
 	return p, nil
 }
 
-// NewPupils is done when pupils join the school for the new year. Its figure is their number.
+// NewPupils is done when pupils join the school for the new year. It reports the number of new pupils.
 func NewPupils(s School) (Progress, error) {
 	if s.Year.FirstDay == 0 {
 		return Progress{}, nil
@@ -111,7 +112,7 @@ func NewPupils(s School) (Progress, error) {
 	return counted(n), nil
 }
 
-// Holidays is done when the calendar has an entry that begins in the new year. Its figure is their number.
+// Holidays is done when the calendar has an entry that begins in the new year. It reports the number of such entries.
 func Holidays(s School) (Progress, error) {
 	first := max(s.Year.Begins, s.Year.FirstDay)
 	n := 0
@@ -136,8 +137,8 @@ func Duties(s School) (Progress, error) {
 	return Progress{Done: !slices.ContainsFunc(s.Vacancies, isOpen)}, nil
 }
 
-// Graduates is done when the classes have moved on, and no graduate is active. It waits until they have left. Its
-// figure is their number.
+// Graduates is done when the classes have moved on, and no graduate is active. It waits until they have left. It
+// reports the number of active graduates.
 func Graduates(s School) (Progress, error) {
 	g, err := people.ReadGraduates(s.Scope)
 	if err != nil {

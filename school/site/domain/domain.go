@@ -35,10 +35,10 @@ type Order struct {
 	Detail   string    `json:"detail,omitempty"`   // its error, without secrets
 }
 
-// Fault is a kind of failed order. Each has its own remedy.
+// Fault is an error code that identifies why a certificate order failed. Each code has its own remedy.
 type Fault string
 
-// The faults.
+// These are the error codes of certificate orders.
 const (
 	AuthorityUnreachable Fault = "authority"
 	AuthorityUntrusted   Fault = "untrusted"
@@ -52,7 +52,7 @@ const (
 	OtherFault           Fault = "other"
 )
 
-// Validity is the period of a certificate; zero for none.
+// Validity is a certificate's validity period. It is zero if there is no certificate.
 type Validity struct{ From, Until time.Time }
 
 // Life returns the length of the period.
@@ -69,7 +69,8 @@ func (v Validity) EndsSoon(now time.Time) bool {
 	return !v.Until.IsZero() && v.Until.Sub(now) < min(v.Life()/4, maxNotice)
 }
 
-// Served is what one node serves now. The zero value is a node with plain HTTP.
+// Served describes the certificates and addresses that one node currently serves. The zero value is a node with plain
+// HTTP.
 type Served struct {
 	File Validity // of --tls-cert
 	// Proxy is the origin of a proxy that makes the school's TLS, such as https://absen.sman1.sch.id; "" without one.
@@ -77,12 +78,12 @@ type Served struct {
 
 	// Managed means that the node makes and orders its certificates itself. Only then are the other fields set.
 	Managed     bool
-	URL         string // under the school's own authority
+	URL         string // under the school's own certificate authority (CA)
 	Authority   []byte // its root in PEM; nil until this node has it
 	Fingerprint string // of Authority
 	Name        string // under which phones list Authority
-	Version     uint64 // of the authority's item
-	HasRootKey  bool   // the authority is one of 0.3.0, whose key Android lets sign any site
+	Version     uint64 // of the CA's item
+	HasRootKey  bool   // the CA is from 0.3.0, and Android lets its key sign any site
 
 	Domain    string // of the ordered certificate; "" without one
 	DomainURL string
@@ -94,25 +95,25 @@ type Served struct {
 // Origin returns the school's address if it has a name with a certificate, and else "".
 func (s Served) Origin() string { return cmp.Or(s.Proxy, s.DomainURL) }
 
-// OffersAuthority reports whether phones may see a certificate of the school's own authority.
+// OffersAuthority reports whether phones may see a certificate from the school's own certificate authority.
 func (s Served) OffersAuthority() bool { return s.Managed && s.Proxy == "" }
 
-// PortFault is a port that a node cannot open at the school's address.
+// PortFault is an error in opening a port of the school's address on a node.
 type PortFault struct {
 	Port   int
-	Denied bool // else another program has it
+	Denied bool // otherwise another process uses it
 	Harm   Harm
 }
 
-// Harm is what the school loses with a port.
+// Harm is the consequence of a port that cannot be opened.
 type Harm uint8
 
 // The harms.
 const (
 	Harmless     Harm = iota
-	NoRenewal         // the authority cannot check the domain
+	NoRenewal         // the certificate authority cannot validate the domain
 	NoAddress         // the domain does not open the school
-	NoPermission      // the domain opens only with the node's port, as it always has for a program without that right
+	NoPermission      // the domain needs the node's port, as always for a process without that permission
 )
 
 // Astray describes a domain that leads to no running server of the school.
@@ -123,15 +124,15 @@ type Astray struct {
 	IsDeliberate bool
 }
 
-// Service is the address of a node. The zero value is a node with plain HTTP.
+// Service manages a node's address and certificate settings. The zero value is a node with plain HTTP.
 type Service struct {
 	Keys items.Keys
 	// Report returns what the node serves, without blocking.
 	Report func() Served
 	// Changed makes the node read the settings now. A managed node needs it.
 	Changed func()
-	// Replace stores a new authority in place of the one with a version, or returns items.ErrChanged. A managed node
-	// needs it.
+	// Replace stores a new certificate authority in place of the given version, or returns items.ErrChanged. A managed
+	// node needs it.
 	Replace func(ctx context.Context, w items.Writer, version uint64) error
 }
 
@@ -192,7 +193,7 @@ func (s Service) Set(ctx context.Context, c *access.Caller, key string, next Set
 	return err
 }
 
-// Remove deletes the settings. The nodes then serve only certificates of the school's own authority.
+// Remove deletes the settings. The nodes then serve only certificates from the school's own certificate authority.
 func (s Service) Remove(ctx context.Context, c *access.Caller, key string) error {
 	if !s.Served().Managed {
 		return errNotManaged

@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// Method is how the school proves to the authority that it controls its domain.
+// Method is how the school proves to the certificate authority that it controls its domain.
 type Method string
 
 // The methods. All but HTTP set a DNS record (DNS-01), and so work for a server that the internet cannot reach.
@@ -28,7 +28,7 @@ const (
 // DuckDNSZone is the zone below which DuckDNS gives out names.
 const DuckDNSZone = "duckdns.org"
 
-// Settings are an administrator's choices. The zero value means that the school has no domain.
+// Settings configure the school's domain. The zero value means that the school has no domain.
 type Settings struct {
 	Domain string `json:"domain"`
 	Method Method `json:"method"`
@@ -39,8 +39,8 @@ type Settings struct {
 	KeyName   string `json:"key_name,omitempty"`
 	Algorithm string `json:"algorithm,omitempty"`
 
-	Directory string `json:"directory,omitempty"` // URL of an ACME authority; "" for Let's Encrypt
-	Root      string `json:"root,omitempty"`      // PEM that proves Directory; "" for the system's authorities
+	Directory string `json:"directory,omitempty"` // URL of an ACME CA; "" for Let's Encrypt
+	Root      string `json:"root,omitempty"`      // PEM that proves Directory; "" for the system's CAs
 
 	// KeepsPort means that the address has the port of the pages. The ports 80 and 443 stay free for another program.
 	KeepsPort bool `json:"keeps_port,omitempty"`
@@ -115,7 +115,7 @@ func (s Settings) check() error {
 	return nil
 }
 
-// Roots returns the authorities of Root, or nil for those of the system.
+// Roots returns the certificate authorities in Root, or nil to use the system's.
 func (s Settings) Roots() (pool *x509.CertPool, err error) {
 	if s.Root != "" {
 		pool = x509.NewCertPool()

@@ -13,8 +13,8 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// A kiosk or a machine is missed while people arrive. With school from 07:00 that is from 06:30 to 08:00, if it was
-// heard in the last week, but not in the last five minutes.
+// A kiosk or a machine is reported as silent while people arrive. With school from 07:00 that is from 06:30 to 08:00,
+// if it was heard in the last week, but not in the last five minutes.
 const (
 	beforeStart attendance.Minute = 30
 	afterStart  attendance.Minute = 60
@@ -23,12 +23,12 @@ const (
 	inUseFor                      = 7 * attendance.DayMillis
 )
 
-// Devices knows when devices have called; *activity.Devices implements it.
+// Devices reports when devices last contacted a node; *activity.Devices implements it.
 type Devices interface {
 	Last(ctx context.Context) (last activity.Heard, complete bool)
 }
 
-// heardCache keeps the answer of the other nodes for a while, because each page of an administrator needs it.
+// heardCache briefly caches the other nodes' responses, because every page that an administrator opens needs them.
 type heardCache struct{ last atomic.Pointer[heardAt] }
 
 type heardAt struct {

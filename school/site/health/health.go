@@ -25,7 +25,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Level is how grave a finding is.
+// Level is the severity of a finding.
 type Level uint8
 
 // The levels.
@@ -36,14 +36,14 @@ const (
 	Stopping       // check-ins are refused or queued
 )
 
-// Finding is a fact that an administrator should attend to.
+// Finding is a condition that needs an administrator's attention.
 type Finding struct {
 	Key    string
 	Level  Level
 	Values []any // names, counts and times for its text
 }
 
-// Verdict has the findings, the worst first. It is empty if all is well.
+// Verdict is the health status: a list of findings, the worst first. It is empty if all is well.
 type Verdict []Finding
 
 // Level returns that of the worst finding.
@@ -59,7 +59,7 @@ func (v Verdict) Has(key string) bool {
 	return slices.ContainsFunc(v, func(f Finding) bool { return f.Key == key })
 }
 
-// WithUnreadable returns the verdict with the finding that a part of the state cannot be read.
+// WithUnreadable returns the health status with the finding that a part of the state cannot be read.
 func (v Verdict) WithUnreadable() Verdict {
 	if !v.Has("unreadable") {
 		v.add("unreadable", Grave)
@@ -76,10 +76,10 @@ func (v Verdict) sorted() Verdict {
 	return v
 }
 
-// Queue is what a Checker needs of this node's queue.
+// Queue is the part of this node's queue that a Checker uses.
 type Queue interface{ Usable() error }
 
-// Checker computes the verdict. Its methods may be called concurrently.
+// Checker computes the health status. Its methods may be called concurrently.
 type Checker struct {
 	access.Cluster
 	Queue      Queue
@@ -87,12 +87,13 @@ type Checker struct {
 	Address    domain.Service
 	Devices    Devices
 	Outside    home.ListenerFunc
-	SourceDate time.Time // of the program; zero if it is unknown
+	SourceDate time.Time // of the binary; zero if it is unknown
 
 	heard heardCache
 }
 
-// Verdict returns the present verdict. It is also valid with an error, and then has the finding "unreadable".
+// Verdict returns the current health status. The result is valid even with an error, and then contains the finding
+// "unreadable".
 func (c *Checker) Verdict(ctx context.Context) (Verdict, error) {
 	now := c.Clock.Now()
 	v, heard := c.OfServers(), c.heard.get(ctx, c.Devices, now)
@@ -133,8 +134,8 @@ var (
 // IsOfTheSchool reports whether a hosted school remedies the finding itself.
 func (f Finding) IsOfTheSchool() bool { return slices.Contains(ofTheSchool, f.Key) }
 
-// ForSchool returns the verdict as the school sees it. If it is hosted, one finding stands for all of its operator's,
-// at the level of the worst, and names whom to call.
+// ForSchool returns the health status as the school sees it. For a hosted school, one finding replaces all findings
+// that concern the operator. It has the level of the worst, and names whom to call.
 func (v Verdict) ForSchool(h hosting.Hosting) (seen Verdict) {
 	if !h.IsOn() {
 		return v

@@ -14,7 +14,7 @@ import (
 // diskMargin is the multiple of the minimum below which free disk space is a warning: 1 GiB by default.
 const diskMargin = 4
 
-// OfServers returns the part of the verdict that needs no state. It has all findings that stop check-ins.
+// OfServers returns the part of the health status that needs no state. It contains all findings that stop check-ins.
 func (c *Checker) OfServers() Verdict {
 	v, reasons := ofStatus(c.Node.Status()), c.Incomplete()
 	if c.Queue.Usable() != nil {

@@ -140,7 +140,7 @@ func (v *Verdict) addPorts(served domain.Served) {
 	}
 }
 
-// addAge warns of a program whose source is more than a year old. That needs its date, and a time that is settled.
+// addAge warns of a binary whose source is more than a year old. That needs its date, and a time that is settled.
 func (v *Verdict) addAge(date, now time.Time, t siteclock.Status) {
 	isKnown := !date.IsZero() && t.Doubt == "" && !t.Jumped
 	if isKnown && now.After(date.AddDate(1, 0, 0)) {

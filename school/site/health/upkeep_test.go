@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/cluster/siteclock"
 )
 
-func TestOnlyAProgramKnownToBeOverAYearOldIsAWarning(t *testing.T) {
+func TestOnlyABinaryKnownToBeOverAYearOldIsAWarning(t *testing.T) {
 	date := time.Date(2027, 3, 1, 0, 0, 0, 0, time.UTC)
 	for _, c := range []struct {
 		name   string

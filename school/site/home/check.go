@@ -15,10 +15,11 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Fault is why an address does not lead to the school; "" if it does. Each has its own remedy.
+// Fault is an error code that identifies why an address does not lead to the school. It is "" if the address works.
+// Each code has its own remedy.
 type Fault string
 
-// The faults.
+// These are the error codes of an address check.
 const (
 	PlainHTTP   Fault = "plain"
 	Private     Fault = "private"     // the name has no address on the internet
@@ -33,7 +34,7 @@ const (
 	NoVisitor   Fault = "visitor"   // the proxy does not append the address of the visitor
 )
 
-// Arrival is how the request of a check has reached a node.
+// Arrival describes how a check's request reached a node.
 type Arrival string
 
 // The arrivals.
@@ -44,7 +45,7 @@ const (
 	FromUnknown Arrival = "unknown"
 )
 
-// Probe requests the proof for a nonce from an origin. It returns the body of the response, or a fault.
+// Probe requests the proof for a nonce from an origin. It returns the body of the response, or an error code.
 type Probe func(ctx context.Context, origin, nonce string) (proof string, fault Fault)
 
 // Checker checks that an address leads to this school. Its methods may be called concurrently.
@@ -83,7 +84,7 @@ func proof(key []byte, id, nonce string, how Arrival) (string, error) {
 	return hex.EncodeToString(value), nil
 }
 
-// check requests a proof from an origin, and judges it for a way.
+// check requests a proof from an origin, and validates it for the given kind of remote access.
 func (c *Checker) check(ctx context.Context, way Way, origin string) (Fault, error) {
 	nonce, err := access.NewKey(c.Rand)
 	if err != nil {

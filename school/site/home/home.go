@@ -13,7 +13,7 @@ import (
 // Item holds the settings. Without it, the way in is closed.
 var Item = items.Plain[Settings]("home/settings")
 
-// Settings are an administrator's choices on the page From home.
+// Settings configure remote access. An administrator sets them on the From home page.
 type Settings struct {
 	// IsOpen means that the nodes serve their outside listener. Guardians may then come in.
 	IsOpen bool `json:"open,omitempty"`
@@ -45,7 +45,7 @@ func Stored(tx *store.ReadTx) (Settings, error) {
 	return settings, err
 }
 
-// Way is how people reach the school from home.
+// Way is the kind of remote access: how people reach the school from home.
 type Way string
 
 // The ways.
@@ -69,7 +69,7 @@ func (s Settings) Way() Way {
 // IsOpenToMembers reports whether teachers and pupils may come in.
 func (s Settings) IsOpenToMembers() bool { return s.IsOpen && s.AdmitsMembers }
 
-// CheckIns is where teachers and pupils may check in and out through the tunnel.
+// CheckIns specifies where teachers and pupils may check in and out through the tunnel.
 type CheckIns string
 
 // The choices.

@@ -32,7 +32,7 @@ type Uses struct {
 	byKind map[useKind][]Use // oldest first
 }
 
-// useKind keeps the actions apart, so that downloads displace no sign-in.
+// useKind is the key of the index. It separates the actions, so that downloads cannot displace a sign-in.
 type useKind struct {
 	user   uint64
 	action string

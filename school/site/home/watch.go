@@ -62,7 +62,7 @@ func (c *Checker) Run(ctx context.Context) {
 	}
 }
 
-// recheck checks the stored address once, and returns its fault. previous is that of the check before.
+// recheck checks the stored address once, and returns its error code. previous is the error code of the previous check.
 func (c *Checker) recheck(ctx context.Context, previous Fault) (Fault, error) {
 	if status := c.Node.Status(); status.Leader != status.Node {
 		return "", nil

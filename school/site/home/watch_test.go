@@ -60,7 +60,7 @@ func TestProofHoldsForOneClusterKeyAndNonce(t *testing.T) {
 	}
 }
 
-func TestLeaderStoresALastingFaultOnce(t *testing.T) {
+func TestLeaderStoresALastingErrorOnce(t *testing.T) {
 	c, s := newChecker(t)
 	var previous Fault
 	var lastVersion uint64

@@ -4,15 +4,16 @@ package hosting
 
 import "strings"
 
-// Hosting is what the operator has set for a school. The zero value is a school on its own machines.
+// Hosting contains the operator's settings for a hosted school. The zero value is a school on its own machines.
 //
-// It comes from the flags of the node, and is never stored. So a backup that leaves is an ordinary school again.
+// It comes from the node's flags, and is never stored. A backup that is restored elsewhere therefore yields an ordinary
+// school.
 type Hosting struct {
 	// URL is the school's origin, such as "https://smp1.absen.example.org". It is empty unless the school is hosted.
 	URL string
 	// Operator is the name and the number that the school calls.
 	Operator string
-	// AllowsPrivateGateway lets the gateway for messages have a private address. The school's own tick does not count.
+	// AllowsPrivateGateway lets the gateway for messages have a private address. The school's own setting is ignored.
 	AllowsPrivateGateway bool
 	// HasMachines means that the school's attendance machines reach it at port 80 of Host.
 	HasMachines bool

@@ -17,8 +17,8 @@ import (
 // ErrSealed means that none of this node's keys opens a secret, as after the restore of another cluster's backup.
 var ErrSealed = errors.New("sealed with another cluster key: add that key as the second line of the key file")
 
-// Keys are transport.Keys.ItemKeys: the first one seals, and all open. They do not depend on the id of the cluster,
-// which a restore changes.
+// Keys are the encryption keys of secret items, from transport.Keys.ItemKeys. The first key encrypts, and any key
+// decrypts. They are independent of the cluster's id, which a restore changes.
 type Keys [][]byte
 
 // nonceSize is that of AES-GCM.

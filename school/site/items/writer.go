@@ -12,7 +12,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Writer reads and changes items in the name of a person or a node.
+// Writer reads and changes items on behalf of a person or a node.
 type Writer interface {
 	// View runs f on a state that has all earlier decisions.
 	View(ctx context.Context, f func(*store.ReadTx) error) error
@@ -20,7 +20,8 @@ type Writer interface {
 	Write(ctx context.Context, put attendance.PutItem) (version uint64, err error)
 }
 
-// For returns the Writer of a caller. It checks no rights: the route must admit only those who may change the item.
+// For returns the Writer of a caller. It checks no permissions: the route must admit only those who may change the
+// item.
 func For(c *access.Caller) Writer { return person{c} }
 
 type person struct{ caller *access.Caller }
@@ -51,7 +52,8 @@ type Node interface {
 	Read(ctx context.Context, how cluster.Read, f func(*store.ReadTx) error) (cluster.Freshness, error)
 }
 
-// System is the Writer of a node. A cluster with only its changes is still empty for a restore.
+// System is the Writer that acts for a node itself. A cluster that contains only its changes still counts as empty for
+// a restore.
 type System struct {
 	Node  Node
 	Clock clock.Clock

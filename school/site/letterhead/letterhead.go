@@ -18,7 +18,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Letterhead is what stands around the name of the school. Each field may be empty.
+// Letterhead contains the text that is printed around the school's name. Each field may be empty.
 type Letterhead struct {
 	Above   []string `json:"above,omitempty"`   // lines above the name, such as the province or the foundation
 	Address []string `json:"address,omitempty"` // lines below it

@@ -71,7 +71,7 @@ func upright(src *image.RGBA, orientation uint16) *image.RGBA {
 	return dst
 }
 
-// jpegHeader is what package jpeg does not report about a file.
+// jpegHeader contains the properties of a file that package jpeg does not report.
 type jpegHeader struct {
 	isBaseline  bool   // a progressive file needs five times the memory
 	orientation uint16 // 0 if the file has none

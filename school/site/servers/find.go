@@ -57,10 +57,10 @@ func hostOf(typed string) (string, error) {
 	return "", ErrNoAddress
 }
 
-// Miss is why Find has found no member.
+// Miss is the reason why Find found no member.
 type Miss string
 
-// The misses.
+// These are the reasons why Find fails.
 const (
 	Mistyped     Miss = "mistyped"
 	NotMember    Miss = "not_member" // this server waits for its admission

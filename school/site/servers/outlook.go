@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/checklist"
 )
 
-// Outlook is what the failure of a server would mean now.
+// Outlook describes what would happen if a server failed now.
 type Outlook string
 
 // The outlooks.
@@ -21,7 +21,7 @@ const (
 	Safe    Outlook = "safe"    // Status.CanLose voters may fail
 )
 
-// OutlookOf judges a status.
+// OutlookOf computes the outlook from the cluster's status.
 func OutlookOf(s cluster.Status) Outlook {
 	var voters, working, copies, waiting int
 	for _, n := range s.Nodes {
@@ -97,7 +97,7 @@ func SlowRoundTrip(n cluster.NodeStatus) time.Duration {
 	return n.RoundTrip
 }
 
-// Progress is done when the cluster has three voters. Its figure is the number of servers.
+// Progress is done when the cluster has three voters. It reports the number of servers.
 func Progress(s cluster.Status) checklist.Progress {
 	voters := 0
 	for _, n := range s.Nodes {

@@ -31,7 +31,7 @@ const maxTokens = 32
 // AddedAction is the action of the audit event about a new server. Its principal has created the token.
 const AddedAction = "cluster.add"
 
-// token is what the cluster stores of a join.Token.
+// token is the stored form of a join.Token.
 type token struct {
 	Hash    string            `json:"hash"`
 	Creator uint64            `json:"creator"`
@@ -45,8 +45,9 @@ type token struct {
 
 func (t token) isOpen(now attendance.Millis) bool { return t.Claim == "" && now < t.Expires }
 
-// grant is the version of what a token depends on. It changes with the creator's account, such as its password or its
-// role, and when all sessions of the creator or of the school end. Signing out of one browser leaves it.
+// grant identifies the version of the account and sessions that a token depends on. It changes with the creator's
+// account, such as its password or its role, and when all sessions of the creator or of the school end. Signing out of
+// one browser leaves it unchanged.
 type grant struct {
 	Account attendance.Millis `json:"account"` // time of the last change
 	Epoch   uint64            `json:"epoch"`   // of the creator's sessions
@@ -62,8 +63,8 @@ func grantOf(tx *store.ReadTx, u attendance.User) (grant, error) {
 	return grant{Account: u.UpdatedAt, Epoch: u.SessionEpoch, Global: tx.Meta().SessionEpoch, Secret: secret.ID}, nil
 }
 
-// isGranted reports whether the creator still has the rights and the sessions from the time of the token. A token from
-// 07:00 ends with a new password at 07:10, although it would expire at 07:30.
+// isGranted reports whether the creator still has the permissions and the sessions from the time of the token. A token
+// from 07:00 ends with a new password at 07:10, although it would expire at 07:30.
 func (t token) isGranted(tx *store.ReadTx) (bool, error) {
 	creator, err := tx.User(t.Creator)
 	if err != nil || !creator.Active || creator.Role != attendance.Admin {
@@ -180,7 +181,7 @@ func (t *Tokens) find(all []token, r join.Request) (*token, error) {
 	return &all[i], nil
 }
 
-// Check implements join.Ledger. A token ends with the rights and the sessions of its creator.
+// Check implements join.Ledger. A token ends with the permissions and the sessions of its creator.
 func (t *Tokens) Check(ctx context.Context, r join.Request) error {
 	return t.system.View(ctx, func(tx *store.ReadTx) error {
 		all, _, err := stored.Get(tx)
