@@ -18,7 +18,7 @@ import (
 // recentDays is how long a promotion belongs to the present change of the school year.
 const recentDays = 180
 
-// YearChange is the state of the present change of the school year.
+// YearChange is the state of the current transition to a new school year.
 type YearChange struct {
 	Classes []attendance.Group // in the order of a school
 	// Recent are the promotions of this change, which can be undone. They omit pupils who left earlier.
@@ -108,8 +108,9 @@ func suggestTargets(classes []attendance.Group) map[uint64]uint64 {
 	return targets
 }
 
-// Promotions promotes classes on one day. A pupil moves up once in a change of the school year: one who moves up on
-// another day of it stays, unless Again is set. So X-1 may go to XI-1 on 12 July, and XI-1 to XII-1 on 13 July.
+// Promotions promotes classes on one day. A pupil moves up only once per transition to a new school year: a pupil who
+// moves up on another day of that transition stays, unless Again is set. So X-1 may go to XI-1 on 12 July, and XI-1 to
+// XII-1 on 13 July.
 type Promotions struct {
 	Targets map[uint64]uint64 // the next class of each class; 0 if it graduates
 	On      attendance.Day

@@ -19,7 +19,8 @@ import (
 // Ani is late. If the principal has marked her present in the same roll call, she is present. If he has only pressed
 // "all are present", she is absent.
 
-// Evidence is what shows that a member has come, apart from the roll call itself. The values are those of the form.
+// Evidence identifies what shows that a member has come, apart from the roll call itself. The values appear in the
+// form.
 type Evidence string
 
 // The kinds of evidence. A form from 0.5.0 names none of them.

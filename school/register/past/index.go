@@ -8,18 +8,18 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// reach is the number of days before an event whose letters it may change: Wednesday's check-out at 00:30 may end a
-// night that began on Monday.
+// reach is the number of days before an event whose attendance codes it may change: Wednesday's check-out at 00:30 may
+// end a night that began on Monday.
 const reach = 2
 
 // lagPerUser is the number of new events per user above which the index discards all days instead of reading the
-// events. Reading that many costs about as much as judging a semester again.
+// events. Reading that many costs about as much as recomputing a semester.
 const lagPerUser = 50
 
-// Index caches the past letters of each person who was read. The zero value is ready for use, and its methods may be
-// called concurrently.
+// Index caches the past attendance codes of each person who was read. The zero value is ready for use, and its methods
+// may be called concurrently.
 type Index struct {
-	// mu is held while some people are judged. So several callers at once judge their past days once.
+	// mu is held while some people are evaluated, so that concurrent callers compute their past days only once.
 	mu      sync.Mutex
 	events  store.EventFollower
 	deleted deletions
@@ -28,13 +28,13 @@ type Index struct {
 	facts   map[factID]attendance.Day // the first day of each fact whose last event the index has read
 }
 
-// deletions is the progress of the retention, which deletes the letters of old days without an event.
+// deletions is the progress of retention, which deletes the attendance codes of old days without an event.
 type deletions struct {
 	firstSeq, finished uint64
 	floor              attendance.Millis
 }
 
-// Days has the letters of one person on consecutive days.
+// Days contains one person's attendance codes on consecutive days.
 type Days struct {
 	Since   attendance.Day
 	Letters []attendance.Letters
@@ -79,9 +79,9 @@ type Person struct {
 	Days
 }
 
-// Read returns the letters of some users in a period, as [store.Turnouts.Letters] would. The period must have at least
-// one day. Read takes past days from the cache, and checks no rights. If another caller has read a newer state, the
-// past days may be those of that state.
+// Read returns the attendance codes of some users in a period, as [store.Turnouts.Letters] would. The period must have
+// at least one day. Read takes past days from the cache, and checks no permissions. If another caller has read a newer
+// state, the past days may be those of that state.
 func (x *Index) Read(
 	tx *store.ReadTx, users []uint64, days attendance.DayRange, now attendance.Millis,
 ) ([]Person, error) {

@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// That the kept letters are right is a property in package register.
+// A property test in package register checks that the cached attendance codes are correct.
 func TestEventDiscardsOnlyTheDaysThatItMayChange(t *testing.T) {
 	s := schooltest.NewAt(t, attendance.DefaultParams().Zone.At(schooltest.Monday-1, 12*60).Time())
 	first := s.Today()

@@ -5,7 +5,7 @@ import "github.com/hadir-school/hadir/attendance"
 // TrendDays is the number of school days that count as recent. A trend needs as many earlier ones.
 const TrendDays = 10
 
-// Figures sum up the letters of one pupil.
+// Figures are the attendance statistics of one pupil.
 type Figures struct {
 	Totals attendance.Totals
 	// Streak is the longest row of school days with A, and Running the row that has not ended.
@@ -15,7 +15,7 @@ type Figures struct {
 	rule Rule
 }
 
-// Trend compares the missed share of the last TrendDays school days with that of the earlier ones.
+// Trend compares the share of missed days in the last TrendDays school days with the share in the earlier days.
 type Trend struct {
 	Known           bool // there are enough school days; otherwise the shares are 0
 	Earlier, Recent int  // in percent
@@ -24,8 +24,8 @@ type Trend struct {
 // Points returns the rise of the missed share in percentage points. It is negative for a pupil who improves.
 func (t Trend) Points() int { return t.Recent - t.Earlier }
 
-// figuresOf returns the figures of consecutive days. A streak has the rule of register.AbsentDays: it skips days
-// without a decided and known letter, and ends at any session with a letter other than A.
+// figuresOf returns the statistics of consecutive days. A streak follows the rule of register.AbsentDays: it skips days
+// without a decided and known attendance code, and ends at any session with a code other than A.
 func (r Rule) figuresOf(days []attendance.Letters) Figures {
 	f := Figures{rule: r}
 	for _, letters := range days {
@@ -61,11 +61,11 @@ func (r Rule) trendOf(days []attendance.Letters) Trend {
 	return Trend{Known: true, Earlier: r.counted(earlier).Rate(100), Recent: r.counted(recent).Rate(100)}
 }
 
-// Reason is a limit that a pupil has reached. It has the name of the order by that figure.
+// Reason identifies a limit that a pupil has reached. It has the same name as the Order that sorts by that statistic.
 type Reason Order
 
-// reasons returns the limits that the figures have reached. severity is the sum of those figures, each in thousandths
-// of its limit.
+// reasons returns the limits that f has reached. severity is the sum of the statistics that have reached a limit, each
+// in thousandths of its limit.
 func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 	const day = int(attendance.WholeDay)
 	for _, c := range []struct {
@@ -86,8 +86,8 @@ func (l Limits) reasons(f Figures) (all []Reason, severity int) {
 	return all, severity
 }
 
-// Week sums up the letters of a pupil or a class from a Monday to a Sunday. It is smaller than attendance.Totals,
-// because a list holds a year of them for each pupil.
+// Week totals the attendance codes of a pupil or a class from a Monday to a Sunday. It is smaller than
+// attendance.Totals, because a list holds a year of them for each pupil.
 type Week struct{ present, late, sick, excused, onDuty, absent, unknown int32 }
 
 func (w *Week) add(days []attendance.Letters) {

@@ -14,7 +14,7 @@ var codes = map[rune]attendance.Code{
 	'U': attendance.Unknown,
 }
 
-// parse returns the letters of a text with one word for each day.
+// parse returns the attendance codes in a text with one word for each day.
 func parse(text string) (days []attendance.Letters) {
 	for word := range strings.FieldsSeq(text) {
 		var l attendance.Letters
@@ -26,7 +26,7 @@ func parse(text string) (days []attendance.Letters) {
 	return days
 }
 
-func TestStreakSkipsDaysWithoutADecidedLetter(t *testing.T) {
+func TestStreakSkipsDaysWithoutADecidedCode(t *testing.T) {
 	for days, want := range map[string][2]int{ // the longest, and the running one
 		"":                  {0, 0},
 		"A A - - - A":       {3, 3},

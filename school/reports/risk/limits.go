@@ -10,9 +10,9 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Limits are the figures of a semester at which a pupil is at risk. Reaching one is enough. Zero turns a limit off.
+// Limits are the thresholds for a semester at which a pupil is at risk. Reaching one is enough. Zero turns a limit off.
 type Limits struct {
-	AbsentDays    int `json:"absent_days"`    // days with the letter A
+	AbsentDays    int `json:"absent_days"`    // days with the code A
 	MissedPercent int `json:"missed_percent"` // share of the school days that the Rule counts as missed
 	StreakDays    int `json:"streak_days"`    // school days in a row with A
 	LateDays      int `json:"late_days"`      // days with T

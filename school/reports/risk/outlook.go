@@ -18,7 +18,7 @@ type Outlook struct {
 }
 
 // Outlook returns the outlook with the weeks from a day on. They begin earlier if the semester does. It reads each
-// pupil once for both figures.
+// pupil once for both reports.
 func (r Reader) Outlook(ctx context.Context, since, today attendance.Day) (*Outlook, error) {
 	o, l := new(Outlook), &List{rule: r.Rule}
 	semester := recap.Semester(today)

@@ -14,7 +14,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/recap"
 )
 
-// List has the pupils at risk.
+// List contains the pupils at risk.
 type List struct {
 	Survey
 	Order Order
@@ -32,13 +32,13 @@ type List struct {
 	classRanks map[uint64]int // of the selected classes
 }
 
-// Pupil is a pupil with the figures of a period.
+// Pupil is a pupil with the statistics for a period.
 type Pupil struct {
 	ID              uint64
 	Name, NIS, NISN string
 	Class           attendance.Group // of LastDay
-	LastDay         attendance.Day   // the last judged day in a class
-	Left            bool             // the pupil is deactivated, or in no class at the end of the judged days
+	LastDay         attendance.Day   // the last evaluated day in a class
+	Left            bool             // the pupil is deactivated, or in no class on the last evaluated day
 	Figures
 	Weeks    []Week
 	Reasons  []Reason // none for a pupil below the limits

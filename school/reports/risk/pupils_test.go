@@ -125,7 +125,7 @@ func (s story) sheets(view recap.View, days attendance.DayRange) (sheets []recap
 	return sheets
 }
 
-// decided returns the totals without the letters that no figure counts.
+// decided returns the totals without the attendance codes that no statistic counts.
 func decided(t attendance.Totals) attendance.Totals {
 	t[attendance.NotYet], t[attendance.NoSchool] = 0, 0
 	return t
@@ -139,7 +139,7 @@ func namesOf(l *List) string {
 	return strings.Join(all, " ")
 }
 
-func TestFiguresOfFiveWeeks(t *testing.T) {
+func TestReportsSummariseFiveWeeks(t *testing.T) {
 	s := newStory(t)
 	for name, test := range map[string]func(story, *testing.T){
 		"pupils at risk are listed with their reasons, the worst first": story.testReasons,
@@ -301,7 +301,7 @@ func (s story) testSummons(t *testing.T) {
 	}
 }
 
-func TestLargeSchoolIsJudgedInSeveralTransactions(t *testing.T) {
+func TestLargeSchoolIsEvaluatedInSeveralTransactions(t *testing.T) {
 	const days = attendance.MaxDates
 	const pupils = 2*(lettersPerRead/days) + 1
 	s := newSchool(t, facts.UsualWeek())

@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// Rule decides which days count as missed, and how many days a share needs.
+// Rule determines which days count as missed, and how many days are needed to compute a share.
 type Rule uint8
 
 const (

@@ -26,7 +26,7 @@ type Reader struct {
 	Rule   Rule
 }
 
-// Survey is what a list of pupils and the weeks of classes have in common.
+// Survey contains the data that a [List] and [Weeks] have in common.
 type Survey struct {
 	Selection
 	Today  attendance.Day
@@ -40,7 +40,7 @@ type Survey struct {
 	// Fresh describes the first state that was read. It is stale if any was.
 	Fresh      cluster.Freshness
 	Incomplete incomplete.Reasons
-	// NotTaken has the sessions that are left out of the figures, as far as the caller may see them.
+	// NotTaken contains the sessions that the statistics omit, as far as the caller may see them.
 	NotTaken recap.NotTaken
 
 	now      attendance.Millis
@@ -104,26 +104,26 @@ func (v *Survey) addToBatch(ids []uint64) {
 	v.batches[last] = attendance.Union(v.batches[last], ids)
 }
 
-// member is a person with the letters of the judged days.
+// member is a person with the attendance codes of the evaluated days.
 type member struct {
 	past.Person
 	visible     attendance.DaySet // the days that the caller may see
 	departments []uint64          // of the school
 }
 
-// letters returns those of some judged days.
+// letters returns the member's attendance codes on some of the evaluated days.
 func (m *member) letters(days attendance.DayRange) []attendance.Letters {
 	return m.Within(days).Letters
 }
 
-// addNotTaken adds the unknown letters of some days, as far as the caller may see them.
+// addNotTaken adds the unknown attendance codes of some days, as far as the caller may see them.
 func (m *member) addNotTaken(to *recap.NotTaken, days attendance.DayRange) {
 	for _, p := range m.visible.Within(days) {
 		to.Add(p.Since, m.letters(p)...)
 	}
 }
 
-// addWeeks adds the letters of some judged days to their weeks.
+// addWeeks adds the attendance codes of some evaluated days to their weeks.
 func (v *Survey) addWeeks(to []Week, m *member, days attendance.DayRange) {
 	for week := v.weekOf(days.Since); v.Monday(week) < days.Until; week++ {
 		to[week].add(m.letters(days.Within(attendance.DayRange{Since: v.Monday(week), Until: v.Monday(week + 1)})))
@@ -157,7 +157,7 @@ func (v *Survey) run(
 	return nil
 }
 
-// judge calls visit for each of some users.
+// judge computes the attendance codes of some users, and calls visit for each of them.
 func (v *Survey) judge(view *access.Scope, kept *past.Index, ids []uint64, visit func(*member)) error {
 	all, errPeople := kept.Read(view.ReadTx, ids, v.Judged, v.now)
 	site, err := view.SiteFacts(v.Judged.Widen(1))

@@ -62,7 +62,7 @@ func (sel Selection) among(view *access.Scope, visible []attendance.Group) ([]at
 	return visible[i : i+1], nil
 }
 
-// Order is an order of pupils. Those by a figure have the highest first.
+// Order is a sort order for pupils. An order by a statistic puts the highest value first.
 type Order string
 
 // The orders.
@@ -94,7 +94,7 @@ func readOrder(q *input.Query) Order {
 	return Order(name)
 }
 
-// figure returns the figure of a pupil that the order compares, the highest first.
+// figure returns the pupil's value that the order compares. The highest value comes first.
 func (o Order) figure(p *Pupil) int {
 	switch o {
 	case ByAbsent:
@@ -114,7 +114,7 @@ func (o Order) figure(p *Pupil) int {
 	}
 }
 
-// compare orders pupils with equal figures by risk, and then by name.
+// compare orders pupils with equal values by risk, and then by name.
 func (o Order) compare(a, b *Pupil) int {
 	byName := cmp.Or(strings.Compare(a.nameKey, b.nameKey), cmp.Compare(a.ID, b.ID))
 	if o == ByName {

@@ -15,7 +15,7 @@ import (
 
 var errNoPupil = problem.NotFound("A summons is for the guardians of a pupil.")
 
-// Summons is what a letter says that calls the guardians of a pupil to school.
+// Summons contains the data for a formal letter that calls a pupil's guardians to school.
 type Summons struct {
 	Pupil     attendance.User
 	Class     string // "" for a pupil who was in no class
@@ -87,7 +87,7 @@ func ReadSummons(s *access.Scope, pupil uint64, q *input.Query) (out Summons, er
 	return out, cmp.Or(out.readClass(view, classes, last), out.readGuardians(view), out.readSigners(view))
 }
 
-// count sums up the letters from the first judged day on, and finds the dates.
+// count totals the attendance codes from the first evaluated day on, and finds the dates.
 func (out *Summons) count(letters []attendance.Letters, visible attendance.DaySet) {
 	out.Totals.Add(letters...)
 	out.Code = attendance.Absent

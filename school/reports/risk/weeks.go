@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/school/input"
 )
 
-// Weeks has the attendance of classes by week.
+// Weeks contains the attendance of classes by week.
 type Weeks struct {
 	Survey
 	// Total counts each day of a person once, also if they are in two of the classes.
