@@ -61,7 +61,7 @@ type Node interface {
 	Places() []attendance.Place
 }
 
-// Config is what the API needs. Fields without "optional" are required.
+// Config contains the dependencies and settings of an [API]. A field is required unless it is marked as optional.
 type Config struct {
 	Node  Node
 	Clock clock.Clock
@@ -70,7 +70,7 @@ type Config struct {
 	Log  *slog.Logger
 	// Metrics are those of cluster.Config.Observe. Optional.
 	Metrics *metrics.Metrics
-	// MetricsAllow are the networks that read the metrics and the verdict on health without a token. Optional.
+	// MetricsAllow lists the networks that may read the metrics and the health status without a token. Optional.
 	MetricsAllow []netip.Prefix
 	// TrustedProxies are the networks whose X-Forwarded headers count. Optional.
 	TrustedProxies []netip.Prefix
@@ -96,7 +96,7 @@ type Config struct {
 	Address domain.Service
 	// Hosting is set if an operator runs the school. Optional.
 	Hosting hosting.Hosting
-	// SourceDate is the date of the program. Optional: its age is unknown.
+	// SourceDate is the date of the binary's source code. Optional: without it, the binary's age is unknown.
 	SourceDate time.Time
 	// Outside reports the state of the listener that serves ServeOutside. Optional.
 	Outside home.ListenerFunc

@@ -6,11 +6,11 @@ import (
 	"github.com/hadir-school/hadir/httpapi/pages"
 )
 
-// OperatorFinding is a finding of the verdict on health, with its English text for the operator of a hosted school.
+// OperatorFinding is one finding of the health status, with an English text for the operator of a hosted school.
 type OperatorFinding = pages.OperatorFinding
 
-// OperatorFindings returns the whole verdict, with the findings about the machine, the worst first. It is also valid
-// with an error, and then has the finding "unreadable".
+// OperatorFindings returns all findings of the health status, worst first, including findings about the machine. The
+// result is valid even with an error, and then contains the finding "unreadable".
 func (a *API) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
 	return a.pages.OperatorFindings(ctx)
 }

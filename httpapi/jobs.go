@@ -18,7 +18,7 @@ import (
 var errRightsEnded = fmt.Errorf(
 	"%w: stopped early: the owner has lost the permissions for this job", jobs.ErrPermanent)
 
-// RunJob implements jobs.Runner for all jobs except webhook deliveries, with the rights that the owner has now. It
+// RunJob implements jobs.Runner for all jobs except webhook deliveries, with the owner's current permissions. It
 // reports the progress to the stream.
 func (a *API) RunJob(ctx context.Context, id string, t jobs.Task) (jobs.Result, error) {
 	result, err := a.runJob(ctx, id, t)

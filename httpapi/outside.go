@@ -18,7 +18,7 @@ import (
 const refusedBodyTimeout = 20 * time.Millisecond
 
 // strictTransport makes a browser use only HTTPS for a year. It omits the subdomains, which may be other sites of the
-// school. The ordinary listener never sends it: a phone that lacks the school's authority could not go on.
+// school. The ordinary listener never sends it, because it would lock out a phone that does not trust the school's CA.
 const strictTransport = "max-age=31536000"
 
 // ServeOutside is the http.HandlerFunc of the listener at which a tunnel points. Each of its requests is from outside,
@@ -55,7 +55,8 @@ func (a *API) handleOutside(r *auth.Request) error {
 }
 
 // redirectToPublic sends a client to the same path at the public address, without reading the body. No part of the
-// request can change the host. The status keeps the method, so that a program never takes a page for its answer.
+// request can change the host. The status keeps the method, so that an API client never mistakes a page for the
+// response to its request.
 func redirectToPublic(r *auth.Request) error {
 	to := r.Home.Address + "/" + strings.TrimLeft(r.HTTP.URL.EscapedPath(), "/")
 	if query := r.HTTP.URL.RawQuery; query != "" {
@@ -66,8 +67,8 @@ func redirectToPublic(r *auth.Request) error {
 	return nil
 }
 
-// isComputed reports whether a request spends its time on the processor. A change waits for its decision, and a stream
-// for events; both have limits of their own.
+// isComputed reports whether a request is CPU-bound. A write waits for its decision, and a stream waits for events;
+// both have their own limits.
 func isComputed(r *http.Request) bool {
 	return (r.Method == http.MethodGet || r.Method == http.MethodHead) && r.URL.Path != web.Prefix+"/stream"
 }

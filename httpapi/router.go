@@ -11,8 +11,8 @@ import (
 	"github.com/hadir-school/hadir/httpapi/auth"
 )
 
-// router has one entry for each path of a route table, so that a wrong method differs from a wrong path.
-// The first entry that matches a request wins.
+// router contains one entry for each path of a route table, so that it can distinguish a wrong method from a wrong
+// path. The first entry that matches a request wins.
 type router []pathRoutes
 
 // pathRoutes are the routes of one path.

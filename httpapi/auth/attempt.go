@@ -15,8 +15,8 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// source is where attempts to sign in come from: the account's own browsers, or else a network. The other known
-// browsers of a network are one source together, because an attacker can collect cookies.
+// source is the origin of sign-in attempts: either an account's own browsers, or a network. All other known browsers in
+// a network count as one source, because an attacker can collect cookies.
 type source struct {
 	owner   uint64
 	network netip.Prefix
@@ -32,7 +32,7 @@ type attempt struct {
 	login   string               // folded; only if no user has it
 	browser attendance.SessionID // only for the account's own browsers
 
-	// These are set only for a stranger.
+	// These fields are set only for an untrusted client; see [attempt.isStranger].
 	epoch  uint64 // of the user's sessions, so that a new password starts with new counts
 	wasOwn bool   // the browser was the account's own in an earlier epoch
 }
@@ -53,7 +53,7 @@ var (
 	perAccount = limit{burst: 50, every: time.Minute}
 )
 
-// bucket identifies the failures that count for one limit.
+// bucket identifies the failed sign-ins that count towards one limit.
 type bucket struct {
 	limit
 	attempt
@@ -71,8 +71,8 @@ func (at attempt) buckets() (own, shared, reserved bucket) {
 // own.
 func (at attempt) isStranger() bool { return at.exposed && at.owner == 0 }
 
-// accountBucket has the failures of all strangers on the account of an attempt. The former browsers of the account
-// have their own, so that guessing cannot keep a person out after a reset of the password.
+// accountBucket returns the bucket that counts the failures of all untrusted clients on the attempt's account. The
+// account's former browsers use a separate bucket, so that guessing cannot lock a person out after a password reset.
 func (at attempt) accountBucket() bucket {
 	return bucket{perAccount, attempt{user: at.user, login: at.login, epoch: at.epoch, wasOwn: at.wasOwn}}
 }
@@ -156,9 +156,10 @@ const waitingPerHasher = 128
 // waitingOutside bounds the visitors that wait for the hashers of the outside.
 const waitingOutside = 32
 
-// hashers bounds the passwords that are hashed at a time: one for equal attempts, half of all for a source. So a flood
-// waits behind itself, and delays other requests by a few hashes. The whole outside gets a quarter, with pauses.
-// On a public server the strangers wait apart, so that they cannot fill the queue of an account's own browser.
+// hashers limits how many passwords are hashed concurrently. Equal attempts share one hasher, and one source may use
+// half of all hashers. A flood therefore queues behind itself, and delays other requests by only a few hashes. All
+// requests from outside share a quarter of the hashers, with pauses. On a public server, untrusted clients wait in a
+// separate queue, so that they cannot fill the queue that an account's own browser uses.
 type hashers struct {
 	clock     clock.Clock
 	byAttempt *password.Limiters[attempt]

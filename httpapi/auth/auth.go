@@ -21,7 +21,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Config is what an Authenticator needs.
+// Config contains the dependencies and settings of an [Authenticator].
 type Config struct {
 	access.Cluster
 	Peers Peers
@@ -84,7 +84,7 @@ const MaxLogin = 512
 // ErrWrongPassword is the problem of a failed sign-in. It does not reveal what is wrong.
 var ErrWrongPassword = problem.New(problem.CodeUnauthenticated, "The login or the password is wrong.")
 
-// account is what signing in needs of the state, for one request with one password.
+// account contains the state that is needed to check one sign-in request with one password.
 type account struct {
 	user      attendance.User // zero for an unknown login
 	hash      string          // "" if the password cannot be right
@@ -190,7 +190,7 @@ func (a *Authenticator) SignInOnly(r *web.Request, user uint64, login, password 
 	return a.startSession(r, acc)
 }
 
-// accountReader returns an account from this node's state, and the attempt of a request on it.
+// accountReader reads an account from this node's state. It also returns the attempt that the request counts as.
 type accountReader func() (account, attempt, error)
 
 // verify returns the account if a text is its password, and records the result.

@@ -180,7 +180,8 @@ func (a *Authenticator) checkGuess(r *Request, find func() error) error {
 	return find()
 }
 
-// linkUse is the tries on the link of a pupil: those at school, or those of one network outside.
+// linkUse is the rate limit key for attempts to open a pupil's guardian link. All attempts at school share one key, and
+// each outside network has its own key.
 type linkUse struct {
 	pupil   uint64
 	outside string

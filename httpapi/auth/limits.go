@@ -24,12 +24,12 @@ func (l limit) wait(now, full time.Time) time.Duration {
 	return max(0, full.Sub(now)-time.Duration(l.burst-1)*l.every)
 }
 
-// maxBuckets bounds the memory that strangers can fill.
+// maxBuckets bounds the memory that untrusted clients can fill.
 const maxBuckets = 20_000
 
-// rates limit the requests of a caller that may change something, by kind. Without them a
-// script or a stuck client could fill the log, because duplicates are events too. The
-// tablet at a gate stands for a whole school, and an administrator for scripts.
+// rates limits the requests that may change data, for each kind of caller. Without these limits, an automated or stuck
+// client could fill the log, because duplicates are events too. A tablet at a gate sends the check-ins of a whole
+// school, and an administrator may run automated clients, so their limits are higher.
 var rates = [access.Kinds]limit{
 	access.Student: {burst: 120, every: 500 * time.Millisecond},
 	access.Teacher: {burst: 300, every: 200 * time.Millisecond},
@@ -42,7 +42,7 @@ var rates = [access.Kinds]limit{
 	access.Guardian: {burst: 30, every: 2 * time.Second},
 }
 
-// rateLimiter has a token bucket for each key.
+// rateLimiter keeps a token bucket for each key.
 type rateLimiter[K comparable] struct {
 	mu      sync.Mutex
 	full    map[K]time.Time // when the bucket is full again
@@ -78,7 +78,7 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 		return nil
 	}
 	who := c.Principal()
-	if c.APIToken != 0 { // a script must not use up the rate that its owner needs to revoke it
+	if c.APIToken != 0 { // an API client must not use up the rate that its owner needs to revoke it
 		who = attendance.Principal{Kind: attendance.DevicePrincipal, ID: c.APIToken}
 	}
 	wait := a.rates.take(r.Began, who, rates[c.Kind()])
@@ -94,7 +94,7 @@ func (a *Authenticator) checkRate(r *web.Request, route *Route, c *access.Caller
 // queueRate keeps one user from filling the session queue, or the log. Sign-ins and sign-outs count separately.
 var queueRate = limit{burst: 20, every: time.Minute}
 
-// queueUse is the commands of one kind that a user adds to the session queue.
+// queueUse is the rate limit key for the commands of one kind that a user adds to the session queue.
 type queueUse struct {
 	user uint64
 	op   attendance.Op

@@ -77,7 +77,7 @@ func TestFailuresOfOneNetworkCountTogether(t *testing.T) {
 	}
 }
 
-// TestFailuresAreBounded: strangers cannot fill the memory.
+// Untrusted clients cannot fill the memory.
 func TestFailuresAreBounded(t *testing.T) {
 	now := time.UnixMilli(1_770_000_000_000)
 	l := newFailures()

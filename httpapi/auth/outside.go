@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Opening is for whom a route is open at the outside listener.
+// Opening specifies who may use a route on the outside listener.
 type Opening uint8
 
 // The openings. A route is closed unless its row of the table opens it.
@@ -71,7 +71,8 @@ func (r *Request) MayBeStranger() (mayBe bool) {
 	return mayBe
 }
 
-// visitor is a client as the limits count it. An address outside shares no count with the same address at school.
+// visitor identifies a client for rate limiting. An IP address on the outside listener is counted separately from the
+// same address at school.
 type visitor struct {
 	network netip.Prefix
 	outside bool
@@ -92,8 +93,8 @@ const maxRunningPerVisitor = 48
 // ErrOverShare is the problem of a request from outside that exceeds its share. Nothing has been read for it.
 var ErrOverShare = problem.New(problem.CodeOverloaded, "Too many requests come from outside. Try again in a moment.")
 
-// Share bounds the requests from outside, so that a flood leaves the node to the school. Its methods may be called
-// concurrently.
+// Share limits the requests from outside, so that the node can still serve the school during a flood. Its methods may
+// be called concurrently.
 type Share struct {
 	rates *rateLimiter[netip.Prefix] // the zero key counts all visitors
 

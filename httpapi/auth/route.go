@@ -78,10 +78,10 @@ func (r Route) WithBody(maxBytes int64) Route {
 	return r
 }
 
-// AdmitsAPITokens reports whether an API token has the rights of its owner on the route.
+// AdmitsAPITokens reports whether an API token has the permissions of its owner on the route.
 func (r Route) AdmitsAPITokens() bool { return !r.Page && !r.SessionOnly }
 
-// Request is a request with its caller.
+// Request is an HTTP request together with its caller.
 type Request struct {
 	*web.Request
 	*access.Caller        // nil for a guest
@@ -94,7 +94,7 @@ type Request struct {
 // NewRequest returns a request without a caller. Its web.Request has yet to be set.
 func (a *Authenticator) NewRequest() *Request { return &Request{auth: a} }
 
-// Read runs f on a consistent state with the caller's rights, in the context of the request.
+// Read runs f on a consistent state with the caller's permissions, in the context of the request.
 func (r *Request) Read(how cluster.Read, f func(*access.Scope) error) (cluster.Freshness, error) {
 	return r.Caller.Read(r.Context(), how, f)
 }

@@ -51,7 +51,7 @@ func (a *Authenticator) SignOutBrowser(r *Request) {
 	}
 }
 
-// product is a word of the header User-Agent, and the name that people know.
+// product maps a word in the User-Agent header to the name that people know.
 type product struct{ word, name string }
 
 // The first match counts, because a browser also names those that it descends from.

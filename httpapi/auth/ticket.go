@@ -11,9 +11,9 @@ import (
 	"github.com/hadir-school/hadir/school/problem"
 )
 
-// A ticket stands for a session in the URL of one WebSocket. Browser programs with a
-// bearer token need it, because they cannot set headers there. It is valid once and for a
-// short time, because URLs end up in the logs of proxies.
+// A ticket replaces the session token in the URL of one WebSocket connection. An API client that runs in a browser and
+// uses a bearer token needs a ticket, because it cannot set headers on a WebSocket. A ticket is valid once and for a
+// short time, because proxies log URLs.
 //
 // A ticket is random bytes and the name of the node that created it. Only that node keeps the session, and any other
 // node redeems the ticket there. So one node decides about each ticket, by its own clock and without a quorum.
@@ -26,7 +26,7 @@ const (
 	ticketTimeout  = 2 * time.Second // for the response of the node that created a ticket
 )
 
-// Peers sends questions to the other nodes, and answers theirs; *cluster.Node implements it.
+// Peers sends requests to other nodes, and registers handlers for their requests; *cluster.Node implements it.
 type Peers interface {
 	Ask(ctx context.Context, member, question string, body []byte) ([]byte, error)
 	Answer(question string, f cluster.Answerer)
@@ -39,7 +39,7 @@ var (
 		"The node that created the ticket does not respond, or has an older version. Get a new ticket.")
 )
 
-// tickets are the unused tickets of this node.
+// tickets stores the unused tickets of this node.
 type tickets struct {
 	mu     sync.Mutex
 	byName map[string]ticket

@@ -16,8 +16,9 @@ const (
 	maxTurnWait = 2 * time.Second
 )
 
-// Turns bounds the cores that pages from outside use. A [Share] counts requests, but a guardian's page with a year of
-// letters costs a hundred times as much as a refusal. Its methods may be called concurrently.
+// Turns limits the CPU cores that page requests from outside may use. A [Share] only counts requests, but a guardian's
+// page with a year of attendance codes costs a hundred times as much as a refusal. Its methods may be called
+// concurrently.
 type Turns struct {
 	clock clock.Clock
 	taken chan struct{}

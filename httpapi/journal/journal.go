@@ -18,7 +18,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// Store keeps the rows; *store.Node implements it.
+// Store stores the journal's rows; *store.Node implements it.
 type Store interface {
 	// AppendJournal adds rows, synced to disk, and removes the rows that keep excludes.
 	AppendJournal(rows []store.JournalRow, keep store.JournalKeep) error
@@ -63,10 +63,10 @@ type Journal struct {
 	failing bool       // the last write failed; guarded by writing
 }
 
-// summary is the key of attempts that are counted together.
+// summary is the key under which similar attempts are counted in one row.
 type summary struct{ from, who, why string }
 
-// summaries has a row for each key.
+// summaries contains one journal row for each key.
 type summaries map[summary]*store.JournalRow
 
 // New returns the journal of a node. Close it before the store.

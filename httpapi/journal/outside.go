@@ -16,7 +16,7 @@ const (
 	maxOutside    = 50
 )
 
-// outsideWindow counts the requests from outside. It starts with the first of them.
+// outsideWindow counts the requests from outside during one time window. The window starts with its first request.
 type outsideWindow struct {
 	total     int
 	visitors  map[netip.Prefix]int

@@ -162,7 +162,7 @@ func (l *Live) sendCluster(now time.Time) {
 	l.hub.Publish(stream.Cluster, nil, full)
 }
 
-// statusFrame reports whether the node that serves its stream is up to date.
+// statusFrame reports whether the node that serves the stream is up to date.
 type statusFrame struct {
 	HasLeader bool `json:"has_leader"`
 	Stale     bool `json:"stale"`

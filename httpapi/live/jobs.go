@@ -24,7 +24,7 @@ type jobStep struct {
 	endedAt time.Time // on the node that ran it
 }
 
-// steps has the progress of the jobs that this node runs.
+// steps stores the progress of the jobs that this node runs.
 type steps struct {
 	clock clock.Clock
 

@@ -45,7 +45,7 @@ type Webhooks interface {
 	Status(ctx context.Context) ([]webhook.Status, error)
 }
 
-// Config is what a Live needs.
+// Config contains the dependencies of a [Live].
 type Config struct {
 	access.Cluster
 	Auth     *auth.Authenticator
@@ -63,7 +63,7 @@ type Config struct {
 	Exported func(seq uint64) []string
 }
 
-// Live feeds the stream of a node. Its methods may be called concurrently.
+// Live publishes updates to a node's stream. Its methods may be called concurrently.
 type Live struct {
 	Config
 	hub      *stream.Hub

@@ -16,7 +16,7 @@ import (
 	"github.com/hadir-school/hadir/store"
 )
 
-// presence is who is connected to each node. It never changes.
+// presence lists the users who are connected to each node. It is immutable.
 type presence []nodePresence
 
 type nodePresence struct {

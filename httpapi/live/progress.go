@@ -9,7 +9,7 @@ import (
 	"github.com/hadir-school/hadir/httpapi/stream"
 )
 
-// progress follows the newest check-ins of people who subscribe to their progress.
+// progress tracks the replication and export of the newest check-ins, for users who subscribe to that progress.
 type progress struct {
 	wake chan struct{} // holds one signal
 
@@ -19,7 +19,7 @@ type progress struct {
 	steps []followed // oldest first; for the goroutine of feed only
 }
 
-// followed is a check-in with the progress that was sent last.
+// followed is a tracked check-in, with the progress that was last sent to its user.
 type followed struct {
 	seq, user uint64
 	since     time.Time

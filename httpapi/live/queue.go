@@ -17,7 +17,7 @@ const (
 	minQueueInterval = 250 * time.Millisecond
 )
 
-// QueueNode is the queue of a node.
+// QueueNode describes the check-in queue of one node.
 type QueueNode struct {
 	ID        string      `json:"id"`
 	Error     string      `json:"error,omitempty"`
@@ -45,7 +45,7 @@ type queueRoute struct {
 	Why   string `json:"why,omitempty"`
 }
 
-// QueueRedis are the copies and jobs in Redis.
+// QueueRedis counts the check-in copies and jobs in Redis, by state.
 type QueueRedis struct {
 	Scheduled int `json:"scheduled"`
 	Pending   int `json:"pending"`
@@ -88,7 +88,7 @@ func CountJobs(all []jobs.Job) map[string]map[jobs.State]int {
 	return counts
 }
 
-// ExportNumbers are the numbers of an export target.
+// ExportNumbers describes the state and lag of one export target.
 type ExportNumbers struct {
 	Target    string  `json:"target"`
 	State     string  `json:"state"`
@@ -106,7 +106,8 @@ func ExportNumbersOf(s report.Status) ExportNumbers {
 	}
 }
 
-// exportFrame adds why a target fails. A node that stands by knows that, too, although its state does not show it.
+// exportFrame adds the reason why a target fails. A node on standby also knows that reason, although its state does not
+// show the failure.
 type exportFrame struct {
 	ExportNumbers
 	Failure report.Reason `json:"failure,omitempty"`
@@ -118,7 +119,7 @@ type webhookNumbers struct {
 	LagEvents uint64 `json:"lag_events"`
 }
 
-// queueFrame has the numbers of GET /queue and GET /export.
+// queueFrame contains the numbers that GET /queue and GET /export return.
 type queueFrame struct {
 	Nodes    []QueueNode                   `json:"nodes"`
 	Redis    *QueueRedis                   `json:"redis"`

@@ -236,7 +236,7 @@ func audience(s *access.Scope) (a stream.Audience, err error) {
 	return a, err
 }
 
-// source returns the events of this node to the hub.
+// source implements [stream.Source]. It reads this node's events for the hub.
 type source struct{ node access.Node }
 
 // Current implements stream.Source.
@@ -287,7 +287,7 @@ func owner(e attendance.Event) (user uint64, days attendance.DayRange) {
 	return 0, days
 }
 
-// rights returns whose rights an event may have changed.
+// rights returns the users whose permissions an event may have changed.
 func rights(e attendance.Event) stream.Rights {
 	switch d := e.Detail.(type) {
 	case attendance.UserChange:

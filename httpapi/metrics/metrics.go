@@ -14,8 +14,8 @@ import (
 	"github.com/hadir-school/hadir/cluster"
 )
 
-// Metrics are the measurements of a node, hadir_*, in their own registry. They implement
-// cluster.Observer, so they are created before the node.
+// Metrics contains a node's hadir_* metrics, in a separate registry. It implements cluster.Observer, so it is created
+// before the node.
 type Metrics struct {
 	registry *prometheus.Registry
 

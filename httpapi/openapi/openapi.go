@@ -112,7 +112,7 @@ func Load() (*Document, error) {
 	return d, nil
 }
 
-// Map is a mapping in the order of the file.
+// Map is a YAML mapping that preserves the order of its keys.
 type Map[T any] []Entry[T]
 
 // Entry is a key with its value.

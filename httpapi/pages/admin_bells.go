@@ -91,7 +91,7 @@ func readWhoTeaches(tx *access.Scope, d *ui.Bells) error {
 	return nil
 }
 
-// setTeaching moves the ticked people to the list that the button names.
+// setTeaching moves the selected people to the list that the button names.
 func setTeaching(r *request, in *form, d *ui.Bells) (next, error) {
 	d.Form.Act, d.Values = "teachers", nil // The boxes have the names of those for the weekdays.
 	nonTeaching, err := strconv.ParseBool(in.text(nonTeachingBox))
@@ -135,7 +135,7 @@ func usualPlan(bells lessons.Bells) url.Values {
 	return v
 }
 
-// planBells replaces the periods of the ticked days.
+// planBells replaces the periods of the selected days.
 func planBells(r *request, in *form, _ *ui.Bells) (next, error) {
 	periods, err := sentPlan(in)
 	if err != nil {

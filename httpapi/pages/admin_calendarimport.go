@@ -113,7 +113,7 @@ func readPreview(r *request, d *ui.CalendarPreview, c calendar.Calendar) error {
 				d.Skipped = append(d.Skipped, row)
 			default:
 				row.Value, row.Why = fmt.Sprint(e.First, " ", e.Last, " ", e.Name), uiRemark(e.Doubt)
-				isPast := e.Last < tx.Today() // it would change letters
+				isPast := e.Last < tx.Today() // it would change attendance codes
 				row.Picked = e.Doubt.Code == "" && !isPast || d.Values != nil
 				d.New = append(d.New, row)
 			}

@@ -17,10 +17,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// step is a line of a checklist.
+// step is one item of a checklist.
 type step struct {
-	// key selects its texts: step.KEY is the title, todo.KEY says what to do, and sofar.KEY shows the figures of its
-	// progress.
+	// key selects its texts: step.KEY is the title, todo.KEY says what to do, and sofar.KEY shows its progress in
+	// numbers.
 	key  string
 	path string
 	// required keeps a school from putting the step aside.
@@ -138,8 +138,8 @@ func skipExtras(r *request, _ *form, _ *ui.AdminHome) (next, error) {
 	return done(adminPath, "changed"), nil
 }
 
-// setFirstDay sets the day from which attendance counts. A past day, or another date instead of a chosen one, can
-// change letters, so only the settings take those.
+// setFirstDay sets the day from which attendance counts. It rejects a past day, and a replacement of a day that is
+// already set. Both can change attendance codes, so only the "General settings" page accepts them.
 func setFirstDay(r *request, in *form, _ *ui.AdminHome) (next, error) {
 	day, err := readDay(in.values, countsField)
 	if err != nil {

@@ -14,7 +14,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// peopleParams are the filters of the list of people. Its forms pass them on, so that the way back keeps them.
+// peopleParams are the filters of the list of people. Its forms pass them on, so that the user returns to the same
+// filtered list.
 var peopleParams = []string{"q", "role", "active", "class", "lacks"}
 
 // peopleFilter returns the pairs of peopleParams in a request, with a value for lacks.
@@ -115,7 +116,7 @@ func readPersonRow(tx *access.Scope, u attendance.User, lacks people.Lacks) (ui.
 	return row, nil
 }
 
-// addToday sets the letter of each active person.
+// addToday sets today's attendance code in the row of each active person.
 func addToday(tx *access.Scope, rows []ui.PersonRow) error {
 	ids := make([]uint64, len(rows))
 	for i, row := range rows {

@@ -79,7 +79,7 @@ func deactivate(r *request, in *form, id uint64) (next, error) {
 	return done(userPath(id), "changed"), nil
 }
 
-// readmit activates a user, who rejoins the ticked groups.
+// readmit activates a user, who rejoins the selected groups.
 func readmit(r *request, in *form, id uint64) (_ next, err error) {
 	back := people.Return{User: id, Groups: in.pickedIDs()}
 	if len(back.Groups) > 0 {

@@ -68,7 +68,7 @@ func (s *Site) readParams(r *request, d *ui.Params) (err error) {
 
 		typed := typedSettings(d.Values)
 		for _, setting := range settings.All {
-			if setting.Switch == settings.GuardPasswords && tx.Hosting().IsOn() { // The guard always applies there.
+			if setting.Switch == settings.GuardPasswords && tx.Hosting().IsOn() { // Always on at a hosted school.
 				continue
 			}
 			_, isTyped := typed[setting.Name]
@@ -100,8 +100,9 @@ func uiSetting(
 	return row
 }
 
-// typedSettings returns the values in a form. It leaves out a field that the form lacks, as that of an older program
-// does. It also leaves out a switch that is as the form has shown it, because another page may have turned that since.
+// typedSettings returns the values in a form. It omits a field that the form lacks, as a form from an older version
+// may. It also omits a switch that the user has left unchanged, because another page may have changed that switch
+// since.
 func typedSettings(form url.Values) map[string]settings.Value {
 	typed := make(map[string]settings.Value)
 	if !form.Has("time_zone") { // No form was sent, or that of one switch.
@@ -124,8 +125,8 @@ func typedSettings(form url.Values) map[string]settings.Value {
 
 // fingerprint identifies the parameters that a form was made from, so that it does not undo a concurrent change.
 //
-// During an upgrade, a form goes from one program to another, so the hashed text never changes. A new parameter is
-// appended only if it is set: until then, an older program has the same fingerprint.
+// During an upgrade, one version may render a form that another version receives, so the hashed text never changes. A
+// new parameter is appended only if it is set: until then, an older version computes the same fingerprint.
 func fingerprint(p attendance.Params) string {
 	var offsets []string
 	for _, c := range p.Zone.Changes {
@@ -202,7 +203,7 @@ func uiSettingChange(c settings.Change, lang ui.Lang) ui.Change {
 	return ui.Change{Name: c.Name, Before: format(c.Before), After: format(c.After)}
 }
 
-// changeSettings stores the changes. A switch that is turned is offered no more.
+// changeSettings stores the changes. Once a switch has changed, the pages no longer suggest changing it.
 func changeSettings(r *request, key string, before, after settings.Values) error {
 	for _, c := range before.Changes(after) {
 		if err := checkTurn(r, c.Switch, c.After.IsYes()); err != nil {
@@ -230,8 +231,8 @@ func endOffer(r *request, s settings.Switch) error {
 	return checklist.SetAside(r.Context(), r.Caller, s.Name, true)
 }
 
-// setSwitch returns the action that turns a switch by the answer yes or no, for the page with a path. Either answer
-// ends its offer.
+// setSwitch returns the action that sets a switch from the answer yes or no, for the page at path. After either answer,
+// the pages no longer suggest changing the switch.
 func setSwitch[T any](s settings.Switch, path string) action[T] {
 	return func(r *request, in *form, _ *T) (next, error) {
 		answer := in.text(s.Name)

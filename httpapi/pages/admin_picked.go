@@ -14,10 +14,10 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// The forms of these paths name the people who are ticked in the list. Each responds with a page, because a redirect
+// The forms of these paths name the people who are selected in the list. Each responds with a page, because a redirect
 // would put the people into the address.
 
-// pickedPeople returns the ids of the ticked people.
+// pickedPeople returns the ids of the selected people.
 func (f *form) pickedPeople() ([]uint64, error) {
 	ids := slices.Compact(f.pickedIDs())
 	if len(ids) == 0 || len(ids) > people.MaxCommandIDs {

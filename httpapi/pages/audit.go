@@ -106,7 +106,8 @@ func (s *Site) readAudit(r *request, d *ui.Audit) error {
 	})
 }
 
-// lostReceiptJSON is attendance.LostReceipt in an event. Programs get it as a time, because the field is required.
+// lostReceiptJSON is attendance.LostReceipt in an event. API clients receive it as a time, because the field is
+// required.
 const lostReceiptJSON = `"received_at": "9999-12-31T23:59:59.999Z"`
 
 // actorIcons stand for the actors without initials.

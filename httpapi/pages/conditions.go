@@ -21,7 +21,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// conditionFunc returns how things stand on a page, for its row in a menu. It uses the readers of that page.
+// conditionFunc returns the status line that a menu shows for a page. It uses that page's readers.
 type conditionFunc func(r *request, lang ui.Lang) (ui.Condition, error)
 
 // conditions has the rows that show more than their purpose, by address.
@@ -54,7 +54,8 @@ func ofState(f func(*access.Scope, ui.Lang) (ui.Condition, error)) conditionFunc
 	}
 }
 
-// addConditions fills the rows of a menu. A finding of the verdict comes first. A row that cannot be read is unknown.
+// addConditions sets the status line of each row in a menu. A health finding takes precedence. If a status cannot be
+// read, the row shows it as unknown.
 func (s *Site) addConditions(r *request, groups []ui.MenuGroup) {
 	lang := langOf(r.Request)
 	conditions, trouble := s.conditions(), s.troubleByPage(r)
@@ -79,8 +80,8 @@ func (s *Site) addConditions(r *request, groups []ui.MenuGroup) {
 	}
 }
 
-// troubleByPage returns the worst finding of the verdict for each page of the settings, by address. A finding belongs
-// to the page of its remedy, or else to that of the servers.
+// troubleByPage returns the worst health finding for each settings page, by URL. A finding belongs to the page that
+// fixes it, or else to the Servers page.
 func (s *Site) troubleByPage(r *request) map[string]ui.Warning {
 	v := s.findings(r.Request)
 	all := s.warnings(r.Context(), v)

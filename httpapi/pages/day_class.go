@@ -142,14 +142,14 @@ func readSession(tx *access.Scope, roll register.Roll, d *ui.Class) {
 	}
 }
 
-// mayCall reports whether a group has a running session whose roll the caller may take.
+// mayCall reports whether a group has a running session whose roll call the caller may take.
 func mayCall(tx *access.Scope, roll register.Roll) bool {
 	session := roll.Session()
 	call := attendance.RollCall{GroupID: roll.Group.ID, Day: session.Day}
 	return session.Number != 0 && facts.MayChange(tx, nil, call)
 }
 
-// doubtfulIn returns the pupils whom the caller should look for. Each leads to her row of the roll.
+// doubtfulIn returns the pupils whom the caller should look for. Each link leads to the pupil's row in the roll call.
 func doubtfulIn(tx *access.Scope, roll register.Roll) (all []ui.Link) {
 	for _, m := range roll.Members {
 		if m.IsDoubtful() && mayCall(tx, roll) {

@@ -15,8 +15,8 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// contactStatuses are what a page shows about the parents of missing pupils. A page reads them with its state, and
-// completes them after that transaction, because it may have to ask the leader.
+// contactStatuses records whether the parents of missing pupils were contacted. A page reads the statuses in its read
+// transaction, and completes them afterwards, because that may require a request to the leader.
 type contactStatuses struct {
 	all    notices.ContactStatuses
 	zone   siteZone
@@ -80,7 +80,8 @@ func (t *contactStatuses) readContacts(tx *access.Scope) error {
 	return nil
 }
 
-// readContactStatuses reads the contact statuses of the missing pupils in some rolls, and all open items of the caller.
+// readContactStatuses reads the contact statuses of the missing pupils in some class lists, and all open items of the
+// caller.
 func (s *Site) readContactStatuses(tx *access.Scope, rolls []register.Roll, t *contactStatuses) error {
 	all, err := s.Notices.ContactStatuses(tx, rolls)
 	if err != nil {

@@ -51,8 +51,8 @@ func uiOverride(c attendance.Correction, o attendance.Override) ui.Override {
 	return ui.Override{At: new(wallTime(o.At))}
 }
 
-// fixForms returns a form for each session that the caller may correct. sent is what a refused form had. The times
-// of the staff count on a timesheet, so they can be corrected on a day without a letter, too.
+// fixForms returns a form for each session that the caller may correct. sent contains the values of a refused form.
+// Staff times count on a timesheet, so they can be corrected even on a day without an attendance code.
 func (p personDay) fixForms(tx *access.Scope, sent ui.Inputs) (all []ui.FixForm) {
 	hasLetter := len(p.marks) > 0 && len(p.facts.Sessions(p.day)) > 0
 	if (!hasLetter && p.user.Role == attendance.Student) ||

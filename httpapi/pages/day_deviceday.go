@@ -9,8 +9,8 @@ import (
 
 // The hidden fields of a roll call and of a lesson.
 const (
-	// deviceField has the time of the browser in milliseconds. It is empty without a script. A lesson may wait on the
-	// phone for days, and has the time at which the teacher began to fill it in.
+	// deviceField contains the browser's time in milliseconds. It is empty without JavaScript. A lesson may wait on the
+	// phone for days, so its field contains the time at which the teacher began to fill it in.
 	deviceField = "device"
 	// todayField is set if the form was opened for the day or the night that was running by the server's clock.
 	todayField = "is_today"
@@ -42,7 +42,8 @@ func isForToday(sent url.Values, isRunning bool) bool {
 // otherDeviceDay returns the day of the browser if a form for today is about another day. Otherwise it returns zero,
 // also for a form without the browser's time. end is that of the session, or 0 for a lesson.
 //
-// The roll of Monday's night, from 22:00 to 06:00, agrees with a phone from Monday 00:00 until Tuesday 07:00.
+// For example, the roll call of Monday's night session, from 22:00 to 06:00, accepts a phone time from Monday 00:00
+// until Tuesday 07:00.
 func otherDeviceDay(in *form, zone attendance.Zone, day attendance.Day, end attendance.Minute) (time.Time, error) {
 	device, err := in.deviceTime()
 	if err != nil || device == 0 || !isForToday(in.values, false) {

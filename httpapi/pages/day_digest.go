@@ -40,7 +40,7 @@ func uiDigest(s recap.Sheet, labels sheetNames, byName bool, lang ui.Lang) *ui.D
 		otherOrder = sortByName
 	}
 
-	// Without the parameter letters, the month of a department leads to its timesheet.
+	// Without the parameter "letters", a department's month redirects to its timesheet.
 	reorder := recapOf(s.Selection, "sort", otherOrder, "letters", "true")
 	d := &ui.Digest{SheetSummary: uiSummary(s, lang), ByName: byName, Reorder: reorder, Later: s.LaterNote(lang)}
 	for _, row := range rows {
@@ -88,7 +88,8 @@ func attendedShare(t attendance.Totals, per int) int {
 	return min(max(share, 1), per-1)
 }
 
-// openRollOf returns the URL of the latest roll of a draft that is not taken, or "" unless the caller may enter it.
+// openRollOf returns the URL of the latest roll call that is not taken on a draft sheet. It returns "" if the caller
+// may not enter that roll call.
 func openRollOf(tx *access.Scope, s recap.Sheet) (string, error) {
 	if len(s.NotTaken) == 0 || !s.HasRoll || len(s.Revisions) > 0 {
 		return "", nil

@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// everyone yields each member of the rolls once, with the first group that has them.
+// everyone yields each member of the lists once, with the first group that contains the member.
 func everyone(rolls []register.Roll) iter.Seq2[*register.Member, *attendance.Group] {
 	return func(yield func(*register.Member, *attendance.Group) bool) {
 		var seen []bool // by id: ids are dense, and a map would take most of the time of a refresh
@@ -47,10 +47,12 @@ func countOf(rolls ...register.Roll) (c ui.Count) {
 	return c
 }
 
-// isUnknown reports whether the row of a member has the letter ?. Without a gate, it has that before the session opens.
+// isUnknown reports whether a member's row shows "?" for not taken. Without a gate, it does so even before the session
+// opens.
 func isUnknown(m register.Member) bool { return m.Flags&attendance.NotTaken != 0 }
 
-// summaryOf returns today's figures of some classes. Without a gate, the share is that of the classes that are taken.
+// summaryOf returns today's counts for some classes. Without a gate, the attendance rate covers only the classes whose
+// roll call is taken.
 func summaryOf(classes []register.Roll) ui.Summary {
 	if !hasNoGate(classes) {
 		return ui.Summary{Count: countOf(classes...), Share: shareOf(classes)}
@@ -78,7 +80,7 @@ func summaryOf(classes []register.Roll) ui.Summary {
 // hasFigures reports whether a class has school by now, and is taken.
 func hasFigures(class register.Roll) bool { return class.IsDue() && !class.IsUntaken() }
 
-// hasNoGate reports whether some rolls are of a school without a gate.
+// hasNoGate reports whether some class lists belong to a school without a gate.
 func hasNoGate(rolls []register.Roll) bool { return len(rolls) > 0 && rolls[0].NoGate }
 
 // shareOf returns the share of some classes or departments. Every page that shows a share calls it. It is zero while
@@ -105,8 +107,8 @@ func shareOf(classes []register.Roll) (s ui.Share) {
 	return s
 }
 
-// staffToday returns the figures of the staff in some rolls. Without a gate, most are unknown until they save a roll,
-// so the page counts them among all: "2 of 9", and not "2 of 2".
+// staffToday returns today's counts for the staff in some lists. Without a gate, most staff are unknown until they save
+// a roll call, so the total includes them: "2 of 9", and not "2 of 2".
 func staffToday(staff []register.Roll) ui.StaffToday {
 	today := ui.StaffToday{Count: countOf(staff...), Share: shareOf(staff)}
 	if came := today.Present + today.Late; hasNoGate(staff) {
@@ -115,7 +117,7 @@ func staffToday(staff []register.Roll) ui.StaffToday {
 	return today
 }
 
-// staffOf returns the rolls without their pupils, whom a club has.
+// staffOf returns the lists without their pupils. A club, for example, contains pupils.
 func staffOf(rolls []register.Roll) (staff []register.Roll) {
 	for _, roll := range rolls {
 		staff = append(staff, roll.Only(func(m register.Member) bool { return m.Role != attendance.Student }))
@@ -139,7 +141,7 @@ func codeOf(m attendance.Mark) ui.Code {
 	return codes[m.Code]
 }
 
-// partOf returns the figure that counts a member.
+// partOf returns the code under which ui.Count counts a member.
 func partOf(m register.Member) ui.Code {
 	if m.IsLater && m.Code == attendance.NotYet {
 		return ui.Later
@@ -160,7 +162,7 @@ func isIn(code ui.Code) func(register.Member) bool {
 	return func(m register.Member) bool { return partOf(m) == code }
 }
 
-// filters select members, by the value of the parameter show. Each figure of ui.Count has one with its name.
+// filters select members, by the value of the parameter show. Each number in ui.Count has a filter of the same name.
 var filters = map[string]func(register.Member) bool{
 	"present":   isIn(ui.Present),
 	"late":      isIn(ui.Late),

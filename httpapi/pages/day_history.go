@@ -26,8 +26,9 @@ func (s *Site) historyRoutes() []auth.Route {
 	}
 }
 
-// readMonth returns the letters of a person in the month of a day. link returns the page of a day; without linkDays
-// only the adjacent months are links. It has only the days that the caller may see, and is nil without one.
+// readMonth returns a person's attendance codes for the month that contains a day. link returns the URL of a day;
+// without linkDays, only the adjacent months are links. The result contains only the days that the caller may see, and
+// is nil if there are none.
 func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(attendance.Day) string, linkDays bool) (*ui.Month, error) {
 	days := current.Month()
 	visible, err := tx.ToView(days).DaysOf(user)
@@ -43,7 +44,7 @@ func readMonth(tx *access.Scope, user uint64, current attendance.Day, link func(
 	return month, nil
 }
 
-// drawMonth returns the calendar of a month, from the verdicts and the visible days of a person.
+// drawMonth returns the calendar of a month, from a person's computed attendance and visible days.
 func drawMonth(
 	tx *access.Scope, verdict func(attendance.Day) attendance.Verdict, visible attendance.DaySet,
 	current attendance.Day, link func(attendance.Day) string, linkDays bool,

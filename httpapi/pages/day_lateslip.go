@@ -141,7 +141,7 @@ func (s *Site) arrive(r *request, in *form, d *ui.LateSlip) (next, error) {
 		return in.orReturn("checked_in", done(dayPath, "checked_in")), nil
 	}
 
-	// A corrected letter stays. The reason must not go to another session of the day instead.
+	// A corrected attendance code stays. The reason must not go to another session of the day instead.
 	var members []register.Member
 	if _, err := r.Read(access.Strong, func(tx *access.Scope) (err error) {
 		members, err = register.ReadMembers(tx, []uint64{user})
@@ -171,7 +171,7 @@ func setLateReason(r *request, in *form, _ *ui.LateSlip) (next, error) {
 	}); err != nil {
 		return nil, err
 	}
-	if note.Session == 0 && mayWrite { // The letter has changed since the form was opened.
+	if note.Session == 0 && mayWrite { // The code has changed since the form was opened.
 		return in.orReturn("not_late", done(dayPath, "not_late")), nil
 	}
 

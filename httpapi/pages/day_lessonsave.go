@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// formAnswers has the answers of a lesson as the rows of a roll spell them.
+// formAnswers maps the answers of a lesson to the values that the rows of a roll call form use.
 var formAnswers = map[lessons.Answer]string{
 	lessons.Present: string(ui.Present), lessons.Late: string(ui.Late), lessons.Missing: string(ui.Absent),
 	lessons.Sick: string(ui.Sick), lessons.Excused: string(ui.Excused), lessons.NotPart: ui.NotPart,
@@ -102,10 +102,10 @@ func newDraft(r *request, l attendance.Lesson) (draft lessons.Draft, err error) 
 	return draft, err
 }
 
-// followTimes makes the untouched rows of a new lesson begin again if the teacher has chosen another start, and reports
-// whether that changes a row. A form for yesterday opens with period 1, in which a latecomer has no tick. She must not
-// get a B because the teacher chooses period 5. Another start, or another teacher who is replaced, also decides anew
-// who is not part.
+// followTimes resets the untouched rows of a new lesson if the teacher has chosen another start, and reports whether a
+// row has changed. For example, a form for yesterday opens with period 1, in which a latecomer is not marked present.
+// She must not get a B (skipped) because the teacher then chooses period 5. A change of the start, or of the replaced
+// teacher, also recomputes which pupils are not part of the lesson.
 func followTimes(r *request, v url.Values, e lessons.Entry) (hasChanged bool, _ error) {
 	id, shown, err := askedLesson(r)
 	if err != nil || id != 0 {
@@ -197,9 +197,9 @@ func sentLessonAnswers(v url.Values) (map[uint64]lessons.Answer, error) {
 	return answers, nil
 }
 
-// saveLesson saves the form. As in a roll call, "all are present" only gets the form back with the ticks, and so does
-// "whole class". The first save only asks if it would newly miss many pupils, or if the browser has another day. The
-// misses of an activity change no letter.
+// saveLesson saves the form. As in a roll call, the buttons "all are present" and "whole class" save nothing, and
+// return the form with the boxes checked. The first save asks for confirmation instead if it would newly mark many
+// pupils absent, or if the browser's date differs. An absence from an activity changes no attendance code.
 func saveLesson(r *request, in *form, d *ui.Lesson) (next, error) {
 	e, err := sentLesson(r, in)
 	if err != nil {

@@ -58,7 +58,7 @@ func (s *Site) readChangedMonths(r *request, tx *access.Scope, d *ui.ChangedMont
 	return nil
 }
 
-// readChangedPart reads the part of a first page that a script refreshes while closed sheets are unchecked.
+// readChangedPart reads the part of a home page that JavaScript refreshes while closed sheets are unchecked.
 func (s *Site) readChangedPart(r *request, d *ui.ChangedMonths) error {
 	return r.readState(func(tx *access.Scope) error {
 		tx.MarkChecked()

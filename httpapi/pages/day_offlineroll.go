@@ -16,15 +16,15 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// keptDays is for how many days a phone can take the roll without a signal, including today.
+// keptDays is the number of days, including today, for which a phone can take roll calls offline.
 const keptDays = 7
 
-// offlineRoll sends the empty roll that a phone keeps. It is the same for all users, without personal data.
+// offlineRoll sends the empty roll call form that a phone caches. It is the same for all users, without personal data.
 func (s *Site) offlineRoll(r *auth.Request) error {
 	return s.send(r, http.StatusOK, "offlineroll", ui.Frame{Lang: langOf(r), IsOffline: true}, ui.BlankRoll())
 }
 
-// keptClassesJSON has all that a phone keeps about the classes of its teacher; see ui/src/lib/classes.ts.
+// keptClassesJSON contains everything that a phone stores about its teacher's classes; see ui/src/lib/classes.ts.
 type keptClassesJSON struct {
 	User    string            `json:"user"`
 	School  string            `json:"school"`
@@ -55,7 +55,8 @@ type keptRollJSON struct {
 	Pupils  []uint64          `json:"pupils"`
 }
 
-// sendKeptClasses sends the coming rolls of the caller's own classes, and of those in which she stands in.
+// sendKeptClasses sends the upcoming roll calls of the caller's own classes, and of the classes that she covers as a
+// stand-in.
 func sendKeptClasses(r *auth.Request) error {
 	var kept keptClassesJSON
 	if _, err := r.Read(cluster.Read{}, func(tx *access.Scope) error {

@@ -42,7 +42,7 @@ func readOwnDay(r *request, d *ui.OwnDay) error {
 	return err
 }
 
-// readOwnRoll reads the roll or the lesson that stands in for the caller's check-in.
+// readOwnRoll reads the roll call or the lesson that replaces the caller's check-in.
 func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	me, err := register.ReadAttendee(tx, tx.Viewer.ID, tx.Now())
 	if err != nil {
@@ -69,9 +69,9 @@ func readOwnRoll(tx *access.Scope, d *ui.OwnDay) error {
 	return nil
 }
 
-// offerCheckIn sets the times and the offer. Until the caller has an arrival, that is the check-in, unless she is free
-// or on leave. The staff roll call gives her no arrival. The offer is the check-out after her own roll call, or when
-// the check-in page puts that first.
+// offerCheckIn sets the caller's times, and chooses the button that the line shows. Until the caller has an arrival, it
+// shows the check-in, unless she is free or on leave. The staff roll call gives her no arrival. It shows the check-out
+// after her own roll call, or when the check-in page puts the check-out first.
 func offerCheckIn(today ui.Today, d *ui.OwnDay) {
 	m := today.Mark
 	isDue := m == nil

@@ -33,7 +33,7 @@ func dayOf(user uint64, day attendance.Day) string {
 	return fmt.Sprintf("/people/%d/days/%s", user, day)
 }
 
-// personDay is the day of a person that a path names.
+// personDay is the person and the day that a URL path names.
 type personDay struct {
 	user  attendance.User
 	day   attendance.Day
@@ -112,7 +112,7 @@ func (p personDay) lateSession() (session uint8) {
 	return session
 }
 
-// readSightings reads the ticks and the misses of the day.
+// readSightings reads when roll calls and lessons marked the person present or absent on the day.
 func (p personDay) readSightings(tx *access.Scope, d *ui.PersonDay) error {
 	for _, o := range p.facts.Observations {
 		if o.Day != p.day || o.Saw == 0 {

@@ -24,13 +24,13 @@ func (s *Site) practiceRoutes() []auth.Route {
 	}
 }
 
-// practise stores nothing. The form comes back with what a roll would have stored.
+// practise stores nothing. The form comes back with what a roll call would have stored.
 func practise(_ *request, in *form, d *ui.Practice) (next, error) {
 	d.IsSaved = !in.values.Has("all")
 	return stay(http.StatusOK), nil
 }
 
-// readPractice reads the form of a roll for a class whose first day is yet to come. Afterwards it has no rows.
+// readPractice reads the roll call form of a class before its first day. From that day on, the form has no rows.
 func readPractice(r *request, d *ui.Practice) error {
 	id, err := r.PathID()
 	if err != nil {
@@ -68,7 +68,7 @@ func readPractice(r *request, d *ui.Practice) error {
 	})
 }
 
-// mayPractise reports whether the caller may take the roll of a class, or is about to take charge of it.
+// mayPractise reports whether the caller may take the roll call of a class, or is about to take charge of it.
 func mayPractise(tx *access.Scope, class uint64) (bool, error) {
 	charge, err := tx.Membership(class, store.Responsible, tx.Viewer.ID)
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// checkInRows builds the rows of the table of check-ins. It is valid as long as its scope.
+// checkInRows builds the rows of the check-in table. It is valid only while its scope is open.
 type checkInRows struct {
 	tx         *access.Scope // decides whose coordinates the caller may read
 	zone       siteZone

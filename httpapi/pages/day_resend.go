@@ -11,7 +11,7 @@ import (
 	"github.com/hadir-school/hadir/school/resend"
 )
 
-// keptForm is a form that a phone keeps, and sends again after a restore; see ui/src/lib/resend.ts.
+// keptForm is a form that a phone has stored, and resends after a restore; see ui/src/lib/resend.ts.
 type keptForm struct {
 	*form
 	origin  resend.Origin

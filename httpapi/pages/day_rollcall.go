@@ -135,7 +135,8 @@ func uiSeat(tx *access.Scope, seat register.Row, c register.Change, ticksAll, is
 		answer = register.Present
 	}
 
-	// The first is chosen when the tick is taken away. After the session, a teacher does that to mend her own.
+	// The first answer is preselected when the box is unchecked. After the session, a teacher unchecks a box to fix her
+	// own mistake.
 	missed := []string{string(register.Absent)}
 	if seat.Arrived() || answer == register.Away {
 		missed = []string{string(register.Away), string(register.Never)}
@@ -175,7 +176,8 @@ func requestKind(m register.Member) string {
 	return ""
 }
 
-// isStarted reports whether the teacher's task is to take ticks away, because at least half of the rows have one.
+// isStarted reports whether at least half of the rows are marked present. The teacher's task is then to uncheck the
+// missing members.
 func isStarted(roll ui.RollForm) bool {
 	ticked := 0
 	for _, row := range roll.Seats {
@@ -200,7 +202,7 @@ func uiSeen(tx *access.Scope, seen register.Seen) ui.Seen {
 }
 
 // sentAnswers reads the fields of a form. Each row has the fields was, pick, why and all, followed by the member's id.
-// A form from version 0.3.0 has only the ticks, and means that all others are away.
+// A form from version 0.3.0 contains only the checked boxes, and means that all others are away.
 func sentAnswers(v url.Values) (register.Answers, error) {
 	day, err := readDay(v, "date")
 	if err != nil {
@@ -259,8 +261,8 @@ func openedRow(v url.Values, id string) register.OpenedRow {
 	}
 }
 
-// sentReport returns the seq of the report that a row accepts, or 0. The field report_ID has its letter and its seq, as
-// in sick_120. Its name has no dot, so that version 0.4.0 ignores it.
+// sentReport returns the seq of the report that a row accepts, or 0. The field report_ID contains its attendance code
+// and its seq, as in sick_120. Its name has no dot, so that version 0.4.0 ignores it.
 func sentReport(v url.Values, id string) uint64 {
 	code, text, _ := strings.Cut(v.Get("report_"+id), "_")
 	seq, err := strconv.ParseUint(text, 10, 63)
@@ -270,8 +272,9 @@ func sentReport(v url.Values, id string) uint64 {
 	return seq
 }
 
-// sentChange reads one row. The change is zero if the teacher has left the row as it was shown. A row that she has
-// changed while her roll waited has the time of that in its field was, as in sick@1800000000000.
+// sentChange reads one row. The change is zero if the teacher has left the row as it was shown. If she has changed the
+// row while the roll call waited to be sent, the field "was" contains the time of that change, as in
+// sick@1800000000000.
 func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 	was, changedAt, isChanged := strings.Cut(v.Get("was."+id), "@")
 	at, err := strconv.ParseUint(cmp.Or(changedAt, "0"), 10, deviceTimeBits)
@@ -294,9 +297,9 @@ func sentChange(v url.Values, id string) (_ register.Change, ok bool) {
 	return c, ok
 }
 
-// takeRollCall saves the form. The button "all are present" saves nothing, and gets the form back with the ticks.
-// Many rows without a tick are a slip more often than an empty room, so the first save of those only asks. So does that
-// of a form for today on another day than the browser's.
+// takeRollCall saves the form. The button "all are present" saves nothing, and returns the form with the boxes checked.
+// Many unchecked rows are more often a mistake than an empty room, so the first save of such a form asks for
+// confirmation instead. So does the first save of a form for today, if the browser's date differs.
 func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 	group, errGroup := r.PathID()
 	t, err := sentAnswers(in.values)
@@ -316,7 +319,8 @@ func takeRollCall(r *request, in *form, d *ui.RollCall) (next, error) {
 
 	_, err = register.TakeRollCall(r.Context(), r.Caller, in.key, t)
 	if problem.IsCode(err, problem.CodeForbidden) {
-		// A day that is too old keeps its input. The reader refuses a caller who has no right to the group.
+		// If the day is too old, the form keeps its input. The reader refuses a caller without permission for the
+		// group.
 		d.Form.Problem = problemKey(problem.Of(err))
 		return stay(http.StatusForbidden), nil
 	}
@@ -379,7 +383,7 @@ func afterRollCall(r *request, in *form, t register.Answers) (then next, _ error
 	return then, err
 }
 
-// cameButton enters that a member whom the roll has missed has come, at the time of the press.
+// cameButton records that a member who was marked absent in the roll call has arrived, at the time of the button press.
 func cameButton(r *request, in *form, _ *noData) (next, error) {
 	back, errBack := in.back()
 	group, errGroup := r.PathID()

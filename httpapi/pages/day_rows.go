@@ -20,7 +20,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// rows builds the rows of a desk. It is valid as long as its scope.
+// rows builds the rows of a staff list, such as the front desk's. It is valid only while its scope is open.
 type rows struct {
 	tx     *access.Scope
 	day    attendance.Day                 // today
@@ -64,7 +64,7 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	if number > 1 { // a leave that begins with the day lasts for all of it
 		p.Session = number
 	}
-	// A note would leave a corrected letter as it is.
+	// A note would leave a corrected attendance code as it is.
 	p.MayExcuse = m.Missing() && number != 0 && !m.HasCorrectedLetter && mayExcuse(b.tx, m.ID, day)
 	for _, f := range entered {
 		n, ok := f.Content.(attendance.Note)
@@ -99,8 +99,8 @@ func (b rows) pupil(m register.Member, entered []attendance.Fact) (p ui.Pupil, e
 	return p, nil
 }
 
-// offerArrival adds the button "has come" to the row of a member whom the roll has missed. With a gate, the member
-// checks in instead.
+// offerArrival adds the button "has come" to the row of a member who was marked absent in the roll call. With a gate,
+// the member checks in instead.
 func offerArrival(tx *access.Scope, roll register.Roll, m register.Member, p *ui.Pupil) {
 	if roll.NoGate && roll.CalledAt != 0 && m.Missing() && !m.IsLater && mayCall(tx, roll) {
 		p.ArrivesIn = roll.Group.ID
@@ -212,7 +212,7 @@ func (s *Site) buttonRoutes() []auth.Route {
 	}
 }
 
-// back returns the page on which a button stands. A script omits it.
+// back returns the path of the page that contains the button. JavaScript omits this field.
 func (f *form) back() (string, error) {
 	path := f.text("back")
 	if path != "" && !localPath.MatchString(path) {
@@ -221,7 +221,7 @@ func (f *form) back() (string, error) {
 	return path, nil
 }
 
-// afterButton redirects to the button's page, or responds 204 to a script.
+// afterButton redirects to the button's page, or responds 204 to a request from JavaScript.
 func afterButton(back, what string) next {
 	if back == "" {
 		return func(r *request) error { return r.SendNothing() }

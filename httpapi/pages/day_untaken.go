@@ -153,8 +153,9 @@ func withoutRunning(all []ui.Untaken, roll register.Roll) []ui.Untaken {
 	})
 }
 
-// untakenNow returns the classes whose running session is not taken. Each leads to its roll, or for a caller who may
-// not take that to its page. It judges nobody, because the rolls have the flag.
+// untakenNow returns the classes whose running session is not taken. Each links to its roll call, or to the class page
+// if the caller may not take the roll call. It computes no attendance codes, because the class lists already contain
+// the flag.
 func untakenNow(tx *access.Scope, classes []register.Roll) ([]ui.Untaken, error) {
 	var sessions []untaken.Session
 	for _, roll := range classes {
@@ -198,8 +199,8 @@ func uiQuestions(r *request, runs []attendance.Dates) (questions []ui.SchoolQues
 	return questions, nil
 }
 
-// readRecentUntakenStaff returns the rolls of the staff that were not taken on the recent days before today. Each roll
-// returns to a page.
+// readRecentUntakenStaff returns the staff roll calls that were not taken on the recent days before today. Each roll
+// call returns to page after it is saved.
 func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err error) {
 	err = r.readState(func(tx *access.Scope) error {
 		if !settings.StaffAttendance.IsOn(tx.ReadTx) {
@@ -227,8 +228,8 @@ func readRecentUntakenStaff(r *request, page string) (open []ui.Untaken, err err
 	return open, err
 }
 
-// readUntakenStaff returns the rolls of some departments that decide the unknown letters of a report, the latest first.
-// It omits those that the caller cannot take. A roll has no row for the caller.
+// readUntakenStaff returns the roll calls of some departments that would resolve the unknown attendance codes in a
+// report, latest first. It omits roll calls that the caller cannot take. A roll call has no row for the caller.
 func readUntakenStaff(tx *access.Scope, report timesheet.Report, departments []attendance.Group) ([]ui.Untaken, error) {
 	var open []untaken.Session
 	for _, g := range departments {

@@ -11,12 +11,12 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// This file reads the rows of the overview about the classes whose roll is wanted.
+// This file reads the dashboard's rows for the classes whose roll call is due.
 
 // maxWantedRows is the number of unfolded rows, unless more teachers are on leave.
 const maxWantedRows = 3
 
-// readWantedRolls returns the classes whose roll is wanted. With a gate, more than two share one folded row.
+// readWantedRolls returns the classes whose roll call is due. With a gate, more than two share one folded row.
 func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClasses, error) {
 	var onLeave, others []ui.UntakenClass
 	standIns := make(map[attendance.Day][]access.StandIn)
@@ -53,7 +53,7 @@ func readWantedRolls(tx *access.Scope, classes []register.Roll) (ui.UntakenClass
 	return ui.UntakenClasses{Rows: slices.Concat(onLeave, others[:shown]), Folded: others[shown:]}, nil
 }
 
-// uiWantedRoll returns the row of a class: who should take its roll, and what the caller can do about it.
+// uiWantedRoll returns the row of a class: who should take its roll call, and what the caller can do about it.
 func uiWantedRoll(
 	tx *access.Scope, class attendance.Group, session attendance.DatedSession, standIns []access.StandIn,
 ) (ui.UntakenClass, error) {

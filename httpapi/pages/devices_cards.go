@@ -159,8 +159,8 @@ func readEnrolment(r *request, d *ui.Enrolment) error {
 // eightDigits matches a number that is a card in either base.
 var eightDigits = regexp.MustCompile(`^\d{8}$`)
 
-// enrolledCard returns the card in a text. The page's script names the format: typed for a number that a person has
-// entered, or the one that it has learned from several cards, which the browser then keeps.
+// enrolledCard returns the card in a text. The page's JavaScript names the format: "typed" for a number that a person
+// has entered, or the format that it has learned from several cards, which the browser then keeps.
 func enrolledCard(r *auth.Request, text, named string) (attendance.Identifier, error) {
 	format, learned := keepReader(r), attendance.CardFormat(named)
 	switch {

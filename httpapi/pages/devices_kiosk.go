@@ -200,7 +200,7 @@ func readCardReceipt(tx *access.Scope, out attendance.Outcome) (body *cardReceip
 	return body, nil
 }
 
-// judgeCard returns what a kiosk shows for a decision. A second try never turns a late arrival into a tick.
+// judgeCard returns what a kiosk shows for a decision. Tapping the card again never makes a late arrival look on time.
 func judgeCard(tx *access.Scope, out attendance.Outcome) (result cardResultJSON, err error) {
 	if out.Reason == attendance.UnknownCard {
 		return cardResultJSON{Look: "unknown", At: out.At}, nil

@@ -36,7 +36,7 @@ func (s *Site) machineRoutes() []auth.Route {
 	}
 }
 
-// showMachines leads to the machines on the page of the devices, with the form for a new one.
+// showMachines leads to the machines on the Devices page, with the form for a new machine.
 func showMachines(r *auth.Request) error {
 	q := r.HTTP.URL.Query()
 	to := address(tokensPath, "scope", attendance.MachineScope.String(), "serial", q.Get("serial"),
@@ -48,7 +48,7 @@ func (z siteZone) contact(c machines.Contact) ui.Contact {
 	return ui.Contact{Serial: c.Serial, Address: c.Address.String(), At: z.local(c.At)}
 }
 
-// heardMachines is what the nodes have noticed about machines.
+// heardMachines contains the nodes' most recent contacts with attendance machines.
 type heardMachines struct {
 	contacts   map[string]machines.Contact
 	times      activity.Heard // these survive a restart

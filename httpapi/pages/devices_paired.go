@@ -17,7 +17,7 @@ import (
 )
 
 // pairedRoutes returns the routes of a kind of device that works without a connection. Its page T is the same for all
-// devices, and its script reads the state.
+// devices, and its JavaScript reads the state.
 func pairedRoutes[T any](s *Site, path string, kind access.Kind, read stateReader) []auth.Route {
 	p, browsers := newPage[T](s, "", nil), access.Browsers.And(kind)
 	return []auth.Route{
@@ -46,7 +46,7 @@ func (s *Site) ifPaired(kind access.Kind, show handler) handler {
 	}
 }
 
-// pairedJSON is the common part of those states. Times are in milliseconds.
+// pairedJSON contains the state that all paired devices share. Times are in milliseconds.
 type pairedJSON struct {
 	Name   string            `json:"name"`
 	Now    attendance.Millis `json:"now"`

@@ -193,8 +193,8 @@ func setBarcodes(r *request, in *form, _ *ui.Barcodes) (next, error) {
 // of a worker has no effect on its page.
 const workerPolicy = "default-src 'none'; script-src 'self' 'unsafe-eval'; connect-src 'self'"
 
-// kioskWorker returns the script that reads the pictures of the camera. It is below the path of the kiosk, because a
-// service worker serves only the workers of its own scope.
+// kioskWorker serves the web worker that decodes the camera's images. Its URL is below the kiosk's path, because a
+// service worker serves only the workers in its own scope.
 func (s *Site) kioskWorker(r *auth.Request) error {
 	if !strings.HasPrefix(r.Var("name"), "decoder.") {
 		return store.ErrNotFound

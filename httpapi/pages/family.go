@@ -37,7 +37,7 @@ func (s *Site) familyRoutes() []auth.Route {
 	})
 }
 
-// readEntrance asks a new device for the digits. It ignores other parameters, because chat programs add their own.
+// readEntrance asks a new device for the digits. It ignores other parameters, because chat apps add their own.
 func (s *Site) readEntrance(r *request, d *ui.FamilyEntry) error {
 	code := r.query.Text(auth.FamilyCode)
 	e, isOpen, err := s.Auth.FindLink(r.Request, code)

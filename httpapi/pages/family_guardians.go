@@ -145,8 +145,8 @@ func (s *Site) addQuestion(tx *access.Scope, d *ui.GuardiansPage) error {
 	return nil
 }
 
-// saveGuardian creates a guardian of the pupil in the path, or replaces the one in the field id. The ticked
-// siblings get a changed number, too.
+// saveGuardian creates a guardian of the pupil in the path, or replaces the one in the field id. A changed phone number
+// is also applied to the selected siblings.
 func saveGuardian(r *request, in *form, _ *ui.GuardiansPage) (next, error) {
 	pupil, errPupil := r.PathID()
 	id, errID := in.number("id", 63)

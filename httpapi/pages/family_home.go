@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	cardDays   = 5  // letters on the card of a child
+	cardDays   = 5  // attendance codes on a child's card
 	reportDays = 15 // school days among which a report finds the first free one
 )
 

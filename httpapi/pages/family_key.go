@@ -60,8 +60,8 @@ func (s *Site) requestKey(r *request, in *form, d *ui.FamilyAsk) (next, error) {
 	return stay(http.StatusOK), nil
 }
 
-// readKey shows the button that spends a key. Chat programs fetch a link for its preview, so the page changes nothing,
-// and names no child.
+// readKey shows the button that spends a key. Chat apps fetch a link for its preview, so the page changes nothing, and
+// names no child.
 func (s *Site) readKey(r *request, d *ui.FamilyKey) error {
 	d.Code = r.query.Text(auth.FamilyCode)
 	err := s.Auth.CheckKey(r.Request, d.Code)

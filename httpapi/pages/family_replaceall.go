@@ -70,7 +70,8 @@ func (x replacer) replace(r *request, in *form, _ *ui.ReplaceAll) (next, error) 
 	return done(x.print, "all_replaced", onlyParam, rangesOf(users).String()), nil
 }
 
-// offersFor returns the offers to replace the secrets of some classes. It omits classes without secrets.
+// offersFor returns suggestions to replace the guardian links and printed cards of some classes. It omits classes that
+// have neither.
 func offersFor(tx *access.Scope, classes []attendance.Group) (offers []ui.ReplaceOffer, err error) {
 	for _, g := range classes {
 		links, err := people.ReadHolders(tx, attendance.GuardianLinks, g.ID)
@@ -91,7 +92,7 @@ func offersFor(tx *access.Scope, classes []attendance.Group) (offers []ui.Replac
 	return offers, nil
 }
 
-// offersAfter returns the offers for the classes of a deactivated teacher or administrator.
+// offersAfter returns the suggestions of [offersFor] for the classes of a deactivated teacher or administrator.
 func offersAfter(tx *access.Scope, u attendance.User) ([]ui.ReplaceOffer, error) {
 	if u.Active {
 		return nil, nil
@@ -103,7 +104,7 @@ func offersAfter(tx *access.Scope, u attendance.User) ([]ui.ReplaceOffer, error)
 	return offersFor(tx, classes)
 }
 
-// offersAmong returns the offers for the classes with some ids.
+// offersAmong returns the suggestions of [offersFor] for the classes with the given ids.
 func offersAmong(tx *access.Scope, ids idRanges) ([]ui.ReplaceOffer, error) {
 	if len(ids) == 0 {
 		return nil, nil

@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// page makes the handlers of one page. T is its data: a struct of package ui, with a template of the same name.
+// page builds the handlers of one page. T is its data: a struct of package ui, with a template of the same name.
 type page[T any] struct {
 	site   *Site
 	nav    string
@@ -37,7 +37,7 @@ type noData struct{}
 // noPage takes the forms that stand on several pages, such as the buttons of a row. Their errors get the error page.
 func (s *Site) noPage() page[noData] { return newPage[noData](s, "", nil) }
 
-// request is a request for a page, or with one of its forms.
+// request is a request that shows a page or submits one of its forms.
 type request struct {
 	*auth.Request
 	site     *Site
@@ -53,12 +53,13 @@ type request struct {
 	days attendance.DayRange
 }
 
-// action does what a form asks for, and returns what follows. If it fails, the page is shown again, with what the
-// action has put into d, and next is ignored.
+// action processes a submitted form, and returns the next step. If it returns an error, next is ignored, and the page
+// is shown again with the data that the action has put into d.
 type action[T any] func(r *request, in *form, d *T) (next, error)
 
 // withPassword returns an action that first checks the caller's password, from the template currentpassword. Each
-// action that hands out the cluster key or replaces the authority needs it, because these outlive every session.
+// action that hands out the cluster key or replaces the certificate authority needs it, because these outlive every
+// session.
 func withPassword[T any](act action[T]) action[T] {
 	return func(r *request, in *form, d *T) (next, error) {
 		if err := r.site.Auth.ConfirmPassword(r.Request, in.text("current_password")); err != nil {
@@ -68,7 +69,7 @@ func withPassword[T any](act action[T]) action[T] {
 	}
 }
 
-// next ends an action. It sends a response, or else the page is shown.
+// next is the step that follows an action. If it sends no response, the page is shown.
 type next func(r *request) error
 
 // show is the handler of the whole page.
@@ -77,7 +78,7 @@ func (p page[T]) show(r *auth.Request) error {
 	return p.send(p.begin(r, &d), &d)
 }
 
-// part returns the handler that sends one template of the page, which a script puts in its place.
+// part returns the handler that sends one template of the page, which JavaScript inserts into the open page.
 func (p page[T]) part(template string) handler {
 	return func(req *auth.Request) error {
 		var d T
@@ -329,7 +330,7 @@ func (a attachment) send(r *request) error {
 	return nil
 }
 
-// steadyWriter writes a response whose deadline starts again with each write.
+// steadyWriter writes a response, and resets the deadline on each write.
 type steadyWriter struct{ *web.Request }
 
 // Write implements io.Writer.

@@ -18,7 +18,8 @@ func countingOn(p attendance.Params, day attendance.Day) ui.Counting {
 	return c
 }
 
-// uiCoverage returns from when a page has figures. It is zero if they cover the whole period.
+// uiCoverage returns the day from which a page's numbers count. It returns the zero value if they cover the whole
+// period.
 func uiCoverage(c attendance.Coverage) ui.Counting {
 	if !c.IsPartial() || c.IsEmpty() {
 		return ui.Counting{NotYet: c.IsEmpty()}

@@ -27,14 +27,14 @@ func (s *Site) machinePages() func(href string) bool {
 	}
 }
 
-// OperatorFinding is a finding with its English text for the operator of a hosted school.
+// OperatorFinding is one finding of the health status, with an English text for the operator of a hosted school.
 type OperatorFinding struct {
 	Key   string
 	Level health.Level
 	Text  string
 }
 
-// OperatorFindings returns the whole verdict. It is also valid with an error.
+// OperatorFindings returns all findings of the health status. The result is valid even with an error.
 func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) {
 	v, err := s.Health.Verdict(ctx)
 	if err != nil {
@@ -56,8 +56,8 @@ func (s *Site) OperatorFindings(ctx context.Context) ([]OperatorFinding, error) 
 	return all, err
 }
 
-// operatorRemedy returns what the operator does about a finding. The text is the same for all schools, so that
-// hadir host list prints a fault of the machine once.
+// operatorRemedy returns what the operator does about a finding. The text is the same for all schools, so that hadir
+// host list prints a problem of the machine once.
 func operatorRemedy(f health.Finding) string {
 	switch {
 	case f.IsOfTheSchool():

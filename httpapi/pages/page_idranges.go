@@ -10,7 +10,7 @@ import (
 	"github.com/hadir-school/hadir/attendance/invalid"
 )
 
-// idRanges is a set of ids in an address. Its ranges ascend and do not touch.
+// idRanges is a set of ids in a URL. Its ranges are in ascending order, and are never adjacent.
 //
 // A few ranges are written as 3-35.40-40. But a list that was imported in the order of the names scatters each class
 // over the ids of the whole school, and a proxy may refuse a redirect above 4 KiB. So a longer text is packed, to about

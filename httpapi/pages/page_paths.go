@@ -69,7 +69,7 @@ const (
 	backupsPath      = "/admin/backups"
 	sheetPath        = backupsPath + "/sheet"
 
-	// certificatePath is also served over plain HTTP, because its readers do not trust the school's authority yet.
+	// certificatePath is also served over plain HTTP, because its readers do not trust the school's CA yet.
 	certificatePath = "/certificate"
 
 	clockPath   = "/admin/clock"

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// Plain sends pages that need neither a node nor a caller, such as those of the setup.
+// Plain serves pages that need neither a node nor a caller, such as the setup pages.
 type Plain struct{ site *Site }
 
 // NewPlain returns a Plain.

@@ -25,13 +25,13 @@ const (
 // withParts returns some parameters of a page, and those that select a part.
 func withParts(params ...string) []string { return append(params, partParam, divisionParam) }
 
-// section is what a printout keeps in one part: usually a class.
+// section is a unit of a printout that belongs in one part, usually a class.
 type section struct {
 	name string
 	size int // people
 }
 
-// partChoice is the part that a request asks for.
+// partChoice identifies the part of a printout that a request asks for.
 type partChoice struct {
 	number   int
 	division uint64 // 0 if the request names none

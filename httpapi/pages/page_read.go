@@ -33,7 +33,8 @@ func (r *request) readState(f func(*access.Scope) error) error {
 	return err
 }
 
-// readLive ends the query, and reads data that a script keeps fresh. l describes the data, and f gets the present day.
+// readLive ends the query, and reads data that JavaScript refreshes. l describes the data, and f receives the current
+// day.
 func (r *request) readLive(l *ui.Live, f func(*access.Scope, attendance.Day) error) error {
 	if err := r.query.Done(); err != nil {
 		return err

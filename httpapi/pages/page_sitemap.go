@@ -16,14 +16,14 @@ var (
 	journalItem   = ui.HubItem{Key: "lessons", Href: teachingJournalPath, Icon: "book"}
 )
 
-// The page of the servers has another name on a single PC.
+// The Servers page has another name on a single PC.
 var (
 	clusterItem  = ui.HubItem{Key: "cluster", Href: clusterPath, Icon: "server"}
 	singlePCItem = ui.HubItem{Key: "pc", Href: clusterPath, Icon: "server"}
 )
 
-// siteMap has all pages of the administrator's menus, in their order. The menus, the marked tab of the navigation, the
-// tabs of a page and the way back follow from it. An address that it lacks belongs to the first menu.
+// siteMap lists all pages of the administrator's menus, in order. It determines the menus, the active navigation tab,
+// the tabs of a page and the back link. A URL that it does not list belongs to the first menu.
 var siteMap = []menuSection{
 	{menu: adminTab, key: "today", pages: []menuPage{
 		{item: dashboardItem},
@@ -94,7 +94,7 @@ type menuSection struct {
 	pages []menuPage
 }
 
-// menuPage is a row of a menu, with the addresses that belong to it. Each address includes those below it.
+// menuPage is a row of a menu, with the URL paths that belong to it. Each path includes the paths below it.
 type menuPage struct {
 	item  ui.HubItem
 	tabs  []pageTab // stand in its header

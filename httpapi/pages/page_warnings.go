@@ -17,7 +17,7 @@ import (
 	"github.com/hadir-school/hadir/ui"
 )
 
-// remedies has the page for each finding that has another one than that of the servers.
+// remedies maps a finding to the page that fixes it, unless that is the Servers page.
 var remedies = map[string]string{
 	"time_behind": clockPath, "time_ahead": clockPath, "time_changes": clockPath,
 	"time_upgrade": clockPath, "shift": clockPath,
@@ -50,7 +50,7 @@ const (
 	pcHelp     = "/guide/trouble#a-server-does-not-answer"
 )
 
-// showsWarnings reports whether a page lists the whole verdict. Administrators begin their work at these.
+// showsWarnings reports whether a page lists all health findings. Administrators begin their work on these pages.
 func showsWarnings(path string) bool {
 	return slices.Contains([]string{"/dashboard", adminPath, checklistPath, clusterPath}, path)
 }
@@ -71,7 +71,7 @@ func besideStage(all []ui.Warning) (shown []ui.Warning) {
 	return shown
 }
 
-// addVerdict adds the verdict on health to the frame of an administrator.
+// addVerdict adds the health status to an administrator's frame.
 func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 	if !f.Admin() {
 		return
@@ -85,10 +85,10 @@ func (s *Site) addVerdict(r *auth.Request, f *ui.Frame) {
 	}
 }
 
-// verdict returns the verdict on health as pages show it.
+// verdict returns the health status in the form that pages show.
 func (s *Site) verdict(r *auth.Request) []ui.Warning { return s.warnings(r.Context(), s.findings(r)) }
 
-// findings returns the verdict on health as the school sees it. A failure is one of its findings.
+// findings returns the health status as the school sees it. A failure to compute it is one of its findings.
 func (s *Site) findings(r *auth.Request) health.Verdict {
 	v, err := s.Health.Verdict(r.Context())
 	if err != nil {
@@ -101,7 +101,7 @@ func (s *Site) findings(r *auth.Request) health.Verdict {
 func (s *Site) warnings(ctx context.Context, v health.Verdict) (all []ui.Warning) {
 	zone, hasGate := utc, true
 	if len(v) > 0 {
-		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // The verdict has that failure.
+		_, _ = s.Node.Read(ctx, cluster.Read{}, func(tx *store.ReadTx) error { // The health status reports it.
 			zone, hasGate = siteZone(tx.Params().Zone), settings.Gate.IsOn(tx)
 			return nil
 		})
@@ -128,7 +128,8 @@ func (s *Site) healthRoutes() []auth.Route {
 	}
 }
 
-// sendHealth responds with the verdict as text, for hadir health: ok unless it is grave, and a line for each finding.
+// sendHealth responds with the health status as text, for hadir health: "ok" unless a finding is grave, and then one
+// line for each finding.
 func (s *Site) sendHealth(r *auth.Request) error {
 	all := s.verdict(r)
 	var text strings.Builder

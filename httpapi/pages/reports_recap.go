@@ -33,9 +33,9 @@ func Language(tag string) sheet.Language {
 	return lang
 }
 
-// readRecap reads a single sheet, or a list of several. The parameter all shows all sheets, for printing.
-// start is the group from which a long list has figures. The month of a department with staff is its timesheet,
-// unless the parameter letters is set. sort orders the rows for a phone.
+// readRecap reads a single sheet, or a list of several. The parameter "all" shows all sheets, for printing. "start" is
+// the first group for which a long list shows numbers. The month of a department with staff is its timesheet, unless
+// the parameter "letters" is set. "sort" orders the rows for a phone.
 func readRecap(r *request, d *ui.Recap) error {
 	q, lang := r.query, langOf(r.Request)
 	all, choice := q.Flag("all"), r.readPartChoice()

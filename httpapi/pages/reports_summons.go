@@ -27,7 +27,7 @@ func (s *Site) summonsRoutes() []auth.Route {
 	return []auth.Route{get(summonsPath, access.Staff.About(access.Person), p.show).FromHome()}
 }
 
-// readSummons reads the letter with a form that changes it. The form is the query, so nothing is stored.
+// readSummons reads the summons letter with a form that changes it. The form is the query, so nothing is stored.
 func readSummons(r *request, d *ui.Summons) error {
 	pupil, err := r.PathID()
 	if err != nil {

@@ -120,7 +120,7 @@ func reachableHost(r *auth.Request, served domain.Served) string {
 	return r.HTTP.Host
 }
 
-// domainProgress is the step of the checklist. It is done unless phones need the school's own authority.
+// domainProgress is the step of the checklist. It is done unless phones need the school's own CA.
 func (s *Site) domainProgress(checklist.School) (checklist.Progress, error) {
 	served := s.Address.Served()
 	return checklist.Progress{Done: !served.OffersAuthority() || served.Domain != ""}, nil

@@ -49,7 +49,7 @@ func (s *Site) readBackups(r *request, d *ui.Backups) error {
 	})
 }
 
-// dropMachine removes the folders, the disks and the causes of faults, which are the operator's.
+// dropMachine removes the folders, the disks and the causes of errors, which only the operator may see.
 func dropMachine(d *ui.Backups) {
 	d.OneDisk = false
 	for i, b := range d.Servers {
@@ -68,7 +68,7 @@ func uiBackupServer(r backup.Report, zone siteZone) ui.BackupServer {
 	if !r.Good.IsZero() {
 		server.Good = zone.local(attendance.MillisOf(r.Good))
 	}
-	if r.Unlisted != "" { // the present fault matters more than that of the last attempt
+	if r.Unlisted != "" { // the current error matters more than the last attempt's error
 		server.Fault, server.Detail = string(r.Unlisted), ""
 	}
 	if server.Fault == "" && len(r.Files) > 0 && r.Files[0].Damaged {

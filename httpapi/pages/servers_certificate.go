@@ -54,7 +54,7 @@ func (s *Site) readCertificate(r *request, d *ui.Certificate) error {
 	return s.send(r.Request, http.StatusOK, ui.TemplateOf(*d), f, *d)
 }
 
-// ownHost returns the host at which phones get a certificate of the school's own authority.
+// ownHost returns the host at which phones get a certificate from the school's own CA.
 func ownHost(r *auth.Request, served domain.Served) string {
 	host := reachableHost(r, served)
 	if served.Domain != "" && strings.HasPrefix(host, served.Domain) {

@@ -68,8 +68,8 @@ func (s *Site) readClock(r *request, d *ui.ClockPage) error {
 	})
 }
 
-// previewShifts counts the attendance codes that each offer would change. An error only marks the previews as failed,
-// because the administrator must still be able to answer.
+// previewShifts counts the attendance codes that each proposed time correction would change. An error only marks the
+// previews as failed, because the administrator must still be able to answer.
 func (s *Site) previewShifts(r *request, tx *access.Scope, offers ...admin.ShiftOffer) map[string]*ui.ShiftPreview {
 	changes, err := s.previewer.Count(r.Context(), tx, offers, s.Node.Status().MinFree)
 	if err != nil {
@@ -111,7 +111,8 @@ func (s *Site) countShift(r *request, in *form, d *ui.ClockPage) (next, error) {
 	})
 }
 
-// setClock takes the time of the browser, which a script sends, or a typed one. It asks again if that is far off.
+// setClock sets the time to the browser's time, which JavaScript sends, or to a typed time. It asks for confirmation if
+// that time is far off.
 func (s *Site) setClock(r *request, in *form, d *ui.ClockPage) (next, error) {
 	given, err := readGivenTime(r, in)
 	if err != nil {

@@ -34,8 +34,8 @@ func (s *Site) clusterRoutes() []auth.Route {
 	return table
 }
 
-// withoutFront answers a request that a front would have sent to the node in its path. A 404 would be an error in the
-// console of each browser that opens the page.
+// withoutFront answers a request that a load balancer would have sent to the node named in its path. A 404 would log an
+// error in the console of each browser that opens the page.
 func withoutFront(r *auth.Request) error { return r.SendNothing() }
 
 // readCluster fills the cluster page, even without a leader. If the state is unreadable, times are in UTC.

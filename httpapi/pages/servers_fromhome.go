@@ -71,7 +71,7 @@ func askAboutCheckIns(tx *access.Scope, d *ui.AdminHome) error {
 }
 
 func (s *Site) setPublicAddress(r *request, in *form, d *ui.FromHome) (next, error) {
-	// Valid with an error: the page names the fault even if it could not be stored.
+	// Valid with an error: the page names the problem even if it could not be stored.
 	fault, err := s.Home.SetAddress(r.Context(), r.Caller, in.text("public_address"))
 	d.Refused = string(fault)
 	if err != nil {

@@ -165,7 +165,7 @@ func setFailures(r *request, d *ui.Queue, failed []backlog.Failed, hooks []webho
 	return err
 }
 
-// failureReason returns the reason of a failure, without the prefixes that only programs need.
+// failureReason returns the reason of a failure, without the prefixes that only API clients need.
 func failureReason(lang ui.Lang, f backlog.Failed) string {
 	reason := strings.TrimPrefix(f.Reason, f.JobKind+": ")
 	if reason == jobs.ErrStaged.Error() {

@@ -149,7 +149,7 @@ func fillBackup(d *ui.SinglePC, b ui.BackupServer) {
 	}
 }
 
-// checkOfBackup judges the last backup of a server that answers.
+// checkOfBackup evaluates the last backup of a server that responds.
 func checkOfBackup(b ui.BackupServer, now time.Time, isTimeKnown bool) ui.Check {
 	switch age := now.Sub(b.Good); {
 	case b.Fault != "":

@@ -67,7 +67,7 @@ func (a *API) sendBackup(r *auth.Request, snapshot *store.Snapshot, plain bool) 
 	a.Log.Info("backup created", "request", r.ID, "seq", head.Seq, "index", head.Index, "by", r.User.ID)
 }
 
-// steadyWriter writes a response whose deadline starts again with each write.
+// steadyWriter writes a response, and resets the deadline on each write.
 type steadyWriter struct{ *web.Request }
 
 // Write implements io.Writer.
@@ -76,7 +76,7 @@ func (w steadyWriter) Write(b []byte) (int, error) {
 	return w.Writer().Write(b)
 }
 
-// steadyReader reads a body whose deadline starts again with each read.
+// steadyReader reads a request body, and resets the deadline on each read.
 type steadyReader struct{ *web.Request }
 
 // Read implements io.Reader.

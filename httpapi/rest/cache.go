@@ -30,12 +30,11 @@ const (
 	entryCost  = 512      // bytes that an entry takes besides its result
 )
 
-// resultKey identifies a question, the rights of the caller, and the newest event that the
-// result reflects.
+// resultKey identifies a query, the caller's permissions, and the newest event that the result reflects.
 type resultKey [sha256.Size]byte
 
-// results keeps the latest files of records. While people check in they are
-// rarely used again; they serve the file that many download at the end of a day.
+// results caches the most recent downloads of records. An entry is rarely reused while people check in. The cache
+// serves the file that many people download at the end of a day.
 type results struct {
 	shared Cache // nil if nodes share no results
 

@@ -165,7 +165,7 @@ func getDescription(r *auth.Request) error {
 	return r.Send(http.StatusOK, "application/json", text)
 }
 
-// check is a line of /readyz.
+// check is one line in the response of /readyz.
 type check struct {
 	name     string
 	ok       bool

@@ -20,7 +20,7 @@ import (
 // collection serves the facts of one kind.
 type collection struct{ kind facts.Kind }
 
-// factRoutes returns the routes of all kinds of facts, with the rights that package facts declares.
+// factRoutes returns the routes of all kinds of facts, with the permissions that package facts declares.
 func factRoutes() (table []auth.Route) {
 	for _, k := range facts.Kinds() {
 		c, all := collection{k}, "/"+k.Collection

@@ -23,7 +23,7 @@ func (a *API) gatewayRoutes() []auth.Route {
 	}
 }
 
-// gatewayJSON has the fields of notices.ReadSettings, without the token.
+// gatewayJSON contains the fields of notices.ReadSettings, except the token.
 type gatewayJSON struct {
 	Enabled    bool             `json:"enabled"`
 	URL        string           `json:"url"`

@@ -32,7 +32,7 @@ func (a *API) lessonRoutes() []auth.Route {
 	}
 }
 
-// lessonJSON is a lesson as its events have it, followed by what a response adds.
+// lessonJSON is a lesson in the form that events use, followed by the fields that only a response contains.
 type lessonJSON struct {
 	fact  json.RawMessage
 	added struct {

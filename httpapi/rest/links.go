@@ -37,7 +37,7 @@ type linkJSON struct {
 	web.Freshness
 }
 
-// addressedSlip is a slip with the settings that decide its address.
+// addressedSlip is the slip of a guardian's link, with the settings that determine the link's URL.
 type addressedSlip struct {
 	link.Slip
 	way home.Settings

@@ -22,7 +22,7 @@ func (a *API) noticeRoutes() []auth.Route {
 	}
 }
 
-// noticeJSON has no phone number: its last digits open the guardian's link.
+// noticeJSON describes a message to a guardian. It omits the phone number, whose last digits open the guardian's link.
 type noticeJSON struct {
 	ID            uint64        `json:"id"`
 	UserID        uint64        `json:"user_id"`

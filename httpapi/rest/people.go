@@ -195,8 +195,8 @@ func (a *API) postUserPassword(r *auth.Request) error {
 	return r.SendJSON(http.StatusOK, jsonSession(s))
 }
 
-// groupJSON is a group with all its people. A page of groups is shortened instead of the
-// lists in it.
+// groupJSON is a group with all its members and teachers. These lists are never truncated; a page contains fewer groups
+// instead.
 type groupJSON struct {
 	ID          uint64   `json:"id"`
 	Name        string   `json:"name"`

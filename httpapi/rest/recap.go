@@ -115,7 +115,8 @@ type totalsJSON struct {
 	ExactPercent float64 `json:"exact_percent"`
 }
 
-// jsonTotals counts an unknown letter as absent and as a school day, as the codes do. The percentages leave it out.
+// jsonTotals counts a day that is not taken as absent and as a school day, as the API's attendance codes do. The
+// percentages exclude such a day.
 func jsonTotals(t attendance.Totals) totalsJSON {
 	unknown := t[attendance.Unknown]
 	return totalsJSON{

@@ -99,7 +99,7 @@ func (a *API) getLogs(r *auth.Request) error {
 	})
 }
 
-// statsJSON has the numbers of the day. in and out count records, the others people.
+// statsJSON contains the statistics of one day. The fields in and out count records, and the other fields count people.
 type statsJSON struct {
 	Date     string            `json:"date"`
 	TimeZone string            `json:"time_zone"`

@@ -31,7 +31,7 @@ import (
 	"github.com/hadir-school/hadir/school/site/items"
 )
 
-// Config is what the API needs.
+// Config contains the dependencies of an [API].
 type Config struct {
 	access.Cluster
 	Log      *slog.Logger
@@ -155,8 +155,8 @@ func del(path string, access access.Access, do handler) auth.Route {
 	return auth.Route{Method: http.MethodDelete, Path: web.Prefix + path, Access: access, Do: do}
 }
 
-// Routes returns the route table of the API: who may use each route, and whose data it
-// handles. The rights on facts are in package facts.
+// Routes returns the route table of the API: who may use each route, and whose data it handles. Package facts declares
+// the permissions for facts.
 func (a *API) Routes() []auth.Route {
 	subscribe := get("/stream", access.SignedIn, a.Live.Subscribe)
 	subscribe.Ticket = true

@@ -26,7 +26,7 @@ func (a *API) reports(r *auth.Request, q *input.Query) risk.Reader {
 	return risk.Reader{Caller: r.Caller, How: q.Fresh(), Past: a.Past}
 }
 
-// surveyJSON is what the responses about pupils at risk and about weeks have in common.
+// surveyJSON contains the fields that the responses about pupils at risk and about weekly attendance share.
 type surveyJSON struct {
 	From       string             `json:"from"`
 	To         string             `json:"to"`
@@ -90,7 +90,7 @@ func jsonRiskPupil(v *risk.Survey, p *risk.Pupil) riskPupilJSON {
 	return out
 }
 
-// maxRiskPupils bounds a page. It is large, because each page judges all pupils again.
+// maxRiskPupils is the maximum page size. It is large, because each page evaluates all pupils again.
 const maxRiskPupils = 2_000
 
 func (a *API) getAtRisk(r *auth.Request) error {

@@ -102,7 +102,7 @@ type workTotalsJSON struct {
 	Remote          int               `json:"remote,omitempty"`
 }
 
-// jsonWorkTotals counts an unknown letter as absent and as a work day, as the codes do.
+// jsonWorkTotals counts a day that is not taken as absent and as a work day, as the API's attendance codes do.
 func jsonWorkTotals(t timesheet.Totals) workTotalsJSON {
 	days := func(k timesheet.Kind) float64 { return t.Days[k].Days() }
 	unknown := days(timesheet.NotTaken)

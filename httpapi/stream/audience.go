@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// Topic is something to subscribe to.
+// Topic is a kind of update that a client can subscribe to.
 type Topic uint8
 
 // The topics.
@@ -66,7 +66,7 @@ type Audience struct {
 	People map[uint64]struct{}
 	// Days are those of present and former members that the user may see.
 	Days  map[uint64]attendance.DaySet
-	Epoch string // history that the rights were read from
+	Epoch string // history that the permissions were read from
 	AsOf  uint64 // newest event that they reflect
 }
 
@@ -104,7 +104,7 @@ func (a *Audience) sameAs(b *Audience) bool {
 		maps.EqualFunc(a.Days, b.Days, slices.Equal)
 }
 
-// Rights names the users whose rights an event may have changed; none for the zero value.
+// Rights identifies the users whose permissions an event may have changed. The zero value identifies no user.
 type Rights struct {
 	Everyone bool
 	Groups   bool     // all users who are responsible for groups

@@ -29,10 +29,10 @@ const (
 // closeTimeout is how long a client may take to end a connection that this node has closed.
 const closeTimeout = time.Second
 
-// client is one connection: a cursor over the events, and what else is to be sent.
+// client is one connection. It holds a cursor into the events, and the other frames that wait to be sent.
 //
-// One goroutine reads (readLoop). Another one writes (flush): wake starts it unless it runs, and it
-// ends when there is nothing left to write.
+// One goroutine reads (readLoop), and another writes (flush). wake starts the writer unless it is running, and the
+// writer exits when it has nothing left to write.
 type client struct {
 	hub         *Hub
 	user        uint64
@@ -44,7 +44,7 @@ type client struct {
 	done        chan struct{} // closed when nothing more will be written
 
 	audience atomic.Pointer[Audience]
-	recheck  atomic.Uint64 // newest event that may have changed its rights
+	recheck  atomic.Uint64 // newest event that may have changed its permissions
 
 	// Written by the flush. Times are those of Hub.now.
 	position atomic.Uint64 // newest event that was sent or filtered out
@@ -72,7 +72,7 @@ type client struct {
 	quota time.Duration // when all received frames will have left the limit; see countFrame
 }
 
-// todo is what to send besides events and states.
+// todo contains the pending output of a client, other than events and topic states.
 type todo struct {
 	messages [][]byte // frames
 	mark     bool

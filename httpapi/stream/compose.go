@@ -148,7 +148,7 @@ func hello(node, epoch string, seq uint64, reset string) []byte {
 	return text
 }
 
-// refreshRights reads the client's rights again if an event may have changed them.
+// refreshRights reads the client's permissions again if an event may have changed them.
 func (c *client) refreshRights(out *output) *closeStatus {
 	due, have := c.recheck.Load(), c.audience.Load()
 	if due <= have.AsOf && have.Epoch == c.epoch {

@@ -15,7 +15,8 @@ type FactChange struct {
 // maxFactGroups bounds the groups that a frame names. A frame about more is about all.
 const maxFactGroups = 32
 
-// factsFrame is the state of the topic Facts. A slow client gets only the newest one, so a frame names the one before.
+// factsFrame is the state of the topic Facts. A slow client receives only the newest frame, so each frame includes the
+// index of the previous frame.
 type factsFrame struct {
 	Index  uint64   `json:"index"`
 	After  uint64   `json:"after"`

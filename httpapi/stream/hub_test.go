@@ -38,7 +38,7 @@ func TestEventsAreReadForConnectionsOnly(t *testing.T) {
 	if s.reads != before {
 		t.Error("events are read without a connection")
 	}
-	// A new connection starts at the newest event, with the rights of that time.
+	// A new connection starts at the newest event, with the permissions of that time.
 	sub := admin(1)
 	sub.Audience.AsOf = 1
 	rechecked := false
@@ -268,7 +268,7 @@ func TestGroupChangeCountsFromItsEvent(t *testing.T) {
 	s.add(0, Rights{Groups: true})
 	s.add(4, Rights{})
 	h.catchUp()
-	// scope has the last seq that was filtered by the old rights. Event 2, of user 4, is after it.
+	// The scope frame contains the last seq that was filtered by the old permissions. Event 2, of user 4, is after it.
 	expectFrames(t, w, "scope 1", "event 2", "event 4")
 	// A change of another group has no effect.
 	s.add(0, Rights{Groups: true})
@@ -324,7 +324,7 @@ func TestLostRightsEndTheConnection(t *testing.T) {
 	}
 }
 
-// Rights may change after the caller has read them and before the client is connected.
+// Permissions may change after the caller has read them and before the client is connected.
 func TestRightsChangeWhileConnecting(t *testing.T) {
 	s := newSource()
 	h := newTestHub(t, s, clocktest.New(), nil)
@@ -630,7 +630,7 @@ func TestRestoreEndsConnections(t *testing.T) {
 	expectFrames(t, all, "hello 20 ok")
 	expectFrames(t, quiet, "hello 20 ok")
 	s.set(func() { s.epoch, s.events, s.applied = "c7f2-2", s.events[:10], 10 })
-	// A client whose rights are from the new history, which the hub has not read yet.
+	// This client's permissions are from the new history, which the hub has not read yet.
 	early := Subscriber{Topics: Topics(0).With(Attendance), Audience: Audience{Self: 2, Epoch: "c7f2-2", AsOf: 10}, Recheck: r.recheck}
 	_, w := connect(t, h, 2, early)
 	expectFrames(t, w, "close 4010")
@@ -639,7 +639,7 @@ func TestRestoreEndsConnections(t *testing.T) {
 	expectFrames(t, quiet, "close 4010")
 	_, w = connect(t, h, 2, early.at(epochNow, 20))
 	expectFrames(t, w, "hello 10 resetepoch")
-	// Rights from the old history are read again.
+	// Permissions from the old history are read again.
 	late := early
 	late.Audience = Audience{Self: 2, Epoch: epochNow, AsOf: 20}
 	looked := r.lookups

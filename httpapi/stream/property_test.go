@@ -129,7 +129,7 @@ func (r *reader) position() *Position {
 	return &Position{epochNow, r.pos}
 }
 
-// seen reports whether any rights since the event show it, and whether any hide it.
+// seen reports whether any permissions in effect since the event show it, and whether any hide it.
 func (r *reader) seen(seq uint64) (seen, hidden bool) {
 	e := r.w.history[seq-1]
 	switch r.kind {

@@ -4,7 +4,8 @@ package stream
 
 import "net"
 
-// rawWriter needs Unix. On other systems every write may block, and runs in its own goroutine.
+// rawWriter is a stub, because non-blocking writes need Unix. On other systems, every write may block, and runs in its
+// own goroutine.
 type rawWriter struct{}
 
 func newRawWriter(net.Conn) *rawWriter { return nil }

@@ -39,8 +39,8 @@ func Upgrader() *websocket.Upgrader {
 	}
 }
 
-// noBuffers keeps the library from holding a write buffer for each connection. It only writes
-// the close frame after a protocol error.
+// noBuffers is a buffer pool that stops the WebSocket library from holding a write buffer for each connection. The
+// library writes only the close frame after a protocol error.
 type noBuffers struct{}
 
 func (noBuffers) Get() any { return nil }

@@ -393,7 +393,7 @@ func TestStoreIsReadUpToTheLog(t *testing.T) {
 	s := newSource()
 	s.add(7, Rights{})
 	h := newTestHub(t, s, clocktest.New(), nil)
-	// This event is applied, but the hub has not marked the rights that it changes.
+	// This event is applied, but the hub has not marked the permissions that it changes.
 	s.add(0, Rights{Everyone: true})
 	var got []uint64
 	if _, err := h.readStore(t.Context(), 0, 10, func(e Event) { got = append(got, e.Seq) }); err != nil || fmt.Sprint(got) != "[1]" {

@@ -74,7 +74,7 @@ type Subscriber struct {
 	Ended func()
 }
 
-// Position is a position in a history.
+// Position is a client's position in the event history of one epoch.
 type Position struct {
 	Epoch string
 	After uint64
@@ -97,7 +97,7 @@ func (h *Hub) attach(user uint64, wire net.Conn, sub Subscriber) *client {
 	a := sub.Audience
 	c.audience.Store(&a)
 	h.mu.Lock()
-	c.recheck.Store(h.rightsSeq) // rights may have changed since the caller read them
+	c.recheck.Store(h.rightsSeq) // permissions may have changed since the caller read them
 	h.clients[c] = struct{}{}
 	h.byUser[user] = append(h.byUser[user], c)
 	for t := range topics {

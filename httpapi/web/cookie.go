@@ -13,8 +13,8 @@ const (
 	pathMark   = "."
 )
 
-// SetCookie stores a cookie in the browser, out of reach of scripts and of other sites. Its path has at most one
-// segment.
+// SetCookie stores a cookie in the browser, where neither JavaScript nor other sites can read it. Its path has at most
+// one segment.
 func (r *Request) SetCookie(c http.Cookie) {
 	c.HttpOnly, c.Secure = true, r.Secure()
 	c.SameSite = http.SameSiteLaxMode

@@ -33,7 +33,7 @@ func Milliseconds(d time.Duration) float64 {
 	return input.Decimal(d.Round(100*time.Microsecond).Microseconds()/100, 1)
 }
 
-// Freshness reports how recent a response is.
+// Freshness reports how recent the data in a response is.
 type Freshness struct {
 	Index uint64 `json:"index"`
 	AsOf  Time   `json:"as_of"`

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Proxies are the networks of trusted proxies, whose X-Forwarded headers count.
+// Proxies lists the networks of the proxies whose X-Forwarded headers are trusted.
 type Proxies []netip.Prefix
 
 func (p Proxies) trusts(at netip.Addr) bool {
@@ -21,8 +21,8 @@ func (p Proxies) ForwardsTLS(r *http.Request) bool {
 	return err == nil && r.Header.Get("X-Forwarded-Proto") == "https" && p.trusts(peer.Addr().Unmap().WithZone(""))
 }
 
-// peer returns the address of the connection; invalid if it has none. That of a tunnel is in no network, so it lends
-// its visitors neither the trust in a proxy nor the rights of this machine.
+// peer returns the remote address of the connection, or an invalid address if there is none. A tunnel's address is
+// treated as invalid, so that its visitors get neither the trust of a proxy nor the permissions of this machine.
 func (r *Request) peer() netip.Addr {
 	if r.IsOutside {
 		return netip.Addr{}

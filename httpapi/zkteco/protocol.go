@@ -13,7 +13,7 @@ import (
 	"github.com/hadir-school/hadir/attendance"
 )
 
-// content is what the rows of a table are.
+// content is the kind of rows that an uploaded table contains.
 type content uint8
 
 const (
@@ -35,7 +35,7 @@ var tables = map[string]content{
 // anyTime finds a time, which makes an unknown table one that may have check-ins.
 var anyTime = regexp.MustCompile(`(?i)\d{4}[-/]\d\d[-/]\d\d[ T]\d\d:\d\d|time_second=`)
 
-// table is the table of an upload.
+// table describes the table that an upload belongs to.
 type table struct {
 	name    string
 	content content

@@ -20,7 +20,7 @@ import (
 	"time"
 )
 
-// Firmware is a kind of machine.
+// Firmware selects the protocol behavior of a simulated machine.
 type Firmware int
 
 // The firmwares.
@@ -63,7 +63,7 @@ func (m *Machine) Touch(pin string) {
 	m.memory = append(m.memory, record{pin: pin, at: m.Wall, status: len(m.memory) % 3 / 2})
 }
 
-// Event stores another event of the door of AccessControl, such as 23 for a person without the right to pass.
+// Event stores another door event of an AccessControl machine, such as 23 for a person without permission to pass.
 func (m *Machine) Event(code int, pin string) {
 	m.memory = append(m.memory, record{pin: pin, at: m.Wall, event: code})
 }
