@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// AccountPage has the password form and the sessions of the user.
+// AccountPage contains the password form and the user's sessions.
 type AccountPage struct {
 	Inputs
 	Person    Person
@@ -17,14 +17,14 @@ type AccountPage struct {
 // MustChange reports whether the password must be changed before any other page opens.
 func (p AccountPage) MustChange() bool { return p.Temporary || p.Guessable }
 
-// Use is a sign-in or a download from home.
+// Use is a sign-in or a download that was made from outside the school.
 type Use struct {
 	Action string // of its event
 	What   string // the browser or the file; "" if it is unknown
 	At     time.Time
 }
 
-// ListedSignIn is a browser or a program that is signed in.
+// ListedSignIn is a browser or an API client that is signed in.
 type ListedSignIn struct {
 	ID       string
 	Device   string // "" if it is unknown

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Access is the page with the school's address, and with the way from home.
+// Access is the page with the school's address, and with its settings for access from the internet.
 type Access struct {
 	Address Address
 	Home    FromHome
@@ -33,7 +33,7 @@ func (a Address) InUse() string {
 	return cmp.Or(a.DomainURL, a.URL)
 }
 
-// HasAlert reports whether the page of the domain shows a fault.
+// HasAlert reports whether the domain's page shows an error.
 func (a Address) HasAlert() bool {
 	isAstray := a.Astray != nil && !a.Astray.IsDeliberate
 	return a.Expired || a.Managed && (a.Sealed || len(a.Ports) > 0 || !a.IsCopy && (a.Failure != nil || isAstray))

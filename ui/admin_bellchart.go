@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// BellChart has the periods of each day as bars on one axis of time. It has no rows if lessons are off.
+// BellChart shows the periods of each day as bars on one time axis. It has no rows if lesson attendance is off.
 type BellChart struct {
 	Rows []BellRow
 	axis Extent // in whole hours
 }
 
-// BellRow has the periods of a weekday, or of the days with special hours.
+// BellRow contains the periods of a weekday, or of the days with special hours.
 type BellRow struct {
 	Weekday   int // 0 is Monday
 	IsSpecial bool

@@ -17,7 +17,7 @@ type CalendarFile struct {
 	FileError Remark // why an uploaded file is refused
 }
 
-// Longer is the question whether special hours may lengthen some days. The zero value asks nothing.
+// Longer asks for confirmation when special hours would lengthen some days. The zero value asks nothing.
 type Longer struct {
 	Days   []LongerDays
 	Digest string // confirms them
@@ -57,20 +57,21 @@ type SpecialDay struct {
 	MayDelete     bool
 }
 
-// HoursOfDay has what decides the hours of a day besides the week of the site.
+// HoursOfDay lists the special days and other schedules that override the school's weekly hours on one day.
 type HoursOfDay struct {
 	Special  []SpecialDay
 	Shifts   []SameHoursGroup
 	OwnHours []string // who would keep their hours
 }
 
-// SameHoursGroup is the groups and people who have the same hours on a day, which are not those of the site.
+// SameHoursGroup lists the groups and people who share the same hours on a day, where these differ from the school's
+// hours.
 type SameHoursGroup struct {
 	Names []string
 	Hours []Hours // empty for a day off
 }
 
-// CalendarPreview has the entries of a file before they are imported.
+// CalendarPreview shows the entries of a calendar file before they are imported.
 type CalendarPreview struct {
 	Inputs
 	Notes        []Remark   // how the file was read
@@ -88,7 +89,7 @@ type DateOrder struct {
 	Copy    string // of the file, to read it again
 }
 
-// Holiday is an entry of a file.
+// Holiday is one entry of a calendar file.
 type Holiday struct {
 	Dates
 	Name   string
@@ -96,10 +97,10 @@ type Holiday struct {
 	Line   int
 	Value  string // of its checkbox
 	Picked bool
-	Why    Remark // it is skipped or not ticked
+	Why    Remark // it is skipped or not selected
 }
 
-// Remark is a message about a calendar's file: a code with its values, or a Reason.
+// Remark is a message about a calendar file. It is either a code with its arguments, or a Reason.
 type Remark struct {
 	Code   string
 	Args   []string

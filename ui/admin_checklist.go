@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Checklists is the page with the steps of a school's setup, and with those of a new school year.
+// Checklists is the page with the checklists for a school's setup and for a new school year.
 type Checklists struct {
 	Inputs
 	Setup, Year Checklist
@@ -20,7 +20,7 @@ type Checklist struct {
 	Steps    []Step
 }
 
-// Step is a line of a checklist.
+// Step is one item of a checklist.
 type Step struct {
 	Key      string // selects the texts
 	Name     string // under which it is put aside

@@ -11,7 +11,7 @@ type Letterhead struct {
 // IsSet reports whether prints begin with more than the name of the school.
 func (l Letterhead) IsSet() bool { return l.Logo != "" || len(l.Above)+len(l.Address) > 0 }
 
-// LetterheadPage is the page that changes the letterhead. It shows that of its frame.
+// LetterheadPage is the page that changes the letterhead. It shows the letterhead in its [Frame].
 type LetterheadPage struct {
 	Inputs
 	LogoError string // why a file was refused, as the end of the key of a text; "" for none

@@ -18,7 +18,7 @@ type FoundOwner struct {
 	Role, Class string
 }
 
-// HoursEntry is the assignment of a schedule.
+// HoursEntry is a schedule that is assigned to a group or a person.
 type HoursEntry struct {
 	ID            uint64
 	Versions      []Version // latest first
@@ -34,11 +34,11 @@ type OwnHours struct {
 
 	MayEnd     bool // some hours apply from today on
 	MayReplace bool // the hours can replace the week of a class
-	NoGroup    bool // the person gets no letters
+	NoGroup    bool // the person gets no attendance codes
 	Simplifies bool // the present week has details that the form lacks
 }
 
-// SessionForm has the fields of one session.
+// SessionForm contains the form fields of one session.
 type SessionForm struct {
 	inputs Inputs
 	Number int

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Params is the page of the parameters.
+// Params is the "General settings" page.
 type Params struct {
 	Inputs
 	Seen     string    // fingerprint of the parameters that the form was made from
@@ -27,13 +27,13 @@ type Params struct {
 	Removed   []string  // databases and webhooks for which old school years stay
 }
 
-// Setting is the field of one setting. Package settings has the values of Section and Kind.
+// Setting is the form field of one setting. Package settings defines the values of Section and Kind.
 type Setting struct {
 	Quantity
 	Name          string // of the field, which also selects its texts
 	Section, Kind string
 	Min, Max      uint64
-	IsOn          bool   // the box is ticked
+	IsOn          bool   // the box is checked
 	Was           string // the stored answer of a switch
 	IsRequired    bool
 	IsLocked      bool // until all servers are upgraded
@@ -58,7 +58,7 @@ func (p Params) ShowsAdvanced() bool {
 	})
 }
 
-// SettingsPart is a section of the page, for its template.
+// SettingsPart is the template data for one section of [Params].
 type SettingsPart struct {
 	Params
 	Name string
@@ -67,10 +67,11 @@ type SettingsPart struct {
 // Part returns a section with the page.
 func (p Params) Part(name string) SettingsPart { return SettingsPart{p, name} }
 
-// Loss has the days before which a change of the parameters deletes data. Each is zero if the change keeps as much.
+// Loss contains the days before which a change of the settings deletes data. A day is zero if the change deletes no
+// additional data.
 type Loss struct{ Coordinates, Records time.Time }
 
-// Change is a parameter with its old and new value.
+// Change is a setting with its old and new value.
 type Change struct {
 	Name          string
 	Before, After Quantity

@@ -14,11 +14,11 @@ type People struct {
 	Lacks               []LackFilter
 	Rows                []PersonRow
 	Total               int    // of all pages
-	Action              string // address of the form with the ticks
+	Action              string // URL of the form with the checkboxes
 	HasGate             bool
 }
 
-// LackFilter is a button that narrows the list to the pupils who lack something.
+// LackFilter is a button that filters the list to the pupils who lack something, such as a class or a card.
 type LackFilter struct {
 	Lack  string // class, phone or card
 	Count int
@@ -31,14 +31,14 @@ type PersonRow struct {
 	Person
 	Number    string
 	Groups    []Membership // the present and planned classes, or else the departments of a member of the staff
-	Today     Member       // zero without a letter
+	Today     Member       // zero without an attendance code
 	Guardians []Guardian   // those with a number
 	IsPicked  bool
 
 	NoClass, NoPhone, NoCard bool
 }
 
-// Picked are the people who were ticked in the list.
+// Picked contains the people who were selected in the list.
 type Picked struct {
 	IDs     []uint64
 	People  []Person // to whom the action applies
@@ -47,14 +47,14 @@ type Picked struct {
 	Action  string // address of a further form about them
 }
 
-// SkippedPerson is a ticked person to whom an action does not apply.
+// SkippedPerson is a selected person to whom an action does not apply.
 type SkippedPerson struct {
 	ID   uint64
 	Name string // "" for an unknown id
 	Why  string // unknown, left, staff or in_class
 }
 
-// ClassFields are the fields that put pupils into a class.
+// ClassFields contains the form fields that assign pupils to a class.
 type ClassFields struct {
 	Classes []Choice
 }
@@ -71,7 +71,7 @@ type MovePage struct {
 	Unplanned []Person // who have lost a later class or a last day by it
 }
 
-// PersonForm has the fields about a person.
+// PersonForm contains the form fields that describe a person.
 type PersonForm struct {
 	Inputs
 	Edit    map[string]string // their values
@@ -146,7 +146,7 @@ type NewPerson struct {
 	Partly      *PartlyAdded // takes the place of the form; nil unless a later step has failed
 }
 
-// PartlyAdded is a new person who is stored without the class, the department or the guardian.
+// PartlyAdded is a new person who was stored, but whose class, department or guardian could not be added.
 type PartlyAdded struct {
 	Person
 	Group, Phone string // that were asked for; "" for none
@@ -192,13 +192,13 @@ func (a PersonAccount) CurrentClass() *Membership {
 	return nil
 }
 
-// Plans are the later classes of a pupil, and their last day at school.
+// Plans contains a pupil's future classes and last day at school.
 type Plans struct {
 	Classes []Membership
 	LastDay time.Time // zero for none
 }
 
-// Membership is a period of a person in a group.
+// Membership is the period during which a person belongs to a group.
 type Membership struct {
 	ID          uint64
 	Name        string

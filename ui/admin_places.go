@@ -1,6 +1,6 @@
 package ui
 
-// Places is the page with the areas of the site.
+// Places is the page with the school's areas.
 type Places struct {
 	Inputs
 	Places []Place

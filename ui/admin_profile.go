@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Profile is the page with what applies to the whole school. The letterhead is that of its frame.
+// Profile is the page with the settings that apply to the whole school. It shows the letterhead in its [Frame].
 type Profile struct {
 	Params Params
 	Places []Place

@@ -1,7 +1,7 @@
 package ui
 
-// Reason is a mistake in an imported file or in one of its lines: the English text, and the code
-// and arguments of its translation.
+// Reason describes an error in an imported file or in one of its lines. It contains the English text, and the code and
+// arguments for a translation.
 type Reason struct {
 	Code string
 	Args []any

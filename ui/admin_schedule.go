@@ -22,7 +22,7 @@ func (h Hours) OnTimeUntil() time.Time {
 	return h.LateFrom.Add(-time.Minute)
 }
 
-// Schedule is the page with the hours of the site.
+// Schedule is the page with the school's hours.
 type Schedule struct {
 	Inputs
 	ID         uint64    // 0 if the site has no schedule
@@ -30,7 +30,7 @@ type Schedule struct {
 	Simplifies bool      // the present week has details that the form lacks
 }
 
-// Version is the week from a day on.
+// Version is a weekly schedule that applies from a given day on.
 type Version struct {
 	Since   time.Time
 	Current bool
@@ -47,7 +47,7 @@ type Weekdays struct {
 // Break is the time that is deducted from the hours worked. Its date has no meaning.
 type Break struct{ Start, End time.Time }
 
-// BreakForm has the fields of the breaks of a week.
+// BreakForm contains the form fields for the breaks of a week.
 type BreakForm struct{ inputs Inputs }
 
 // Breaks returns the fields of the breaks.

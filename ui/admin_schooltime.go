@@ -16,7 +16,7 @@ type SchoolTime struct {
 	Days   SchoolMonth
 }
 
-// SchoolHours is the present week of the site.
+// SchoolHours is the school's current weekly schedule.
 type SchoolHours struct {
 	IsSet  bool
 	Since  time.Time
@@ -46,7 +46,7 @@ func (h SchoolHours) OtherEnd(w Weekdays) *time.Time {
 	return &same[last].End
 }
 
-// DayOff is the next day off; zero for none.
+// DayOff is the next day off. The zero value means that there is none.
 type DayOff struct {
 	Date    time.Time
 	IsToday bool
@@ -74,7 +74,7 @@ func (h SchoolHours) Line(l Lang, off DayOff) string {
 	return line
 }
 
-// WeeklyHours is the week from a day on.
+// WeeklyHours is a weekly schedule that applies from a given day on.
 type WeeklyHours struct {
 	Since         time.Time // zero for the present term
 	IsSet         bool      // false if no schedule applies
@@ -82,7 +82,7 @@ type WeeklyHours struct {
 	Spans         []Weekdays
 }
 
-// OtherHours has the groups and people with hours of their own, and those who can get some.
+// OtherHours lists the groups and people who have their own hours, and those who can be given their own hours.
 type OtherHours struct {
 	Shared []SharedHours
 	Usual  []Link // groups that follow the site today

@@ -17,10 +17,10 @@ type Audit struct {
 	Chain      string    // hash over all events up to Seq
 }
 
-// LogDays are the rows of a log under their days.
+// LogDays contains the rows of a log, grouped by day.
 type LogDays[T any] []LogDay[T]
 
-// LogDay is the rows of one day.
+// LogDay contains the log rows of one day.
 type LogDay[T any] struct {
 	Date                 time.Time
 	IsToday, IsYesterday bool
@@ -58,7 +58,7 @@ type Act struct {
 	Raw         string // JSON of the event Seq
 }
 
-// Deed is the words for an event.
+// Deed describes an event in words.
 type Deed struct {
 	Seq      uint64
 	Sentence []Piece
@@ -71,7 +71,7 @@ type Piece struct {
 	IsName bool
 }
 
-// Journal has the requests that one node refused or answered again.
+// Journal lists the requests that one node refused, or answered with a replayed decision.
 type Journal struct {
 	Node          string
 	Days          LogDays[JournalRow]

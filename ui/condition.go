@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Condition is how things stand on a page, in one line. With the zero value a row shows the page's purpose.
+// Condition is the one-line status of a page in a menu. With the zero value, the menu shows the page's purpose instead.
 type Condition struct {
 	Line string
 	Tone string // good, warn, bad, or plain for what is unknown or not set up

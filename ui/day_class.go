@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Class is the desk of a group's teacher.
+// Class is the page on which a teacher follows today's attendance of a group.
 type Class struct {
 	Inputs
 	Live
@@ -41,8 +41,8 @@ type Class struct {
 // OtherRows returns how many rows of Open are not among the missing, whom its heading counts.
 func (c Class) OtherRows() int { return max(0, len(c.Open)-c.Missing()) }
 
-// OffersAllPresent reports whether the page offers the roll call with all members ticked. It does while the roll is not
-// taken and most members have no arrival, as in a school without a gate.
+// OffersAllPresent reports whether the page offers the roll call with all members marked present. It does while the
+// roll call is not taken and most members have no arrival, as in a school without a gate.
 func (c Class) OffersAllPresent() bool {
 	return c.MayCall && c.Called.IsZero() && c.Missing()+c.Later > c.Arrived()
 }

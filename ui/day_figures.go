@@ -2,7 +2,8 @@ package ui
 
 import "slices"
 
-// Code is the state of a person on a day. It selects a letter, a word and the shape of a cell.
+// Code is an attendance code, or another state of a person on a day. It selects a one-letter abbreviation, a word and
+// the shape of a cell.
 type Code string
 
 // The codes.
@@ -28,7 +29,8 @@ var letters = map[Code]string{
 	Later: "–", Skipped: "B",
 }
 
-// Letter returns the letter of the school's paper forms, in every language. NoSchool has none.
+// Letter returns the abbreviation that the school's paper forms use. It is the same in every language. NoSchool has
+// none.
 func (c Code) Letter() string { return letters[c] }
 
 // IsAttending reports whether the code is Present or Late.
@@ -37,7 +39,7 @@ func (c Code) IsAttending() bool { return c == Present || c == Late }
 // IsLeave reports whether a code is S, I or D.
 func (c Code) IsLeave() bool { return c == Sick || c == Excused || c == OnDuty }
 
-// Count has the figures of a class or a school. Each person is in exactly one of the parts, by their code.
+// Count counts the people of a class or a school by attendance code. Each person is counted under exactly one code.
 type Count struct {
 	People int
 
@@ -67,13 +69,14 @@ func (c *Count) Add(code Code) {
 	*c.part(code)++
 }
 
-// Figures returns the parts, and then those who have left or have come on a day off. It omits all that are 0.
+// Figures returns the count for each code, and then the counts of those who have left or have come on a day off. It
+// omits counts that are 0.
 func (c Count) Figures() []Tally {
 	all := append(c.Only(partOrder...), Tally{"left", c.Left}, c.visitors())
 	return slices.DeleteFunc(all, func(t Tally) bool { return t.Count == 0 })
 }
 
-// visitors returns the figure of Visitors. Its name mentions a day off only once attendance counts.
+// visitors returns the count in Visitors. Its name mentions a day off only once attendance counts.
 func (c Count) visitors() Tally {
 	if c.IsUncounted {
 		return Tally{"arrived", c.Visitors}

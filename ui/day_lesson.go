@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Teaching has a teacher's lessons of a day, and those that she has probably yet to enter.
+// Teaching lists a teacher's lessons on one day, and suggests the lessons that she has probably yet to enter.
 type Teaching struct {
 	Day  time.Time
 	Rows []TeachingRow // by start
@@ -20,7 +20,7 @@ type TeachingRow struct {
 	Pupils, There, Skipped int
 }
 
-// TeachingPage has the lessons of one day, and the ways to another class and another day.
+// TeachingPage shows the lessons of one day, with links to other classes and days.
 type TeachingPage struct {
 	Inputs
 	Teaching
@@ -29,13 +29,13 @@ type TeachingPage struct {
 	Days      []DayLink // today first
 }
 
-// DayLink leads to the same page for a day.
+// DayLink links to the same page for another day.
 type DayLink struct {
 	Day  time.Time
 	Href string
 }
 
-// Lesson is the form of a lesson. Its rows are those of a roll call.
+// Lesson is the form of a lesson. It uses the same rows as a roll call.
 type Lesson struct {
 	Inputs
 	ID        uint64 // 0 for a new lesson
@@ -52,7 +52,7 @@ type Lesson struct {
 
 	RollForm
 	LeftOut int      // the rows that are not part
-	Inside  []uint64 // the pupils who get a tick if "whole class" brings them back
+	Inside  []uint64 // the pupils who are marked present if "whole class" brings them back
 	IsEarly bool     // the lesson was refused because it has not begun
 
 	Existing    uint64 // the teacher's lesson with the group at that time; 0 for none
@@ -87,7 +87,7 @@ type Bells struct {
 	Days   []BellDay // Monday to Sunday, and then the days with special hours
 
 	Teachers, NonTeaching []StaffBox // the active users with the role teacher
-	Picked                []uint64   // those whom a refused form has ticked
+	Picked                []uint64   // the people who were selected in a refused form
 }
 
 // StaffBox is the checkbox of a member of staff.

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// History has the month, the notes and the records of the user.
+// History shows the user's own month, notes and records.
 type History struct {
 	Inputs            // of a request for leave
 	Month      *Month // nil for a person without a group
@@ -20,10 +20,10 @@ type History struct {
 	First bool   // this is the first page
 }
 
-// Day has the records of one day, at least one.
+// Day contains the records of one day. It has at least one row.
 type Day struct{ Rows []Row }
 
-// Month has the letters of one person.
+// Month is a calendar with one person's attendance codes.
 type Month struct {
 	First          time.Time
 	Previous, Next string         // URLs
@@ -41,7 +41,7 @@ type MonthDay struct {
 	Current bool
 }
 
-// Total is the number of days with a letter.
+// Total is the number of days with one attendance code.
 type Total struct {
 	Code   Code
 	Halves int

@@ -9,9 +9,9 @@ type OwnDay struct {
 	In, Out time.Time // zero for none
 
 	Roll         *Seen // that has made her present; nil for none. It has no time if it was saved after her hours.
-	WasElsewhere bool  // she has saved a roll from outside, and has not come since
+	WasElsewhere bool  // she has saved a roll call from outside, and has not come since
 
 	Offer         string // in or out: the check-in that the line offers; "" for none
 	Key           string // of its form
-	NeedsEvidence bool   // the offer opens the check-in page, whose script adds a place or a gate code
+	NeedsEvidence bool   // the button opens the check-in page, whose JavaScript adds a place or a gate code
 }

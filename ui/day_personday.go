@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// LateSlip is the paper that admits a late pupil to the class, with the form for its reason.
+// LateSlip is the printed slip that admits a late pupil to the class, with the form for the reason.
 type LateSlip struct {
 	Inputs
 	Subject
@@ -23,7 +23,7 @@ type LateSlip struct {
 	Arrives bool   // the pupil is missing, and the form records an arrival at about Member.In
 	Missing *Pupil // the row of that pupil
 
-	IsCorrected bool // the pupil's letter stays after the arrival
+	IsCorrected bool // the pupil's attendance code stays after the arrival
 }
 
 // Reasons returns the usual reasons. Each selects the text latereason.REASON.
@@ -99,18 +99,18 @@ type Semester struct {
 	IsExtract bool // the user may see only some of the days
 }
 
-// Sighting is a tick or a miss.
+// Sighting is an observation: a roll call or a lesson has marked the person present or absent.
 type Sighting struct {
 	Seen
 	Afterwards bool // so its time is the end of the lesson or the session
 }
 
-// Correction is a change of the times or the letter of a session.
+// Correction is a change of the times or the attendance code of a session.
 type Correction struct {
 	ID       uint64
 	Session  uint8
 	In, Out  Override
-	Code     Code // "" leaves the letter to the times
+	Code     Code // "" lets the times determine the code
 	Discards []Discard
 	Clears   []string // the parts that it takes back
 	Reason   string
@@ -123,7 +123,7 @@ type FixForm struct {
 	Inputs
 	Session   uint8
 	Open      bool      // it was sent and refused
-	TimesOnly bool      // the day has no letter
+	TimesOnly bool      // the day has no attendance code
 	CheckIns  []Discard // in order
 }
 

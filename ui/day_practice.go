@@ -17,5 +17,5 @@ type Practice struct {
 	Inputs
 	RollForm
 	Class   ComingClass
-	IsSaved bool // the page shows what the roll would have stored
+	IsSaved bool // the page shows what the roll call would have stored
 }

@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// Records has the check-ins of many people, newest day first.
+// Records lists the check-ins of many people, newest day first.
 type Records struct {
 	Inputs
 	List
@@ -30,7 +30,7 @@ type RecordFilter struct {
 	User                             uint64 // 0 for all people
 }
 
-// CheckInDay has the check-ins of one day, newest first.
+// CheckInDay lists the check-ins of one day, newest first.
 type CheckInDay struct {
 	Date time.Time
 	Rows []CheckInRow
@@ -56,7 +56,7 @@ type CheckInRow struct {
 	First *Row // the record that this duplicate has lost to, with At and Node; nil for a record
 }
 
-// RecordTotals has the figures of today beside the table of check-ins.
+// RecordTotals contains today's counts, which appear beside the table of check-ins.
 type RecordTotals struct {
 	Nodes      []NodeCount // empty for a school with one server
 	Recorded   int

@@ -13,7 +13,7 @@ type SickReport struct {
 // LeaveRequest is a note in a list of requests.
 type LeaveRequest struct {
 	Note
-	Kind string // its letter or its reason, as on a timesheet
+	Kind string // its attendance code or its reason, as on a timesheet
 
 	Decider string // of the user's own open request: principal, admin, head or none
 
@@ -23,7 +23,7 @@ type LeaveRequest struct {
 	IsMain     bool   // its approval is the filled button of the page
 }
 
-// OwnLeave has the notes about a teacher or an administrator, the newest first.
+// OwnLeave lists the notes about a teacher or an administrator, newest first.
 type OwnLeave struct{ Requests []LeaveRequest }
 
 // Answer returns the code of the text that follows a request. It names who decides the newest one, while that is open.

@@ -8,7 +8,7 @@ import (
 	"github.com/hadir-school/hadir/school/reports/sheet"
 )
 
-// RollCall is the form on which a teacher ticks who is in the room, or was on an earlier day.
+// RollCall is the form on which a teacher marks who is in the room, or who was there on an earlier day.
 type RollCall struct {
 	Inputs
 	ID          uint64
@@ -33,11 +33,11 @@ type RollCall struct {
 	RollForm
 }
 
-// RollForm has the rows and the guards that the forms of a roll call and of a lesson share.
+// RollForm contains the rows and the confirmation questions that the forms of a roll call and of a lesson share.
 type RollForm struct {
 	Title     string // heads the rows until the form is started; "" for the instruction
 	Seats     []Seat
-	IsStarted bool // all rows without a tick show their reasons
+	IsStarted bool // all unchecked rows show their reasons
 	OffersAll bool // most rows are unknown, so there is the button "all are present"
 	IsToday   bool // the form was opened for the day or the night that was running
 
@@ -48,12 +48,12 @@ type RollForm struct {
 	// The form has come back for one of these reasons, and the next save stores it.
 	DeviceDay    time.Time // the form is for today, and the browser has this other day
 	MissesMany   bool
-	HasMoved     bool     // the ticks of a lesson have changed with its periods
+	HasMoved     bool     // the checkboxes of a lesson have changed with its periods
 	Outside      *Outside // the periods of a lesson are not during school
-	AgainstLeave []string // the names of the members with leave who have a tick
+	AgainstLeave []string // the names of the members with leave who are marked present
 }
 
-// SkippedRows are the people whose rows the last save has left out, because they are no longer in the group.
+// SkippedRows lists the people whose rows the last save has skipped, because they are no longer in the group.
 type SkippedRows struct {
 	Names     []string
 	HasOthers bool // some cannot be named, such as an erased person
@@ -81,30 +81,30 @@ func BlankRoll() RollCall {
 	return RollCall{Inputs: Inputs{Return: "/"}, RollForm: RollForm{Seats: []Seat{row}, OffersAll: true}}
 }
 
-// SessionLink leads to a session of the same day.
+// SessionLink links to another session of the same day.
 type SessionLink struct {
 	Number uint8
 	Href   string
 }
 
-// Seat is a member at a roll call. The answers are those of package register.
+// Seat is one member's row in a roll call. Package register defines the answers.
 type Seat struct {
 	Member
 	ID        uint64
 	Was       string // the stored answer when the form was read
 	Evidence  string // what showed then that the member had come; "" in a row without an answer
 	IsTicked  bool
-	IsUnknown bool     // "all are present" ticks the row
+	IsUnknown bool     // "all are present" marks the member present
 	Seen      Seen     // by another teacher
-	ByAll     bool     // "all are present" has set the tick, or the teacher has taken one away
-	Whys      []string // the answers for a member without a tick
+	ByAll     bool     // "all are present" has checked the box, or the teacher has unchecked it
+	Whys      []string // the answers for a member who is not marked present
 	Why       string   // the one that is chosen
 	AbsentAs  Code     // in a lesson, the mark that the answer "absent" leads to
 
 	HasEvidence bool   // the mark says more than the answer, such as the time of a check-in
 	Request     string // the reason or the code of a request for leave that waits for a decision; "" for none
 
-	Report *Note // of a guardian; saving the row with its letter approves it
+	Report *Note // of a guardian; saving the row with its attendance code approves it
 
 	Other AnswerSource // the stored answer of a lesson, if saving would replace it
 }
@@ -117,23 +117,23 @@ func (s Seat) Answer() string {
 	return s.Why
 }
 
-// Seen is what a teacher has seen of a person. The zero value shows nothing.
+// Seen is a teacher's observation of a person. The zero value shows nothing.
 type Seen struct {
 	Kind                    string // selects the text seen.KIND: ticked, missed, skipped or at_work
 	At                      time.Time
-	Group, Subject, Periods string // the subject is empty for a roll
+	Group, Subject, Periods string // the subject is empty for a roll call
 }
 
-// IsOpen reports whether the row shows its reasons whenever it has no tick, also before the form is started.
+// IsOpen reports whether the row shows its reasons whenever it is unchecked, even before the form is started.
 func (s Seat) IsOpen() bool { return s.Was != "" || s.Why != string(Absent) }
 
 // NotPart is the answer for a pupil whom a lesson leaves out.
 const NotPart = "not_part"
 
-// Why is an answer for a member without a tick.
+// Why is an answer for a member who is not marked present.
 type Why struct {
 	Answer string
-	Code   Code // that the answer leads to; "" if it has no letter
+	Code   Code // that the answer leads to; "" if it leads to no attendance code
 }
 
 // Reasons returns Whys with their codes. A pupil who is missing here and present in another lesson is only away.

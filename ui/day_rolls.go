@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// Rolls shows how far the classes of a school without a gate are with today's roll.
+// Rolls shows the progress of today's roll calls in a school without a gate.
 type Rolls struct {
 	Classes []RollMark // those whose session has opened, in the order of a school
 	Count              // of those that are taken
@@ -18,7 +18,7 @@ type Rolls struct {
 	Start      time.Time // of the first of them
 }
 
-// RollMark is the chip of a class.
+// RollMark is the chip that shows whether a class's roll call is taken.
 type RollMark struct {
 	Name    string
 	IsTaken bool
@@ -60,9 +60,9 @@ func (r Rolls) Longest() (n int) {
 // NotInSchool returns how many pupils of the classes that are taken are known to be away.
 func (r Rolls) NotInSchool() int { return r.Away() - r.Unknown }
 
-// UntakenClass is a class whose roll is wanted.
+// UntakenClass is a class whose roll call is due.
 type UntakenClass struct {
-	Link              // to the roll, or for a user who may not take that to the class
+	Link              // to the roll call, or to the class if the user may not take the roll call
 	ID       uint64   // of the group
 	Teachers []string // those in charge who are not on leave
 	Leave    TeacherLeave
@@ -71,12 +71,12 @@ type UntakenClass struct {
 	StandInLeave TeacherLeave
 
 	MayTake     bool
-	MayRemind   bool   // another person is expected to take the roll
+	MayRemind   bool   // another person is expected to take the roll call
 	StandInHref string // "" unless the user may name a stand-in
 	IsMain      bool   // its first button is the filled one of the page
 }
 
-// OffersStandIn reports whether the class has no one for its roll, and the user may name someone.
+// OffersStandIn reports whether the class has no teacher to take its roll call, and the user may name a stand-in.
 func (c UntakenClass) OffersStandIn() bool {
 	isUncovered := len(c.Teachers) == 0 || c.StandInLeave.Name != ""
 	return c.StandInHref != "" && len(c.StandIns) == 0 && isUncovered
@@ -93,14 +93,15 @@ func (c UntakenClass) Label() string {
 	return Unknown.Letter()
 }
 
-// TeacherLeave is why a teacher or a stand-in is away. The zero value means no leave.
+// TeacherLeave describes why a teacher or a stand-in is away. The zero value means no leave.
 type TeacherLeave struct {
 	Name      string
 	IsSick    bool
 	IsRequest bool // it waits for a decision
 }
 
-// UntakenClasses has the rows of the overview. The folded ones keep the rest of the page in reach on a phone.
+// UntakenClasses contains the dashboard's rows for classes whose roll call is due. Some rows are folded, so that the
+// rest of the page stays within reach on a phone.
 type UntakenClasses struct {
 	Rows   []UntakenClass // those whose teacher is on leave come first
 	Folded []UntakenClass

@@ -7,10 +7,10 @@ type Subject struct {
 	User    uint64
 	Date    string // as in the API
 	Session uint8
-	Back    string // path of the page to which a browser without scripts returns
+	Back    string // path of the page to which a browser without JavaScript returns
 }
 
-// Pupil is a row of a desk, with the actions that the user may take.
+// Pupil is a row in a staff list, such as the front desk's, with the actions that the user may take.
 type Pupil struct {
 	Member
 	Subject
@@ -28,11 +28,11 @@ type Pupil struct {
 	MayExcuse, MayCheckIn, MayPrintSlip bool
 	MaySendHome                         bool
 	MayArrive                           bool // the row opens the form for an arrival
-	IsTruant                            bool // the row leads with that, and has no letter
+	IsTruant                            bool // the row shows that first, and no attendance code
 	OnlyNamesRequest                    bool // the row has no buttons for Request
 	MayReturn                           bool // a permit expects the person back
 
-	ArrivesIn uint64 // the group whose roll can enter that the person has come; 0 for none
+	ArrivesIn uint64 // the group whose roll call can record the person's arrival; 0 for none
 }
 
 // WithoutButtons returns the row without its buttons. That of a pupil who was sent home keeps the undo and the contact.

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// StandIn is the page that chooses who takes the roll of a class in place of its teacher.
+// StandIn is the page that chooses who takes the roll call of a class in place of its teacher.
 type StandIn struct {
 	Inputs
 	Dates       // on which the teacher is away

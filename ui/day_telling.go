@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Told is whether the parents of a missing pupil were told. Its zero value shows nothing.
+// Told reports whether the parents of a missing pupil were notified. The zero value shows nothing.
 type Told struct {
 	Status string    // selects the text told.STATUS
 	At     time.Time // when the parents were told; zero if they were not
@@ -13,7 +13,7 @@ type Told struct {
 	WasEnteredLate bool // the absence was entered too late for a message
 }
 
-// Untold are the open items about parents who have not been told.
+// Untold lists the open items: pupils whose parents have not been notified.
 type Untold struct {
 	Pupils  int
 	Names   []string // of the first pupils

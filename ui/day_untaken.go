@@ -2,13 +2,13 @@ package ui
 
 import "time"
 
-// Untaken is a session of a class that is not taken.
+// Untaken is a session of a class whose attendance is not taken.
 type Untaken struct {
 	Class   string
 	Day     time.Time
 	IsToday bool
 	Session uint8  // counted from 1
-	Href    string // of its roll; "" if the user may not enter it
+	Href    string // of its roll call; "" if the user may not enter it
 	HasRoll bool   // but that lacks a pupil
 	IsMain  bool   // its button is the filled one of the page
 }
@@ -22,7 +22,7 @@ func countDays(sessions []Untaken) int {
 	return len(days)
 }
 
-// SchoolQuestion asks whether there was school on some days on which no class was taken.
+// SchoolQuestion asks whether there was school on some days on which no class has taken attendance.
 type SchoolQuestion struct {
 	Dates
 	Key string // idempotency key of the answer
@@ -30,7 +30,7 @@ type SchoolQuestion struct {
 	Return string // see Inputs
 }
 
-// Asks is what an administrator is asked about sessions that are not taken, and about pupils without a class.
+// Asks contains the questions for an administrator about sessions that are not taken, and about pupils without a class.
 type Asks struct {
 	Question *SchoolQuestion // the latest one
 	HasMore  bool            // the administrator's list has further questions, or days with classes that are not taken

@@ -41,7 +41,7 @@ type CardHolder struct {
 	HasCard   bool // of any kind
 }
 
-// Enrolment takes the cards of a group one by one.
+// Enrolment is the page that enrols the cards of a group, one by one.
 type Enrolment struct {
 	Inputs
 	CardGroup

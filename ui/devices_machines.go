@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Machines are the attendance machines on the page of the devices.
+// Machines lists the attendance machines on the Devices page.
 type Machines struct {
 	// A hosted school has one of these: the name that its machines call, or whom to ask for that.
 	Host, Operator string
@@ -32,7 +32,7 @@ type Machine struct {
 	Denied, Table                  string  // an event and a table that hadir does not count; "" for none
 }
 
-// HasAlert reports whether the machine's row shows a fault of its clock or of its settings.
+// HasAlert reports whether the machine's row shows a problem with its clock or its settings.
 func (m Machine) HasAlert() bool {
 	isRefused := m.Stranger.Address != "" || m.Reading == "refused"
 	return !m.Revoked && (m.Clock != 0 || isRefused || m.Denied != "" || m.Table != "")
@@ -50,7 +50,7 @@ type PINHolder struct {
 	Name, PIN string
 }
 
-// Bundle is the page of one machine. It sums up the lines that wait for a person.
+// Bundle is the page of one machine. It summarizes the uploaded lines that wait for a decision.
 type Bundle struct {
 	Inputs
 	Machine
@@ -78,7 +78,7 @@ type WrongLine struct {
 	Received  time.Time
 }
 
-// Episode is a time in which the clock of a machine was wrong by the same amount.
+// Episode is an interval during which a machine's clock was wrong by the same amount.
 type Episode struct {
 	Since, Until string // receipt of its lines, for the form
 	Lines        int

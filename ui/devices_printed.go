@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// Printout is what the pages of cards and of links have in common.
+// Printout contains the fields that the pages for printing cards and guardian links share.
 type Printout struct {
 	ID      uint64 // of the group; 0 for all groups
 	Name    string
@@ -19,7 +19,7 @@ type Printout struct {
 	Classless int // pupils whom a page of all groups omits, because they are in no group
 }
 
-// Lacking is a button that makes the cards or the links that some people lack.
+// Lacking is a button that creates the cards or guardian links that some people lack.
 type Lacking struct {
 	Count  int
 	Action string // "" if none is lacking
@@ -37,7 +37,7 @@ type CutSheet[T any] struct {
 type PrintedCards struct {
 	Inputs
 	Printout
-	Picked         Picked // zero unless the people were ticked in the list
+	Picked         Picked // zero unless the people were selected in the list
 	Sheets         []CutSheet[PrintedCard]
 	WithClass      bool
 	Plain, Classed string // addresses of the page without and with the class on the cards
@@ -53,12 +53,12 @@ type PrintedCard struct {
 	Code         QR
 }
 
-// longName is the number of letters that fit on a card in large type.
+// longName is the number of characters that fit on a card in large type.
 const longName = 24
 
 // HasLongName reports whether the name needs smaller type.
 func (c PrintedCard) HasLongName() bool {
-	const longWord = 12 // letters that fit on a line in a wide font
+	const longWord = 12 // characters that fit on a line in a wide font
 	isLong := func(word string) bool { return utf8.RuneCountInString(word) > longWord }
 	return utf8.RuneCountInString(c.Name) > longName || slices.ContainsFunc(strings.Fields(c.Name), isLong)
 }
@@ -83,7 +83,7 @@ type Reissue struct {
 	HasChip bool        // the pupil also has a card for a reader
 }
 
-// Barcodes is the page of the setting for cards with a NIS or a NISN.
+// Barcodes is the page that sets whether cards with a NIS or a NISN are accepted.
 type Barcodes struct {
 	Inputs
 	Admitted bool

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Tokens is the page of the devices and the attendance machines.
+// Tokens is the Devices page, which lists the devices and the attendance machines.
 type Tokens struct {
 	Inputs
 	List

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Wall is the wall display. It has counts, and nothing about a single person.
+// Wall is the wall display. It shows counts, and nothing about a single person.
 type Wall struct {
 	Live
 	Summary
@@ -11,7 +11,7 @@ type Wall struct {
 	Banner  Banner
 }
 
-// Banner is a line about the hours of the site.
+// Banner is the wall display's line about the school's hours.
 type Banner struct {
 	Kind   string // starts, started, share, ends or off; "" for none
 	At     time.Time

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// FamilyEntry is the page on which a new device opens a guardian's link. It has nothing about the child.
+// FamilyEntry is the page on which a new device opens a guardian's link. It shows nothing about the child.
 type FamilyEntry struct {
 	Inputs
 	Code      string // of the link
@@ -21,7 +21,7 @@ type FamilyProblem struct {
 	IsUnsaved  bool   // a form was sent without a valid link
 }
 
-// FamilyAsk is the page of a phone that knows no child yet.
+// FamilyAsk is the page for a guardian's phone that is not yet linked to a child.
 type FamilyAsk struct {
 	Inputs
 	OffersKey  bool   // the school sends a link to a guardian's number
@@ -29,19 +29,19 @@ type FamilyAsk struct {
 	SentTo     string // the number for which a key has just been requested, as it was typed
 }
 
-// FamilyKey is the page with the button that spends a key. It has nothing about the children.
+// FamilyKey is the page with the button that redeems a guardian's one-time key. It shows nothing about the children.
 type FamilyKey struct {
 	Inputs
 	Code string
 }
 
-// FamilyLive describes the state from which a page of guardians was read.
+// FamilyLive describes how recent and complete the data on a guardian's page is.
 type FamilyLive struct {
 	Live       Live
 	Incomplete bool // check-ins may be missing
 }
 
-// FamilyToday is a child on the day of the running session.
+// FamilyToday shows a child's attendance on the day of the running session.
 type FamilyToday struct {
 	Path        string
 	Name, Class string
@@ -54,7 +54,7 @@ type FamilyToday struct {
 	SentHome time.Time // when the child was sent home ill; zero for never
 }
 
-// FamilyHome is the page with the children that a phone knows.
+// FamilyHome is the page with the children that a guardian's phone is linked to.
 type FamilyHome struct {
 	Inputs
 	FamilyLive
@@ -90,7 +90,7 @@ type FamilyDay struct {
 	Codes []Code
 }
 
-// ComingDay is a school day that can be reported.
+// ComingDay is a school day for which an absence can be reported.
 type ComingDay struct {
 	Date      time.Time
 	FromToday int // in days
@@ -105,7 +105,7 @@ type FamilyRequest struct {
 	SentAt time.Time // of an open one; zero if that is unknown
 }
 
-// FamilyReport is the sheet that reports a child sick, or requests leave.
+// FamilyReport is the form that reports a child sick, or requests leave.
 type FamilyReport struct {
 	FamilyCard
 	Code Code

@@ -1,6 +1,6 @@
 package ui
 
-// DemoGateway is the page of the gateway of a demo.
+// DemoGateway is the page of a demo's simulated messaging gateway.
 type DemoGateway struct {
 	Mode     string // selects the text gatewaymode.MODE
 	Modes    []string
@@ -10,7 +10,7 @@ type DemoGateway struct {
 // DemoMessages is the part of DemoGateway that refreshes itself.
 type DemoMessages DemoGateway
 
-// DemoMessage is a message that the gateway has taken.
+// DemoMessage is a message that the gateway has accepted.
 type DemoMessage struct {
 	Number      int
 	Phone, Text string

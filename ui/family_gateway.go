@@ -1,6 +1,6 @@
 package ui
 
-// Gateway is the page of the gateway for messages to guardians.
+// Gateway is the page that configures the gateway for messages to guardians.
 type Gateway struct {
 	Inputs
 	Origin     string // of the stored gateway; "" for none
@@ -31,5 +31,5 @@ type Gateway struct {
 	IsLost bool   // that trial has not arrived
 }
 
-// Messages is a number of messages, and about how long they take.
+// Messages is a number of messages, with the approximate time that sending them takes.
 type Messages struct{ Count, Minutes int }

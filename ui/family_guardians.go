@@ -30,7 +30,7 @@ func (g Guardian) Chat() string {
 	return chat.String()
 }
 
-// ContactButton is the button beside a missing pupil.
+// ContactButton is the button for contacting the guardians of a missing pupil.
 type ContactButton struct {
 	User      uint64
 	Name      string     // of the pupil
@@ -51,13 +51,13 @@ type GuardiansPage struct {
 	MayAdd    bool
 }
 
-// Siblings are the other pupils who have a guardian's number.
+// Siblings lists the other pupils who have a guardian with the same phone number.
 type Siblings struct {
 	Rows []Sibling
 	More int // that are not listed
 }
 
-// Sibling is one of those pupils.
+// Sibling is a row of Siblings.
 type Sibling struct {
 	ID                    uint64 // of the sibling's guardian
 	Name, Class, Relation string

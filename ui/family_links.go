@@ -4,7 +4,7 @@ package ui
 type GuardianLinks struct {
 	Inputs
 	Printout
-	Picked Picked // zero unless the people were ticked in the list
+	Picked Picked // zero unless the people were selected in the list
 	Sheets []CutSheet[LinkSlip]
 
 	NoPhone []string   // names of the pupils without a guardian's number

@@ -9,7 +9,7 @@ type ReplaceAll struct {
 	Back  string   // path of the page that prints them
 }
 
-// ReplaceOffer is a class whose links and cards a former teacher may have kept.
+// ReplaceOffer suggests replacing the guardian links and cards of a class, because a former teacher may have kept them.
 type ReplaceOffer struct {
 	ID                 uint64
 	Name               string

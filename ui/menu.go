@@ -1,12 +1,12 @@
 package ui
 
-// AdminMenu is a tab of administrators that lists pages.
+// AdminMenu is one of the administrator's navigation tabs. It lists pages.
 type AdminMenu struct {
 	Key    string // of the tab
 	Groups []MenuGroup
 }
 
-// Me is the page with a user's own matters, and with the pages that the tabs lack.
+// Me is the menu with a user's personal pages, and with the pages that no other tab lists.
 type Me struct{ Groups []MenuGroup }
 
 // MenuGroup is a list of links. Its key selects the text menu.KEY.

@@ -23,7 +23,7 @@ var assetTypes = map[string]string{
 	".wasm": "application/wasm",
 }
 
-// mainScript is the script of every page.
+// mainScript is the JavaScript bundle that every page loads.
 const mainScript = "app.js"
 
 // loadAssets reads the assets. If built is nil, it reads the sources of all style sheets instead of the bundles.
@@ -109,9 +109,9 @@ func (p *Pages) AssetURL(name string) string { return p.urls[name] }
 // isScripted reports whether the pages have their JavaScript.
 func (p *Pages) isScripted() bool { return p.AssetURL(mainScript) != "" }
 
-// assetLink is AssetURL for templates. They omit a missing script, but always link a style sheet, which an outdated
-// ui/dist may lack. An empty href would refer to the page itself, so a missing sheet gets a URL without a hash. The
-// resulting 404 names the file.
+// assetLink is AssetURL for templates. They omit a missing JavaScript file, but always link a style sheet, which an
+// outdated ui/dist may lack. An empty href would refer to the page itself, so a missing sheet gets a URL without a
+// hash. The resulting 404 names the file.
 func (p *Pages) assetLink(name string) string {
 	url := p.AssetURL(name)
 	if url == "" && path.Ext(name) == ".css" {

@@ -86,7 +86,7 @@ func TestTemplatesLinkOnlyWhatTheProgramHas(t *testing.T) {
 func TestOnlyAProgramWithoutScriptsSaysSo(t *testing.T) {
 	cases := []struct {
 		page any
-		key  string // of the text that it shows without scripts
+		key  string // of the text that it shows without JavaScript
 	}{
 		{AdminHome{}, "unbuilt"}, {Tokens{}, "unbuilt"}, {Cluster{}, "unbuilt"}, {Pairing{Path: "/kiosk"}, "unbuilt"},
 		{Kiosk{}, "unbuilt.screen.ask"}, {Gate{}, "unbuilt.screen.ask"}, {Doubts{}, "unbuilt.reload"},

@@ -1,6 +1,6 @@
 package ui
 
-// Progress is how far a job has come. Of is 0 while that is unknown.
+// Progress is the progress of a job. Of is 0 while the total is unknown.
 type Progress struct{ Done, Of int }
 
 // Percent returns the share that is done, rounded down.
@@ -12,7 +12,7 @@ type BulkJob struct {
 	Progress
 }
 
-// PrintParts is the division of a long printout. A printout with a single part shows nothing of it.
+// PrintParts links to the parts of a long printout. A printout with a single part shows no links.
 type PrintParts struct {
 	All        []PrintPart
 	Number     int  // of the part that is shown, from 1

@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Counting is whether attendance counts today.
+// Counting reports whether the school has started to count attendance.
 type Counting struct {
 	NotYet bool
 	From   time.Time // the first day that counts; zero unless it is chosen and still to come

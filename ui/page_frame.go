@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Frame has the parts around the content that all pages have.
+// Frame contains the layout that surrounds the content of every page.
 type Frame struct {
 	Lang   Lang
 	User   *User // nil if not signed in
@@ -27,7 +27,7 @@ type Frame struct {
 	HasOneServer  bool      // the pages omit the names of nodes and their latency
 	NoGate        bool      // pupils do not check in at a gate, so no page offers cards
 	Warnings      []Warning // for an administrator
-	Snapshot      bool      // the page has letters or records, does not refresh them, and may be loaded again
+	Snapshot      bool      // the page shows codes or records, does not refresh them, and may be loaded again
 
 	// HasShiftedDays reports whether a pending time correction affects a day on the page, and Pulse has no warning.
 	HasShiftedDays bool
@@ -43,7 +43,7 @@ type NavItem struct{ Key, Href string }
 // Admin reports whether the page is for an administrator.
 func (f Frame) Admin() bool { return f.User != nil && f.User.Role == "admin" }
 
-// ServersKey returns the key of the name of the page of the servers.
+// ServersKey returns the text key of the Servers page's name.
 func (f Frame) ServersKey() string {
 	if f.IsSinglePC {
 		return "hub.pc"
@@ -73,11 +73,11 @@ type Pulse struct {
 	Node   string   // node that serves the page
 	Epoch  string   // changes with each restore, after which phones resend their forms
 	Leader string   // "" if there is none
-	Worst  *Warning // of the verdict, for an administrator; nil if all is well
+	Worst  *Warning // health finding, for an administrator; nil if all is well
 	// School survives restores. Browsers send what they have stored only to the same school.
 	School     string
 	IsRestored bool // whether the school has had an earlier epoch
-	// Time is the server's. A script compares it with the browser's, unless TimeIsChecked is set.
+	// Time is the server's time. JavaScript compares it with the browser's time, unless TimeIsChecked is set.
 	Time time.Time
 	// TimeIsChecked reports whether a time source vouches for the time, or whether it is in doubt anyway.
 	TimeIsChecked bool

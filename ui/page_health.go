@@ -7,7 +7,7 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// Warning is a finding of the verdict on health. Its key selects two texts: warning.KEY states the fact, and remedy.KEY
+// Warning is one finding of the health status. Its key selects two texts: warning.KEY states the fact, and remedy.KEY
 // is the link.
 type Warning struct {
 	Key    string

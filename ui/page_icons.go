@@ -6,7 +6,7 @@ var looks = []string{
 	"unknown",
 }
 
-// stageIcons are those that the script of the servers chooses from.
+// stageIcons lists the icons that the JavaScript of the Servers page chooses from.
 var stageIcons = []string{
 	"crown", "server", "question", "review", "duplicate", "warning", "play", "snow", "cross", "bolt", "database",
 }

@@ -17,7 +17,7 @@ type Inputs struct {
 // OwnInputs returns the inputs of the page that embeds them, for its handler to fill.
 func (in *Inputs) OwnInputs() *Inputs { return in }
 
-// IsPicked reports whether the form was submitted with a tick in the box pick.ID.
+// IsPicked reports whether the form was submitted with the box pick.ID checked.
 func (in Inputs) IsPicked(id any) bool { return in.Values.Has(fmt.Sprint("pick.", id)) }
 
 // ValueOr returns the submitted value of a field, or initial if the field was not submitted.

@@ -15,13 +15,13 @@ type ListRow struct {
 	Chips       []Chip
 }
 
-// Avatar stands for a person.
+// Avatar is the icon of a person: initials on a coloured background.
 type Avatar struct {
 	Initials string
 	Hue      int // one of the colours, which mean nothing
 }
 
-// Tile stands for a thing.
+// Tile is the icon of a row that is not a person.
 type Tile struct{ Icon, Tone string }
 
 // Chip is a short fact. Its tone is good, warn, info, bad, plain or a [Code].

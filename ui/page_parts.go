@@ -43,5 +43,5 @@ func spanOf(d time.Duration) Span {
 	return Span{int64(d / (24 * time.Hour)), "d"}
 }
 
-// Downloads has the URL of the file of a list or a report; "" for none.
+// Downloads contains the download URL of a list or a report. The URL is "" if there is no download.
 type Downloads struct{ XLSX string }

@@ -11,8 +11,8 @@ type view struct {
 	Help   string // address of the page's section in the guide
 
 	Heading    string // stands in the header instead of Title; "" for none
-	Above      string // the line above the heading; "" for the name of the way back, or else the date
-	Back       Link   // replaces the way back to the page's tab; zero for none
+	Above      string // the line above the heading; "" for the name of the back link, or else the date
+	Back       Link   // replaces the back link to the page's tab; zero for none
 	NextDay    string // the URL that replaces the page if it is left open overnight; "" for its own URL
 	Full       bool   // the content takes the whole width of a desktop
 	OwnHeading bool   // the content has the h1

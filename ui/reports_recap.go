@@ -16,7 +16,7 @@ type Recap struct {
 	GroupID   uint64 // 0 for all
 	Period    string // in words
 	Coverage  Counting
-	Warning   string // that check-ins may be missing from the letters, or ""
+	Warning   string // that check-ins may be missing from the attendance codes, or ""
 
 	// URLs; "" for none.
 	Previous, Next, Index, All string
@@ -25,11 +25,11 @@ type Recap struct {
 	TooLarge bool // for one file
 
 	List      []SheetSummary
-	School    SchoolRecap // of the list; zero unless that has the figures of all classes
+	School    SchoolRecap // of the list; zero unless the list has the numbers of all classes
 	Sheets    []Paper
 	Parts     PrintParts
 	Digest    *Digest // of the only sheet; nil if there are more
-	Present   string  // URL of the present letters, while a revision is selected
+	Present   string  // URL of the current attendance codes, while a revision is selected
 	Revisions []Revision
 	Earlier   EarlierNotice // of the only sheet
 	Close     Close         // of the only sheet
@@ -58,33 +58,33 @@ type SheetSummary struct {
 	ID        uint64
 	People    int
 	IsClass   bool   // false for a group of staff
-	NotTaken  string // the days that the figures leave out; "" for none
+	NotTaken  string // the days that the totals leave out; "" for none
 	Lacking   string // the sentence that a report card lacks earlier days; "" for none
-	Figures   string // URL of a list with the figures of this row, if it has none
+	Figures   string // URL of a list with the totals of this row, if it has none
 	Revisions int
 	Changed   bool // since the last revision
 }
 
-// Attendance has the totals of a person or a group.
+// Attendance contains the attendance totals of a person or a group.
 type Attendance struct {
 	Link
 	Percent string // of the school days that were not missed; "" without one
 	Totals  []Miss // H, T, S, I and A; only the last three on a report card
 }
 
-// Digest is a sheet in short. A phone shows its rows in place of the sheet.
+// Digest is the summary of a sheet. A phone shows its rows instead of the sheet.
 type Digest struct {
 	SheetSummary
 	Status string
 	Later  string // the sentences with the people for whom fewer days count, or ""
-	Roll   string // URL of the latest roll that is not taken; "" unless the user may enter it
+	Roll   string // URL of the latest roll call that is not taken; "" unless the user may enter it
 
 	Rows    []Attendance
 	ByName  bool   // otherwise those who have missed most come first
 	Reorder string // URL of the other order
 }
 
-// Revision is a stored state of a month.
+// Revision is a stored copy of a closed month.
 type Revision struct {
 	Number                    uint32
 	Href, Fingerprint, Reason string
@@ -105,7 +105,7 @@ type Close struct {
 	StoresAbsent bool // the cluster is being upgraded, and would store each "?" as A
 }
 
-// OpenRoll is a session that is not taken.
+// OpenRoll is a session whose roll call is not taken.
 type OpenRoll struct {
 	Day     time.Time
 	Session uint8  // 0 unless it must be named

@@ -5,15 +5,15 @@ import (
 	"time"
 )
 
-// Survey is the head of a page about classes and a period, with the form that selects them.
+// Survey is the header of a report about some classes and a period, with the form that selects them.
 type Survey struct {
 	Inputs
 	Dates
 	Tabs     Tabs
 	Classes  []Choice
 	Class    string // name of the selected class, or of the only one; "" for all
-	Warning  string // that check-ins may be missing from the figures, or ""
-	NotTaken string // the sentence with the days that the figures leave out, or ""
+	Warning  string // that check-ins may be missing from the numbers, or ""
+	NotTaken string // the sentence with the days that the numbers leave out, or ""
 	Counting Counting
 	Coverage Counting
 }
@@ -55,13 +55,13 @@ type SickPupil struct {
 	Sick, Of string // the sick days, and all school days
 }
 
-// RiskReason is the end of the key of a text, with its values.
+// RiskReason explains why a pupil is at risk. It contains the suffix of a text's key, and the values for that text.
 type RiskReason struct {
 	Key    string
 	Values []any
 }
 
-// Miss is the number of days with a letter.
+// Miss is the number of days with one attendance code.
 type Miss struct {
 	Code Code
 	Days string
@@ -74,7 +74,7 @@ type Week struct {
 	Attended string // in percent; "" for a week without school
 	PerMille int    // the same share
 	Totals   []Miss
-	// HasUnknown is set if some letters are unknown. If all are, Attended is "".
+	// HasUnknown is set if some attendance codes are unknown. If all are, Attended is "".
 	HasUnknown bool
 }
 
@@ -156,7 +156,7 @@ type FindPupil struct {
 	More   bool
 }
 
-// Limits is the page that sets the limits of risk.
+// Limits is the page that sets the limits at which a pupil counts as at risk.
 type Limits struct {
 	Inputs
 	Fields []string

@@ -10,7 +10,7 @@ type Summons struct {
 	Inputs
 	Dates   // of the totals
 	Rounds  []string
-	Warning string // that check-ins may be missing from the letters, or ""
+	Warning string // that check-ins may be missing from the attendance codes, or ""
 	Month   string // URL of the pupil's month
 
 	Pupil                  uint64
@@ -30,13 +30,13 @@ type Summons struct {
 	Principal Signer
 }
 
-// SummonsMonth has the dates of a month, as they are printed.
+// SummonsMonth contains the dates of one month, as they are printed.
 type SummonsMonth struct {
 	First time.Time
 	Days  []string
 }
 
-// Signer is a place to sign. Without a name, it is written by hand.
+// Signer is a signature line. If Name is empty, the name is written by hand.
 type Signer struct {
 	Role      string // teacher, counsellor or principal
 	Name, NIP string

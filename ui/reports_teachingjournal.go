@@ -42,7 +42,7 @@ type JournalLink struct {
 type JournalEntry struct {
 	LessonLine
 	Href, Topic, Remarks   string
-	Missing                string // the pupils with their letters, for an entry that the table lacks
+	Missing                string // the pupils with their attendance codes, for an entry that the table lacks
 	Pupils, There, Skipped int
 }
 

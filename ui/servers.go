@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Servers shows an administrator what a failure would mean now.
+// Servers lists the servers for an administrator, and shows what the failure of a server would mean now.
 type Servers struct {
 	Outlook   string // selects the texts outlook.KEY and meaning.KEY
 	CanLose   int
@@ -130,7 +130,7 @@ type RemoveServer struct {
 	LeavesTwo bool // two voters would remain, and no copy to take its place
 }
 
-// SetupJoin is the form of the setup for the token of a school.
+// SetupJoin is the setup form that joins an existing school with a token.
 type SetupJoin struct {
 	Token    string         // as it was pasted
 	Refusal  string         // selects the text joinstop.KEY; empty for none

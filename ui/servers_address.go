@@ -2,7 +2,7 @@ package ui
 
 import "time"
 
-// Address is the page of the school's domain and its certificate.
+// Address is the page that configures the school's domain and its certificate.
 type Address struct {
 	Inputs
 	Managed bool // the node gets its certificates itself
@@ -29,7 +29,7 @@ type OrderFailure struct {
 	Next              time.Time
 }
 
-// Astray is a domain that leads to no server.
+// Astray describes a domain that resolves to none of the school's servers.
 type Astray struct {
 	Found []string
 	Want  string
@@ -44,9 +44,9 @@ type PortFault struct {
 	Grave  bool
 }
 
-// Certificate is the page that installs the school's own authority on a phone.
+// Certificate is the page that installs the school's own certificate authority (CA) on a phone.
 type Certificate struct {
-	Fingerprint  string // "" if the node has no such authority
+	Fingerprint  string // "" if the node has no such CA
 	Name         string // under which phones list it
 	HasRootKey   bool   // Android lets its key sign any site
 	URL, PageURL string
@@ -55,10 +55,10 @@ type Certificate struct {
 	Code         QR     // of PageURL
 }
 
-// Authority is the page that replaces the school's own authority.
+// Authority is the page that replaces the school's own certificate authority (CA).
 type Authority struct {
 	Inputs
-	Name       string // "" if the node has no such authority
+	Name       string // "" if the node has no such CA
 	Version    uint64
 	HasRootKey bool
 	PageURL    string // of the page Certificate, over plain HTTP

@@ -8,7 +8,7 @@ import (
 // Backups is the page with the backups of all servers.
 type Backups struct {
 	Inputs
-	Refused  string // the fault of a folder or a file that a form has named
+	Refused  string // the error of a folder or a file that a form has named
 	Nightly  bool
 	Overdue  []string // servers
 	OneDisk  bool     // the only recent backup is on the disk of the data
@@ -18,7 +18,7 @@ type Backups struct {
 	Servers  []BackupServer
 }
 
-// BackupServer is the folder and the last result of a server.
+// BackupServer shows a server's backup folder and its last result.
 type BackupServer struct {
 	Name            string
 	Silent, Running bool
@@ -47,7 +47,7 @@ type BackupDisk struct {
 	Free Bytes // 0 if unknown
 }
 
-// Bytes is a size.
+// Bytes is a size in bytes.
 type Bytes uint64
 
 // String returns the size as a whole number of the largest unit that leaves two digits.
@@ -59,7 +59,7 @@ func (b Bytes) String() string {
 	return fmt.Sprintf("%d %s", size, units[0])
 }
 
-// RecoverySheet is the page with the key of the backups. Without Keys it asks for the password.
+// RecoverySheet is the page that shows the backup key. If Keys is empty, it asks for the password.
 type RecoverySheet struct {
 	Inputs
 	Keyless bool
@@ -67,7 +67,7 @@ type RecoverySheet struct {
 	Servers []BackupServer
 }
 
-// SheetKey is a key in groups of characters.
+// SheetKey is a backup key, split into groups of characters.
 type SheetKey struct {
 	ID     string
 	Groups []string

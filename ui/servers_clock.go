@@ -5,7 +5,7 @@ import "time"
 // MomentLayout is that of a field of the type datetime-local.
 const MomentLayout = "2006-01-02T15:04"
 
-// ClockPage is the page about the time of the site.
+// ClockPage is the page about the cluster time.
 type ClockPage struct {
 	Inputs
 	Doubt       string // selects the text clock.KEY; empty while the time is known
@@ -14,11 +14,11 @@ type ClockPage struct {
 	Servers     []ServerClock // in place of Machine, if their clocks differ so much that a person has to choose
 	Given       time.Time     // a time that is far off, and waits for a confirmation
 	Offers      []ShiftOffer
-	Previews    map[string]*ShiftPreview // by the ID of the offer
+	Previews    map[string]*ShiftPreview // by the ID of the proposed correction
 	Running     bool                     // check-ins are being moved
 }
 
-// ServerClock is what the clock of a server shows.
+// ServerClock is the time on one server's system clock.
 type ServerClock struct {
 	Name string
 	At   time.Time
@@ -33,7 +33,7 @@ func (p ClockPage) DaysOff() int {
 	return int(p.Given.Sub(p.Now).Abs().Round(day) / day)
 }
 
-// ShiftOffer is what may have a wrong time.
+// ShiftOffer is a proposed time correction. It describes the data that a wrong clock may have dated.
 type ShiftOffer struct {
 	ID                string
 	CheckIns, Changes int
@@ -44,7 +44,7 @@ type ShiftOffer struct {
 	IsUnknown         bool // there is no suggestion, so Really is Earliest
 }
 
-// ShiftPreview counts the attendance codes that accepting an offer would change.
+// ShiftPreview counts the attendance codes that accepting a proposed correction would change.
 type ShiftPreview struct {
 	Really    time.Time // the time for which they were counted
 	Total     int
@@ -58,7 +58,7 @@ type CodeChange struct {
 	Count    int
 }
 
-// Really returns the field of an offer.
+// Really returns the field in which the administrator enters the true time for a proposed correction.
 func (p ClockPage) Really(o ShiftOffer) Input {
 	in := p.Input("really", "datetime-local")
 	if p.Values.Get("offer") != o.ID {

@@ -1,6 +1,6 @@
 package ui
 
-// DemoOutage is the page of a demo in which no server responds.
+// DemoOutage is the page that a demo shows when no server responds.
 type DemoOutage struct {
 	Address string // of this page
 	Form    string // the address of the page whose form got no response, or ""

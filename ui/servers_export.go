@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// Export has the state of the SQL copies.
+// Export shows the state of the SQL exports.
 type Export struct {
 	Inputs
 	Leader  Link // leader, which knows more than a standby; may be empty
@@ -24,7 +24,7 @@ func (e Export) DifferentDays() (dates []string) {
 	return dates
 }
 
-// Target is one copy, as the node that serves the page sees it.
+// Target is one SQL export, as the node that serves the page sees it.
 type Target struct {
 	report.Status
 	// IsWorking is whether this node writes to the copy, or sees that another node keeps it up to date.

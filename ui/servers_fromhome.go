@@ -1,6 +1,6 @@
 package ui
 
-// FromHome is the page of the way by which people reach the school from the internet.
+// FromHome is the page that configures access to the school from the internet.
 type FromHome struct {
 	Inputs
 	Way           string // selects the text homeway.WAY

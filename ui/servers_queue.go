@@ -6,7 +6,7 @@ import (
 	"github.com/hadir-school/hadir/export/report"
 )
 
-// Queue has the check-ins that wait for a decision, the jobs, and the failures of both.
+// Queue shows the check-ins that wait for a decision, the jobs, and the failures of both.
 type Queue struct {
 	Inputs
 	Missing []string // nodes that the last action could not reach
@@ -25,7 +25,7 @@ type Queue struct {
 	Address         string          // URL of the list of failures, with its filter
 }
 
-// QueueTotals has the numbers of one outbox, or of those of all nodes that answer.
+// QueueTotals contains the counts of one outbox, or the sums over all nodes that respond.
 type QueueTotals struct {
 	Waiting, Failed uint64
 	PerMinute       int
@@ -33,7 +33,7 @@ type QueueTotals struct {
 	EmptyIn         time.Duration // estimate; negative if unknown
 }
 
-// QueueNode has the state of the outbox of one node.
+// QueueNode shows the state of one node's outbox.
 type QueueNode struct {
 	QueueTotals
 	Name        string
@@ -51,10 +51,10 @@ type QueueNode struct {
 // QueueCache counts a node's lookups in the cache of downloads.
 type QueueCache struct{ MemoryHits, RedisHits, Misses uint64 }
 
-// QueueRedis has the number of copies in Redis, by state.
+// QueueRedis counts the check-in copies in Redis, by state.
 type QueueRedis struct{ Scheduled, Pending, Active, Retry, Archived int }
 
-// Jobs has the number of jobs of one kind, by state.
+// Jobs counts the jobs of one kind, by state.
 type Jobs struct {
 	Kind   string
 	States []Tally
@@ -69,7 +69,7 @@ type Webhook struct {
 	Failed      time.Time // time of the last failure
 }
 
-// QueueFilter is a value by which failures can be filtered, with the number of those that have it.
+// QueueFilter is a value by which failures can be filtered, with the number of matching failures.
 type QueueFilter struct {
 	Value, Label string
 	Count        int

@@ -39,7 +39,7 @@ func (k RestoredKiosk) Tone() string {
 // LostInterval is the time from a backup to its restore.
 type LostInterval struct{ From, Until time.Time }
 
-// RestoredTask is a line of that page. Its key selects the texts redo.KEY and hub.PAGE.
+// RestoredTask is a task on the [Restored] page. Its key selects the texts redo.KEY and hub.PAGE.
 type RestoredTask struct{ Key, Page, Href string }
 
 // Tasks returns what must be repeated or checked, the most urgent first.

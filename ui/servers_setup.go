@@ -8,15 +8,15 @@ type Setup struct {
 	Lost bool     // a node has run on this machine, and its data is gone
 }
 
-// SetupLocked is the setup for a browser without the link.
+// SetupLocked is the page that the setup shows to a browser without the setup link.
 type SetupLocked struct {
 	Wrong bool // the browser has a link, but another one
 }
 
-// Starting is every page of a node that opens its files.
+// Starting is the page that a node shows for every URL while it opens its files.
 type Starting struct{}
 
-// SetupObstacle is why a valid form has not ended the setup.
+// SetupObstacle describes why the setup could not finish although its form was valid.
 type SetupObstacle struct {
 	Kind   string // port, space, other, or operator for all of them at a hosted school
 	Detail any    // the address, the MiB that are needed, the error, or whom to call
@@ -25,7 +25,7 @@ type SetupObstacle struct {
 // SetupNew is the form for a new school.
 type SetupNew struct {
 	Inputs
-	Now      time.Time      // by the clock of the server, which a script compares with that of the browser
+	Now      time.Time      // by the server's clock; JavaScript compares it with the browser's
 	Obstacle *SetupObstacle // optional
 }
 

@@ -7,10 +7,10 @@ import (
 	"github.com/hadir-school/hadir/ui/texts"
 )
 
-// SinglePC is the page of the servers in a school that has one.
+// SinglePC is the Servers page of a school with a single server.
 type SinglePC struct {
 	Cluster
-	Findings []Warning // of the verdict, the worst first
+	Findings []Warning // of the health status, the worst first
 	Fault    string    // why backups fail, if that is the worst finding; selects the text backupfault.KEY
 
 	CheckIns, Backup, Disk, Clock Check

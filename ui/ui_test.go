@@ -229,7 +229,7 @@ func TestAssetsAreServedByHashedName(t *testing.T) {
 	}
 	page := pages(t, ui.English)["home"]
 	links := regexp.MustCompile(`/assets/([^"]+)`).FindAllStringSubmatch(page, -1)
-	want := 3 // style sheet, icon and emblem; the scripts only if they were built
+	want := 3 // style sheet, icon and emblem; the JavaScript only if it was built
 	if ui.HasScripts() {
 		want = 5
 	}

@@ -168,7 +168,7 @@ func TestLanguagesAreInStep(t *testing.T) {
 	}
 }
 
-// maxPictureBytes bounds all pictures together, because every program and every clone has them.
+// maxPictureBytes bounds all pictures together, because every binary and every clone contains them.
 const maxPictureBytes = 1500 << 10
 
 func TestPicturesAreShownAndSmall(t *testing.T) {

@@ -33,7 +33,7 @@ type document struct {
 	anchors  []string // of the headings, in the repository
 }
 
-// book has the files of all languages.
+// book contains the guide's files in all languages.
 type book struct {
 	files     fs.FS
 	markdown  goldmark.Markdown
@@ -178,8 +178,8 @@ func (b *book) page(d *document) (Page, error) {
 	return page, err
 }
 
-// relink sets the address of a link in the program. It returns an error for a link to a file or a heading that the
-// guide lacks, such as one into the rest of the manual.
+// relink rewrites a link to the URL at which the binary serves its target. It returns an error for a link to a file or
+// a heading that the guide lacks, such as one into the rest of the manual.
 func (b *book) relink(d *document, link *ast.Link) error {
 	from, err := url.Parse(string(link.Destination))
 	if err != nil || from.IsAbs() {

@@ -14,7 +14,8 @@ import (
 // each mistake has the English text of the API.
 const MistakePrefix = "mistake."
 
-// catalogue has the texts of one language by key. {0}, {1} and so on stand for values, in templates and in scripts.
+// catalogue contains the texts of one language, by key. {0}, {1} and so on stand for values, in templates and in
+// JavaScript.
 type catalogue map[string]string
 
 // fileName matches the file of a language. Its tag has no region, because that of a browser is ignored.

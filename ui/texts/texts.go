@@ -24,7 +24,7 @@ const Default = "id"
 // All has the languages: the default, then the others by tag. Only a test may replace it.
 var All = mustRead()
 
-// mustRead panics for a faulty file, so that such a build can neither serve a page nor send an empty message.
+// mustRead panics for a malformed file, so that such a build can neither serve a page nor send an empty message.
 func mustRead() []Language {
 	all, err := Read(files)
 	if err != nil {
@@ -33,7 +33,7 @@ func mustRead() []Language {
 	return all
 }
 
-// Language has the texts of one file.
+// Language contains the texts of one language file.
 type Language struct {
 	Tag   string // such as "en"
 	texts catalogue
